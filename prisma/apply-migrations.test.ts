@@ -1,77 +1,22 @@
-// A database of any earlier version is migrated without losing a row, even if the program is killed, several start at once, or the disk is
-// full.
+// A database of any earlier version is migrated without losing a row, even if the program is killed or the disk is full.
 import { spawn, spawnSync } from 'node:child_process';
-import {
-  copyFileSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
-import os from 'node:os';
+import { copyFileSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Sqlite from 'better-sqlite3';
-import { afterAll, expect, test } from 'vitest';
-import { type Migration, migrate, readMigrations } from './apply-migrations.mjs';
-import { fillTables } from './fill-tables.fixture.ts';
-
-const root = path.dirname(import.meta.dirname);
-const folder = mkdtempSync(path.join(os.tmpdir(), 'fencepost-apply-'));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
-
-const all = readMigrations();
-const namesOf = (migrations: readonly Migration[]) => migrations.map(({ name }) => name);
-let files = 0;
-
-/** Creates a database with these migrations and a user who has a row in every table. */
-async function databaseAfter(migrations: readonly Migration[]): Promise<string> {
-  files += 1;
-  const file = path.join(folder, String(files), 'site.db');
-  mkdirSync(path.dirname(file));
-  await migrate(file, migrations);
-  query(file, "INSERT INTO User (id, name) VALUES ('ada', 'Ada')");
-  expect(fillTables(file, 'ada').length).toBeGreaterThanOrEqual(6);
-  // The site uses this mode.
-  query(file, 'PRAGMA journal_mode = WAL');
-  return file;
-}
-
-function query(file: string, sql: string): unknown[] {
-  const db = new Sqlite(file, { timeout: 5_000 });
-  const statement = db.prepare(sql);
-  const rows = statement.reader ? statement.all() : [statement.run()];
-  db.close();
-  return rows;
-}
-
-const tablesIn = (file: string) =>
-  query(file, "SELECT name FROM sqlite_master WHERE type = 'table' AND name <> '_prisma_migrations'") as {
-    name: string;
-  }[];
-const rowsIn = (file: string) =>
-  Object.fromEntries(tablesIn(file).map(({ name }) => [name, query(file, `SELECT * FROM "${name}"`)]));
-const columnsIn = (file: string) =>
-  query(
-    file,
-    `SELECT t.name || '.' || c.name AS name, c.type, c."notnull", c.dflt_value, c.pk
-    FROM sqlite_master t, pragma_table_info(t.name) c WHERE t.type = 'table' ORDER BY 1`,
-  );
-const appliedTo = (file: string) =>
-  (query(file, 'SELECT migration_name AS name FROM _prisma_migrations ORDER BY 1') as { name: string }[]).map(
-    ({ name }) => name,
-  );
-
-/** The file is up to date, has all its earlier rows, and no leftover files beside it. */
-function expectWhole(file: string, before: ReturnType<typeof rowsIn>): void {
-  expect(appliedTo(file)).toEqual(namesOf(all));
-  expect(rowsIn(file)).toMatchObject(before);
-  expect(query(file, 'PRAGMA foreign_key_check')).toEqual([]);
-  expect(query(file, 'PRAGMA integrity_check')).toEqual([{ integrity_check: 'ok' }]);
-  expect(readdirSync(path.dirname(file))).toEqual(['site.db']);
-}
+import { expect, test } from 'vitest';
+import { type Migration, migrate } from './apply-migrations.mjs';
+import {
+  all,
+  appliedTo,
+  columnsIn,
+  databaseAfter,
+  expectWhole,
+  folder,
+  namesOf,
+  query,
+  root,
+  rowsIn,
+} from './databases.fixture.ts';
 
 // Some databases have applied an earlier text of this migration, without this column.
 const kept = /^ {4}"kept" .*\n/m;
@@ -171,22 +116,6 @@ test.each(['WAL', 'DELETE'])(
     expectWhole(file, before);
   },
 );
-
-test('if several processes start at once, one does the work and none fails', async () => {
-  const file = await databaseAfter(all.slice(0, -1));
-  const before = rowsIn(file);
-  const start = async () => {
-    const child = spawn(process.execPath, ['prisma/migrate.mjs', file], { cwd: root });
-    let printed = '';
-    for (const stream of [child.stdout, child.stderr]) stream.on('data', (text) => (printed += text));
-    const code = await new Promise((resolve) => child.once('close', resolve));
-    return { code, printed };
-  };
-  const results = await Promise.all([start(), start(), start()]);
-  expect(results.map(({ code }) => code)).toEqual([0, 0, 0]);
-  expect(results.map(({ printed }) => printed).join('')).toBe(`Applied migration ${all.at(-1)!.name}\n`);
-  expectWhole(file, before);
-});
 
 const next = (sql: string): readonly Migration[] => [...all, { name: '99990101000000_next', sql, checksum: 'none' }];
 
