@@ -6,6 +6,7 @@ import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import Sqlite from 'better-sqlite3';
+import { withLockFile } from './lock-file.mjs';
 
 const folder = path.join(path.dirname(fileURLToPath(import.meta.url)), 'migrations');
 const busyTimeoutMs = 5_000;
@@ -176,6 +177,21 @@ function apply(db, { name, sql, checksum }) {
   ).run(randomUUID(), checksum, now(), name, startedAt);
 }
 
+/** @type {(file: string, migrations: readonly Migration[]) => Promise<string[]>} */
+async function bringUpToDate(file, migrations) {
+  const copy = copyOf(file);
+  const { unfinished, missing, unknown } = compareFile(file, migrations);
+  if (unfinished && existsSync(copy)) await restore(copy, file);
+  const applied = unfinished || missing.length > 0 ? await applyMissing(file, migrations) : [];
+  remove(copy);
+  if (unknown.length > 0) {
+    console.error(
+      `${file} was last used by a newer release (${unknown.join(', ')}). If something fails, update Fencepost.`,
+    );
+  }
+  return applied;
+}
+
 /**
  * Returns the names of the migrations that it applied. When it throws, the database is as it was.
  *
@@ -183,20 +199,11 @@ function apply(db, { name, sql, checksum }) {
  * @param {readonly Migration[]} migrations
  */
 export async function migrate(file, migrations = readMigrations()) {
-  const copy = copyOf(file);
   const giveUpAt = Date.now() + busyTimeoutMs;
   for (;;) {
     try {
-      const { unfinished, missing, unknown } = compareFile(file, migrations);
-      if (unfinished && existsSync(copy)) await restore(copy, file);
-      const applied = unfinished || missing.length > 0 ? await applyMissing(file, migrations) : [];
-      remove(copy);
-      if (unknown.length > 0) {
-        console.error(
-          `${file} was last used by a newer release (${unknown.join(', ')}). If something fails, update Fencepost.`,
-        );
-      }
-      return applied;
+      // The database's own lock ends with each connection, and does not protect the copy.
+      return await withLockFile(`${file}.lock`, () => bringUpToDate(file, migrations));
     } catch (error) {
       // Another process may be migrating the file. Compare again when it has finished.
       if (!error.code?.startsWith('SQLITE_BUSY') || Date.now() > giveUpAt) throw error;

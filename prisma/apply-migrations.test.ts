@@ -1,6 +1,6 @@
 // A database of any earlier version is migrated without losing a row, even if the program is killed or the disk is full.
 import { spawn, spawnSync } from 'node:child_process';
-import { copyFileSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { expect, test } from 'vitest';
@@ -178,7 +178,7 @@ test.each([
   expect({ status, stdout }).toEqual({ status: 1, stdout: '' });
   expect(stderr).toMatch(/^The disk refuses [^\n]+\n$/);
   expect(rowsIn(file)).toEqual(before);
-  expect(readdirSync(path.dirname(file))).toEqual(['site.db']);
+  expect(readdirSync(path.dirname(file))).toEqual(['site.db', 'site.db.lock']);
 });
 
 test('a database that was damaged by a power cut is not migrated, and the message names the copy that is kept', async () => {
@@ -202,7 +202,8 @@ test('a file that cannot be opened, or belongs to another program, is refused in
   const db = new Sqlite(foreign);
   db.exec('CREATE TABLE Recipe (id TEXT)');
   db.close();
-  const refused = [folder, foreign].map((file) => run(process.execPath, 'prisma/migrate.mjs', file));
+  const notAFile = mkdtempSync(path.join(folder, 'folder-'));
+  const refused = [notAFile, foreign].map((file) => run(process.execPath, 'prisma/migrate.mjs', file));
   expect(refused).toEqual([
     { status: 1, stdout: '', stderr: expect.stringMatching(/^[^\n]+ cannot be opened: [^\n]+\n$/) },
     { status: 1, stdout: '', stderr: expect.stringMatching(/^[^\n]+ belongs to another program: [^\n]+\n$/) },

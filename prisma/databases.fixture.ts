@@ -53,11 +53,11 @@ export const appliedTo = (file: string) =>
     ({ name }) => name,
   );
 
-/** The file is up to date, has all its earlier rows, and no leftover files beside it. */
+/** The file is up to date, has all its earlier rows, and only its lock file beside it. */
 export function expectWhole(file: string, before: ReturnType<typeof rowsIn>): void {
   expect(appliedTo(file)).toEqual(namesOf(all));
   expect(rowsIn(file)).toMatchObject(before);
   expect(query(file, 'PRAGMA foreign_key_check')).toEqual([]);
   expect(query(file, 'PRAGMA integrity_check')).toEqual([{ integrity_check: 'ok' }]);
-  expect(readdirSync(path.dirname(file))).toEqual(['site.db']);
+  expect(readdirSync(path.dirname(file))).toEqual(['site.db', 'site.db.lock']);
 }
