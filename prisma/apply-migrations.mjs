@@ -70,11 +70,15 @@ function compare(db, migrations) {
   };
 }
 
-/** Compares without locking the file, so that a second server can start while one is running. */
-function compareFile(file, migrations) {
+/**
+ * Reads without locking the file, so that a second server can start while one is running.
+ *
+ * @type {<T>(file: string, read: (db: Sqlite.Database) => T) => T}
+ */
+function readDatabase(file, read) {
   const db = new Sqlite(file, { timeout: 100 });
   try {
-    return compare(db, migrations);
+    return read(db);
   } finally {
     db.close();
   }
@@ -111,10 +115,6 @@ function remove(copy) {
 
 /** The transaction is enough when this program is killed. The copy is for a disk that loses writes in a power cut. */
 async function makeCopy(db, copy) {
-  // An interrupted start has left a copy. It may be the only whole one.
-  if (existsSync(copy) && db.pragma('quick_check', { simple: true }) !== 'ok') {
-    throw new Sqlite.SqliteError('quick_check found damage', 'SQLITE_CORRUPT');
-  }
   try {
     await db.backup(`${copy}.part`);
     renameSync(`${copy}.part`, copy);
@@ -180,8 +180,12 @@ function apply(db, { name, sql, checksum }) {
 /** @type {(file: string, migrations: readonly Migration[]) => Promise<string[]>} */
 async function bringUpToDate(file, migrations) {
   const copy = copyOf(file);
-  const { unfinished, missing, unknown } = compareFile(file, migrations);
+  const { unfinished, missing, unknown } = readDatabase(file, (db) => compare(db, migrations));
   if (unfinished && existsSync(copy)) await restore(copy, file);
+  // An interrupted start has left a copy. It may be the only whole one, even if no migration is missing.
+  if (existsSync(copy) && readDatabase(file, (db) => db.pragma('quick_check', { simple: true })) !== 'ok') {
+    throw new Sqlite.SqliteError('quick_check found damage', 'SQLITE_CORRUPT');
+  }
   const applied = unfinished || missing.length > 0 ? await applyMissing(file, migrations) : [];
   remove(copy);
   if (unknown.length > 0) {

@@ -181,21 +181,27 @@ test.each([
   expect(readdirSync(path.dirname(file))).toEqual(['site.db', 'site.db.lock']);
 });
 
-test('a database that was damaged by a power cut is not migrated, and the message names the copy that is kept', async () => {
-  const file = await databaseAfter(all.slice(0, -1));
-  query(file, 'PRAGMA journal_mode = DELETE');
-  const [index] = query(file, "SELECT rootpage FROM sqlite_master WHERE name = 'User_email_key'") as {
-    rootpage: number;
-  }[];
-  const copy = `${file}.before-migration`;
-  copyFileSync(file, copy);
-  const damaged = readFileSync(file).fill(0, (index!.rootpage - 1) * 4096, index!.rootpage * 4096);
-  writeFileSync(file, damaged);
-  const { status, stderr } = run(process.execPath, 'prisma/migrate.mjs', file);
-  expect({ status, stderr }).toEqual({ status: 1, stderr: `${file} is damaged. Put ${copy} in its place.\n` });
-  expect(readFileSync(file).equals(damaged)).toBe(true);
-  expect(query(copy, 'PRAGMA integrity_check')).toEqual([{ integrity_check: 'ok' }]);
-});
+test.each([
+  ['before', all.slice(0, -1)],
+  ['after', all],
+])(
+  'a database that a power cut damaged %s the commit is refused, and its copy is kept and named',
+  async (_, applied) => {
+    const file = await databaseAfter(applied);
+    query(file, 'PRAGMA journal_mode = DELETE');
+    const [index] = query(file, "SELECT rootpage FROM sqlite_master WHERE name = 'User_email_key'") as {
+      rootpage: number;
+    }[];
+    const copy = `${file}.before-migration`;
+    copyFileSync(file, copy);
+    const damaged = readFileSync(file).fill(0, (index!.rootpage - 1) * 4096, index!.rootpage * 4096);
+    writeFileSync(file, damaged);
+    const { status, stderr } = run(process.execPath, 'prisma/migrate.mjs', file);
+    expect({ status, stderr }).toEqual({ status: 1, stderr: `${file} is damaged. Put ${copy} in its place.\n` });
+    expect(readFileSync(file).equals(damaged)).toBe(true);
+    expect(query(copy, 'PRAGMA integrity_check')).toEqual([{ integrity_check: 'ok' }]);
+  },
+);
 
 test('a file that cannot be opened, or belongs to another program, is refused in one line', () => {
   const foreign = path.join(folder, 'foreign.db');
