@@ -1,12 +1,15 @@
 // Brings a database up to date: applies the missing files of prisma/migrations, all in one transaction. The table `_prisma_migrations`
 // records what was applied, in Prisma's own format, so that Prisma's tools and earlier releases can read it.
 import { createHash, randomUUID } from 'node:crypto';
-import { existsSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
 import Sqlite from 'better-sqlite3';
+import { openExclusive, readDatabase } from './connections.mjs';
 import { withLockFile } from './lock-file.mjs';
+import { copyOf, makeCopy, removeCopy, restore } from './safety-copy.mjs';
+import { UserError } from './user-error.mjs';
 
 const folder = path.join(path.dirname(fileURLToPath(import.meta.url)), 'migrations');
 const busyTimeoutMs = 5_000;
@@ -30,9 +33,6 @@ const corrections = {
   '4cc87712b3ad98f1e972a3b9afbb01976a633df0941b36b650d2becccd098a69': `ALTER TABLE "Plan" ADD COLUMN "kept" TEXT NOT NULL DEFAULT '[]'`,
 };
 
-/** An error whose message tells the user what to do. */
-export class UserError extends Error {}
-
 /** @typedef {{ readonly name: string, readonly sql: string, readonly checksum: string }} Migration */
 
 /** @returns {readonly Migration[]} in the order in which they are applied */
@@ -46,9 +46,6 @@ export function readMigrations() {
       return { name, sql, checksum: createHash('sha256').update(sql).digest('hex') };
     });
 }
-
-/** Where the copy of a database lies while it is migrated. */
-export const copyOf = (file) => `${file}.before-migration`;
 
 /** Compares what a database has applied with the migrations that there are. */
 function compare(db, migrations) {
@@ -68,60 +65,6 @@ function compare(db, migrations) {
       return sql ? [{ ...migration, sql }] : [];
     }),
   };
-}
-
-/**
- * Reads without locking the file, so that a second server can start while one is running.
- *
- * @type {<T>(file: string, read: (db: Sqlite.Database) => T) => T}
- */
-function readDatabase(file, read) {
-  const db = new Sqlite(file, { timeout: 100 });
-  try {
-    return read(db);
-  } finally {
-    db.close();
-  }
-}
-
-/** Locks the file until the connection is closed. Fails while another program has it open. */
-function openExclusive(file) {
-  const db = new Sqlite(file, { timeout: 100 });
-  try {
-    db.pragma('locking_mode = EXCLUSIVE');
-    db.exec('BEGIN EXCLUSIVE; COMMIT');
-    return db;
-  } catch (error) {
-    db.close();
-    throw error;
-  }
-}
-
-/** Earlier releases applied migrations without a transaction. When one was stopped in the middle, its copy has the whole database. */
-async function restore(copy, file) {
-  openExclusive(file).close();
-  const db = new Sqlite(copy);
-  try {
-    await db.backup(file);
-  } finally {
-    db.close();
-  }
-  console.log('The last migration was not finished; starting again from the copy that was made before it.');
-}
-
-function remove(copy) {
-  for (const name of [copy, `${copy}.part`]) rmSync(name, { force: true });
-}
-
-/** The transaction is enough when this program is killed. The copy is for a disk that loses writes in a power cut. */
-async function makeCopy(db, copy) {
-  try {
-    await db.backup(`${copy}.part`);
-    renameSync(`${copy}.part`, copy);
-  } catch (error) {
-    remove(copy);
-    throw error;
-  }
 }
 
 async function applyMissing(file, migrations) {
@@ -156,7 +99,7 @@ function applyAll(db, migrations) {
   } catch (error) {
     // Some errors, such as a full disk, have rolled back already.
     if (db.inTransaction) db.exec('ROLLBACK');
-    remove(copyOf(db.name));
+    removeCopy(copyOf(db.name));
     throw error;
   }
 }
@@ -187,7 +130,7 @@ async function bringUpToDate(file, migrations) {
     throw new Sqlite.SqliteError('quick_check found damage', 'SQLITE_CORRUPT');
   }
   const applied = unfinished || missing.length > 0 ? await applyMissing(file, migrations) : [];
-  remove(copy);
+  removeCopy(copy);
   if (unknown.length > 0) {
     console.error(
       `${file} was last used by a newer release (${unknown.join(', ')}). If something fails, update Fencepost.`,

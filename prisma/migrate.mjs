@@ -1,7 +1,9 @@
 // `node prisma/migrate.mjs FILE` brings a database up to date. `--new what_changes` writes the next migration.
 import { existsSync } from 'node:fs';
 import path from 'node:path';
-import { copyOf, migrate, UserError } from './apply-migrations.mjs';
+import { migrate } from './apply-migrations.mjs';
+import { copyOf } from './safety-copy.mjs';
+import { UserError } from './user-error.mjs';
 
 const reasons = {
   SQLITE_BUSY: () => 'The database is in use: stop the program that has it open (another server?), then start again.',

@@ -3,8 +3,9 @@ import { spawn, spawnSync } from 'node:child_process';
 import { copyFileSync } from 'node:fs';
 import Sqlite from 'better-sqlite3';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { copyOf, migrate } from './apply-migrations.mjs';
+import { migrate } from './apply-migrations.mjs';
 import { all, databaseAfter, expectWhole, query, root, rowsIn } from './databases.fixture.ts';
+import { copyOf } from './safety-copy.mjs';
 
 test('if several processes start at once, one does the work and none fails', async () => {
   const file = await databaseAfter(all.slice(0, -1));

@@ -1,0 +1,2 @@
+/** An error whose message tells the user what to do. */
+export class UserError extends Error {}
