@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import Sqlite from 'better-sqlite3';
 import { openExclusive, readDatabase } from './connections.mjs';
 import { withLockFile } from './lock-file.mjs';
-import { copyOf, makeCopy, removeCopy, restore } from './safety-copy.mjs';
+import { copyOf, isDamaged, makeCopy, removeCopy, restore } from './safety-copy.mjs';
 import { UserError } from './user-error.mjs';
 
 const folder = path.join(path.dirname(fileURLToPath(import.meta.url)), 'migrations');
@@ -73,7 +73,7 @@ async function applyMissing(file, migrations) {
     const { unfinished, missing } = compare(db, migrations);
     if (unfinished) {
       throw new UserError(
-        `An earlier release was stopped within the migration ${unfinished}, and the copy made before it is gone. Put a backup in the place of ${file}.`,
+        `An earlier release was stopped within the migration ${unfinished}, and the copy made before it is gone or damaged. Put a backup in the place of ${file}.`,
       );
     }
     if (db.pragma('page_count', { simple: true }) > 0) await makeCopy(db, copyOf(file));
@@ -124,11 +124,9 @@ function apply(db, { name, sql, checksum }) {
 async function bringUpToDate(file, migrations) {
   const copy = copyOf(file);
   const { unfinished, missing, unknown } = readDatabase(file, (db) => compare(db, migrations));
-  if (unfinished && existsSync(copy)) await restore(copy, file);
+  if (unfinished && existsSync(copy) && !isDamaged(copy, file)) await restore(copy, file);
   // An interrupted start has left a copy. It may be the only whole one, even if no migration is missing.
-  if (existsSync(copy) && readDatabase(file, (db) => db.pragma('quick_check', { simple: true })) !== 'ok') {
-    throw new Sqlite.SqliteError('quick_check found damage', 'SQLITE_CORRUPT');
-  }
+  if (existsSync(copy) && isDamaged(file, copy)) throw new Sqlite.SqliteError('damaged', 'SQLITE_CORRUPT');
   const applied = unfinished || missing.length > 0 ? await applyMissing(file, migrations) : [];
   removeCopy(copy);
   if (unknown.length > 0) {

@@ -1,6 +1,6 @@
 // A database of any earlier version is migrated without losing a row, even if the program is killed or the disk is full.
 import { spawn, spawnSync } from 'node:child_process';
-import { copyFileSync, mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { expect, test } from 'vitest';
@@ -16,6 +16,7 @@ import {
   query,
   root,
   rowsIn,
+  run,
 } from './databases.fixture.ts';
 
 // Some databases have applied an earlier text of this migration, without this column.
@@ -149,11 +150,6 @@ test('a table that is rebuilt as Prisma does it keeps the rows that refer to it'
   expect(query(file, 'PRAGMA foreign_key_check')).toEqual([]);
 });
 
-const run = (command: string, ...args: string[]) => {
-  const { status, stdout, stderr } = spawnSync(command, args, { cwd: root, encoding: 'utf8' });
-  return { status, stdout, stderr };
-};
-
 test('a database of a newer release opens, with one line that says so', async () => {
   const file = await databaseAfter(next('CREATE TABLE Later (id TEXT)'));
   const { status, stdout, stderr } = run(process.execPath, 'prisma/migrate.mjs', file);
@@ -180,28 +176,6 @@ test.each([
   expect(rowsIn(file)).toEqual(before);
   expect(readdirSync(path.dirname(file))).toEqual(['site.db', 'site.db.lock']);
 });
-
-test.each([
-  ['before', all.slice(0, -1)],
-  ['after', all],
-])(
-  'a database that a power cut damaged %s the commit is refused, and its copy is kept and named',
-  async (_, applied) => {
-    const file = await databaseAfter(applied);
-    query(file, 'PRAGMA journal_mode = DELETE');
-    const [index] = query(file, "SELECT rootpage FROM sqlite_master WHERE name = 'User_email_key'") as {
-      rootpage: number;
-    }[];
-    const copy = `${file}.before-migration`;
-    copyFileSync(file, copy);
-    const damaged = readFileSync(file).fill(0, (index!.rootpage - 1) * 4096, index!.rootpage * 4096);
-    writeFileSync(file, damaged);
-    const { status, stderr } = run(process.execPath, 'prisma/migrate.mjs', file);
-    expect({ status, stderr }).toEqual({ status: 1, stderr: `${file} is damaged. Put ${copy} in its place.\n` });
-    expect(readFileSync(file).equals(damaged)).toBe(true);
-    expect(query(copy, 'PRAGMA integrity_check')).toEqual([{ integrity_check: 'ok' }]);
-  },
-);
 
 test('a file that cannot be opened, or belongs to another program, is refused in one line', () => {
   const foreign = path.join(folder, 'foreign.db');

@@ -1,4 +1,5 @@
 // Temporary databases for the tests of migrations, and checks of what they hold.
+import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -27,6 +28,11 @@ export async function databaseAfter(migrations: readonly Migration[]): Promise<s
   query(file, 'PRAGMA journal_mode = WAL');
   return file;
 }
+
+export const run = (command: string, ...args: string[]) => {
+  const { status, stdout, stderr } = spawnSync(command, args, { cwd: root, encoding: 'utf8' });
+  return { status, stdout, stderr };
+};
 
 export function query(file: string, sql: string): unknown[] {
   const db = new Sqlite(file, { timeout: 5_000 });

@@ -1,5 +1,27 @@
 // A lock between processes. Node cannot lock a file, but SQLite can, and the system releases that lock when its holder is killed.
+import { accessSync, constants, existsSync } from 'node:fs';
 import Sqlite from 'better-sqlite3';
+import { UserError } from './user-error.mjs';
+
+/** @type {(file: string) => Sqlite.Database} */
+function acquire(file) {
+  let lock;
+  try {
+    lock = new Sqlite(file, { timeout: 0 });
+    // SQLite silently takes no write lock on a file that it may only read.
+    accessSync(file, constants.W_OK);
+    // With its journal in memory, SQLite writes nothing to the disk.
+    return lock.exec('PRAGMA journal_mode = MEMORY; BEGIN IMMEDIATE');
+  } catch (error) {
+    lock?.close();
+    if (error.code?.startsWith('SQLITE_BUSY')) throw error;
+    throw new UserError(
+      existsSync(file)
+        ? `${file} cannot be locked (${error.code}). It holds no data: delete it, then start again.`
+        : `${file} cannot be created: check that its folder exists and can be written.`,
+    );
+  }
+}
 
 /**
  * Does the work while it holds the lock. Throws SQLITE_BUSY if the lock is taken.
@@ -12,10 +34,8 @@ import Sqlite from 'better-sqlite3';
  * @returns {Promise<T>}
  */
 export async function withLockFile(file, work) {
-  const lock = new Sqlite(file, { timeout: 0 });
+  const lock = acquire(file);
   try {
-    // With its journal in memory, SQLite writes nothing to the disk.
-    lock.exec('PRAGMA journal_mode = MEMORY; BEGIN IMMEDIATE');
     return await work();
   } finally {
     lock.close();

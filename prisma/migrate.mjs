@@ -10,7 +10,8 @@ const reasons = {
   SQLITE_FULL: (file) => `The disk is full: ${file} needs room for a copy of itself while it is brought up to date.`,
   SQLITE_READONLY: (file) => `${file} cannot be written: check the rights of the file and of its folder.`,
   SQLITE_CANTOPEN: (file) => `${file} cannot be opened: check the rights of the file and of its folder.`,
-  SQLITE_NOTADB: (file) => `${file} is not a SQLite database.`,
+  SQLITE_NOTADB: (file) =>
+    existsSync(copyOf(file)) ? reasons.SQLITE_CORRUPT(file) : `${file} is not a SQLite database.`,
   SQLITE_IOERR: (file) =>
     `The disk refuses to read or write ${file}. Is it full, or is there a limit on the size of files?`,
   SQLITE_CORRUPT: (file) =>
