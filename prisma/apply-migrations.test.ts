@@ -14,10 +14,10 @@ import {
   folder,
   namesOf,
   query,
-  root,
   rowsIn,
   run,
 } from './databases.fixture.ts';
+import { root } from './settings.mjs';
 
 // Some databases have applied an earlier text of this migration, without this column.
 const kept = /^ {4}"kept" .*\n/m;

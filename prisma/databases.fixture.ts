@@ -7,8 +7,8 @@ import Sqlite from 'better-sqlite3';
 import { afterAll, expect } from 'vitest';
 import { type Migration, migrate, readMigrations } from './apply-migrations.mjs';
 import { fillTables } from './fill-tables.fixture.ts';
+import { root } from './settings.mjs';
 
-export const root = path.dirname(import.meta.dirname);
 export const folder = mkdtempSync(path.join(os.tmpdir(), 'fencepost-apply-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 

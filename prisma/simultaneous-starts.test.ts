@@ -1,11 +1,12 @@
 // Processes that migrate one database at the same time do not disturb each other.
-import { spawn, spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { copyFileSync } from 'node:fs';
 import Sqlite from 'better-sqlite3';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { migrate } from './apply-migrations.mjs';
-import { all, databaseAfter, expectWhole, query, root, rowsIn } from './databases.fixture.ts';
+import { all, databaseAfter, expectWhole, query, rowsIn, run } from './databases.fixture.ts';
 import { copyOf } from './safety-copy.mjs';
+import { root } from './settings.mjs';
 
 test('if several processes start at once, one does the work and none fails', async () => {
   const file = await databaseAfter(all.slice(0, -1));
@@ -26,8 +27,7 @@ test('if several processes start at once, one does the work and none fails', asy
 /** Returns the errors of a process that gives up instead of waiting, because its clock gains a minute at every reading. */
 function startWithoutWaiting(file: string): string {
   const fastClock = 'data:text/javascript,let now = Date.now(); Date.now = () => (now += 60_000);';
-  const args = ['--import', fastClock, 'prisma/migrate.mjs', file];
-  return spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' }).stderr;
+  return run(process.execPath, '--import', fastClock, 'prisma/migrate.mjs', file).stderr;
 }
 
 /**
