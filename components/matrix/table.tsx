@@ -320,7 +320,7 @@ function Cell({ cell, line, label }: { cell: Drawn; line: number; label: string 
           <span className="font-medium whitespace-nowrap group-hover:underline">
             <span aria-hidden="true">{signOf(mark).sign} </span>
             {signOf(mark).word}
-          </span>
+          </span>{' '}
           <span className="block text-xs text-muted tabular-nums">{detailOf(mark, across)}</span>
         </a>
       )}

@@ -38,17 +38,18 @@ export function LaneNames({ picture, fold }: { picture: Picture; fold?: (() => v
 }
 
 function FoldButton({ lane, quorum, fold }: { lane: Lane; quorum: NonNullable<Picture['quorum']>; fold: () => void }) {
-  const { nodes, name, folded } = quorum;
+  const { nodes, folded } = quorum;
+  const caption = folded ? `${nodes.length} nodes` : 'fold';
   return (
     <button
       type="button"
       aria-expanded={!folded}
-      aria-label={`${name}: a lane for each of the ${nodes.length} nodes`}
+      aria-label={`${lane.id} ${caption}: a lane for each of the ${nodes.length} nodes`}
       onClick={fold}
       className="absolute left-0 flex w-14 -translate-y-1/2 flex-col items-start justify-center rounded-[3px] text-left leading-tight hover:bg-raised sm:w-19"
       style={{ top: lane.y, height: Math.max(44, lane.bottom - lane.top - 4) }}
     >
-      <span className="font-medium text-muted">{lane.id}</span>
+      <span className="font-medium text-muted">{lane.id}</span>{' '}
       <span className="mt-0.5 inline-flex items-center gap-1 text-xs whitespace-nowrap text-accent">
         <svg width="8" height="8" viewBox="0 0 8 8" aria-hidden="true">
           <path
@@ -58,7 +59,7 @@ function FoldButton({ lane, quorum, fold }: { lane: Lane; quorum: NonNullable<Pi
             strokeWidth={1.5}
           />
         </svg>
-        {folded ? `${nodes.length} nodes` : 'fold'}
+        {caption}
       </span>
     </button>
   );
