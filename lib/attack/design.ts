@@ -1,0 +1,83 @@
+// The part of an answer that the engine can attack. Plain JSON; the ids are permanent, because attempts store them.
+
+export const lockNames = {
+  none: 'no lock',
+  mutex: 'mutex in each process',
+  lease: 'lock with a lease',
+  redis: 'Redis lock',
+  redlock: 'Redlock',
+  zookeeper: 'ZooKeeper lock',
+  etcd: 'etcd lock',
+  consul: 'Consul lock',
+  dynamodb: 'DynamoDB lock',
+  'kubernetes-lease': 'Kubernetes Lease',
+  'raft-log': 'lease in a Raft log',
+  'lease-row': 'lease in a row',
+  'lock-file': 'lock file',
+  sql: 'row lock',
+  'open-transaction': 'row lock held throughout',
+  advisory: 'advisory lock',
+  serializable: 'serializable transaction',
+  spanner: 'Spanner transaction',
+  queue: 'queue with one consumer',
+} as const;
+export type Lock = keyof typeof lockNames;
+export const locks = Object.keys(lockNames) as readonly Lock[];
+
+export const checkNames = {
+  none: 'no check',
+  client: 'check in the client only',
+  token: 'fencing token',
+  conditional: 'conditional write',
+  unique: 'unique key',
+  'idempotency-key': 'idempotency key',
+  atomic: 'atomic counter',
+  owner: 'owner check on release',
+} as const;
+export type Check = keyof typeof checkNames;
+export const checks = Object.keys(checkNames) as readonly Check[];
+
+export type Design = {
+  readonly lock: Lock;
+  /** Null if the learner gave no length. */
+  readonly leaseSeconds: number | 'forever' | null;
+  readonly renews: boolean;
+  readonly check: Check;
+  /** The learner's words that the design was heard in, if a phrase named it. */
+  readonly said: string | null;
+};
+
+export const emptyDesign: Design = { lock: 'none', leaseSeconds: null, renews: false, check: 'none', said: null };
+
+export const shortestLeaseSeconds = 0.05;
+export const longestLeaseSeconds = 86_400;
+export const longestQuote = 200;
+
+export function isTransaction(lock: Lock): boolean {
+  return ['sql', 'open-transaction', 'advisory', 'serializable', 'spanner'].includes(lock);
+}
+
+export function isLeased(lock: Lock): boolean {
+  return !isTransaction(lock) && !['none', 'mutex', 'queue'].includes(lock);
+}
+
+export function withinLeaseLimits(seconds: number): number {
+  return Math.min(longestLeaseSeconds, Math.max(shortestLeaseSeconds, seconds));
+}
+
+/** 40 → "40 s", 600 → "10 min". */
+export function shortDuration(seconds: number): string {
+  if (seconds < 1) return `${Math.round(seconds * 1000)} ms`;
+  if (seconds % 3600 === 0) return `${seconds / 3600} h`;
+  return seconds % 60 === 0 ? `${seconds / 60} min` : `${seconds} s`;
+}
+
+export function leaseName(lease: number | 'forever'): string {
+  return lease === 'forever' ? 'no expiry' : shortDuration(lease);
+}
+
+/** "Redis lock, 30 s, no check". */
+export function describeDesign({ lock, leaseSeconds, renews, check }: Design): string {
+  const lease = isLeased(lock) ? [leaseSeconds !== null && leaseName(leaseSeconds), renews && 'renewed'] : [];
+  return [lockNames[lock], ...lease, checkNames[check]].filter(Boolean).join(', ');
+}

@@ -1,0 +1,46 @@
+// The result of an attack. Plain JSON, so a page can show it without the engine.
+import type { Choices, PropertyId } from '#lib/lock/index.ts';
+import type { Design } from './design.ts';
+
+/** Places are shares of the width, from 0 to 1. `client` is an index into `Sketch.clients`. */
+export type Bar = { readonly client: number; readonly from: number; readonly to: number; readonly label: string };
+export type Arrow = { readonly client: number; readonly at: number; readonly label: string; readonly isRead: boolean };
+
+/** The few moments of a run that explain it, in their order and not to scale. */
+export type Sketch = {
+  readonly resource: string;
+  readonly clients: readonly string[];
+  readonly holds: readonly (Bar & { readonly expired: boolean })[];
+  readonly spells: readonly (Bar & { readonly kind: 'frozen' | 'down' | 'busy' })[];
+  readonly arrows: readonly Arrow[];
+  /** Where the fault strikes. `client` is null for the lock server. */
+  readonly here: { readonly client: number | null; readonly at: number } | null;
+  /** The move that breaks the guarantee. */
+  readonly last: Arrow;
+  /** The run in words, without its ending. */
+  readonly text: string;
+};
+
+/** `words` can be added to the answer; `design` is the design with them. */
+export type Fix = { readonly words: string; readonly design: Design };
+
+export type Broken = {
+  readonly kind: 'broken';
+  /** "Your server freezes here for 40 seconds and wakes up. What stops its write?" */
+  readonly question: string;
+  readonly happened: string;
+  readonly fix: Fix;
+  readonly sketch: Sketch;
+  readonly run: { readonly choices: Choices; readonly property: PropertyId; readonly script: readonly string[] };
+};
+
+export type AttackResult = (
+  | Broken
+  /** `bounds` follows "Nothing broke: " and has no full stop. */
+  | { readonly kind: 'holds'; readonly bounds: string }
+  | { readonly kind: 'unknown'; readonly why: string }
+) & {
+  readonly guarantee: string;
+  /** What the model assumes, replaces or leaves out. */
+  readonly notes: readonly string[];
+};
