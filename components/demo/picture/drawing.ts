@@ -3,7 +3,7 @@
 
 import type { Arrow } from './arrows.ts';
 import type { BeliefBar, CutBar, LeaseBar, PauseBar } from './bars.ts';
-import { ink, shapeOf, soft } from './hues.ts';
+import { hatchOf, ink, shapeOf, soft } from './hues.ts';
 import { BAR } from './lanes.ts';
 import type { Picture } from './layout.ts';
 import { type AccessMark, type Badge, type Band, DISC } from './marks.ts';
@@ -22,15 +22,7 @@ const FAR = 20_000;
 export function drawingOf(picture: Picture, hatch: string, far = FAR): readonly El[] {
   const lanes = picture.lanes.filter(({ kind }) => kind !== 'client');
   return [
-    el(
-      'defs',
-      {},
-      el(
-        'pattern',
-        { id: hatch, width: 6, height: 6, patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)' },
-        el('path', { d: 'M1 0V6', stroke: MUTED, strokeWidth: 1.25 }),
-      ),
-    ),
+    hatchOf(hatch),
     ...picture.rails.map(({ y }) => el('rect', { x: 0, y: y - 9, width: far, height: 18, fill: 'var(--raised)' })),
     ...lanes
       .filter(({ nodes }) => nodes.length === 1)

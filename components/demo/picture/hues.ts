@@ -36,3 +36,9 @@ export function shapeOf({ hue, x, y, r, hollow = false }: ShapeAt): El {
       return el('circle', { cx: x, cy: y, r, ...look });
   }
 }
+
+/** Defines the hatching of a paused client. `id` must be unique on the page. */
+export function hatchOf(id: string): El {
+  const tile = { id, width: 6, height: 6, patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)' };
+  return el('defs', {}, el('pattern', tile, el('path', { d: 'M1 0V6', stroke: 'var(--muted)', strokeWidth: 1.25 })));
+}

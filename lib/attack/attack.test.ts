@@ -1,0 +1,96 @@
+import fc from 'fast-check';
+import { assert, expect, test } from 'vitest';
+import { hearDesign, targetOf, targets } from '#content/attacks.ts';
+import { attacked } from './attack.fixture.ts';
+import { attack } from './attack.ts';
+import { checks, type Design, emptyDesign, isLeased, locks } from './design.ts';
+import type { Broken } from './result.ts';
+
+function broken(question: string, design: Partial<Design>): Broken {
+  const result = attacked(question, design);
+  assert(result.kind === 'broken');
+  return result;
+}
+
+test.each([
+  [30, '40 seconds', '40 s'],
+  [600, '14 minutes', '14 min'],
+  [0.3, '400 milliseconds', '400 ms'],
+])('a lease of %s s meets a freeze of %s', (leaseSeconds, spoken, short) => {
+  const { question, sketch } = broken('booking', { lock: 'redis', leaseSeconds });
+  expect(question).toBe(`Your server freezes here for ${spoken} and wakes up. What stops its sale?`);
+  expect(sketch.text).toContain(`A is frozen ${short}.`);
+  expect(sketch.text).toMatch(/A’s lock expires. B gets the lock. B reads. B sells. A runs again. A sells.$/);
+});
+
+test.each(locks.filter(isLeased))('neither renewal nor a look at the lock saves a paused holder of %s', (lock) => {
+  expect(broken('leader', { lock, leaseSeconds: 15, renews: true, check: 'client' }).happened).toContain(
+    'A froze after its check',
+  );
+});
+
+test.each<[string, Partial<Design>, string]>([
+  ['booking', { lock: 'mutex' }, 'sold twice'],
+  ['booking', { lock: 'open-transaction', check: 'unique' }, 'waits for 10 minutes'],
+  ['leader', { lock: 'redis', check: 'token' }, 'the same token'],
+  ['payments', { lock: 'zookeeper' }, 'The retry looked like a new charge'],
+  ['cron', { lock: 'redis', leaseSeconds: 60 }, 'Nothing told B'],
+  ['rate-limit', { lock: 'redis', leaseSeconds: 5 }, 'lease of 5 seconds'],
+  ['cache-stampede', { lock: 'redis', leaseSeconds: 'forever' }, 'waits forever'],
+  ['redis-lock', { lock: 'redis' }, 'A deleted B’s lock'],
+])('%s with %j breaks: %s', (question, design, words) => {
+  expect(broken(question, design).happened).toContain(words);
+});
+
+test('a token is useless where the resource cannot check it', () => {
+  expect(attacked('leader', { lock: 'etcd', check: 'token' })).toMatchObject({
+    kind: 'holds',
+    bounds: '2 clients at once, 1 pause of 40 s, 1 crash',
+  });
+  const result = attacked('payments', { lock: 'etcd', check: 'token' });
+  expect(result.kind).toBe('broken');
+  expect(result.notes[0]).toContain('the provider does not check one');
+});
+
+test('a search that reaches its limit does not count as holding', () => {
+  const searches = attack(targetOf('cache-stampede'), emptyDesign);
+  searches.next();
+  const { value } = searches.next({
+    kind: 'unknown',
+    stoppedBy: 'states',
+    timing: 'corners',
+    states: 1,
+    depth: 1,
+    queued: 1,
+    faults: 0,
+  });
+  expect(value).toMatchObject({ kind: 'unknown' });
+});
+
+const designs: fc.Arbitrary<Design> = fc.record({
+  lock: fc.constantFrom(...locks),
+  leaseSeconds: fc.constantFrom(null, 'forever' as const, 0.05, 7, 86_400),
+  renews: fc.boolean(),
+  check: fc.constantFrom(...checks),
+  said: fc.constant(null),
+});
+
+test.each(Object.keys(targets))('in %s, any design holds after at most three fixes, chosen or said', (question) => {
+  const mends = fc.property(designs, fc.boolean(), (first, isSaid) => {
+    let design = first;
+    let result = attacked(question, design);
+    for (let round = 0; round < 3 && result.kind === 'broken'; round += 1) {
+      const { fix, sketch } = result;
+      expect(result.question.includes(' here')).toBe(sketch.here !== null);
+      expect(
+        [...sketch.holds, ...sketch.spells].filter(
+          ({ from, to, client }) => !(client >= 0 && from >= 0 && from <= to && to <= 1),
+        ),
+      ).toEqual([]);
+      design = isSaid ? hearDesign(question, fix.words, { points: [], mistakes: [] }, design) : fix.design;
+      result = attacked(question, design);
+    }
+    expect(result.kind).toBe('holds');
+  });
+  fc.assert(mends, { seed: 15, numRuns: 6, examples: [[emptyDesign, true]] });
+});

@@ -1,0 +1,59 @@
+// Attacks a design with one search after another, until one breaks it. The caller runs the searches, so a page can use a worker.
+import {
+  chronicle,
+  compile,
+  experiment,
+  type PropertyId,
+  replay,
+  type Scenario,
+  type Verdict,
+} from '#lib/lock/index.ts';
+import type { Design } from './design.ts';
+import { fixFor } from './fix.ts';
+import { type Model, modelOf } from './model.ts';
+import type { AttackResult, Broken } from './result.ts';
+import { sketchOf } from './sketch.ts';
+import type { Target, ThreatId } from './target.ts';
+import { threats } from './threats.ts';
+import { type Finding, happenedIn, questionAbout } from './wording.ts';
+
+type Search = { readonly scenario: Scenario; readonly property: PropertyId };
+
+export function* attack(target: Target, design: Design): Generator<Search, AttackResult, Verdict> {
+  const model = modelOf(target, design);
+  const about = { guarantee: target.guarantee, notes: model.notes };
+  const bounds: string[] = [];
+  let why: string | null = null;
+  for (const threat of target.threats) {
+    const trial = threats[threat](model);
+    if (!trial) continue;
+    const { choices, property = target.property, bound } = trial;
+    const made = experiment(choices, property);
+    if (made.kind === 'refused') {
+      why = `The engine cannot model this design with ${bound}.`;
+      continue;
+    }
+    const verdict = yield { scenario: made.scenario, property };
+    if (verdict.kind === 'violated') {
+      return { ...about, ...explain(model, threat, made.scenario, { choices, property, script: verdict.script }) };
+    }
+    if (verdict.kind === 'unknown') why = `The search with ${bound} reached its limit before it found anything.`;
+    bounds.push(bound);
+  }
+  if (why) return { ...about, kind: 'unknown', why };
+  const notes = [...model.notes, `Each fault is tried alone. Not tested: ${target.leavesOut}.`];
+  return { ...about, notes, kind: 'holds', bounds: bounds.join(', ') };
+}
+
+function explain(model: Model, threat: ThreatId, scenario: Scenario, run: Broken['run']): Broken {
+  const story = chronicle(replay(compile(scenario), run.script), scenario);
+  const finding: Finding = { ...run, target: model.target, threat, story };
+  return {
+    kind: 'broken',
+    question: questionAbout(finding),
+    happened: happenedIn(finding),
+    fix: fixFor(model, threat),
+    sketch: sketchOf(finding, Object.keys(scenario.clients)),
+    run,
+  };
+}

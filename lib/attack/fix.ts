@@ -1,0 +1,25 @@
+// What "Show me" offers for a broken design.
+import type { Model } from './model.ts';
+import type { Fix } from './result.ts';
+import type { Remedy, ThreatId } from './target.ts';
+
+/** The other threats are met by the remedy of the question. */
+const REMEDIES: { readonly [threat in ThreatId]?: Remedy } = {
+  crash: {
+    words: 'The lock expires after 30 seconds, and the holder renews it while it works.',
+    change: { leaseSeconds: 30, renews: true },
+  },
+  'late-release': {
+    words: 'I release with one script that deletes the key only if it still holds my random value.',
+    change: { check: 'owner' },
+  },
+  'long-hold': {
+    words: 'I drop the lock. A conditional update records the hold and commits before the customer pays.',
+    change: { lock: 'none', check: 'conditional' },
+  },
+};
+
+export function fixFor({ design, target }: Model, threat: ThreatId): Fix {
+  const { words, change } = REMEDIES[threat] ?? target.remedy;
+  return { words, design: { ...design, ...change, said: null } };
+}

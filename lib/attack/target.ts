@@ -1,0 +1,49 @@
+// What one question gives to an attack: its words, what must hold, what can go wrong, and what its rubric says about a design.
+import type { Check, Design, Lock } from './design.ts';
+
+/** See threats.ts. */
+export type ThreatId =
+  | 'race'
+  | 'overrun'
+  | 'long-hold'
+  | 'slow-clock'
+  | 'pause'
+  | 'late-release'
+  | 'crash'
+  | 'blocking-crash'
+  | 'restart'
+  | 'lost-reply'
+  | 'failover';
+
+export type Remedy = { readonly words: string; readonly change: Partial<Design> };
+
+export type Target = {
+  /** "server", "seat 14A", "the seats table". */
+  readonly actor: string;
+  readonly resource: string;
+  readonly store: string;
+  /** The write as a verb ("sells") and as a noun ("sale"). */
+  readonly writes: string;
+  readonly write: string;
+  readonly guarantee: string;
+  readonly property: 'no-double-effect' | 'no-lost-update';
+  /** What it costs when the property breaks. */
+  readonly harm: string;
+  /** In the order in which they are tried. */
+  readonly threats: readonly ThreatId[];
+  /** The checks that can protect the resource, the most fitting first. */
+  readonly accepts: readonly Check[];
+  /** Is the resource in the database, where a transaction covers it? */
+  readonly transactional?: true;
+  /** The lock of an answer that relies on one without naming it. */
+  readonly usualLock?: Lock;
+  /** How long the work can take, if it is long. */
+  readonly workSeconds?: number;
+  readonly remedy: Remedy;
+  /** The parts of the problem that the engine cannot model. */
+  readonly leavesOut: string;
+  /** What points and mistakes of the rubric say about the design, by id. */
+  readonly means: Readonly<Record<string, Partial<Design>>>;
+  /** The checks that each mistake makes useless. */
+  readonly cancels: Readonly<Record<string, readonly Check[]>>;
+};

@@ -1,0 +1,108 @@
+// What can go wrong, each as one small search. Both clients run the same program, so faults strike only A.
+import { type Choices, FOREVER, type Ms, type PropertyId } from '#lib/lock/index.ts';
+import { isLeased, shortDuration } from './design.ts';
+import type { Model } from './model.ts';
+import type { ThreatId } from './target.ts';
+
+export type Trial = {
+  readonly choices: Choices;
+  /** Left out: the property of the question. */
+  readonly property?: PropertyId;
+  /** "1 crash". */
+  readonly bound: string;
+};
+
+const CLOCK_LAG: Ms = 5000;
+const CRASH = { kind: 'crash', atMost: 1, target: 'A' } as const;
+
+const length = (ms: Ms): string => shortDuration(ms / 1000);
+const sharesLock = ({ locked }: Model): boolean => !['none', 'mutex', 'queue'].includes(locked.lock);
+
+/** About a third longer than the lease, as a round number. */
+function beyond(lease: Ms): Ms {
+  const unit = [3_600_000, 60_000, 1000].find((size) => lease >= 3 * size) ?? (lease >= 1000 ? 100 : 10);
+  return Math.ceil((4 * lease) / 3 / unit) * unit;
+}
+
+function withPause(choices: Choices, lease: Ms): Trial {
+  const lasts = beyond(lease);
+  return {
+    choices: { ...choices, faults: [{ kind: 'pause', atMost: 1, target: 'A', lasts }] },
+    bound: `1 pause of ${length(lasts)}`,
+  };
+}
+
+function withCrash({ locked }: Model, within: Ms): Trial {
+  // The lock server stays up, so every request is answered.
+  const options = { ...locked.options, timeout: FOREVER };
+  return { choices: { ...locked, options, within, faults: [CRASH] }, property: 'nobody-stuck', bound: '1 crash' };
+}
+
+/** One client that sends its request again. It looks before it acts only if the design says so. */
+function retrying({ checked, check }: Model): Choices {
+  const lock = check === 'idempotency-key' ? 'idempotency-key' : checked.lock;
+  return { ...checked, lock, clients: 1, task: check === 'client' ? 'book' : 'add' };
+}
+
+/** Null where a threat does not apply to the design. */
+export const threats: Readonly<Record<ThreatId, (model: Model) => Trial | null>> = {
+  race: ({ checked }) => ({ choices: checked, bound: `${checked.clients} clients at once` }),
+
+  overrun({ checked, lease, design, target }) {
+    const hold = beyond(lease);
+    const isTimed = isLeased(design.lock) && typeof design.leaseSeconds === 'number';
+    if (!isTimed || hold > 1000 * (target.workSeconds ?? 0)) return null;
+    return { choices: { ...checked, hold }, bound: `work of ${length(hold)}` };
+  },
+
+  'long-hold'({ locked, design, target, lease }) {
+    if (design.lock !== 'open-transaction' || !target.workSeconds) return null;
+    const hold = 1000 * target.workSeconds;
+    return { choices: { ...locked, hold, within: lease }, property: 'nobody-stuck', bound: `work of ${length(hold)}` };
+  },
+
+  'slow-clock'({ checked, check }) {
+    // An elected leader keeps its role after the job, so a late instance does not start.
+    if (['etcd', 'zookeeper', 'consul', 'kubernetes-lease'].includes(checked.lock)) return null;
+    const task = check === 'none' ? 'add' : 'book';
+    return { choices: { ...checked, task, stagger: CLOCK_LAG }, bound: `1 clock ${length(CLOCK_LAG)} behind` };
+  },
+
+  pause: ({ checked, lease }) => withPause(checked, lease),
+
+  'late-release'(model) {
+    const { locked, lease, check } = model;
+    if (!sharesLock(model)) return null;
+    const release = check !== 'owner' && locked.lock === 'redis' ? 'blind' : 'safe';
+    // B must still be working when A wakes up.
+    const hold = Math.floor(0.7 * lease);
+    return { ...withPause({ ...locked, release, hold, task: 'add' }, lease), property: 'only-owner-releases' };
+  },
+
+  // Some services notice a dead holder only after two leases, and the next client asks later still.
+  crash: (model) => (sharesLock(model) ? withCrash(model, 4 * model.lease) : null),
+
+  'blocking-crash': (model) => (sharesLock(model) ? withCrash(model, Math.floor(model.lease / 2)) : null),
+
+  restart: (model) => ({
+    choices: { ...retrying(model), faults: [CRASH, { kind: 'restart', atMost: 1 }] },
+    bound: '1 crash with a retry',
+  }),
+
+  'lost-reply'(model) {
+    // Only this backend repeats an unanswered write. The others lose their reply in `restart`.
+    if (model.check !== 'idempotency-key') return null;
+    const loss = { kind: 'loss', atMost: 1, oneWay: 'in', losesWrites: true } as const;
+    return { choices: { ...retrying(model), faults: [loss] }, bound: '1 lost reply' };
+  },
+
+  failover({ checked, design, lease }) {
+    if (design.lock !== 'redis' || checked.lock !== 'redis') return null;
+    const options = { ...checked.options, replication: [5, 5] } as const;
+    const faults = [{ kind: 'failover', atMost: 1 }] as const;
+    return {
+      choices: { ...checked, lock: 'redis-replica', hold: Math.floor(lease / 4), options, faults },
+      bound: '1 failover',
+    };
+  },
+};
