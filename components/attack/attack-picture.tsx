@@ -67,7 +67,7 @@ function Lanes({ sketch, revealed }: { sketch: Sketch; revealed: boolean }) {
         <line key={y} x2="100%" y1={y} y2={y} stroke="var(--line)" />
       ))}
       {holds.map((hold) => (
-        <Hold key={hold.from} hold={hold} name={clients[hold.client] ?? ''} />
+        <Hold key={hold.from} hold={hold} name={clients[hold.client] ?? ''} end={last.at} />
       ))}
       {[...arrows, last].map((arrow) => (
         <Access key={arrow.at} arrow={arrow} />
@@ -91,7 +91,7 @@ function Lanes({ sketch, revealed }: { sketch: Sketch; revealed: boolean }) {
 }
 
 /** A lease that expires drains along its bar. A narrow bar has room only for its holder's name. */
-function Hold({ hold, name }: { hold: Sketch['holds'][number]; name: string }) {
+function Hold({ hold, name, end }: { hold: Sketch['holds'][number]; name: string; end: number }) {
   const box = boxOf(hold, TOP);
   return (
     <g>
@@ -102,7 +102,7 @@ function Hold({ hold, name }: { hold: Sketch['holds'][number]; name: string }) {
         </svg>
       )}
       <text x={box.x} dx={6} y={TOP + 4.5} fontSize={13} fontWeight={500} fill="var(--ink)">
-        {hold.to - hold.from < 0.22 ? name : hold.label}
+        {Math.min(hold.to, end) - hold.from < 0.24 ? name : hold.label}
       </text>
     </g>
   );

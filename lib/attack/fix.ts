@@ -6,7 +6,7 @@ import type { Remedy, ThreatId } from './target.ts';
 /** The other threats are met by the remedy of the question. */
 const REMEDIES: { readonly [threat in ThreatId]?: Remedy } = {
   crash: {
-    words: 'The lock expires after 30 seconds, and the holder renews it while it works.',
+    words: 'The step that takes the lock also sets a TTL of 30 seconds. The holder renews it while it works.',
     change: { leaseSeconds: 30, renews: true },
   },
   'late-release': {

@@ -41,7 +41,8 @@ function namedIn<Id>(text: string, phrases: readonly (readonly [Id, RegExp])[]):
 
 function hearCheck({ target, text, meant, before }: Answer, cancelled: readonly Check[]): Named<Check> {
   const implied = [...meant, before].flatMap(({ check }): Named<Check>[] => (check ? [{ id: check }] : []));
-  const candidates = [...namedIn(text, checkPhrases), ...implied].filter(({ id }) => !cancelled.includes(id));
+  const named = namedIn(text, checkPhrases).filter(({ id }) => !target.ambiguous?.includes(id));
+  const candidates = [...named, ...implied].filter(({ id }) => !cancelled.includes(id));
   const [effective] = target.accepts.flatMap((check) => candidates.filter(({ id }) => id === check));
   return effective ?? candidates[0] ?? { id: 'none' };
 }
@@ -52,7 +53,9 @@ function hearLock({ target, text, meant, before }: Answer, check: Check): Named<
   if (before.lock !== 'none' && dropped && !namedIn(text, lockPhrases).some(isKept)) return { id: 'none' };
   const named = namedIn(text, lockPhrases).filter(isKept);
   const implied = meant.find(({ lock }) => lock && lock !== 'lease')?.lock;
-  if (implied) return { id: implied, mention: named.find(({ id }) => id === implied)?.mention };
+  // A lock that is held for too long is a transaction only if the answer names no lease.
+  const isLongLease = implied === 'open-transaction' && named.some(({ id }) => isLeased(id));
+  if (implied && !isLongLease) return { id: implied, mention: named.find(({ id }) => id === implied)?.mention };
   const chosen = named.find(({ id }) => id !== before.lock) ?? named[0];
   if (chosen) return chosen;
   if (before.lock !== 'none') return { id: before.lock };
@@ -65,12 +68,13 @@ function hearLock({ target, text, meant, before }: Answer, check: Check): Named<
 function hearTiming({ text, meant, before }: Answer): Pick<Design, 'leaseSeconds' | 'renews'> {
   const implied = meant.find((part) => 'leaseSeconds' in part)?.leaseSeconds;
   const lease = hearLease(text, before.leaseSeconds);
+  const heard = lease === 'forever' && implied !== undefined ? null : lease;
   const renewals = mentions(text, renewal);
   const renews = renewals.length > 0 ? renewals.some(({ rejected }) => !rejected) : before.renews;
-  // A length in a mended answer settles a missing expiry, even if the old words are still there.
-  const isMended = before.leaseSeconds !== null && typeof lease === 'number';
+  // A mended answer that states the expiry has one, even if the old words are still there.
+  const isMended = before.lock !== 'none' && meant.some(({ leaseSeconds }) => leaseSeconds === null);
   return {
-    leaseSeconds: implied === 'forever' && !isMended ? implied : lease === 'forever' && implied === null ? null : lease,
+    leaseSeconds: implied === 'forever' && !isMended ? implied : heard,
     renews: meant.find((part) => 'renews' in part)?.renews ?? renews,
   };
 }

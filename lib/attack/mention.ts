@@ -9,9 +9,9 @@ const SENTENCE_END = /[.!?]\s|\n/;
 const DENIED =
   /(?:\b(?:no|not|never|without|nor|neither|cannot|dont|wont|wouldnt|cant|instead of|rather than|unlike|avoid|skip|drop|remove|replace|forget|ditch|rid of)|n't) (?:(?!(?:i|i'd|we|just|only|add|lock|it|with)\b)\S+ ){0,4}$/;
 const QUOTED =
-  /\b(?:tempt\w+|naive\w*|people|some say|some would|colleague|used to|classic mistake|common (?:answer|mistake)|you might|you could|first instinct)\b(?:\S* ){1,12}$/;
+  /\b(?:tempt\w+|naive\w*|people|some say|some would|colleague|used to|classic mistake|common (?:answer|mistake)|you might|you could|first instinct|reflex|i've seen)\b(?:\S* ){1,12}$/;
 const DISMISSED =
-  /^\S*(?: \S+){0,4}? (?:overkill|unnecessary|pointless|useless|(?:is|be) (?:the )?(?:wrong|too \w+)|buys? (?:us |you )?(?:little|nothing)|(?:adds?|does) (?:only|nothing)|(?:only|just) adds?|(?:\w+n'?t|not|cannot) (?:help|work|needed|necessary|required|worth|fix|solve))\b/;
+  /^\S*(?: \S+){0,4}? (?:overkill|unsafe|unnecessary|pointless|useless|(?:is|be) (?:the )?(?:wrong|too \w+)|buys? (?:us |you )?(?:little|nothing)|(?:adds?|does|changes?) (?:only|nothing)|(?:only|just) adds?|(?:\w+n'?t|not|cannot) (?:help|work|needed|necessary|required|worth|fix|solve|safe))\b/;
 
 /** Lower case with plain apostrophes, and as long as the text, so that places stay valid. */
 export function plain(text: string): string {

@@ -56,6 +56,9 @@ export function modelOf(target: Target, design: Design): Model {
   const checked = withCheck(target, locked, check);
   const notes = [
     useless,
+    design.lock === 'redis' &&
+      locked.ttl >= FOREVER &&
+      'An expiry that is set in a second step counts as none, because a crash can come first.',
     lock === 'redlock' && 'Redlock runs on three servers here.',
     lock !== design.lock && `The engine’s ${lockNames[lock]} stands in for your ${lockNames[design.lock]}.`,
     isLeased(lock) && stated === null && locked.ttl < FOREVER && `Assumes a lease of ${USUAL_LEASE_SECONDS} s.`,

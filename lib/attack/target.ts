@@ -33,6 +33,8 @@ export type Target = {
   readonly threats: readonly ThreatId[];
   /** The checks that can protect the resource, the most fitting first. */
   readonly accepts: readonly Check[];
+  /** Checks that answers also use for something else here, so their name alone does not count. */
+  readonly ambiguous?: readonly Check[];
   /** Is the resource in the database, where a transaction covers it? */
   readonly transactional?: true;
   /** The lock of an answer that relies on one without naming it. */
