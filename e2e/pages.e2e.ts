@@ -12,6 +12,7 @@ import { test as inSharedPage } from './shared-page.ts';
 const routes = [
   ...['/', '/lessons', '/demos', '/review', '/practice', '/sources', '/sign-in', '/sign-up', '/wizard', '/decisions'],
   ...['/practice/booking', '/practice/booking/model', '/decisions/we-fence-our-own-writes', '/no-such-page'],
+  '/practice/booking/build',
   ...['/plan', '/demos/experiment'],
   ...allLessons().map(({ slug }) => `/lessons/${slug}`),
   '/use-cases',

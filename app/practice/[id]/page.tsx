@@ -1,18 +1,14 @@
 // One question: the prompt, the form with its paragraph, and the learner's earlier attempts, but not the model answer.
-import { randomUUID } from 'node:crypto';
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';
 import { clock } from '#components/practice/clock.ts';
-import { Editor } from '#components/practice/editor.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { allLessons } from '#lib/node/content/lessons.ts';
-import { publicPart, questionById } from '#lib/node/content/questions.ts';
+import { questionById } from '#lib/node/content/questions.ts';
 import { attemptsAt } from '#lib/node/server/attempts.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
-import { isEmpty, parseBlanks } from '#lib/practice/blanks-url.ts';
 import type { Query } from '../../query.ts';
-import { postAttempt, saveAttempt } from '../actions.ts';
+import { TemplateForm } from './template-form.tsx';
 
 type Props = {
   params: Promise<{ id: string }>;
@@ -27,7 +23,6 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 export default async function QuestionPage({ params, searchParams }: Props) {
   const question = questionById((await params).id);
   if (!question) notFound();
-  const given = parseBlanks(await searchParams);
   const who = await viewer();
   const attempts = who ? await attemptsAt(who.id, question.id) : [];
   return (
@@ -43,17 +38,7 @@ export default async function QuestionPage({ params, searchParams }: Props) {
       <blockquote className="mb-10 max-w-[46rem] border-l-2 border-ink pl-5 font-serif text-xl leading-normal">
         <p>{question.prompt}</p>
       </blockquote>
-      <Editor
-        // Another address means other values, so React must mount the form again.
-        key={JSON.stringify(given)}
-        question={publicPart(question)}
-        fromAddress={{ ...given, useCase: given.useCase || question.useCase }}
-        isFromAddress={!isEmpty(given)}
-        serverId={randomUUID()}
-        titles={Object.fromEntries(allLessons().map(({ slug, title }) => [slug, title]))}
-        save={saveAttempt}
-        post={postAttempt}
-      />
+      <TemplateForm question={question} query={await searchParams} />
       {attempts.length > 0 && (
         <section aria-labelledby="attempts" className="mt-14 max-w-[46rem]">
           <h2 id="attempts" className="mb-2 text-lg font-[600]">

@@ -1,0 +1,25 @@
+// The template's form for one question, filled from the address.
+import { randomUUID } from 'node:crypto';
+import { Editor } from '#components/practice/editor.tsx';
+import { allLessons } from '#lib/node/content/lessons.ts';
+import { publicPart, type Question } from '#lib/node/content/questions.ts';
+import { isEmpty, parseBlanks } from '#lib/practice/blanks-url.ts';
+import type { Query } from '../../query.ts';
+import { postAttempt, saveAttempt } from '../actions.ts';
+
+export function TemplateForm({ question, query }: { question: Question; query: Query }) {
+  const given = parseBlanks(query);
+  return (
+    <Editor
+      // Another address means other values, so React must mount the form again.
+      key={JSON.stringify(given)}
+      question={publicPart(question)}
+      fromAddress={{ ...given, useCase: given.useCase || question.useCase }}
+      isFromAddress={!isEmpty(given)}
+      serverId={randomUUID()}
+      titles={Object.fromEntries(allLessons().map(({ slug, title }) => [slug, title]))}
+      save={saveAttempt}
+      post={postAttempt}
+    />
+  );
+}
