@@ -26,6 +26,7 @@ const zones: readonly { readonly zone: string; readonly may: readonly string[] }
   { zone: 'lib/study', may: [] },
   { zone: 'lib/wizard', may: [] },
   { zone: 'lib/practice', may: [] },
+  { zone: 'lib/grader', may: ['lib/practice'] },
   { zone: 'lib/attack', may: ['lib/lock', 'lib/practice'] },
   { zone: 'lib/vitest.config.ts', may: [] },
   { zone: 'lib/fail-on-console.ts', may: [] },
@@ -34,8 +35,8 @@ const zones: readonly { readonly zone: string; readonly may: readonly string[] }
   { zone: 'prisma/generated', may: [] },
   { zone: 'content', may: ['lib/lock', 'lib/wizard', 'lib/practice', 'lib/attack'] },
   { zone: 'lib/node/env.ts', may: [] },
-  { zone: 'lib/node/cli', may: ['lib/lock', 'lib/wizard', 'lib/practice', 'content'] },
-  { zone: 'lib/node/content', may: ['lib/study', 'lib/practice', 'content'] },
+  { zone: 'lib/node/cli', may: ['lib/node/content', 'lib/lock', 'lib/wizard', 'lib/practice', 'content'] },
+  { zone: 'lib/node/content', may: ['lib/grader', 'lib/study', 'lib/practice', 'content'] },
   {
     zone: 'lib/node/server',
     may: [
@@ -65,7 +66,19 @@ const zones: readonly { readonly zone: string; readonly may: readonly string[] }
       'lib/node/env.ts',
     ],
   },
-  { zone: 'e2e', may: ['prisma', 'lib/study', 'lib/node/content', 'lib/node/cli', 'lib/lock', 'content'] },
+  {
+    zone: 'e2e',
+    may: [
+      'lib/grader',
+      'lib/practice',
+      'prisma',
+      'lib/study',
+      'lib/node/content',
+      'lib/node/cli',
+      'lib/lock',
+      'content',
+    ],
+  },
   { zone: 'prisma', may: [] },
 ];
 

@@ -1,13 +1,15 @@
-// Reads content/questions/*.mdx: the interviewer's question, facts about the resource, the rubric, and the model answer as blanks and
+// Reads content/questions/*.mdx: the interviewer's question, facts about the resource, and the model answer as blanks and
 // as text. `publicPart` leaves out the model answer, for pages that are shown before the learner has answered.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { parseBlanks } from '#lib/practice/blanks-url.ts';
+import type { Rubric } from '#lib/practice/rubric.ts';
 import type { Facts } from '#lib/practice/rule.ts';
 import { type Blanks, fencingIds, lockIds, type SubjectId, subjectIds, type Words } from '#lib/practice/template.ts';
 import { render, splitFrontMatter } from './mdx.ts';
+import { rubricOf } from './rubrics.ts';
 
 const slug = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'a slug is lower-case words joined by hyphens');
 const sentence = z.string().trim().min(1);
@@ -32,15 +34,9 @@ const questionSchema = z.strictObject({
     fencing: z.enum(fencingIds),
     notes: sentence.max(1200).optional(),
   }),
-  points: z
-    .array(z.strictObject({ text: sentence.max(160), lesson: slug }))
-    .min(4)
-    .max(8),
   lessons: z.array(slug).min(1),
   cites: z.array(slug).min(1),
 });
-
-export type Point = { readonly text: string; readonly lesson: string };
 
 /** What the browser may know before the answer is saved. */
 export type AskedQuestion = {
@@ -54,17 +50,17 @@ export type AskedQuestion = {
   readonly seconds: number;
 };
 
-export type Question = AskedQuestion & {
-  /** The question in one sentence that makes sense alone. */
-  readonly asks: string;
-  readonly about: SubjectId;
-  readonly model: Blanks;
-  readonly points: readonly Point[];
-  readonly lessons: readonly string[];
-  readonly cites: readonly string[];
-  /** The model answer in MDX. */
-  readonly body: string;
-};
+export type Question = AskedQuestion &
+  Rubric & {
+    /** The question in one sentence that makes sense alone. */
+    readonly asks: string;
+    readonly about: SubjectId;
+    readonly model: Blanks;
+    readonly lessons: readonly string[];
+    readonly cites: readonly string[];
+    /** The model answer in MDX. */
+    readonly body: string;
+  };
 
 const folder = path.join(process.cwd(), 'content', 'questions');
 const fileName = /^([a-z0-9]+(?:-[a-z0-9]+)*)\.mdx$/;
@@ -102,7 +98,7 @@ export function readQuestion(name: string, text: string): Question {
       ttl: front.model.ttl === undefined ? '' : String(front.model.ttl),
       heartbeat: front.model.heartbeat === undefined ? '' : String(front.model.heartbeat),
     }),
-    points: front.points,
+    ...rubricOf(id),
     lessons: front.lessons,
     cites: front.cites,
     body,
