@@ -162,7 +162,9 @@ test.each([
   ['copy', -1],
   ['new tables', 0],
 ])('a disk without room for the %s leaves the database as it was, and the reason is one line', async (_, more) => {
-  const file = await databaseAfter(all.slice(0, -1));
+  // A migration that only adds columns needs no room.
+  const lastWithTables = all.findLastIndex(({ sql }) => sql.includes('CREATE TABLE'));
+  const file = await databaseAfter(all.slice(0, lastWithTables));
   query(file, 'PRAGMA journal_mode = DELETE');
   const before = rowsIn(file);
   const blocks = statSync(file).size / 512 + more;
