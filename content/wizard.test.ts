@@ -3,8 +3,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { askKey, parseAddress, practiceHref, wizardHref } from '#lib/wizard/address.ts';
+import { verdictOn } from '#lib/wizard/cases.ts';
 import { flips } from '#lib/wizard/flips.ts';
-import type { Answers, Condition } from '#lib/wizard/tree.ts';
+import { meets } from '#lib/wizard/given.ts';
+import type { Answers, Condition, Simpler } from '#lib/wizard/tree.ts';
 import { lookAhead, type Outcome, walk } from '#lib/wizard/walk.ts';
 import { scenarioById } from './scenarios/index.ts';
 import { sources } from './sources.ts';
@@ -12,7 +14,17 @@ import { wizard } from './wizard.ts';
 
 type End = { readonly answers: Answers; readonly outcome: Outcome };
 
+/** The tests of flips reach the same answers many times. */
+const knownEnds = new Map<string, readonly End[]>();
+
 function ends(answers: Answers = {}): readonly End[] {
+  const key = wizardHref(wizard, answers);
+  const found = knownEnds.get(key) ?? findEnds(answers);
+  knownEnds.set(key, found);
+  return found;
+}
+
+function findEnds(answers: Answers): readonly End[] {
   const step = walk(wizard, answers);
   if (step.kind === 'outcome') return [{ answers, outcome: step }];
   return step.question.choices.flatMap((one) => ends({ ...answers, [step.question.id]: one.id }));
@@ -52,10 +64,10 @@ describe('every path through the wizard', () => {
     expect(wizard.questions[0]?.why).toContain('you need no lock');
   });
 
-  it('ends in one outcome after at most eight questions', () => {
+  it('ends in one outcome after at most seven questions', () => {
     expect(all.length).toBeGreaterThan(50);
-    for (const end of all) expect(end.outcome.path.length, describeEnd(end)).toBeLessThanOrEqual(8);
-    expect(lookAhead(wizard, {}).questions).toBeLessThanOrEqual(8);
+    for (const end of all) expect(end.outcome.path.length, describeEnd(end)).toBeLessThanOrEqual(7);
+    expect(lookAhead(wizard, {}).questions).toBeLessThanOrEqual(7);
   });
 
   it('reaches every recommendation, and never one that is only listed to be rejected', () => {
@@ -67,16 +79,18 @@ describe('every path through the wizard', () => {
   it('rejects every other candidate once, with a reason', () => {
     for (const end of all) {
       const rejected = end.outcome.rejections.map((one) => one.candidate.id);
-      const others = wizard.candidates.filter((one) => one !== end.outcome.candidate).map((one) => one.id);
+      const others = wizard.candidates.filter((one) => one.id !== end.outcome.candidate.id).map((one) => one.id);
       expect(rejected, describeEnd(end)).toEqual(others);
       for (const one of end.outcome.rejections) expect(one.why.length, one.candidate.id).toBeGreaterThan(15);
     }
   });
 
-  it('gives a reason from the answers for nearly every rejection, and always for Redlock', () => {
+  it('gives a reason from the answers for the three rejections in view', () => {
     for (const end of all) {
-      const redlock = end.outcome.rejections.find((one) => one.candidate.id === 'redlock');
-      expect(redlock?.given, describeEnd(end)).not.toBeNull();
+      expect(
+        end.outcome.askedAbout.filter((one) => one.given !== null),
+        describeEnd(end),
+      ).toHaveLength(3);
     }
   });
 
@@ -84,14 +98,14 @@ describe('every path through the wizard', () => {
     for (const end of all) {
       for (const reason of end.outcome.reasons) {
         const silent = reason.why === null && reason.against.length === 0;
-        expect(silent, `${describeEnd(end)}: ${reason.given.question.id}`).toBe(false);
+        expect.soft(silent, `${describeEnd(end)}: ${reason.given.question.id}`).toBe(false);
       }
     }
   });
 
   it('names at least one answer that supports the recommendation, and none that speaks against it', () => {
     for (const end of all) {
-      const verdicts = end.outcome.path.map((one) => end.outcome.candidate.verdicts[one.question.id]?.[one.choice.id]);
+      const verdicts = end.outcome.path.map((one) => verdictOn(end.outcome.candidate, one));
       expect(
         verdicts.some((one) => one?.grade === 'yes'),
         describeEnd(end),
@@ -107,22 +121,41 @@ describe('every path through the wizard', () => {
     for (const end of all) {
       const { alternative, candidate } = end.outcome;
       expect(alternative.candidate.id, describeEnd(end)).not.toBe(candidate.id);
-      const rejected = end.outcome.rejections.find((one) => one.candidate === alternative.candidate);
+      const rejected = end.outcome.rejections.find((one) => one.candidate.id === alternative.candidate.id);
       expect(rejected?.grade, describeEnd(end)).not.toBe('no');
     }
   });
 
-  it('asks no useless question: each one can change the recommendation', () => {
+  it('asks no useless question: each one can change the advice', () => {
     for (const end of all) {
       end.outcome.path.forEach(({ question }, at) => {
         const before = Object.fromEntries(end.outcome.path.slice(0, at).map((one) => [one.question.id, one.choice.id]));
         const after = question.choices.map((one) =>
-          lookAhead(wizard, { ...before, [question.id]: one.id })
-            .candidates.map((it) => it.id)
+          ends({ ...before, [question.id]: one.id })
+            .map((it) => it.outcome.candidate.say)
             .join(),
         );
         expect(new Set(after).size, `${describeEnd(end)}: ${question.id}`).toBeGreaterThan(1);
       });
+    }
+  });
+
+  it('has simpler questions that lead to every choice, and to nothing else', () => {
+    const leaves = (from: Simpler | string): string[] =>
+      typeof from === 'string' ? [from] : [...leaves(from.yes), ...leaves(from.no)];
+    for (const { id, choices, unsure } of wizard.questions) {
+      expect(new Set(leaves(unsure)), id).toEqual(new Set(choices.map((one) => one.id)));
+      // There are ten number keys.
+      expect(choices.length, id).toBeLessThanOrEqual(10);
+    }
+  });
+
+  it('has no unused case', () => {
+    for (const { when } of wizard.candidates.flatMap((one) => one.cases ?? [])) {
+      expect(
+        all.some((end) => meets(end.answers, when)),
+        JSON.stringify(when),
+      ).toBe(true);
     }
   });
 
@@ -187,7 +220,7 @@ describe('answers in the address', () => {
           ),
         ),
         ([answers, shuffled]) => {
-          const parsed = parseAddress(wizard, new URLSearchParams(shuffled));
+          const parsed = parseAddress(wizard, new URLSearchParams([...shuffled, ['v', '2']]));
           expect(walk(wizard, parsed.answers)).toEqual(walk(wizard, answers));
         },
       ),
@@ -295,12 +328,13 @@ describe('the recommendations for typical use cases', () => {
 
   it('rate limiting: an atomic counter and no lock, whatever the first answer is', () => {
     expect(recommended('refuse=condition&guarded=counter')).toBe('atomic-counter');
-    expect(recommended('refuse=no&harm=wrong&guarded=counter')).toBe('atomic-counter');
+    expect(recommended('refuse=no&harm=wrong&guarded=counter&count=window')).toBe('atomic-counter');
   });
 });
 
 describe('what the wizard says', () => {
-  const texts = wizard.candidates.flatMap((one) => [
+  const variants = wizard.candidates.flatMap((one) => [one, ...(one.cases ?? []).map((it) => ({ ...one, ...it }))]);
+  const texts = variants.flatMap((one) => [
     one.title,
     one.name,
     one.say,
@@ -320,16 +354,16 @@ describe('what the wizard says', () => {
 
   it('ends its sentences, and does not shout', () => {
     for (const text of texts) expect(text).not.toMatch(/!|\s$|\.\.$/);
-    for (const one of wizard.candidates) {
+    for (const one of variants) {
       for (const text of [one.say, one.because, one.watch, one.cost, one.demo.shows]) expect(text).toMatch(/[.?]$/);
     }
   });
 
   it('judges only choices that exist', () => {
-    for (const one of wizard.candidates) {
+    for (const one of variants) {
       for (const [id, verdicts] of Object.entries(one.verdicts)) {
         const question = wizard.questions.find((it) => it.id === id);
-        const known = question?.choices.map((it) => it.id) ?? [];
+        const known = question ? [...question.choices.map((it) => it.id), 'otherwise'] : [];
         for (const choice of Object.keys(verdicts)) expect(known, `${one.id}: ${id}=${choice}`).toContain(choice);
       }
       for (const other of one.alternatives) expect(wizard.candidates.map((it) => it.id)).toContain(other.id);
@@ -352,14 +386,14 @@ describe('what the wizard says', () => {
 
   it('names sources that are in the bibliography', () => {
     const keys = sources.map((one) => one.key);
-    for (const one of wizard.candidates) {
+    for (const one of variants) {
       expect(one.cites.length).toBeGreaterThan(0);
       for (const key of one.cites) expect(keys, one.id).toContain(key);
     }
   });
 
   it('runs demos that exist', () => {
-    for (const one of wizard.candidates) expect(scenarioById(one.demo.id)?.id, one.id).toBe(one.demo.id);
+    for (const one of variants) expect(scenarioById(one.demo.id)?.id, one.id).toBe(one.demo.id);
   });
 
   it('fills only blanks that the practice form has, on questions that exist', () => {

@@ -80,7 +80,12 @@ async function visitAsLearner(page: Page, look: (what: string) => Promise<void>)
   await page.goto('/wizard');
   while (await page.getByRole('list', { name: 'Answers' }).isVisible()) {
     const address = page.url();
-    await page.getByRole('list', { name: 'Answers' }).getByRole('link').last().click();
+    await page
+      .getByRole('list', { name: 'Answers' })
+      .getByRole('link')
+      .filter({ hasNotText: 'Not sure' })
+      .last()
+      .click();
     await expect(page).not.toHaveURL(address);
   }
   await look('an outcome of the wizard');

@@ -23,7 +23,8 @@ async function addressOf({ searchParams }: Props): Promise<Address> {
 
 export async function generateMetadata(props: Props): Promise<Metadata> {
   const page = pageOf(wizard, await addressOf(props));
-  const title = page.kind === 'outcome' ? `Recommended: ${page.candidate.name}` : page.question.text;
+  const title =
+    page.kind === 'outcome' ? `Recommended: ${page.candidate.name}` : (page.pending?.simpler ?? page.question).text;
   return {
     title: title.replaceAll('`', ''),
     description:

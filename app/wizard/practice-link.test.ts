@@ -1,5 +1,5 @@
 // Checks the wizard's advice with the rules of answer practice. The filled-in blanks must arrive in the form, and the rules must not call
-// them wrong. The test is in this folder because wizard and practice do not import each other.
+// them weak. The test is in this folder because wizard and practice do not import each other.
 
 import { describe, expect, it } from 'vitest';
 import { wizard } from '#content/wizard.ts';
@@ -7,7 +7,7 @@ import { lessonBySlug } from '#lib/node/content/lessons.ts';
 import { questionById } from '#lib/node/content/questions.ts';
 import { parseBlanks } from '#lib/practice/blanks-url.ts';
 import { check, givenOf } from '#lib/practice/rules.ts';
-import { assemble, type LockId, lockWords } from '#lib/practice/template.ts';
+import { assemble, gap, type LockId, lockWords } from '#lib/practice/template.ts';
 import { practiceHref } from '#lib/wizard/address.ts';
 import type { Answers } from '#lib/wizard/tree.ts';
 import { type Outcome, walk } from '#lib/wizard/walk.ts';
@@ -41,10 +41,11 @@ describe.each([...links])('%s', (href, name) => {
     }).toEqual({ notes: undefined, fencing: undefined, ttl: undefined, heartbeat: undefined, ...sent });
   });
 
-  it(`is not called wrong: ${name}`, () => {
+  it(`has no open blank, and is not called weak or wrong: ${name}`, () => {
     if (question === undefined) throw new Error('no such question');
     const found = check(parseBlanks(url.searchParams), question.facts, question.words);
-    expect(found.filter((one) => one.severity === 'wrong').map((one) => one.finding)).toEqual([]);
+    expect(found.filter((one) => one.severity !== 'good').map((one) => one.finding)).toEqual([]);
+    expect(assemble(parseBlanks(url.searchParams), question.words)).not.toContain(gap);
   });
 });
 
@@ -77,6 +78,15 @@ const named: Readonly<Record<string, readonly (readonly [LockId, RegExp])[]>> = 
   etcd: [['etcd', /etcd/]],
   zookeeper: [['zookeeper', /ZooKeeper/]],
   'lease-row': [['lease-row', /lease row/i]],
+  'cron-job': [['none', /nothing/i]],
+  'import-once': [['unique-constraint', /unique/i]],
+  'exclusion-constraint': [['unique-constraint', /constraint/i]],
+  'single-flight': [['redis', /Redis/i]],
+  'job-claim': [['lease-row', /lease row/i]],
+  'store-lease': [['lease-row', /lease row/i]],
+  'versioned-entry': [['conditional-update', /conditional write/i]],
+  'shared-refresh': [['conditional-update', /conditional write/i]],
+  'lock-object': [['conditional-update', /conditional write/i]],
   proxy: [['etcd', /etcd/]],
   'cut-off': [['etcd', /etcd/]],
 };
@@ -116,8 +126,7 @@ describe('at every outcome of the wizard', () => {
 
   it('the practice question agrees that a second run does no harm, if the learner said so', () => {
     for (const { query, answers, question, sent } of ends) {
-      if (answers.harm === 'nothing') expect(question.facts.correctness, query).toBe(false);
-      if (answers.harm !== 'waste') continue;
+      if (answers.harm !== 'waste' && answers.harm !== 'nothing') continue;
       const harmless = !question.facts.correctness || givenOf(sent, question.facts, question.words).backstop;
       expect(harmless, `${query} leads to ${question.id}`).toBe(true);
     }
@@ -125,7 +134,11 @@ describe('at every outcome of the wizard', () => {
 });
 
 describe('the links of an outcome', () => {
-  it.each(wizard.candidates.map((one) => [one.id, one.lesson]))('%s has its lesson, %s', (_, slug) => {
+  it.each(
+    wizard.candidates.flatMap((one) =>
+      [one, ...(one.cases ?? [])].flatMap(({ lesson }) => (lesson ? [[one.id, lesson]] : [])),
+    ),
+  )('%s has its lesson, %s', (_, slug) => {
     expect(lessonBySlug(slug)?.slug).toBe(slug);
   });
 });

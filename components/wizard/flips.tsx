@@ -3,8 +3,8 @@ import Link from 'next/link';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { wizardHref } from '#lib/wizard/address.ts';
 import type { Flip } from '#lib/wizard/flips.ts';
+import type { Given } from '#lib/wizard/given.ts';
 import type { Answers, Tree } from '#lib/wizard/tree.ts';
-import type { Given } from '#lib/wizard/walk.ts';
 
 function leadsTo({ candidates, asksMore }: Flip): string {
   const names = candidates.map(({ name }) => name);

@@ -3,8 +3,11 @@
 import Link from 'next/link';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { wizardHref } from '#lib/wizard/address.ts';
+import type { Given } from '#lib/wizard/given.ts';
 import type { Answers, Tree } from '#lib/wizard/tree.ts';
-import type { Given, Reason } from '#lib/wizard/walk.ts';
+import type { Reason } from '#lib/wizard/walk.ts';
+
+const sourceWords = { derived: 'from your replies', assumed: 'assumed' } as const;
 
 /** For an answer that does not support the recommendation but rules out others. */
 function againstWords({ against }: Reason): string {
@@ -29,7 +32,7 @@ export function GivenAnswers({
 }) {
   return (
     <ol className="mt-3">
-      {path.map(({ question, choice }, at) => {
+      {path.map(({ question, choice, source }, at) => {
         const reason = reasons?.[at];
         return (
           <li key={question.id} className="flex items-baseline gap-4 border-t border-line py-2.5">
@@ -39,6 +42,9 @@ export function GivenAnswers({
               </p>
               <p className="font-[560]">
                 <InlineCode text={choice.label} />
+                {source !== 'chosen' && (
+                  <span className="text-sm font-normal text-muted"> ({sourceWords[source]})</span>
+                )}
               </p>
               {reason && (
                 <p className="mt-1 font-serif text-[1.0625rem] leading-[1.5]">

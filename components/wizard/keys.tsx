@@ -1,5 +1,5 @@
 'use client';
-// Adds what plain links cannot do: the keys 1 to 9 choose an answer, and on each new page the focus moves to the heading, so that a screen
+// Adds what plain links cannot do: one key chooses an answer, and on each new page the focus moves to the heading, so that a screen
 // reader reads the next question.
 import { useEffect } from 'react';
 import { isShortcut } from '#components/ui/shortcut.ts';

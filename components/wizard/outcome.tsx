@@ -10,6 +10,7 @@ import { practiceHref, wizardHref } from '#lib/wizard/address.ts';
 import type { Flip } from '#lib/wizard/flips.ts';
 import type { Answers, Tree } from '#lib/wizard/tree.ts';
 import type { Outcome } from '#lib/wizard/walk.ts';
+import { Assumptions } from './assumptions.tsx';
 import { Flips } from './flips.tsx';
 import { GivenAnswers } from './given-answers.tsx';
 import { Rejections } from './rejections.tsx';
@@ -58,6 +59,7 @@ export function WizardOutcome({
         eyebrow={`Recommendation after ${path.length} ${path.length === 1 ? 'question' : 'questions'}`}
         title={<InlineCode text={candidate.title} />}
       />
+      <Assumptions tree={tree} answers={answers} path={path} />
       <section aria-labelledby="say">
         <h2 id="say" className="text-sm text-muted">
           Say it like this
@@ -118,7 +120,7 @@ export function WizardOutcome({
       </Section>
 
       <Section id="rejected" title="Why not the others">
-        <Rejections path={path} rejections={outcome.rejections} />
+        <Rejections outcome={outcome} />
       </Section>
 
       <Section id="sources" title="Sources">

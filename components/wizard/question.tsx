@@ -5,42 +5,68 @@ import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { wizardHref } from '#lib/wizard/address.ts';
+import { unsure, withReply } from '#lib/wizard/given.ts';
 import type { QuestionPage } from '#lib/wizard/page.ts';
-import type { Answers, Tree } from '#lib/wizard/tree.ts';
+import type { Answers, Choice, Tree } from '#lib/wizard/tree.ts';
 import { GivenAnswers } from './given-answers.tsx';
 
-function progress({ number, atMost, path }: QuestionPage): string {
+type Option = Choice & { readonly key: string };
+
+function optionsOf({ question, pending }: QuestionPage): readonly Option[] {
+  const notSure = { label: 'Not sure', key: 'u' };
+  if (pending === null) {
+    return [
+      ...question.choices.map((choice, at) => ({ ...choice, key: String((at + 1) % 10) })),
+      { ...notSure, id: unsure, hint: 'Ask me something simpler' },
+    ];
+  }
+  return [
+    { id: withReply(pending.value, 'yes'), label: 'Yes', hint: '', key: '1' },
+    { id: withReply(pending.value, 'no'), label: 'No', hint: '', key: '2' },
+    { ...notSure, id: withReply(pending.value, unsure), hint: 'Assume no for now' },
+  ];
+}
+
+function backHref(tree: Tree, answers: Answers, { question, pending, before }: QuestionPage): string | null {
+  if (pending === null) return before && wizardHref(tree, answers, before.id);
+  if (pending.before === null) return wizardHref(tree, answers, question.id);
+  return wizardHref(tree, { ...answers, [question.id]: pending.before });
+}
+
+function progress({ number, atMost, path, pending }: QuestionPage): string {
+  if (pending !== null) return `Question ${number}, made simpler`;
   if (atMost === null) return `Question ${number} of the ${path.length} you answered`;
   if (atMost === 0) return `Question ${number}, the last one`;
   return `Question ${number}, at most ${atMost} more`;
 }
 
 export function WizardQuestion({ tree, answers, page }: { tree: Tree; answers: Answers; page: QuestionPage }) {
-  const { question, chosen, path, before, open, settled } = page;
+  const { question, chosen, pending, path, open, settled } = page;
+  const back = backHref(tree, answers, page);
   const first = path.length === 0;
   const all = tree.candidates.filter(({ never }) => never !== true).length;
   return (
     <article className="page">
-      <PageHeader eyebrow={progress(page)} title={<InlineCode text={question.text} />}>
+      <PageHeader eyebrow={progress(page)} title={<InlineCode text={pending?.simpler.text ?? question.text} />}>
         <p className="text-base sm:text-lg">
-          <InlineCode text={question.why} />
+          <InlineCode text={pending?.simpler.hint ?? question.why} />
         </p>
       </PageHeader>
       <ol aria-label="Answers" className="border-b border-line">
-        {question.choices.map((choice, at) => {
-          const current = choice === chosen;
+        {optionsOf(page).map((choice) => {
+          const current = choice.id === chosen?.id;
           return (
             <li key={choice.id} className="border-t border-line first:border-ink">
               <Link
                 href={wizardHref(tree, { ...answers, [question.id]: choice.id })}
                 // The next page is small. Prefetched, it opens at once.
                 prefetch={true}
-                data-key={at + 1}
+                data-key={choice.key}
                 aria-current={current ? 'true' : undefined}
                 className="group -mx-3 flex min-h-11 gap-3 px-3 py-3.5 text-ink no-underline hover:bg-accent-soft active:bg-accent-soft"
               >
                 <span aria-hidden="true" className="hidden w-5 shrink-0 pt-0.5 sm:block pointer-coarse:hidden">
-                  <Kbd>{at + 1}</Kbd>
+                  <Kbd>{choice.key}</Kbd>
                 </span>
                 <span className="flex-1">
                   <span className="text-[1.0625rem] font-[560] text-accent underline decoration-transparent group-hover:decoration-current">
@@ -50,15 +76,15 @@ export function WizardQuestion({ tree, answers, page }: { tree: Tree; answers: A
                     <InlineCode text={choice.hint} />
                   </span>
                 </span>
-                {current && <span className="shrink-0 pt-0.5 text-sm text-muted">your answer</span>}
+                {current && <span className="shrink-0 pt-0.5 text-sm text-muted">current answer</span>}
               </Link>
             </li>
           );
         })}
       </ol>
       <p className="mt-4 flex flex-wrap items-baseline gap-x-6 text-[0.9375rem] text-muted">
-        {before && (
-          <Link href={wizardHref(tree, answers, before.id)} className="inline-flex min-h-11 items-center">
+        {back && (
+          <Link href={back} className="inline-flex min-h-11 items-center">
             Back
           </Link>
         )}
@@ -78,7 +104,7 @@ export function WizardQuestion({ tree, answers, page }: { tree: Tree; answers: A
           </span>
         )}
       </p>
-      {first && (
+      {first && !pending && (
         <p className="mt-8 max-w-[42rem] text-muted">
           Keep one system in mind as you answer. You will get a recommendation and a way to explain it in an interview.
           You will also see why the other options fit less well.

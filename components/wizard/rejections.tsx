@@ -1,7 +1,8 @@
-// Why each other option was not chosen: first the options that would also work, then those that the answers rule out. They are grouped by
-// answer, so that the reader sees which answer to question.
+// Why each other option was not chosen. The three that interviewers ask about are in view. The rest are folded and grouped by answer, so
+// that the reader sees which answer to question.
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import type { Given, Rejection } from '#lib/wizard/walk.ts';
+import type { Given } from '#lib/wizard/given.ts';
+import type { Outcome, Rejection } from '#lib/wizard/walk.ts';
 
 type Group = { readonly given: Given | null; readonly rejections: readonly Rejection[] };
 
@@ -31,7 +32,7 @@ function Table({ groups, caption }: { groups: readonly Group[]; caption: string 
             <th scope="rowgroup" colSpan={2} className="pt-5 pb-1.5 text-[0.9375rem] font-normal text-muted">
               {given ? (
                 <>
-                  You said: <InlineCode text={given.choice.label} />
+                  {given.source === 'assumed' ? 'We assumed' : 'You said'}: <InlineCode text={given.choice.label} />
                 </>
               ) : (
                 'These fit your answers, but they cost more'
@@ -54,7 +55,7 @@ function Table({ groups, caption }: { groups: readonly Group[]; caption: string 
   );
 }
 
-export function Rejections({ path, rejections }: { path: readonly Given[]; rejections: readonly Rejection[] }) {
+function Tables({ path, rejections }: { path: readonly Given[]; rejections: readonly Rejection[] }) {
   const possible = byAnswer(
     path,
     rejections.filter(({ grade }) => grade !== 'no'),
@@ -67,6 +68,29 @@ export function Rejections({ path, rejections }: { path: readonly Given[]; rejec
     <>
       {possible.length > 0 && <Table groups={possible} caption="Possible, but not the best fit" />}
       {ruledOut.length > 0 && <Table groups={ruledOut} caption="Ruled out by your answers" />}
+    </>
+  );
+}
+
+export function Rejections({ outcome: { path, rejections, askedAbout } }: { outcome: Outcome }) {
+  const rest = rejections.filter((rejection) => !askedAbout.includes(rejection));
+  return (
+    <>
+      <p className="mt-2 text-muted">Expect the interviewer to ask about these three.</p>
+      <dl className="mt-3">
+        {askedAbout.map(({ candidate, why }) => (
+          <div key={candidate.id} className="border-t border-line py-3">
+            <dt className="font-[560]">{candidate.name}</dt>
+            <dd className="mt-1 max-w-[42rem] font-serif text-[1.0625rem] leading-[1.5]">
+              <InlineCode text={why} />
+            </dd>
+          </div>
+        ))}
+      </dl>
+      <details className="border-t border-line">
+        <summary className="min-h-11 cursor-pointer py-2.5 font-[560] text-accent">{rest.length} more options</summary>
+        <Tables path={path} rejections={rest} />
+      </details>
     </>
   );
 }

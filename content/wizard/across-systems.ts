@@ -30,6 +30,7 @@ export const stateMachine: Candidate = {
       role: no('Leading is ongoing work, so there is no single result to record.'),
       job: worse('A unique run record is a simpler version of this claim.'),
       counter: no('Claiming each increment would cost more than the increment itself.'),
+      otherwise: worse('It suits a single call to another service whose result may be unknown.'),
     },
     scope: {
       one: worse('The work fits in one transaction, so it cannot be left half done.'),
@@ -40,6 +41,11 @@ export const stateMachine: Candidate = {
     wait: {
       now: yes('The caller gets the result, or learns that the call is still pending.'),
       later: worse('This works too, but if the work can wait, a queue also keeps it in order.'),
+      shared: worse('A claim is only half the answer. The other callers must wait and then read the result.'),
+    },
+    hold: {
+      moment: yes('The claim only covers one call.'),
+      otherwise: worse('This claim does not expire when its holder disappears.'),
     },
   },
   alternatives: [
@@ -91,6 +97,8 @@ export const queue: Candidate = {
       role: no('Choosing the single consumer is itself a leader election.'),
       job: worse('You would still have to make sure that each run is queued only once.'),
       counter: worse('You need the count immediately, and the order of increments does not matter.'),
+      device: yes('One consumer owns the connection to the device.'),
+      otherwise: worse('Putting this work in order does not stop it from being done twice.'),
     },
     scope: {
       one: worse('A transaction returns the result immediately, while a queue adds a delay.'),
@@ -99,8 +107,58 @@ export const queue: Candidate = {
     wait: {
       now: worse('The caller is waiting, and a queue delays the result.'),
       later: yes('The caller is not waiting, so you can queue the work.'),
+      shared: worse('Each queued request would repeat a call that is only needed once.'),
+    },
+    hold: {
+      moment: yes('Each command is short, so the queue keeps moving.'),
+      otherwise: worse('One long hold would block every request behind it.'),
     },
   },
+  cases: [
+    {
+      when: { crowd: ['single'] },
+      title: 'No lock: one writer for each item',
+      say: 'One lot or seat can’t be split, so I’d send all its requests to one partition with one consumer. That consumer decides them in order, rejects the losers without a query and saves in batches. Its write stays conditional, in case an old consumer is still running.',
+      because:
+        'Thousands of transactions would all wait for one row. A single writer decides many requests per commit, and the queue records which came first.',
+      watch:
+        'Confirm a winner only after the commit. A new consumer must reload the state and skip the ids already processed. In an auction, send the closing event through the same partition as the bids.',
+      verdicts: {
+        refuse: { condition: yes('The condition still protects the row when the consumer changes.') },
+        guarded: { rows: yes('You can use the item’s id as the key.') },
+        regions: { otherwise: yes('All requests for the item can reach one consumer.') },
+        crowd: { single: yes('You cannot divide the item, so you remove the competition between its writers.') },
+      },
+      alternatives: [
+        {
+          id: 'conditional-update',
+          when: 'Use this alone if a cache can turn most requests away, such as bids below the current price.',
+        },
+      ],
+      demo: {
+        id: 'queue-one-consumer',
+        shows: 'One consumer applies the commands in order, and the database refuses a replaced consumer.',
+      },
+      blanks: {
+        fencing: 'writes',
+        notes: 'A message can arrive twice, so the consumer remembers the ids it has processed.',
+      },
+    },
+    {
+      when: { guarded: ['device'] },
+      title: 'No lock: one queue for each device',
+      say: 'I’d give each device one queue and one consumer, which holds the only connection to it. Commands run in order. They can arrive twice, so each has an id, and I prefer “move to position 5” to “move by 5”.',
+      watch:
+        'Close the old consumer’s connection before a new one starts. Give commands a deadline, so that a device that was offline skips old ones. After a timeout, read the device’s state before you retry.',
+      verdicts: {
+        refuse: { otherwise: yes('Commands from different clients need an order, whatever the device checks.') },
+        harm: { otherwise: yes('Commands run one at a time, so they cannot interfere.') },
+      },
+      alternatives: [
+        { id: 'job-claim', when: 'Use this if one client needs the device for a whole series of commands.' },
+      ],
+    },
+  ],
   alternatives: [
     {
       id: 'state-machine',
@@ -146,10 +204,16 @@ export const proxy: Candidate = {
       role: worse('A leader writes to many systems, and each would need a proxy.'),
       job: no('A job has no single place where a late write could be refused.'),
       counter: no('An atomic increment needs no extra protection.'),
+      input: no('The workers only read the file, so there is no write to check.'),
+      otherwise: worse('You would add both a lock service and a proxy, when one owner for the work is enough.'),
     },
     check: {
       yes: no('The resource checks the token itself, which is safer than a proxy.'),
       no: yes('The resource accepts every write, so you have to stop late writes before they reach it.'),
+    },
+    effects: {
+      none: yes('The file is the only thing that a late writer can damage.'),
+      real: no('The proxy protects the file, but not the changes made elsewhere.'),
     },
   },
   alternatives: [
@@ -177,7 +241,7 @@ export const cutOff: Candidate = {
   id: 'cut-off',
   title: 'Cut the old leader off first, or wait out a lock-delay',
   name: 'Power-off (STONITH) or lock-delay',
-  say: 'The storage can’t tell an old leader from a new one. So before the new leader starts, I’d cut off the old one’s power, network or credentials. If I can’t, I’d use a lock-delay: the new leader waits longer than any write should take.',
+  say: 'The storage can’t tell an old leader from a new one. I’d elect the leader with a lease, in Kubernetes or etcd. Before the winner starts, it cuts off the old one’s power, network or credentials. If I can’t, I’d use a lock-delay: the new leader waits longer than any write should take.',
   because:
     'If the resource cannot refuse the old leader, you are only safe once that leader can no longer reach it. Waiting also helps, but only if no delay is longer than you assumed.',
   watch:
@@ -202,6 +266,8 @@ export const cutOff: Candidate = {
       role: yes('There is one old leader, and you know which one it is.'),
       job: no('Powering off a machine does not undo the work that its job has already done.'),
       counter: no('An atomic increment needs no extra protection.'),
+      device: worse('Stopping the old holder is only one part. You also have to decide which client goes next.'),
+      otherwise: no('Powering off a machine does not undo the work that it has already done.'),
     },
     check: {
       yes: no('The resource refuses the old holder’s writes, so you do not need to cut it off.'),
@@ -223,7 +289,8 @@ export const cutOff: Candidate = {
   },
   blanks: {
     lock: 'etcd',
-    reason: 'the storage can’t refuse a stale epoch, so I cut off the old leader before the new one starts',
+    reason:
+      'it elects the new leader, which first cuts the old one off from any storage that can’t refuse a stale epoch',
     ttl: 30,
     heartbeat: 10,
     fencing: 'not-possible',

@@ -2,6 +2,7 @@
 // data commit together, so they protect nothing outside the database.
 
 import { type Candidate, no, type Verdicts, worse, yes } from '#lib/wizard/tree.ts';
+import { againstLeases, fileChecksItself, hotRow, needsNoLease } from './against-locks.ts';
 
 /** The reasons against any lock that lasts as long as a transaction. */
 const notARow = {
@@ -10,10 +11,11 @@ const notARow = {
   role: no('A leader would have to keep one transaction open for as long as it leads.'),
   job: worse('The lock is released when the job ends, so a host whose clock is behind can run the job again.'),
   counter: no('A lock makes every request wait, when an atomic increment would be enough.'),
+  otherwise: worse('It keeps a transaction open during the work, and it only protects what is in the database.'),
 } as const;
 
 const alreadyRefused: Verdicts['refuse'] = {
-  condition: worse('The condition already prevents the race. A lock would only add a round trip.'),
+  condition: worse('You can check a condition in the write itself, which saves a round trip.'),
   unique: worse('There is no row to lock yet, and the unique key already refuses the second insert.'),
   repeat: worse('It handles concurrent requests, but a later retry would still run again.'),
 };
@@ -22,7 +24,7 @@ export const selectForUpdate: Candidate = {
   id: 'select-for-update',
   title: 'SELECT … FOR UPDATE, in the transaction that writes',
   name: 'SELECT … FOR UPDATE',
-  say: 'The data is in one database, so I’d lock the row with SELECT … FOR UPDATE and write in the same transaction. If a client pauses, either it still holds the lock or its transaction has been aborted. So I don’t need a fencing token.',
+  say: 'The data is in one database, so I’d lock the row with SELECT … FOR UPDATE and write in the same transaction. If I need several rows, I lock them in id order. If a client pauses, either it still holds the lock or its transaction has been aborted. So I don’t need a fencing token.',
   because:
     'The lock and the write share a transaction. A client that loses the lock cannot commit, so it cannot write late. Row locks scale with the number of rows. They only become a bottleneck with a hot row or long transactions.',
   watch:
@@ -51,12 +53,15 @@ export const selectForUpdate: Candidate = {
     hold: {
       moment: yes('The lock is held for one short transaction.'),
       think: no('You should not keep a transaction open while a user types a card number.'),
+      work: no('It would keep a transaction open for minutes or hours.'),
     },
     row: {
       one: yes('There is a row to lock.'),
       several: no('Locking the existing rows does not stop a new row from breaking the rule.'),
       none: no('There is no row to lock.'),
+      overlap: worse('The conflicting booking does not exist yet, so you would have to lock the whole room or car.'),
     },
+    crowd: hotRow,
   },
   alternatives: [
     {
@@ -105,12 +110,15 @@ export const serializable: Candidate = {
     hold: {
       moment: yes('Short transactions rarely overlap, so few are aborted.'),
       think: no('A transaction that waits for a user ties up a connection and is much more likely to be aborted.'),
+      work: no('It would keep a transaction open for minutes or hours.'),
     },
     row: {
       one: worse('Both clients use the same row, so waiting for a row lock is simpler than aborting and retrying.'),
       several: yes('It protects a rule that spans many rows, including rows that do not exist yet.'),
       none: no('There are no rows to conflict on.'),
+      overlap: worse('It works, but a constraint also covers code that forgets the isolation level.'),
     },
+    crowd: hotRow,
   },
   alternatives: [
     {
@@ -156,6 +164,7 @@ export const advisoryLock: Candidate = {
       ),
       job: notARow.job,
       counter: notARow.counter,
+      otherwise: worse('It ties up a connection, and the work continues if that connection drops.'),
     },
     scope: {
       one: yes('If you tie the lock to the transaction, it is held until the data is committed.'),
@@ -169,30 +178,43 @@ export const advisoryLock: Candidate = {
     hold: {
       moment: yes('It is held for one transaction.'),
       think: no('It would tie up a connection while the user decides.'),
+      work: worse('It would tie up a connection for the whole job, and the job continues if that connection drops.'),
     },
     row: {
       one: worse('A row lock is safer, because it also blocks updates from code that forgets to acquire the lock.'),
       several: worse('It works, but it makes transactions wait even when they do not conflict.'),
       none: yes('It needs no row, only a name.'),
+      overlap: worse('It makes bookings wait even when their times do not overlap.'),
     },
     wait: {
-      now: no('The lock is lost if the connection drops, and it cannot take back a call that was already sent.'),
-      later: no('The lock is lost if the connection drops, and it cannot take back a call that was already sent.'),
+      otherwise: no('The lock is lost if the connection drops, and it cannot take back a call that was already sent.'),
     },
     check: {
       yes: no('It provides no fencing token for the resource to check.'),
       no: no('It provides no fencing token, and the resource could not check one anyway.'),
     },
     run: {
-      kubernetes: no('It needs PostgreSQL or MySQL, which you did not choose.'),
       sql: yes('You already run it.'),
-      redis: no('It needs PostgreSQL or MySQL, which you did not choose.'),
-      etcd: no('It needs PostgreSQL or MySQL, which you did not choose.'),
-      zookeeper: no('It needs PostgreSQL or MySQL, which you did not choose.'),
       spanner: no('Advisory locks depend on a single primary server. Use a lease row instead.'),
-      other: no('It needs PostgreSQL or MySQL, which you did not choose.'),
+      otherwise: no('It needs PostgreSQL or MySQL, which you did not choose.'),
     },
+    crowd: hotRow,
   },
+  cases: [
+    {
+      when: { hold: ['work'], row: ['none'] },
+      title: 'A session advisory lock, on the connection that does the work',
+      say: 'I’d take a session advisory lock and run the migration on that same connection, bypassing the pooler. If the session ends, both the lock and the work end. The next instance takes the lock and checks which steps are already recorded as done.',
+      watch:
+        'A session lock does not work behind a pooler in transaction mode. Never reconnect and carry on without taking the lock again. A host that disappears can keep the lock for hours, so shorten the keepalive timeout.',
+      verdicts: {
+        guarded: { rows: yes('The lock is in the database that you are changing.') },
+        scope: { one: yes('The lock and the work share one connection.') },
+        hold: { work: yes('A session lock lasts across many transactions, with no TTL to guess.') },
+      },
+      blanks: { notes: 'I use a session lock, and run every transaction on the connection that holds it.' },
+    },
+  ],
   alternatives: [
     {
       id: 'lease-row',
@@ -212,8 +234,6 @@ export const advisoryLock: Candidate = {
     notes:
       'Where possible I tie the lock to the transaction. It’s released when the transaction or the connection ends.',
   },
-  // Outside a transaction lock and work do not commit together, so the template's sentence about that has to go.
-  blanksFor: { harm: { waste: { fencing: undefined } } },
   cites: ['pg-locking', 'pgbouncer', 'pg-conn'],
 };
 
@@ -228,6 +248,7 @@ export const leaseRow: Candidate = {
     'Use only the database’s clock, and stop working before the lease expires. Renew and release with `AND token = :mine`, so that you cannot change the next holder’s lease. Write your token to the resource before your first read. A failover to a lagging replica can bring back an old token.',
   cost: 'You have to renew a lease and check a token on every write.',
   verdicts: {
+    ...againstLeases,
     refuse: {
       repeat: yes('The resource already checks a key, so you can extend it to check the token too.'),
       condition: yes('The resource can use the token to recognise an old holder and refuse its writes.'),
@@ -237,33 +258,28 @@ export const leaseRow: Candidate = {
       waste: worse('You only want to save work, so you do not need to check a token on every write.'),
     },
     guarded: {
-      rows: yes('The lease is in the same database as the rows that it protects.'),
+      ...needsNoLease,
       file: yes('The storage service can keep the highest token with the file.'),
       role: yes('The lease lasts as long as the leader renews it, even after a reconnect.'),
-      counter: no('A lease makes every request wait, when an atomic increment would be enough.'),
     },
     scope: {
       one: worse('The work fits in one transaction, and a row lock needs no expiry or token.'),
       outside: worse('The external steps do not check a token, so an old holder could still run them.'),
     },
     wait: {
-      now: no('A lease cannot take back a call that was already sent.'),
-      later: no('A lease cannot take back a call that was already sent.'),
+      otherwise: no('A lease cannot take back a call that was already sent.'),
     },
     check: {
       yes: yes('The token increases with each new holder, so the resource can refuse older ones.'),
       no: no('The resource does not check the token, so a paused holder can still write after its lease expires.'),
     },
     run: {
-      kubernetes: no('It needs a SQL database, which you did not choose.'),
       sql: yes('You already run the database, and one conditional update grants the lease.'),
-      redis: no('It needs a SQL database, which you did not choose.'),
-      etcd: no('It needs a SQL database, which you did not choose.'),
-      zookeeper: no('It needs a SQL database, which you did not choose.'),
       spanner: yes('A lease row also works in Spanner, across all its regions.'),
-      other: no('It needs a SQL database, which you did not choose.'),
+      otherwise: no('It needs a SQL database, which you did not choose.'),
     },
   },
+  cases: [fileChecksItself],
   alternatives: [
     {
       id: 'etcd',
@@ -287,20 +303,23 @@ export const leaseRow: Candidate = {
   cites: ['fpj', 'pg-sequence'],
 };
 
+const confirming =
+  'Confirming is a conditional update, which fails if the reservation has expired or belongs to another buyer.';
+
 export const reservation: Candidate = {
   id: 'reservation',
   title: 'A reservation, confirmed with a conditional update',
   name: 'Reservation with expiry',
-  say: 'I wouldn’t hold a lock while a user decides. I’d store a reservation with an owner and an expiry time. Confirming it is a conditional update, which fails if the reservation has expired or belongs to another buyer.',
+  say: `I wouldn’t hold a lock while a user decides. I’d store a reservation with an owner and an expiry time. ${confirming}`,
   because:
     'A transaction should not stay open for minutes, and a lease in another system can expire unnoticed. A reservation is ordinary data. You can query it, it survives restarts, and you check it again when you confirm.',
   watch:
-    'When you confirm, check both the owner and the expiry time, using the database’s clock. Let a new buyer take over an expired reservation without waiting for a clean-up job. Authorise the payment, confirm the seat, and only then capture the money, so that customers never pay for a seat they lost.',
+    'When you confirm, check both the owner and the expiry time, using the database’s clock. Let a new buyer take over an expired reservation without waiting for a clean-up job. Authorise the payment, confirm the item, and only then capture the money, so that customers never pay for an item they lost. Reserve several items or nights in one transaction.',
   cost: 'You have to maintain a status, an expiry time and a clean-up job.',
   verdicts: {
     refuse: {
-      condition: worse('The condition is enough, unless you need to hold the item while a user decides.'),
-      unique: worse('The unique key is enough, unless you need to hold the item while a user decides.'),
+      condition: yes('Reserving and confirming are both conditional updates.'),
+      unique: yes('The unique key allows one reservation per item.'),
       repeat: worse('A reservation holds an item for a user. It does not recognise a retry.'),
     },
     harm: {
@@ -313,26 +332,57 @@ export const reservation: Candidate = {
       role: no('A leader needs a renewable lease, not a one-off reservation.'),
       job: no('A scheduled job does not wait for a user.'),
       counter: no('A counter has no item to hold for a user.'),
+      otherwise: no('A reservation holds an item for a buyer until a fixed deadline.'),
     },
     scope: {
       one: yes('Reserving and confirming are two short transactions.'),
-      outside: worse('It protects the row, but not the steps outside the database.'),
+      outside: yes('The external step runs between reserving and confirming. Give it an idempotency key.'),
     },
     regions: {
       one: yes('Only the primary’s clock decides when a reservation expires.'),
-      global: worse('Start with multi-region transactions. You can then add a reservation as an ordinary row.'),
+      global: yes('The reservation is an ordinary row, and all regions agree on it.'),
       many: worse('First decide which region owns the row. You can then store a reservation there.'),
     },
     hold: {
       moment: worse('You are not waiting for a user, so there is nothing to reserve.'),
       think: yes('A reservation lasts beyond the transaction and expires automatically.'),
+      work: worse('A fixed deadline does not suit work of unknown length. The worker needs a lease that it renews.'),
+    },
+    crowd: {
+      few: yes('Each buyer reserves one row.'),
+      group: yes('One transaction reserves all the rows or none.'),
+      otherwise: yes('Only the buyers who get a reservation go on to pay.'),
+    },
+    row: {
+      one: yes('That row can store the owner and the expiry time.'),
+      overlap: yes('A reservation blocks its period just as a booking does.'),
+      otherwise: yes('Insert the reservation as a new row, and check your rule in the same serializable transaction.'),
     },
   },
+  cases: [
+    {
+      when: { crowd: ['group'] },
+      say: `I’d reserve all the rows in one transaction, in a fixed order, with an owner and an expiry time. If the row count is too low, I roll back. ${confirming}`,
+    },
+    {
+      when: { crowd: ['flood'] },
+      say: `I’d split the stock into shares. One transaction takes a unit from a share and stores a reservation with an expiry time. Expired units go back into stock. ${confirming}`,
+    },
+    {
+      when: { crowd: ['single'] },
+      say: `I’d send all requests for the item through one queue. The first gets a reservation with an expiry time, and the rest are turned away before they reach the database. ${confirming}`,
+    },
+    {
+      when: { row: ['overlap'] },
+      say: `I’d insert a reservation with an expiry time, and let an exclusion constraint refuse overlapping periods. The same transaction first removes expired reservations. ${confirming}`,
+    },
+  ],
   alternatives: [
     {
       id: 'conditional-update',
       when: 'Use this if you do not need to hold the item while users decide. The first user to confirm gets it.',
     },
+    { id: 'state-machine', when: 'Use this if you can skip the hold, and claim the item only when the user pays.' },
   ],
   lesson: 'use-cases',
   demo: {
@@ -373,6 +423,7 @@ export const spanner: Candidate = {
       role: worse('A leader needs a lease. In Spanner, you would store that as a lease row.'),
       job: worse('A unique run record is simpler, and Spanner’s primary key can enforce it.'),
       counter: no('A multi-region commit for every increment is far too expensive.'),
+      otherwise: notARow.otherwise,
     },
     scope: {
       one: yes('All the work fits in one transaction.'),
@@ -382,6 +433,10 @@ export const spanner: Candidate = {
       one: worse('You write from one region, so you do not need a multi-region quorum.'),
       global: yes('The database commits across all the regions that you write from.'),
       many: worse('Your database commits in one region, and migrating to a multi-region database is a large project.'),
+    },
+    hold: {
+      moment: yes('The transaction is short.'),
+      otherwise: no('A transaction should not stay open for minutes.'),
     },
   },
   alternatives: [
@@ -406,7 +461,7 @@ export const spanner: Candidate = {
 
 export const homeRegion: Candidate = {
   id: 'home-region',
-  title: 'Give each row a home region and lock it there',
+  title: 'Give each key a home region and write it only there',
   name: 'Home region for each key',
   say: 'I’d give each key a home region, and the other regions would forward their writes to it. There I can use a conditional update or a row lock, just as I would with a single region.',
   because:
@@ -416,8 +471,8 @@ export const homeRegion: Candidate = {
   cost: 'Writes from other regions are slower, and moving a row to a new region takes work.',
   verdicts: {
     refuse: {
-      condition: worse('The condition already prevents the race, wherever the row is stored.'),
-      unique: worse('The unique key already prevents the race, wherever the row is stored.'),
+      condition: yes('The condition is only safe if one primary checks every write to the row.'),
+      unique: yes('The key is only unique if one primary checks every insert of it.'),
       repeat: worse('Routing a request to one region does not tell you whether it is a retry.'),
     },
     harm: {
@@ -432,6 +487,7 @@ export const homeRegion: Candidate = {
       counter: worse(
         'Remote requests would each need a round trip to the home region. Giving each region a share of the limit avoids that.',
       ),
+      otherwise: worse('Clients within one region would still compete with each other.'),
     },
     scope: {
       outside: worse('It resolves conflicts on rows, but your problem is the steps outside the database.'),
@@ -441,11 +497,44 @@ export const homeRegion: Candidate = {
       global: worse('Your database resolves conflicts across regions, so it is correct without home regions.'),
       many: yes('One region owns each row, and the others forward their writes to it.'),
     },
+    hold: { otherwise: yes('The home region decides which client has the row, and for how long.') },
   },
+  cases: [
+    {
+      when: { refuse: ['unique'] },
+      say: 'Two regions could each accept the same name. So I’d give each name a home region, for example by hashing it, and send every insert there. The unique constraint in that region refuses the second one.',
+    },
+    {
+      when: { hold: ['think'] },
+      say: `I’d give each item a home region and forward all its writes there. That region stores a reservation with an owner and an expiry time. ${confirming}`,
+    },
+    {
+      when: { hold: ['work'] },
+      say: 'I’d give each job a home region and forward all its writes there. A worker claims the job in that region with a lease and an attempt number. Every result write checks that number.',
+    },
+    {
+      when: { count: ['balance'] },
+      say: 'Two regions could each spend the same credit. So I’d give each balance a home region and forward all spending there. A conditional update checks the limit, and the same transaction adds a ledger entry.',
+      verdicts: {
+        guarded: { counter: yes('Each balance can have its own home region.') },
+        count: { balance: yes('A balance must not be spent once in each region.') },
+      },
+      alternatives: [
+        {
+          id: 'escrow',
+          when: 'Use this if forwarding is too slow. Each region spends from its own share of the balance.',
+        },
+      ],
+    },
+  ],
   alternatives: [
     {
       id: 'spanner',
       when: 'Use this if all regions write to the same rows and you can migrate to a multi-region database.',
+    },
+    {
+      id: 'queue',
+      when: 'Use this if remote clients can wait. Queue their requests for one consumer in the home region.',
     },
   ],
   lesson: 'decide',
@@ -459,4 +548,51 @@ export const homeRegion: Candidate = {
     fencing: 'not-needed',
   },
   cites: ['github-2018', 'spanner-paper'],
+};
+
+const noPeriods = worse('You only need it if the rule is about overlapping ranges.');
+
+export const exclusionConstraint: Candidate = {
+  id: 'exclusion-constraint',
+  title: 'An exclusion constraint on the item and its time range',
+  name: 'Exclusion constraint',
+  say: 'In PostgreSQL, I’d add an exclusion constraint: no two bookings may have the same item and overlapping time ranges. The database refuses the second insert, and I show that as “already booked”.',
+  because:
+    'Searching for an overlap and then inserting is a race. The constraint does both in one step, for every code path that writes to the table.',
+  watch:
+    'Write `EXCLUDE USING gist (room WITH =, during WITH &&)`, which needs the `btree_gist` extension. Use ranges that exclude their end, so that one booking can start when another ends. For whole nights, a unique key on room and night is enough.',
+  cost: 'It needs PostgreSQL and a rule about overlapping ranges.',
+  verdicts: {
+    refuse: { no: yes('Nothing refuses the second booking yet, but a constraint would.'), otherwise: noPeriods },
+    harm: { wrong: yes('The database never stores a double booking.'), otherwise: noPeriods },
+    guarded: {
+      rows: yes('Each booking is a row with a time range.'),
+      otherwise: no('It only compares rows in one table.'),
+    },
+    scope: { outside: no('The constraint does not cover the steps outside the database.') },
+    hold: {
+      moment: yes('A booking is one insert.'),
+      otherwise: worse('On its own, it never frees an abandoned booking.'),
+    },
+    regions: {
+      one: yes('One primary server checks all bookings.'),
+      otherwise: no('It only works on one PostgreSQL primary.'),
+    },
+    row: { overlap: yes('The constraint expresses exactly this rule.'), otherwise: noPeriods },
+  },
+  alternatives: [
+    {
+      id: 'serializable',
+      when: 'Use this if your database has no exclusion constraints. Search and insert in one transaction, and retry after an abort.',
+    },
+  ],
+  lesson: 'alternatives',
+  demo: { id: 'seat-14a-unique', shows: 'A constraint refuses the second booking, however long a client pauses.' },
+  blanks: {
+    lock: 'unique-constraint',
+    reason: 'the database refuses the second booking as part of the insert',
+    fencing: 'not-needed',
+    notes: 'For time ranges, I use an exclusion constraint, which also refuses overlaps.',
+  },
+  cites: ['pg-range', 'pg-18'],
 };

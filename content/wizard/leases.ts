@@ -2,6 +2,7 @@
 // each of them two clients can believe that they hold the lock. Only those with rising tokens let the resource refuse the old one.
 
 import { type Blanks, type Candidate, no, type Verdicts, worse, yes } from '#lib/wizard/tree.ts';
+import { againstLeases, counterIsNoLock, fileChecksItself, needsNoLease, unfencedCases } from './against-locks.ts';
 
 const noClusterNeeded: Verdicts['scope'] = {
   one: worse('The lock and the data would be in separate systems, so the lease could expire before the write.'),
@@ -9,8 +10,7 @@ const noClusterNeeded: Verdicts['scope'] = {
 };
 
 const cannotUnsend: Verdicts['wait'] = {
-  now: no('A lease cannot take back a call that was already sent, and the other service does not check tokens.'),
-  later: no('A lease cannot take back a call that was already sent, and the other service does not check tokens.'),
+  otherwise: no('A lease cannot take back a call that was already sent, and the other service does not check tokens.'),
 };
 
 const uncheckedToken = no(
@@ -19,7 +19,11 @@ const uncheckedToken = no(
 
 const tooMuchToSaveWork = worse('You only want to save work, so you do not need to check a token on every write.');
 
-const counterIsNoLock = no('A lease makes every request wait, when an atomic increment would be enough.');
+const storeIsEnough = worse(
+  'You would run a three-node cluster for one lease. The store that checks the token can keep the lease too.',
+);
+
+const waitersClock = 'A waiting client takes over when the record has not changed for a whole lease on its own clock.';
 
 const leaseInARow: Partial<Blanks> = {
   lock: 'lease-row',
@@ -38,6 +42,7 @@ export const redis: Candidate = {
     'Use SET with NX and PX, not the old SETNX, which sets no expiry. Use a new value for each attempt, and check it when you release. For a scheduled job, put the scheduled time in the key, and keep the key for much longer than the hosts’ clocks can differ. Do not rely on this lock if a duplicate can do harm.',
   cost: 'After a pause or a failover, two clients can both think that they hold the lock.',
   verdicts: {
+    ...againstLeases,
     refuse: {
       condition: worse('The resource already refuses the second request. A lock would only reduce wasted attempts.'),
       unique: worse('The unique key already refuses the second request. A lock would only reduce wasted attempts.'),
@@ -53,17 +58,40 @@ export const redis: Candidate = {
     guarded: {
       job: yes('If the key includes the scheduled time, the lock also works when the hosts’ clocks differ slightly.'),
       counter: counterIsNoLock,
+      task: needsNoLease.task,
+      input: needsNoLease.input,
+      device: needsNoLease.device,
     },
     run: {
-      kubernetes: worse('Kubernetes can elect a leader without an extra service.'),
+      kubernetes: worse('Kubernetes can schedule a job or elect a leader without an extra service.'),
       sql: worse('Your database can provide this lock without an extra service.'),
       redis: yes('You already run it.'),
       etcd: worse('You already run a service whose locks survive a failover.'),
       zookeeper: worse('You already run a service whose locks survive a failover.'),
       spanner: worse('Your database can provide this lock without an extra service.'),
       other: yes('Redis is the simplest service to add for a best-effort lock.'),
+      dynamodb: worse('Your store can provide this lock without an extra service.'),
     },
   },
+  cases: [
+    ...unfencedCases,
+    {
+      when: { guarded: ['job'], run: ['other'] },
+      verdicts: { run: { other: worse('You would add a service, when one record in any store is enough.') } },
+    },
+    {
+      when: { guarded: ['cache'] },
+      verdicts: {
+        refuse: {},
+        harm: {},
+        guarded: {
+          cache: worse(
+            'A lock alone leaves readers waiting. Share the rebuild and serve the stale value first, and add the lock if the load is still too high.',
+          ),
+        },
+      },
+    },
+  ],
   alternatives: [
     {
       id: 'unique-run',
@@ -97,9 +125,10 @@ export const bestEffortLease: Candidate = {
   because:
     'If a lock only saves work, choose a system that you already operate. Surviving a failover is a bonus here, not a requirement.',
   watch:
-    'Stop when a renewal fails, and keep the work safe to repeat. In Kubernetes, use one Lease per application, not one per item. For a job, a CronJob with `concurrencyPolicy: Forbid` is usually enough, although it can still run twice or not at all. If duplicates ever become harmful, the resource must check a fencing token.',
+    'Stop when a renewal fails, and keep the work safe to repeat. In Kubernetes, use one Lease per application, not one per item. If duplicates ever become harmful, the resource must check a fencing token.',
   cost: 'After a pause, two clients can both think that they hold the lease.',
   verdicts: {
+    ...againstLeases,
     refuse: {
       condition: worse('The resource already refuses the second request. A lock would only reduce wasted attempts.'),
       unique: worse('The unique key already refuses the second request. A lock would only reduce wasted attempts.'),
@@ -113,6 +142,10 @@ export const bestEffortLease: Candidate = {
     guarded: {
       role: yes('A lease lasts for as long as the leader renews it.'),
       counter: counterIsNoLock,
+      task: needsNoLease.task,
+      input: needsNoLease.input,
+      device: needsNoLease.device,
+      cache: needsNoLease.cache,
     },
     run: {
       kubernetes: yes('Kubernetes already has Lease objects, and its client library includes leader election.'),
@@ -124,8 +157,25 @@ export const bestEffortLease: Candidate = {
       zookeeper: yes('You already run ZooKeeper, and client libraries such as Curator include a lock.'),
       spanner: yes('You need no new service, only a row with an owner and an expiry time that the holder renews.'),
       other: worse('You do not yet run a system that grants leases.'),
+      dynamodb: yes('One conditional write claims a record with an owner and a lease.'),
     },
+    hold: { otherwise: yes('A lease needs no open transaction or connection, however long the work takes.') },
   },
+  cases: [
+    ...unfencedCases,
+    { when: { run: ['kubernetes'] }, blanks: { lock: 'kubernetes-lease', ttl: 15, heartbeat: 2 } },
+    { when: { run: ['zookeeper'] }, blanks: { lock: 'zookeeper' } },
+    { when: { run: ['dynamodb'] }, blanks: { ...leaseInARow, notes: waitersClock } },
+    {
+      when: { run: ['sql', 'spanner'] },
+      title: 'A lease row in your database, only to save work',
+      say: 'I’d claim a lease row with one conditional update, commit, and renew it while I work. No transaction stays open. After a pause the work may run twice, and that’s fine because it’s safe to repeat.',
+      watch:
+        'Use the database’s clock for expiry, and renew or release only if you are still the owner. For many jobs in PostgreSQL or MySQL, use a jobs table and pick rows with `SKIP LOCKED`.',
+      blanks: leaseInARow,
+      cites: ['kleppmann', 'pg-select'],
+    },
+  ],
   alternatives: [
     {
       id: 'unique-run',
@@ -144,15 +194,7 @@ export const bestEffortLease: Candidate = {
     ttl: 30,
     heartbeat: 10,
   },
-  blanksFor: {
-    run: {
-      kubernetes: { lock: 'kubernetes-lease', ttl: 15, heartbeat: 2 },
-      zookeeper: { lock: 'zookeeper' },
-      sql: leaseInARow,
-      spanner: leaseInARow,
-    },
-  },
-  cites: ['kleppmann', 'clientgo-le', 'k8s-cronjob'],
+  cites: ['kleppmann', 'clientgo-le'],
 };
 
 export const etcd: Candidate = {
@@ -166,19 +208,21 @@ export const etcd: Candidate = {
     'Write the token to the resource before your first read, or the old holder can still write after that read. Stop working before the lease expires. If the data is in etcd itself, check ownership in the transaction that writes. After restoring a snapshot, bump the revision so that tokens do not go backwards. In Consul, use `LockIndex` as the token, and give the session a TTL: the default health check watches the node, not your process.',
   cost: 'You have to run a cluster, keep the lock alive and check a token on every write.',
   verdicts: {
+    ...againstLeases,
     refuse: {
       condition: yes('The resource can use the revision to recognise an old holder and refuse its writes.'),
       unique: yes('The resource can use the revision to recognise an old holder and refuse its writes.'),
       repeat: yes('The resource already checks a key, so you can extend it to check the revision too.'),
     },
     harm: {
+      nothing: worse('Duplicates are harmless, so you need neither a lease nor a token.'),
       waste: tooMuchToSaveWork,
       wrong: yes('The token check protects the data even if the lease expires during the work.'),
     },
     guarded: {
       file: yes('The storage service can keep the highest revision with the file.'),
       role: yes('Each new leader has a higher revision and sends it with every command.'),
-      counter: counterIsNoLock,
+      ...needsNoLease,
     },
     scope: noClusterNeeded,
     wait: cannotUnsend,
@@ -189,13 +233,13 @@ export const etcd: Candidate = {
     run: {
       kubernetes: worse('The control plane’s etcd belongs to the API server. You would have to run a second one.'),
       sql: worse('Your database can store a lease row, so you do not need another cluster.'),
-      redis: yes('A plain Redis lock has no fencing token, so add etcd for the work that must be correct.'),
       etcd: yes('You already run it.'),
       zookeeper: worse('You already run ZooKeeper, which can do the same job.'),
       spanner: worse('Your database can store a lease row that works across regions.'),
-      other: yes('You have to add a service anyway. etcd’s locks survive a failover and come with a fencing token.'),
+      otherwise: storeIsEnough,
     },
   },
+  cases: [fileChecksItself],
   alternatives: [
     {
       id: 'zookeeper',
@@ -229,19 +273,21 @@ export const zookeeper: Candidate = {
     'After a crash, the lock stays taken until the session expires, which takes 4 to 40 seconds with the sample settings. A disconnected client can lose the lock before it finds out. Write the token to the resource before your first read.',
   cost: 'You have to run a cluster, keep the lock alive and check a token on every write.',
   verdicts: {
+    ...againstLeases,
     refuse: {
       condition: yes('The resource can use the czxid to recognise an old holder and refuse its writes.'),
       unique: yes('The resource can use the czxid to recognise an old holder and refuse its writes.'),
       repeat: yes('The resource already checks a key, so you can extend it to check the czxid too.'),
     },
     harm: {
+      nothing: worse('Duplicates are harmless, so you need neither a lease nor a token.'),
       waste: tooMuchToSaveWork,
       wrong: yes('The token check protects the data even if the session expires during the work.'),
     },
     guarded: {
       file: yes('The storage service can keep the highest czxid with the file.'),
       role: yes('Each new leader has a higher czxid and sends it with every command.'),
-      counter: counterIsNoLock,
+      ...needsNoLease,
     },
     scope: noClusterNeeded,
     wait: cannotUnsend,
@@ -252,13 +298,13 @@ export const zookeeper: Candidate = {
     run: {
       kubernetes: worse('You would have to run a ZooKeeper cluster as well as Kubernetes.'),
       sql: worse('Your database can store a lease row, so you do not need another cluster.'),
-      redis: worse('You would run a ZooKeeper cluster for one lock. A small etcd cluster is simpler.'),
       etcd: worse('You already run a cluster that can do the same job.'),
       zookeeper: yes('You already run it.'),
       spanner: worse('Your database can store a lease row, so you do not need another cluster.'),
-      other: worse('If you are starting from scratch, etcd is simpler to set up.'),
+      otherwise: storeIsEnough,
     },
   },
+  cases: [fileChecksItself],
   alternatives: [
     {
       id: 'etcd',
@@ -291,12 +337,14 @@ export const k8sLease: Candidate = {
     'client-go does not give you an epoch. You can use `leaseTransitions` if the Lease is never deleted and every process starts with a new identity. Read the Lease yourself, and check in the same read that you are still the holder. Otherwise a paused leader could pick up its successor’s number. Finish your work before you release the Lease.',
   cost: 'It is designed for one leader per application, not for many short locks.',
   verdicts: {
+    ...againstLeases,
     refuse: {
       condition: yes('The resource can use the epoch to recognise an old leader and refuse its writes.'),
       unique: yes('The resource can use the epoch to recognise an old leader and refuse its writes.'),
       repeat: yes('The resource already checks a key, so you can extend it to check the epoch too.'),
     },
     harm: {
+      nothing: worse('Duplicates are harmless, so you need neither a lease nor a token.'),
       waste: tooMuchToSaveWork,
       wrong: yes('The election makes two leaders rare, and the epoch check stops the old leader from doing harm.'),
     },
@@ -309,6 +357,7 @@ export const k8sLease: Candidate = {
         'An election picks the instance that may run the job. It does not record whether the job has already run.',
       ),
       counter: counterIsNoLock,
+      otherwise: worse('A Lease for each item would load the API server with renewals.'),
     },
     scope: noClusterNeeded,
     wait: cannotUnsend,
@@ -318,14 +367,37 @@ export const k8sLease: Candidate = {
     },
     run: {
       kubernetes: yes('Your cluster already includes the Lease API.'),
-      sql: no('It needs Kubernetes, which you did not choose.'),
-      redis: no('It needs Kubernetes, which you did not choose.'),
-      etcd: no('It needs Kubernetes, which you did not choose.'),
-      zookeeper: no('It needs Kubernetes, which you did not choose.'),
-      spanner: no('It needs Kubernetes, which you did not choose.'),
-      other: no('It needs Kubernetes, which you did not choose.'),
+      otherwise: no('It needs Kubernetes, which you did not choose.'),
+    },
+    writes: {
+      store: yes('Your store can remember the highest epoch and refuse lower ones.'),
+      objects: yes('The API server already checks `resourceVersion`, so these writes need no epoch.'),
     },
   },
+  cases: [
+    fileChecksItself,
+    {
+      when: { writes: ['objects'] },
+      title: 'A Kubernetes Lease, with an idempotent reconcile loop',
+      say: 'I’d turn on leader election with a Lease, and exit when it’s lost. Two leaders can still overlap, so reconciling is idempotent. Every update carries the resourceVersion I read, and on a conflict I read again. Calls outside the cluster get an idempotency key.',
+      because:
+        'The Lease makes two active operators rare. The API server refuses an update that is based on an old version, and both operators work towards the same desired state.',
+      watch:
+        '`resourceVersion` does not check who leads. An old leader can still update an unchanged object or create a new one. Give the objects that you create fixed names, so that a second create fails.',
+      verdicts: {
+        refuse: { otherwise: yes('The API server refuses stale updates and duplicate names.') },
+        harm: { wrong: yes('Version checks protect the objects when two leaders overlap.') },
+        check: { yes: yes('The API server checks each object’s version.') },
+      },
+      lesson: 'kubernetes-lease',
+      demo: { id: 'two-leaders', shows: 'A paused leader wakes up and keeps working after another has taken over.' },
+      blanks: {
+        notes:
+          'Only a store outside the cluster needs the epoch. Kubernetes updates carry a resourceVersion, and reconciling is idempotent.',
+      },
+      cites: ['clientgo-le', 'k8s-leases'],
+    },
+  ],
   alternatives: [
     {
       id: 'etcd',
@@ -350,6 +422,57 @@ export const k8sLease: Candidate = {
   cites: ['clientgo-le', 'k8s-leases', 'k8s-cronjob'],
 };
 
+export const storeLease: Candidate = {
+  id: 'store-lease',
+  title: 'A lease in the store that you already write to',
+  name: 'Lease in the store (DynamoDB, S3)',
+  say: 'A store with conditional writes, such as DynamoDB or S3, can keep the lease too, so I wouldn’t add a cluster. One record holds the owner and an epoch. A takeover is a conditional write that increments the epoch, and the data refuses writes from an older one.',
+  because: 'Checking a token and granting a lease need the same feature: compare and write in one step.',
+  watch: `${waitersClock} Write your epoch to the data before you work on it. S3 only compares ETags, so keep the epoch in the object and write with If-Match. In DynamoDB, use one region, and do not rely on TTL deletion. Its lock client gives you no epoch.`,
+  cost: 'Waiting clients have to poll, and you maintain the epoch yourself.',
+  verdicts: {
+    ...againstLeases,
+    refuse: { otherwise: yes('With an epoch in every write, the store can refuse an old holder.') },
+    harm: {
+      wrong: yes('The epoch check protects the data even if the lease expires during the work.'),
+      otherwise: tooMuchToSaveWork,
+    },
+    guarded: {
+      ...needsNoLease,
+      file: yes('The store can keep the epoch with the file.'),
+      role: yes('One leader only needs one record and a renewal every few seconds.'),
+    },
+    check: {
+      yes: yes('A store that can refuse a lower token can usually refuse a second owner too.'),
+      no: uncheckedToken,
+    },
+    run: {
+      dynamodb: yes('Both have conditional writes.'),
+      redis: yes('A plain Redis lock has no fencing token, so keep the lease with the data.'),
+      other: yes('You need no new service.'),
+      otherwise: worse('You already run a system that makes leases easier.'),
+    },
+  },
+  cases: [fileChecksItself],
+  alternatives: [
+    {
+      id: 'etcd',
+      when: 'Use this if the resource cannot store a lease record, or if you need many locks and want to notify waiting clients.',
+    },
+  ],
+  lesson: 'dynamodb',
+  demo: { id: 'dynamodb-own-clock', shows: 'A waiting client times the lease on its own clock, and then takes over.' },
+  blanks: {
+    lock: 'lease-row',
+    reason: 'the store that refuses a late write can also grant the lease with one conditional write',
+    ttl: 20,
+    heartbeat: 5,
+    fencing: 'seal',
+    notes: waitersClock,
+  },
+  cites: ['ddb-lock', 'ddb-global-tables', 'ddb-ttl', 's3-cond'],
+};
+
 export const redlock: Candidate = {
   id: 'redlock',
   title: 'Redlock on five independent Redis masters',
@@ -359,6 +482,7 @@ export const redlock: Candidate = {
   watch: 'The masters must be independent. They cannot be replicas or shards of one cluster.',
   cost: 'You would run five masters when one node or one check is enough.',
   verdicts: {
+    ...againstLeases,
     refuse: {
       condition: worse('You would run five masters, although the resource already refuses the second request.'),
       unique: worse('You would run five masters, although the unique key already refuses the second request.'),
@@ -371,6 +495,7 @@ export const redlock: Candidate = {
     },
     guarded: { counter: counterIsNoLock },
   },
+  cases: unfencedCases,
   alternatives: [{ id: 'redis', when: 'Use a single Redis node if a duplicate only wastes work.' }],
   lesson: 'redlock',
   demo: {

@@ -25,7 +25,18 @@ export const doNothing: Candidate = {
       waste: no('Duplicates waste work, so you should make them rare.'),
       wrong: no('Duplicates would corrupt your data.'),
     },
+    guarded: {
+      counter: no('A few extra requests are harmless, but you still have to count them.'),
+      cache: worse('One extra rebuild is harmless, but thousands at once can take the database down.'),
+      otherwise: yes('Doing this twice leaves the same result as doing it once.'),
+    },
   },
+  cases: [
+    {
+      when: { guarded: ['job'] },
+      say: 'A second run is cheap and harmless, so I wouldn’t use a lock. I’d keep the job safe to repeat. On Kubernetes, I’d move the schedule into one CronJob with concurrencyPolicy: Forbid.',
+    },
+  ],
   alternatives: [
     {
       id: 'redis',
@@ -40,7 +51,7 @@ export const doNothing: Candidate = {
   },
   blanks: {
     lock: 'none',
-    reason: 'an occasional extra request is cheap and harmless',
+    reason: 'an occasional duplicate is cheap and harmless',
   },
   cites: ['kleppmann'],
 };
@@ -49,7 +60,7 @@ export const conditionalUpdate: Candidate = {
   id: 'conditional-update',
   title: 'No lock: one conditional update',
   name: 'Conditional update',
-  say: 'I’d put the condition in the write itself: UPDATE … WHERE available = true. Then I check the row count. If one row changed, I won. If none did, another request got there first.',
+  say: 'I’d put the condition in the write itself: for example, update only where the item is still free or the balance is high enough. Then I check the row count. If one row changed, I won. If none did, another request got there first.',
   because:
     'The database checks and updates the row in one atomic step. A second request cannot slip in between the read and the write, and there is no lock holder that could crash or pause.',
   watch:
@@ -71,18 +82,66 @@ export const conditionalUpdate: Candidate = {
       ),
       job: worse('It works with a last-run column, but one row per run also gives you a history.'),
       counter: worse('A counter only needs an atomic increment.'),
+      otherwise: worse('A condition protects one write to a row, not the work that comes before it.'),
     },
     crowd: {
       few: yes('Few clients compete for each row, so conflicts are rare and waits are short.'),
       flood: worse('It is still correct, but all requests have to wait their turn for one row.'),
+      group: yes('One transaction changes all the rows or none.'),
+      single: worse('It is still correct, but thousands of connections would wait for one row.'),
     },
     scope: {
       outside: no('A condition in the database does not protect the steps outside it.'),
     },
     regions: {
-      many: worse('Only the primary can check the condition, so every write has to go to its region.'),
+      many: no('If each region checks its own copy, both updates succeed. Give the row a home region first.'),
+      otherwise: yes('Every write is checked against the latest value.'),
+    },
+    hold: {
+      moment: yes('The work ends with the write, so there is nothing to hold.'),
+      think: worse('Without an expiry time, a user who leaves keeps the item forever.'),
+      work: no('If the worker dies, the row stays claimed forever.'),
     },
   },
+  cases: [
+    {
+      when: { crowd: ['group'] },
+      title: 'No lock: one conditional update, all rows or none',
+      say: 'I’d update all the rows in one transaction, each only if it still meets the condition. Then I check the row count. If I need ten rows and only nine changed, I roll back.',
+      because:
+        'Each condition protects one row. The row count and the rollback make sure that a request never keeps half a group.',
+      watch:
+        'Overlapping groups can deadlock, so lock the rows in id order and retry after an abort. If any free rows will do, pick them with `SKIP LOCKED`.',
+      alternatives: [
+        { id: 'queue', when: 'Use this if groups often overlap. For example, give each pool of players one matcher.' },
+      ],
+      blanks: { notes: 'If I need several rows, I check the row count and roll back unless all of them changed.' },
+    },
+    {
+      when: { count: ['balance'] },
+      title: 'No lock: a conditional update on the balance',
+      say: 'This number is worth money, so I’d keep it in the database: UPDATE … SET used = used + :n WHERE used + :n <= quota. If no row changed, I refuse the request. The same transaction adds a ledger entry with a unique request id, so a retry can’t spend twice.',
+      because:
+        'The database checks the limit and records the spending in one durable step. A Redis counter can lose its latest increments in a failover.',
+      watch:
+        'Never let a balance expire like a rate-limit key. Replicate it synchronously if it must survive a failover. If you only know the cost afterwards, reserve an estimate and settle the difference.',
+      verdicts: {
+        refuse: { otherwise: yes('In a database, the limit can be a condition on the write.') },
+        guarded: { counter: yes('One row holds the amount and its limit.') },
+        count: { balance: yes('A balance needs durable storage and a record of each change.') },
+      },
+      alternatives: [
+        {
+          id: 'escrow',
+          when: 'Use this if one budget is charged thousands of times a second. Each server spends from its own share.',
+        },
+      ],
+      demo: {
+        id: 'rate-limit-race',
+        shows: 'Two requests read the same number and write it back, so one is never counted.',
+      },
+    },
+  ],
   alternatives: [
     {
       id: 'select-for-update',
@@ -129,14 +188,25 @@ export const escrow: Candidate = {
       role: no('You cannot split a single role into shares.'),
       job: no('You cannot split a single run into shares.'),
       counter: worse('Start with one atomic counter. Split it only if it becomes a bottleneck.'),
+      otherwise: no('This is not a quantity that you can split into shares.'),
     },
     crowd: {
       few: worse('One row can handle this load, so shares would only add work.'),
       flood: yes('Shares spread thousands of requests over many rows.'),
+      group: no('Each request needs particular rows, not units from a stock.'),
+      single: no('One lot or one seat cannot be split into shares.'),
     },
     scope: {
       one: worse('It only works for a quantity, and your rule is more complex than that.'),
       outside: worse('It splits stock within a database, but some of your steps happen outside it.'),
+    },
+    hold: {
+      moment: yes('Each sale is one short update.'),
+      otherwise: worse('Shares spread the load, but they do not free an abandoned item.'),
+    },
+    regions: {
+      many: worse('It only works for a quantity. Each share would still need a home region.'),
+      otherwise: yes('Every sale sees the latest value of its share.'),
     },
   },
   alternatives: [
@@ -163,11 +233,11 @@ export const uniqueConstraint: Candidate = {
   id: 'unique-constraint',
   title: 'No lock: a unique constraint',
   name: 'Unique constraint',
-  say: 'I’d add a unique constraint on flight and seat. The database then refuses the second insert, and I show that error to the user as “already taken”.',
+  say: 'I’d add a unique constraint on the value that may exist only once. The database then refuses the second insert, and I show that error to the user as “already taken”.',
   because:
     'A unique index allows at most one row per key. It applies to every code path and every service that writes to the table.',
   watch:
-    'Enforce the rule in the database. If the application checks first and inserts afterwards, two requests can both find nothing and both insert.',
+    'Enforce the rule in the database. If the application checks first and inserts afterwards, two requests can both find nothing and both insert. Normalise names first, so that “Ann” and “ann” are one key. Periods that must not overlap need an exclusion constraint instead.',
   cost: 'It only enforces rules of the form “at most one per key”.',
   verdicts: {
     refuse: {
@@ -187,12 +257,21 @@ export const uniqueConstraint: Candidate = {
       role: no('A unique key never expires, so a crashed instance would stay the leader.'),
       job: worse('This is the right idea. For a job, use its name and scheduled time as the key.'),
       counter: no('A counter has no duplicate row to refuse.'),
+      otherwise: worse('A unique key refuses a second row, but not the work that comes before the insert.'),
     },
     row: {
       several: worse('The rule spans many rows, so no single key expresses it.'),
     },
     scope: {
       outside: no('The constraint does not cover the steps outside the database.'),
+    },
+    hold: {
+      moment: yes('The work ends with the insert, so there is nothing to hold.'),
+      otherwise: worse('A unique key never expires, so an abandoned claim would stay forever.'),
+    },
+    regions: {
+      many: no('If each region checks its own index, both inserts succeed. Give the key a home region first.'),
+      otherwise: yes('Every insert is checked against the same index.'),
     },
   },
   alternatives: [
@@ -242,6 +321,7 @@ export const uniqueRun: Candidate = {
       role: no('Leading is ongoing work, not a scheduled run.'),
       job: yes('All instances know the scheduled time, so they use the same key without coordinating.'),
       counter: no('There is no run to record.'),
+      otherwise: no('There is no scheduled time to use as the key.'),
     },
     run: {
       kubernetes: worse('A CronJob almost always starts the job once, which is enough if a duplicate is harmless.'),
@@ -253,6 +333,7 @@ export const uniqueRun: Candidate = {
       zookeeper: yes('You can store the record as a node named after the scheduled time.'),
       spanner: yes('The primary key keeps the record unique across all regions.'),
       other: yes('Any store with a unique key will do.'),
+      dynamodb: yes('You can store the record with a write that succeeds only if the key is absent.'),
     },
   },
   alternatives: [
@@ -291,7 +372,10 @@ export const atomicCounter: Candidate = {
     },
     harm: {
       waste: yes('An approximate count would be enough, but an atomic increment costs no more.'),
-      wrong: yes('No increment is lost, because reading and writing are one step.'),
+      wrong: yes(
+        'Concurrent requests cannot overwrite each other’s increments. A Redis failover can still lose the latest ones.',
+      ),
+      nothing: yes('A few extra requests are harmless, so one Redis counter is enough.'),
     },
     guarded: {
       rows: no('Your data is more complex than a single count.'),
@@ -300,6 +384,11 @@ export const atomicCounter: Candidate = {
       role: no('A counter does not tell you which instance is the leader.'),
       job: no('A counter does not tell you which runs have happened.'),
       counter: yes('Increments work in any order, so clients do not need exclusive access.'),
+      otherwise: no('A counter does not tell you which client should do the work.'),
+    },
+    count: {
+      window: yes('The count resets soon, so a lost increment matters only briefly.'),
+      balance: no('A Redis failover can lose the latest increments, and a balance must not expire.'),
     },
   },
   alternatives: [
@@ -345,11 +434,59 @@ export const idempotencyKey: Candidate = {
       role: no('A role is not a request that can be repeated.'),
       job: worse('This is the right idea. For a job, use the scheduled time as the key.'),
       counter: yes('You can store the event id and update the count in one transaction.'),
+      task: yes('The job’s id stays the same on every delivery.'),
+      otherwise: worse('It recognises a retry, but it does not coordinate different clients.'),
     },
     harm: {
       waste: worse('You would store a result for every request, although the work is safe to repeat.'),
     },
+    hold: {
+      moment: yes('The work fits in the transaction that records its id.'),
+      otherwise: worse('A key does not hand the work to another client when its holder disappears.'),
+    },
   },
+  cases: [
+    {
+      when: { refuse: ['condition'], guarded: ['external'] },
+      verdicts: {
+        refuse: {
+          condition: yes(
+            'For a charge or a message, the condition that a provider checks is whether it has seen your key.',
+          ),
+        },
+      },
+    },
+    {
+      when: { refuse: ['unique'], guarded: ['rows', 'counter'] },
+      verdicts: {
+        refuse: { unique: worse('Competing requests have different idempotency keys, so both would pass.') },
+      },
+    },
+    {
+      when: { guarded: ['rows', 'counter', 'task'] },
+      title: 'No lock: record the id together with the change',
+      say: 'I’d insert the event or request id under a unique constraint, in the same transaction as its effect. If the id is already there, I change nothing and answer 200 with the original result, so the sender stops retrying.',
+      because:
+        'A repeat can arrive hours later, when any lock is free again. The stored id is still there. It commits with the change, so a crash cannot leave one without the other.',
+      watch:
+        'Acknowledge only after the commit, and keep the ids for longer than the sender retries. Events can also arrive out of order, so check the state before you change it. Pass the id on as an idempotency key if you call another service.',
+      alternatives: [
+        {
+          id: 'queue',
+          when: 'Add this if events for one key must be handled in order. The consumer still records the ids.',
+        },
+      ],
+      demo: { id: 'charge-with-key', shows: 'A request arrives twice. The receiver knows its id and applies it once.' },
+    },
+    {
+      when: { guarded: ['task'] },
+      say: 'The queue already gives each job to one worker, but it can deliver it again. So I’d insert the job’s id under a unique constraint, in the same transaction as its effect, and acknowledge after the commit. With a jobs table, I’d pick rows with FOR UPDATE SKIP LOCKED.',
+      verdicts: {
+        refuse: { otherwise: yes('A table of finished job ids lets your database refuse a repeat.') },
+        harm: { waste: yes('One insert is cheaper than repeating the job.') },
+      },
+    },
+  ],
   alternatives: [
     {
       id: 'state-machine',
@@ -368,7 +505,8 @@ export const idempotencyKey: Candidate = {
   },
   blanks: {
     lock: 'idempotency-key',
-    reason: 'the main risk is a retry after a lost reply, and the key shows that both attempts are the same request',
+    reason:
+      'the main risk is a retry after a lost reply, and the idempotency key shows that both attempts are the same request',
     fencing: 'not-possible',
     notes:
       'I store a unique row for each key and change its state with conditional updates. A reconciliation job checks any unknown results.',
@@ -395,13 +533,28 @@ export const conditionalPut: Candidate = {
     },
     guarded: {
       rows: no('ETags are for objects. For rows, use a conditional update.'),
-      external: yes('A service that supports `If-Match` checks the version for you.'),
+      external: no('A charge or an e-mail has no version to compare. Use an idempotency key.'),
       file: yes('The object store checks the version before it replaces the object.'),
       role: no('It protects one write, but a leader needs a lease that covers many.'),
       job: worse('One object per run would work, but rows are easier to query.'),
       counter: worse('Every increment would read and rewrite the whole object.'),
+      input: no('The workers only read the file, so there is no write to refuse.'),
+      otherwise: no('It only protects an object in a store.'),
+    },
+    effects: {
+      none: yes('A refused writer only loses its own work.'),
+      real: no('On its own, it refuses the second run too late. Both runs have already changed real resources.'),
     },
   },
+  cases: [
+    {
+      when: { refuse: ['unique', 'repeat'] },
+      say: 'I’d give the result a fixed name and create it only if it’s absent. In S3 that’s If-None-Match, and on a file system it’s an exclusive create. If the name is taken, another attempt got there first.',
+      because: 'The store checks the name and creates the file in one step, so only one writer succeeds.',
+      watch:
+        'On a file system, a crash can leave half a file. Write a temporary file first, then hard-link it to the final name, which fails if that name exists.',
+    },
+  ],
   alternatives: [
     {
       id: 'redis',

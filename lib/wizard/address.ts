@@ -2,11 +2,14 @@
 // one answer keeps the others, even those that no longer matter. `ask` names a question to show again. Questions and choices that no longer
 // exist are left out and reported.
 
+import { readAnswer } from './given.ts';
+import { oldLinkFor, withAssumptions } from './old-links.ts';
 import type { Answers, Blanks, Practice, Tree } from './tree.ts';
 
 const wizardPath = '/wizard';
-/** The only parameter that is not a question. */
 export const askKey = 'ask';
+/** Marks a new walk whose answers look like an old link, so that it is asked the remaining questions. */
+const versionKey = 'v';
 
 export type Notice =
   | { readonly kind: 'gone'; readonly key: string; readonly value: string }
@@ -20,16 +23,17 @@ export function parseAddress(tree: Tree, params: URLSearchParams): Address {
   let ask: string | null = null;
   // Sorted by name, so that the same pairs in another order give the same page.
   for (const key of [...new Set(params.keys())].sort()) {
+    if (key === versionKey) continue;
     const values = [...new Set(params.getAll(key))];
     const value = values[0] ?? '';
     const question = tree.questions.find((one) => one.id === (key === askKey ? value : key));
     if (values.length > 1) notices.push({ kind: 'twice', key });
     else if (question === undefined) notices.push({ kind: 'gone', key, value });
     else if (key === askKey) ask = value;
-    else if (question.choices.some((choice) => choice.id === value)) answers[key] = value;
+    else if (readAnswer(question, value) !== null) answers[key] = value;
     else notices.push({ kind: 'gone', key, value });
   }
-  return { answers, ask, notices };
+  return { answers: params.has(versionKey) ? answers : withAssumptions(tree, answers), ask, notices };
 }
 
 /** The address of these answers, always in the order of the questions. */
@@ -39,6 +43,7 @@ export function wizardHref(tree: Tree, answers: Answers, ask?: string): string {
     const given = answers[question.id];
     if (given !== undefined) params.set(question.id, given);
   }
+  if (oldLinkFor(tree, answers)) params.set(versionKey, '2');
   if (ask !== undefined) params.set(askKey, ask);
   const query = params.toString();
   return query === '' ? wizardPath : `${wizardPath}?${query}`;

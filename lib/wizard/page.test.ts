@@ -23,16 +23,20 @@ const candidate = (id: string, verdicts: Candidate['verdicts'], other: string): 
 
 const choices = ['yes', 'no'].map((id) => ({ id, label: id, hint: '' }));
 
+const unsure = { text: 'First?', hint: '', yes: 'yes', no: { text: 'Second?', hint: '', yes: 'yes', no: 'no' } };
+
 const tree: Tree = {
   questions: [
-    { id: 'hungry', text: 'Hungry?', why: '', choices },
-    { id: 'cook', text: 'Can you cook?', why: '', choices, when: [{ hungry: ['yes'] }] },
-    { id: 'late', text: 'Is it late?', why: '', choices },
+    { id: 'hungry', text: 'Hungry?', why: '', unsure, choices },
+    { id: 'cook', text: 'Can you cook?', why: '', unsure, choices, when: [{ hungry: ['yes'] }] },
+    { id: 'late', text: 'Is it late?', why: '', unsure, choices },
   ],
   candidates: [
     candidate('cook', { hungry: { no: worse('') }, cook: { no: worse('') }, late: { yes: worse('') } }, 'sleep'),
     candidate('sleep', {}, 'cook'),
   ],
+  askedAbout: [],
+  oldLinks: [],
   practices: [{ when: {}, question: 'cron', useCase: '' }],
 };
 
@@ -69,4 +73,19 @@ it('continues on the path if the requested question does not come up', () => {
 
 it('ends in an outcome when no question is left', () => {
   expect(at('hungry=yes&cook=yes&late=no')).toMatchObject({ kind: 'outcome', candidate: { id: 'cook' } });
+});
+
+it('asks the simpler questions after "Not sure", and can go back through them', () => {
+  expect(at('hungry=unsure')).toMatchObject({ number: 1, pending: { simpler: { text: 'First?' }, before: null } });
+  expect(at('hungry=unsure-no')).toMatchObject({ pending: { simpler: { text: 'Second?' }, before: 'unsure' } });
+  expect(at('hungry=unsure&ask=hungry')).toMatchObject({ question: { id: 'hungry' }, pending: null });
+});
+
+it('derives a choice from the replies, and calls it assumed if one of them was "Not sure"', () => {
+  expect(at('hungry=unsure-no-yes').path).toMatchObject([{ choice: { id: 'yes' }, source: 'derived' }]);
+  expect(at('hungry=unsure-unsure-no').path).toMatchObject([{ choice: { id: 'no' }, source: 'assumed' }]);
+});
+
+it.each(['unsure-', 'unsure-text', 'unsure-yes-yes', 'assumed', 'assumed-maybe'])('ignores the answer %s', (value) => {
+  expect(at(`hungry=${value}`)).toMatchObject({ question: { id: 'hungry' }, pending: null });
 });

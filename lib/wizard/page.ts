@@ -2,14 +2,17 @@
 // every other answer. No wording and no markup.
 
 import type { Address } from './address.ts';
+import type { Given, Pending } from './given.ts';
 import type { Candidate, Choice, Question, Tree } from './tree.ts';
-import { type Given, lookAhead, type Outcome, walk } from './walk.ts';
+import { lookAhead, type Outcome, walk } from './walk.ts';
 
 export type QuestionPage = {
   readonly kind: 'question';
   readonly question: Question;
   /** The earlier answer, when this question is shown again. */
   readonly chosen: Choice | null;
+  /** The simpler question to show in its place, after "Not sure". */
+  readonly pending: Pending | null;
   readonly number: number;
   /** The most questions that can follow this one; null when it is shown again. */
   readonly atMost: number | null;
@@ -31,6 +34,7 @@ export function pageOf(tree: Tree, { answers, ask }: Address): Page {
     kind: 'question',
     question,
     chosen,
+    pending: step.kind === 'question' && chosen === null && ask !== question.id ? step.pending : null,
     number: at + 1,
     atMost: chosen === null ? ahead.questions - 1 : null,
     open: ahead.candidates,

@@ -10,12 +10,22 @@ export type Condition = { readonly [questionId: string]: readonly string[] };
 
 export type Choice = { readonly id: string; readonly label: string; readonly hint: string };
 
+/** A yes-or-no question. Each reply leads to a choice id or to another one. "Not sure" counts as no, so no must be the safer guess. */
+export type Simpler = {
+  readonly text: string;
+  readonly hint: string;
+  readonly yes: Simpler | string;
+  readonly no: Simpler | string;
+};
+
 export type Question = {
   readonly id: string;
   readonly text: string;
   /** Why we ask: what this answer decides. */
   readonly why: string;
   readonly choices: readonly Choice[];
+  /** Asked after "Not sure". */
+  readonly unsure: Simpler;
   /** Asked when any of these holds for the answers so far; always asked if absent. */
   readonly when?: readonly Condition[];
 };
@@ -23,6 +33,7 @@ export type Question = {
 /** `yes` is a reason for the candidate, `worse` allows it but not as the first choice, `no` rules it out. */
 export type Grade = 'yes' | 'worse' | 'no';
 export type Verdict = { readonly grade: Grade; readonly why: string };
+/** The key `otherwise` covers every choice that is not listed. */
 export type Verdicts = { readonly [questionId: string]: { readonly [choiceId: string]: Verdict } };
 
 /** The blanks of the answer template that this candidate can fill. Blanks that make no sense for it are absent. */
@@ -56,19 +67,38 @@ export type Candidate = {
   readonly lesson: string;
   readonly demo: { readonly id: string; readonly shows: string };
   readonly blanks: Blanks;
-  /** Blanks that depend on an answer. They replace those above; `undefined` removes one. */
-  readonly blanksFor?: { readonly [questionId: string]: { readonly [choiceId: string]: Partial<Blanks> } };
+  /** Every case whose condition holds is applied, in order. */
+  readonly cases?: readonly Case[];
   readonly cites: readonly string[];
   /** Listed because people ask about it, but never recommended: every path must have an answer against it. */
   readonly never?: true;
+};
+
+/** What differs for some answers. Verdicts are replaced question by question, and blanks one by one. */
+export type Case = Partial<Omit<Candidate, 'id' | 'name' | 'blanks' | 'cases' | 'never'>> & {
+  readonly when: Condition;
+  readonly blanks?: Partial<Blanks>;
+};
+
+/** Answers that once led to an outcome. A question that is not in `assume` gets its first choice. */
+export type OldLink = { readonly when: Condition; readonly assume?: Answers };
+
+/** Sends outcomes to a practice question. `blanks` adapts the answer to the facts of that question. */
+export type PracticeRule = Practice & {
+  readonly when?: Condition;
+  readonly candidates?: readonly string[];
+  readonly blanks?: Partial<Blanks>;
 };
 
 export type Tree = {
   readonly questions: readonly Question[];
   /** In order of preference: the first without an answer against it is recommended. */
   readonly candidates: readonly Candidate[];
-  /** The practice question for these answers: the first whose condition holds. The last condition always holds. */
-  readonly practices: readonly (Practice & { readonly when: Condition })[];
+  /** The candidates that interviewers ask about, most likely first. */
+  readonly askedAbout: readonly string[];
+  /** The first rule that fits the outcome applies. */
+  readonly practices: readonly PracticeRule[];
+  readonly oldLinks: readonly OldLink[];
 };
 
 /** A practice question, the name of the learner's use case in it, and a sentence about that case. */

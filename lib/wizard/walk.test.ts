@@ -26,12 +26,21 @@ function candidate(id: string, verdicts: Candidate['verdicts'], alternatives: re
 
 const choice = (id: string) => ({ id, label: id.toUpperCase(), hint: '' });
 
+const unsure = { text: '', hint: '', yes: 'yes', no: 'no' };
+
 /** Umbrella or coat? Rain decides, and only in rain it asks about the wind. */
 const tree: Tree = {
   questions: [
-    { id: 'rain', text: 'Does it rain?', why: '', choices: [choice('yes'), choice('no')] },
-    { id: 'wind', text: 'Is it windy?', why: '', choices: [choice('yes'), choice('no')], when: [{ rain: ['yes'] }] },
-    { id: 'cold', text: 'Is it cold?', why: '', choices: [choice('yes'), choice('no')] },
+    { id: 'rain', text: 'Does it rain?', why: '', unsure, choices: [choice('yes'), choice('no')] },
+    {
+      id: 'wind',
+      text: 'Is it windy?',
+      why: '',
+      unsure,
+      choices: [choice('yes'), choice('no')],
+      when: [{ rain: ['yes'] }],
+    },
+    { id: 'cold', text: 'Is it cold?', why: '', unsure, choices: [choice('yes'), choice('no')] },
   ],
   candidates: [
     candidate(
@@ -48,6 +57,8 @@ const tree: Tree = {
       'coat',
     ]),
   ],
+  askedAbout: [],
+  oldLinks: [],
   practices: [
     { when: { rain: ['yes'] }, question: 'wet', useCase: 'walking in rain' },
     { when: {}, question: 'dry', useCase: '' },

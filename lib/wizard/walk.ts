@@ -2,21 +2,9 @@
 // outcome: which answers are reasons for the recommendation, and which answer rules out each other candidate. Answers to questions that are
 // not asked are ignored, but stay in the address.
 
-import type {
-  Answers,
-  Blanks,
-  Candidate,
-  Choice,
-  Condition,
-  Grade,
-  Practice,
-  Question,
-  Tree,
-  Verdict,
-} from './tree.ts';
-
-/** An answer on the path, with its wording. */
-export type Given = { readonly question: Question; readonly choice: Choice };
+import { applyCases, verdictOn } from './cases.ts';
+import { choicesOn, type Given, meets, type Pending, readAnswer } from './given.ts';
+import type { Answers, Blanks, Candidate, Grade, Practice, Question, Tree } from './tree.ts';
 
 export type Reason = {
   readonly given: Given;
@@ -41,27 +29,40 @@ export type Outcome = {
   readonly reasons: readonly Reason[];
   readonly alternative: { readonly candidate: Candidate; readonly when: string };
   readonly rejections: readonly Rejection[];
+  /** The three rejections that an interviewer is most likely to ask about. */
+  readonly askedAbout: readonly Rejection[];
   readonly practice: Practice;
   readonly blanks: Blanks;
 };
 
-export type Step =
-  { readonly kind: 'question'; readonly path: readonly Given[]; readonly question: Question } | Outcome;
+type Open = {
+  readonly kind: 'question';
+  readonly path: readonly Given[];
+  readonly question: Question;
+  readonly pending: Pending | null;
+};
+
+export type Step = Open | Outcome;
 
 /** What can follow some answers: the most questions, and the recommendations that are still possible. */
 export type Ahead = { readonly questions: number; readonly candidates: readonly Candidate[] };
 
 export function walk(tree: Tree, answers: Answers): Step {
+  const step = advance(tree, answers);
+  return step.kind === 'question' ? step : conclude(tree, step.path);
+}
+
+function advance(tree: Tree, answers: Answers): Open | { readonly kind: 'end'; readonly path: readonly Given[] } {
   const path: Given[] = [];
   const read: { [questionId: string]: string } = {};
   for (const question of tree.questions) {
     if (question.when !== undefined && !question.when.some((condition) => meets(read, condition))) continue;
-    const choice = question.choices.find((choice) => choice.id === answers[question.id]);
-    if (choice === undefined) return { kind: 'question', path, question };
-    read[question.id] = choice.id;
-    path.push({ question, choice });
+    const given = readAnswer(question, answers[question.id]);
+    if (given === null || 'simpler' in given) return { kind: 'question', path, question, pending: given };
+    read[question.id] = given.choice.id;
+    path.push(given);
   }
-  return conclude(tree, path);
+  return { kind: 'end', path };
 }
 
 /** Tries every way to go on from these answers. */
@@ -72,9 +73,9 @@ export function lookAhead(tree: Tree, answers: Answers): Ahead {
 }
 
 function descend(tree: Tree, answers: Answers, reached: Set<string>): number {
-  const step = walk(tree, answers);
-  if (step.kind === 'outcome') {
-    reached.add(step.candidate.id);
+  const step = advance(tree, answers);
+  if (step.kind === 'end') {
+    reached.add(recommend(tree, step.path).id);
     return 0;
   }
   const { question } = step;
@@ -83,24 +84,23 @@ function descend(tree: Tree, answers: Answers, reached: Set<string>): number {
   );
 }
 
-function meets(read: Answers, condition: Condition): boolean {
-  return Object.entries(condition).every(([question, choices]) => {
-    const given = read[question];
-    return given !== undefined && choices.includes(given);
-  });
+function recommend(tree: Tree, path: readonly Given[]): Candidate {
+  const choices = choicesOn(path);
+  const first = tree.candidates.find((candidate) => judge(applyCases(candidate, choices), path) === null);
+  if (first === undefined) throw new Error(`no candidate is left for ${describe(path)}`);
+  return applyCases(first, choices);
+}
+
+function reject(candidate: Candidate, path: readonly Given[]): Rejection {
+  return { candidate, ...(judge(candidate, path) ?? { grade: 'outranked', why: candidate.cost, given: null }) };
 }
 
 function conclude(tree: Tree, path: readonly Given[]): Outcome {
-  const judged = tree.candidates.map((candidate) => ({ candidate, verdict: judge(candidate, path) }));
-  const candidate = judged.find((judgement) => judgement.verdict === null)?.candidate;
-  if (candidate === undefined) throw new Error(`no candidate is left for ${describe(path)}`);
-  const rejections = judged
-    .filter((judgement) => judgement.candidate !== candidate)
-    .map((judgement): Rejection => {
-      if (judgement.verdict === null)
-        return { candidate: judgement.candidate, grade: 'outranked', why: judgement.candidate.cost, given: null };
-      return { candidate: judgement.candidate, ...judgement.verdict };
-    });
+  const choices = choicesOn(path);
+  const candidate = recommend(tree, path);
+  const rejections = tree.candidates
+    .filter(({ id }) => id !== candidate.id)
+    .map((other) => reject(applyCases(other, choices), path));
   const alternative = candidate.alternatives.find(
     (option) => rejections.find((other) => other.candidate.id === option.id && other.grade !== 'no') !== undefined,
   );
@@ -118,8 +118,8 @@ function conclude(tree: Tree, path: readonly Given[]): Outcome {
     })),
     alternative: { candidate: second, when: alternative.when },
     rejections,
-    practice: practiceFor(tree, path),
-    blanks: blanksFor(candidate, path),
+    askedAbout: tree.askedAbout.flatMap((id) => rejections.filter((one) => one.candidate.id === id)).slice(0, 3),
+    ...practiceFor(tree, candidate, path),
   };
 }
 
@@ -137,21 +137,14 @@ function judge(
   return null;
 }
 
-function verdictOn(candidate: Candidate, given: Given): Verdict | undefined {
-  return candidate.verdicts[given.question.id]?.[given.choice.id];
-}
-
-function practiceFor(tree: Tree, path: readonly Given[]): Practice {
-  const read = Object.fromEntries(path.map((given) => [given.question.id, given.choice.id]));
-  const fitting = tree.practices.find((practice) => meets(read, practice.when));
-  if (fitting === undefined) throw new Error(`no practice question fits ${describe(path)}`);
-  const { when: _, ...practice } = fitting;
-  return practice;
-}
-
-function blanksFor(candidate: Candidate, path: readonly Given[]): Blanks {
-  const particular = path.map((given) => candidate.blanksFor?.[given.question.id]?.[given.choice.id] ?? {});
-  return Object.assign({}, candidate.blanks, ...particular);
+function practiceFor(tree: Tree, candidate: Candidate, path: readonly Given[]): Pick<Outcome, 'practice' | 'blanks'> {
+  const choices = choicesOn(path);
+  const rule = tree.practices.find(
+    ({ when = {}, candidates }) => meets(choices, when) && (candidates?.includes(candidate.id) ?? true),
+  );
+  if (rule === undefined) throw new Error(`no practice question fits ${describe(path)}`);
+  const { question, useCase, notes, blanks } = rule;
+  return { practice: { question, useCase, notes }, blanks: { ...candidate.blanks, ...blanks } };
 }
 
 function describe(path: readonly Given[]): string {

@@ -1,0 +1,84 @@
+// Verdicts that several locks have in common.
+
+import { type Case, no, type Verdicts, worse, yes } from '#lib/wizard/tree.ts';
+import { canRefuse } from './questions.ts';
+
+const slowsHotRow = no(
+  'A lock is the wrong tool for a hot row. Requests still go one at a time, and each turn takes longer.',
+);
+
+export const hotRow: Verdicts[string] = { flood: slowsHotRow, single: slowsHotRow };
+
+export const counterIsNoLock = no('A lease makes every request wait, when one atomic update would be enough.');
+
+export const againstLeases: Verdicts = {
+  crowd: hotRow,
+  regions: { many: no('Even with a lock, the next holder can read an old copy in its own region.') },
+  effects: {
+    none: yes('The file is the only thing that a late writer can damage.'),
+    real: no('A lease can expire in the middle of a run, and the changes made elsewhere check no token.'),
+  },
+  entry: {
+    stale: no('A slow request can still write its old value after the lease has expired.'),
+    token: no('With a lock alone, clients take turns and each refreshes again.'),
+  },
+};
+
+/** The things for which a separate lease is not the first choice. */
+export const needsNoLease = {
+  rows: worse('The database would have to check the token anyway, so it can decide without a separate lock.'),
+  external: worse('The other service does not check your token, and a lock does not recognise a retry.'),
+  job: worse('A lock stops runs from overlapping. It does not record that the job has already run.'),
+  counter: counterIsNoLock,
+  task: worse('The queue or the job’s row already records the owner. A separate lock could disagree with it.'),
+  cache: worse('Every cache miss would need a durable write to the lock service.'),
+  input: worse('A lock does not remember that the file has already been imported.'),
+  device: worse('An expired lease does not stop the old holder from using the device.'),
+} as const;
+
+export const fileChecksItself: Case = {
+  when: { refuse: canRefuse, guarded: ['file'] },
+  verdicts: { refuse: { otherwise: worse('The store already refuses a late write, without a lease or a token.') } },
+};
+
+/** For locks without a token, where the usual reason against them would miss the point. */
+export const unfencedCases: readonly Case[] = [
+  {
+    when: { harm: ['wrong'], guarded: ['external', 'job', 'input'] },
+    verdicts: {
+      harm: {
+        wrong: no(
+          'A lock does not record that the work is done. Once it is released or expires, the next client does the work again.',
+        ),
+      },
+    },
+  },
+  { when: { guarded: ['counter'] }, verdicts: { harm: {} } },
+  {
+    when: { refuse: canRefuse, guarded: ['role'] },
+    verdicts: {
+      refuse: { otherwise: worse('It gives the resource no rising number to tell an old leader from a new one.') },
+    },
+  },
+  {
+    when: { writes: ['objects'] },
+    verdicts: {
+      refuse: {},
+      harm: {},
+      run: {
+        kubernetes: worse('Leader election is built in, and another lock would not stop a paused operator either.'),
+      },
+    },
+  },
+  {
+    when: { refuse: canRefuse, hold: ['think', 'work'] },
+    verdicts: {
+      refuse: {},
+      hold: {
+        otherwise: worse(
+          'The lock can expire without the database noticing. Keep the owner in the row, where the final write can check it.',
+        ),
+      },
+    },
+  },
+];

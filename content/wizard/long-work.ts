@@ -1,0 +1,192 @@
+// Candidates for background work: a worker's job, an import, a scheduled job on Kubernetes, and a run that changes real resources.
+
+import { type Candidate, no, worse, yes } from '#lib/wizard/tree.ts';
+
+export const jobClaim: Candidate = {
+  id: 'job-claim',
+  title: 'Claim the job with a lease and an attempt number',
+  name: 'Claim with lease and attempt number',
+  say: 'I’d claim the job’s row with one update that sets a lease and increments an attempt number. The worker renews the lease while it works. If it dies, the lease expires and another worker takes over. Every result write checks the attempt number, so the old worker can’t overwrite the new one.',
+  because:
+    'Long work has a holder that can crash or pause. Without a lease, a dead worker keeps the job forever. Without the attempt number, a paused worker can still save its result.',
+  watch:
+    'Pick jobs with `FOR UPDATE SKIP LOCKED`, and commit before you start the work. Renew only while the job makes progress, and limit the attempts. Calls to other services need an idempotency key. On a GPU, kill the old process before the next attempt starts. In SQS, the visibility timeout is the lease.',
+  cost: 'Workers have to renew the lease, and a job can run more than once.',
+  verdicts: {
+    refuse: { repeat: worse('Your problem is a repeated request, not a worker that dies.') },
+    harm: { nothing: worse('Duplicates are harmless, so you do not need to track an owner.') },
+    guarded: {
+      rows: yes('A row can store the owner, the expiry time and the attempt number.'),
+      task: yes('A job needs one owner at a time, and a new one after a crash.'),
+      device: yes('One row per device records which client is using it.'),
+      otherwise: worse('It suits jobs that workers take from a table or a queue.'),
+    },
+    run: { otherwise: worse('You only want to save work, so a lease without an attempt number is enough.') },
+    scope: { otherwise: yes('The work runs between two short transactions, which claim it and record the result.') },
+    hold: {
+      moment: worse('The work is too short to need a renewed lease.'),
+      think: worse('A user needs a fixed deadline, not a renewed lease.'),
+      work: yes('A short lease that is renewed covers hours of work, and still expires soon after a crash.'),
+    },
+    regions: {
+      many: no('Two regions could each grant the claim. Give the row a home region first.'),
+      otherwise: yes('All workers see the same claim.'),
+    },
+    row: {
+      none: worse('An attempt number cannot stop an old worker’s schema change.'),
+      one: yes('You can store the claim in that row.'),
+      otherwise: yes('Add one row for the whole group, such as the team or the room, and claim that.'),
+    },
+  },
+  cases: [
+    {
+      when: { refuse: ['repeat'], guarded: ['task', 'device'] },
+      verdicts: { refuse: { repeat: yes('Retries are recognised, so a second attempt is safe.') } },
+    },
+    {
+      when: { hold: ['think'], guarded: ['task', 'device'] },
+      verdicts: { hold: { think: yes('The user’s open page renews the lease, and it expires when they leave.') } },
+    },
+    {
+      when: { guarded: ['device'] },
+      title: 'Lease the device, and stop the old holder first',
+      say: 'I’d claim the device in a row with a lease and an attempt number. An expired lease doesn’t stop a running process. So an agent next to the device kills the old process or closes its session before the next one starts. Saving a result checks the attempt number.',
+      because:
+        'The lease frees the device after a crash. The attempt number protects your records, but only the agent can keep the old holder away from the hardware.',
+      watch:
+        'Wait for the agent to confirm that the old holder is gone, then reset the device. If the agent does not answer, leave the device out of service.',
+    },
+  ],
+  alternatives: [
+    {
+      id: 'queue',
+      when: 'Use this if work on the same key must run in order. The consumer still has to handle repeats.',
+    },
+  ],
+  lesson: 'sql',
+  demo: {
+    id: 'worker-hangs',
+    shows: 'A worker hangs while its heartbeat keeps renewing. This is why you renew only after progress.',
+  },
+  blanks: {
+    lock: 'lease-row',
+    reason: 'a worker can crash or pause, so its claim has to expire and its writes have to check the attempt number',
+    ttl: 30,
+    heartbeat: 10,
+    fencing: 'seal',
+    notes: 'I use the database’s clock to decide when the lease has expired.',
+  },
+  cites: ['pg-select', 'sqs-visibility', 'kleppmann'],
+};
+
+export const importOnce: Candidate = {
+  id: 'import-once',
+  title: 'Record each file in the transaction that imports it',
+  name: 'Unique import record',
+  say: 'The workers only read the file, so I wouldn’t lock it. I’d insert its name and checksum under a unique key, in the same transaction as the imported rows. A second worker’s insert fails, and a crash rolls everything back.',
+  because:
+    'A duplicate import does its damage in the database, so the check belongs there. It needs nothing from the file share.',
+  watch:
+    'Have the sender rename the file when it is complete, so that you never read half of it. Without a database, claim the file with an atomic rename into the worker’s own folder. You then have to recover files from crashed workers.',
+  cost: 'The import has to fit in one transaction.',
+  verdicts: {
+    harm: { nothing: worse('A second run is harmless, so you need no record.') },
+    guarded: {
+      input: yes('The name and checksum identify the file, even if it arrives again next week.'),
+      otherwise: no('There is no input file to record.'),
+    },
+  },
+  alternatives: [
+    {
+      id: 'job-claim',
+      when: 'Use this if a file is too large for one transaction. Import it in batches that are safe to repeat.',
+    },
+  ],
+  lesson: 'alternatives',
+  demo: {
+    id: 'cron-unique-row',
+    shows: 'Two servers start the same work, and a unique row lets only one of them do it.',
+  },
+  blanks: {
+    lock: 'unique-constraint',
+    reason: 'a unique record of the file commits with its data, so the database refuses a second import',
+    fencing: 'not-needed',
+  },
+  cites: ['pg-isolation'],
+};
+
+const canRunTwice = worse('A CronJob can start twice, so it does not replace a unique run record.');
+
+export const cronJob: Candidate = {
+  id: 'cron-job',
+  title: 'One CronJob instead of a scheduler in every pod',
+  name: 'Kubernetes CronJob',
+  say: 'I’d move the schedule out of the pods into one CronJob with concurrencyPolicy: Forbid. Then there’s only one scheduler and nothing to lock. It can occasionally run twice or skip a run, and that’s fine for this job.',
+  because: 'The duplicates come from having a scheduler in every pod. Removing them is simpler than coordinating them.',
+  watch:
+    'Keep the job safe to repeat. Set `activeDeadlineSeconds`, or one stuck run blocks all later ones. Alert when the last successful run is too old.',
+  cost: 'It can run twice or not at all.',
+  verdicts: {
+    refuse: { no: yes('With one scheduler, there is rarely a second run to refuse.'), otherwise: canRunTwice },
+    harm: { waste: yes('A rare second run only wastes work.'), wrong: canRunTwice },
+    guarded: {
+      job: yes('Kubernetes can start the job on its schedule.'),
+      otherwise: no('This work does not run on a schedule.'),
+    },
+    run: {
+      kubernetes: yes('Your cluster already includes CronJobs.'),
+      otherwise: no('It needs Kubernetes, which you did not choose.'),
+    },
+  },
+  alternatives: [{ id: 'unique-run', when: 'Add this if a second run could do harm.' }],
+  lesson: 'use-cases',
+  demo: { id: 'cron-two-clocks', shows: 'Two schedulers run the same job twice, even with a lock.' },
+  blanks: { lock: 'none', reason: 'one CronJob replaces all the schedulers, and a rare second run is harmless' },
+  cites: ['k8s-cronjob'],
+};
+
+export const lockObject: Candidate = {
+  id: 'lock-object',
+  title: 'A lock object without expiry, plus a conditional put',
+  name: 'Lock object without expiry',
+  say: 'I’d create a lock object with create-if-absent, put the owner in it, and hold it for the whole run. It has no expiry: after a crash, a person checks what happened and releases it. I’d still save the state with a conditional put.',
+  because:
+    'With only a conditional put, both runs create real resources. The store then refuses one state file, and that run’s resources are left untracked. You have to stop the second run before it starts.',
+  watch:
+    'A crash blocks all runs until a person steps in, so alert on old locks. Confirm that the old process is dead before you force an unlock. Read the state only after you have the lock.',
+  cost: 'After a crash, a person has to release the lock.',
+  verdicts: {
+    refuse: {
+      no: yes('Move the file to a store with conditional writes, such as S3.'),
+      otherwise: yes('The store can also refuse a second lock object.'),
+    },
+    harm: {
+      wrong: yes('A blocked run costs less than two runs at once.'),
+      otherwise: worse('A duplicate costs less than a lock that stays taken after a crash.'),
+    },
+    guarded: {
+      file: yes('The lock can live next to the file.'),
+      otherwise: no('A crash would block the work until a person releases the lock.'),
+    },
+    effects: {
+      none: worse('You can throw a failed attempt away, so a crash should not block other writers.'),
+      real: yes('Those changes cannot be refused later, so only one run may start.'),
+    },
+  },
+  alternatives: [
+    { id: 'queue', when: 'Add this if all runs can go through one pipeline. Keep the lock for runs that bypass it.' },
+  ],
+  lesson: 'need-a-lock',
+  demo: {
+    id: 'pause-no-fence',
+    shows: 'A lock expires while its holder is paused, and both clients write. This is why your lock has no expiry.',
+  },
+  blanks: {
+    lock: 'conditional-update',
+    reason: 'the store refuses a late write of the state',
+    fencing: 'not-needed',
+    notes:
+      'If a run also changes real resources, it first creates a lock object with If-None-Match. After a crash, a person releases it.',
+  },
+  cites: ['tf-s3', 's3-cond'],
+};

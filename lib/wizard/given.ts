@@ -1,0 +1,49 @@
+// Reads one answer. It is a choice (`one`), a choice assumed for an old link (`assumed-one`), or "Not sure" with the replies to the
+// simpler questions behind it (`unsure-no-yes`). One value holds them all, so a new choice also clears the replies.
+
+import type { Answers, Choice, Condition, Question, Simpler } from './tree.ts';
+
+export const unsure = 'unsure';
+export const assumed = (choiceId: string): string => `assumed-${choiceId}`;
+export const withReply = (value: string, reply: string): string => `${value}-${reply}`;
+
+/** An answer on the path, with its wording. `derived` means that simpler questions led to it. */
+export type Given = {
+  readonly question: Question;
+  readonly choice: Choice;
+  readonly source: 'chosen' | 'derived' | 'assumed';
+};
+
+/** A simpler question that is still open. `before` is the value without its last reply, or null if it has none. */
+export type Pending = { readonly simpler: Simpler; readonly value: string; readonly before: string | null };
+
+/** Null if the value does not answer this question. */
+export function readAnswer(question: Question, value = ''): Given | Pending | null {
+  for (const choice of question.choices) {
+    if (value === choice.id) return { question, choice, source: 'chosen' };
+    if (value === assumed(choice.id)) return { question, choice, source: 'assumed' };
+  }
+  const [first, ...replies] = value.split('-');
+  const reached = first === unsure ? follow(question.unsure, replies) : null;
+  if (reached === null) return null;
+  if (typeof reached !== 'string') {
+    return { simpler: reached, value, before: replies.length > 0 ? value.slice(0, value.lastIndexOf('-')) : null };
+  }
+  const choice = question.choices.find(({ id }) => id === reached);
+  return choice ? { question, choice, source: replies.includes(unsure) ? 'assumed' : 'derived' } : null;
+}
+
+function follow(from: Simpler | string, [reply, ...rest]: readonly string[]): Simpler | string | null {
+  if (reply === undefined) return from;
+  if (typeof from === 'string') return null;
+  if (reply === 'yes') return follow(from.yes, rest);
+  return reply === 'no' || reply === unsure ? follow(from.no, rest) : null;
+}
+
+export function choicesOn(path: readonly Given[]): Answers {
+  return Object.fromEntries(path.map(({ question, choice }) => [question.id, choice.id]));
+}
+
+export function meets(choices: Answers, condition: Condition): boolean {
+  return Object.entries(condition).every(([question, allowed]) => allowed.includes(choices[question] ?? ''));
+}
