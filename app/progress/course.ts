@@ -4,6 +4,7 @@ import { topicOf, topicOfQuiz, topics } from '#content/topics.ts';
 import { recallTable } from '#lib/node/content/cards.ts';
 import { minutesAt } from '#lib/node/content/minutes.ts';
 import { pathLessons } from '#lib/node/content/path.ts';
+import { pointCard } from '#lib/node/content/point-cards.ts';
 import { allQuestions, minutesToAnswer } from '#lib/node/content/questions.ts';
 import type { Depth } from '#lib/study/card.ts';
 import type { Course } from '#lib/study/readiness.ts';
@@ -21,15 +22,22 @@ export function interviewCourse(level: Depth): Course {
       return { id, depth, topic: topicOfQuiz(id, about) };
     }),
   );
+  const questions = allQuestions();
+  const ofPoints = questions.flatMap(({ id, points }) =>
+    points.map((point) => ({ ...pointCard(id, point), practice: id, extra: true })),
+  );
   return {
     lessons: lessons.map(({ slug, title, sections }) => ({ slug, title, minutes: minutesAt(sections, level) })),
     topics: topics.map((topic) => ({
       id: topic.id,
       title: topic.title,
       inText: topic.inText,
-      cards: cards.filter((card) => topicOf(card) === topic),
+      cards: [
+        ...cards.filter((card) => topicOf(card) === topic),
+        ...ofPoints.filter(({ practice }) => topic.questions.includes(practice)),
+      ],
       quizzes: quizzes.filter((quiz) => quiz.topic === topic),
-      questions: allQuestions()
+      questions: questions
         .filter(({ id }) => topic.questions.includes(id))
         .map((question) => ({
           id: question.id,

@@ -50,13 +50,14 @@ function Row({ deckCard, today }: { deckCard: DeckCard; today: LocalDay }) {
       <div className="max-sm:col-span-2">
         {/* Plain links: a list of hundreds needs no script for each. */}
         <a
-          href={`/lessons/${card.lesson}#${card.id}`}
+          href={`/lessons/${card.lesson}${card.practice ? '' : `#${card.id}`}`}
           className={`scroll-mb-28 font-[520] no-underline hover:underline pointer-coarse:block pointer-coarse:py-2.5 ${aside ? 'text-muted' : 'text-ink'}`}
         >
           <InlineCode text={card.question} />
         </a>
         <span className="mt-0.5 block text-sm text-muted">
           {kindName(card.kind)}, {card.depth}
+          {card.practice && ', missed in an answer'}
         </span>
       </div>
       <span className="text-sm tabular-nums max-sm:text-muted">{standingWords(deckCard, today)}</span>

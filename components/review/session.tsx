@@ -199,7 +199,7 @@ export function Session(props: SessionProps) {
                   <InlineCode text={current.card.answer} />
                 </p>
                 <p className="mt-4 text-sm text-muted">
-                  From{' '}
+                  {current.card.practice ? 'You missed this in an answer. See' : 'From'}{' '}
                   <Link
                     href={`/lessons/${current.card.lesson}${current.card.heading ? `#${current.card.heading}` : ''}`}
                   >

@@ -35,6 +35,8 @@ export type Card = {
   readonly lesson: string;
   /** The anchor of the heading above the card; null before the first heading. */
   readonly heading: string | null;
+  /** For the card of a missed point: the id of its practice question. `lesson` teaches the point, but does not show the card. */
+  readonly practice?: string | undefined;
 };
 
 export const cardsOf = (count: number): string => (count === 1 ? '1 card' : `${count} cards`);

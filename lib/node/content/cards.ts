@@ -2,6 +2,7 @@
 import type { Card } from '#lib/study/card.ts';
 import type { Quiz } from '#lib/study/quiz.ts';
 import { allLessons, type Lesson } from './lessons.ts';
+import { pointCardsAmong } from './point-cards.ts';
 
 type Index = {
   readonly lessons: readonly Lesson[];
@@ -24,9 +25,14 @@ function index(): Index {
   return kept;
 }
 
-/** In the order of the course. */
+/** The cards of the lessons, in the order of the course. */
 export function allCards(): readonly Card[] {
   return [...index().cards.values()];
+}
+
+/** The cards that a learner with these ids in their deck can be asked. Their missed points come first, and so are learned first. */
+export function cardsFor(ids: readonly string[]): readonly Card[] {
+  return [...pointCardsAmong(ids), ...allCards()];
 }
 
 /** The recall table as cards. A newcomer's deck may begin with them. */
@@ -35,7 +41,7 @@ export function recallTable(): readonly Card[] {
 }
 
 export function cardById(id: string): Card | undefined {
-  return index().cards.get(id);
+  return index().cards.get(id) ?? pointCardsAmong([id])[0];
 }
 
 export function quizById(id: string): Quiz | undefined {

@@ -1,19 +1,31 @@
 // Learners' reviews, answers and predictions are stored under the ids of cards, questions and demos, and links lead to headings. So a
 // published id must never change or disappear. content/published-ids.txt lists them. To add new ones:
 // PUBLISH=1 npx vitest run --config lib/vitest.config.ts lib/node/content/published.test.ts
-import { readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { histories } from '#content/histories.ts';
 import { breakLevels, repairLevels } from '#content/levels/index.ts';
 import { scenarios } from '#content/scenarios/index.ts';
 import { allLessons } from './lessons.ts';
+import { pointCard } from './point-cards.ts';
 import { allQuestions } from './questions.ts';
+import { rubricOf } from './rubrics.ts';
 
 const file = 'content/published-ids.txt';
 const command = 'PUBLISH=1 npx vitest run --config lib/vitest.config.ts lib/node/content/published.test.ts';
 
 const inOrder = (lines: readonly string[]) => [...new Set(lines)].sort();
 const read = (text: string) => text.split('\n').filter(Boolean);
+
+/** A point is published with its position, because attempts store their ticks by position. Add new points at the end. */
+function idsOfRubric(question: string): readonly string[] {
+  const { points, mistakes } = rubricOf(question);
+  return [
+    ...points.map(({ id }, position) => `point ${question} ${position} ${id}`),
+    ...points.map((point) => `card ${pointCard(question, point).id}`),
+    ...mistakes.map(({ id }) => `mistake ${question} ${id}`),
+  ];
+}
 
 const published = read(readFileSync(file, 'utf8'));
 const inCourse = inOrder([
@@ -26,6 +38,7 @@ const inCourse = inOrder([
   ]),
   ...histories.map(({ id }) => `question ${id}`),
   ...allQuestions().map(({ id }) => `practice ${id}`),
+  ...readdirSync('content/rubrics').flatMap((name) => idsOfRubric(name.replace('.yaml', ''))),
   ...scenarios.map(({ id }) => `demo ${id}`),
   ...[...breakLevels, ...repairLevels].map(({ id }) => `level ${id}`),
 ]);

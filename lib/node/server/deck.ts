@@ -1,7 +1,7 @@
-// A learner's whole deck: every card they have kept or graded, and every card of a lesson they have read, in the order of the course.
-// reviews.ts says which cards are due today.
+// A learner's whole deck: the cards of points they missed, then in the order of the course every card they have kept or graded, and every
+// card of a lesson they have read. reviews.ts says which cards are due today.
 import 'server-only';
-import { allCards } from '#lib/node/content/cards.ts';
+import { cardsFor } from '#lib/node/content/cards.ts';
 import { type DeckCard, forgottenDays } from '#lib/study/choice.ts';
 import type { Day } from '#lib/study/day.ts';
 import { type Database, database } from './db.ts';
@@ -27,7 +27,7 @@ export async function deckCards(userId: string, today: Day): Promise<readonly De
   ]);
   const states = new Map(rows.map((row) => [row.cardId, row]));
   const readSlugs = new Set(read.map(({ slug }) => slug));
-  return allCards().flatMap((card): readonly DeckCard[] => {
+  return cardsFor([...states.keys()]).flatMap((card): readonly DeckCard[] => {
     const row = states.get(card.id);
     const forgotten = again.has(card.id);
     if (row) return [{ card, memory: memoryOf(row), version: row.version, aside: row.aside, forgotten }];

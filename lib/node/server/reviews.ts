@@ -2,7 +2,7 @@
 // course: the row's id comes from the client, so repeating a request changes nothing (idempotency key), and the version that the client saw
 // must be the newest (fencing token, checked by the resource).
 import 'server-only';
-import { allCards, cardById } from '#lib/node/content/cards.ts';
+import { allCards, cardById, cardsFor } from '#lib/node/content/cards.ts';
 import { lessonAsking } from '#lib/node/content/lessons.ts';
 import type { Card } from '#lib/study/card.ts';
 import type { Day } from '#lib/study/day.ts';
@@ -174,7 +174,6 @@ async function wrongAndCertain(db: Database, userId: string): Promise<ReadonlyMa
  */
 export async function deckOf(userId: string, today: Day): Promise<Deck> {
   const db = await database();
-  const known = new Map(allCards().map((card) => [card.id, card]));
   const [states, read, seenToday, wrong, depth] = await Promise.all([
     db.cardState.findMany({ where: { userId }, orderBy: { due: 'asc' } }),
     db.lessonRead.findMany({ where: { userId }, select: { slug: true } }),
@@ -182,6 +181,7 @@ export async function deckOf(userId: string, today: Day): Promise<Deck> {
     wrongAndCertain(db, userId),
     depthOf(userId),
   ]);
+  const known = new Map(cardsFor(states.map(({ cardId }) => cardId)).map((card) => [card.id, card]));
   // A card that the course no longer has keeps its log but is not asked.
   const kept = states.filter((row) => known.has(row.cardId));
   const mine = kept.flatMap((row) => {
@@ -189,6 +189,7 @@ export async function deckOf(userId: string, today: Day): Promise<Deck> {
     if (!card || row.aside) return [];
     const memory = memoryOf(row);
     const front =
+      !card.practice &&
       (memory.lastReview ?? Number.NEGATIVE_INFINITY) < (wrong.get(card.lesson) ?? Number.NEGATIVE_INFINITY);
     return [{ card, memory, version: row.version, ...(front ? { front } : {}) }];
   });
