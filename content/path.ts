@@ -14,3 +14,14 @@ export const path: readonly string[] = [
   'redlock',
   'follow-ups',
 ];
+
+/** The practice questions that a plan reserves time for. It asks the others when time is left. */
+export const pathQuestions: readonly string[] = [
+  'booking',
+  'payments',
+  'leader',
+  'cron',
+  'rate-limit',
+  'file',
+  'lock-service',
+];

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { cardById, quizById, recallTable } from '#lib/node/content/cards.ts';
 import { allLessons, lessonBySlug } from '#lib/node/content/lessons.ts';
 import { allQuestions, questionById } from '#lib/node/content/questions.ts';
-import { path } from './path.ts';
+import { path, pathQuestions } from './path.ts';
 import { topicOf, topicOfQuiz, topics } from './topics.ts';
 
 const parts = topics.flatMap((topic) => topic.parts);
@@ -19,6 +19,10 @@ describe('topics', () => {
   test('name only lessons, sections, cards and questions that exist', () => {
     expect(parts.filter((part) => !exists(part))).toEqual([]);
     expect(topics.flatMap(({ questions }) => questions).filter((id) => !questionById(id))).toEqual([]);
+  });
+
+  test('include the practice questions of the path', () => {
+    expect(topics.flatMap(({ questions }) => questions)).toEqual(expect.arrayContaining([...pathQuestions]));
   });
 
   test('have no part and no name in common', () => {

@@ -3,7 +3,7 @@
 import { topicOf, topicOfQuiz, topics } from '#content/topics.ts';
 import { recallTable } from '#lib/node/content/cards.ts';
 import { minutesAt } from '#lib/node/content/minutes.ts';
-import { pathLessons } from '#lib/node/content/path.ts';
+import { isOnPath, pathLessons } from '#lib/node/content/path.ts';
 import { pointCard } from '#lib/node/content/point-cards.ts';
 import { allQuestions, minutesToAnswer } from '#lib/node/content/questions.ts';
 import type { Depth } from '#lib/study/card.ts';
@@ -43,6 +43,7 @@ export function interviewCourse(level: Depth): Course {
           id: question.id,
           points: question.points.length,
           minutes: minutesToAnswer(question),
+          extra: !isOnPath(question),
         })),
     })),
   };

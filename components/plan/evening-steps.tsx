@@ -11,7 +11,7 @@ const posts: Readonly<Record<ShownStep['kind'], string>> = {
 export function EveningSteps({ steps }: { steps: readonly ShownStep[] }) {
   return (
     <ol className="max-w-none! border-b border-line">
-      {steps.map(({ kind, title, about, minutes, state }, at) => {
+      {steps.map(({ kind, title, about, why, minutes, state }, at) => {
         const isOver = state !== 'open';
         return (
           <li
@@ -34,6 +34,7 @@ export function EveningSteps({ steps }: { steps: readonly ShownStep[] }) {
             {about && !isOver && (
               <p className="col-span-full pr-8 text-[0.9375rem] text-muted sm:col-span-1 sm:col-start-2 sm:row-start-1 sm:pt-0.5 sm:font-serif sm:text-lg">
                 {about}
+                {why && <span className="mt-1 block font-sans text-sm text-ink">{why}</span>}
               </p>
             )}
           </li>

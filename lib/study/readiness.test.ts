@@ -49,6 +49,16 @@ const at = (done: Partial<Done>, when = now, level: Depth = 'senior') =>
   readiness(course, { ...nothing, ...done }, { level, day: today, when });
 
 describe('readiness', () => {
+  test('counts a question beyond the path only once it is answered', () => {
+    const booking = topic('booking', 4);
+    const questions = [...booking.questions, { id: 'hotel', points: 5, minutes: 8, extra: true }];
+    const wider = { ...course, topics: [{ ...booking, questions }] };
+    const saidWith = (said: Done['said']) =>
+      readiness(wider, { ...nothing, said }, { level: 'senior', day: today, when: now }).rows[0]?.said;
+    expect(saidWith(new Map())).toMatchObject({ count: 0, of: 6 });
+    expect(saidWith(new Map([['hotel', { points: 3, at: now }]]))).toMatchObject({ count: 3, of: 11 });
+  });
+
   test('counts what was recalled, answered and said, each with the age of the newest', () => {
     const cards = new Map([
       ['booking-0', known(3)],

@@ -17,6 +17,14 @@ type TopicCard = {
   readonly extra?: boolean | undefined;
 };
 
+type TopicQuestion = {
+  readonly id: string;
+  readonly points: number;
+  readonly minutes: number;
+  /** Not on the path: counts only after the learner has answered it. */
+  readonly extra?: boolean | undefined;
+};
+
 /** A topic of the interview with everything that the course has on it. */
 export type TopicParts = {
   readonly id: string;
@@ -25,7 +33,7 @@ export type TopicParts = {
   readonly inText: string;
   readonly cards: readonly TopicCard[];
   readonly quizzes: readonly { readonly id: string; readonly depth: Depth }[];
-  readonly questions: readonly { readonly id: string; readonly points: number; readonly minutes: number }[];
+  readonly questions: readonly TopicQuestion[];
 };
 
 type PathLesson = { readonly slug: string; readonly title: string; readonly minutes: number };
@@ -138,6 +146,7 @@ function atLevel({ topics, lessons }: Course, level: Depth, done: Done): Course 
       ...topic,
       cards: topic.cards.filter((card) => isMeant(card) && counts(card)),
       quizzes: topic.quizzes.filter(isMeant),
+      questions: topic.questions.filter(({ id, extra }) => !extra || done.said.has(id)),
     })),
   };
 }
@@ -205,7 +214,7 @@ function sayFirst({ inText, questions }: TopicParts, why: string): Suggestion | 
   return question ? say(question, `answer a question on ${inText} aloud`, why) : null;
 }
 
-function say({ id, minutes }: TopicParts['questions'][number], what: string, why: string): Suggestion {
+function say({ id, minutes }: TopicQuestion, what: string, why: string): Suggestion {
   return { what, why, action: 'Answer aloud', minutes, href: `/practice/${id}` };
 }
 

@@ -1,6 +1,7 @@
 // The lessons that every learner reads, and those in depth.
-import { path } from '#content/path.ts';
+import { path, pathQuestions } from '#content/path.ts';
 import { allLessons, type Lesson } from './lessons.ts';
+import type { Question } from './questions.ts';
 
 /** The lessons that every learner reads, in the order of the path. */
 export function pathLessons(): readonly Lesson[] {
@@ -16,6 +17,9 @@ export function pathLessons(): readonly Lesson[] {
 export function lessonsInDepth(): readonly Lesson[] {
   return allLessons().filter(({ slug }) => !path.includes(slug));
 }
+
+/** Whether every learner should answer this practice question. */
+export const isOnPath = ({ id }: Question): boolean => pathQuestions.includes(id);
 
 export type Place = {
   readonly onPath: boolean;

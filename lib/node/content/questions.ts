@@ -119,11 +119,14 @@ export function allQuestions(): readonly Question[] {
   return kept;
 }
 
-/** The time to read the question and to compare the answer with a strong one. */
-const minutesAround = 5;
+/** One minute for the findings, three for follow-ups, two for the attack and one for the strong answer. */
+const minutesAround = 7;
+/** The plan reserves the longest answer's time for each one, and a short evening must keep time for cards. */
+const mostMinutes = 10;
 
 /** The whole time for an answer. */
-export const minutesToAnswer = ({ seconds }: Question): number => Math.round(seconds / 60) + minutesAround;
+export const minutesToAnswer = ({ seconds }: Question): number =>
+  Math.min(Math.round(seconds / 60) + minutesAround, mostMinutes);
 
 export function questionById(id: string): Question | undefined {
   return allQuestions().find((question) => question.id === id);

@@ -3,9 +3,13 @@
 import 'server-only';
 import { z } from 'zod';
 import { cardById } from '#lib/node/content/cards.ts';
+import { questionById } from '#lib/node/content/questions.ts';
 import type { Day } from '#lib/study/day.ts';
-import type { Step } from '#lib/study/plan/types.ts';
+import { weaknessOf } from '#lib/study/plan/question-choice.ts';
+import { type Step, weaknesses } from '#lib/study/plan/types.ts';
+import { strengthOf } from './answer-strength.ts';
 import { database } from './db.ts';
+import { depthOf } from './depth.ts';
 import { storeReading } from './reading.ts';
 
 export type Outcome = 'done' | 'moved';
@@ -23,7 +27,7 @@ const common = { minutes: z.number().nonnegative(), outcome: z.enum(['done', 'mo
 const stepSchema = z.discriminatedUnion('kind', [
   z.object({ ...common, kind: z.literal('cards'), cards: z.array(text) }),
   z.object({ ...common, kind: z.literal('lesson'), slug: text, from: text.nullable(), until: text.nullable() }),
-  z.object({ ...common, kind: z.literal('answer'), question: text }),
+  z.object({ ...common, kind: z.literal('answer'), question: text, weakness: z.enum(weaknesses).optional() }),
   z.object({ ...common, kind: z.literal('level'), level: text }),
 ]);
 
@@ -48,8 +52,8 @@ export type StepNow = {
   readonly done: number;
   /** For a step with cards: the cards still to be asked tonight. */
   readonly cardsLeft: readonly string[];
-  /** The points that the learner found in their answer. */
-  readonly ticked: number;
+  /** For an answer: whether the learner gave one tonight that was not weak. */
+  readonly isGood: boolean;
 };
 
 export type EveningNow = { readonly date: string; readonly steps: readonly StepNow[] };
@@ -62,15 +66,16 @@ export async function eveningNow(userId: string, day: Day): Promise<EveningNow |
   const evening = fromRow(row);
   const since = { gte: row.startedAt };
   const wanted = evening.steps.flatMap((step) => (step.kind === 'cards' ? step.cards : []));
-  const [states, read, said, won] = await Promise.all([
+  const [states, read, said, won, level] = await Promise.all([
     db.cardState.findMany({ where: { userId, cardId: { in: wanted } } }),
     db.lessonRead.findMany({ where: { userId }, select: { slug: true } }),
     db.attempt.findMany({
       where: { userId, createdAt: since },
       orderBy: { createdAt: 'asc' },
-      select: { questionId: true, ticked: true },
+      select: { questionId: true, ticked: true, mistakes: true },
     }),
     db.levelResult.findMany({ where: { userId }, select: { levelId: true } }),
+    depthOf(userId),
   ]);
   const cards = new Map(states.map((state) => [state.cardId, state]));
   /** A card in its first learning minutes is asked once more this evening. */
@@ -102,8 +107,9 @@ export async function eveningNow(userId: string, day: Day): Promise<EveningNow |
       const part = step.kind === 'cards' ? 1 - open / Math.max(1, step.cards.length) : 0;
       const answer =
         step.kind === 'answer' ? said.findLast(({ questionId }) => questionId === step.question) : undefined;
-      const ticked = answer ? (JSON.parse(answer.ticked) as number[]).length : 0;
-      return { step, state, done: state === 'open' ? part : 1, cardsLeft, ticked };
+      const question = answer && questionById(answer.questionId);
+      const isGood = answer && question ? !weaknessOf(strengthOf(question, answer, level)) : false;
+      return { step, state, done: state === 'open' ? part : 1, cardsLeft, isGood };
     }),
   };
 }

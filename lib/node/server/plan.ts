@@ -3,19 +3,12 @@
 import 'server-only';
 import { type Lesson, sectionOf } from '#lib/node/content/lessons.ts';
 import { pathLessons } from '#lib/node/content/path.ts';
-import { allQuestions, minutesToAnswer } from '#lib/node/content/questions.ts';
 import { type Depth, depths } from '#lib/study/card.ts';
-import { dayAt, isDate, isZone, type LocalDay } from '#lib/study/day.ts';
+import { isDate, isZone, type LocalDay } from '#lib/study/day.ts';
 import { defaultDepth, isBeyond } from '#lib/study/depth.ts';
 import { type Progress, planFor } from '#lib/study/plan/progress.ts';
-import {
-  defaultMinutes,
-  type OpenLesson,
-  type OpenLevel,
-  type Plan,
-  type PracticeQuestion,
-  type Settings,
-} from '#lib/study/plan/types.ts';
+import { defaultMinutes, type OpenLesson, type OpenLevel, type Plan, type Settings } from '#lib/study/plan/types.ts';
+import { practiceQuestions } from './answer-strength.ts';
 import { database, type Transaction } from './db.ts';
 import { deckCards } from './deck.ts';
 import { eveningsOf, type StoredEvening } from './evenings.ts';
@@ -72,24 +65,6 @@ function openLesson(lesson: Lesson, level: Depth, stoppedAt: string | undefined)
 function stopsIn(evenings: readonly StoredEvening[]): ReadonlyMap<string, string> {
   const done = evenings.flatMap(({ steps }) => steps.filter((step) => step.outcome === 'done'));
   return new Map(done.flatMap((step) => (step.kind === 'lesson' && step.until ? [[step.slug, step.until]] : [])));
-}
-
-async function practiceQuestions(userId: string, zone: string): Promise<readonly PracticeQuestion[]> {
-  const db = await database();
-  const rows = await db.attempt.findMany({
-    where: { userId },
-    orderBy: { createdAt: 'asc' },
-    select: { questionId: true, ticked: true, createdAt: true },
-  });
-  const last = new Map(rows.map((row) => [row.questionId, row]));
-  return allQuestions().map((question) => {
-    const row = last.get(question.id);
-    const said = row && {
-      on: dayAt(row.createdAt.getTime(), zone).date,
-      share: (JSON.parse(row.ticked) as number[]).length / question.points.length,
-    };
-    return { id: question.id, minutes: minutesToAnswer(question), said: said ?? null };
-  });
 }
 
 /** `levels` are those of “Break it”, in order. The caller passes them, because this folder may not import `content`. */

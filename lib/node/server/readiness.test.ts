@@ -54,7 +54,7 @@ describe('readinessOf', () => {
     expect((await at(user, now + 2 * day)).rows[0]).toMatchObject({ recalled: { count: 2, age: 2 }, seen: 3 });
   });
 
-  test('counts the newest answer, and the newest attempt whose points were ticked', async () => {
+  test('counts the newest answer, and the newest attempt that was ticked or heard', async () => {
     const user = await site.newUser();
     const answer = (given: readonly number[], time: number) =>
       storeAnswer(user, { id: randomUUID(), quizId: quiz.id, given }, time);
@@ -72,6 +72,8 @@ describe('readinessOf', () => {
       answered: { count: 0, of: 1, age: 1 },
       said: { count: 2, of: 6, age: 2 },
     });
+    await site.db.attempt.updateMany({ where: { userId: user, ticked: '[]' }, data: { mistakes: 0 } });
+    expect((await at(user)).rows[0]?.said).toEqual({ count: 0, of: 6, age: 0 });
   });
 
   test('predicts for the morning of the interview, or for now without a date or after it', async () => {

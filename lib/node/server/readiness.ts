@@ -73,18 +73,19 @@ async function newestAnswers(db: Database, userId: string): Promise<Done['answer
   return new Map(rows.map(({ quizId, correct, at }) => [quizId, { correct, at: at.getTime() }]));
 }
 
-/** For each question the newest attempt that was compared with the rubric, or the newest attempt if none was. */
+/** For each question the newest attempt that was heard or ticked, or the newest attempt if none was. */
 async function newestSaid(db: Database, userId: string): Promise<Done['said']> {
   const rows = await db.attempt.findMany({
     where: { userId },
     orderBy: [{ createdAt: 'asc' }, { id: 'asc' }],
-    select: { questionId: true, ticked: true, createdAt: true },
+    select: { questionId: true, ticked: true, mistakes: true, createdAt: true },
   });
   const found = new Map<string, { points: number; at: number }>();
-  for (const { questionId, ticked, createdAt } of rows) {
+  for (const { questionId, ticked, mistakes, createdAt } of rows) {
     const points = (JSON.parse(ticked) as number[]).length;
     const before = found.get(questionId);
-    if (points > 0 || !before || before.points === 0) found.set(questionId, { points, at: createdAt.getTime() });
+    const isJudged = mistakes !== null || points > 0;
+    if (isJudged || !before || before.points === 0) found.set(questionId, { points, at: createdAt.getTime() });
   }
   return found;
 }

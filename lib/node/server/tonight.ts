@@ -5,20 +5,22 @@ import { questionById } from '#lib/node/content/questions.ts';
 import { cardsOf } from '#lib/study/card.ts';
 import { type Day, dayAt, type LocalDay } from '#lib/study/day.ts';
 import type { ShownEvening, ShownStep } from '#lib/study/plan/shown.ts';
-import type { OpenLevel, Plan, Step } from '#lib/study/plan/types.ts';
+import type { OpenLevel, Plan, Step, Weakness } from '#lib/study/plan/types.ts';
 import { beginEvening, type EveningNow, eveningNow, isOpen, replaceOpenSteps, type StepNow } from './evenings.ts';
 import { planOf, type StoredSettings, settingsOf } from './plan.ts';
 
 /** A level of “Break it” with its title. The caller passes these, because this folder may not import `content`. */
 export type NamedLevel = OpenLevel & { readonly title: string };
 
-/** With fewer points, an answer is practice, and the learner cannot answer the topic yet. */
-const shareOfPoints = 0.5;
+const whyAgain: Readonly<Record<Weakness, string>> = {
+  mistake: 'Your last answer had a mistake.',
+  'few-points': 'Your last answer missed key points.',
+};
 
 /** For a lesson or tonight's part of it: before and after the step is done. */
 const verbs = { begin: ['Begin', 'Began'], finish: ['Finish', 'Finished'], read: ['Read', 'Read'] } as const;
 
-function shownStep({ step, state, done, cardsLeft, ticked }: StepNow, levels: readonly NamedLevel[]): ShownStep {
+function shownStep({ step, state, done, cardsLeft, isGood }: StepNow, levels: readonly NamedLevel[]): ShownStep {
   const common = { state, done, minutes: step.minutes, until: null, isLearnt: false };
   const isDone = state === 'done';
   if (step.kind === 'cards') {
@@ -28,16 +30,16 @@ function shownStep({ step, state, done, cardsLeft, ticked }: StepNow, levels: re
   }
   if (step.kind === 'answer') {
     const question = questionById(step.question);
-    const isLearnt = isDone && question !== undefined && ticked >= shareOfPoints * question.points.length;
     return {
       ...common,
       kind: 'answer',
       id: step.question,
-      title: isDone ? 'Answered aloud' : 'Answer aloud',
+      title: isDone ? 'Answered aloud' : step.weakness ? 'Answer again' : 'Answer aloud',
       name: 'Answer aloud',
       about: question?.asks ?? '',
       href: question ? `/practice/${question.id}` : '/practice',
-      isLearnt,
+      isLearnt: isGood,
+      ...(step.weakness ? { why: whyAgain[step.weakness] } : {}),
     };
   }
   if (step.kind === 'level') {
@@ -71,7 +73,7 @@ const notBegun = (step: Step): StepNow => ({
   state: 'open',
   done: 0,
   cardsLeft: step.kind === 'cards' ? step.cards : [],
-  ticked: 0,
+  isGood: false,
 });
 
 export type Tonight = {

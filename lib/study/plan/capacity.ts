@@ -4,6 +4,7 @@ import { secondsKnown, secondsNew } from '../effort.ts';
 import { retrievability } from '../schedule.ts';
 import { isNew } from './card-choice.ts';
 import { minutesOf } from './minutes.ts';
+import { needsFirstAnswer } from './question-choice.ts';
 import type { OpenLesson, Plan, PlanInput, PracticeQuestion } from './types.ts';
 
 const dayMs = 86_400_000;
@@ -56,7 +57,7 @@ export const fitsBoth = ({ minutes, forCards, answer }: Pace): boolean => minute
  * beginner reads on the first evening, and answers from the second on if there is no time for both.
  */
 export function whatFits(pace: Pace, evenings: number, { lessons, questions }: PlanInput, untaught: boolean): WhatFits {
-  const unsaid = questions.filter(({ said }) => said === null);
+  const unsaid = questions.filter(needsFirstAnswer);
   if (evenings === Number.POSITIVE_INFINITY) return { lessons, questions: unsaid };
   const withAnswers = untaught && lessons.length > 0 && !fitsBoth(pace) ? evenings - 1 : evenings;
   const keptQuestions = unsaid.slice(0, firstAnswers(pace, withAnswers, lessonMinutes(lessons), unsaid.length));
@@ -73,7 +74,7 @@ export function leftOutOf(pace: Pace, evenings: number, input: PlanInput, kept: 
   return {
     lessons: input.lessons.filter((lesson) => !lessons.has(lesson)).map(({ slug }) => slug),
     questions: input.questions
-      .filter((question) => question.said === null && !questions.has(question))
+      .filter((question) => needsFirstAnswer(question) && !questions.has(question))
       .map(({ id }) => id),
     cards: Number.isFinite(evenings) ? cardsLeftOut(pace, evenings, input) : 0,
   };
@@ -88,7 +89,7 @@ const knownEnough = 0.85;
 
 /** Cards of unread lessons count too, so reading a lesson does not change the total. */
 function cardsLeftOut(pace: Pace, evenings: number, { lessons, questions, cards, now }: PlanInput): number {
-  const unsaid = questions.filter(({ said }) => said === null).length;
+  const unsaid = questions.filter(needsFirstAnswer).length;
   const path = Math.min(capacity(pace, evenings), lessonMinutes(lessons) + unsaid * pace.answer);
   const inDeck = new Set(cards.map(({ id }) => id));
   const toCome = lessons.flatMap((lesson) => lesson.cards).filter((id) => !inDeck.has(id));

@@ -3,7 +3,7 @@
 
 import { capacity, firstAnswers, fitsBoth, leastReading, lessonMinutes, type Pace } from './capacity.ts';
 import { minutesOf } from './minutes.ts';
-import { afterAnswers, daysSinceAnswer, questionsToAsk } from './question-choice.ts';
+import { afterAnswers, daysSinceAnswer, isWeakAndDue, needsFirstAnswer, questionsToAsk } from './question-choice.ts';
 import { type Reading, readFor } from './reading.ts';
 import type { OpenLesson, PracticeQuestion } from './types.ts';
 
@@ -68,7 +68,11 @@ function answersWanted(path: Path, pace: Pace, { left, date }: Evening): number 
     ? daysBetweenAnswers(path, pace, left, pace.answer)
     : Math.max(2, daysBetweenAnswers(path, pace, left, free));
   const since = daysSinceAnswer(path.questions, date);
-  if (since !== null && since < Math.round(days)) return 0;
+  if (since !== null && since < Math.round(days)) {
+    // A weak answer does not wait for the next turn, but short evenings still alternate with reading.
+    const hasRoom = since >= (fitsBoth(pace) ? 1 : 2);
+    return hasRoom && path.questions.some((question) => isWeakAndDue(question, date)) ? 1 : 0;
+  }
   return Math.max(1, Math.min(Math.round(1 / days), Math.round((0.4 * free) / pace.answer)));
 }
 
@@ -91,21 +95,19 @@ function firstAnswersTomorrow(path: Path, pace: Pace, left: number, answered: nu
   return firstAnswers(pace, left - 1, lessonMinutes(path.lessons) + path.out.lessonMinutes, unsaid);
 }
 
-const isFirst = ({ said }: PracticeQuestion) => said === null;
-
 /** Minutes that must be read tonight so that the rest fits into the later evenings. */
 function leastToRead(path: Path, pace: Pace, left: number, answers: readonly PracticeQuestion[]): number {
   if (!Number.isFinite(left)) return 0;
-  const tomorrow = firstAnswersTomorrow(path, pace, left, answers.filter(isFirst).length);
+  const tomorrow = firstAnswersTomorrow(path, pace, left, answers.filter(needsFirstAnswer).length);
   const all = lessonMinutes(path.lessons);
   return Math.max(0, Math.min(all, all + tomorrow * pace.answer - capacity(pace, left - 1)));
 }
 
-/** When lessons need the time, drop answers: repeated ones first, then new ones that can wait. */
+/** When lessons need the time, drop answers: repeated and extra ones first, then new ones that can wait. */
 function affordable(path: Path, pace: Pace, left: number, least: number, answers: readonly PracticeQuestion[]) {
   const chosen = [...answers];
   while (leastToRead(path, pace, left, chosen) > pace.minutes - minutesOf(chosen)) {
-    const again = chosen.findLastIndex((question) => !isFirst(question));
+    const again = chosen.findLastIndex((question) => !needsFirstAnswer(question));
     if (again >= 0) chosen.splice(again, 1);
     else if (chosen.length > least) chosen.pop();
     else break;

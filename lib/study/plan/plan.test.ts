@@ -285,6 +285,27 @@ describe('the path', () => {
   });
 });
 
+describe('questions beyond the path', () => {
+  const withExtra = (input: PlanInput): PlanInput => ({
+    ...input,
+    questions: input.questions.flatMap((one) => [{ ...one, id: `extra-${one.id}`, extra: true, said: null }, one]),
+  });
+
+  test('do not change what is left out', () => {
+    fc.assert(
+      fc.property(beforeInterview, (input) => {
+        expect(planFrom(withExtra(input)).leftOut).toEqual(planFrom(input).leftOut);
+      }),
+      runs,
+    );
+  });
+
+  test('come after those of the path, and before good answers are repeated', () => {
+    const asked = planFrom(withExtra(example)).later.flatMap((evening) => evening.questions);
+    expect(asked.slice(0, 7)).toEqual(['two', 'three', 'four', 'five', 'six', 'extra-one', 'extra-two']);
+  });
+});
+
 describe('studying more', () => {
   /** Things that a learner may do besides the plan; `pick` selects one of them. */
   const extra: Record<string, (input: PlanInput, pick: number) => PlanInput> = {

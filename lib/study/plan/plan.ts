@@ -7,9 +7,9 @@ import { chooseCards, isNew, secondsOf } from './card-choice.ts';
 import { fillEvening, lastEvenings, type Path, type Taken } from './evening.ts';
 import { secondsForNew } from './look-ahead.ts';
 import { minutesOf, wholeMinutes } from './minutes.ts';
-import { questionsToAsk } from './question-choice.ts';
+import { needsFirstAnswer, questionsToAsk, weaknessOf } from './question-choice.ts';
 import { readFor } from './reading.ts';
-import type { LaterEvening, Plan, PlanInput, Step } from './types.ts';
+import type { LaterEvening, Plan, PlanInput, PracticeQuestion, Step } from './types.ts';
 
 const hourMs = 3_600_000;
 /** An interview is expected at 9 in the morning. The learner's day begins at 4. */
@@ -74,6 +74,11 @@ const cardStep = (cards: readonly string[], minutes: number): Step => ({
   minutes: wholeMinutes(minutes),
 });
 
+function answerStep({ id, minutes, said }: PracticeQuestion): Step {
+  const weakness = said && weaknessOf(said);
+  return { kind: 'answer', question: id, minutes: wholeMinutes(minutes), ...(weakness ? { weakness } : {}) };
+}
+
 /** On the day of the interview: a few of the most faded cards, and nothing else. */
 function cardsOfTheDay({ cards, now, today }: PlanInput): readonly Step[] {
   const faded = cards
@@ -96,7 +101,7 @@ function stepsOf(
 ): readonly Step[] {
   const steps: Step[] = [
     ...taken.read.map((reading): Step => ({ kind: 'lesson', ...reading })),
-    ...taken.answers.map(({ id, minutes }): Step => ({ kind: 'answer', question: id, minutes: wholeMinutes(minutes) })),
+    ...taken.answers.map(answerStep),
   ];
   const free = () => pace.minutes - minutesOf(steps);
   const level = input.levels[0];
@@ -147,9 +152,9 @@ function begunLesson({ lessons }: PlanInput, free: number): readonly Step[] {
 
 function moreAnswers({ questions, today }: PlanInput, taken: Taken) {
   const others = questions.filter((question) => !taken.answers.some(({ id }) => id === question.id));
-  const unsaid = others.filter(({ said }) => said === null);
+  const unsaid = others.filter(needsFirstAnswer);
   const asked = questionsToAsk(others, { date: today.date, count: others.length, least: 0, unsaid });
-  return asked.map(({ id, minutes }) => ({ kind: 'answer' as const, question: id, minutes: wholeMinutes(minutes) }));
+  return asked.map(answerStep);
 }
 
 function laterEvenings(start: Path, pace: Pace, today: string, evenings: number): readonly LaterEvening[] {

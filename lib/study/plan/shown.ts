@@ -9,6 +9,8 @@ export type ShownStep = {
   readonly name: string;
   /** The title of the lesson, question or level; empty for cards. */
   readonly about: string;
+  /** Why a question is asked again so soon. */
+  readonly why?: string | undefined;
   readonly href: string;
   /** The heading at which to stop; null for the end. */
   readonly until: string | null;

@@ -32,11 +32,29 @@ export type OpenLesson = {
   readonly cards: readonly string[];
 };
 
+export type Strength = {
+  /** The share of the points for the learner's level that an answer had, by weight. */
+  readonly share: number;
+  readonly hasMistake?: boolean | undefined;
+};
+
+export type Said = Strength & {
+  readonly on: string;
+  /** On how many days the answer was weak since it was last good. */
+  readonly weakDays?: number | undefined;
+};
+
+/** Why an answer returns early. */
+export const weaknesses = ['mistake', 'few-points'] as const;
+export type Weakness = (typeof weaknesses)[number];
+
 export type PracticeQuestion = {
   readonly id: string;
   readonly minutes: number;
-  /** The date of the last answer and the share of its points that were said; null before the first answer. */
-  readonly said: { readonly on: string; readonly share: number } | null;
+  /** Not on the path: asked when time is left, and never reported as left out. */
+  readonly extra?: boolean | undefined;
+  /** The last answer; null before the first. */
+  readonly said: Said | null;
 };
 
 /** A level of “Break it” that is not won yet. */
@@ -75,7 +93,12 @@ export type Step =
       readonly until: string | null;
       readonly minutes: number;
     }
-  | { readonly kind: 'answer'; readonly question: string; readonly minutes: number }
+  | {
+      readonly kind: 'answer';
+      readonly question: string;
+      readonly minutes: number;
+      readonly weakness?: Weakness | undefined;
+    }
   | { readonly kind: 'level'; readonly level: string; readonly minutes: number };
 
 /** A coming evening, as far as it can be predicted today. */
