@@ -5,18 +5,19 @@ import { habitsIn } from './wording.fixture.ts';
 
 const files = ['app', 'components', 'content', 'lib']
   .flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`))
-  .filter((file) => /\.(tsx?|mdx?)$/.test(file) && !/\.(test|fixture)\.|\/generated\//.test(file));
+  .filter((file) => /\.(tsx?|mdx?)$|^content\/rubrics\//.test(file) && !/\.(test|fixture)\.|\/generated\//.test(file));
 
 /** Leaves out comments, ids and the names in plain code. Some names in the engine are part of the checksum of shared links. */
 function shownText(file: string): string {
   const text = readFileSync(file, 'utf8');
-  if (/\.mdx?$/.test(file)) return text;
+  if (/\.(mdx?|yaml)$/.test(file)) return text;
   const code = text.replaceAll(/\/\*[\s\S]*?\*\/|(?<!:)\/\/.*|'[a-z-]+'/g, '');
   return file.endsWith('.tsx') ? code : (code.match(/'.*'|".*"|`[^`]*`/g) ?? []).join('\n');
 }
 
-test('lessons, demos and interface use none of the phrases to avoid', () => {
+test('lessons, rubrics, demos and interface use none of the phrases to avoid', () => {
   expect(files).toContain('content/lessons/010-seat-14a.mdx');
+  expect(files).toContain('content/rubrics/booking.yaml');
   expect(files.flatMap((file) => habitsIn(shownText(file)).map((habit) => `${file}: ${habit}`))).toEqual([]);
 });
 

@@ -3,7 +3,7 @@ points:
     label: The database decides
     text: Starts by asking whether the database can refuse the second buyer without a lock.
     advice: Start by saying that the database can refuse the second buyer itself.
-    lesson: alternatives
+    lesson: need-a-lock
     level: mid
     weight: 2
     ask: Which part of your system decides who gets the seat, and what new infrastructure does that need?
@@ -15,7 +15,7 @@ points:
     label: One conditional update
     text: Uses one conditional `UPDATE` and checks how many rows changed.
     advice: Take the seat with one update that checks it is free.
-    lesson: alternatives
+    lesson: seat-14a
     level: mid
     weight: 3
     ask: Both servers see 14A as free. What stops the second one?
@@ -27,7 +27,7 @@ points:
     label: A unique key as a safety net
     text: Adds a unique constraint on (flight, seat) as a safety net.
     advice: Add a unique constraint on flight and seat to the tickets table.
-    lesson: alternatives
+    lesson: seat-14a
     level: mid
     weight: 2
     ask: Next year, an admin script issues tickets and skips your booking code. What stops a second ticket for 14A?
@@ -39,7 +39,7 @@ points:
     label: A hold that expires
     text: Stores a reservation that expires and confirms it conditionally, instead of holding a lock during checkout.
     advice: Store a hold with an expiry, and check it again when you confirm.
-    lesson: use-cases
+    lesson: seat-14a
     level: senior
     weight: 3
     ask: A customer picks a seat, walks away and tries to pay after eleven minutes. What happens to the seat?
@@ -51,7 +51,7 @@ points:
     label: Authorise, confirm, capture
     text: Authorises the card, confirms the seat, then captures the payment, with an idempotency key for each step.
     advice: Authorise the card, confirm the seat, then capture. Use idempotency keys.
-    lesson: use-cases
+    lesson: seat-14a
     level: senior
     weight: 1
     ask: How do you avoid charging a customer twice, or for a seat they did not get?
@@ -63,7 +63,7 @@ points:
     label: An extra lock only reduces load
     text: Explains that an extra lock or queue is optional and only reduces contention.
     advice: Say that a lock or queue in front only reduces load.
-    lesson: three-mistakes
+    lesson: need-a-lock
     level: staff
     weight: 1
     ask: Thousands of buyers want the same flight. Would you put anything in front of the database, and what if that fails?
@@ -91,7 +91,7 @@ mistakes:
   - id: lock-during-checkout
     label: Holds a lock while the customer pays
     correction: Open transactions use up your connections, and a Redis lock can vanish during payment. Store a hold with an expiry in the row, and commit.
-    lesson: use-cases
+    lesson: sql
     central: true
     fixedBy: [expiring-hold]
     ask: Hundreds of customers are typing card numbers, each holding a lock. What does that cost, and what if one lock is lost?
@@ -114,8 +114,8 @@ mistakes:
     reply: Neither would. The second waits and then overwrites the first. I need the update to match only a free seat, and then check the row count.
   - id: local-mutex
     label: Guards the seat inside one server’s memory
-    correction: Each server has its own mutex and memory, so each can sell the seat once. Let the database that they share decide.
-    lesson: seat-14a
+    correction: Each server has its own mutex and memory, so two servers can both sell the seat. Let the database that they share decide.
+    lesson: thirty-seconds
     central: true
     fixedBy: [conditional-update, no-lock-first]
     ask: Two buyers of 14A reach different app servers. How does one server know about the other’s buyer?
@@ -123,7 +123,7 @@ mistakes:
   - id: no-safeguard
     label: Dismisses the check in the database as unnecessary
     correction: Only the database sees every write. Without a condition or a unique key, one late or faulty request sells the seat again.
-    lesson: alternatives
+    lesson: need-a-lock
     central: true
     fixedBy: [conditional-update, unique-constraint]
     ask: A second sale of 14A gets past your application and reaches the database. What refuses it?
@@ -139,7 +139,7 @@ mistakes:
   - id: repair-later
     label: Lets several buyers go ahead and picks the winner afterwards
     correction: By then, two customers have paid or been promised the seat. Decide when the seat is picked, and tell the loser immediately.
-    lesson: use-cases
+    lesson: seat-14a
     central: true
     fixedBy: [conditional-update, expiring-hold]
     ask: Forty people pick 14A and start paying. How could thirty-nine of them learn immediately that it is taken?
@@ -163,7 +163,7 @@ mistakes:
   - id: coarse-lock
     label: Locks the whole flight or table to sell one seat
     correction: Buyers of different seats then wait for each other. A conditional update locks only one seat’s row, and only briefly.
-    lesson: use-cases
+    lesson: other-mistakes
     central: false
     fixedBy: [conditional-update]
     ask: Thousands of buyers arrive together. Why should the buyer of 30F wait for the buyer of 14A?

@@ -115,7 +115,7 @@ mistakes:
   - id: short-lock
     label: The lock expires before the rebuild ends
     correction: Each expiry starts another query and slows the database further. Make the lock’s TTL several times longer than the rebuild.
-    lesson: leases
+    lesson: redis
     central: false
     fixedBy: [lock-expires]
     ask: Under load, the query takes five seconds. How many servers get your lock in that time?

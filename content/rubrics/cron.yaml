@@ -15,7 +15,7 @@ points:
     label: Why a lock alone fails
     text: Explains why a lock alone fails, both for a short job with clock skew and for a job that outlasts the TTL.
     advice: Explain how a lock fails for both a short and a long job.
-    lesson: use-cases
+    lesson: other-mistakes
     level: senior
     weight: 2
     ask: A colleague only wraps the job in a sixty-second Redis lock. What can go wrong?
@@ -39,7 +39,7 @@ points:
     label: Records each statement sent
     text: Makes the job safe to repeat by recording each unit of work.
     advice: Record each customer’s statement, so that a second run skips it.
-    lesson: alternatives
+    lesson: use-cases
     level: mid
     weight: 3
     ask: The job stops after 4,000 of 10,000 customers and is started again. What do those 4,000 receive?
@@ -51,7 +51,7 @@ points:
     label: Chooses between missing and double
     text: Decides whether skipping this job or running it twice is worse.
     advice: "Say which is worse here: a missing statement or a duplicate."
-    lesson: decide
+    lesson: use-cases
     level: staff
     weight: 1
     ask: After a crash, you cannot tell whether one customer’s e-mail went out. What do you do, and why?
@@ -61,7 +61,7 @@ points:
       a: Which does more harm, a missing e-mail or a duplicate.
   - id: no-promise
     label: Says exactly once cannot be promised
-    text: Does not claim that a scheduler runs a job exactly once.
+    text: Says that no scheduler can promise to run a job exactly once.
     advice: Say that you cannot promise exactly once, and name the remaining gap.
     lesson: use-cases
     level: staff
@@ -99,7 +99,7 @@ mistakes:
   - id: timing
     label: Relies on synchronised clocks or delays
     correction: Better clocks and random delays only change the odds. Two instances can still both start. Let a unique key refuse the second run.
-    lesson: clocks
+    lesson: use-cases
     central: true
     fixedBy: [run-key]
     ask: Two instances happen to start in the same millisecond. Which one sends the statements?
@@ -139,7 +139,7 @@ mistakes:
   - id: resend-all
     label: Sends everything again after a crash
     correction: Every customer reached before the crash gets a second statement. Record each statement, and skip the sent ones when you resume.
-    lesson: alternatives
+    lesson: use-cases
     central: false
     fixedBy: [each-mail]
     ask: The first run crashed after 9,000 e-mails. How many duplicates does your retry send?

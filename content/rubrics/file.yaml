@@ -15,7 +15,7 @@ points:
     label: A conditional put
     text: Uses a conditional put (`If-Match`). After a 412, reads the manifest again and decides whether to retry.
     advice: Replace the manifest only if it is unchanged. Otherwise, read it again.
-    lesson: alternatives
+    lesson: use-cases
     level: mid
     weight: 3
     ask: Two workers start from the same manifest and finish a second apart. What happens to the second upload?
@@ -27,7 +27,7 @@ points:
     label: New files, one pointer swap
     text: Keeps data files immutable and replaces a single pointer atomically.
     advice: Write new files under new names, then switch only the manifest.
-    lesson: alternatives
+    lesson: use-cases
     level: senior
     weight: 2
     ask: A worker crashes after writing three of its five files. What does a query see?
@@ -39,7 +39,7 @@ points:
     label: The lock only saves work
     text: Explains that the lock only saves work, so losing it does not lose data.
     advice: Say that a lock only saves CPU, and losing it is harmless.
-    lesson: decide
+    lesson: need-a-lock
     level: senior
     weight: 2
     ask: Suppose each table has a lock, and a failover gives it to two workers. What does that cost you?
@@ -63,7 +63,7 @@ points:
     label: Old files are deleted later
     text: Deletes old files only when no worker or query can still need them.
     advice: Keep unused files until every job and query that needs them has ended.
-    lesson: alternatives
+    lesson: use-cases
     level: staff
     weight: 1
     ask: The new manifest is in place. What happens to the small files that it no longer lists?
@@ -99,7 +99,7 @@ mistakes:
   - id: blind-retry
     label: Sends a stale manifest with a fresh ETag, or forces it
     correction: That still erases the other change. Use the ETag of the manifest you built on. After a 412, read again and reapply or drop your change.
-    lesson: alternatives
+    lesson: use-cases
     central: true
     fixedBy: [conditional-put]
     ask: Another worker added files while you compacted. Are they in the manifest that you finally upload?
@@ -107,7 +107,7 @@ mistakes:
   - id: no-safeguard
     label: Dismisses the conditional put as unnecessary
     correction: Without a condition, the store accepts a stale manifest and reports no error. `If-Match` is one header and prevents that loss.
-    lesson: alternatives
+    lesson: use-cases
     central: true
     fixedBy: [conditional-put]
     ask: A manifest built from an outdated copy reaches the store. What keeps it from replacing the current one?
@@ -123,7 +123,7 @@ mistakes:
   - id: lower-odds
     label: Relies on schedules or delays to keep workers apart
     correction: Delays and faster jobs make an overlap rarer, but one slow run still loses data. A conditional put makes the overlap harmless.
-    lesson: need-a-lock
+    lesson: pauses
     central: true
     fixedBy: [conditional-put]
     ask: One compaction runs ten times longer than usual and overlaps the next. What protects the data?
@@ -138,8 +138,8 @@ mistakes:
     reply: Both would start, so the manifest needs its own protection. A conditional put with If-Match lets one commit and gives the other a 412.
   - id: local-lock
     label: Uses a mutex or an operating system’s file lock
-    correction: These locks do not reach workers on other machines through an object store. Let the store decide with a conditional put.
-    lesson: use-cases
+    correction: A mutex or a local file lock cannot stop workers on other machines. Let the store decide with a conditional put.
+    lesson: thirty-seconds
     central: true
     fixedBy: [conditional-put]
     ask: The two workers run on different machines and share only the bucket. What stops the second one?
@@ -147,7 +147,7 @@ mistakes:
   - id: edit-in-place
     label: Changes live data files, or publishes a change in parts
     correction: A query or a crash can catch the table half changed. Write complete files under new names, then replace the manifest once.
-    lesson: alternatives
+    lesson: use-cases
     central: false
     fixedBy: [immutable-files]
     ask: A query starts when the worker is halfway through its writes. What does it read?
@@ -155,7 +155,7 @@ mistakes:
   - id: early-delete
     label: Deletes old or unlisted files straight away
     correction: Running queries still read the old files, and another worker may be about to list its new ones. Delete only after a grace period.
-    lesson: alternatives
+    lesson: use-cases
     central: false
     fixedBy: [late-cleanup]
     ask: A twenty-minute query loaded the manifest just before you replaced it. Can it finish?

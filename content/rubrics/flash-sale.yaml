@@ -57,7 +57,7 @@ points:
     ask: You double the app servers, but sales stay at two hundred a second. Why, and what would help?
     reply: Every sale updates the same row, one at a time. At five milliseconds each, that’s two hundred a second. I’d shorten the transaction or split the stock across several rows.
     card:
-      q: Every sale updates the same stock row. How do you get more sales per second?
+      q: In a flash sale, every order updates the same stock row. How do you get more sales per second?
       a: Shorten the transaction, batch several sales into one update, or split the stock across rows.
   - id: db-decides
     label: The database has the final say
@@ -107,7 +107,7 @@ mistakes:
   - id: lock-while-paying
     label: Keeps the stock locked during payment
     correction: Every other buyer then waits for one payment. Commit a reservation with an expiry, and take the payment afterwards.
-    lesson: use-cases
+    lesson: sql
     central: true
     fixedBy: [reservation]
     ask: The first buyer’s payment takes two minutes. What are the other buyers doing?

@@ -82,7 +82,7 @@ mistakes:
     reply: Both would. The check must be part of the write, so I subtract one only where a room is left.
   - id: plain-transaction
     label: Says an ordinary transaction or a snapshot stops the race
-    correction: Below serializable, two transactions can both count the bookings, insert and commit. Make them update the same stock rows, with a condition.
+    correction: Without serializable isolation, two transactions can both count the bookings, insert and commit. Make them update the same stock rows, with a condition.
     lesson: sql
     central: true
     fixedBy: [guarded-write]
@@ -107,14 +107,14 @@ mistakes:
   - id: lock-during-checkout
     label: Holds locks while the guest pays
     correction: Every other guest who needs one of those nights waits, even when rooms are left. Commit a hold with an expiry before payment starts.
-    lesson: use-cases
+    lesson: sql
     central: true
     fixedBy: [expiring-hold]
     ask: One guest takes nine minutes to pay. Thirty rooms are free on those nights. What happens to other guests?
     reply: They would all wait. I’d commit a pending reservation that expires in ten minutes, and confirm it after payment only if it is still valid.
   - id: misses-overlap
     label: Uses a key or count that ignores how stays overlap
-    correction: Stays with different dates can share a night. A key on the dates or the request, or one total, cannot show that. Track each night.
+    correction: Stays with different dates can share a night. A unique key or a single total misses that overlap. Keep a stock row for each night.
     lesson: seat-14a
     central: true
     fixedBy: [night-rows]
@@ -147,7 +147,7 @@ mistakes:
   - id: no-safeguard
     label: Dismisses the database’s check or transaction as unnecessary
     correction: The condition stops overselling, and the transaction stops partial stays. Only the database sees every write, so enforce both there.
-    lesson: alternatives
+    lesson: seat-14a
     central: true
     fixedBy: [guarded-write, all-or-none]
     ask: A five-night booking reaches the database just after Wednesday sells out. What refuses it?

@@ -27,7 +27,7 @@ points:
     label: A stable key for cloud calls
     text: Sends an idempotency key or unique name derived from the resource, so the cloud API recognises a second create.
     advice: Give the cloud call an idempotency key derived from the resource’s UID.
-    lesson: alternatives
+    lesson: kubernetes-lease
     level: senior
     weight: 3
     ask: Two pods both ask the cloud to create the database for one resource. Why do you get only one?
@@ -51,7 +51,7 @@ points:
     label: Reconcile is safe to repeat
     text: Makes reconcile idempotent. Each run compares the desired state with what exists, and does only what is missing.
     advice: Make each reconcile compare desired and actual state, so repeats are harmless.
-    lesson: alternatives
+    lesson: kubernetes-lease
     level: mid
     weight: 2
     ask: A pod dies halfway through setting up a database. How does the next pod know what to do?
@@ -123,7 +123,7 @@ mistakes:
   - id: fresh-key
     label: Uses a key or name that changes between pods or attempts
     correction: The provider treats a different key as a new request. Derive it from the resource’s UID, so every pod and retry sends the same one.
-    lesson: lost-replies
+    lesson: kubernetes-lease
     central: true
     fixedBy: [stable-key]
     ask: The old and new leaders each build a create request. How can the provider tell that they mean one database?
@@ -131,7 +131,7 @@ mistakes:
   - id: no-safeguard
     label: Says that repeated calls need no protection
     correction: Takeovers, crashes and lost replies all repeat a reconcile. Without a stable key, each repeat can create another database.
-    lesson: lost-replies
+    lesson: kubernetes-lease
     central: true
     fixedBy: [stable-key, idempotent-reconcile]
     ask: The cloud creates the database, but its reply is lost. What does the next reconcile do?

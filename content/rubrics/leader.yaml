@@ -63,7 +63,7 @@ points:
     label: Clean shutdown and alerts
     text: Finishes the work before releasing the lease on shutdown, and alerts on refused writes.
     advice: On shutdown, finish the work and then release. Alert on refused writes.
-    lesson: leases
+    lesson: leader-election
     level: staff
     weight: 1
     ask: You deploy every day. How does the coordinator shut down, and what would you monitor?

@@ -126,7 +126,7 @@ mistakes:
     reply: It sends the write. Only the database can stop it, by rejecting a token lower than the highest it has seen.
   - id: unordered-token
     label: Fences with a timestamp, random id or per-server counter
-    correction: These do not always rise from one holder to the next, so a database cannot tell which is newer. Use the grant’s log position.
+    correction: Timestamps, random ids and per-server counters do not always rise, so a database cannot tell which holder is newer. Use the grant’s log position.
     lesson: fencing
     central: false
     fixedBy: [lease-api]

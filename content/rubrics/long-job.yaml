@@ -147,7 +147,7 @@ mistakes:
   - id: no-guard
     label: Dismisses guarding against a second worker’s writes
     correction: After a takeover, two workers can run the same job, overwrite results and bill twice. Check the attempt number, and make outside calls safe to repeat.
-    lesson: fencing
+    lesson: leases
     central: true
     fixedBy: [fence, repeatable]
     ask: Two workers end up with the same job, and both finish. What is stored, and what does the customer pay?

@@ -15,7 +15,7 @@ points:
     label: Same idempotency key on every retry
     text: Sends the provider the same idempotency key with every retry.
     advice: Send the provider the same idempotency key with every retry.
-    lesson: alternatives
+    lesson: use-cases
     level: mid
     weight: 3
     ask: The request to charge order 42 reaches the provider twice. What stops the second charge?
@@ -27,7 +27,7 @@ points:
     label: A unique row before the call
     text: Writes a unique (order, attempt) row to the primary database before calling the provider.
     advice: Commit a unique payment row before you call the provider.
-    lesson: alternatives
+    lesson: lost-replies
     level: senior
     weight: 2
     ask: A worker dies in the middle of the call. How does the next one know that a charge was started?
@@ -51,7 +51,7 @@ points:
     label: Retry or ask, then reconcile
     text: After a timeout, retries with the same key or queries the provider. A reconciliation job catches the rest.
     advice: Settle unknown results with the provider, and add a reconciliation job.
-    lesson: use-cases
+    lesson: lost-replies
     level: senior
     weight: 2
     ask: A charge timed out an hour ago and you have heard nothing since. What happens to that order?
@@ -163,7 +163,7 @@ mistakes:
   - id: keys-forever
     label: Assumes that the provider keeps keys forever
     correction: Stripe’s v1 API can drop a key after a day. A later retry is a new charge, so reconcile before then.
-    lesson: alternatives
+    lesson: lost-replies
     central: false
     fixedBy: [resolve-unknown]
     ask: A stuck payment is retried next week with its original key. What can happen?

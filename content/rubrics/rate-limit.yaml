@@ -39,7 +39,7 @@ points:
     label: A plan for a Redis outage
     text: Decides whether to allow or refuse requests when Redis is down.
     advice: Allow requests while Redis is down, and raise an alert.
-    lesson: decide
+    lesson: use-cases
     level: senior
     weight: 2
     ask: Redis stops answering for five minutes. What do your customers see?
@@ -51,7 +51,7 @@ points:
     label: A way to scale
     text: Offers a way to scale, such as local budgets or sharding by customer.
     advice: Shard the counters by customer, or give servers small local budgets.
-    lesson: alternatives
+    lesson: use-cases
     level: staff
     weight: 1
     ask: Traffic grows a hundredfold, and one Redis can’t keep up. What do you change?
@@ -102,7 +102,7 @@ mistakes:
     reply: It’s 120, so I’d block them by mistake. One script should increment the counter and set the expiry only when it creates the key.
   - id: local-count
     label: Lets each server count alone, with no shared total
-    correction: A hundred per server allows five thousand. Two per server blocks customers whose traffic is uneven. Share the count in Redis.
+    correction: Fifty servers that each allow a hundred requests allow five thousand. Splitting the limit evenly blocks customers whose traffic is uneven. Share the count in Redis.
     lesson: use-cases
     central: true
     fixedBy: [atomic-count, scale-out]
@@ -111,7 +111,7 @@ mistakes:
   - id: fail-closed
     label: Blocks customers when Redis is down
     correction: A limiter outage then becomes an API outage. Extra requests do no harm here, so allow them and raise an alert.
-    lesson: follow-ups
+    lesson: use-cases
     central: true
     fixedBy: [redis-down]
     ask: Redis restarts, and a customer sends their first request of the day. Should it fail?
@@ -119,7 +119,7 @@ mistakes:
   - id: never-down
     label: Assumes that Redis is always available
     correction: Redis restarts, networks fail and a failover takes time. Set a short timeout, and decide what happens to the request.
-    lesson: follow-ups
+    lesson: use-cases
     central: false
     fixedBy: [redis-down]
     ask: A network fault cuts your servers off from Redis. What does the next request do?

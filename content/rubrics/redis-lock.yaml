@@ -91,7 +91,7 @@ mistakes:
   - id: no-expiry
     label: Gives the lock no expiry
     correction: A killed worker runs no cleanup code, so the report stays locked. Set a TTL in the command that acquires the lock.
-    lesson: leases
+    lesson: redis
     central: true
     fixedBy: [atomic-acquire]
     ask: The holder’s machine loses power. Who removes the key?

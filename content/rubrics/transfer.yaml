@@ -107,7 +107,7 @@ mistakes:
   - id: separate-commits
     label: Commits the debit and the credit separately
     correction: A crash in between leaves half a transfer to repair. Both accounts are in one database, so use one transaction.
-    lesson: sagas
+    lesson: sql
     central: true
     fixedBy: [one-transaction]
     ask: The first account is saved, and then the server loses power. What do the two balances add up to?
