@@ -22,7 +22,7 @@ export const topics: readonly Topic[] = [
       'alternatives-overlap',
       'answer-template#example-a-booking-without-a-lock',
     ],
-    questions: ['booking'],
+    questions: ['booking', 'hotel-stay'],
   },
   {
     id: 'payments',
@@ -54,7 +54,7 @@ export const topics: readonly Topic[] = [
       'answer-template-unit',
       'follow-ups#ten-thousand-clients-wait-for-that-lock',
     ],
-    questions: ['rate-limit'],
+    questions: ['rate-limit', 'flash-sale'],
   },
   {
     id: 'scheduled-jobs',
@@ -69,14 +69,14 @@ export const topics: readonly Topic[] = [
       'sql-skip-locked',
       'sql-lease-row',
     ],
-    questions: ['cron'],
+    questions: ['cron', 'long-job'],
   },
   {
     id: 'row-locks',
     title: 'Row locks',
     inText: 'row locks',
     parts: ['sql', 'options#the-database', 'options-db-insert', 'alternatives'],
-    questions: [],
+    questions: ['transfer'],
   },
   {
     id: 'redis-locks',
@@ -93,7 +93,7 @@ export const topics: readonly Topic[] = [
       'recall-ttl-too-long',
       'recall-ttl-dilemma',
     ],
-    questions: [],
+    questions: ['redis-lock', 'cache-stampede'],
   },
   {
     id: 'fencing',
@@ -129,7 +129,7 @@ export const topics: readonly Topic[] = [
       'leases-client-go',
       'follow-ups#and-across-two-regions',
     ],
-    questions: ['leader'],
+    questions: ['leader', 'kubernetes-leader'],
   },
   {
     id: 'choosing',

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { askKey, parseAddress, practiceHref, wizardHref } from '#lib/wizard/address.ts';
+import { askKey, parseAddress, wizardHref } from '#lib/wizard/address.ts';
 import { verdictOn } from '#lib/wizard/cases.ts';
 import { flips } from '#lib/wizard/flips.ts';
 import { meets } from '#lib/wizard/given.ts';
@@ -315,6 +315,8 @@ describe('the recommendations for typical use cases', () => {
   it('a lock that only saves work speaks of no token, whatever it is kept in', () => {
     for (const end of all.filter((one) => one.answers.harm === 'waste')) {
       expect(end.outcome.candidate.say, describeEnd(end)).not.toMatch(/token|epoch/);
+      // A claimed job has an attempt number anyway, and its practice question needs it.
+      if (end.outcome.candidate.id === 'job-claim') continue;
       expect(['writes', 'seal'], describeEnd(end)).not.toContain(end.outcome.blanks.fencing);
     }
     const at = (run: string) => outcomeOf(`refuse=no&harm=waste&guarded=role&run=${run}`).blanks.lock;
@@ -396,24 +398,9 @@ describe('what the wizard says', () => {
     for (const one of variants) expect(scenarioById(one.demo.id)?.id, one.id).toBe(one.demo.id);
   });
 
-  it('fills only blanks that the practice form has, on questions that exist', () => {
-    const questions = ['booking', 'payments', 'leader', 'cron', 'rate-limit', 'file'];
-    const names = ['useCase', 'lock', 'reason', 'ttl', 'heartbeat', 'fencing', 'notes'];
-    for (const end of all) {
-      const { practice, blanks } = end.outcome;
-      expect(questions).toContain(practice.question);
-      const url = new URL(practiceHref(practice, blanks), 'http://localhost');
-      for (const name of url.searchParams.keys()) expect(names).toContain(name);
-      expect(url.searchParams.get('lock')).toBe(blanks.lock);
-      expect(url.searchParams.get('reason')?.length).toBeGreaterThan(20);
-    }
+  it('gives every TTL a heartbeat', () => {
     for (const one of recommendable) {
       expect(one.blanks.ttl === undefined, one.id).toBe(one.blanks.heartbeat === undefined);
     }
-  });
-
-  it('leads from the six use cases to their practice questions', () => {
-    const reached = new Set(all.map((end) => end.outcome.practice.question));
-    expect([...reached].sort()).toEqual(['booking', 'cron', 'file', 'leader', 'payments', 'rate-limit']);
   });
 });

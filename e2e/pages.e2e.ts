@@ -72,8 +72,7 @@ async function visitAsLearner(page: Page, look: (what: string) => Promise<void>)
   await look('its answer');
   await page.goto('/practice/booking');
   await page.getByLabel('Lock').selectOption('redis');
-  await expect(page.getByRole('region', { name: 'Findings' }).getByRole('listitem').first()).toBeVisible();
-  await look('practice with findings');
+  await look('the template');
   await page.getByRole('button', { name: 'Save attempt' }).click();
   await expect(page.getByRole('region', { name: 'Model answer' })).toBeVisible();
   await look('an attempt');

@@ -1,4 +1,4 @@
-// Practice: the template becomes a paragraph while the learner types, the rules check it at once, and attempts are saved for their owner
+// Practice: the template becomes a paragraph while the learner types, it is judged once saved, and attempts are saved for their owner
 // only.
 import { expect, type Page, test } from '@playwright/test';
 
@@ -14,38 +14,48 @@ async function save(page: Page) {
   await expect(page).toHaveURL(/\/practice\/[a-z-]+\/[0-9a-f-]{36}$/);
 }
 
-test('there is a question for each of the six use cases, and one on the lock service', async ({ page }) => {
-  await page.goto('/practice');
-  await expect(page.getByRole('main').locator('a[href^="/practice/"]')).toHaveCount(7);
-});
-
-test('a design for the lock service is checked and saved', async ({ page }) => {
-  await page.goto('/practice/lock-service');
+test('the paragraph follows what is typed, and the findings wait until it is saved', async ({ page }) => {
+  const response = await page.goto('/practice/booking/build');
+  expect(await response?.text()).not.toContain('refuse the second buyer');
   const findings = page.getByRole('region', { name: 'Findings' });
-  await page.getByLabel('Lock').selectOption('raft-log');
-  await page.getByLabel('Because').fill('a grant has to survive a crash');
-  await expect(findings).toContainText('how many servers');
-  await page.getByLabel('Your design').fill('A majority stores each grant.');
-  await expect(findings).not.toContainText('how many servers');
+  await page.getByLabel('Two at once would').selectOption('harm');
+  await page.getByLabel('How does the store refuse').fill('the table has a unique constraint on flight and seat');
+  await page.getByLabel('Lock').selectOption('sql');
+  await page.getByLabel('Because').fill('I hold the row lock for the ten minutes while the customer pays');
+  await expect(page.getByRole('region', { name: 'Your answer' })).toContainText(
+    'two at once would give a wrong result. To refuse the second one, the table has',
+  );
+  await expect(findings).toHaveCount(0);
   await save(page);
-  await expect(page.getByRole('region', { name: 'Your answer' })).toContainText('Raft log');
+  await expect(findings.getByRole('listitem').filter({ hasText: 'Holds a lock' })).toContainText('hold the row lock');
+  await expect(findings).not.toContainText('Good');
+  const heard = page.getByRole('checkbox', { name: 'unique constraint' });
+  await expect(heard).toBeChecked();
+  await Promise.all([page.waitForResponse((one) => one.request().method() === 'POST'), heard.uncheck()]);
+  await page.reload();
+  await expect(heard).not.toBeChecked();
 });
 
-test('the paragraph and the findings follow what is typed', async ({ page }) => {
-  await page.goto('/practice/payments');
-  const paragraph = page.getByRole('region', { name: 'Your answer' });
-  const findings = page.getByRole('region', { name: 'Findings' });
-  await fill(page);
-  await expect(paragraph).toContainText('it is fast');
-  await expect(paragraph).toContainText('30');
-  await expect(findings).toContainText(/heartbeat|renew/i);
-  const before = await findings.textContent();
-  await page.getByLabel('Heartbeat (seconds)').fill('10');
-  await expect(findings).not.toHaveText(before ?? '');
+test('a draft from the older template is restored', async ({ page }) => {
+  await page.addInitScript(() => {
+    const typed = {
+      useCase: 'a leader',
+      lock: 'k8s-lease',
+      reason: 'we run it',
+      ttl: '15',
+      heartbeat: '',
+      fencing: '',
+      notes: '',
+    };
+    localStorage.setItem('fencepost.draft.leader', JSON.stringify({ id: crypto.randomUUID(), typed, seconds: 9 }));
+  });
+  await page.goto('/practice/leader/build');
+  await expect(page.getByRole('region', { name: 'Your answer' })).toContainText('a Kubernetes Lease because we run it');
+  await save(page);
 });
 
 test('a saved attempt is shown beside the model answer and is kept', async ({ page }) => {
-  await page.goto('/practice/booking');
+  await page.goto('/practice/booking/build');
   await fill(page);
   await save(page);
   await expect(page.getByText('it is fast').first()).toBeVisible();
@@ -58,7 +68,7 @@ test('typed text survives a reload, and saving without the network gives a messa
   page,
   context,
 }) => {
-  await page.goto('/practice/cron');
+  await page.goto('/practice/cron/build');
   await fill(page);
   await context.setOffline(true);
   await page.getByRole('button', { name: 'Save attempt' }).click();
@@ -72,12 +82,12 @@ test('typed text survives a reload, and saving without the network gives a messa
 });
 
 test('another learner gets a 404 for an attempt', async ({ page, browser }) => {
-  await page.goto('/practice/leader');
+  await page.goto('/practice/leader/build');
   await fill(page);
   await save(page);
   const other = await (await browser.newContext()).newPage();
   expect((await other.goto(page.url()))?.status()).toBe(404);
-  await other.goto('/practice/leader');
+  await other.goto('/practice/leader/build');
   await fill(other);
   await save(other);
   expect((await other.goto(page.url()))?.status()).toBe(404);
@@ -85,7 +95,7 @@ test('another learner gets a 404 for an attempt', async ({ page, browser }) => {
 
 test('an attempt can be saved before any script has run', async ({ browser }) => {
   const page = await (await browser.newContext({ javaScriptEnabled: false })).newPage();
-  await page.goto('/practice/file');
+  await page.goto('/practice/file/build');
   await fill(page);
   await save(page);
   await expect(page.getByText('it is fast').first()).toBeVisible();

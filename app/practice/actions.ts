@@ -5,9 +5,10 @@ import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { questionById } from '#lib/node/content/questions.ts';
 import { action } from '#lib/node/server/action.ts';
-import { storeAttempt, storeTicks } from '#lib/node/server/attempts.ts';
+import { attemptOf, storeAttempt, storeTicks } from '#lib/node/server/attempts.ts';
+import { bringPointCards } from '#lib/node/server/point-cards.ts';
 import { longestNotes, longestReason, longestUseCase, parseBlanks, parseSeconds } from '#lib/practice/blanks-url.ts';
-import { type Blanks, fencingIds, lockIds } from '#lib/practice/template.ts';
+import { type Blanks, blankNames, costIds, fencingIds, lockIds, outageIds } from '#lib/practice/template.ts';
 
 // Every message is a whole sentence for the learner. Input that our forms cannot send gets one message for all cases.
 const odd = 'The server could not read the form. Reload the page and try again.';
@@ -30,19 +31,21 @@ const answer = z
       id: z.uuid(odd),
       questionId: z.string(odd).min(1, odd).max(80, odd),
       useCase: spoken('The use case', longestUseCase),
+      cost: z.union([z.enum(costIds), blank], odd).default(''),
+      check: spoken('The check', longestReason),
       lock: z.union([z.enum(lockIds), blank], odd).default(''),
       reason: spoken('The reason', longestReason),
       ttl: duration('The TTL', 0.01),
       heartbeat: duration('The heartbeat', 0),
       fencing: z.union([z.enum(fencingIds), blank], odd).default(''),
+      outage: z.union([z.enum(outageIds), blank], odd).default(''),
       notes: spoken('Your notes', longestNotes),
       seconds: z.coerce.number().int().min(0).max(86_400).catch(0),
     },
     odd,
   )
   .refine(
-    ({ lock, reason, ttl, heartbeat, fencing, notes }) =>
-      [lock, reason, ttl, heartbeat, fencing, notes].some((text) => text.trim() !== ''),
+    (given) => blankNames.some((name) => name !== 'useCase' && given[name].trim() !== ''),
     'Fill in at least one blank.',
   );
 
@@ -60,18 +63,7 @@ async function save(input: unknown) {
   return runSave(parsed.data);
 }
 
-const fields = [
-  'id',
-  'questionId',
-  'useCase',
-  'lock',
-  'reason',
-  'ttl',
-  'heartbeat',
-  'fencing',
-  'notes',
-  'seconds',
-] as const;
+const fields = ['id', 'questionId', ...blankNames, 'seconds'] as const;
 type AnswerFields = Readonly<Record<(typeof fields)[number], string>>;
 
 export async function saveAttempt(input: AnswerFields) {
@@ -100,10 +92,21 @@ export async function postAttempt(_before: Posted | null, form: FormData): Promi
   return { message, typed: parseBlanks(given) };
 }
 
-const ticks = z.strictObject({ id: z.uuid(), ticked: z.array(z.int().nonnegative().max(50)).max(50) });
-const runTick = action(ticks, (viewer, { id, ticked }) => storeTicks(viewer.id, id, ticked));
+const ticks = z.strictObject({
+  id: z.uuid(),
+  questionId: z.string().regex(/^[a-z0-9-]{1,80}$/),
+  ticked: z.array(z.int().nonnegative().max(50)).max(50),
+});
+const runTick = action(ticks, async (viewer, { id, questionId, ticked }) => {
+  const before = await attemptOf(viewer.id, questionId, id);
+  if (!before) return { kind: 'no-such-attempt' } as const;
+  const points = questionById(questionId)?.points ?? [];
+  const unticked = before.ticked.filter((at) => !ticked.includes(at)).flatMap((at) => points[at]?.id ?? []);
+  await bringPointCards(viewer.id, questionId, unticked, id, Date.now());
+  return storeTicks(viewer.id, id, ticked);
+});
 
-export async function tickPoints(input: { id: string; ticked: number[] }) {
+export async function tickPoints(input: { id: string; questionId: string; ticked: number[] }) {
   return runTick(input);
 }
 
@@ -111,9 +114,7 @@ export async function tickPoints(input: { id: string; ticked: number[] }) {
 export async function postTicks(form: FormData): Promise<void> {
   if (!(form instanceof FormData)) return;
   const ticked = form.getAll('ticked').map(Number);
-  const result = await runTick({ id: String(form.get('id')), ticked });
-  const question = String(form.get('questionId'));
-  if (result.kind === 'saved' && /^[a-z0-9-]{1,80}$/.test(question)) {
-    redirect(`/practice/${question}/${String(form.get('id'))}`);
-  }
+  const [id, questionId] = [String(form.get('id')), String(form.get('questionId'))];
+  const result = await runTick({ id, questionId, ticked });
+  if (result.kind === 'saved') redirect(`/practice/${questionId}/${id}`);
 }

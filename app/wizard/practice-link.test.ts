@@ -1,16 +1,22 @@
-// Checks the wizard's advice with the rules of answer practice. The filled-in blanks must arrive in the form, and the rules must not call
-// them weak. The test is in this folder because wizard and practice do not import each other.
+// Checks the wizard's advice with answer practice. The filled-in blanks must arrive in the form, and pass the rules, the grader and
+// the attack. The test is in this folder because wizard and practice do not import each other.
 
 import { describe, expect, it } from 'vitest';
+import { hearDesign } from '#content/attacks.ts';
 import { wizard } from '#content/wizard.ts';
+import { attacked } from '#lib/attack/attack.fixture.ts';
+import { designOfBlanks } from '#lib/attack/blanks.ts';
+import { judgeTemplate } from '#lib/node/content/judge-template.ts';
 import { lessonBySlug } from '#lib/node/content/lessons.ts';
-import { questionById } from '#lib/node/content/questions.ts';
-import { parseBlanks } from '#lib/practice/blanks-url.ts';
-import { check, givenOf } from '#lib/practice/rules.ts';
-import { assemble, gap, type LockId, lockWords } from '#lib/practice/template.ts';
+import { allQuestions } from '#lib/node/content/questions.ts';
+import { parseBlanks, serialiseBlanks } from '#lib/practice/blanks-url.ts';
+import { isFault } from '#lib/practice/rules.ts';
+import { assemble, gap, type LockId, lockKind, lockWords, writtenText } from '#lib/practice/template.ts';
 import { practiceHref } from '#lib/wizard/address.ts';
 import type { Answers } from '#lib/wizard/tree.ts';
 import { type Outcome, walk } from '#lib/wizard/walk.ts';
+
+const questions = new Map(allQuestions().map((question) => [question.id, question]));
 
 function outcomes(answers: Answers = {}): readonly Outcome[] {
   const step = walk(wizard, answers);
@@ -22,31 +28,38 @@ const links = new Map(
   outcomes().map((one) => [practiceHref(one.practice, one.blanks), `${one.candidate.id} on ${one.practice.question}`]),
 );
 
-describe.each([...links])('%s', (href, name) => {
+describe.each([...links].map(([href, name]) => [name, href]))('%s', (_, href) => {
   const url = new URL(href, 'http://localhost');
-  const question = questionById(url.pathname.split('/').at(-1) ?? '');
+  const question = questions.get(url.pathname.split('/')[2]!)!;
+  const blanks = parseBlanks(url.searchParams);
 
-  it(`arrives whole: ${name}`, () => {
-    const blanks = parseBlanks(url.searchParams);
-    const sent = Object.fromEntries(url.searchParams);
-    expect(question).toBeDefined();
-    expect({
-      useCase: blanks.useCase,
-      lock: blanks.lock,
-      reason: blanks.reason,
-      notes: blanks.notes || undefined,
-      fencing: blanks.fencing ?? undefined,
-      ttl: blanks.ttlSeconds?.toString(),
-      heartbeat: blanks.heartbeatSeconds?.toString(),
-    }).toEqual({ notes: undefined, fencing: undefined, ttl: undefined, heartbeat: undefined, ...sent });
+  it('arrives whole, with no open blank', () => {
+    expect(`?${serialiseBlanks(blanks)}`).toBe(url.search);
+    expect(assemble(blanks, question.words)).not.toContain(gap);
   });
 
-  it(`has no open blank, and is not called weak or wrong: ${name}`, () => {
-    if (question === undefined) throw new Error('no such question');
-    const found = check(parseBlanks(url.searchParams), question.facts, question.words);
-    expect(found.filter((one) => one.severity !== 'good').map((one) => one.finding)).toEqual([]);
-    expect(assemble(parseBlanks(url.searchParams), question.words)).not.toContain(gap);
+  it('is not called weak or wrong', () => {
+    expect(judgeTemplate(question, blanks).findings.filter(isFault), writtenText(blanks)).toEqual([]);
   });
+
+  it('survives the attack', () => {
+    const { points } = judgeTemplate(question, blanks);
+    const design = hearDesign(question.id, writtenText(blanks), { points, mistakes: [] }, designOfBlanks(blanks));
+    expect(attacked(question.id, design).kind, JSON.stringify(design)).toBe('holds');
+  });
+});
+
+it.each([
+  ['single-flight', 'cache-stampede'],
+  ['job-claim', 'long-job'],
+  ['escrow', 'flash-sale'],
+  ['redis', 'redis-lock'],
+  ['select-for-update', 'transfer'],
+  ['exclusion-constraint', 'hotel-stay'],
+  ['kubernetes-lease', 'kubernetes-leader'],
+  ['reservation', 'booking'],
+])('%s can lead to the question %s', (candidate, question) => {
+  expect([...links.values()]).toContain(`${candidate} on ${question}`);
 });
 
 /** The template's name for the recommendation, and the word by which a reader recognises it in the form. */
@@ -93,7 +106,7 @@ const named: Readonly<Record<string, readonly (readonly [LockId, RegExp])[]>> = 
 
 const ends = outcomes().map((outcome) => {
   const { candidate, practice, blanks, path } = outcome;
-  const question = questionById(practice.question);
+  const question = questions.get(practice.question);
   if (question === undefined) throw new Error(`no question ${practice.question}`);
   const sent = parseBlanks(new URL(practiceHref(practice, blanks), 'http://localhost').searchParams);
   const answers: Answers = Object.fromEntries(path.map((one) => [one.question.id, one.choice.id]));
@@ -124,11 +137,9 @@ describe('at every outcome of the wizard', () => {
     }
   });
 
-  it('the practice question agrees that a second run does no harm, if the learner said so', () => {
-    for (const { query, answers, question, sent } of ends) {
-      if (answers.harm !== 'waste' && answers.harm !== 'nothing') continue;
-      const harmless = !question.facts.correctness || givenOf(sent, question.facts, question.words).backstop;
-      expect(harmless, `${query} leads to ${question.id}`).toBe(true);
+  it('a lease without fencing is offered only as a way to save work', () => {
+    for (const { query, sent } of ends) {
+      if (lockKind(sent.lock) === 'lease' && sent.fencing === 'not-needed') expect(sent.cost, query).toBe('waste');
     }
   });
 });

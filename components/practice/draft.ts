@@ -1,15 +1,6 @@
 // Keeps the unfinished answer to each question in the browser. Drafts do not name their user, so signing out deletes them all.
-import { currentLockId } from '#lib/practice/blanks-url.ts';
-
-export type TypedAnswer = {
-  readonly useCase: string;
-  readonly lock: string;
-  readonly reason: string;
-  readonly ttl: string;
-  readonly heartbeat: string;
-  readonly fencing: string;
-  readonly notes: string;
-};
+import { currentLockId, type TypedAnswer } from '#lib/practice/blanks-url.ts';
+import { blankNames } from '#lib/practice/template.ts';
 
 export type Draft = {
   /** The id of the attempt. Saving it twice saves one attempt. */
@@ -22,11 +13,10 @@ const prefix = 'fencepost.draft.';
 const keyOf = (questionId: string) => `${prefix}${questionId}`;
 
 function isTypedAnswer(value: unknown): value is TypedAnswer {
-  const names: (keyof TypedAnswer)[] = ['useCase', 'lock', 'reason', 'ttl', 'heartbeat', 'fencing', 'notes'];
   return (
     typeof value === 'object' &&
     value !== null &&
-    names.every((name) => typeof (value as Record<string, unknown>)[name] === 'string')
+    blankNames.every((name) => typeof (value as Record<string, unknown>)[name] === 'string')
   );
 }
 
@@ -34,7 +24,9 @@ export function readDraft(questionId: string): Draft | null {
   try {
     const stored: unknown = JSON.parse(localStorage.getItem(keyOf(questionId)) ?? 'null');
     if (typeof stored !== 'object' || stored === null) return null;
-    const { id, typed, seconds } = stored as Record<string, unknown>;
+    const { id, typed: kept, seconds } = stored as Record<string, unknown>;
+    // Older drafts lack these blanks.
+    const typed: unknown = Object.assign({ cost: '', check: '', outage: '' }, kept);
     return typeof id === 'string' && isTypedAnswer(typed) && typeof seconds === 'number'
       ? { id, typed: { ...typed, lock: currentLockId(typed.lock) }, seconds }
       : null;

@@ -1,18 +1,15 @@
 'use client';
-// The form of an answer beside the paragraph that it makes. The browser writes the paragraph and checks it while the learner types; the
-// server gets the answer when it is saved. Without JavaScript it is a plain form, and the saved attempt shows the paragraph.
+// The form of an answer beside the paragraph that it makes. The server judges the answer once it is saved, so no choice gives the
+// solution away. Without JavaScript it is a plain form, and the saved attempt shows the paragraph.
 import Link from 'next/link';
 import { useRouter } from 'next/navigation';
 import { type FormEvent, useActionState, useEffect, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
-import { parseBlanks } from '#lib/practice/blanks-url.ts';
-import type { Facts } from '#lib/practice/rule.ts';
-import { check } from '#lib/practice/rules.ts';
+import { parseBlanks, type TypedAnswer, typedOf } from '#lib/practice/blanks-url.ts';
 import { assemble, type Blanks, lockKind, speakingSeconds, type Words } from '#lib/practice/template.ts';
 import { aboutSeconds, clock } from './clock.ts';
-import { type Draft, dropDraft, readDraft, type TypedAnswer, writeDraft } from './draft.ts';
+import { type Draft, dropDraft, readDraft, writeDraft } from './draft.ts';
 import { BlankFields } from './fields.tsx';
-import { type LessonTitles, LiveFindings } from './findings.tsx';
 import { Paragraph } from './paragraph.tsx';
 import { useStopwatch } from './stopwatch.ts';
 
@@ -31,7 +28,7 @@ type EditorProps = {
   readonly question: {
     readonly id: string;
     readonly useCase: string;
-    readonly facts: Facts;
+    readonly notesLabel: string;
     readonly words: Words;
     readonly seconds: number;
   };
@@ -40,41 +37,16 @@ type EditorProps = {
   readonly isFromAddress: boolean;
   /** For a form without script. With script, the browser makes its own id. */
   readonly serverId: string;
-  readonly titles: LessonTitles;
   readonly save: SaveAnswer;
   readonly post: PostAnswer;
 };
-
-/** Text is checked after a pause in typing, since findings that change with every letter distract. */
-const CHECK_DELAY_MS = 700;
-
-function typedOf(blanks: Blanks): TypedAnswer {
-  return {
-    useCase: blanks.useCase,
-    lock: blanks.lock ?? '',
-    reason: blanks.reason,
-    ttl: blanks.ttlSeconds === null ? '' : String(blanks.ttlSeconds),
-    heartbeat: blanks.heartbeatSeconds === null ? '' : String(blanks.heartbeatSeconds),
-    fencing: blanks.fencing ?? '',
-    notes: blanks.notes,
-  };
-}
 
 const sameWords = (a: TypedAnswer, b: TypedAnswer) =>
   (Object.keys(a) as (keyof TypedAnswer)[]).every((name) => a[name] === b[name]);
 
 const newId = (otherwise: string): string => globalThis.crypto.randomUUID?.() ?? otherwise;
 
-function useDebounced<T>(value: T): T {
-  const [debounced, setDebounced] = useState(value);
-  useEffect(() => {
-    const timer = setTimeout(() => setDebounced(value), CHECK_DELAY_MS);
-    return () => clearTimeout(timer);
-  }, [value]);
-  return debounced;
-}
-
-export function Editor({ question, fromAddress, isFromAddress, serverId, titles, save, post }: EditorProps) {
+export function Editor({ question, fromAddress, isFromAddress, serverId, save, post }: EditorProps) {
   const router = useRouter();
   const [posted, postAction] = useActionState(post, null);
   const start = typedOf(posted?.typed ?? fromAddress);
@@ -127,7 +99,7 @@ export function Editor({ question, fromAddress, isFromAddress, serverId, titles,
     setId(newId(serverId));
     setMessage(null);
     reset();
-    form.current?.querySelector<HTMLElement>('#blank-lock')?.focus();
+    form.current?.querySelector<HTMLElement>('#blank-cost')?.focus();
   };
 
   const submit = async (event: FormEvent) => {
@@ -159,19 +131,11 @@ export function Editor({ question, fromAddress, isFromAddress, serverId, titles,
   };
 
   const blanks = parseBlanks(typed);
-  const debouncedReason = useDebounced(typed.reason);
-  const debouncedNotes = useDebounced(typed.notes);
-  const checked: Blanks = {
-    ...blanks,
-    // An emptied blank counts as empty at once.
-    reason: blanks.reason === '' ? '' : debouncedReason.trim() || blanks.reason,
-    notes: blanks.notes === '' ? '' : debouncedNotes.trim(),
-  };
   const paragraph = assemble(blanks, question.words);
   const shown = message ?? (posted ? `Not saved. ${posted.message}` : null);
 
   return (
-    // The form includes the paragraph and the findings, since on a phone they come before the button.
+    // The form includes the paragraph, since on a phone it comes before the button.
     <form
       ref={form}
       action={postAction}
@@ -191,15 +155,10 @@ export function Editor({ question, fromAddress, isFromAddress, serverId, titles,
             </Button>
           </p>
         )}
-        <BlankFields
-          designsService={question.facts.useCase === 'lock-service'}
-          typed={typed}
-          kind={lockKind(blanks.lock)}
-          onType={onType}
-        />
+        <BlankFields notesLabel={question.notesLabel} typed={typed} kind={lockKind(blanks.lock)} onType={onType} />
       </div>
 
-      <div className="lg:row-span-2">
+      <div className="lg:sticky lg:top-6 lg:row-span-2 lg:self-start">
         <div className="mb-3 flex min-h-13 flex-wrap items-center justify-between gap-x-6 gap-y-1 border-b border-line pb-2">
           <h2 id="your-answer" className="text-sm font-[600]">
             Your answer
@@ -220,13 +179,8 @@ export function Editor({ question, fromAddress, isFromAddress, serverId, titles,
           <Paragraph blanks={blanks} words={question.words} />
           <p className="mt-3 text-sm text-muted">Say it aloud. It takes {aboutSeconds(speakingSeconds(paragraph))}.</p>
         </section>
-        <LiveFindings
-          findings={check(checked, question.facts, question.words)}
-          chosen={checked.lock !== null}
-          titles={titles}
-        />
         <noscript>
-          <p className="mt-4 text-muted">Without JavaScript, the paragraph and the findings appear once you save.</p>
+          <p className="mt-4 text-muted">Without JavaScript, the paragraph appears once you save.</p>
         </noscript>
       </div>
 
@@ -245,13 +199,13 @@ export function Editor({ question, fromAddress, isFromAddress, serverId, titles,
           )}
         </div>
         <p className="mt-3 text-sm text-muted">
-          Saving shows the model answer beside yours.{' '}
+          Saving shows feedback and the model answer.{' '}
           <Link
             href={`/practice/${question.id}/model`}
             prefetch={false}
             className="text-muted underline hover:text-ink"
           >
-            Show it without saving
+            Skip to the model answer
           </Link>
         </p>
       </div>

@@ -1,8 +1,21 @@
 // The blanks of the template as form fields. They also work without script.
 import type { ReactNode } from 'react';
-import { longestNotes, longestReason, longestUseCase, parseSeconds } from '#lib/practice/blanks-url.ts';
-import { fencingIds, fencingWords, type LockKind, lockGroups, lockWords } from '#lib/practice/template.ts';
-import type { TypedAnswer } from './draft.ts';
+import {
+  longestNotes,
+  longestReason,
+  longestUseCase,
+  parseSeconds,
+  type TypedAnswer,
+} from '#lib/practice/blanks-url.ts';
+import {
+  capitalised,
+  costWords,
+  fencingWords,
+  type LockKind,
+  lockGroups,
+  lockWords,
+  outageWords,
+} from '#lib/practice/template.ts';
 
 type Change = (name: keyof TypedAnswer, value: string) => void;
 
@@ -35,12 +48,20 @@ function Field({
   );
 }
 
+function Options({ words }: { words: Readonly<Record<string, string>> }) {
+  return Object.entries({ '': 'Choose', ...words }).map(([value, label]) => (
+    <option key={value} value={value}>
+      {capitalised(label)}
+    </option>
+  ));
+}
+
 const plainNumber = 'Enter a number of seconds, such as 30. The maximum is one day.';
 
 function hintFor(name: 'ttl' | 'heartbeat', typed: TypedAnswer, kind: LockKind | null): string | undefined {
   const value = typed[name].trim();
   if (value !== '' && parseSeconds(value, name === 'ttl' ? 0.01 : 0) === null) return plainNumber;
-  if (kind !== null && kind !== 'lease') return name === 'ttl' ? 'Only a lease has a TTL.' : undefined;
+  if (kind !== null && kind !== 'lease') return name === 'ttl' ? 'Only if something expires.' : undefined;
   return name === 'heartbeat' ? 'Enter 0 for no renewal.' : undefined;
 }
 
@@ -48,9 +69,9 @@ export function BlankFields({
   typed,
   kind,
   onType,
-  designsService,
+  notesLabel,
 }: {
-  designsService: boolean;
+  notesLabel: string;
   typed: TypedAnswer;
   kind: LockKind | null;
   onType: Change;
@@ -87,7 +108,23 @@ export function BlankFields({
       <Field name="useCase" label="Use case">
         <input {...text('useCase')} maxLength={longestUseCase} autoComplete="off" />
       </Field>
-      <Field name="lock" label="Lock">
+      <Field name="cost" label="Two at once would">
+        <select {...text('cost')}>
+          <Options words={costWords} />
+        </select>
+      </Field>
+      <Field
+        name="check"
+        label={`How does the store refuse the second one?${typed.cost === 'waste' ? ' (optional)' : ''}`}
+      >
+        <textarea
+          {...text('check')}
+          rows={2}
+          maxLength={longestReason}
+          className="field field-sizing-content min-h-18"
+        />
+      </Field>
+      <Field name="lock" label="Lock or alternative">
         <select {...text('lock')}>
           <option value="">Choose</option>
           {lockGroups.map((group) => (
@@ -119,18 +156,17 @@ export function BlankFields({
       </div>
       <Field name="fencing" label="Fencing">
         <select {...text('fencing')}>
-          <option value="">Choose</option>
-          {fencingIds.map((fencing) => (
-            <option key={fencing} value={fencing}>
-              {fencingWords[fencing]}
-            </option>
-          ))}
+          <Options words={fencingWords} />
         </select>
       </Field>
-      <Field
-        name="notes"
-        label={designsService ? 'Your design: calls, replication and failover' : 'Anything you would add (optional)'}
-      >
+      {(kind === null || kind === 'lease') && (
+        <Field name="outage" label="If the service is down">
+          <select {...text('outage')}>
+            <Options words={outageWords} />
+          </select>
+        </Field>
+      )}
+      <Field name="notes" label={notesLabel}>
         <textarea
           {...text('notes')}
           rows={2}

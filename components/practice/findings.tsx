@@ -1,38 +1,34 @@
 // What the rules find in an answer. Faults show their reason, and praise hides it behind “Why”. The severity is a word and not a colour,
 // since red means a broken guarantee in a demo.
 import Link from 'next/link';
+import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { Finding, Severity } from '#lib/practice/rule.ts';
-import type { BlankName } from '#lib/practice/template.ts';
 
 export type LessonTitles = Readonly<Record<string, string>>;
 
-const severityWords: Readonly<Record<Severity, string>> = { wrong: 'Wrong', weak: 'Weak', good: 'Good' };
+const severityWords: Readonly<Record<Severity, string>> = {
+  wrong: 'Wrong',
+  weak: 'Weak',
+  unsure: 'Unsure',
+  good: 'Good',
+};
 const severityClasses: Readonly<Record<Severity, string>> = {
   wrong: 'bg-ink text-paper',
   weak: 'border border-muted text-ink',
+  unsure: 'border border-dashed border-muted text-ink',
   good: 'text-muted',
-};
-
-const blankLabels: Readonly<Record<BlankName, string>> = {
-  useCase: 'use case',
-  lock: 'lock',
-  reason: 'reason',
-  ttl: 'TTL',
-  heartbeat: 'heartbeat',
-  fencing: 'fencing',
-  notes: 'notes',
 };
 
 function Why({ finding, titles }: { finding: Finding; titles: LessonTitles }) {
   const title = titles[finding.lesson];
   return (
     <p className="mt-1 text-[0.9375rem] text-muted">
-      {finding.why}{' '}
+      <InlineCode text={finding.why} />{' '}
       {title && (
         <Link
           href={`/lessons/${finding.lesson}`}
           prefetch={false}
-          className="whitespace-nowrap text-muted underline hover:text-ink"
+          className="inline-block text-muted underline hover:text-ink"
         >
           {title}
         </Link>
@@ -42,10 +38,12 @@ function Why({ finding, titles }: { finding: Finding; titles: LessonTitles }) {
 }
 
 export function FindingList({ findings, titles }: { findings: readonly Finding[]; titles: LessonTitles }) {
+  if (findings.length === 0)
+    return <p className="text-muted">No mistakes found. Compare your reasons with the model answer.</p>;
   return (
     <ul className="space-y-4">
       {findings.map((finding) => (
-        <li key={finding.id} className="grid grid-cols-[4.25rem_1fr] items-baseline" data-rule={finding.id}>
+        <li key={finding.id} className="grid grid-cols-[4.5rem_minmax(0,1fr)] items-baseline" data-rule={finding.id}>
           <span>
             <span
               className={`rounded-[2px] px-1.5 py-0.5 text-[0.8125rem] font-medium ${severityClasses[finding.severity]} ${finding.severity === 'good' ? '-ml-1.5' : ''}`}
@@ -63,43 +61,19 @@ export function FindingList({ findings, titles }: { findings: readonly Finding[]
             </details>
           ) : (
             <div>
-              <p>{finding.finding}</p>
+              <p>
+                <InlineCode text={finding.finding} />
+              </p>
+              {finding.quote && (
+                <blockquote className="mt-1 border-l-2 border-line pl-3 font-serif wrap-anywhere">
+                  “{finding.quote}”
+                </blockquote>
+              )}
               <Why finding={finding} titles={titles} />
             </div>
           )}
         </li>
       ))}
     </ul>
-  );
-}
-
-/** Findings while the learner fills in the form. Empty blanks are only listed in one line. */
-export function LiveFindings({
-  findings,
-  chosen,
-  titles,
-}: {
-  findings: readonly Finding[];
-  /** Whether the lock's blank is filled. */
-  chosen: boolean;
-  titles: LessonTitles;
-}) {
-  const shown = findings.filter((finding) => !finding.missing);
-  const open = findings.filter((finding) => finding.missing).map((finding) => blankLabels[finding.field]);
-  return (
-    <section aria-labelledby="findings" aria-live="polite" className="mt-8 border-t border-line pt-5">
-      <h2 id="findings" className="mb-3 text-sm font-[600]">
-        Findings
-      </h2>
-      {shown.length > 0 && <FindingList findings={shown} titles={titles} />}
-      {shown.length === 0 && (
-        <p className="text-muted">
-          {chosen ? 'No problems so far.' : 'Choose a lock or an alternative to get feedback on your answer.'}
-        </p>
-      )}
-      {open.length > 0 && (
-        <p className={`text-muted ${shown.length > 0 ? 'mt-4' : 'mt-1'}`}>Still to fill in: {open.join(', ')}.</p>
-      )}
-    </section>
   );
 }

@@ -1,12 +1,13 @@
 'use client';
-// The points of a strong answer, for the learner to tick. A missing point links to its lesson. Each tick is saved at once.
+// The points of a strong answer, ticked where they were heard; the learner can correct them.
+// A missing point links to its lesson. Each tick is saved at once.
 import Link from 'next/link';
 import { useState } from 'react';
 import { SaveFailed, type SaveResult, useSave } from '#components/shell/use-save.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { LessonTitles } from './findings.tsx';
 
-type TickPoints = (input: { id: string; ticked: number[] }) => Promise<SaveResult>;
+type TickPoints = (input: { id: string; questionId: string; ticked: number[] }) => Promise<SaveResult>;
 
 export function Rubric({
   attempt,
@@ -32,7 +33,7 @@ export function Rubric({
     const next = new Set(ticked);
     if (!next.delete(at)) next.add(at);
     setTicked(next);
-    saving.save(() => tick({ id: attempt, ticked: [...next].sort((a, b) => a - b) }));
+    saving.save(() => tick({ id: attempt, questionId, ticked: [...next].sort((a, b) => a - b) }));
   }
 
   return (
@@ -42,7 +43,9 @@ export function Rubric({
       <h2 id="rubric" className="mb-1 text-lg font-[600]">
         Check yourself
       </h2>
-      <p className="mb-3 text-sm text-muted">Tick the points that you covered, even if you used different words.</p>
+      <p className="mb-3 text-sm text-muted">
+        Correct the ticks to match what you said. The main points that you miss become review cards.
+      </p>
       <ul>
         {points.map((point, at) => {
           const has = ticked.has(at);

@@ -2,7 +2,7 @@
 // whole answer in them, and the plain form posts them without script. A value that makes no sense is left blank, because the learner sees
 // the form and can fill it in.
 
-import { type Blanks, emptyBlanks, fencingIds, lockIds } from './template.ts';
+import { type BlankName, type Blanks, costIds, emptyBlanks, fencingIds, lockIds, outageIds } from './template.ts';
 
 export const longestUseCase = 80;
 export const longestReason = 600;
@@ -41,26 +41,38 @@ export function parseBlanks(given: Given): Blanks {
   };
   return {
     useCase: text(read('useCase'), longestUseCase).replace(/\s+/g, ' '),
+    cost: oneOf(costIds, read('cost').trim()),
+    check: text(read('check'), longestReason),
     lock: oneOf(lockIds, currentLockId(read('lock').trim())),
     reason: text(read('reason'), longestReason),
     ttlSeconds: parseSeconds(read('ttl').trim(), 0.01),
     heartbeatSeconds: parseSeconds(read('heartbeat').trim(), 0),
     fencing: oneOf(fencingIds, read('fencing').trim()),
+    outage: oneOf(outageIds, read('outage').trim()),
     notes: text(read('notes'), longestNotes),
   };
 }
 
+/** The blanks as a form holds them. */
+export type TypedAnswer = Readonly<Record<BlankName, string>>;
+
+export function typedOf(blanks: Blanks): TypedAnswer {
+  return {
+    useCase: blanks.useCase,
+    cost: blanks.cost ?? '',
+    check: blanks.check,
+    lock: blanks.lock ?? '',
+    reason: blanks.reason,
+    ttl: String(blanks.ttlSeconds ?? ''),
+    heartbeat: String(blanks.heartbeatSeconds ?? ''),
+    fencing: blanks.fencing ?? '',
+    outage: blanks.outage ?? '',
+    notes: blanks.notes,
+  };
+}
+
 export function serialiseBlanks(blanks: Blanks): string {
-  const pairs: [string, string][] = [
-    ['useCase', blanks.useCase],
-    ['lock', blanks.lock ?? ''],
-    ['reason', blanks.reason],
-    ['ttl', blanks.ttlSeconds === null ? '' : String(blanks.ttlSeconds)],
-    ['heartbeat', blanks.heartbeatSeconds === null ? '' : String(blanks.heartbeatSeconds)],
-    ['fencing', blanks.fencing ?? ''],
-    ['notes', blanks.notes],
-  ];
-  return new URLSearchParams(pairs.filter(([, value]) => value !== '')).toString();
+  return new URLSearchParams(Object.entries(typedOf(blanks)).filter(([, value]) => value !== '')).toString();
 }
 
 export const isEmpty = (blanks: Blanks): boolean =>

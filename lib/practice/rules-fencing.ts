@@ -2,11 +2,12 @@
 // worse mistake, because it sounds safe.
 
 import { says } from './mentions.ts';
-import type { Given, Rule } from './rule.ts';
+import type { Choice, Given, Rule } from './rule.ts';
 import { capitalised, lockWords } from './template.ts';
 
 const claimed = ({ blanks }: Given) => blanks.fencing === 'writes' || blanks.fencing === 'seal';
 const isRedis = ({ blanks }: Given) => blanks.lock === 'redis' || blanks.lock === 'redlock';
+const onlySealStates = (choice?: Choice) => choice?.fencing?.every((one) => one === 'seal') ?? false;
 
 export const fencingRules: readonly Rule[] = [
   {
@@ -14,7 +15,6 @@ export const fencingRules: readonly Rule[] = [
     field: 'fencing',
     severity: 'weak',
     lesson: 'fencing',
-    missing: true,
     check: ({ kind, blanks, facts }) => {
       // A transaction that covers the data refuses the late write itself. Elsewhere its holder can still act after it ended.
       const canOutlive = kind === 'lease' || kind === 'order' || (kind === 'transaction' && !facts.transactional);
@@ -136,12 +136,15 @@ export const fencingRules: readonly Rule[] = [
     field: 'fencing',
     severity: 'weak',
     lesson: 'fencing',
-    check: ({ kind, blanks, facts, text, backstop }) =>
+    check: ({ kind, blanks, facts, text, backstop, stated }) =>
       kind === 'lease' &&
       blanks.fencing === 'writes' &&
       facts.checksToken &&
       facts.correctness &&
+      // A lease in the row that it protects is sealed by the claim itself.
+      !(blanks.lock === 'lease-row' && facts.transactional) &&
       !backstop &&
+      !stated.some((id) => onlySealStates(facts.chosen[id])) &&
       !says(text, /\bseal|install|\b(writ|record|stor)\w* (\w+ ){1,2}(token|epoch)\b.*\bbefore\b.*\bread/i)
         ? {
             finding:
@@ -188,7 +191,7 @@ export const fencingRules: readonly Rule[] = [
       if (blanks.fencing !== 'not-needed') return null;
       const inOneTransaction = kind === 'transaction' && facts.transactional;
       if (kind === null || kind === 'order' || (kind === 'transaction' && !facts.transactional)) return null;
-      if ((kind === 'lease' || kind === 'nothing') && !backstop) return null;
+      if ((kind === 'lease' || kind === 'nothing') && !(backstop && facts.correctness)) return null;
       return {
         finding: inOneTransaction
           ? 'A client that loses the lock also loses its transaction, so it cannot write late.'

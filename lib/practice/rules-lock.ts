@@ -1,14 +1,8 @@
-// Does the choice fit the use case? Alternatives come before locks. A lock alone is not enough where a retry or a second schedule repeats
-// the work. A lease may save work even where another check decides.
+// Does the choice fit the facts of the question? Alternatives come before locks. A lease may save work even where another check decides.
 
-import { misfit } from './misfits.ts';
+import { misfitOf } from './misfits.ts';
 import type { Given, Rule } from './rule.ts';
-import { capitalised } from './template.ts';
 
-/** A serializable transaction is not a lock, but has the same limits here. */
-const mean = ({ blanks }: Given) => (blanks.lock === 'serializable' ? 'a transaction' : 'a lock');
-
-const holdsLock = ({ kind }: Given) => kind === 'lease' || kind === 'transaction';
 const usesConsensus = ({ blanks: { lock } }: Given) =>
   lock === 'zookeeper' || lock === 'etcd' || lock === 'kubernetes-lease' || lock === 'raft-log';
 const fenced = ({ blanks }: Given) => blanks.fencing === 'writes' || blanks.fencing === 'seal';
@@ -19,65 +13,11 @@ export const lockRules: readonly Rule[] = [
     field: 'lock',
     severity: 'weak',
     lesson: 'decide',
-    missing: true,
     check: ({ blanks }) =>
       blanks.lock === null
         ? {
             finding: 'You have not chosen anything yet.',
             why: 'Ask first whether the resource can refuse the second request by itself. If it can, you need no lock.',
-          }
-        : null,
-  },
-  {
-    id: 'wrong-tool',
-    field: 'lock',
-    severity: 'wrong',
-    lesson: 'alternatives',
-    check: (given) => misfit(given, 'wrong'),
-  },
-  {
-    id: 'half-tool',
-    field: 'lock',
-    severity: 'weak',
-    lesson: 'alternatives',
-    check: (given) => misfit(given, 'weak'),
-  },
-  {
-    id: 'rate-limit-lock',
-    field: 'lock',
-    severity: 'wrong',
-    lesson: 'use-cases',
-    check: (given) =>
-      given.facts.useCase === 'rate-limit' && holdsLock(given)
-        ? {
-            finding: `A rate limiter needs an atomic counter, not ${mean(given)}.`,
-            why: 'Each of a customer’s requests would have to wait or retry, and there is more that can fail. You get an exact count by incrementing and setting the expiry in one step.',
-          }
-        : null,
-  },
-  {
-    id: 'cron-lock-only',
-    field: 'lock',
-    severity: 'wrong',
-    lesson: 'use-cases',
-    check: (given) =>
-      given.facts.useCase === 'cron' && holdsLock(given) && !given.backstop
-        ? {
-            finding: `With only ${mean(given)}, a short job can finish and then run again on a host whose clock is behind.`,
-            why: 'Insert a row with the job name and scheduled time as a unique key. Unlike a lock, the row is still there after the job has finished.',
-          }
-        : null,
-  },
-  {
-    id: 'payments-lock-only',
-    field: 'lock',
-    severity: 'wrong',
-    lesson: 'use-cases',
-    check: (given) =>
-      given.facts.useCase === 'payments' && holdsLock(given) && !given.backstop
-        ? {
-            finding: `${capitalised(mean(given))} does not stop a double charge. If a worker crashes before it records the charge, the retry charges again.`,
-            why: 'Send an idempotency key to the provider, and keep a unique row with its state in your own database. A lock can only save work here.',
           }
         : null,
   },
@@ -120,8 +60,8 @@ export const lockRules: readonly Rule[] = [
     lesson: 'three-mistakes',
     check: (given) => {
       const { facts, kind, backstop } = given;
-      // These use cases have more exact rules of their own.
-      if (facts.useCase === 'rate-limit' || facts.useCase === 'payments' || facts.useCase === 'cron') return null;
+      // The question's own finding is more exact.
+      if (misfitOf(given)) return null;
       if (facts.refusal === null || backstop || kind === null) return null;
       if (kind !== 'lease' && !(kind === 'transaction' && !facts.transactional)) return null;
       return {
@@ -136,7 +76,7 @@ export const lockRules: readonly Rule[] = [
     severity: 'weak',
     lesson: 'options',
     check: ({ blanks, kind, facts, resource, backstop }) => {
-      if (kind !== 'transaction' || facts.transactional || facts.useCase === 'rate-limit' || backstop) return null;
+      if (kind !== 'transaction' || facts.transactional || !facts.correctness || backstop) return null;
       return blanks.lock === 'serializable'
         ? {
             finding: `The transaction does not cover ${resource}, so an abort cannot undo changes there.`,
@@ -154,7 +94,7 @@ export const lockRules: readonly Rule[] = [
     severity: 'weak',
     lesson: 'options',
     check: ({ blanks, text }) =>
-      blanks.lock === 'advisory' && !/transaction|xact/i.test(text)
+      blanks.lock === 'advisory' && !/transaction|xact|session|connection|commit/i.test(text)
         ? {
             finding: 'You do not say whether the advisory lock belongs to the transaction or to the session.',
             why: 'Prefer pg_advisory_xact_lock, which ends with the transaction. A session lock survives a rollback. Behind a pooler in transaction mode, your next statement may also run on a connection that does not hold it.',
@@ -180,10 +120,26 @@ export const lockRules: readonly Rule[] = [
     severity: 'weak',
     lesson: 'leases',
     check: ({ blanks, text }) =>
-      blanks.lock === 'lease-row' && !/clock|\bnow\(\)|current_timestamp|(database|\bdb)(['’]s)? time\b/i.test(text)
+      blanks.lock === 'lease-row' &&
+      !/clock|\bnow\(\)|current_timestamp|(database|\bdb|server|postgres\w*)(['’]s)? (own )?time\b|\btime (of|on|in|from) the (database|db)/i.test(
+        text,
+      )
         ? {
             finding: 'You do not say whose clock decides that the lease row has expired.',
             why: 'Application servers disagree about the time. Compare the expiry with the database’s clock, in the same conditional update that takes the lease over.',
+          }
+        : null,
+  },
+  {
+    id: 'service-unneeded',
+    field: 'lock',
+    severity: 'weak',
+    lesson: 'options',
+    check: ({ blanks, model }) =>
+      blanks.lock === 'raft-log' && model.lock !== 'raft-log'
+        ? {
+            finding: 'You do not need to build a lock service for this problem.',
+            why: 'Consensus is hard to implement correctly. If you need it, use etcd or ZooKeeper.',
           }
         : null,
   },
@@ -222,7 +178,7 @@ export const lockRules: readonly Rule[] = [
     severity: 'good',
     lesson: 'alternatives',
     check: ({ kind, backstop, facts }) =>
-      kind === 'lease' && backstop && facts.useCase !== 'rate-limit'
+      kind === 'lease' && backstop && facts.correctness
         ? {
             finding: 'Your lock saves work, and the check in the resource protects the data.',
             why: 'Make that distinction in the interview. Losing this lock only wastes time, so a simple lock is enough.',

@@ -63,8 +63,8 @@ export const timeRules: readonly Rule[] = [
     field: 'heartbeat',
     severity: 'weak',
     lesson: 'leases',
-    check: ({ kind, blanks }) =>
-      kind === 'lease' && blanks.heartbeatSeconds === 0
+    check: ({ kind, blanks, model }) =>
+      kind === 'lease' && blanks.heartbeatSeconds === 0 && model.heartbeatSeconds !== 0
         ? {
             finding: 'Without renewal, the TTL has to be longer than your slowest run.',
             why: 'A run that takes longer continues without the lock. Renewal lets you use a short TTL, so a crash only blocks other clients briefly.',
@@ -90,7 +90,6 @@ export const timeRules: readonly Rule[] = [
     field: 'heartbeat',
     severity: 'weak',
     lesson: 'leases',
-    missing: true,
     check: ({ kind, blanks }) =>
       kind === 'lease' && blanks.heartbeatSeconds === null
         ? {
@@ -104,7 +103,6 @@ export const timeRules: readonly Rule[] = [
     field: 'ttl',
     severity: 'weak',
     lesson: 'leases',
-    missing: true,
     check: ({ kind, blanks }) =>
       kind === 'lease' && blanks.ttlSeconds === null
         ? {
@@ -146,9 +144,11 @@ export const timeRules: readonly Rule[] = [
     field: 'ttl',
     severity: 'weak',
     lesson: 'alternatives',
-    check: ({ kind, blanks }) => {
+    check: ({ kind, blanks, facts, stated }) => {
       const timed = blanks.ttlSeconds !== null || blanks.heartbeatSeconds !== null;
-      if (!timed || kind === null || kind === 'lease' || kind === 'order') return null;
+      if (!timed || (kind !== 'transaction' && kind !== 'nothing')) return null;
+      // The TTL may belong to something else in the answer, such as a reservation.
+      if (stated.some((id) => facts.chosen[id]?.ttl !== undefined)) return null;
       return kind === 'transaction'
         ? {
             finding: 'A lock inside a transaction has no TTL and no heartbeat: it ends with the commit or the abort.',

@@ -1,5 +1,4 @@
-// Phrases in the reason that an interviewer would challenge. A rule stays silent when the sentence denies the phrase ("a heartbeat does not
-// stop a pause").
+// The reason, and slips about products and terms that can occur in any question, so that no rubric lists them. A phrase never earns praise.
 
 import { claims, says } from './mentions.ts';
 import type { Given, Rule } from './rule.ts';
@@ -13,7 +12,7 @@ const spokenFencing = /fenc|\btokens?\b/i;
 function redisMentions({ blanks, text, backstop }: Given) {
   return {
     ttl: blanks.ttlSeconds !== null || says(text, spokenTtl),
-    failover: failover.test(text),
+    failover: failover.test(text) || backstop,
     fencing: (blanks.fencing !== null && blanks.fencing !== 'none') || spokenFencing.test(text) || backstop,
   };
 }
@@ -24,12 +23,24 @@ export const wordRules: readonly Rule[] = [
     field: 'reason',
     severity: 'weak',
     lesson: 'answer-template',
-    missing: true,
     check: ({ blanks }) =>
       blanks.reason.trim() === ''
         ? {
             finding: 'You give no reason.',
             why: 'Interviewers care most about your reasoning. Say what could go wrong, and whether a duplicate does harm or only wastes work.',
+          }
+        : null,
+  },
+  {
+    id: 'reason-too-little',
+    field: 'reason',
+    severity: 'weak',
+    lesson: 'answer-template',
+    check: ({ tooLittle }) =>
+      tooLittle.includes('reason')
+        ? {
+            finding: 'Your reason says too little.',
+            why: 'Use a whole sentence. Name a failure, and say how your choice handles it.',
           }
         : null,
   },
@@ -81,11 +92,10 @@ export const wordRules: readonly Rule[] = [
     field: 'reason',
     severity: 'weak',
     lesson: 'options',
-    check: ({ text, facts }) =>
-      // A lock service has to delete expired locks itself.
-      facts.useCase !== 'lock-service' &&
+    check: ({ text, blanks }) =>
+      (blanks.lock === 'redis' || blanks.lock === 'redlock') &&
       says(text, /\bDEL\b|\bdeletes? (the|its) (key|lock)\b/) &&
-      !/compare|unique|own value|script|lua|only if/i.test(text)
+      !/compare|unique|own value|script|lua|only (if|when|while)|still|match/i.test(text)
         ? {
             finding: 'A plain delete can remove the next holder’s lock.',
             why: 'If your lock has expired, the key may belong to another client. Store a unique value when you acquire the lock, and release it with compare-and-delete.',
@@ -99,26 +109,12 @@ export const wordRules: readonly Rule[] = [
     lesson: 'options',
     check: ({ text, blanks }) =>
       claims(text, /true ?time['’s]* locks?\b/i) ||
-      (blanks.lock === 'spanner' && claims(text, /true ?time/i) && !/timestamp|commit[ -]wait|external/i.test(text))
+      (blanks.lock === 'spanner' &&
+        claims(text, /true ?time/i) &&
+        !/timestamp|commit|order|external|two-phase/i.test(text))
         ? {
             finding: 'There is no TrueTime lock.',
             why: 'By default, Spanner uses two-phase locking. TrueTime chooses commit timestamps, and commit wait makes their order match real time.',
-          }
-        : null,
-  },
-  {
-    id: 'heartbeat-cures-pauses',
-    field: 'reason',
-    severity: 'wrong',
-    lesson: 'leases',
-    check: ({ text }) =>
-      claims(
-        text,
-        /(heart ?beat|renew\w*|keep-?alive)\b((?!token|fenc|epoch).)*\b(solv|fix|prevent|handl|protect|avoid|stop(?!s?(,| (because|during|after|when)))|cur(e|es)\b|cover|surviv)((?!token|fenc|epoch).)*\b(pauses?|gc|stalls?)\b/i,
-      )
-        ? {
-            finding: 'A heartbeat does not protect you from pauses.',
-            why: 'When the process pauses, its heartbeat pauses too. You need a check in the resource, such as a fencing token or a condition on the write.',
           }
         : null,
   },
@@ -128,46 +124,10 @@ export const wordRules: readonly Rule[] = [
     severity: 'weak',
     lesson: 'leases',
     check: ({ text }) =>
-      claims(text, /(\bttl\b|lease|expir\w*|time-?out).*dead-?lock|dead-?lock.*(\bttl\b|lease|expir\w*|time-?out)/i)
+      claims(text, /\b(ttl|lease|expir\w*) (\w+ ){0,2}(prevent|avoid|solv|stop|break)\w* (\w+ )?dead-?lock/i)
         ? {
             finding: 'A TTL is meant for crashed holders, not for deadlocks.',
             why: 'A TTL limits the outage after a crash. In a deadlock, two clients each wait for the other’s lock. Prevent that by always acquiring locks in the same order.',
-          }
-        : null,
-  },
-  {
-    id: 'one-holder-belief',
-    field: 'reason',
-    severity: 'weak',
-    lesson: 'properties',
-    check: ({ text, kind, facts, blanks, backstop }) =>
-      kind === 'lease' &&
-      facts.correctness &&
-      !backstop &&
-      blanks.fencing !== 'writes' &&
-      blanks.fencing !== 'seal' &&
-      claims(
-        text,
-        /\b(guarantee|ensure|make sure|mean)\w*\b.*\b(only|exactly|at most|single) |\b(only|exactly|at most|just) one (leader|holder|process|client|node|worker|instance|server|writer|pod)\b/i,
-      )
-        ? {
-            finding: 'The lock service records one holder, but a previous holder may still be working.',
-            why: 'This can happen with any lock that expires, even one based on consensus. Say what stops the old holder’s writes.',
-          }
-        : null,
-  },
-  {
-    id: 'names-failure',
-    field: 'reason',
-    severity: 'good',
-    lesson: 'answer-template',
-    check: ({ blanks }) =>
-      /pause|\bgc\b|crash|fail|\blate\b|stale|retr(y|ies)|twice|duplicate|second|lost|overwr|partition|clock|race|oversell/i.test(
-        blanks.reason,
-      )
-        ? {
-            finding: 'You explain what can go wrong.',
-            why: 'A convincing reason names a specific failure, and then the check that prevents it.',
           }
         : null,
   },

@@ -1,25 +1,29 @@
 // For every rule, an answer that it catches and one that it accepts, and laws about all rules together.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { allQuestions } from '#lib/node/content/questions.ts';
 import { claims, says } from './mentions.ts';
-import type { Facts } from './rule.ts';
-import { check, rules } from './rules.ts';
-import { type Blanks, emptyBlanks, fencingIds, lockIds, type SubjectId, subjectIds } from './template.ts';
+import { isFault, type Judgement, judge, rules } from './rules.ts';
+import { type Blanks, costIds, emptyBlanks, fencingIds, lockIds, outageIds } from './template.ts';
 
-const facts = (about: SubjectId, more: Partial<Facts> = {}): Facts => ({
-  useCase: about,
-  correctness: about !== 'rate-limit',
-  checksToken: about === 'booking' || about === 'leader' || about === 'file' || about === 'lock-service',
-  transactional: about === 'booking',
-  refusal: about === 'leader' || about === 'lock-service' ? null : 'the resource can refuse the second request',
-  ...more,
-});
+const questions = allQuestions();
 
-type Answer = Partial<Blanks> & { readonly about: SubjectId };
-const idsOf = ({ about, ...blanks }: Answer): string[] =>
-  check({ ...emptyBlanks, useCase: 'this', ...blanks }, facts(about), { resource: 'the store' }).map(
-    (found) => found.id,
-  );
+/** `heard` and `doubted` stand in for the grader, so that these tests do not depend on its accuracy. */
+type Said = Partial<Blanks> & { readonly heard?: readonly string[]; readonly doubted?: readonly string[] };
+type Answer = Said & { readonly about: string };
+
+function judged({ about, heard = [], doubted = [], ...blanks }: Answer): Judgement {
+  const question = questions.find(({ id }) => id === about)!;
+  return judge({ ...emptyBlanks, ...blanks }, question, (text) => {
+    const among = (entries: readonly { id: string }[]) =>
+      entries
+        .filter(({ id }) => heard.includes(id) || doubted.includes(id))
+        .map(({ id }) => ({ id, sure: heard.includes(id), evidence: [{ start: 0, end: text.length, text }] }));
+    return { score: 0, points: among(question.points), mistakes: among(question.mistakes), tooLittle: text === 'asdf' };
+  });
+}
+
+const idsOf = (answer: Answer): string[] => judged(answer).findings.map(({ id }) => id);
 
 const lease = {
   lock: 'etcd',
@@ -28,9 +32,10 @@ const lease = {
   heartbeatSeconds: 10,
   fencing: 'seal',
 } as const;
-const leader = (more: Partial<Blanks> = {}): Answer => ({ about: 'leader', ...lease, ...more });
-const service = (more: Partial<Blanks> = {}): Answer => ({
+const leader = (more: Said = {}): Answer => ({ about: 'leader', heard: ['split-brain'], ...lease, ...more });
+const service = (more: Said = {}): Answer => ({
   about: 'lock-service',
+  heard: ['lease-api'],
   ...lease,
   lock: 'raft-log',
   ...more,
@@ -38,6 +43,23 @@ const service = (more: Partial<Blanks> = {}): Answer => ({
 
 /** For each rule: answers that it catches, and similar ones that it accepts. */
 const examples: Readonly<Record<string, { readonly fires: readonly Answer[]; readonly silent: readonly Answer[] }>> = {
+  'cost-blank': { fires: [leader()], silent: [leader({ cost: 'harm' })] },
+  'cost-understated': {
+    fires: [leader({ cost: 'waste' })],
+    silent: [
+      { about: 'redis-lock', cost: 'waste' },
+      { about: 'file', ...lease, cost: 'waste', heard: ['conditional-put'] },
+    ],
+  },
+  'cost-overstated': { fires: [{ about: 'redis-lock', cost: 'harm' }], silent: [leader({ cost: 'harm' })] },
+  'check-blank': { fires: [leader()], silent: [leader({ check: 'it checks the epoch' }), { about: 'redis-lock' }] },
+  'check-too-little': { fires: [leader({ check: 'asdf' })], silent: [leader()] },
+  'reason-too-little': { fires: [leader({ reason: 'asdf' })], silent: [leader()] },
+  'outage-blank': { fires: [leader()], silent: [leader({ outage: 'stop' }), leader({ lock: 'sql' })] },
+  'outage-unprotected': {
+    fires: [leader({ outage: 'continue' })],
+    silent: [{ about: 'file', ...lease, outage: 'continue', heard: ['conditional-put'] }],
+  },
   'lock-blank': { fires: [leader({ lock: null })], silent: [leader()] },
   'reason-blank': { fires: [leader({ reason: '  ' })], silent: [leader()] },
   'ttl-blank': { fires: [leader({ ttlSeconds: null })], silent: [leader(), leader({ lock: 'sql', ttlSeconds: null })] },
@@ -58,12 +80,16 @@ const examples: Readonly<Record<string, { readonly fires: readonly Answer[]; rea
       { about: 'rate-limit', lock: 'unique-constraint' },
       { about: 'file', lock: 'none' },
       service({ lock: 'none' }),
+      { about: 'rate-limit', lock: 'serializable', heard: ['atomic-count'] },
+      { about: 'cron', ...lease },
+      { about: 'payments', ...lease, doubted: ['same-key'] },
       service({ lock: 'redis' }),
     ],
     silent: [
       { about: 'booking', lock: 'unique-constraint' },
-      { about: 'payments', lock: 'none', reason: 'the endpoint is idempotent' },
+      { about: 'payments', lock: 'none', heard: ['same-key'] },
       { about: 'cron', lock: 'idempotency-key' },
+      { about: 'cron', ...lease, heard: ['run-key'] },
     ],
   },
   'half-tool': {
@@ -76,41 +102,17 @@ const examples: Readonly<Record<string, { readonly fires: readonly Answer[]; rea
       { about: 'booking', lock: 'advisory', reason: 'the database is there' },
     ],
     silent: [
-      { about: 'booking', lock: 'advisory', reason: 'there is no row to lock, only a name' },
-      { about: 'payments', lock: 'unique-constraint', reason: 'it records the idempotency key' },
-      { about: 'rate-limit', lock: 'none', reason: 'one atomic INCR counts' },
-      { about: 'cron', lock: 'none', reason: 'the work is idempotent' },
-      service({ lock: 'lease-row', notes: 'Replication is synchronous.' }),
+      { about: 'payments', lock: 'unique-constraint', heard: ['same-key'] },
+      { about: 'rate-limit', lock: 'none', heard: ['atomic-count'] },
+      { about: 'cron', lock: 'none', heard: ['each-mail'] },
+      service({ lock: 'lease-row', heard: ['majority-log'] }),
     ],
-  },
-  'rate-limit-lock': {
-    fires: [
-      { about: 'rate-limit', lock: 'redis' },
-      { about: 'rate-limit', lock: 'sql' },
-      { about: 'rate-limit', lock: 'serializable' },
-      { about: 'rate-limit', lock: 'lease-row' },
-    ],
-    silent: [{ about: 'rate-limit', lock: 'atomic-counter' }],
-  },
-  'cron-lock-only': {
-    fires: [
-      { about: 'cron', ...lease },
-      { about: 'cron', lock: 'redis', reason: 'no unique key needed' },
-    ],
-    silent: [{ about: 'cron', ...lease, notes: 'A unique row for each scheduled time decides.' }, leader()],
-  },
-  'payments-lock-only': {
-    fires: [
-      { about: 'payments', ...lease, lock: 'zookeeper' },
-      { about: 'payments', lock: 'sql' },
-    ],
-    silent: [{ about: 'payments', ...lease, notes: 'Each charge carries an idempotency key.' }],
   },
   'redis-for-correctness': {
     fires: [leader({ lock: 'redis', fencing: 'none' }), { about: 'payments', lock: 'redis', fencing: 'writes' }],
     silent: [
       leader({ lock: 'redis' }),
-      { about: 'booking', lock: 'redis', reason: 'it only saves work, a conditional update decides' },
+      { about: 'booking', lock: 'redis', heard: ['conditional-update'] },
       { about: 'rate-limit', lock: 'redis' },
     ],
   },
@@ -126,7 +128,7 @@ const examples: Readonly<Record<string, { readonly fires: readonly Answer[]; rea
     silent: [
       leader(),
       { about: 'booking', lock: 'sql' },
-      { about: 'booking', ...lease, notes: 'The update is conditional.' },
+      { about: 'booking', ...lease, heard: ['conditional-update'] },
     ],
   },
   'row-lock-elsewhere': {
@@ -140,8 +142,8 @@ const examples: Readonly<Record<string, { readonly fires: readonly Answer[]; rea
   },
   'own-check': {
     fires: [
-      { about: 'booking', lock: 'conditional-update' },
-      { about: 'rate-limit', lock: 'none', reason: 'one atomic INCR' },
+      { about: 'booking', lock: 'conditional-update', heard: ['expiring-hold'] },
+      { about: 'rate-limit', lock: 'none', heard: ['atomic-count'] },
     ],
     silent: [
       { about: 'booking', lock: 'redis' },
@@ -170,9 +172,12 @@ const examples: Readonly<Record<string, { readonly fires: readonly Answer[]; rea
     fires: [leader({ lock: 'lease-row', notes: 'The clock of the database decides.' })],
     silent: [leader({ lock: 'lease-row', fencing: 'none' }), leader()],
   },
-  'one-transaction': { fires: [{ about: 'booking', lock: 'sql' }], silent: [{ about: 'cron', lock: 'sql' }] },
+  'one-transaction': {
+    fires: [{ about: 'booking', lock: 'sql', heard: ['expiring-hold'] }],
+    silent: [{ about: 'cron', lock: 'sql' }],
+  },
   'lock-saves-work': {
-    fires: [{ about: 'file', ...lease, lock: 'redis', notes: 'A conditional put decides.' }],
+    fires: [{ about: 'file', ...lease, lock: 'redis', heard: ['conditional-put'] }],
     silent: [{ about: 'file', ...lease, lock: 'redis' }],
   },
   'granted-and-checked': {
@@ -180,28 +185,6 @@ const examples: Readonly<Record<string, { readonly fires: readonly Answer[]; rea
     silent: [leader({ fencing: 'none' }), leader({ lock: 'redis' })],
   },
   'service-unneeded': { fires: [leader({ lock: 'raft-log' })], silent: [service(), leader()] },
-  'service-calls': {
-    fires: [service(), service({ notes: 'Clients call acquire.' })],
-    silent: [
-      service({ notes: 'The calls are acquire, renew and release.' }),
-      service({ notes: 'It offers lock, renew and unlock.' }),
-      service({ reason: '' }),
-      leader(),
-    ],
-  },
-  'service-majority': {
-    fires: [service(), service({ lock: 'etcd' })],
-    silent: [
-      service({ notes: 'It never replies without a majority.' }),
-      service({ notes: 'Three of five store it.' }),
-      service({ lock: 'lease-row' }),
-      leader(),
-    ],
-  },
-  'service-failover': {
-    fires: [service(), service({ notes: 'They elect a new leader.' })],
-    silent: [service({ notes: 'After a failover, all lease timers restart.' }), leader()],
-  },
   'just-setnx': {
     fires: [{ about: 'cron', lock: 'redis', reason: 'Redis is fast and we have it' }],
     silent: [
@@ -219,8 +202,8 @@ const examples: Readonly<Record<string, { readonly fires: readonly Answer[]; rea
     silent: [leader({ notes: 'Not SETNX, but SET with NX and PX.' }), leader()],
   },
   'bare-delete': {
-    fires: [leader({ notes: 'When done it deletes the key.' })],
-    silent: [leader({ notes: 'It deletes the key only if the value is its own.' }), leader()],
+    fires: [leader({ lock: 'redis', notes: 'When done it deletes the key.' })],
+    silent: [leader({ lock: 'redis', notes: 'It deletes the key only if the value is its own.' }), leader()],
   },
   'truetime-lock': {
     fires: [
@@ -232,19 +215,10 @@ const examples: Readonly<Record<string, { readonly fires: readonly Answer[]; rea
       { about: 'booking', lock: 'spanner', reason: 'TrueTime orders the commit timestamps' },
     ],
   },
-  'heartbeat-cures-pauses': {
-    fires: [leader({ notes: 'The heartbeat protects us from GC pauses.' })],
-    silent: [leader({ notes: 'The heartbeat does not protect us from GC pauses.' }), leader()],
-  },
   'deadlock-word': {
     fires: [leader({ notes: 'The TTL prevents deadlock.' })],
     silent: [leader({ notes: 'A long TTL is a longer outage, not a deadlock.' }), leader()],
   },
-  'one-holder-belief': {
-    fires: [leader({ fencing: 'none', reason: 'etcd guarantees that only one node leads' })],
-    silent: [leader({ reason: 'etcd guarantees that only one node leads' }), leader({ fencing: 'none' })],
-  },
-  'names-failure': { fires: [leader()], silent: [leader({ reason: 'we know etcd well' })] },
   'heartbeat-lapses': {
     fires: [leader({ heartbeatSeconds: 30 }), leader({ heartbeatSeconds: 45 })],
     silent: [leader(), leader({ lock: 'sql', heartbeatSeconds: 45 })],
@@ -271,7 +245,7 @@ const examples: Readonly<Record<string, { readonly fires: readonly Answer[]; rea
   'ttl-idle': {
     fires: [
       { about: 'booking', lock: 'sql', ttlSeconds: 30 },
-      { about: 'booking', lock: 'conditional-update', heartbeatSeconds: 3 },
+      { about: 'booking', lock: 'none', heartbeatSeconds: 3 },
     ],
     silent: [{ about: 'booking', lock: 'sql' }, leader(), { about: 'booking', lock: 'queue', ttlSeconds: 30 }],
   },
@@ -286,7 +260,7 @@ const examples: Readonly<Record<string, { readonly fires: readonly Answer[]; rea
   },
   'lease-alone': {
     fires: [leader({ fencing: 'not-needed' })],
-    silent: [{ about: 'file', ...lease, fencing: 'not-needed', notes: 'A conditional put decides.' }, leader()],
+    silent: [{ about: 'file', ...lease, fencing: 'not-needed', heard: ['conditional-put'] }, leader()],
   },
   'fencing-uncheckable': {
     fires: [
@@ -317,14 +291,14 @@ const examples: Readonly<Record<string, { readonly fires: readonly Answer[]; rea
   },
   fenced: { fires: [leader()], silent: [leader({ fencing: 'none' }), { about: 'payments', ...lease }] },
   'fencing-honest': {
-    fires: [{ about: 'payments', lock: 'idempotency-key', fencing: 'not-possible' }],
+    fires: [{ about: 'payments', heard: ['same-key'], lock: 'idempotency-key', fencing: 'not-possible' }],
     silent: [leader({ fencing: 'not-possible' })],
   },
   'fencing-unneeded': {
     fires: [
-      { about: 'booking', lock: 'conditional-update', fencing: 'not-needed' },
-      { about: 'booking', lock: 'sql', fencing: 'not-needed' },
-      { about: 'file', ...lease, fencing: 'not-needed', notes: 'A conditional put decides.' },
+      { about: 'booking', lock: 'conditional-update', fencing: 'not-needed', heard: ['expiring-hold'] },
+      { about: 'booking', lock: 'sql', fencing: 'not-needed', heard: ['expiring-hold'] },
+      { about: 'file', ...lease, fencing: 'not-needed', heard: ['conditional-put'] },
     ],
     silent: [leader({ fencing: 'not-needed' }), { about: 'cron', lock: 'sql', fencing: 'not-needed' }],
   },
@@ -334,7 +308,7 @@ describe('rules', () => {
   test('have unique ids, and each has examples', () => {
     const ids = rules.map((rule) => rule.id);
     expect(new Set(ids).size).toBe(ids.length);
-    expect(Object.keys(examples).sort()).toEqual([...ids].sort());
+    expect(Object.keys(examples).sort()).toEqual([...ids, 'wrong-tool', 'half-tool'].sort());
   });
 
   for (const [id, { fires, silent }] of Object.entries(examples)) {
@@ -344,8 +318,18 @@ describe('rules', () => {
     });
   }
 
-  test('say nothing about an empty answer', () => {
-    expect(idsOf({ about: 'booking' })).toEqual([]);
+  test('ask about what the grader doubts', () => {
+    const { findings } = judged({ about: 'booking', reason: 'My words.', doubted: ['lock-alone', 'expiring-hold'] });
+    expect(findings.filter(({ severity }) => severity === 'unsure')).toMatchObject([
+      { id: 'mistake:lock-alone', quote: 'My words.' },
+      { id: 'gap:expiring-hold', quote: 'My words.' },
+    ]);
+  });
+
+  test('give a point for a choice, unless a central mistake undoes it', () => {
+    const answer = { about: 'payments', lock: 'idempotency-key' } as const;
+    expect(judged(answer).points).toEqual(['same-key']);
+    expect(judged({ ...answer, heard: ['same-key', 'new-key'] }).points).toEqual([]);
   });
 
   const phrase = fc.constantFrom(
@@ -362,17 +346,19 @@ describe('rules', () => {
     'atomic INCR',
   );
   const anyAnswer = fc.record({
-    about: fc.constantFrom(...subjectIds),
+    about: fc.constantFrom(...questions.map(({ id }) => id)),
     lock: fc.constantFrom(null, ...lockIds),
     reason: fc.array(phrase, { maxLength: 3 }).map((list) => list.join('. ')),
     ttlSeconds: fc.option(fc.constantFrom(1, 5, 15, 30, 60, 119, 300)),
     heartbeatSeconds: fc.option(fc.constantFrom(0, 0.5, 1, 5, 10, 20, 60)),
     fencing: fc.constantFrom(null, ...fencingIds),
     notes: fc.array(phrase, { maxLength: 1 }).map((list) => list.join('. ')),
-    correctness: fc.boolean(),
-    checksToken: fc.boolean(),
-    transactional: fc.boolean(),
-    refusal: fc.constantFrom(null, 'the store can refuse it'),
+    cost: fc.constantFrom(null, ...costIds),
+    outage: fc.constantFrom(null, ...outageIds),
+    heard: fc.subarray(
+      questions.flatMap(({ points, mistakes }) => [...points, ...mistakes].map(({ id }) => id)),
+      { maxLength: 40 },
+    ),
   });
 
   test('never praise and blame the same blank, and never contradict each other about one', () => {
@@ -382,19 +368,17 @@ describe('rules', () => {
       ['heartbeat-lapses', 'heartbeat-no-retry', 'heartbeat-load', 'heartbeat-none', 'heartbeat-blank'],
       ['fencing-uncheckable', 'fencing-possible', 'no-fencing', 'lease-alone', 'fencing-blank'],
       ['fencing-uncheckable', 'token-without-grant', 'redis-token'],
-      ['wrong-tool', 'half-tool'],
-      ['lock-by-reflex', 'cron-lock-only', 'payments-lock-only', 'rate-limit-lock'],
+      ['wrong-tool', 'half-tool', 'lock-by-reflex'],
       ['just-setnx', 'failover-unsaid', 'reason-blank'],
     ];
     fc.assert(
-      fc.property(anyAnswer, ({ about, lock, reason, ttlSeconds, heartbeatSeconds, fencing, notes, ...more }) => {
-        const blanks: Blanks = { useCase: 'this', lock, reason, ttlSeconds, heartbeatSeconds, fencing, notes };
-        const found = check(blanks, facts(about, more), { resource: 'the store' });
-        const blamed = new Set(found.filter((one) => one.severity !== 'good').map((one) => one.field));
+      fc.property(anyAnswer, (answer) => {
+        const found = judged(answer).findings;
+        const blamed = new Set(found.filter(isFault).map((one) => one.field));
         for (const one of found) {
           if (one.severity === 'good') expect(blamed.has(one.field), one.id).toBe(false);
           expect(`${one.finding} ${one.why}`).not.toMatch(/undefined|null|NaN| {2}/);
-          expect(one.finding).toMatch(/^[A-Z].*\.$/);
+          expect(one.finding).toMatch(/^[A-Z].*[.?]$/);
         }
         for (const group of opposites) {
           expect(found.filter((one) => group.includes(one.id)).length, `${group}`).toBeLessThanOrEqual(1);

@@ -1,67 +1,79 @@
-// Finds what is right, weak or wrong in an answer while it is being written. The rules look at the blanks, at the question's facts about
-// its resource, and at the words of the reason. A blank with a problem gets no praise, so that no two findings contradict each other.
+// Finds what is right, weak or wrong in a filled template. The rules judge the choices against the question's facts, and the grader
+// judges the learner's own words.
 
-import { says } from './mentions.ts';
-import type { Facts, Finding, Given, Rule, Severity } from './rule.ts';
+import { misfitFindings, misfitOf } from './misfits.ts';
+import type { Finding, Given, Hear, Problem, Rule, Severity } from './rule.ts';
+import { costRules } from './rules-cost.ts';
 import { fencingRules } from './rules-fencing.ts';
+import { coveredPoints, gapFindings, mistakeFindings, statedPoints } from './rules-heard.ts';
 import { lockRules } from './rules-lock.ts';
-import { serviceRules } from './rules-service.ts';
 import { timeRules } from './rules-time.ts';
 import { wordRules } from './rules-words.ts';
-import { type Blanks, emptyBlanks, lockKind, type SubjectId, type Words } from './template.ts';
+import { type Blanks, lockKind, writtenText } from './template.ts';
 
-/** Words which show that the resource itself refuses the second request. */
-const ownCheckWords: Readonly<Record<SubjectId, RegExp>> = {
-  booking:
-    /condition|compare|\bcas\b|version|unique|constraint|optimistic|(affected|changed) rows?|row count|\bwhere\b/i,
-  payments: /idempoten/i,
-  leader: /epoch|generation|fenc|token|seal/i,
-  cron: /unique|constraint|scheduled[ -]time|idempoten|on conflict|dedup/i,
-  'rate-limit': /\bincr|atomic|\blua\b|token bucket/i,
-  file: /condition|if-(none-)?match|etag|version|compare|\bcas\b|\bswap/i,
-  'lock-service': /fenc|token|sequencer/i,
+export const rules: readonly Rule[] = [...costRules, ...lockRules, ...wordRules, ...timeRules, ...fencingRules];
+
+export type Judgement = {
+  /** Most severe first. */
+  readonly findings: readonly Finding[];
+  /** The ids of the points that the answer earns. */
+  readonly points: readonly string[];
 };
 
-export const rules: readonly Rule[] = [...lockRules, ...wordRules, ...serviceRules, ...timeRules, ...fencingRules];
+const order: Readonly<Record<Severity, number>> = { wrong: 0, weak: 1, unsure: 2, good: 3 };
 
-const order: Readonly<Record<Severity, number>> = { wrong: 0, weak: 1, good: 2 };
+export const isFault = ({ severity }: Finding): boolean => severity === 'wrong' || severity === 'weak';
 
-export function givenOf(blanks: Blanks, facts: Facts, words: Words = {}): Given {
-  const text = `${blanks.reason}\n${blanks.notes}`;
+function givenOf(blanks: Blanks, problem: Problem, hear: Hear): Given {
+  const { facts, words, model } = problem;
+  const text = writtenText(blanks);
+  const hearing = hear(text);
+  const stated = statedPoints(problem, hearing);
   return {
     blanks,
     facts,
+    model,
     resource: words.resource ?? 'the resource',
     kind: lockKind(blanks.lock),
     text,
-    backstop: facts.refusal !== null && says(text, ownCheckWords[facts.useCase]),
+    hearing,
+    stated,
+    tooLittle: (['check', 'reason'] as const).filter((name) => blanks[name] !== '' && hear(blanks[name]).tooLittle),
+    backstop: facts.backstop.some((id) => stated.includes(id)),
   };
 }
 
-/** Most severe first; no findings for an empty answer. */
-export function check(blanks: Blanks, facts: Facts, words: Words = {}): readonly Finding[] {
-  const begun = (Object.keys(emptyBlanks) as (keyof Blanks)[]).some(
-    (name) => name !== 'useCase' && blanks[name] !== emptyBlanks[name],
-  );
-  if (!begun) return [];
-  const given = givenOf(blanks, facts, words);
-  const found = rules.flatMap((rule): Finding[] => {
-    const hit = rule.check(given);
-    if (hit === null) return [];
-    return [
-      {
-        id: rule.id,
-        field: rule.field,
-        severity: rule.severity,
-        // Doing without a lock is no answer to a question about building one.
-        lesson: facts.useCase === 'lock-service' && rule.lesson === 'alternatives' ? 'lock-service' : rule.lesson,
-        missing: rule.missing ?? false,
-        ...hit,
-      },
-    ];
+function ruleFindings(given: Given): Finding[] {
+  return rules.flatMap(({ check, ...rule }) => {
+    const hit = check(given);
+    return hit === null ? [] : [{ ...rule, ...hit }];
   });
-  const troubled = new Set(found.filter((one) => one.severity !== 'good').map((one) => one.field));
-  return found
-    .filter((one) => one.severity !== 'good' || !troubled.has(one.field))
-    .sort((a, b) => order[a.severity] - order[b.severity]);
+}
+
+/** False approval is worse than none: praise needs a point in the learner's own words, and no sign that the design fails. */
+function deservesPraise({ mistakes }: Problem, given: Given, found: readonly Finding[]): boolean {
+  const isCentral = (id: string) => mistakes.some((one) => one.id === id && one.central);
+  const hasMistake = given.hearing.mistakes.some(({ id, sure }) => sure || isCentral(id));
+  const fails = hasMistake || misfitOf(given) !== undefined || found.some(({ severity }) => severity === 'wrong');
+  return given.stated.length > 0 && given.tooLittle.length === 0 && !fails;
+}
+
+export function judge(blanks: Blanks, problem: Problem, hear: Hear): Judgement {
+  const given = givenOf(blanks, problem, hear);
+  const found = [
+    ...mistakeFindings(problem, given),
+    ...misfitFindings(given),
+    ...gapFindings(problem, given),
+    ...ruleFindings(given),
+  ];
+  const praises = deservesPraise(problem, given, found);
+  // A blank with a fault gets no praise, so that no two findings contradict each other.
+  const troubled = new Set(found.filter(isFault).map(({ field }) => field));
+  return {
+    findings: found
+      .filter(({ severity, field }) => severity !== 'good' || (praises && !troubled.has(field)))
+      .sort((a, b) => order[a.severity] - order[b.severity]),
+    // Menus alone earn nothing.
+    points: given.hearing.tooLittle ? [] : coveredPoints(problem, given),
+  };
 }

@@ -5,12 +5,14 @@ import { isEmpty, longestNotes, longestReason, longestUseCase, parseBlanks, seri
 import {
   assemble,
   type Blanks,
+  costIds,
   emptyBlanks,
   fencingIds,
   gap,
   lockGroups,
   lockIds,
   lockKind,
+  outageIds,
   pieces,
   savedPieces,
   sayDuration,
@@ -28,6 +30,9 @@ const oneLine = (longest: number) => words(longest).map((text) => text.replace(/
 
 const anyBlanks: fc.Arbitrary<Blanks> = fc.record({
   useCase: oneLine(longestUseCase),
+  cost: fc.constantFrom(null, ...costIds),
+  check: words(longestReason),
+  outage: fc.constantFrom(null, ...outageIds),
   lock: fc.constantFrom(null, ...lockIds),
   reason: words(longestReason),
   ttlSeconds: fc.option(seconds(0.01)),
@@ -38,6 +43,9 @@ const anyBlanks: fc.Arbitrary<Blanks> = fc.record({
 
 const filled: Blanks = {
   useCase: 'electing one coordinator',
+  cost: 'harm',
+  check: 'The store checks the epoch.',
+  outage: 'stop',
   lock: 'etcd',
   reason: 'It has to survive the loss of a node.',
   ttlSeconds: 15,
@@ -49,18 +57,20 @@ const filled: Blanks = {
 describe('the spoken paragraph', () => {
   test('says the whole template for a lease', () => {
     expect(assemble(filled, { resource: 'the metadata store' })).toBe(
-      'For electing one coordinator, I’d use an etcd lock because it has to survive the loss of a node. ' +
+      'For electing one coordinator, two at once would give a wrong result. To refuse the second one, the store checks the epoch. ' +
+        'I’d use an etcd lock because it has to survive the loss of a node. ' +
         'The lock would have a TTL of 15 seconds, with a heartbeat every 5 seconds. If renewal fails, the holder stops working. ' +
         'To handle pauses and late packets, each holder gets a fencing token, the revision of its key. The metadata ' +
         'store rejects any write with a lower token than the highest it has seen. A new holder seals first: it writes ' +
-        'its token to the metadata store before it reads anything.',
+        'its token to the metadata store before it reads anything. If the lock service is down, we stop and wait.',
     );
   });
 
   test('shows the open template with its gaps when nothing is filled in', () => {
     expect(assemble(emptyBlanks)).toBe(
-      `For ${gap}, I’d use ${gap} because ${gap}. The lock would have a TTL of ${gap}, with a heartbeat every ${gap}. ` +
-        `If renewal fails, the holder stops working. If a holder pauses and wakes up too late, ${gap}.`,
+      `For ${gap}, two at once would ${gap}. To refuse the second one, ${gap}. ` +
+        `I’d use ${gap} because ${gap}. The lock would have a TTL of ${gap}, with a heartbeat every ${gap}. ` +
+        `If renewal fails, the holder stops working. If a holder pauses and wakes up too late, ${gap}. If the lock service is down, we ${gap}.`,
     );
   });
 
@@ -68,6 +78,16 @@ describe('the spoken paragraph', () => {
     for (const lock of lockIds.filter((id) => lockKind(id) !== 'lease')) {
       expect(assemble({ ...filled, lock }), lock).not.toMatch(/TTL|heartbeat|renewal|session timeout/);
     }
+  });
+
+  test('says what expires where there is no lock', () => {
+    expect(assemble({ ...filled, lock: 'atomic-counter', ttlSeconds: 60 })).toContain(
+      'The counter expires after 1 minute.',
+    );
+  });
+
+  test('needs no check in the store for a harmless duplicate', () => {
+    expect(assemble({ ...filled, cost: 'waste', check: '', fencing: 'not-needed' })).not.toMatch(/refuse|…/);
   });
 
   test('is well-formed for every lock, fencing and time', () => {
@@ -89,7 +109,7 @@ describe('the spoken paragraph', () => {
   test('never shows a missing value, a double space or a line break, whatever is typed', () => {
     fc.assert(
       fc.property(anyBlanks, (blanks) => {
-        const typed = `${blanks.useCase} ${blanks.reason} ${blanks.notes}`;
+        const typed = `${blanks.useCase} ${blanks.check} ${blanks.reason} ${blanks.notes}`;
         const said = assemble(blanks);
         expect(said).not.toMatch(/\s{2}|[\n\t]/);
         expect(said.trim()).toBe(said);
@@ -102,14 +122,24 @@ describe('the spoken paragraph', () => {
 
   test('marks each blank, and marks it as open exactly while it is empty', () => {
     const open = (blanks: Blanks) => pieces(blanks).flatMap((piece) => (piece.open ? [piece.blank] : []));
-    expect(open(emptyBlanks)).toEqual(['useCase', 'lock', 'reason', 'ttl', 'heartbeat', 'fencing']);
+    expect(open(emptyBlanks)).toEqual([
+      'useCase',
+      'cost',
+      'check',
+      'lock',
+      'reason',
+      'ttl',
+      'heartbeat',
+      'fencing',
+      'outage',
+    ]);
     expect(open(filled)).toEqual([]);
     expect(open({ ...filled, lock: 'sql', ttlSeconds: null, heartbeatSeconds: null, fencing: null })).toEqual([]);
     expect(open({ ...filled, reason: ' … ' })).toEqual(['reason']);
   });
 
   test('accepts a reason as people type it', () => {
-    const because = (reason: string) => assemble({ ...filled, reason }).split('. ')[0];
+    const because = (reason: string) => assemble({ ...filled, reason }).split('. ')[2];
     expect(because('Because the row can refuse it.')).toMatch(/because the row can refuse it$/);
     expect(because('Redis is there')).toMatch(/because Redis is there$/);
     expect(assemble({ ...filled, useCase: 'For booking a seat.' })).toMatch(/^For booking a seat, /);
@@ -187,6 +217,7 @@ describe('blanks in an address', () => {
       'lock=redis&reason=a+duplicate+only+costs+time&ttl=30&heartbeat=10&fencing=none&useCase=a+nightly+job',
     );
     expect(parseBlanks(params)).toEqual({
+      ...emptyBlanks,
       useCase: 'a nightly job',
       lock: 'redis',
       reason: 'a duplicate only costs time',

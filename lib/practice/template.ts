@@ -1,12 +1,19 @@
-// The answer template as data: the blanks that a learner fills, and the paragraph they would say. It also covers answers without a lock,
-// leaves out the TTL where nothing expires, and says what a failed renewal does. The caller brings the words of the question.
+// The answer template as data: the blanks that a learner fills, and the paragraph they would say. It follows the lesson: what two at once
+// would mean, how the store refuses the second, then the lock. The caller brings the words of the question.
 
 export const useCaseIds = ['booking', 'payments', 'leader', 'cron', 'rate-limit', 'file'] as const;
 export type UseCaseId = (typeof useCaseIds)[number];
 
-/** What a practice question can be about: a use case, or the design of the lock service itself. */
-export const subjectIds = [...useCaseIds, 'lock-service'] as const;
-export type SubjectId = (typeof subjectIds)[number];
+export const costIds = ['waste', 'harm'] as const;
+type CostId = (typeof costIds)[number];
+export const costWords: Readonly<Record<CostId, string>> = { waste: 'only waste work', harm: 'give a wrong result' };
+
+export const outageIds = ['stop', 'continue'] as const;
+type OutageId = (typeof outageIds)[number];
+export const outageWords: Readonly<Record<OutageId, string>> = {
+  stop: 'stop and wait',
+  continue: 'continue without it',
+};
 
 export const lockIds = [
   'none',
@@ -30,14 +37,19 @@ export const lockIds = [
 export type LockId = (typeof lockIds)[number];
 
 export const fencingIds = ['none', 'writes', 'seal', 'not-possible', 'not-needed'] as const;
-type FencingId = (typeof fencingIds)[number];
+export type FencingId = (typeof fencingIds)[number];
 
 /** What stops the second request: nothing, a check in the resource, an order, a transaction, or a lease. */
-export type LockKind = 'nothing' | 'own-check' | 'order' | 'transaction' | 'lease';
+export const lockKinds = ['nothing', 'own-check', 'order', 'transaction', 'lease'] as const;
+export type LockKind = (typeof lockKinds)[number];
 
 export type Blanks = {
   /** A short phrase after "For …". The question and the wizard both provide one. */
   readonly useCase: string;
+  /** What two at once would mean. */
+  readonly cost: CostId | null;
+  /** How the store refuses the second, in the learner's words. */
+  readonly check: string;
   readonly lock: LockId | null;
   readonly reason: string;
   /** Null while the blank is empty. */
@@ -45,6 +57,8 @@ export type Blanks = {
   /** Null while the blank is empty; 0 means "no renewal". */
   readonly heartbeatSeconds: number | null;
   readonly fencing: FencingId | null;
+  /** What happens while the lock service is down. */
+  readonly outage: OutageId | null;
   /** Added after the template's own sentences. */
   readonly notes: string;
 };
@@ -52,18 +66,33 @@ export type Blanks = {
 /** What a question calls the protected resource, with a lower-case article: "the bookings table". */
 export type Words = { readonly resource?: string };
 
-export type BlankName = 'useCase' | 'lock' | 'reason' | 'ttl' | 'heartbeat' | 'fencing' | 'notes';
+export const blankNames = [
+  'useCase',
+  'cost',
+  'check',
+  'lock',
+  'reason',
+  'ttl',
+  'heartbeat',
+  'fencing',
+  'outage',
+  'notes',
+] as const;
+export type BlankName = (typeof blankNames)[number];
 
 /** A part of the paragraph. `blank` names the blank it comes from, `open` says that this blank is still empty. */
 type Piece = { readonly text: string; readonly blank?: BlankName; readonly open?: boolean };
 
 export const emptyBlanks: Blanks = {
   useCase: '',
+  cost: null,
+  check: '',
   lock: null,
   reason: '',
   ttlSeconds: null,
   heartbeatSeconds: null,
   fencing: null,
+  outage: null,
   notes: '',
 };
 
@@ -75,6 +104,8 @@ type LockWords = {
   readonly kind: LockKind;
   /** The source of the fencing token; only for locks that grant something. */
   readonly token?: string;
+  /** What a TTL means for a choice that is no lease. */
+  readonly expiry?: string;
 };
 
 export const lockWords: Readonly<Record<LockId, LockWords>> = {
@@ -82,15 +113,27 @@ export const lockWords: Readonly<Record<LockId, LockWords>> = {
   'conditional-update': {
     label: 'Conditional write (WHERE, ETag)',
     spoken: 'a conditional write instead of a lock',
+    expiry: 'A hold expires after',
     kind: 'own-check',
   },
   'unique-constraint': {
     label: 'Unique constraint',
     spoken: 'a unique constraint instead of a lock',
+    expiry: 'An unfinished claim expires after',
     kind: 'own-check',
   },
-  'idempotency-key': { label: 'Idempotency key', spoken: 'an idempotency key instead of a lock', kind: 'own-check' },
-  'atomic-counter': { label: 'Atomic counter', spoken: 'an atomic counter instead of a lock', kind: 'own-check' },
+  'idempotency-key': {
+    label: 'Idempotency key',
+    spoken: 'an idempotency key instead of a lock',
+    expiry: 'The key is kept for',
+    kind: 'own-check',
+  },
+  'atomic-counter': {
+    label: 'Atomic counter',
+    spoken: 'an atomic counter instead of a lock',
+    expiry: 'The counter expires after',
+    kind: 'own-check',
+  },
   queue: {
     label: 'Queue, one consumer per key',
     spoken: 'a queue with one consumer per key instead of a lock',
@@ -163,7 +206,7 @@ export const lockGroups: readonly { readonly label: string; readonly locks: read
 export const fencingWords: Readonly<Record<FencingId, string>> = {
   writes: 'Token checked on every write',
   seal: 'Token written before reading (seal)',
-  'not-needed': 'Not needed: another check covers it',
+  'not-needed': 'Not needed here',
   'not-possible': 'Not possible: resource cannot check',
   none: 'No fencing',
 };
@@ -234,7 +277,7 @@ function leaseSentence(blanks: Blanks): Part[] {
 }
 
 /** Why each alternative needs no token. */
-function ownRefusal(lock: LockId | null, resource: string): string {
+function ownRefusal({ lock, cost, check }: Blanks, resource: string): string {
   if (lock === 'conditional-update') return 'the write itself checks that nothing has changed since I read the data';
   if (lock === 'unique-constraint') return 'the database refuses a second row, however late it arrives';
   if (lock === 'idempotency-key') return 'a retry gets the stored result instead of running again';
@@ -242,6 +285,7 @@ function ownRefusal(lock: LockId | null, resource: string): string {
   if (lock === 'queue') return 'one consumer handles all requests for a key in order';
   if (lock === 'serializable') return 'the database aborts a conflicting transaction before it can commit';
   if (lockKind(lock) === 'transaction') return 'losing the lock also aborts the transaction';
+  if (cost === 'waste' && check === '') return 'a late write does no harm';
   return `${resource} refuses a late write by itself`;
 }
 
@@ -255,7 +299,7 @@ function fencingSentences(blanks: Blanks, resource: string): Part[][] {
   }
   if (fencing === 'none') return [['I would ', mark('not use fencing tokens'), '.']];
   if (fencing === 'not-needed') {
-    return [['I need ', mark('no fencing token'), ` because ${ownRefusal(lock, resource)}.`]];
+    return [['I need ', mark('no fencing token'), ` because ${ownRefusal(blanks, resource)}.`]];
   }
   if (fencing === 'not-possible') {
     return [
@@ -283,23 +327,37 @@ function fencingSentences(blanks: Blanks, resource: string): Part[][] {
   ];
 }
 
+const twoAtOnce = ', two at once would ';
+
+function openingSentences({ useCase, cost, check }: Blanks): Part[][] {
+  const first = ['For ', said('useCase', asPhrase(useCase)), twoAtOnce, said('cost', cost && costWords[cost]), '.'];
+  // A harmless duplicate does not have to be refused.
+  if (cost === 'waste' && check === '') return [first];
+  return [first, ['To refuse the second one, ', said('check', asClause(check)), '.']];
+}
+
+function lockSentences(blanks: Blanks, resource: string): Part[][] {
+  const { ttlSeconds, outage } = blanks;
+  const lock = blanks.lock && lockWords[blanks.lock];
+  const choice = [
+    'I’d use ',
+    said('lock', lock?.spoken ?? null),
+    ' because ',
+    said('reason', asClause(blanks.reason)),
+    '.',
+  ];
+  const fencing = fencingSentences(blanks, resource);
+  if (lock === null || lock.kind === 'lease') {
+    const ending = ['If the lock service is down, we ', said('outage', outage && outageWords[outage]), '.'];
+    return [choice, leaseSentence(blanks), ...fencing, ending];
+  }
+  if (lock.expiry === undefined || ttlSeconds === null) return [choice, ...fencing];
+  return [choice, [`${lock.expiry} `, said('ttl', sayDuration(ttlSeconds)), '.'], ...fencing];
+}
+
 /** The paragraph in parts, so that a page can mark the blanks and show which are still empty. */
 export function pieces(blanks: Blanks, words: Words = {}): readonly Piece[] {
-  const resource = words.resource ?? 'the resource';
-  const kind = lockKind(blanks.lock);
-  const sentences: Part[][] = [
-    [
-      'For ',
-      said('useCase', asPhrase(blanks.useCase)),
-      ', I’d use ',
-      said('lock', blanks.lock === null ? null : lockWords[blanks.lock].spoken),
-      ' because ',
-      said('reason', asClause(blanks.reason)),
-      '.',
-    ],
-  ];
-  if (kind === 'lease' || kind === null) sentences.push(leaseSentence(blanks));
-  sentences.push(...fencingSentences(blanks, resource));
+  const sentences = [...openingSentences(blanks), ...lockSentences(blanks, words.resource ?? 'the resource')];
   const notes = asSentence(blanks.notes);
   if (notes !== '') sentences.push([said('notes', notes)]);
   return sentences.flatMap((sentence, at) => [
@@ -308,11 +366,17 @@ export function pieces(blanks: Blanks, words: Words = {}): readonly Piece[] {
   ]);
 }
 
+/** The blanks that the template did not have yet when this paragraph was saved. */
+export const blanksAddedSince = (paragraph: string): readonly BlankName[] =>
+  paragraph.includes(twoAtOnce) ? [] : ['cost', 'check', 'outage'];
+
 /** A saved paragraph in parts. It may come from an older template, so its wording is kept and the blanks are looked up in it. */
 export function savedPieces(paragraph: string, blanks: Blanks, words: Words = {}): readonly Piece[] {
   const found: Piece[] = [];
   let rest = paragraph;
+  const added = blanksAddedSince(paragraph);
   for (const piece of pieces(blanks, words)) {
+    if (piece.blank && added.includes(piece.blank)) continue;
     const at = rest.indexOf(piece.text);
     // Fixed wording only counts in its own place, because the learner may have typed the same words later.
     if (at < 0 || (at > 0 && piece.blank === undefined)) continue;
@@ -327,3 +391,7 @@ export function assemble(blanks: Blanks, words: Words = {}): string {
     .map((piece) => piece.text)
     .join('');
 }
+
+/** The learner's own words, without the template's sentences. */
+export const writtenText = ({ check, reason, notes }: Blanks): string =>
+  [check, reason, notes].map(asSentence).filter(Boolean).join(' ');

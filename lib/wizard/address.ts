@@ -51,17 +51,20 @@ export function wizardHref(tree: Tree, answers: Answers, ask?: string): string {
 
 /** The practice question with the template's blanks filled in; a blank that makes no sense here stays away. */
 export function practiceHref(practice: Practice, blanks: Blanks): string {
-  const notes = [blanks.notes, practice.notes].filter((note) => note !== undefined).join(' ');
+  const notes = [blanks.notes, practice.notes].filter(Boolean).join(' ');
   const pairs: readonly (readonly [string, string | number | undefined])[] = [
     ['useCase', practice.useCase],
+    ['cost', blanks.cost],
+    ['check', blanks.check],
     ['lock', blanks.lock],
     ['reason', blanks.reason],
     ['ttl', blanks.ttl],
     ['heartbeat', blanks.heartbeat],
     ['fencing', blanks.fencing],
+    ['outage', blanks.outage],
     ['notes', notes],
   ];
   const params = new URLSearchParams();
   for (const [name, value] of pairs) if (value !== undefined && value !== '') params.set(name, String(value));
-  return `/practice/${practice.question}?${params.toString()}`;
+  return `/practice/${practice.question}/build?${params.toString()}`;
 }

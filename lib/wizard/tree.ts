@@ -38,12 +38,15 @@ export type Verdicts = { readonly [questionId: string]: { readonly [choiceId: st
 
 /** The blanks of the answer template that this candidate can fill. Blanks that make no sense for it are absent. */
 export type Blanks = {
+  readonly cost?: string;
+  readonly check?: string;
   readonly lock: string;
   readonly reason: string;
   /** Whole seconds. */
   readonly ttl?: number;
   readonly heartbeat?: number;
   readonly fencing?: string;
+  readonly outage?: string;
   /** Whole sentences, added at the end of the answer. */
   readonly notes?: string;
 };

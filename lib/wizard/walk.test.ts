@@ -193,7 +193,7 @@ describe('the address', () => {
     const practice = { question: 'cron', useCase: 'a nightly job', notes: 'It is idempotent.' };
     const href = practiceHref(practice, { lock: 'redis', reason: 'a duplicate & its cost', ttl: 30, heartbeat: 10 });
     const url = new URL(href, 'http://localhost');
-    expect(url.pathname).toBe('/practice/cron');
+    expect(url.pathname).toBe('/practice/cron/build');
     expect(Object.fromEntries(url.searchParams)).toEqual({
       useCase: 'a nightly job',
       lock: 'redis',

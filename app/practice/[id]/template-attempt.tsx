@@ -9,12 +9,12 @@ import { Rubric } from '#components/practice/rubric.tsx';
 import { StepEnd } from '#components/tonight/step-end.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
+import { judgeTemplate } from '#lib/node/content/judge-template.ts';
 import { allLessons } from '#lib/node/content/lessons.ts';
 import { allQuestions, modelAnswer, type Question } from '#lib/node/content/questions.ts';
 import type { attemptOf } from '#lib/node/server/attempts.ts';
 import { serialiseBlanks } from '#lib/practice/blanks-url.ts';
-import { check } from '#lib/practice/rules.ts';
-import { assemble, speakingSeconds } from '#lib/practice/template.ts';
+import { assemble, blanksAddedSince, speakingSeconds } from '#lib/practice/template.ts';
 import { postTicks, tickPoints } from '../actions.ts';
 
 type Props = { question: Question; attempt: NonNullable<Awaited<ReturnType<typeof attemptOf>>> };
@@ -22,7 +22,8 @@ type Props = { question: Question; attempt: NonNullable<Awaited<ReturnType<typeo
 export async function TemplateAttempt({ question, attempt }: Props) {
   const Body = await modelAnswer(question);
   const titles = Object.fromEntries(allLessons().map(({ slug, title }) => [slug, title]));
-  const findings = check(attempt.blanks, question.facts, question.words);
+  const unasked = blanksAddedSince(attempt.paragraph);
+  const findings = judgeTemplate(question, attempt.blanks).findings.filter(({ field }) => !unasked.includes(field));
   const modelSays = assemble(question.model, question.words);
   const questions = allQuestions();
   const next = questions[questions.findIndex((one) => one.id === question.id) + 1];
@@ -88,7 +89,10 @@ export async function TemplateAttempt({ question, attempt }: Props) {
         data-silent-tonight=""
         className="mt-12 flex flex-wrap items-center gap-x-5 gap-y-3 border-t border-line pt-6"
       >
-        <Link href={`/practice/${question.id}?${serialiseBlanks(attempt.blanks)}`} className={buttonClass('primary')}>
+        <Link
+          href={`/practice/${question.id}/build?${serialiseBlanks(attempt.blanks)}`}
+          className={buttonClass('primary')}
+        >
           Try again from this answer
         </Link>
         {next ? (

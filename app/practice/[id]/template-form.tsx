@@ -1,7 +1,8 @@
 // The template's form for one question, filled from the address.
 import { randomUUID } from 'node:crypto';
+import { after } from 'next/server';
 import { Editor } from '#components/practice/editor.tsx';
-import { allLessons } from '#lib/node/content/lessons.ts';
+import { prepareGrader } from '#lib/node/content/grader.ts';
 import { publicPart, type Question } from '#lib/node/content/questions.ts';
 import { isEmpty, parseBlanks } from '#lib/practice/blanks-url.ts';
 import type { Query } from '../../query.ts';
@@ -9,6 +10,7 @@ import { postAttempt, saveAttempt } from '../actions.ts';
 
 export function TemplateForm({ question, query }: { question: Question; query: Query }) {
   const given = parseBlanks(query);
+  after(() => prepareGrader(question.id));
   return (
     <Editor
       // Another address means other values, so React must mount the form again.
@@ -17,7 +19,6 @@ export function TemplateForm({ question, query }: { question: Question; query: Q
       fromAddress={{ ...given, useCase: given.useCase || question.useCase }}
       isFromAddress={!isEmpty(given)}
       serverId={randomUUID()}
-      titles={Object.fromEntries(allLessons().map(({ slug, title }) => [slug, title]))}
       save={saveAttempt}
       post={postAttempt}
     />

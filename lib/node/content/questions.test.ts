@@ -2,8 +2,9 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { sourceByKey } from '#content/sources.ts';
-import { check } from '#lib/practice/rules.ts';
+import { isFault } from '#lib/practice/rules.ts';
 import { assemble, lockIds, speakingSeconds, useCaseIds } from '#lib/practice/template.ts';
+import { judgeTemplate } from './judge-template.ts';
 import { elements, parse, plainText, render } from './mdx.ts';
 import { allQuestions, publicPart, questionById, readQuestion } from './questions.ts';
 
@@ -12,22 +13,35 @@ const lessons = existsSync('content/lessons')
   ? readdirSync('content/lessons').map((name) => name.replace(/^\d{3}-|\.mdx$/g, ''))
   : [];
 
-test('there is a question for each of the six use cases, in their order, and then the lock service', () => {
-  expect(questions.map((question) => question.about)).toEqual([...useCaseIds, 'lock-service']);
+test('the six use cases come first, and no two questions share a rank', () => {
+  expect(questions.slice(0, 6).map(({ id }) => id)).toEqual(useCaseIds);
+  expect(new Set(questions.map(({ rank }) => rank)).size).toBe(questions.length);
 });
 
 describe.each(questions.map((question) => [question.id, question] as const))('%s', (_, question) => {
-  test('has a model answer in which the rules find nothing wrong or weak, and something to praise', () => {
-    const found = check(question.model, question.facts, question.words);
-    expect(found.filter((one) => one.severity !== 'good')).toEqual([]);
-    expect(found.length).toBeGreaterThanOrEqual(3);
+  test('has a model answer in which the rules find nothing wrong or weak', () => {
+    const { findings, points } = judgeTemplate(question, question.model);
+    expect(findings.filter(isFault)).toEqual([]);
+    expect(points.length).toBeGreaterThanOrEqual(2);
   });
 
-  test('has a model answer without gaps that takes about half a minute to a minute to say', () => {
+  test('gives the same choices no praise and no points without the words', () => {
+    const { findings, points } = judgeTemplate(question, { ...question.model, check: '', reason: 'asdf', notes: '' });
+    expect(findings.map(({ severity }) => severity)).not.toContain('good');
+    expect(points).toEqual([]);
+  });
+
+  test('names only points of its rubric', () => {
+    const { backstop, chosen, misfits } = question.facts;
+    const named = [...backstop, ...Object.keys(chosen), ...misfits.flatMap(({ unless }) => unless)];
+    expect(named.filter((id) => !question.points.some((point) => point.id === id))).toEqual([]);
+  });
+
+  test('has a model answer without gaps that takes less than a minute and a half to say', () => {
     const said = assemble(question.model, question.words);
     expect(said).not.toContain('[…]');
     expect(speakingSeconds(said)).toBeGreaterThan(20);
-    expect(speakingSeconds(said)).toBeLessThan(75);
+    expect(speakingSeconds(said)).toBeLessThan(90);
   });
 
   test('has a spoken answer of one to two minutes, and says why the weak answer fails', async () => {
@@ -46,7 +60,7 @@ describe.each(questions.map((question) => [question.id, question] as const))('%s
 
   test('cites known sources and links lessons that exist', () => {
     expect(question.cites.filter((key) => sourceByKey(key) === undefined)).toEqual([]);
-    const slugs = [...question.lessons, ...question.points.map((point) => point.lesson)];
+    const slugs = [...question.lessons, ...[...question.points, ...question.facts.misfits].map(({ lesson }) => lesson)];
     expect(slugs.filter((slug) => !lessons.includes(slug))).toEqual([]);
   });
 
@@ -54,14 +68,15 @@ describe.each(questions.map((question) => [question.id, question] as const))('%s
     const sent = JSON.stringify(publicPart(question));
     expect(sent).not.toContain(question.model.reason);
     expect(sent).not.toContain(question.points[0]!.text);
+    expect(sent).not.toMatch(/refusal|misfits/);
     expect(sent).not.toContain('Say it like this');
   });
 });
 
 test('the lock service can also be built on etcd or ZooKeeper, but on no other choice without a finding', () => {
-  const { model, facts, words } = questionById('lock-service')!;
-  const accepted = lockIds.filter((lock) =>
-    check({ ...model, lock }, facts, words).every((one) => one.severity === 'good'),
+  const question = questionById('lock-service')!;
+  const accepted = lockIds.filter(
+    (lock) => !judgeTemplate(question, { ...question.model, lock }).findings.some(isFault),
   );
   expect(accepted).toEqual(['zookeeper', 'etcd', 'raft-log']);
 });

@@ -7,16 +7,31 @@ import { z } from 'zod';
 import { parseBlanks } from '#lib/practice/blanks-url.ts';
 import type { Rubric } from '#lib/practice/rubric.ts';
 import type { Facts } from '#lib/practice/rule.ts';
-import { type Blanks, fencingIds, lockIds, type SubjectId, subjectIds, type Words } from '#lib/practice/template.ts';
+import { type Blanks, costIds, fencingIds, lockIds, lockKinds, outageIds, type Words } from '#lib/practice/template.ts';
 import { render, splitFrontMatter } from './mdx.ts';
 import { rubricOf } from './rubrics.ts';
 
 const slug = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'a slug is lower-case words joined by hyphens');
 const sentence = z.string().trim().min(1);
 
+const choice = z.strictObject({
+  locks: z.array(z.enum([...lockIds, ...lockKinds])).optional(),
+  fencing: z.array(z.enum(fencingIds)).optional(),
+  ttl: z.number().positive().optional(),
+  renews: z.literal(true).optional(),
+});
+
+const misfit = choice.extend({
+  severity: z.enum(['wrong', 'weak']),
+  finding: sentence,
+  why: sentence,
+  unless: z.array(slug).default([]),
+  lesson: slug.default('alternatives'),
+});
+
 const questionSchema = z.strictObject({
   title: sentence.max(60),
-  about: z.enum(subjectIds),
+  rank: z.int().positive(),
   useCase: sentence.max(80),
   asks: sentence.max(90).regex(/\?$/, 'what is asked ends with a question mark'),
   prompt: sentence.max(600),
@@ -26,14 +41,21 @@ const questionSchema = z.strictObject({
   checksToken: z.boolean(),
   transactional: z.boolean(),
   seconds: z.int().min(30).max(900),
+  notesLabel: sentence.max(60).default('Anything you would add (optional)'),
   model: z.strictObject({
+    cost: z.enum(costIds),
+    check: sentence.max(600).optional(),
     lock: z.enum(lockIds),
     reason: sentence.max(600),
     ttl: z.number().positive().optional(),
     heartbeat: z.number().nonnegative().optional(),
     fencing: z.enum(fencingIds),
+    outage: z.enum(outageIds).optional(),
     notes: sentence.max(1200).optional(),
   }),
+  backstop: z.array(slug).default([]),
+  chosen: z.record(slug, choice).default({}),
+  misfits: z.array(misfit).default([]),
   lessons: z.array(slug).min(1),
   cites: z.array(slug).min(1),
 });
@@ -44,7 +66,8 @@ export type AskedQuestion = {
   readonly title: string;
   readonly useCase: string;
   readonly prompt: string;
-  readonly facts: Facts;
+  /** The label of the template's last field. */
+  readonly notesLabel: string;
   readonly words: Words;
   /** Target for thinking and filling in the template. */
   readonly seconds: number;
@@ -54,7 +77,9 @@ export type Question = AskedQuestion &
   Rubric & {
     /** The question in one sentence that makes sense alone. */
     readonly asks: string;
-    readonly about: SubjectId;
+    /** Lower for a question that interviewers ask more often. */
+    readonly rank: number;
+    readonly facts: Facts;
     readonly model: Blanks;
     readonly lessons: readonly string[];
     readonly cites: readonly string[];
@@ -78,16 +103,19 @@ export function readQuestion(name: string, text: string): Question {
   return {
     id,
     title: front.title,
-    about: front.about,
+    rank: front.rank,
+    notesLabel: front.notesLabel,
     useCase: front.useCase,
     asks: front.asks,
     prompt: front.prompt,
     facts: {
-      useCase: front.about,
       correctness: front.correctness,
       checksToken: front.checksToken,
       transactional: front.transactional,
       refusal: front.refusal,
+      backstop: front.backstop,
+      chosen: front.chosen,
+      misfits: front.misfits,
     },
     words: { resource: front.resource },
     seconds: front.seconds,
@@ -107,15 +135,14 @@ export function readQuestion(name: string, text: string): Question {
 
 let kept: readonly Question[] | undefined;
 
-/** All questions, in the order of their subjects. Read once in production; in development each time. */
+/** All questions, by rank. Read once in production; in development each time. */
 export function allQuestions(): readonly Question[] {
   if (kept && process.env.NODE_ENV === 'production') return kept;
-  const rank = (question: Question) => subjectIds.indexOf(question.about);
   kept = readdirSync(folder)
     .filter((name) => name.endsWith('.mdx'))
     .sort()
     .map((name) => readQuestion(name, readFileSync(path.join(folder, name), 'utf8')))
-    .sort((a, b) => rank(a) - rank(b));
+    .sort((a, b) => a.rank - b.rank);
   return kept;
 }
 
@@ -143,6 +170,6 @@ export function modelAnswer({ id, body }: Question): ReturnType<typeof render> {
   return fresh;
 }
 
-export function publicPart({ id, title, useCase, prompt, facts, words, seconds }: Question): AskedQuestion {
-  return { id, title, useCase, prompt, facts, words, seconds };
+export function publicPart({ id, title, useCase, prompt, notesLabel, words, seconds }: Question): AskedQuestion {
+  return { id, title, useCase, prompt, notesLabel, words, seconds };
 }

@@ -62,6 +62,21 @@ test('an attempt is read back unchanged, with its paragraph', async () => {
   });
 });
 
+test('heard points start ticked, and missed points become cards once', async () => {
+  const userId = await newUser();
+  const check = 'I update the seat only if it is still free, and check whether a row changed';
+  const input = answer({ blanks: { ...emptyBlanks, cost: 'harm', check, outage: 'stop' } });
+  await storeAttempt(userId, input, 1);
+  await storeAttempt(userId, input, 2);
+  expect(await attemptOf(userId, 'booking', input.id)).toMatchObject({
+    blanks: input.blanks,
+    ticked: expect.arrayContaining([1]),
+  });
+  const cards = (await db.reviewLog.findMany({ where: { userId } })).map(({ cardId }) => cardId);
+  expect(cards.filter((id) => id.endsWith('expiring-hold'))).toHaveLength(1);
+  expect(cards.join()).not.toContain('conditional-update');
+});
+
 test('saving the same id twice, even at the same moment, keeps one attempt with its first text', async () => {
   const user = await newUser();
   const input = answer();

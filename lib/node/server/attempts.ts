@@ -1,10 +1,12 @@
 // Saved answers to practice questions. Every function takes the viewer's id and reads only that viewer's rows. The paragraph is stored, so
 // an old attempt still reads the same after the template changes.
 import 'server-only';
+import { judgeTemplate } from '#lib/node/content/judge-template.ts';
 import { questionById } from '#lib/node/content/questions.ts';
 import { parseBlanks } from '#lib/practice/blanks-url.ts';
 import { assemble, type Blanks } from '#lib/practice/template.ts';
 import { database } from './db.ts';
+import { bringPointCards } from './point-cards.ts';
 
 type SaveResult =
   | { readonly kind: 'saved'; readonly id: string; readonly questionId: string }
@@ -38,9 +40,20 @@ type Row = {
 };
 
 function toJson(blanks: Blanks): string {
-  const { useCase, lock, reason, ttlSeconds, heartbeatSeconds, fencing, notes } = blanks;
+  const { useCase, cost, check, outage, lock, reason, ttlSeconds, heartbeatSeconds, fencing, notes } = blanks;
   // The same names as in the address, so that one parser reads both; always in this order, so that equal answers are equal text.
-  return JSON.stringify({ useCase, lock, reason, ttl: ttlSeconds, heartbeat: heartbeatSeconds, fencing, notes });
+  return JSON.stringify({
+    useCase,
+    lock,
+    reason,
+    ttl: ttlSeconds,
+    heartbeat: heartbeatSeconds,
+    fencing,
+    notes,
+    cost,
+    check,
+    outage,
+  });
 }
 
 function fromJson(text: string): Blanks {
@@ -66,7 +79,7 @@ const columns = {
   createdAt: true,
 } as const;
 
-/** Saves an answer. The client makes the `id`; saving it again changes nothing. */
+/** Saves a filled template, and makes cards of its missed points. The client makes the `id`; saving it again changes nothing. */
 export async function storeAttempt(
   userId: string,
   input: { id: string; questionId: string; blanks: Blanks; seconds: number },
@@ -75,6 +88,7 @@ export async function storeAttempt(
   const question = questionById(input.questionId);
   if (!question) return { kind: 'no-such-question' };
   const blanks = toJson(input.blanks);
+  const { points, findings } = judgeTemplate(question, input.blanks);
   const db = await database();
   const kept = await db.attempt.upsert({
     where: { id: input.id },
@@ -85,6 +99,8 @@ export async function storeAttempt(
       blanks,
       paragraph: assemble(input.blanks, question.words),
       seconds: input.seconds,
+      ticked: JSON.stringify(question.points.flatMap(({ id }, at) => (points.includes(id) ? [at] : []))),
+      mistakes: findings.filter(({ severity }) => severity === 'wrong').length,
       createdAt: new Date(now),
     },
     update: {},
@@ -92,7 +108,10 @@ export async function storeAttempt(
   });
   const isSameAnswer = toJson(fromJson(kept.blanks)) === blanks;
   const same = kept.userId === userId && kept.questionId === question.id && isSameAnswer;
-  return same ? { kind: 'saved', id: input.id, questionId: question.id } : { kind: 'id-taken' };
+  if (!same) return { kind: 'id-taken' };
+  const missed = question.points.map(({ id }) => id).filter((id) => !points.includes(id));
+  await bringPointCards(userId, question.id, missed, input.id, now);
+  return { kind: 'saved', id: input.id, questionId: question.id };
 }
 
 export async function attemptOf(userId: string, questionId: string, id: string): Promise<Attempt | null> {

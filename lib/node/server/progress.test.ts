@@ -147,7 +147,9 @@ test('an account counts each question answered once, every attempt, and what is 
   }
   await storeLessonRead(user, 'seat-14a', now);
   const { length } = allCards().filter((card) => card.lesson === 'seat-14a');
-  expect(await countsOf(user, today)).toEqual({ inDeck: length, due: length, read: 1, answered: 1, attempts: 2 });
+  // Both attempts missed the same points, which became three cards.
+  const cards = length + 3;
+  expect(await countsOf(user, today)).toEqual({ inDeck: cards, due: cards, read: 1, answered: 1, attempts: 2 });
 });
 
 test('a learner is returning once they have done more than keep a card, or some time after that card', async () => {

@@ -68,6 +68,8 @@ describe('readinessOf', () => {
     await say(now - 3 * day, [0, 1, 2, 3]);
     await say(now - 2 * day, [0, 1]);
     await say(now, []);
+    // Attempts from before the grader were not heard.
+    await site.db.attempt.updateMany({ where: { userId: user }, data: { mistakes: null } });
     expect((await at(user)).rows[0]).toMatchObject({
       answered: { count: 0, of: 1, age: 1 },
       said: { count: 2, of: 6, age: 2 },
