@@ -37,9 +37,9 @@ function Why({ finding, titles }: { finding: Finding; titles: LessonTitles }) {
   );
 }
 
-export function FindingList({ findings, titles }: { findings: readonly Finding[]; titles: LessonTitles }) {
-  if (findings.length === 0)
-    return <p className="text-muted">No mistakes found. Compare your reasons with the model answer.</p>;
+type Props = { findings: readonly Finding[]; titles: LessonTitles };
+
+function Rows({ findings, titles }: Props) {
   return (
     <ul className="space-y-4">
       {findings.map((finding) => (
@@ -75,5 +75,26 @@ export function FindingList({ findings, titles }: { findings: readonly Finding[]
         </li>
       ))}
     </ul>
+  );
+}
+
+/** A longer list would bury the most severe findings. */
+const mostShown = 4;
+
+export function FindingList({ findings, titles }: Props) {
+  if (findings.length === 0) {
+    return <p className="text-muted">No mistakes found. Compare your reasons with the model answer.</p>;
+  }
+  const rest = findings.slice(mostShown);
+  return (
+    <>
+      <Rows findings={findings.slice(0, mostShown)} titles={titles} />
+      {rest.length > 0 && (
+        <details className="mt-1">
+          <summary className="cursor-pointer py-3 text-sm text-muted">{rest.length} more</summary>
+          <Rows findings={rest} titles={titles} />
+        </details>
+      )}
+    </>
   );
 }

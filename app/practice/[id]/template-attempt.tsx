@@ -38,31 +38,35 @@ export async function TemplateAttempt({ question, attempt }: Props) {
         title="Your answer and the model answer"
       />
       <div className="grid grid-cols-1 gap-x-14 gap-y-10 border-t border-ink pt-6 lg:grid-cols-2">
-        <section aria-labelledby="yours">
-          <h2 id="yours" className="mb-3 text-sm font-[600]">
-            Your answer
-          </h2>
-          <Paragraph blanks={attempt.blanks} words={question.words} saved={attempt.paragraph} />
-          <p className="mt-3 text-sm text-muted">
-            {attempt.seconds > 0 && `You took ${clock(attempt.seconds)} (target: ${clock(question.seconds)}). `}
-            Saying it takes {aboutSeconds(speakingSeconds(attempt.paragraph))}.
-          </p>
-        </section>
-        <section aria-labelledby="models">
-          <h2 id="models" className="mb-3 text-sm font-[600]">
-            A strong answer in the same template
-          </h2>
-          <Paragraph blanks={question.model} words={question.words} />
-          <p className="mt-3 text-sm text-muted">Saying it takes {aboutSeconds(speakingSeconds(modelSays))}.</p>
-        </section>
-        <section aria-labelledby="findings" className="border-t border-line pt-5">
-          <h2 id="findings" className="mb-3 text-sm font-[600]">
-            Findings
-          </h2>
-          <FindingList findings={findings} titles={titles} />
-        </section>
-        <div className="border-t border-line pt-5">
-          <BlankTable yours={attempt.blanks} model={question.model} />
+        <div className="space-y-8">
+          <section aria-labelledby="yours">
+            <h2 id="yours" className="mb-3 text-sm font-[600]">
+              Your answer
+            </h2>
+            <Paragraph blanks={attempt.blanks} words={question.words} saved={attempt.paragraph} />
+            <p className="mt-3 text-sm text-muted">
+              {attempt.seconds > 0 && `You took ${clock(attempt.seconds)} (target: ${clock(question.seconds)}). `}
+              Saying it takes {aboutSeconds(speakingSeconds(attempt.paragraph))}.
+            </p>
+          </section>
+          <section aria-labelledby="findings" className="border-t border-line pt-5">
+            <h2 id="findings" className="mb-3 text-sm font-[600]">
+              Findings
+            </h2>
+            <FindingList findings={findings} titles={titles} />
+          </section>
+        </div>
+        <div className="space-y-8">
+          <section aria-labelledby="models">
+            <h2 id="models" className="mb-3 text-sm font-[600]">
+              A strong answer in the same template
+            </h2>
+            <Paragraph blanks={question.model} words={question.words} />
+            <p className="mt-3 text-sm text-muted">Saying it takes {aboutSeconds(speakingSeconds(modelSays))}.</p>
+          </section>
+          <div className="border-t border-line pt-5">
+            <BlankTable yours={attempt.blanks} model={question.model} />
+          </div>
         </div>
       </div>
 
