@@ -45,7 +45,8 @@ export default {
         value: "frame-ancestors 'none'; object-src 'none'; base-uri 'self'; form-action 'self'",
       },
       { key: 'Referrer-Policy', value: 'strict-origin-when-cross-origin' },
-      { key: 'Permissions-Policy', value: 'camera=(), microphone=(), geolocation=()' },
+      // Only practice uses the microphone, but the router keeps the policy of the page that was loaded first.
+      { key: 'Permissions-Policy', value: 'camera=(), microphone=(self), geolocation=()' },
     ];
     return [{ source: '/:path*', headers: everywhere }];
   },

@@ -1,8 +1,10 @@
 // Evenings until the interview, with a moved clock: the first visit, the next evening half an hour earlier, and the first one after five
 // missed evenings. Once by keyboard alone in Berlin, once by touch on a phone in Los Angeles.
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Page, test } from '@playwright/test';
+import { rubricOf } from '#lib/node/content/rubrics.ts';
 import { type EveningSite, evening, learnerAt, openEveningSite } from './evening-site.ts';
 import { stepsOfStory } from './first-minute.ts';
+import { byKeyboard, byThumb, type Hand } from './hands.ts';
 
 const port = Number(process.env.E2E_PORT ?? 3210) + 2;
 /** How much longer than asked the plan may take: less than one step. */
@@ -15,22 +17,6 @@ test.beforeAll(async () => {
 test.afterAll(() => site.close());
 // The tests share the server's clock.
 test.describe.configure({ mode: 'serial' });
-
-/** How the learner presses things. They find the control as a person would, and touch nothing else. */
-type Hand = (page: Page, target: Locator) => Promise<void>;
-
-const byKeyboard: Hand = async (page, target) => {
-  await expect(target).toBeVisible();
-  const isFocused = () => target.evaluate((element) => element === document.activeElement);
-  for (let presses = 0; presses < 300 && !(await isFocused()); presses += 1) await page.keyboard.press('Tab');
-  expect(await isFocused(), `${target} can be reached with the Tab key`).toBe(true);
-  await page.keyboard.press('Enter');
-};
-
-const byThumb: Hand = async (_, target) => {
-  await target.scrollIntoViewIfNeeded();
-  await target.tap();
-};
 
 const button = (page: Page, name: RegExp | string) => page.getByRole('button', { name });
 
@@ -83,13 +69,18 @@ async function reviewCards(page: Page, press: Hand): Promise<void> {
 }
 
 async function answerAloud(page: Page, press: Hand): Promise<void> {
-  const reason = page.getByLabel('Because');
-  if (press === byThumb) await reason.tap();
-  else await page.keyboard.press('Tab');
-  await reason.focus();
-  await page.keyboard.type('the seat itself can refuse the second buyer in one step');
-  await press(page, button(page, 'Save attempt'));
-  await expect(page.getByRole('heading', { level: 1, name: 'Your answer and the model' })).toBeVisible();
+  const question = page.url();
+  const field = page.getByRole('textbox', { name: 'Your answer' });
+  if (press === byThumb) await field.tap();
+  await expect(field).toBeFocused();
+  await page.keyboard.insertText(rubricOf(question.split('/').at(-1)!).points[0]!.reply);
+  await press(page, button(page, /^Done/));
+  await press(page, button(page, /^First follow-up/));
+  await expect(page.locator('[data-saved=true]')).toBeVisible();
+  // The step's address leads back into the interview.
+  await page.goto(question);
+  await expect(page.getByRole('region', { name: 'Tonight' })).toContainText('Follow-up');
+  await press(page, button(page, 'Skip to the strong answer'));
 }
 
 /** Does all of tonight's steps, with the session bar and the buttons to the next step. */

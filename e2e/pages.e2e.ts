@@ -70,7 +70,7 @@ async function visitAsLearner(page: Page, look: (what: string) => Promise<void>)
   await look('a card');
   await reveal(page);
   await look('its answer');
-  await page.goto('/practice/booking');
+  await page.goto('/practice/booking/build');
   await page.getByLabel('Lock').selectOption('redis');
   await look('the template');
   await page.getByRole('button', { name: 'Save attempt' }).click();

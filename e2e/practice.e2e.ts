@@ -105,7 +105,7 @@ test('the wizard’s address fills the template, and bad values are ignored', as
   await page.goto('/practice/booking?lock=etcd&ttl=15&heartbeat=5&fencing=seal&reason=because%20of%20the%20token');
   await expect(page.getByLabel('Lock')).toHaveValue('etcd');
   await expect(page.getByLabel('TTL (seconds)')).toHaveValue('15');
-  const response = await page.goto('/practice/booking?lock=%3Cscript%3E&ttl=-1&heartbeat=NaN&fencing=1');
+  const response = await page.goto('/practice/booking/build?lock=%3Cscript%3E&ttl=-1&heartbeat=NaN&fencing=1');
   expect(response?.status()).toBe(200);
   await expect(page.getByLabel('Lock')).toHaveValue('');
 });

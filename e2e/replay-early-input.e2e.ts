@@ -55,7 +55,7 @@ test.describe('the practice page', () => {
 
   test('keeps the caret in place when it is hydrated while the learner types a word', async ({ page }) => {
     const wake = await holdScripts(page);
-    await asleep(page, '/practice/booking');
+    await asleep(page, '/practice/booking/build');
     await field(page).fill('world');
     await field(page).press('Home');
     wake();
@@ -65,7 +65,7 @@ test.describe('the practice page', () => {
   });
 
   test('offers an earlier draft, and does not overwrite newer text with it', async ({ page }) => {
-    await page.goto('/practice/booking');
+    await page.goto('/practice/booking/build');
     await hydrated(field(page));
     await field(page).fill('an earlier answer');
     await expect.poll(() => page.evaluate(() => JSON.stringify(localStorage))).toContain('an earlier answer');

@@ -28,6 +28,7 @@ const zones: readonly { readonly zone: string; readonly may: readonly string[] }
   { zone: 'lib/practice', may: [] },
   { zone: 'lib/grader', may: ['lib/practice'] },
   { zone: 'lib/attack', may: ['lib/lock', 'lib/practice'] },
+  { zone: 'lib/interview', may: ['lib/practice', 'lib/attack'] },
   { zone: 'lib/vitest.config.ts', may: [] },
   { zone: 'lib/fail-on-console.ts', may: [] },
   { zone: 'lib/node/typescript', may: [] },
@@ -46,11 +47,15 @@ const zones: readonly { readonly zone: string; readonly may: readonly string[] }
       'lib/wizard',
       'lib/practice',
       'lib/attack',
+      'lib/interview',
       'lib/node/content',
       'lib/node/env.ts',
     ],
   },
-  { zone: 'components', may: ['lib/lock', 'lib/study', 'lib/wizard', 'lib/practice', 'lib/attack', 'content'] },
+  {
+    zone: 'components',
+    may: ['lib/lock', 'lib/study', 'lib/wizard', 'lib/practice', 'lib/attack', 'lib/interview', 'content'],
+  },
   {
     zone: 'app',
     may: [
@@ -63,6 +68,7 @@ const zones: readonly { readonly zone: string; readonly may: readonly string[] }
       'lib/wizard',
       'lib/practice',
       'lib/attack',
+      'lib/interview',
       'lib/node/env.ts',
     ],
   },

@@ -15,7 +15,7 @@ const pages: readonly (readonly [href: string, title: string, text: string])[] =
   ['/lessons', 'Lessons', 'course contents path'],
   ['/wizard', 'Which lock should I use?', 'wizard decision'],
   ['/use-cases', 'Six use cases', 'race weak answer strong answer incident'],
-  ['/practice', 'Practise the answer', 'template interview practice'],
+  ['/practice', 'Practise the answer', 'template interview practice speak aloud follow-up attack'],
   ['/review', 'Review', 'recall cards due today'],
   ['/review/deck', 'Your deck', 'all cards list set aside study ahead filter search'],
   ['/quiz', 'Quiz', 'mixed questions clock confidence'],

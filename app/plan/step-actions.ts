@@ -3,6 +3,7 @@
 import { z } from 'zod';
 import { action } from '#lib/node/server/action.ts';
 import { endStep as keepEnd } from '#lib/node/server/evenings.ts';
+import { bringOwedCards } from '#lib/node/server/interviews.ts';
 import { isDate } from '#lib/study/day.ts';
 
 const ended = z.strictObject({
@@ -13,7 +14,11 @@ const ended = z.strictObject({
 
 const runEnd = action(
   ended,
-  (viewer, input) => keepEnd(viewer.id, input, Date.now()),
+  async (viewer, input) => {
+    const result = await keepEnd(viewer.id, input, Date.now());
+    if (result.kind === 'saved') await bringOwedCards(viewer.id, Date.now());
+    return result;
+  },
   // Without a viewer there is no evening.
   (_, who) => (who ? null : ({ kind: 'no-such-step' } as const)),
 );

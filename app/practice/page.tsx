@@ -9,15 +9,9 @@ import { viewer } from '#lib/node/server/viewer.ts';
 
 export const metadata: Metadata = {
   title: 'Practice',
-  description: 'Practise interview questions about distributed locks, and compare your answers with model answers.',
+  description:
+    'Answer interview questions about distributed locks aloud, get follow-ups, and see your design attacked.',
 };
-
-/** The last two sentences of the prompt: the problem and the question. */
-const gist = (prompt: string) =>
-  prompt
-    .split(/(?<=[.?])\s+/)
-    .slice(-2)
-    .join(' ');
 
 function ResultLine({ result, points }: { result: QuestionResult | undefined; points: number }) {
   if (!result) return null;
@@ -41,8 +35,8 @@ export default async function PracticePage() {
     <article className="page">
       <PageHeader title="Answer practice">
         <p>
-          Practise {questions.length} common interview questions. Fill in the template, say your answer aloud, and then
-          compare it with a model answer.
+          Pick one of {questions.length} interview questions, and speak or type your answer. You get feedback,
+          follow-ups and an attack on your design.
         </p>
       </PageHeader>
       <ol>
@@ -50,12 +44,13 @@ export default async function PracticePage() {
           <li key={question.id} className="border-t border-line first:border-ink">
             <Link
               href={`/practice/${question.id}`}
-              className="group grid grid-cols-[2rem_1fr] gap-x-2 py-4 text-ink no-underline sm:grid-cols-[2rem_1fr_7rem]"
+              prefetch={false}
+              className="group grid grid-cols-[2rem_1fr] gap-x-2 py-3 text-ink no-underline sm:grid-cols-[2rem_1fr_7rem]"
             >
               <span className="pt-0.5 text-muted tabular-nums">{at + 1}</span>
               <span>
                 <span className="font-serif text-xl font-[580] group-hover:underline">{question.title}</span>
-                <span className="mt-0.5 block text-muted">{gist(question.prompt)}</span>
+                <span className="mt-0.5 block text-muted">{question.asks}</span>
               </span>
               <span className="text-sm text-muted max-sm:col-start-2 max-sm:mt-1 sm:pt-1 sm:text-right">
                 <ResultLine result={found[question.id]} points={question.points.length} />

@@ -1,6 +1,6 @@
 'use client';
 // The design in one line. It unfolds into selects, so that the learner can correct what was heard.
-import { useId, useState } from 'react';
+import { useId } from 'react';
 import {
   checkNames,
   checks,
@@ -14,23 +14,19 @@ import {
 
 const LEASES: readonly number[] = [1, 5, 10, 15, 30, 60, 300, 600, 1800, 3600];
 
-export function DesignLine({ design, onChange }: { design: Design; onChange: (design: Design) => void }) {
-  const [chosen, setChosen] = useState<string | null>(null);
+type Props = { lead: string; design: Design; onChange: (design: Design) => void };
+
+export function DesignLine({ lead, design, onChange }: Props) {
   const { lock, leaseSeconds, renews, check } = design;
   const words = describeDesign(design);
   const leases = [...new Set(typeof leaseSeconds === 'number' ? [...LEASES, leaseSeconds] : LEASES)].sort(
     (a, b) => a - b,
   );
-  const change = (part: Partial<Design>) => {
-    const next = { ...design, ...part, said: null };
-    setChosen(describeDesign(next));
-    onChange(next);
-  };
+  const change = (part: Partial<Design>) => onChange({ ...design, ...part, said: null });
   return (
     <details className="font-sans text-sm">
       <summary className="cursor-pointer list-none py-3 text-muted [&::-webkit-details-marker]:hidden">
-        {chosen === words ? 'Chosen' : 'Heard'}: {words} ·{' '}
-        <span className="font-medium text-accent underline underline-offset-4">Change</span>
+        {lead}: {words} · <span className="font-medium text-accent underline underline-offset-4">Change</span>
       </summary>
       <div className="grid max-w-xl grid-cols-2 gap-3 pb-3">
         <Choice

@@ -10,7 +10,7 @@ export type Draft = {
 };
 
 const prefix = 'fencepost.draft.';
-const keyOf = (questionId: string) => `${prefix}${questionId}`;
+export const draftKey = (questionId: string) => `${prefix}${questionId}`;
 
 function isTypedAnswer(value: unknown): value is TypedAnswer {
   return (
@@ -22,7 +22,7 @@ function isTypedAnswer(value: unknown): value is TypedAnswer {
 
 export function readDraft(questionId: string): Draft | null {
   try {
-    const stored: unknown = JSON.parse(localStorage.getItem(keyOf(questionId)) ?? 'null');
+    const stored: unknown = JSON.parse(localStorage.getItem(draftKey(questionId)) ?? 'null');
     if (typeof stored !== 'object' || stored === null) return null;
     const { id, typed: kept, seconds } = stored as Record<string, unknown>;
     // Older drafts lack these blanks.
@@ -37,7 +37,7 @@ export function readDraft(questionId: string): Draft | null {
 
 export function writeDraft(questionId: string, draft: Draft): void {
   try {
-    localStorage.setItem(keyOf(questionId), JSON.stringify(draft));
+    localStorage.setItem(draftKey(questionId), JSON.stringify(draft));
   } catch {
     // Storage may be full or forbidden. The form still has the answer.
   }
@@ -45,7 +45,7 @@ export function writeDraft(questionId: string, draft: Draft): void {
 
 export function dropDraft(questionId: string): void {
   try {
-    localStorage.removeItem(keyOf(questionId));
+    localStorage.removeItem(draftKey(questionId));
   } catch {
     // Without storage there is no draft.
   }

@@ -16,6 +16,7 @@ import {
   takeOver,
   useSession,
 } from './session-store.ts';
+import { useStepStatus } from './step-status.ts';
 import { offlineWords, useGoOn } from './use-go-on.ts';
 
 /** A reader who reaches the end sooner has only scrolled. */
@@ -69,6 +70,7 @@ function useReadingProgress(step: ShownStep | undefined, here: string): void {
 export function SessionBar({ endStep }: { endStep: EndStep }) {
   const here = usePathname();
   const session = useSession();
+  const status = useStepStatus();
   const { goOn, busy, isOffline } = useGoOn();
   const openedAt = useRef(0);
   useEffect(() => {
@@ -132,7 +134,7 @@ export function SessionBar({ endStep }: { endStep: EndStep }) {
     ? offlineWords
     : busy
       ? 'Opening…'
-      : session?.failing
+      : session?.failing || status?.failing
         ? 'Not saved yet. Keep going.'
         : `${evening ? minutesLeft(evening) : 0} min left`;
 
@@ -154,7 +156,7 @@ export function SessionBar({ endStep }: { endStep: EndStep }) {
                   Back to {step.kind === 'cards' ? 'your cards' : step.name}
                 </Link>
               ) : (
-                <span className="truncate font-[560]">{step?.name ?? 'Done'}</span>
+                <span className="truncate font-[560]">{status?.name ?? step?.name ?? 'Done'}</span>
               )}{' '}
               <span className={`shrink-0 text-muted tabular-nums ${isAway ? 'max-sm:hidden' : ''}`}>{words}</span>
             </p>

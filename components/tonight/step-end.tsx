@@ -8,15 +8,16 @@ import { offlineWords, useGoOn } from './use-go-on.ts';
 
 const words = (step: ShownStep | undefined) => (step ? `Next: ${step.title}` : 'Finish the evening');
 
-/** `id` names the lesson, question or level that the page is about; cards have none. */
-export function StepEnd({ kind, id = '' }: { kind: ShownStep['kind']; id?: string }) {
+/** `id` names the lesson, question or level that the page is about; cards have none. Enter presses the button if it `isMain`. */
+export function StepEnd({ kind, id = '', isMain = false }: { kind: ShownStep['kind']; id?: string; isMain?: boolean }) {
   const session = useSession();
   const { goOn, busy, isOffline } = useGoOn();
   const evening = session?.evening;
   const at = evening ? currentStep(evening) : -1;
   const step = evening?.steps[at];
-  // The server may count the cards as done before this page does.
-  const isOver = kind === 'cards' && evening !== undefined && step?.kind !== 'cards';
+  // The server may count the cards or the answer as done before this page does.
+  const own = evening?.steps.findLast((one) => one.kind === kind && one.id === id);
+  const isOver = kind === 'cards' ? step?.kind !== 'cards' : kind === 'answer' && own?.state === 'done';
   if (!evening || !(isOver || (step?.kind === kind && step.id === id))) return null;
   const next = isOver ? step : evening.steps.slice(at + 1).find(({ state }) => state === 'open');
   // The server knows whether the level was solved. If it was not, the level comes again on another evening.
@@ -24,7 +25,13 @@ export function StepEnd({ kind, id = '' }: { kind: ShownStep['kind']; id?: strin
     goOn(async () => (isOver ? (step?.href ?? null) : endCurrentStep(kind === 'level' ? 'moved' : 'done')));
   return (
     <p className="mt-8 font-sans" data-step-end="">
-      <Button variant="primary" onClick={go} disabled={busy} className="min-h-[3.25rem] w-full sm:w-auto">
+      <Button
+        variant="primary"
+        data-enter={isMain ? '' : undefined}
+        onClick={go}
+        disabled={busy}
+        className="min-h-[3.25rem] w-full sm:w-auto"
+      >
         {words(next)} <Kbd>n</Kbd>
       </Button>
       <span role="status" className="block min-h-6 text-muted">

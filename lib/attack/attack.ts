@@ -50,6 +50,7 @@ function explain(model: Model, threat: ThreatId, scenario: Scenario, run: Broken
   const finding: Finding = { ...run, target: model.target, threat, story };
   return {
     kind: 'broken',
+    threat,
     question: questionAbout(finding),
     happened: happenedIn(finding),
     fix: fixFor(model, threat),

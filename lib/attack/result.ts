@@ -1,6 +1,7 @@
 // The result of an attack. Plain JSON, so a page can show it without the engine.
 import type { Choices, PropertyId } from '#lib/lock/index.ts';
 import type { Design } from './design.ts';
+import type { ThreatId } from './target.ts';
 
 /** Places are shares of the width, from 0 to 1. `client` is an index into `Sketch.clients`. */
 export type Bar = { readonly client: number; readonly from: number; readonly to: number; readonly label: string };
@@ -26,6 +27,7 @@ export type Fix = { readonly words: string; readonly design: Design };
 
 export type Broken = {
   readonly kind: 'broken';
+  readonly threat: ThreatId;
   /** "Your server freezes here for 40 seconds and wakes up. What stops its write?" */
   readonly question: string;
   readonly happened: string;

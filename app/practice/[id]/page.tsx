@@ -1,14 +1,23 @@
-// One question: the prompt, the form with its paragraph, and the learner's earlier attempts, but not the model answer.
+// One question with a field for the answer. The page's data has neither the rubric nor the model answer.
+import { randomUUID } from 'node:crypto';
 import type { Metadata } from 'next';
-import Link from 'next/link';
-import { notFound } from 'next/navigation';
-import { clock } from '#components/practice/clock.ts';
-import { PageHeader } from '#components/ui/page-header.tsx';
+import { notFound, redirect } from 'next/navigation';
+import { after } from 'next/server';
+import { AttemptList } from '#components/interview/attempt-list.tsx';
+import { FirstAnswer } from '#components/interview/first-answer.tsx';
+import { Heading, Screen } from '#components/interview/screen.tsx';
+import { Anchor } from '#components/ui/anchor.tsx';
+import { prepareGrader } from '#lib/node/content/grader.ts';
 import { questionById } from '#lib/node/content/questions.ts';
-import { attemptsAt } from '#lib/node/server/attempts.ts';
+import { type Attempt, attemptsAt, isUnfinished } from '#lib/node/server/attempts.ts';
+import { eveningNow, isOpen } from '#lib/node/server/evenings.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
+import { learnerDay } from '#lib/node/server/zone.ts';
+import { isEmpty, parseBlanks } from '#lib/practice/blanks-url.ts';
 import type { Query } from '../../query.ts';
-import { TemplateForm } from './template-form.tsx';
+import { postAnswer, saveAnswer } from '../interview-actions.ts';
+import BuildPage from './build/page.tsx';
+import { addressOf, listedAttempts } from './interview-props.ts';
 
 type Props = {
   params: Promise<{ id: string }>;
@@ -20,57 +29,47 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
   return question ? { title: question.title, description: question.prompt } : {};
 }
 
+/** Tonight's step leads to this page, also when the learner left in the middle of the interview. */
+async function isTonightsStep(userId: string, attempt: Attempt): Promise<boolean> {
+  const day = await learnerDay(Date.now());
+  const step = (await eveningNow(userId, day))?.steps.find(isOpen)?.step;
+  return step?.kind === 'answer' && step.question === attempt.questionId && attempt.at.getTime() >= day.start;
+}
+
 export default async function QuestionPage({ params, searchParams }: Props) {
   const question = questionById((await params).id);
   if (!question) notFound();
+  const query = await searchParams;
+  if (!isEmpty(parseBlanks(query))) return <BuildPage params={params} searchParams={searchParams} />;
+  const { id, asks, prompt, seconds, points } = question;
   const who = await viewer();
-  const attempts = who ? await attemptsAt(who.id, question.id) : [];
+  const attempts = who ? await attemptsAt(who.id, id) : [];
+  const unfinished = query.again === undefined && attempts.slice(0, 1).find(isUnfinished);
+  if (who && unfinished && (await isTonightsStep(who.id, unfinished))) redirect(addressOf(unfinished));
+  after(() => prepareGrader(id));
   return (
-    <article className="page page-wide">
-      <PageHeader
-        eyebrow={
-          <Link href="/practice" className="text-muted hover:text-ink">
-            Answer practice
-          </Link>
-        }
-        title={question.title}
-      />
-      <blockquote className="mb-10 max-w-[46rem] border-l-2 border-ink pl-5 font-serif text-xl leading-normal">
-        <p>{question.prompt}</p>
-      </blockquote>
-      <TemplateForm question={question} query={await searchParams} />
+    <article className="page">
+      <Screen>
+        <Heading>{asks}</Heading>
+        <p className="mt-3 font-serif text-[1.0625rem] text-muted sm:text-[1.1875rem]">{prompt.replace(asks, '')}</p>
+        <FirstAnswer id={randomUUID()} questionId={id} seconds={seconds} save={saveAnswer} post={postAnswer} />
+      </Screen>
+      <p className="mt-4 flex flex-wrap gap-x-6 text-sm">
+        {unfinished && (
+          <Anchor href={addressOf(unfinished)} className="py-3 font-medium underline underline-offset-4">
+            Continue your last attempt
+          </Anchor>
+        )}
+        <Anchor href={`/practice/${id}/build`} className="py-3 text-muted underline underline-offset-4 hover:text-ink">
+          Build an answer with the template
+        </Anchor>
+      </p>
       {attempts.length > 0 && (
-        <section aria-labelledby="attempts" className="mt-14 max-w-[46rem]">
-          <h2 id="attempts" className="mb-2 text-lg font-[600]">
+        <section aria-labelledby="attempts" className="mt-8">
+          <h2 id="attempts" className="mb-2 text-[0.9375rem] font-[600]">
             Your attempts
           </h2>
-          <ol>
-            {attempts.map((attempt) => (
-              <li key={attempt.id} className="border-t border-line">
-                <Link
-                  href={`/practice/${question.id}/${attempt.id}`}
-                  prefetch={false}
-                  className="group block py-3 text-ink no-underline"
-                >
-                  <span className="flex flex-wrap justify-between gap-x-6 text-sm text-muted">
-                    <time dateTime={attempt.at.toISOString()}>
-                      {attempt.at.toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short', timeZone: 'UTC' })}{' '}
-                      UTC
-                    </time>
-                    <span>
-                      {attempt.seconds > 0 && `${clock(attempt.seconds)}, `}
-                      {attempt.ticked.length === 0
-                        ? 'not checked yet'
-                        : `${attempt.ticked.length} of ${question.points.length} points`}
-                    </span>
-                  </span>
-                  <span className="mt-1 line-clamp-2 font-serif wrap-anywhere group-hover:underline">
-                    {attempt.paragraph}
-                  </span>
-                </Link>
-              </li>
-            ))}
-          </ol>
+          <AttemptList attempts={await listedAttempts(attempts)} points={points.length} />
         </section>
       )}
     </article>

@@ -54,6 +54,9 @@ export async function TemplateAttempt({ question, attempt }: Props) {
               Findings
             </h2>
             <FindingList findings={findings} titles={titles} />
+            <Link href={`/practice/${question.id}/${attempt.id}/attack`} className={`${buttonClass('quiet')} mt-4`}>
+              Attack this design
+            </Link>
           </section>
         </div>
         <div className="space-y-8">

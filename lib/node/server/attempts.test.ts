@@ -51,7 +51,9 @@ test('an attempt is read back unchanged, with its paragraph', async () => {
   const user = await newUser();
   const input = answer();
   expect(await storeAttempt(user, input, 1_000)).toEqual({ kind: 'saved', id: input.id, questionId: 'booking' });
-  expect(await attemptOf(user, 'booking', input.id)).toEqual({
+  expect(await attemptOf(user, 'booking', input.id)).toMatchObject({
+    isSpoken: false,
+    interview: null,
     id: input.id,
     questionId: 'booking',
     blanks,

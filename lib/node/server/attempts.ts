@@ -1,6 +1,7 @@
 // Saved answers to practice questions. Every function takes the viewer's id and reads only that viewer's rows. The paragraph is stored, so
 // an old attempt still reads the same after the template changes.
 import 'server-only';
+import type { Interview } from '#lib/interview/interview.ts';
 import { judgeTemplate } from '#lib/node/content/judge-template.ts';
 import { questionById } from '#lib/node/content/questions.ts';
 import { parseBlanks } from '#lib/practice/blanks-url.ts';
@@ -22,7 +23,19 @@ export type Attempt = {
   readonly seconds: number;
   readonly ticked: readonly number[];
   readonly at: Date;
+  /** Given in free words, and not in the template. */
+  readonly isSpoken: boolean;
+  readonly mistakes: number | null;
+  readonly interview: Interview | null;
+  /** The interview as it is stored, for the condition of the next write. */
+  readonly interviewJson: string | null;
 };
+
+/** The stored blanks of a spoken answer. The template always stores the names of its blanks. */
+export const NO_BLANKS = '{}';
+
+export const isUnfinished = (attempt: Attempt): boolean => attempt.isSpoken && attempt.interview?.stage !== 'end';
+export const isUnfinishedRow = (row: Row): boolean => isUnfinished(fromRow(row));
 
 type TickResult = { readonly kind: 'saved' } | { readonly kind: 'no-such-attempt' };
 
@@ -37,6 +50,8 @@ type Row = {
   seconds: number;
   ticked: string;
   createdAt: Date;
+  mistakes: number | null;
+  interview: string | null;
 };
 
 function toJson(blanks: Blanks): string {
@@ -66,7 +81,15 @@ function fromJson(text: string): Blanks {
 }
 
 function fromRow({ blanks, ticked, createdAt, ...row }: Row): Attempt {
-  return { ...row, blanks: fromJson(blanks), ticked: JSON.parse(ticked) as number[], at: createdAt };
+  return {
+    ...row,
+    blanks: fromJson(blanks),
+    ticked: JSON.parse(ticked) as number[],
+    at: createdAt,
+    isSpoken: blanks === NO_BLANKS,
+    interview: JSON.parse(row.interview ?? 'null') as Interview | null,
+    interviewJson: row.interview,
+  };
 }
 
 const columns = {
@@ -77,6 +100,8 @@ const columns = {
   seconds: true,
   ticked: true,
   createdAt: true,
+  mistakes: true,
+  interview: true,
 } as const;
 
 /** Saves a filled template, and makes cards of its missed points. The client makes the `id`; saving it again changes nothing. */
@@ -120,11 +145,11 @@ export async function attemptOf(userId: string, questionId: string, id: string):
   return row && fromRow(row);
 }
 
-/** The learner's attempts at one question, newest first. */
-export async function attemptsAt(userId: string, questionId: string): Promise<readonly Attempt[]> {
+/** The learner's latest attempts at one question or at all of them, newest first. */
+export async function attemptsAt(userId: string, questionId?: string): Promise<readonly Attempt[]> {
   const db = await database();
   const rows = await db.attempt.findMany({
-    where: { userId, questionId },
+    where: { userId, ...(questionId !== undefined && { questionId }) },
     orderBy: [{ createdAt: 'desc' }, { id: 'asc' }],
     take: 20,
     select: columns,
@@ -155,7 +180,10 @@ export async function resultsByQuestion(userId: string): Promise<Readonly<Record
 /** Saves which points of the rubric the learner found in the answer, and replaces the earlier ticks. */
 export async function storeTicks(userId: string, id: string, ticked: readonly number[]): Promise<TickResult> {
   const db = await database();
-  const attempt = await db.attempt.findFirst({ where: { id, userId }, select: { questionId: true } });
+  const attempt = await db.attempt.findFirst({
+    where: { id, userId, blanks: { not: NO_BLANKS } },
+    select: { questionId: true },
+  });
   if (!attempt) return { kind: 'no-such-attempt' };
   const points = questionById(attempt.questionId)?.points.length ?? 0;
   const known = [...new Set(ticked)].filter((at) => at < points).sort((a, b) => a - b);

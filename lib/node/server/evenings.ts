@@ -8,6 +8,7 @@ import type { Day } from '#lib/study/day.ts';
 import { weaknessOf } from '#lib/study/plan/question-choice.ts';
 import { type Step, weaknesses } from '#lib/study/plan/types.ts';
 import { strengthOf } from './answer-strength.ts';
+import { isUnfinishedRow } from './attempts.ts';
 import { database } from './db.ts';
 import { depthOf } from './depth.ts';
 import { storeReading } from './reading.ts';
@@ -72,7 +73,6 @@ export async function eveningNow(userId: string, day: Day): Promise<EveningNow |
     db.attempt.findMany({
       where: { userId, createdAt: since },
       orderBy: { createdAt: 'asc' },
-      select: { questionId: true, ticked: true, mistakes: true },
     }),
     db.levelResult.findMany({ where: { userId }, select: { levelId: true } }),
     depthOf(userId),
@@ -95,7 +95,10 @@ export async function eveningNow(userId: string, day: Day): Promise<EveningNow |
   const isDone = (step: StoredStep): boolean => {
     if (step.kind === 'cards') return step.cards.every(isOver);
     if (step.kind === 'lesson') return read.some(({ slug }) => slug === step.slug);
-    if (step.kind === 'answer') return said.some(({ questionId }) => questionId === step.question);
+    if (step.kind === 'answer') {
+      // An interview keeps its step open until it ends, or until the learner moves on.
+      return said.some((one) => one.questionId === step.question && (step.outcome || !isUnfinishedRow(one)));
+    }
     return won.some(({ levelId }) => levelId === step.level);
   };
   return {

@@ -1,9 +1,12 @@
-// A saved attempt beside the model answer. Other viewers than its owner get “not found”.
+// A saved attempt: an interview at the stage it has reached, or an answer in the template. Other viewers than its owner get “not found”.
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
+import { SpokenInterview } from '#components/interview/interview.tsx';
 import { questionById } from '#lib/node/content/questions.ts';
-import { attemptOf } from '#lib/node/server/attempts.ts';
+import { strongAnswer } from '#lib/node/content/strong-answer.ts';
+import { attemptOf, attemptsAt } from '#lib/node/server/attempts.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
+import { listedAttempts, savedInterview } from '../interview-props.ts';
 import { TemplateAttempt } from '../template-attempt.tsx';
 
 type Props = { params: Promise<{ id: string; attempt: string }> };
@@ -18,6 +21,9 @@ export default async function AttemptPage({ params }: Props) {
   const question = questionById(id);
   const who = await viewer();
   const attempt = question && who ? await attemptOf(who.id, question.id, attemptId) : null;
-  if (!question || !attempt) notFound();
-  return <TemplateAttempt question={question} attempt={attempt} />;
+  if (!question || !who || !attempt) notFound();
+  if (!attempt.isSpoken) return <TemplateAttempt question={question} attempt={attempt} />;
+  const earlier = await listedAttempts((await attemptsAt(who.id, question.id)).filter(({ at }) => at < attempt.at));
+  const ending = { asks: question.asks, strong: strongAnswer(question), earlier };
+  return <SpokenInterview saved={savedInterview(attempt)} ending={ending} />;
 }

@@ -1,0 +1,19 @@
+// The attack on the design of an answer in the template.
+import type { Metadata } from 'next';
+import { notFound, redirect } from 'next/navigation';
+import { TemplateAttack } from '#components/interview/interview.tsx';
+import { questionById } from '#lib/node/content/questions.ts';
+import { attemptOf } from '#lib/node/server/attempts.ts';
+import { viewer } from '#lib/node/server/viewer.ts';
+import { addressOf, savedInterview } from '../../interview-props.ts';
+
+export const metadata: Metadata = { title: 'Attack on your design' };
+
+export default async function AttackPage({ params }: { params: Promise<{ id: string; attempt: string }> }) {
+  const { id, attempt: attemptId } = await params;
+  const who = await viewer();
+  const attempt = who && questionById(id) ? await attemptOf(who.id, id, attemptId) : null;
+  if (!attempt) notFound();
+  if (attempt.isSpoken) redirect(addressOf(attempt));
+  return <TemplateAttack saved={savedInterview(attempt)} />;
+}

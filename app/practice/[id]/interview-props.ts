@@ -1,0 +1,27 @@
+// Turns stored attempts into what the interview's screens need.
+import type { ListedAttempt } from '#components/interview/attempt-list.tsx';
+import { subjectOf } from '#components/interview/subject.ts';
+import type { SavedInterview } from '#components/interview/use-interview.ts';
+import { rubricOf } from '#lib/node/content/rubrics.ts';
+import type { Attempt } from '#lib/node/server/attempts.ts';
+import { interviewOf } from '#lib/node/server/interviews.ts';
+import { learnerZone } from '#lib/node/server/zone.ts';
+import { saveMove } from '../interview-actions.ts';
+
+export const addressOf = ({ questionId, id }: Attempt): string => `/practice/${questionId}/${id}`;
+
+export function savedInterview(attempt: Attempt): SavedInterview {
+  const { id, questionId } = attempt;
+  const rubric = rubricOf(questionId);
+  const interview = interviewOf(subjectOf(questionId, rubric), attempt);
+  return { questionId, attemptId: id, rubric, interview, save: saveMove };
+}
+
+/** Without their words, which would give the next answer away. */
+export async function listedAttempts(attempts: readonly Attempt[]): Promise<readonly ListedAttempt[]> {
+  const dates = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeZone: await learnerZone() });
+  return attempts.map((attempt) => {
+    const { ticked, mistakes, isSpoken, seconds, at } = attempt;
+    return { href: addressOf(attempt), when: dates.format(at), ticked, mistakes, isSpoken, seconds };
+  });
+}

@@ -1,0 +1,102 @@
+// The interview's actions, with the real grader and a real database.
+import { randomUUID } from 'node:crypto';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import type { Move } from '#lib/interview/moves.ts';
+import { storeAttempt } from '#lib/node/server/attempts.ts';
+import { beginEvening, eveningNow } from '#lib/node/server/evenings.ts';
+import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
+import { viewerOrGuest } from '#lib/node/server/viewer.ts';
+import { emptyBlanks } from '#lib/practice/template.ts';
+import { dayAt } from '#lib/study/day.ts';
+import { endStep } from '../plan/step-actions.ts';
+import { postAnswer, saveAnswer, saveMove } from './interview-actions.ts';
+
+let site: Site;
+beforeAll(async () => {
+  site = await openSite();
+});
+afterAll(() => site.close());
+beforeEach(() => site.cookies.clear());
+
+const questionId = 'booking';
+const text = 'I use one update that takes the seat only if it is still free, and check how many rows changed.';
+const row = (id: string) => site.db.attempt.findUniqueOrThrow({ where: { id } });
+const send = (attemptId: string, version: number, move: Move, id: string = randomUUID()) =>
+  saveMove({ questionId, attemptId, id, version, move });
+const cardsOf = async (id: string) =>
+  (await site.db.cardState.findMany({ where: { userId: (await row(id)).userId } })).map(({ cardId }) => cardId).join();
+
+async function answer(id: string = randomUUID(), words = text): Promise<string> {
+  const result = await saveAnswer({ id, questionId, text: words, seconds: 20 });
+  if (result.kind !== 'saved') throw new Error(result.kind);
+  return result.href.slice(-id.length);
+}
+
+test.each([
+  ['Say what you would build, and why.', 'asdf'],
+  ['Too long: 6,001 characters. Shorten it to 6,000.', 'x'.repeat(6001)],
+])('“%s” returns the text and saves nothing', async (message, words) => {
+  const form = new FormData();
+  for (const [name, value] of Object.entries({ id: randomUUID(), questionId, text: words })) form.set(name, value);
+  const before = await site.everything();
+  expect(await postAnswer(null, form)).toEqual({ message, text: words });
+  expect(await site.everything()).toEqual(before);
+});
+
+test('a repeated answer is saved once, and another one under its id becomes a new attempt', async () => {
+  const id = await answer();
+  expect(await answer(id)).toBe(id);
+  expect(await answer(id, `${text} Half an emoji: \ud83d`)).not.toBe(id);
+  expect((await row(id)).paragraph).toBe(text);
+});
+
+test('another learner can neither read nor change an interview', async () => {
+  const id = await answer();
+  site.cookies.clear();
+  expect(await answer(id)).not.toBe(id);
+  expect(await send(id, 0, { kind: 'finish' })).toEqual({ kind: 'no-such-attempt' });
+});
+
+test('corrections reach the score, and the cards are made after them', async () => {
+  const id = await answer();
+  await send(id, 0, { kind: 'correct', id: 'expiring-hold', said: true });
+  await send(id, 1, { kind: 'correct', id: 'coarse-lock', said: true });
+  expect(await row(id)).toMatchObject({ ticked: '[1,3]', mistakes: 1 });
+  expect(await cardsOf(id)).toBe('');
+  await send(id, 2, { kind: 'finish' });
+  expect(await cardsOf(id)).toContain('unique-constraint');
+  expect(await cardsOf(id)).not.toContain('expiring-hold');
+});
+
+test('a repeated move counts once, and of two moves on one version only one is saved', async () => {
+  const id = await answer();
+  const first = await send(id, 0, { kind: 'next' }, 'same');
+  expect(await send(id, 0, { kind: 'next' }, 'same')).toEqual(first);
+  expect(await send(id, 1, { kind: 'say', text: 'asdf', threat: null })).toEqual({ kind: 'too-little' });
+  const both = await Promise.all([send(id, 1, { kind: 'next' }), send(id, 1, { kind: 'finish' })]);
+  expect(both.map(({ kind }) => kind).sort()).toEqual(['saved', 'stale']);
+});
+
+test.each(['finishes', 'moves on'])(
+  'tonight’s step stays open until the learner %s, which brings the cards',
+  async (how) => {
+    const [{ id: userId }, day] = [await viewerOrGuest(), dayAt(Date.now(), 'UTC')];
+    const state = async () => (await eveningNow(userId, day))?.steps[0]?.state;
+    await beginEvening(userId, day, [{ kind: 'answer', question: questionId, minutes: 8 }], day.start);
+    const id = await answer();
+    expect(await state()).toBe('open');
+    await (how === 'finishes' ? send(id, 0, { kind: 'finish' }) : endStep({ date: day.date, at: 0, outcome: 'moved' }));
+    expect(await state()).toBe('done');
+    expect(await cardsOf(id)).toContain('unique-constraint');
+  },
+);
+
+test('an answer in the template is attacked with its chosen design, and keeps its score', async () => {
+  const id = randomUUID();
+  const blanks = { ...emptyBlanks, lock: 'redis', ttlSeconds: 30, reason: 'ZooKeeper costs more' } as const;
+  await storeAttempt((await viewerOrGuest()).id, { id, questionId, blanks, seconds: 0 }, Date.now());
+  const { interview: _, ...before } = await row(id);
+  const rounds = ['none', 'conditional'].map((check) => ({ design: { lock: 'redis', leaseSeconds: 30, check } }));
+  expect(await send(id, 0, { kind: 'say', text, threat: 'pause' })).toMatchObject({ interview: { rounds } });
+  expect(await row(id)).toMatchObject(before);
+});

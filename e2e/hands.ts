@@ -1,0 +1,17 @@
+import { expect, type Locator, type Page } from '@playwright/test';
+
+/** How the learner presses things. They find the control as a person would, and touch nothing else. */
+export type Hand = (page: Page, target: Locator) => Promise<void>;
+
+export const byKeyboard: Hand = async (page, target) => {
+  await expect(target).toBeVisible();
+  const isFocused = () => target.evaluate((element) => element === document.activeElement);
+  for (let presses = 0; presses < 300 && !(await isFocused()); presses += 1) await page.keyboard.press('Tab');
+  expect(await isFocused(), `${target} can be reached with the Tab key`).toBe(true);
+  await page.keyboard.press('Enter');
+};
+
+export const byThumb: Hand = async (_, target) => {
+  await target.scrollIntoViewIfNeeded();
+  await target.tap();
+};
