@@ -116,6 +116,10 @@ export const queue: Candidate = {
   },
   cases: [
     {
+      when: { wait: ['later'] },
+      say: 'I’d send all commands for a key to one partition with one consumer, so they run in order. A message can arrive twice, so the consumer claims its id in the database before the call and records the result afterwards. If a claim has no result, I ask the other service what happened before I retry.',
+    },
+    {
       when: { crowd: ['single'] },
       title: 'No lock: one writer for each item',
       say: 'One lot or seat can’t be split, so I’d send all its requests to one partition with one consumer. That consumer decides them in order, rejects the losers without a query and saves in batches. Its write stays conditional, in case an old consumer is still running.',

@@ -90,7 +90,7 @@ export const serializable: Candidate = {
   because:
     'There is no single row to lock. At serializable isolation, the database detects when two transactions that are each valid would break the rule together. It lets only one of them commit.',
   watch:
-    'Expect aborts, and retry the whole transaction from its first read. Do not call other services before the commit, or a retry will call them twice.',
+    'Every transaction that changes these rows must be serializable too. Expect aborts, and retry the whole transaction from its first read. Do not call other services before the commit, or a retry will call them twice.',
   cost: 'Aborted transactions have to be retried.',
   verdicts: {
     refuse: alreadyRefused,
@@ -467,7 +467,7 @@ export const homeRegion: Candidate = {
   because:
     'If two primaries could write the same row, every write would need a quorum across regions. With one home region per row, a single primary resolves conflicts, and most clients are close to it.',
   watch:
-    'Explain what happens when a home region goes down. Its rows cannot be written until you move them. The new home needs a higher epoch (a generation number), and you must block the old primary’s writes, or you will have two primaries.',
+    'Explain what happens when a home region goes down. Its rows cannot be written until you move them. The new home needs a higher epoch (a generation number), and you must block the old primary’s writes, or you will have two primaries. Rows with different homes cannot share a local transaction, so a transfer needs two steps that are safe to retry.',
   cost: 'Writes from other regions are slower, and moving a row to a new region takes work.',
   verdicts: {
     refuse: {

@@ -205,7 +205,7 @@ export const etcd: Candidate = {
   because:
     'etcd replicates the lock with Raft, so it survives a failover. Each new holder gets a higher revision number. The lock controls which client starts the work, and the token check stops an old holder from writing.',
   watch:
-    'Write the token to the resource before your first read, or the old holder can still write after that read. Stop working before the lease expires. If the data is in etcd itself, check ownership in the transaction that writes. After restoring a snapshot, bump the revision so that tokens do not go backwards. In Consul, use `LockIndex` as the token, and give the session a TTL: the default health check watches the node, not your process.',
+    'Write the token to the resource before your first read, or the old holder can still write after that read. Stop working before the lease expires. If the data is in etcd itself, check ownership in the transaction that writes. After restoring a snapshot, bump the revision so that tokens do not go backwards. In Consul, use `LockIndex` as the token, or `ModifyIndex` if the key can be deleted. Give the session a TTL: the default health check watches the node, not your process.',
   cost: 'You have to run a cluster, keep the lock alive and check a token on every write.',
   verdicts: {
     ...againstLeases,

@@ -316,7 +316,7 @@ export const questions: readonly Question[] = [
       },
       no: {
         text: 'Does your code run in pods?',
-        hint: 'EKS, GKE and OpenShift are all Kubernetes.',
+        hint: 'EKS, GKE and OpenShift count. Answer no if you need a separate lock for each item.',
         yes: 'kubernetes',
         no: {
           text: 'Do you query your data with SQL?',

@@ -70,6 +70,7 @@ const variations: readonly Situation[] = [
   ['a leader without any check', 'no wrong role no', 'cut-off', /elect the leader with a lease/],
   ['a stream leader on SQL', 'no wrong role yes sql', 'lease-row', /token/],
   ['a stream leader on etcd', 'no wrong role yes etcd', 'etcd', /revision/],
+  ['a queued payout without keys', 'no wrong external later', 'queue', /before the call.*before I retry/],
   ['a thumbnail', 'no nothing file', 'do-nothing', /harmless/],
   ['a payment, not sure', 'unsure-yes-yes unsure-no-yes-no', 'idempotency-key', /provider/],
   ['a seat, not sure', 'unsure-no-yes-yes rows unsure-yes unsure-no unsure-no-no', 'reservation', /expiry time/],

@@ -469,7 +469,7 @@ export const idempotencyKey: Candidate = {
       because:
         'A repeat can arrive hours later, when any lock is free again. The stored id is still there. It commits with the change, so a crash cannot leave one without the other.',
       watch:
-        'Acknowledge only after the commit, and keep the ids for longer than the sender retries. Events can also arrive out of order, so check the state before you change it. Pass the id on as an idempotency key if you call another service.',
+        'Acknowledge only after the commit, and keep the ids for longer than the sender retries. Events can also arrive out of order, so check the state before you change it. Pass the id on as an idempotency key if you call another service. With a primary in each region, always send the same id to the same region.',
       alternatives: [
         {
           id: 'queue',
