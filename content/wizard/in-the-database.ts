@@ -498,6 +498,7 @@ export const homeRegion: Candidate = {
       many: yes('One region owns each row, and the others forward their writes to it.'),
     },
     hold: { otherwise: yes('The home region decides which client has the row, and for how long.') },
+    row: { otherwise: yes('All the work on the same data goes through one region.') },
   },
   cases: [
     {
@@ -511,6 +512,20 @@ export const homeRegion: Candidate = {
     {
       when: { hold: ['work'] },
       say: 'I’d give each job a home region and forward all its writes there. A worker claims the job in that region with a lease and an attempt number. Every result write checks that number.',
+    },
+    {
+      when: { regions: ['many'], row: ['none'] },
+      title: 'Run the migration from one home region',
+      say: 'I’d run migrations from one home region. The runner takes a session advisory lock on the primary and migrates on that same connection. If schema changes aren’t replicated, it repeats this on each primary in turn.',
+      because:
+        'An advisory lock exists on one primary only. If two regions each started the migration, both could get their own lock.',
+      watch:
+        'Regions get the new schema at different times, so your code has to work with both versions. Bypass the pooler. After a failover, take the lock again and check which steps are recorded as done.',
+      verdicts: {
+        guarded: { rows: yes('The schema can have a home region, just as a row can.') },
+        hold: { work: yes('A session lock lasts across many transactions, with no TTL to guess.') },
+        regions: { many: yes('The regions share no lock, so only one of them may start the migration.') },
+      },
     },
     {
       when: { count: ['balance'] },

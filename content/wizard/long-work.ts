@@ -173,6 +173,30 @@ export const lockObject: Candidate = {
       real: yes('Those changes cannot be refused later, so only one run may start.'),
     },
   },
+  cases: [
+    {
+      when: { regions: ['global'], row: ['none'] },
+      title: 'One migration runner, and a lock row without expiry',
+      say: 'I’d run the migration from one deployment step, which first claims a lock row with a conditional update. The row has no expiry, because a lease can’t stop a schema change that is already running. After a crash, a person checks which steps finished and releases it.',
+      because:
+        'A schema change does not check an attempt number, and it can keep running after its client dies. You have to stop the second run before it starts.',
+      watch:
+        'A crash blocks all migrations, so alert on old locks. Before you force an unlock, confirm that the old process is dead and that its schema change has ended. Record each step, and make it safe to repeat.',
+      verdicts: {
+        refuse: { no: yes('The database would accept both runs, so only one may start.') },
+        guarded: { rows: yes('The lock can be a row in the database that you are changing.') },
+        scope: { one: yes('Every run needs that database, so it can check the lock there.') },
+        hold: { work: yes('The lock cannot expire in the middle of a slow step.') },
+        regions: { global: yes('All regions see the same lock row.') },
+        row: { none: yes('You add one row that represents the whole migration.') },
+      },
+      blanks: {
+        reason: 'only one instance can claim the run’s row',
+        notes: 'After a crash, a person checks what finished and restarts the run.',
+      },
+      cites: ['spanner-paper', 'kleppmann'],
+    },
+  ],
   alternatives: [
     { id: 'queue', when: 'Add this if all runs can go through one pipeline. Keep the lock for runs that bypass it.' },
   ],

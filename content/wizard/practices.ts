@@ -118,6 +118,8 @@ export const practices: readonly PracticeRule[] = [
     candidates: ['import-once'],
     ...adapted(cron, { reason: 'the database refuses a second record of the same work' }),
   },
+  // Like the nightly job, a migration is started by every instance and must run once.
+  { candidates: ['advisory-lock', 'lock-object', 'home-region'], when: { row: ['none'] }, ...cron },
   { candidates: ['atomic-counter'], ...rateLimit },
   { when: { crowd: ['flood', 'single'] }, ...flashSale },
   { candidates: ['idempotency-key', 'state-machine', 'queue', 'shared-refresh'], ...payments },
@@ -132,7 +134,16 @@ export const practices: readonly PracticeRule[] = [
     candidates: ['cut-off'],
     ...adapted(leader, { fencing: 'seal', notes: 'The metadata store is ours, so it can check the token as well.' }),
   },
-  { when: { guarded: ['role', 'file'] }, ...leader },
+  {
+    candidates: ['proxy'],
+    ...adapted(file, {
+      reason: 'each lease comes with a token, and our proxy refuses stale tokens',
+      outage: 'stop',
+      notes: 'This store has conditional puts as well. On a plain file share, the proxy would be the only check.',
+    }),
+  },
+  { when: { guarded: ['file'] }, ...adapted(file, { outage: 'stop' }) },
+  { when: { guarded: ['role'] }, ...leader },
   { when: { crowd: ['group'] }, ...hotelStay },
   {
     candidates: ['exclusion-constraint'],
@@ -142,16 +153,16 @@ export const practices: readonly PracticeRule[] = [
     }),
   },
   {
-    candidates: ['serializable', 'advisory-lock'],
+    candidates: ['serializable'],
     ...adapted(hotelStay, { check: 'the database books a night only if a room is left' }),
   },
   { when: { row: ['several', 'overlap'] }, ...hotelStay },
   { when: { hold: ['think'] }, ...booking },
   { when: { guarded: ['counter'] }, ...transfer },
-  { candidates: ['select-for-update', 'spanner', 'home-region'], ...transfer },
   {
-    candidates: ['unique-constraint'],
+    when: { refuse: ['unique'], hold: ['moment'] },
     ...adapted(booking, { check: 'the table has a unique constraint on flight and seat' }),
   },
+  { candidates: ['select-for-update', 'spanner', 'home-region'], ...transfer },
   booking,
 ];

@@ -491,7 +491,10 @@ export const questions: readonly Question[] = [
     id: 'row',
     text: 'Is there an existing row that both clients could lock?',
     why: 'In PostgreSQL, `FOR UPDATE` only locks rows that already exist, so it cannot stop a conflicting insert. MySQL also locks the gaps between rows, but two inserts can then deadlock.',
-    when: [{ scope: ['one'], regions: ['one'] }],
+    when: [
+      { scope: ['one'], regions: ['one'] },
+      { scope: ['one'], hold: ['work'] },
+    ],
     choices: [
       { id: 'one', label: 'Yes, one row or a few known rows', hint: 'The account, the order, the seat' },
       {

@@ -55,6 +55,9 @@ const situations: readonly Situation[] = [
 const variations: readonly Situation[] = [
   ['a long job in a queue', 'no wrong task work', 'job-claim', /attempt number/],
   ['a short job in a queue', 'no wrong task moment', 'idempotency-key', /acknowledge after the commit/],
+  ['a migration on Spanner', 'no wrong rows one work global none', 'lock-object', /migration.*no expiry/],
+  ['a migration on two primaries', 'no wrong rows one work many none', 'home-region', /^(?!.*attempt).*advisory lock/],
+  ['a long job on Spanner', 'no wrong rows one work global one', 'job-claim', /attempt number/],
   ['a GPU', 'no wrong device work', 'job-claim', /kills the old process/],
   ['a user name in two regions', 'unique rows moment many', 'home-region', /unique constraint/],
   ['a seat hold in two regions', 'condition rows think many', 'home-region', /reservation/],
@@ -80,6 +83,16 @@ it.each([...situations, ...variations])('%s', (_, choices, recommended, says) =>
   const { candidate } = answer(choices);
   expect(candidate.id).toBe(recommended);
   expect(candidate.say).toMatch(says);
+});
+
+it.each([
+  ['a file share', 'no wrong file none no', 'file'],
+  ['a file with a token check', 'no wrong file none yes etcd', 'file'],
+  ['a migration', 'no wrong rows one work one none', 'cron'],
+  ['a migration on Spanner', 'no wrong rows one work global none', 'cron'],
+  ['a user name in two regions', 'unique rows moment many', 'booking'],
+])('%s opens a similar practice question', (_, choices, question) => {
+  expect(answer(choices).practice.question).toBe(question);
 });
 
 it('a flash sale flips to an idempotency key for a payment, and calls locks wrong rather than costly', () => {
