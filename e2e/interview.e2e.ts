@@ -74,7 +74,10 @@ async function replyToFollowUps(page: Page, press: Hand): Promise<void> {
 async function mendDesign(page: Page, press: Hand): Promise<void> {
   await press(page, button(page, /^Attack my design/));
   await expectScreen(page, /freezes here for 40.seconds/);
+  await say(page, press, 'Nothing.');
+  await expect(page.getByText('Your reply did not change the design.')).toBeVisible();
   await say(page, press, 'I renew the lock with a heartbeat.');
+  await expect(page.getByText(/^Heard: .*renewed/)).toBeVisible();
   await expectScreen(page, 'Nothing stopped it');
   await say(page, press, mended);
   await expectScreen(page, /^Nothing broke: .*pause/);
@@ -147,6 +150,15 @@ test('a correction is still there after a visit to a lesson', async ({ page }) =
   await page.waitForURL(/lessons/);
   await page.goBack();
   await expect(heading(page)).toHaveText('Two points');
+});
+
+test('Enter opens a follow-up with an empty field', async ({ page }) => {
+  await page.goto('/practice/booking');
+  await say(page, byKeyboard, mended);
+  await expect(heading(page)).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(field(page)).toBeFocused();
+  await expect(field(page)).toHaveValue('');
 });
 
 test('the design of a template answer is attacked, and the search can be stopped', async ({ page }) => {

@@ -95,10 +95,16 @@ function Searching({ onStop }: { onStop: () => void }) {
   );
 }
 
+/** Such a reply may be right but misheard, so the screen must not only say that it failed. */
+function isUnchanged({ source, text, design }: Round, before: Round | undefined): boolean {
+  if (source !== 'mended' || text === '' || !before) return false;
+  return describeDesign(design) === describeDesign(before.design);
+}
+
 type BrokenProps = { live: LiveInterview; round: Round; broken: Broken; href: string | null };
 
 /** The run's ending shows once the learner has answered this threat and it still breaks the design. */
-function BrokenRun({ live: { attemptId, press, say }, round, broken, href }: BrokenProps) {
+function BrokenRun({ live: { attemptId, interview, press, say }, round, broken, href }: BrokenProps) {
   const { threat, question, fix } = broken;
   const isRevealed = round.threat === threat;
   const giveUp = () => press({ kind: 'attack', round: { ...round, text: '', threat } });
@@ -109,6 +115,9 @@ function BrokenRun({ live: { attemptId, press, say }, round, broken, href }: Bro
     <>
       {!isRevealed && <RoundQuote round={round} />}
       <Heading isLong={!isRevealed}>{isRevealed ? 'Nothing stopped it' : question}</Heading>
+      {isUnchanged(round, interview.rounds.at(-2)) && (
+        <p className="mt-2 text-muted">Your reply did not change the design. Use other words, or press Change.</p>
+      )}
       <div className="mt-4">
         <AttackPicture broken={broken} revealed={isRevealed} href={href} />
       </div>

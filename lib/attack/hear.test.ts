@@ -24,6 +24,8 @@ test.each([
 
 test.each([
   ['add a fencing token', 'Redis lock, 30 s, fencing token'],
+  ['Fencing.', 'Redis lock, 30 s, fencing token'],
+  ['INCR', 'Redis lock, 30 s, atomic counter'],
   ['make the ttl two minutes', 'Redis lock, 2 min, no check'],
   ['etcd instead of the Redis lock', 'etcd lock, 30 s, no check'],
   ['Drop the lock. Use a unique constraint.', 'no lock, unique key'],

@@ -34,7 +34,7 @@ export const renewal = /renew\w*|heart ?beat\w*|keep ?alives?|watch ?dog|extend(
 export const checkPhrases: readonly (readonly [Check, RegExp])[] = [
   [
     'token',
-    /fenc(?:ing|e) (?:tokens?|numbers?)|(?:add|use) (?:fencing|an epoch)|(?:refuse|reject)s? (?:\w+ ){0,4}(?:lower|older|stale|old) (?:token|epoch|number)s?/,
+    /^(?:fencing|an epoch)(?=\W*$)|fenc(?:ing|e) (?:tokens?|numbers?)|(?:add|use) (?:fencing|an epoch)|(?:refuse|reject)s? (?:\w+ ){0,4}(?:lower|older|stale|old) (?:token|epoch|number)s?/,
   ],
   [
     'conditional',
@@ -42,7 +42,7 @@ export const checkPhrases: readonly (readonly [Check, RegExp])[] = [
   ],
   ['unique', /unique (?:constraint|index|key|row)|exclusion constraint/],
   ['idempotency-key', /(?:idem|item) ?poten\w+ (?:key|token)s?/],
-  ['atomic', /atomic (?:counter|increment|incr)|(?:use|one) incr/],
+  ['atomic', /atomic (?:counter|increment|incr)|(?:^|use |one )incr/],
   [
     'owner',
     /compare and delete|delex|(?:delete|release)s? (?:\w+ ){0,2}only if|only (?:delete|release)s? (?:\w+ ){0,2}if/,

@@ -1,6 +1,7 @@
 // The designs that an interview attacks.
 import type { Design } from '#lib/attack/design.ts';
-import { closes, gapById, openGaps } from './gaps.ts';
+import type { Rubric } from '#lib/practice/rubric.ts';
+import { closes, type Gap, gapById, openGaps } from './gaps.ts';
 import { type Interview, type Subject, saidIn, type Turn } from './interview.ts';
 
 /** With `before`, the turn mends that design. */
@@ -13,6 +14,12 @@ export function designOfTurn({ rubric, hearDesign }: Subject, turn: Turn, before
   return hearDesign(turn.text, saidIn(rubric, turn), commits ? { ...before, lock: 'sql' } : before);
 }
 
+/** A reply can miss its question and still make another point, which the attack must not ignore. */
+function isGoodReply(rubric: Rubric, reply: Turn, gap: Gap): boolean {
+  const { points, mistakes } = saidIn(rubric, reply);
+  return closes(rubric, reply, gap) || (points.length > 0 && mistakes.length === 0);
+}
+
 /** The first answer without the mistakes that were fixed since, mended by each good reply. */
 export function designSoFar(subject: Subject, interview: Interview): Design {
   const { rubric, hearDesign } = subject;
@@ -22,7 +29,7 @@ export function designSoFar(subject: Subject, interview: Interview): Design {
   let design = hearDesign(answer.text, { points, mistakes: mistakes.filter((id) => open.includes(id)) });
   for (const { gap: id, reply } of followUps) {
     const gap = gapById(rubric, id);
-    if (!reply || !gap || !closes(rubric, reply, gap)) continue;
+    if (!reply || !gap || !isGoodReply(rubric, reply, gap)) continue;
     const mended = designOfTurn(subject, reply, design);
     // A time in a reply is mostly about something else, such as a customer's hold, so a stated lease stays.
     const keepsLease = mended.lock === design.lock && typeof design.leaseSeconds === 'number';

@@ -61,6 +61,12 @@ test.each([
   expect(toAttack(replied).rounds[0]?.design.check).toBe(isFixed ? 'unique' : 'none');
 });
 
+test('a check from a reply is attacked, also if the follow-up asked for another point', () => {
+  const { followUps, rounds } = toAttack(play(begin(), next, say('unique-constraint')));
+  expect(followUps[0]?.gap).toBe('conditional-update');
+  expect(rounds[0]?.design.check).toBe('unique');
+});
+
 test('a hold that expires mends a transaction that stays open', () => {
   const attacked = toAttack(begin('lock-during-checkout'));
   expect(play(attacked, say('unique-constraint')).rounds.at(-1)?.design.lock).toBe('open-transaction');
