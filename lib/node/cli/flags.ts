@@ -2,9 +2,7 @@
 // together.
 import { parseArgs } from 'node:util';
 import { backends, type Choices, optionsFor, readChoices, settingTexts } from '#lib/lock/index.ts';
-
-/** A mistake that the user can correct. Its message is the only line that they see. */
-export class Mistake extends Error {}
+import { Mistake } from './mistake.ts';
 
 export type Print = (line: string) => void;
 

@@ -4,8 +4,9 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { answer, cells, choicesOf } from '#lib/lock/index.ts';
 import { commandOf } from './command.ts';
-import { Mistake, readFlags } from './flags.ts';
+import { readFlags } from './flags.ts';
 import { lab as obey } from './lab/index.ts';
+import { Mistake } from './mistake.ts';
 import { teller } from './progress.ts';
 
 async function lab(...words: readonly string[]): Promise<string> {

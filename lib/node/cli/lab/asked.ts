@@ -1,7 +1,8 @@
 // The scenario that the flags ask for: one of the course by name, or a standard experiment.
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { compile, experiment, type PropertyId, properties, propertyById, type Scenario } from '#lib/lock/index.ts';
-import { type Flags, Mistake } from '#lib/node/cli/flags.ts';
+import type { Flags } from '#lib/node/cli/flags.ts';
+import { Mistake } from '#lib/node/cli/mistake.ts';
 
 export function scenarioOf(flags: Flags, property: PropertyId): Scenario {
   const [name, ...more] = flags.named;

@@ -11,7 +11,8 @@ import {
   verdictWords,
 } from '#lib/lock/index.ts';
 import { commandOf, commandOn } from '#lib/node/cli/command.ts';
-import { type Flags, Mistake, type Print } from '#lib/node/cli/flags.ts';
+import type { Flags, Print } from '#lib/node/cli/flags.ts';
+import { Mistake } from '#lib/node/cli/mistake.ts';
 import { progressWords, type Teller } from '#lib/node/cli/progress.ts';
 import { propertiesOf, scenarioOf } from './asked.ts';
 

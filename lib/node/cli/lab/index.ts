@@ -1,5 +1,6 @@
 // The commands of the lab, one file each. Bad input throws a `Mistake`, and all output goes to `print`.
-import { Mistake, type Print, readFlags } from '#lib/node/cli/flags.ts';
+import { type Print, readFlags } from '#lib/node/cli/flags.ts';
+import { Mistake } from '#lib/node/cli/mistake.ts';
 import { silent, type Teller } from '#lib/node/cli/progress.ts';
 import { checkCommand } from './check.ts';
 import { HELP } from './help.ts';

@@ -11,7 +11,8 @@ import {
   type Trace,
   traceHash,
 } from '#lib/lock/index.ts';
-import { type Flags, Mistake, type Print } from '#lib/node/cli/flags.ts';
+import type { Flags, Print } from '#lib/node/cli/flags.ts';
+import { Mistake } from '#lib/node/cli/mistake.ts';
 import { propertiesOf, scenarioOf } from './asked.ts';
 
 /** A longer run is cut off, since some client waits forever. */

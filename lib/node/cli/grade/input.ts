@@ -1,0 +1,66 @@
+// Reads the arguments of `npm run grade --`, and the answer in any encoding that editors and shells save.
+import { parseArgs } from 'node:util';
+import { allQuestions, type Question, questionById } from '#lib/node/content/questions.ts';
+import { longestAnswer } from '#lib/practice/rubric.ts';
+import { Mistake } from '../mistake.ts';
+
+/** Longer names for three of the questions. */
+const aliases = new Map([
+  ['leader-election', 'leader'],
+  ['rate-limiting', 'rate-limit'],
+  ['file-access', 'file'],
+]);
+
+export function usage(): string {
+  const names = allQuestions().map(({ id }) => [...aliases].find(([, short]) => short === id)?.[0] ?? id);
+  return `Usage: npm run grade -- QUESTION [--json] < answer.txt\nQuestions: ${names.join(', ')}`;
+}
+
+export function readArguments(args: string[]): 'help' | { readonly question: Question; readonly json: boolean } {
+  const { values, positionals } = parseArgs({ args, strict: false });
+  if (values.help || values.h) return 'help';
+  const unknown = Object.keys(values).find((flag) => flag !== 'json');
+  if (unknown) throw new Mistake(`There is no option --${unknown}.\n${usage()}`);
+  const [name, extra] = positionals.map((word) => word.toLowerCase());
+  if (name === undefined || extra !== undefined) throw new Mistake(`Name one question.\n${usage()}`);
+  const question = questionById(aliases.get(name) ?? name);
+  if (!question) throw new Mistake(`There is no question '${name}'.\n${usage()}`);
+  return { question, json: values.json !== undefined };
+}
+
+/** Node 20 decodes these bytes of Windows-1252 as control characters. */
+const windowsPunctuation: Readonly<Record<string, string>> = {
+  '\x85': '…',
+  '\x91': '‘',
+  '\x92': '’',
+  '\x93': '“',
+  '\x94': '”',
+  '\x95': '•',
+  '\x96': '–',
+  '\x97': '—',
+};
+
+function decode(bytes: Buffer): string {
+  const [first, second] = bytes;
+  if ((first === 0xff && second === 0xfe) || second === 0) return new TextDecoder('utf-16le').decode(bytes);
+  if ((first === 0xfe && second === 0xff) || first === 0) return new TextDecoder('utf-16be').decode(bytes);
+  try {
+    return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
+  } catch {
+    return [...bytes.toString('latin1')].map((sign) => windowsPunctuation[sign] ?? sign).join('');
+  }
+}
+
+export async function readAnswer(input: AsyncIterable<Buffer>): Promise<string> {
+  const tooLong = new Mistake(`An answer can have at most ${longestAnswer} characters.`);
+  let bytes = Buffer.alloc(0);
+  for await (const chunk of input) {
+    bytes = Buffer.concat([bytes, chunk]);
+    if (bytes.length > 4 * longestAnswer) throw tooLong;
+  }
+  const text = decode(bytes);
+  if (text.includes('\0') || /^(%PDF|\{\\rtf)/.test(text))
+    throw new Mistake('The answer is not plain text. Save it as a UTF-8 text file.');
+  if (text.trimEnd().length > longestAnswer) throw tooLong;
+  return text;
+}
