@@ -6,6 +6,7 @@ import { hearDesign } from '#content/attacks.ts';
 import { wizard } from '#content/wizard.ts';
 import { attacked } from '#lib/attack/attack.fixture.ts';
 import { designOfBlanks } from '#lib/attack/blanks.ts';
+import { hearAnswer } from '#lib/node/content/grader.ts';
 import { judgeTemplate } from '#lib/node/content/judge-template.ts';
 import { lessonBySlug } from '#lib/node/content/lessons.ts';
 import { allQuestions } from '#lib/node/content/questions.ts';
@@ -114,6 +115,15 @@ const ends = outcomes().map((outcome) => {
 });
 
 describe('at every outcome of the wizard', () => {
+  it('the grader finds no mistake in the sentence to say', () => {
+    const accused = ends.flatMap(({ candidate, question }) =>
+      hearAnswer(question.id, candidate.say).mistakes.flatMap(({ id, sure }) =>
+        sure ? [`${question.id}, ${id}: ${candidate.say}`] : [],
+      ),
+    );
+    expect([...new Set(accused)]).toEqual([]);
+  });
+
   it('the filled-in lock is the recommended one, by name and in the paragraph', () => {
     for (const { query, candidate, question, sent } of ends) {
       const match = named[candidate.id]?.find(([lock]) => lock === sent.lock);

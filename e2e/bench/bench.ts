@@ -36,6 +36,13 @@ if (what === 'recall') {
   console.log(json ? JSON.stringify({ learners: runs, rows }, null, 2) : recallTable(rows, runs));
   process.exit(0);
 }
+if (what === 'grader') {
+  const { benchOfGrader } = await import('./grader/grader.ts');
+  const result = benchOfGrader();
+  if (json) console.log(JSON.stringify(result, null, 2));
+  else console.table(result.figures);
+  process.exit(0);
+}
 const measured = chosen.engines.map((engine) => ({ engine, missing: engine.missing() }));
 const present = measured.flatMap(({ engine, missing }) => (missing === null ? [engine] : []));
 

@@ -1,33 +1,53 @@
 // Judges an answer: which points and mistakes it states, in which words, and how surely.
-import type { Heard, Hearing } from '#lib/practice/rubric.ts';
-import type { Model } from './model.ts';
-import { passageFeatures, passagesOf } from './passages.ts';
+import type { Heard, Hearing, Mistake, Point } from '#lib/practice/rubric.ts';
+import { type Model, mark } from './model.ts';
+import type { Passage } from './passages.ts';
 import { probability } from './regression.ts';
-import { isDismissed, isKeywordList, isQuoted, isRefuted } from './stance.ts';
-import { wordsOf } from './words.ts';
+import { scoreOf } from './score.ts';
+import { candidatesFor, type Reading, read } from './signals.ts';
+import { confidenceOf } from './weights.ts';
+import type { Range, Word } from './words.ts';
 
-export function hear({ rubric, outputs, ofPassage }: Model, text: string, replyTo?: string): Hearing {
-  const words = wordsOf(text);
-  const passages = passagesOf(words)
-    .filter((passage) => !isKeywordList(words, passage))
-    .map((passage) => ({ ...passage, odds: ofPassage(passageFeatures(words, passage)) }));
-  const find = (id: string, among: typeof passages): Heard[] => {
-    const at = outputs.indexOf(id);
-    const [best] = among.toSorted((a, b) => b.odds[at]! - a.odds[at]!);
-    const confidence = best ? probability(best.odds[at]! + (id === replyTo ? 1 : 0)) : 0;
-    if (!best || confidence < 0.15) return [];
-    const [start, end] = [words[best.from]!.start, words[best.to - 1]!.end];
-    return [{ id, sure: confidence >= 0.3, evidence: [{ start, end, text: text.slice(start, end) }] }];
+/** From `doubtful` on, the learner is asked. */
+const thresholds = { doubtful: 0.28, sure: 0.55 } as const;
+const clauseReach = 4;
+
+type Match = { readonly passage: Passage; readonly confidence: number };
+
+const noMatch: Match = { passage: { from: 0, to: 0 }, confidence: 0 };
+
+function bestMatch(reading: Reading, entry: Point | Mistake, replyTo: string | null): Match {
+  return candidatesFor(reading, entry, replyTo)
+    .map(({ passage, signals }) => ({ passage, confidence: confidenceOf(signals, 'fixedBy' in entry) }))
+    .reduce((best, match) => (match.confidence > best.confidence ? match : best), noMatch);
+}
+
+/** Moves both ends to the nearest punctuation, so that a quotation reads well. */
+function rangeOf(words: readonly Word[], { from, to }: Passage): Range {
+  const snap = (at: number): number => {
+    const nearby = Array.from({ length: clauseReach + 1 }, (_, distance) => [at - distance, at + distance]).flat();
+    return nearby.find((place) => words[place - 1]?.clause !== words[place]?.clause) ?? at;
   };
-  const proposed = passages.filter((passage) => !isDismissed(words, passage));
-  const claimed = passages.filter((passage) => !isQuoted(words, passage) && !isRefuted(words, passage));
-  const points = rubric.points.flatMap(({ id }) => find(id, proposed));
-  const mistakes = rubric.mistakes.flatMap(({ id }) => find(id, claimed));
-  const share = points.filter(({ sure }) => sure).length / rubric.points.length;
+  return { start: words[snap(from)]!.start, end: words[snap(to) - 1]!.end };
+}
+
+export function hear(model: Model, text: string, replyTo: string | null = null): Hearing {
+  const reading = read(model, text);
+  if (reading.statements.length === 0) return { score: 0, points: [], mistakes: [], tooLittle: true };
+  const { rubric } = model;
+  const matches = new Map(
+    [...rubric.points, ...rubric.mistakes].map((entry) => [entry.id, bestMatch(reading, entry, replyTo)]),
+  );
+  const heard = ({ id }: Point | Mistake): Heard[] => {
+    const { passage, confidence } = matches.get(id)!;
+    if (confidence < thresholds.doubtful) return [];
+    const { start, end } = rangeOf(reading.words, passage);
+    return [{ id, sure: confidence >= thresholds.sure, evidence: [{ start, end, text: text.slice(start, end) }] }];
+  };
   return {
-    score: share / (1 + mistakes.filter(({ sure }) => sure).length),
-    points,
-    mistakes,
-    tooLittle: passages.length === 0,
+    score: scoreOf(rubric, (id) => matches.get(id)!.confidence, probability(reading.whole(mark))),
+    points: rubric.points.flatMap(heard),
+    mistakes: rubric.mistakes.flatMap(heard),
+    tooLittle: false,
   };
 }

@@ -5,11 +5,11 @@ import { type Word, wordSet } from './words.ts';
 /** The words from `from` up to, but not including, `to`. */
 export type Passage = { readonly from: number; readonly to: number };
 
-const length = 16;
-const stride = 5;
+const length = 20;
+const stride = 7;
 const contextLength = 14;
 const pairDistance = 3;
-const weights = { glue: 0.4, stem: 0.6, meaning: 0.7, neighbours: 0.6, pair: 0.5, context: 0.4, answer: 2.5 } as const;
+const weights = { glue: 0.4, stem: 0.6, meaning: 0.7, neighbours: 0.6, pair: 0.5, context: 0.4, answer: 3.5 } as const;
 const denialReach = 6;
 
 const glue = wordSet(
@@ -41,7 +41,7 @@ function isDenied(words: readonly Word[], at: number): boolean {
   return false;
 }
 
-function ownFeatures(words: readonly Word[], { from, to }: Passage): Map<string, number> {
+export function ownFeatures(words: readonly Word[], { from, to }: Passage): Map<string, number> {
   const features = new Map<string, number>();
   const recent: string[] = [];
   for (let at = from; at < to; at++) {

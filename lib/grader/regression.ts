@@ -10,13 +10,13 @@ export type Predict = (features: Features) => Float64Array;
 
 export const probability = (logOdds: number): number => 1 / (1 + Math.exp(-logOdds));
 
-const rounds = 6;
-const stepSize = 0.15;
+const rounds = 5;
+const stepSize = 0.22;
 const damping = 0.5;
 /** Most outputs are false for most examples. */
 const prior = -4;
 /** The share of features hidden in each step, so that no verdict rests on a single word. */
-const dropout = 0.4;
+const dropout = 0.25;
 const negligibleError = 0.02;
 
 function seededRandom(): () => number {
@@ -45,6 +45,8 @@ function descend(rows: readonly (Row & Pick<Example, 'targets'>)[], size: number
   const squares = new Float32Array(size * outputs).fill(damping);
   const random = seededRandom();
   for (let round = 0; round < rounds; round++) {
+    // Small last steps keep the order of the examples from deciding a verdict.
+    const step = stepSize * (1 - round / rounds);
     const shuffled = rows.map((row) => ({ row, place: random() })).sort((a, b) => a.place - b.place);
     for (const { row } of shuffled) {
       const { columns, targets } = row;
@@ -58,7 +60,7 @@ function descend(rows: readonly (Row & Pick<Example, 'targets'>)[], size: number
           if (gradient === 0) continue;
           const cell = columns[at]! * outputs + output;
           squares[cell]! += gradient * gradient;
-          weights[cell]! -= (stepSize * gradient) / Math.sqrt(squares[cell]!);
+          weights[cell]! -= (step * gradient) / Math.sqrt(squares[cell]!);
         }
       });
     }

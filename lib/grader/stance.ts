@@ -8,10 +8,18 @@ const grammar = wordSet(
 );
 const reach = 15;
 
+const smallTalk = wordSet(
+  'know sure idea good question think about and no yes fine ok okay well sorry really honestly am maybe guess probably depends remember what how say just',
+);
+
+/** Such as “I am not sure”. */
+export const isSmallTalk = (words: readonly Word[], { from, to }: Passage): boolean =>
+  words.slice(from, to).every(({ text }) => grammar.has(text) || smallTalk.has(text));
+
 export function isKeywordList(words: readonly Word[], { from, to }: Passage): boolean {
   const share = (some: readonly Word[]) => some.filter(({ text }) => grammar.has(text)).length / some.length;
   const around = words.slice(Math.max(0, from - reach), to + reach);
-  return share(around) < 0.12 && share(words.slice(from, to)) < 0.25;
+  return share(around) < 0.09 && share(words.slice(from, to)) < 0.25;
 }
 
 const anyOf = (...patterns: readonly string[]): RegExp => new RegExp(`\\b(?:${patterns.join('|')})\\b`);
@@ -48,3 +56,16 @@ export const isRefuted = (words: readonly Word[], { from, to }: Passage): boolea
 
 export const isDismissed = (words: readonly Word[], { from, to }: Passage): boolean =>
   dismisses.test(textOf(words, from, to + 4));
+
+const denialBefore = /^((?:\w+ ){0,2}(?:i|we)(?: do| would| will)?) (?:not|never) (.+)$/;
+const denialAfter =
+  /^(.+) (?:is|are|would be) (?:\w+ )?(?:overkill|unnecessary|pointless|useless|not needed|wrong|a mistake|a bad idea)$/;
+const secondStatement = anyOf('but|so|because|since|instead|then|until|unless|without|i|we');
+
+/** If the passage is one denied statement, that statement without the denial. */
+export function withoutDenial(words: readonly Word[], { from, to }: Passage): string | null {
+  if (words[from]!.clause !== words[to - 1]!.clause) return null;
+  const text = textOf(words, from, to);
+  const [, subject = '', rest = denialAfter.exec(text)?.[1]] = denialBefore.exec(text) ?? [];
+  return rest === undefined || secondStatement.test(rest) ? null : `${subject} ${rest}`;
+}

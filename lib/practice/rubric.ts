@@ -45,7 +45,7 @@ export type Hearing = {
   readonly score: number;
   readonly points: readonly Heard[];
   readonly mistakes: readonly Heard[];
-  /** The text states nothing about locks or this problem: a few letters, or a list of keywords. */
+  /** The text has no statement: a few letters, or a list of keywords. */
   readonly tooLittle: boolean;
 };
 

@@ -1,6 +1,7 @@
 // The grader of each practice question. It learns from content/answers/*.txt when it is first needed.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { hear } from '#lib/grader/hear.ts';
 import { type Model, train } from '#lib/grader/model.ts';
 import { readSamples, type Sample } from '#lib/grader/samples.ts';
@@ -18,13 +19,16 @@ export function samplesOf(questionId: string): readonly Sample[] {
   );
 }
 
-const models = new Map<string, Model>();
+// Next.js may load this file more than once, and every copy needs the same models.
+const shared = globalThis as { fencepostGraders?: Map<string, Model> };
+shared.fencepostGraders ??= new Map();
+const models = shared.fencepostGraders;
 
 /** Call this while the learner is still answering, so that they do not wait for the learning. */
 export function prepareGrader(questionId: string): Model {
   const rubric = rubricOf(questionId);
   const before = models.get(questionId);
-  if (before?.rubric === rubric) return before;
+  if (before && isDeepStrictEqual(before.rubric, rubric)) return before;
   const model = train(rubric, samplesOf(questionId));
   models.set(questionId, model);
   return model;
