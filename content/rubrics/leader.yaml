@@ -151,7 +151,7 @@ mistakes:
     central: false
     fixedBy: [step-down, hand-over]
     ask: The lease is gone, and the old coordinator is still finishing a rebalance. What is its successor doing?
-    reply: Rebalancing too. So if renewal fails, the coordinator cancels its work before the lease expires. On a planned shutdown, it finishes first and then releases the lease.
+    reply: The same work, so the old one must stop earlier. If renewal fails, it cancels its work before the lease expires, timed by a monotonic clock.
   - id: slow-renewal
     label: Renews no sooner than the lease expires
     correction: The lease then runs out under a healthy leader. Renew after about a third of the TTL, so that one renewal can fail.

@@ -202,6 +202,10 @@ export const advisoryLock: Candidate = {
   },
   cases: [
     {
+      when: { harm: ['waste'] },
+      say: 'A second run only wastes work, so I’d use an advisory lock in our database just to save that work. It ends with the transaction, and losing it does no harm to the data.',
+    },
+    {
       when: { hold: ['work'], row: ['none'] },
       title: 'A session advisory lock, on the connection that does the work',
       say: 'I’d take a session advisory lock and run the migration on that same connection, bypassing the pooler. If the session ends, both the lock and the work end. The next instance takes the lock and checks which steps are already recorded as done.',

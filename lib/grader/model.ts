@@ -98,15 +98,13 @@ export function train(rubric: Rubric, samples: readonly Sample[]): Model {
     targets: targets(sample.labels, () => 1).with(-1, sample.mark === null ? null : sample.mark / 100),
   }));
   const phrasings = read.flatMap(({ words, labels }) =>
-    labels
-      .filter(({ stance }) => stance !== 'partly')
-      .map(({ id, stance, start, end }) => ({
-        name: stance === 'denied' ? denied(id) : id,
-        features: ownFeatures(words, {
-          from: words.findIndex((word) => word.end > start),
-          to: words.findLastIndex((word) => word.start < end) + 1,
-        }),
-      })),
+    labels.map(({ id, stance, start, end }) => ({
+      name: stance === 'denied' ? denied(id) : id,
+      features: ownFeatures(words, {
+        from: words.findIndex((word) => word.end > start),
+        to: words.findLastIndex((word) => word.start < end) + 1,
+      }),
+    })),
   );
   return {
     rubric,

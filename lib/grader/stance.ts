@@ -16,10 +16,19 @@ const smallTalk = wordSet(
 export const isSmallTalk = (words: readonly Word[], { from, to }: Passage): boolean =>
   words.slice(from, to).every(({ text }) => grammar.has(text) || smallTalk.has(text));
 
+const joins = wordSet('and with plus');
+const explains = wordSet('if so because when where is are it that then only not before after to until the');
+
+/** Such as “I would use a lease and an epoch and a heartbeat”: many items, and nothing said about any of them. */
+function isEnumeration(words: readonly Word[]): boolean {
+  const items = words.filter(({ text, clause }, at) => joins.has(text) || clause !== words[at - 1]?.clause).length;
+  return items >= Math.max(5, words.length / 5) && !words.some(({ text }) => explains.has(text));
+}
+
 export function isKeywordList(words: readonly Word[], { from, to }: Passage): boolean {
   const share = (some: readonly Word[]) => some.filter(({ text }) => grammar.has(text)).length / some.length;
   const around = words.slice(Math.max(0, from - reach), to + reach);
-  return share(around) < 0.09 && share(words.slice(from, to)) < 0.25;
+  return isEnumeration(around) || (share(around) < 0.09 && share(words.slice(from, to)) < 0.25);
 }
 
 const anyOf = (...patterns: readonly string[]): RegExp => new RegExp(`\\b(?:${patterns.join('|')})\\b`);

@@ -84,6 +84,7 @@ test.each([
 
 test.each([
   ['booking', 'asdf'],
+  ['leader', 'I would use a lease and renewal and an epoch and a monotonic clock and alerts on refused writes.'],
   ['booking', 'Conditional update, row count, unique constraint on flight and seat, hold, expiry, idempotency key.'],
   ['booking', 'I would not add a unique constraint on flight and seat.'],
   ['booking', 'A unique constraint on flight and seat is overkill.'],

@@ -27,7 +27,15 @@ async function newLearner(settings: Partial<Settings> = {}): Promise<string> {
 }
 
 async function answer(userId: string, day: number, points: readonly number[], mistakes = 0): Promise<void> {
-  const row = { id: randomUUID(), userId, questionId: 'cron', blanks: '{"lock":""}', paragraph: '', seconds: 60, mistakes };
+  const row = {
+    id: randomUUID(),
+    userId,
+    questionId: 'cron',
+    blanks: '{"lock":""}',
+    paragraph: '',
+    seconds: 60,
+    mistakes,
+  };
   await site.db.attempt.create({ data: { ...row, ticked: JSON.stringify(points), createdAt: new Date(timeOn(day)) } });
 }
 
