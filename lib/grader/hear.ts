@@ -6,11 +6,12 @@ import { probability } from './regression.ts';
 import { scoreOf } from './score.ts';
 import { candidatesFor, type Reading, read } from './signals.ts';
 import { confidenceOf } from './weights.ts';
-import type { Range, Word } from './words.ts';
+import { type Range, type Word, wordSet } from './words.ts';
 
 /** From `doubtful` on, the learner is asked. */
 const thresholds = { doubtful: 0.28, sure: 0.55 } as const;
 const clauseReach = 4;
+const conjunctions = wordSet('and so but because');
 
 type Match = { readonly passage: Passage; readonly confidence: number };
 
@@ -22,11 +23,15 @@ function bestMatch(reading: Reading, entry: Point | Mistake, replyTo: string | n
     .reduce((best, match) => (match.confidence > best.confidence ? match : best), noMatch);
 }
 
-/** Moves both ends to the nearest punctuation, so that a quotation reads well. */
+/** Moves both ends to the nearest punctuation or conjunction, so that a quotation reads well. */
 function rangeOf(words: readonly Word[], { from, to }: Passage): Range {
   const snap = (at: number): number => {
     const nearby = Array.from({ length: clauseReach + 1 }, (_, distance) => [at - distance, at + distance]).flat();
-    return nearby.find((place) => words[place - 1]?.clause !== words[place]?.clause) ?? at;
+    return (
+      nearby.find((place) => words[place - 1]?.clause !== words[place]?.clause) ??
+      nearby.find((place) => conjunctions.has(words[place]?.text ?? '')) ??
+      at
+    );
   };
   return { start: words[snap(from)]!.start, end: words[snap(to) - 1]!.end };
 }

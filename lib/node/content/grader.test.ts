@@ -135,3 +135,9 @@ test('any text gets a score from 0 to 1, and evidence from its own words', () =>
     }),
   );
 });
+
+test('quotes speech from one conjunction to the next', () => {
+  const claim = 'and then before every write the coordinator just checks that it is still the leader';
+  const text = `um so i would use et cd with a lease of thirty seconds renewed every ten and after a crash we wait up to thirty seconds ${claim} so the old one cannot do any damage`;
+  expect(hearAnswer('leader', text).mistakes).toMatchObject([{ id: 'check-then-write', evidence: [{ text: claim }] }]);
+});
