@@ -42,8 +42,6 @@ export function AnswerField(props: Props) {
   const startsWithSpeak = canSpeak && text === '';
 
   function type(typed: string): void {
-    // The Enter that opened this screen also arrives here, and must not start the clock.
-    if (text === '' && typed === '\n') return;
     // The next spoken words would overwrite the edit.
     speech.stop();
     setMessage(null);

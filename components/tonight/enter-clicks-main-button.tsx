@@ -9,7 +9,11 @@ export function EnterClicksMainButton() {
         return;
       const { target } = event;
       if (target instanceof HTMLElement && target.closest('a, button, input, select, textarea, summary')) return;
-      document.querySelector<HTMLElement>('[data-enter]')?.click();
+      const button = document.querySelector<HTMLElement>('[data-enter]');
+      if (!button) return;
+      // Otherwise this Enter also reaches a field that the click gives the focus to.
+      event.preventDefault();
+      button.click();
     }
     window.addEventListener('keydown', press);
     return () => window.removeEventListener('keydown', press);
