@@ -1,9 +1,9 @@
 // A follow-up: first the question, then what was heard in the reply, with a strong reply.
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import { closersOf, closes, type Gap, isMistake, secondsToReply } from '#lib/interview/gaps.ts';
+import { closersOf, closes, type Gap, secondsToReply } from '#lib/interview/gaps.ts';
 import type { Turn } from '#lib/interview/interview.ts';
-import type { Rubric } from '#lib/practice/rubric.ts';
+import { isMistake, type Rubric } from '#lib/practice/rubric.ts';
 import { AnswerField } from './answer-field.tsx';
 import { NextButton } from './findings-screen.tsx';
 import { HeardText } from './heard-text.tsx';

@@ -3,8 +3,8 @@ import { useId } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import { type Gap, isMistake } from '#lib/interview/gaps.ts';
-import type { Mistake } from '#lib/practice/rubric.ts';
+import type { Gap } from '#lib/interview/gaps.ts';
+import { isMistake, type Mistake } from '#lib/practice/rubric.ts';
 
 export type Correct = (id: string, said: boolean) => void;
 

@@ -1,5 +1,5 @@
 // Judges an answer: which points and mistakes it states, in which words, and how surely.
-import type { Heard, Hearing, Mistake, Point } from '#lib/practice/rubric.ts';
+import { type Heard, type Hearing, isMistake, type Mistake, type Point } from '#lib/practice/rubric.ts';
 import { type Model, mark } from './model.ts';
 import type { Passage } from './passages.ts';
 import { probability } from './regression.ts';
@@ -19,7 +19,7 @@ const noMatch: Match = { passage: { from: 0, to: 0 }, confidence: 0 };
 
 function bestMatch(reading: Reading, entry: Point | Mistake, replyTo: string | null): Match {
   return candidatesFor(reading, entry, replyTo)
-    .map(({ passage, signals }) => ({ passage, confidence: confidenceOf(signals, 'fixedBy' in entry) }))
+    .map(({ passage, signals }) => ({ passage, confidence: confidenceOf(signals, isMistake(entry)) }))
     .reduce((best, match) => (match.confidence > best.confidence ? match : best), noMatch);
 }
 

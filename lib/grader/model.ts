@@ -1,5 +1,5 @@
 // Learns from a question's labelled answers which words state each point and each mistake.
-import type { Rubric } from '#lib/practice/rubric.ts';
+import { isMistake, type Rubric } from '#lib/practice/rubric.ts';
 import { indexPhrasings, type Nearest } from './neighbours.ts';
 import { answerFeatures, ownFeatures, type Passage, passageFeatures, passagesOf } from './passages.ts';
 import { type Example, learn, type Predict } from './regression.ts';
@@ -28,17 +28,17 @@ export type Model = {
 };
 
 function targetsOf({ id, stance }: Label, rubric: Rubric): readonly (readonly [output: string, target: number])[] {
-  const isMistake = rubric.mistakes.some((mistake) => mistake.id === id);
+  const isWrong = rubric.mistakes.some((mistake) => mistake.id === id);
   if (stance === 'denied')
     return [
-      [isMistake ? pooled.refuted : pooled.rejected, 1],
+      [isWrong ? pooled.refuted : pooled.rejected, 1],
       [named(id), 1],
     ];
   const target = stance === 'said' ? 1 : 0.5;
   return [
     [id, target],
     [named(id), target],
-    [isMistake ? pooled.wrong : pooled.right, target],
+    [isWrong ? pooled.wrong : pooled.right, target],
   ];
 }
 
@@ -53,10 +53,9 @@ function overlap(words: readonly Word[], { from, to }: Passage, label: Label): n
 function strongReplies({ points, mistakes }: Rubric): Sample[] {
   return [...points, ...mistakes].map((entry) => {
     const label = (id: string, stance: Label['stance']): Label => ({ id, stance, start: 0, end: entry.reply.length });
-    const labels =
-      'fixedBy' in entry
-        ? [label(entry.id, 'denied'), ...entry.fixedBy.map((id, at) => label(id, at === 0 ? 'said' : 'partly'))]
-        : [label(entry.id, 'said')];
+    const labels = isMistake(entry)
+      ? [label(entry.id, 'denied'), ...entry.fixedBy.map((id, at) => label(id, at === 0 ? 'said' : 'partly'))]
+      : [label(entry.id, 'said')];
     return { kind: 'reply', mark: null, replyTo: entry.id, text: entry.reply, labels };
   });
 }

@@ -1,5 +1,5 @@
 // For a point or a mistake: the passages that fit it best, with the signals for and against it there and in the whole answer.
-import type { Mistake, Point } from '#lib/practice/rubric.ts';
+import { isMistake, type Mistake, type Point } from '#lib/practice/rubric.ts';
 import { denied, type Model, mark, named, pooled } from './model.ts';
 import { answerFeatures, ownFeatures, type Passage, passageFeatures, passagesOf } from './passages.ts';
 import { probability } from './regression.ts';
@@ -64,9 +64,8 @@ export function candidatesFor(
 ): Candidate[] {
   const { points, mistakes } = model.rubric;
   const { id } = entry;
-  const isMistake = 'fixedBy' in entry;
-  const peers = (isMistake ? mistakes : points).map((peer) => peer.id);
-  const opposites = isMistake
+  const peers = (isMistake(entry) ? mistakes : points).map((peer) => peer.id);
+  const opposites = isMistake(entry)
     ? entry.fixedBy
     : mistakes.filter(({ fixedBy }) => fixedBy.includes(id)).map((one) => one.id);
   const ranked = statements.filter(({ denies }) => !denies(id)).sort((a, b) => b.odds(id) - a.odds(id));
@@ -78,7 +77,7 @@ export function candidatesFor(
       named: odds(named(id)),
       soundsRight: odds(pooled.right),
       soundsWrong: odds(pooled.wrong),
-      soundsDenied: probability(odds(isMistake ? pooled.refuted : pooled.rejected)),
+      soundsDenied: probability(odds(isMistake(entry) ? pooled.refuted : pooled.rejected)),
       rivalLead: Math.max(...peers.map(odds)) - odds(id),
       nearStatement: nearest.get(id) ?? 0,
       nearDenial: nearest.get(denied(id)) ?? 0,

@@ -1,13 +1,11 @@
 // Chooses the follow-ups. A gap is a mistake that stands or a point that is missing.
-import { levels, type Mistake, type Point, type Rubric } from '#lib/practice/rubric.ts';
+import { isMistake, levels, type Mistake, type Point, type Rubric } from '#lib/practice/rubric.ts';
 import { type Interview, repliesOf, saidIn, type Turn } from './interview.ts';
 
 export type Gap = Point | Mistake;
 
 export const mostFollowUps = 3;
 export const secondsToReply = 60;
-
-export const isMistake = (gap: Gap): gap is Mistake => 'fixedBy' in gap;
 
 export function gapById({ points, mistakes }: Rubric, id: string): Gap | undefined {
   return [...points, ...mistakes].find((gap) => gap.id === id);

@@ -32,6 +32,8 @@ export type Mistake = Entry & {
   readonly fixedBy: readonly string[];
 };
 
+export const isMistake = (entry: Point | Mistake): entry is Mistake => 'fixedBy' in entry;
+
 export type Rubric = { readonly points: readonly Point[]; readonly mistakes: readonly Mistake[] };
 
 /** The learner's own words: `text` is `answer.slice(start, end)`. */

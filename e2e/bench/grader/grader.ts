@@ -6,7 +6,7 @@ import { candidatesFor, read } from '#lib/grader/signals.ts';
 import { signalNames } from '#lib/grader/weights.ts';
 import { samplesOf } from '#lib/node/content/grader.ts';
 import { allQuestions } from '#lib/node/content/questions.ts';
-import type { Heard, Hearing } from '#lib/practice/rubric.ts';
+import { type Heard, type Hearing, isMistake } from '#lib/practice/rubric.ts';
 import { type Case, fitWeights } from './fit-weights.ts';
 
 const folds = 4;
@@ -28,7 +28,7 @@ function casesOf(model: Model, sample: Sample): (Case & { readonly isMistake: bo
   const reading = read(model, sample.text);
   return [...model.rubric.points, ...model.rubric.mistakes].flatMap((entry) => {
     const [best] = candidatesFor(reading, entry, sample.replyTo);
-    return best ? [{ signals: best.signals, target: targetOf(sample, entry.id), isMistake: 'fixedBy' in entry }] : [];
+    return best ? [{ signals: best.signals, target: targetOf(sample, entry.id), isMistake: isMistake(entry) }] : [];
   });
 }
 
@@ -75,7 +75,7 @@ export function benchOfGrader(): { readonly figures: Figures; readonly weights: 
       }
     }
   }
-  const fitted = [false, true].map((isMistake) => fitWeights(cases.filter((one) => one.isMistake === isMistake)));
+  const fitted = [false, true].map((wanted) => fitWeights(cases.filter((one) => one.isMistake === wanted)));
   const weights = Object.fromEntries(signalNames.map((name, at) => [name, fitted.map((list) => list[at]!)]));
   return { figures: figuresOf(answers), weights };
 }

@@ -10,8 +10,8 @@ import type { Facts } from '#lib/practice/rule.ts';
 import { type Blanks, costIds, fencingIds, lockIds, lockKinds, outageIds, type Words } from '#lib/practice/template.ts';
 import { render, splitFrontMatter } from './mdx.ts';
 import { rubricOf } from './rubrics.ts';
+import { slug } from './slug.ts';
 
-const slug = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'a slug is lower-case words joined by hyphens');
 const sentence = z.string().trim().min(1);
 
 const choice = z.strictObject({

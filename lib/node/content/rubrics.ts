@@ -4,8 +4,8 @@ import path from 'node:path';
 import { parse } from 'yaml';
 import { z } from 'zod';
 import { levels, type Rubric } from '#lib/practice/rubric.ts';
+import { slug } from './slug.ts';
 
-const slug = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'a slug is lower-case words joined by hyphens');
 const text = z.string().trim().min(1);
 const words = (most: number) => text.refine((given) => given.split(/\s+/).length <= most, `at most ${most} words`);
 const entry = { id: slug, lesson: slug, ask: words(22).endsWith('?'), reply: words(50) };
@@ -49,11 +49,12 @@ export function readRubric(name: string, file: string): Rubric {
 
 const kept = new Map<string, { readonly file: string; readonly rubric: Rubric }>();
 
-/** Gives the same object until the file changes. */
+/** Read once in production; in development, parsed again when the file changes. */
 export function rubricOf(questionId: string): Rubric {
   const name = `${questionId}.yaml`;
-  const file = readFileSync(path.join(process.cwd(), 'content', 'rubrics', name), 'utf8');
   const before = kept.get(name);
+  if (before && process.env.NODE_ENV === 'production') return before.rubric;
+  const file = readFileSync(path.join(process.cwd(), 'content', 'rubrics', name), 'utf8');
   if (before?.file === file) return before.rubric;
   const rubric = readRubric(name, file);
   kept.set(name, { file, rubric });

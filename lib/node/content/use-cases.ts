@@ -7,6 +7,7 @@ import { type UseCaseId, useCaseIds } from '#lib/practice/template.ts';
 import { checked } from './lessons.ts';
 import { attributes, elements, type MdxNode, parse, plainText, splitFrontMatter } from './mdx.ts';
 import { type Claim, citeSchema, claimSchema } from './schema.ts';
+import { slug } from './slug.ts';
 
 export const sections = [
   'The race',
@@ -16,8 +17,6 @@ export const sections = [
   'Watch it hold',
   'It happened',
 ] as const;
-
-const slug = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'a slug is lower-case words joined by hyphens');
 
 const frontMatter = z.strictObject({
   title: z.string().min(1).max(40),
