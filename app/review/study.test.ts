@@ -3,9 +3,10 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { allCards } from '#lib/node/content/cards.ts';
 import { allLessons } from '#lib/node/content/lessons.ts';
+import { deckOf } from '#lib/node/server/due-cards.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
 import { storeLessonRead } from '#lib/node/server/progress.ts';
-import { appendEvent, deckOf, type NewEvent } from '#lib/node/server/reviews.ts';
+import { appendEvent, type NewEvent } from '#lib/node/server/reviews.ts';
 import { dayAt } from '#lib/study/day.ts';
 import { studyOf } from './study.ts';
 

@@ -4,7 +4,7 @@ import { choiceWords } from '#components/deck/choice-words.ts';
 import type { Chosen } from '#components/deck/study-head.tsx';
 import { lessonBySlug } from '#lib/node/content/lessons.ts';
 import { deckCards } from '#lib/node/server/deck.ts';
-import { type Deck, type DueCard, deckOf } from '#lib/node/server/reviews.ts';
+import { type Deck, type DueCard, deckOf } from '#lib/node/server/due-cards.ts';
 import { deckTonight } from '#lib/node/server/tonight-cards.ts';
 import { chosenCards, withoutAside } from '#lib/study/choice.ts';
 import type { LocalDay } from '#lib/study/day.ts';

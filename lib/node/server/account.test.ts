@@ -10,10 +10,12 @@ import { type GradeNumber, newMemory } from '#lib/study/schedule.ts';
 import { fillTables } from '#prisma/fill-tables.fixture.ts';
 import { carryOver, checkPassword, emailSchema, passwordSchema, signUp, userOfOAuth } from './account.ts';
 import { authOptions, outsideProviders } from './auth.ts';
+import { columnsOf, eventOf, memoryOf } from './card-rows.ts';
+import { deckOf } from './due-cards.ts';
 import { openSite, type Site } from './fresh-site.fixture.ts';
 import { storeLessonRead } from './progress.ts';
 import { storeAnswer } from './quiz-answers.ts';
-import { appendEvent, columnsOf, deckOf, eventOf, memoryOf, type NewEvent } from './reviews.ts';
+import { appendEvent, type NewEvent } from './reviews.ts';
 import { recordTry } from './throttle.ts';
 
 // With the real parameters each hash takes a third of a second. password.test.ts tests those.

@@ -4,12 +4,12 @@ import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
 import { fold, isAside } from '#lib/study/fold.ts';
+import { columnsOf, eventOf } from './card-rows.ts';
 import { database, type Transaction } from './db.ts';
 import { carryLevels } from './levels.ts';
 import { hashPassword, verifyPassword } from './password.ts';
 import { carryPlan } from './plan.ts';
 import { storeReading } from './reading.ts';
-import { columnsOf, eventOf } from './reviews.ts';
 import { elapsedDaysSince } from './rule-change.ts';
 import { clearTries, isThrottled, recordTry } from './throttle.ts';
 

@@ -7,11 +7,12 @@ import { dayAt } from '#lib/study/day.ts';
 import type { GradeNumber } from '#lib/study/schedule.ts';
 import { database } from './db.ts';
 import { deckCards } from './deck.ts';
+import { deckOf } from './due-cards.ts';
 import { beginEvening, eveningNow } from './evenings.ts';
 import { openSite, type Site } from './fresh-site.fixture.ts';
 import { storeSettings } from './plan.ts';
 import { storeLessonRead } from './progress.ts';
-import { appendEvent, deckOf, type NewEvent } from './reviews.ts';
+import { appendEvent, type NewEvent } from './reviews.ts';
 
 const day = 86_400_000;
 const now = Date.UTC(2026, 2, 1, 9);

@@ -1,11 +1,11 @@
 // A learner's whole deck: the cards of points they missed, then in the order of the course every card they have kept or graded, and every
-// card of a lesson they have read. reviews.ts says which cards are due today.
+// card of a lesson they have read. due-cards.ts says which cards are due today.
 import 'server-only';
 import { cardsFor } from '#lib/node/content/cards.ts';
 import { type DeckCard, forgottenDays } from '#lib/study/choice.ts';
 import type { Day } from '#lib/study/day.ts';
+import { memoryOf } from './card-rows.ts';
 import { type Database, database } from './db.ts';
-import { memoryOf } from './reviews.ts';
 
 /** Cards graded Again since this time. Undone grades do not count. */
 async function gradedAgainSince(db: Database, userId: string, since: number): Promise<ReadonlySet<string>> {

@@ -8,11 +8,11 @@ import Sqlite from 'better-sqlite3';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { dayAt } from '#lib/study/day.ts';
 import { fold, isAside } from '#lib/study/fold.ts';
+import { columnsOf, eventOf, memoryOf } from './card-rows.ts';
 import { type Database, openDatabase } from './db.ts';
 import { deckCards } from './deck.ts';
 import { eveningsOf } from './evenings.ts';
 import { planOf } from './plan.ts';
-import { columnsOf, eventOf, memoryOf } from './reviews.ts';
 
 const samples = path.join('prisma', 'formats');
 const formats = readdirSync(samples).map((file) => path.basename(file, '.sql'));

@@ -11,8 +11,8 @@ import { defaultMinutes, type OpenLesson, type OpenLevel, type Plan, type Settin
 import { practiceQuestions } from './answer-strength.ts';
 import { database, type Transaction } from './db.ts';
 import { deckCards } from './deck.ts';
+import { firstGradesSince } from './due-cards.ts';
 import { eveningsOf, type StoredEvening } from './evenings.ts';
-import { firstGradesSince } from './reviews.ts';
 
 export type StoredSettings = Settings & {
   readonly zone: string;

@@ -8,12 +8,13 @@ import { addDays, dayAt } from '#lib/study/day.ts';
 import { interviewCourse } from '../../../app/progress/course.ts';
 import { carryOver } from './account.ts';
 import { deckCards } from './deck.ts';
+import { deckOf } from './due-cards.ts';
 import { openSite, type Site } from './fresh-site.fixture.ts';
 import { storeSettings } from './plan.ts';
 import { bringPointCards } from './point-cards.ts';
 import { storeLessonRead } from './progress.ts';
 import { readinessOf } from './readiness.ts';
-import { appendEvent, deckOf } from './reviews.ts';
+import { appendEvent } from './reviews.ts';
 import { startTonight } from './tonight.ts';
 import { deckTonight } from './tonight-cards.ts';
 

@@ -6,9 +6,10 @@ import { cardById } from '#lib/node/content/cards.ts';
 import { allLessons } from '#lib/node/content/lessons.ts';
 import { dayAt } from '#lib/study/day.ts';
 import { carryOver, signUp } from './account.ts';
+import { deckOf } from './due-cards.ts';
 import { openSite, type Site } from './fresh-site.fixture.ts';
 import { type NewPrediction, predictionsOf, storePrediction } from './predictions.ts';
-import { appendEvent, deckOf } from './reviews.ts';
+import { appendEvent } from './reviews.ts';
 
 const day = 86_400_000;
 const now = Date.UTC(2026, 2, 1, 9);

@@ -7,10 +7,11 @@ import { emptyBlanks } from '#lib/practice/template.ts';
 import { dayAt } from '#lib/study/day.ts';
 import type { Given, Quiz, QuizKind } from '#lib/study/quiz.ts';
 import { attemptOf, attemptsAt, resultsByQuestion, storeAttempt, storeTicks } from './attempts.ts';
+import { deckOf, dueCount } from './due-cards.ts';
 import { openSite, type Site } from './fresh-site.fixture.ts';
 import { countsOf, isReturning, keptCards, readSlugs, storeLessonRead } from './progress.ts';
 import { answersWithSureness, newestAnswers, storeAnswer } from './quiz-answers.ts';
-import { appendEvent, deckOf, dueCount } from './reviews.ts';
+import { appendEvent } from './reviews.ts';
 
 const day = 86_400_000;
 const now = Date.UTC(2026, 2, 1, 9);

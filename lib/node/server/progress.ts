@@ -3,9 +3,9 @@ import 'server-only';
 import { lessonBySlug } from '#lib/node/content/lessons.ts';
 import type { Day } from '#lib/study/day.ts';
 import { database } from './db.ts';
+import { deckOf } from './due-cards.ts';
 import { newestAnswers } from './quiz-answers.ts';
 import { storeReading } from './reading.ts';
-import { deckOf } from './reviews.ts';
 
 type ReadResult = { readonly kind: 'saved' } | { readonly kind: 'no-such-lesson' };
 

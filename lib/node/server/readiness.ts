@@ -11,9 +11,9 @@ import {
   type Readiness,
   readiness,
 } from '#lib/study/readiness.ts';
+import { eventOf, memoryOf } from './card-rows.ts';
 import { type Database, database } from './db.ts';
 import { settingsOf } from './plan.ts';
-import { eventOf, memoryOf } from './reviews.ts';
 import { waitingToday } from './tonight-cards.ts';
 
 export type ReadinessNow = Readiness & {

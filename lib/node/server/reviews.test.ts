@@ -9,9 +9,11 @@ import { dayAt } from '#lib/study/day.ts';
 import { fold, isAside } from '#lib/study/fold.ts';
 import { newCardsPerDay } from '#lib/study/queue.ts';
 import { type GradeNumber, graded, newMemory } from '#lib/study/schedule.ts';
+import { eventOf, memoryOf } from './card-rows.ts';
+import { deckOf, dueCount } from './due-cards.ts';
 import { openSite, type Site } from './fresh-site.fixture.ts';
 import { storeLessonRead } from './progress.ts';
-import { appendEvent, deckOf, dueCount, eventOf, memoryOf, type NewEvent } from './reviews.ts';
+import { appendEvent, type NewEvent } from './reviews.ts';
 
 /** Runs once between a writer's read and its write. */
 const between = vi.hoisted(() => ({ read: (() => {}) as () => void }));

@@ -6,8 +6,9 @@ import { allCards } from '#lib/node/content/cards.ts';
 import { fold } from '#lib/study/fold.ts';
 import { type GradeNumber, graded, gradedByMidnights, newMemory } from '#lib/study/schedule.ts';
 import { carryOver, signUp } from './account.ts';
+import { columnsOf, eventOf, memoryOf } from './card-rows.ts';
 import { openSite, type Site } from './fresh-site.fixture.ts';
-import { appendEvent, columnsOf, eventOf, memoryOf } from './reviews.ts';
+import { appendEvent } from './reviews.ts';
 
 const minute = 60_000;
 const day = 86_400_000;

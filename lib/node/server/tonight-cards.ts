@@ -4,9 +4,9 @@ import { allCards } from '#lib/node/content/cards.ts';
 import type { LocalDay } from '#lib/study/day.ts';
 import { isDue } from '#lib/study/queue.ts';
 import { deckCards } from './deck.ts';
+import { type DueCard, dueCount } from './due-cards.ts';
 import { eveningNow, isOpen } from './evenings.ts';
 import { planOf, settingsOf } from './plan.ts';
-import { type DueCard, dueCount } from './reviews.ts';
 
 /** Ids in the order in which they are asked; null without a date, where the due cards count instead. */
 async function cardsTonight(userId: string, now: number, today: LocalDay): Promise<readonly string[] | null> {
