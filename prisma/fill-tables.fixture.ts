@@ -4,7 +4,8 @@ import Sqlite from 'better-sqlite3';
 type Column = { readonly name: string; readonly type: string };
 type Reference = { readonly table: string; readonly from: string };
 
-const anyValue = ({ name, type }: Column): string | number => {
+const anyValue = ({ name, type }: Column): string | number | Buffer => {
+  if (type === 'BLOB') return Buffer.from('bytes');
   if (type === 'DATETIME') return '2026-11-23T18:00:00.000+00:00';
   if (type !== 'TEXT') return 1;
   return name === 'kind' ? 'grade' : '[]';

@@ -32,11 +32,18 @@ export type Card = {
   readonly value?: number | undefined;
   readonly tolerance?: number | undefined;
   readonly unit?: string | undefined;
+  /** Empty for a learner's own card that belongs to no lesson. */
   readonly lesson: string;
   /** The anchor of the heading above the card; null before the first heading. */
   readonly heading: string | null;
   /** For the card of a missed point: the id of its practice question. `lesson` teaches the point, but does not show the card. */
   readonly practice?: string | undefined;
+  /** For a learner's own card, whose question and answer are Markdown: the number of the gap that is asked, or 0. */
+  readonly own?: { readonly gap: number } | undefined;
 };
+
+/** No id of the course has an underscore. */
+export const ownPrefix = 'own_';
+export const isOwnId = (id: string): boolean => id.startsWith(ownPrefix);
 
 export const cardsOf = (count: number): string => (count === 1 ? '1 card' : `${count} cards`);

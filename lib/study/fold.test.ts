@@ -1,13 +1,15 @@
 // A card's state is fully determined by its log. These laws allow the database to store a copy of it.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type CardEvent, eventToUndo, fold as foldSince, isAside } from './fold.ts';
+import { type CardEvent, eventToUndo, fold as foldBy, isAside, standardRules } from './fold.ts';
 import { type GradeNumber, graded, gradedByMidnights, type Memory, newMemory } from './schedule.ts';
 
 const day = 86_400_000;
 const start = Date.UTC(2026, 0, 1);
 const card = 'fencing-who-checks';
 
+const foldSince = (cardId: string, events: readonly CardEvent[], since: number) =>
+  foldBy(cardId, events, { ...standardRules, elapsedDaysSince: since });
 /** Folds by today's rule. */
 const fold = (cardId: string, events: readonly CardEvent[]) => foldSince(cardId, events, 0);
 
@@ -25,7 +27,7 @@ function logOf(wishes: readonly Wish[]): CardEvent[] {
   let at = start;
   for (const { kind, grade, gap } of wishes) {
     at += gap;
-    const base = { id: `event-${log.length}`, at };
+    const base = { id: `event-${log.length}`, at, seen: log.length };
     const undoes = eventToUndo(log);
     if (kind === 'grade') log.push({ ...base, kind, grade });
     else if (kind !== 'undo') log.push({ ...base, kind });

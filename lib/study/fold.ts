@@ -1,10 +1,23 @@
-// A card's state is the fold of its log. The log is append-only: an undo is one more row, so nothing is lost, and the version, which counts
-// rows, only grows. `CardState` in the database caches the result of this file.
-import { type GradeNumber, graded, gradedByMidnights, type Memory, newMemory } from './schedule.ts';
+// A card's log is a set of events, joined by id. Its state is their fold in order of time, so the order in which they arrive does not
+// matter. An undo is one more event, so nothing is lost. `CardState` in the database caches the result of this file.
+import {
+  type GradeNumber,
+  graded,
+  gradedByElapsedDays,
+  gradedByMidnights,
+  type Memory,
+  newMemory,
+  type Weights,
+} from './schedule.ts';
 
-export type CardEvent = { readonly id: string; readonly at: number } & (
+export type CardEvent = {
+  readonly id: string;
+  readonly at: number;
+  /** How many events its writer had seen. Orders events of the same millisecond. */
+  readonly seen: number;
+} & (
   | { readonly kind: 'grade'; readonly grade: GradeNumber }
-  /** Takes back the newest grade or setting aside that still counts. */
+  /** Takes back a grade or a setting aside, even one that arrives later. */
   | { readonly kind: 'undo'; readonly undoes: string }
   /**
    * Puts the card into today's queue, after a learner kept it from a lesson or missed it in a quiz. Also takes it back if it was set aside.
@@ -13,28 +26,58 @@ export type CardEvent = { readonly id: string; readonly at: number } & (
   /** Removes the card from every queue until it is taken back. Its memory is kept. */
   | { readonly kind: 'aside' }
   | { readonly kind: 'back' }
+  /** Replaces the memory by the one that another program had at that time. */
+  | { readonly kind: 'set'; readonly memory: Memory }
 );
 
-/** The events that still count, in order: without undos and what they took back. */
-function standing(events: readonly CardEvent[]): readonly CardEvent[] {
+/** A grade keeps the rule of its time, so that states stored by an older version still equal the fold of their logs. */
+export type Rules = {
+  readonly elapsedDaysSince: number;
+  readonly sameDaySince: number;
+  readonly weights: Weights;
+};
+
+export const standardRules: Rules = { elapsedDaysSince: 0, sameDaySince: 0, weights: null };
+
+const byTime = (one: CardEvent, two: CardEvent): number =>
+  one.at - two.at || one.seen - two.seen || (one.id < two.id ? -1 : 1);
+
+/** The events that still count, each once and in order of time: without undos and what they took back. */
+export function standing(events: readonly CardEvent[]): readonly CardEvent[] {
   const undone = new Set(events.flatMap((event) => (event.kind === 'undo' ? [event.undoes] : [])));
-  return events.filter((event) => event.kind !== 'undo' && !undone.has(event.id));
+  const byId = new Map(events.map((event) => [event.id, event]));
+  return [...byId.values()].filter((event) => event.kind !== 'undo' && !undone.has(event.id)).sort(byTime);
 }
 
-/**
- * The memory after these events in order; null when there are none. Grades from before `elapsedDaysSince` count days by the old rule, so
- * states that an older version stored still equal the fold of their logs.
- */
-export function fold(cardId: string, events: readonly CardEvent[], elapsedDaysSince: number): Memory | null {
-  const first = events[0];
-  if (!first) return null;
-  function applied(memory: Memory, event: CardEvent): Memory {
-    if (event.kind === 'bring') return { ...memory, due: Math.min(memory.due, event.at) };
-    if (event.kind !== 'grade') return memory;
-    const grade = event.at < elapsedDaysSince ? gradedByMidnights : graded;
-    return grade(cardId, memory, event.grade, event.at);
+/** The memory after one more event that counts. */
+export function applied(cardId: string, memory: Memory, event: CardEvent, rules: Rules): Memory {
+  if (event.kind === 'bring') return { ...memory, due: Math.min(memory.due, event.at) };
+  if (event.kind === 'set') return event.memory;
+  if (event.kind !== 'grade') return memory;
+  const { at, grade } = event;
+  const rule = at < rules.elapsedDaysSince ? gradedByMidnights : at < rules.sameDaySince ? gradedByElapsedDays : graded;
+  return rule(cardId, memory, grade, at, rules.weights);
+}
+
+const memoryBefore = (events: readonly CardEvent[]): Memory =>
+  newMemory(events.reduce((first, { at }) => Math.min(first, at), Number.POSITIVE_INFINITY));
+
+/** The memory after these events, given in any order; null when there are none. */
+export function fold(cardId: string, events: readonly CardEvent[], rules: Rules): Memory | null {
+  if (events.length === 0) return null;
+  return standing(events).reduce((memory, event) => applied(cardId, memory, event, rules), memoryBefore(events));
+}
+
+export type HistoryStep = { readonly event: CardEvent; readonly before: Memory; readonly after: Memory };
+
+/** Each step of the fold. */
+export function historyOf(cardId: string, events: readonly CardEvent[], rules: Rules): readonly HistoryStep[] {
+  const steps: HistoryStep[] = [];
+  for (const event of standing(events)) {
+    const before = steps.at(-1)?.after ?? memoryBefore(events);
+    steps.push({ event, before, after: applied(cardId, before, event, rules) });
   }
-  return standing(events).reduce(applied, newMemory(first.at));
+  return steps;
 }
 
 const takesBack = ({ kind }: CardEvent) => kind === 'back' || kind === 'bring';

@@ -3,6 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   durationText,
+  elapsedDays,
   type GradeNumber,
   graded,
   grades,
@@ -126,7 +127,8 @@ describe('grades are ordered', () => {
         expect(again).toBeLessThan(hard!);
         expect(hard).toBeLessThanOrEqual(good!);
         expect(good).toBeLessThanOrEqual(easy!);
-        if (memory.state === 0 || memory.state === 2) expect(good).toBeLessThan(easy!);
+        const isNewDay = elapsedDays(memory.lastReview ?? 0, now + later) > 0;
+        if (memory.state === 0 || (memory.state === 2 && isNewDay)) expect(good).toBeLessThan(easy!);
       }),
       { numRuns: 300 },
     );
@@ -176,6 +178,19 @@ describe('studying ahead of time', () => {
           expect(early.stability).toBeLessThanOrEqual(graded('ahead', known, given, known.due).stability);
         },
       ),
+    );
+  });
+
+  test('on the same day keeps the interval, however often the card is known', () => {
+    fc.assert(
+      fc.property(fc.array(fc.constantFrom<GradeNumber>(2, 3, 4), { maxLength: 20 }), (given) => {
+        const after = given.reduce(
+          (memory, grade) => graded('ahead', memory, grade, memory.lastReview! + 5 * minute),
+          known,
+        );
+        expect(after.due - after.lastReview!).toBe(known.due - known.lastReview!);
+        expect(after.stability).toBe(known.stability);
+      }),
     );
   });
 

@@ -1,12 +1,12 @@
-// When a card comes back: FSRS-6 (ts-fsrs) behind three functions. Pure: the time is an argument and the fuzz is seeded by card
+// When a card comes back: FSRS-6 (ts-fsrs). Pure: the time is an argument and the fuzz is seeded by card
 // id and repetition, so that the interval on a button is the interval that is applied, in the browser and on the server alike.
 import {
   createEmptyCard,
   FSRS,
+  forgetting_curve,
   GenSeedStrategyWithCardId,
   type Grade,
   type Card as LibraryCard,
-  Rating,
   State,
   StrategyMode,
 } from 'ts-fsrs';
@@ -30,11 +30,32 @@ export type Memory = {
   /** 0 new, 1 learning, 2 review, 3 relearning. */
   readonly state: number;
   readonly lastReview: Ms | null;
+  /** The shape of the forgetting curve, if personal weights were used. */
+  readonly decay?: number;
 };
 
+/** A learner's personal parameters of FSRS-6; null for the standard ones. */
+export type Weights = readonly number[] | null;
+
+/** A card is due when the chance to recall it has fallen to this. */
+export const retentionGoal = 0.9;
+
 const cardIdField = 'cid';
-const scheduler = new FSRS({ enable_fuzz: true, request_retention: 0.9 });
-scheduler.useStrategy(StrategyMode.SEED, GenSeedStrategyWithCardId(cardIdField));
+
+function makeScheduler(weights: Weights): FSRS {
+  const settings = { enable_fuzz: true, request_retention: retentionGoal, ...(weights ? { w: weights } : {}) };
+  return new FSRS(settings).useStrategy(StrategyMode.SEED, GenSeedStrategyWithCardId(cardIdField));
+}
+
+const standard = makeScheduler(null);
+const personal = new WeakMap<readonly number[], FSRS>();
+
+function schedulerOf(weights: Weights): FSRS {
+  if (!weights) return standard;
+  const scheduler = personal.get(weights) ?? makeScheduler(weights);
+  personal.set(weights, scheduler);
+  return scheduler;
+}
 
 const minute = 60_000;
 const hour = 60 * minute;
@@ -44,17 +65,13 @@ const shortestNight = 6 * hour;
 /** The clocks of two machines differ. A time before the last review would be a negative interval, which the library refuses. */
 const notBefore = (memory: Memory, now: Ms) => Math.max(now, memory.lastReview ?? now);
 
-/**
- * The time of the last review that the library gets. The library counts the midnights in UTC since then, which are in the afternoon in
- * California. So this time is a whole number of days before now: the real distance, rounded to days, the same everywhere. The next morning
- * is a day later, however short the night.
- */
-function wholeDaysBefore(now: Ms, lastReview: Ms): Ms {
+/** The days between two reviews: the real distance, rounded, the same everywhere. The next morning is a day later, however short the night. */
+export function elapsedDays(lastReview: Ms, now: Ms): number {
   const passed = now - lastReview;
-  return now - Math.max(Math.round(passed / day), passed >= shortestNight ? 1 : 0) * day;
+  return Math.max(Math.round(passed / day), passed >= shortestNight ? 1 : 0);
 }
 
-function toLibrary(cardId: string, memory: Memory, lastReview: Ms | null) {
+function toLibrary(cardId: string, memory: Memory) {
   return {
     [cardIdField]: cardId,
     due: new Date(memory.due),
@@ -66,7 +83,7 @@ function toLibrary(cardId: string, memory: Memory, lastReview: Ms | null) {
     reps: memory.reps,
     lapses: memory.lapses,
     state: memory.state as State,
-    ...(lastReview === null ? {} : { last_review: new Date(lastReview) }),
+    ...(memory.lastReview === null ? {} : { last_review: new Date(memory.lastReview) }),
   };
 }
 
@@ -89,37 +106,49 @@ export function newMemory(now: Ms): Memory {
   return fromLibrary(createEmptyCard(new Date(now)));
 }
 
-function toLibraryAt(cardId: string, memory: Memory, now: Ms) {
-  const { lastReview } = memory;
-  return toLibrary(cardId, memory, lastReview === null ? null : wholeDaysBefore(now, lastReview));
-}
-
 /** The memory after one grade. */
-export function graded(cardId: string, memory: Memory, grade: GradeNumber, now: Ms): Memory {
-  const at = notBefore(memory, now);
-  return fromLibrary(scheduler.next(toLibraryAt(cardId, memory, at), new Date(at), grade as Grade).card);
-}
+type Rule = (cardId: string, memory: Memory, grade: GradeNumber, now: Ms, weights?: Weights) => Memory;
 
-/** The memory after one grade by the rule of older versions, which counted midnights in UTC. Only for reviews of that time. */
-export function gradedByMidnights(cardId: string, memory: Memory, grade: GradeNumber, now: Ms): Memory {
-  const at = new Date(notBefore(memory, now));
-  return fromLibrary(scheduler.next(toLibrary(cardId, memory, memory.lastReview), at, grade as Grade).card);
-}
+/** The library's own rule, which counts the midnights in UTC since the last review. Only for reviews from when it applied. */
+export const gradedByMidnights: Rule = (cardId, memory, grade, now, weights = null) => {
+  const scheduler = schedulerOf(weights);
+  const { card } = scheduler.next(toLibrary(cardId, memory), new Date(notBefore(memory, now)), grade as Grade);
+  return weights ? { ...fromLibrary(card), decay: scheduler.parameters.w[20]! } : fromLibrary(card);
+};
+
+/** Midnight in UTC is in the afternoon in California. So the library gets a last review that is a whole number of days ago. */
+export const gradedByElapsedDays: Rule = (cardId, memory, grade, now, weights) => {
+  const at = notBefore(memory, now);
+  const lastReview = memory.lastReview === null ? null : at - elapsedDays(memory.lastReview, at) * day;
+  return gradedByMidnights(cardId, { ...memory, lastReview }, grade, at, weights);
+};
+
+/** Today's rule. Knowing a learnt card again on the same day proves nothing, so its interval stays. The library would multiply it each time. */
+export const graded: Rule = (cardId, memory, grade, now, weights) => {
+  const at = notBefore(memory, now);
+  const isSameDay = memory.lastReview !== null && elapsedDays(memory.lastReview, at) === 0;
+  if (memory.state === State.Review && isSameDay && grade > 1) {
+    return { ...memory, reps: memory.reps + 1, lastReview: at, due: at + Math.max(1, memory.scheduledDays) * day };
+  }
+  return gradedByElapsedDays(cardId, memory, grade, at, weights);
+};
 
 /** What each of the four buttons would do. */
-export function preview(cardId: string, memory: Memory, now: Ms): readonly { grade: GradeNumber; after: Memory }[] {
-  const at = notBefore(memory, now);
-  const outcomes = scheduler.repeat(toLibraryAt(cardId, memory, at), new Date(at));
-  return ([Rating.Again, Rating.Hard, Rating.Good, Rating.Easy] as const).map((grade) => ({
-    grade: grade as GradeNumber,
-    after: fromLibrary(outcomes[grade].card),
-  }));
+export function preview(
+  cardId: string,
+  memory: Memory,
+  now: Ms,
+  weights?: Weights,
+): readonly { grade: GradeNumber; after: Memory }[] {
+  return ([1, 2, 3, 4] as const).map((grade) => ({ grade, after: graded(cardId, memory, grade, now, weights) }));
 }
 
 /** The chance, from 0 to 1, that the learner still knows the card; 0 for a card never graded. */
 export function retrievability(memory: Memory, now: Ms): number {
   if (memory.state === State.New || memory.lastReview === null) return 0;
-  return scheduler.forgetting_curve((notBefore(memory, now) - memory.lastReview) / day, memory.stability);
+  const days = (notBefore(memory, now) - memory.lastReview) / day;
+  if (memory.decay !== undefined) return forgetting_curve(memory.decay, days, memory.stability);
+  return standard.forgetting_curve(days, memory.stability);
 }
 
 /** A length of time as a person says it: `now`, `10 min`, `3 h`, `12 days`, `4 months`, `1.5 years`. */

@@ -1,15 +1,17 @@
 // Signing up and signing in lose nothing that a guest has learned. Runs on a real database.
 import { randomUUID } from 'node:crypto';
 import fc from 'fast-check';
+import { default_w } from 'ts-fsrs';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { allCards } from '#lib/node/content/cards.ts';
 import { allLessons } from '#lib/node/content/lessons.ts';
 import { dayAt } from '#lib/study/day.ts';
-import { fold, isAside } from '#lib/study/fold.ts';
+import { fold, isAside, standardRules, standing } from '#lib/study/fold.ts';
 import { type GradeNumber, newMemory } from '#lib/study/schedule.ts';
 import { fillTables } from '#prisma/fill-tables.fixture.ts';
 import { carryOver, checkPassword, emailSchema, passwordSchema, signUp, userOfOAuth } from './account.ts';
 import { authOptions, outsideProviders } from './auth.ts';
+import { refoldAll } from './card-log.ts';
 import { columnsOf, eventOf, memoryOf } from './card-rows.ts';
 import { deckOf } from './due-cards.ts';
 import { openSite, type Site } from './fresh-site.fixture.ts';
@@ -74,7 +76,7 @@ type Kept = Awaited<ReturnType<typeof kept>>;
 
 /** The rows without their user and version, which carrying over changes. */
 const contents = ({ logs, read, answers, attempts }: Kept) => ({
-  logs: logs.map(({ userId: _, version: __, ...row }) => row),
+  logs: logs.map(({ userId: _, version: __, seen: ___, ...row }) => row),
   read: read.map((row) => row.slug),
   answers: answers.map((row) => row.id),
   attempts: attempts.map((row) => row.id),
@@ -85,9 +87,8 @@ function expectFolded({ states, logs }: Kept): void {
   for (const state of states) {
     const rows = logs.filter((row) => row.cardId === state.cardId);
     expect(rows.map((row) => row.version)).toEqual(rows.map((_, at) => at + 1));
-    expect(rows.map((row) => row.at.getTime())).toEqual(rows.map((row) => row.at.getTime()).sort((a, b) => a - b));
     expect(state.version).toBe(rows.length);
-    expect(memoryOf(state)).toEqual(fold(state.cardId, rows.map(eventOf), 0));
+    expect(memoryOf(state)).toEqual(fold(state.cardId, rows.map(eventOf), standardRules));
     expect(state.aside).toBe(isAside(rows.map(eventOf)));
   }
 }
@@ -201,6 +202,8 @@ describe('moving a guest into an account', () => {
     await learn(guest, first, now);
     // A user with a GitHub or Google identity is not a guest.
     fillTables(process.env.DATABASE_URL!.replace('file:', ''), guest, ['OAuthAccount']);
+    await site.db.fit.update({ where: { userId: guest }, data: { weights: JSON.stringify(default_w) } });
+    await refoldAll(site.db, guest);
     const rows = async () =>
       Object.entries(await site.everything()).flatMap(([table, all]) =>
         all.map((row) => `${table} ${JSON.stringify(row)}`).filter((row) => !row.includes(`User {"id":"${guest}"`)),
@@ -247,7 +250,7 @@ describe('moving a guest into an account', () => {
     await grade(account, first, 4, now + 2 * day);
     await carryOver(guest, account);
     const after = await kept(account);
-    expect(after.logs.map((row) => row.grade)).toEqual([3, 1, 4]);
+    expect(standing(after.logs.map(eventOf))).toMatchObject([{ grade: 3 }, { grade: 1 }, { grade: 4 }]);
     expectFolded(after);
     expect(await grade(account, first, 3, now + 3 * day)).toMatchObject({ kind: 'saved', version: 4 });
   });

@@ -3,14 +3,13 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
-import { fold, isAside } from '#lib/study/fold.ts';
-import { columnsOf, eventOf } from './card-rows.ts';
+import { carryLogs } from './card-log.ts';
+import { carryFit, carryWritings } from './carry.ts';
 import { database, type Transaction } from './db.ts';
 import { carryLevels } from './levels.ts';
 import { hashPassword, verifyPassword } from './password.ts';
 import { carryPlan } from './plan.ts';
 import { storeReading } from './reading.ts';
-import { elapsedDaysSince } from './rule-change.ts';
 import { clearTries, isThrottled, recordTry } from './throttle.ts';
 
 export const emailSchema = z
@@ -105,11 +104,11 @@ const carryOverLimits = { timeout: 60_000, maxWait: 10_000 };
 export async function carryOver(guestId: string, accountId: string): Promise<void> {
   const db = await database();
   if (guestId === accountId) return;
-  const since = await elapsedDaysSince();
   await db.$transaction(async (transaction) => {
     if (!(await isGuest(transaction, guestId))) return;
-    const cardIds = await transaction.cardState.findMany({ where: { userId: guestId }, select: { cardId: true } });
-    for (const { cardId } of cardIds) await mergeCard(transaction, guestId, accountId, cardId, since);
+    await carryWritings(transaction, guestId, accountId);
+    await carryFit(transaction, guestId, accountId);
+    await carryLogs(transaction, guestId, accountId);
     const move = { where: { userId: guestId }, data: { userId: accountId } };
     await transaction.quizAnswer.updateMany(move);
     await transaction.attempt.updateMany(move);
@@ -121,33 +120,4 @@ export async function carryOver(guestId: string, accountId: string): Promise<voi
     await carryPlan(transaction, guestId, accountId);
     await transaction.user.delete({ where: { id: guestId } });
   }, carryOverLimits);
-}
-
-async function mergeCard(
-  transaction: Transaction,
-  guestId: string,
-  accountId: string,
-  cardId: string,
-  since: number,
-): Promise<void> {
-  const rows = await transaction.reviewLog.findMany({
-    where: { cardId, userId: { in: [guestId, accountId] } },
-    orderBy: [{ at: 'asc' }, { version: 'asc' }],
-  });
-  const events = rows.map(eventOf);
-  const memory = fold(cardId, events, since);
-  // Renumbers in two steps, because (user, card, version) must be unique after each statement.
-  for (const [at, row] of rows.entries()) {
-    await transaction.reviewLog.update({ where: { id: row.id }, data: { userId: accountId, version: -1 - at } });
-  }
-  for (const [at, row] of rows.entries()) {
-    await transaction.reviewLog.update({ where: { id: row.id }, data: { version: at + 1 } });
-  }
-  if (!memory) return;
-  const state = { version: rows.length, ...columnsOf(memory), aside: isAside(events) };
-  await transaction.cardState.upsert({
-    where: { userId_cardId: { userId: accountId, cardId } },
-    create: { userId: accountId, cardId, ...state },
-    update: state,
-  });
 }

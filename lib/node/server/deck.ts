@@ -6,6 +6,7 @@ import { type DeckCard, forgottenDays } from '#lib/study/choice.ts';
 import type { Day } from '#lib/study/day.ts';
 import { memoryOf } from './card-rows.ts';
 import { type Database, database } from './db.ts';
+import { ownCardsOf } from './own-cards.ts';
 
 /** Cards graded Again since this time. Undone grades do not count. */
 async function gradedAgainSince(db: Database, userId: string, since: number): Promise<ReadonlySet<string>> {
@@ -20,17 +21,18 @@ async function gradedAgainSince(db: Database, userId: string, since: number): Pr
 
 export async function deckCards(userId: string, today: Day): Promise<readonly DeckCard[]> {
   const db = await database();
-  const [rows, read, again] = await Promise.all([
+  const [own, rows, read, again] = await Promise.all([
+    ownCardsOf(db, userId),
     db.cardState.findMany({ where: { userId } }),
     db.lessonRead.findMany({ where: { userId }, select: { slug: true } }),
     gradedAgainSince(db, userId, today.end - forgottenDays * 86_400_000),
   ]);
   const states = new Map(rows.map((row) => [row.cardId, row]));
   const readSlugs = new Set(read.map(({ slug }) => slug));
-  return cardsFor([...states.keys()]).flatMap((card): readonly DeckCard[] => {
+  return [...own, ...cardsFor([...states.keys()])].flatMap((card): readonly DeckCard[] => {
     const row = states.get(card.id);
     const forgotten = again.has(card.id);
     if (row) return [{ card, memory: memoryOf(row), version: row.version, aside: row.aside, forgotten }];
-    return readSlugs.has(card.lesson) ? [{ card, memory: null, version: 0, aside: false, forgotten }] : [];
+    return card.own || readSlugs.has(card.lesson) ? [{ card, memory: null, version: 0, aside: false, forgotten }] : [];
   });
 }

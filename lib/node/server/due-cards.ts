@@ -10,6 +10,7 @@ import type { Memory } from '#lib/study/schedule.ts';
 import { memoryOf } from './card-rows.ts';
 import { type Database, database } from './db.ts';
 import { depthOf } from './depth.ts';
+import { ownCardsOf } from './own-cards.ts';
 
 export type DueCard = {
   readonly card: Card;
@@ -62,14 +63,15 @@ async function wrongAndCertain(db: Database, userId: string): Promise<ReadonlyMa
  */
 export async function deckOf(userId: string, today: Day): Promise<Deck> {
   const db = await database();
-  const [states, read, seenToday, wrong, depth] = await Promise.all([
+  const [own, states, read, seenToday, wrong, depth] = await Promise.all([
+    ownCardsOf(db, userId),
     db.cardState.findMany({ where: { userId }, orderBy: { due: 'asc' } }),
     db.lessonRead.findMany({ where: { userId }, select: { slug: true } }),
     firstGradesSince(db, userId, new Date(today.start)),
     wrongAndCertain(db, userId),
     depthOf(userId),
   ]);
-  const known = new Map(cardsFor(states.map(({ cardId }) => cardId)).map((card) => [card.id, card]));
+  const known = new Map([...own, ...cardsFor(states.map(({ cardId }) => cardId))].map((card) => [card.id, card]));
   // A card that the course no longer has keeps its log but is not asked.
   const kept = states.filter((row) => known.has(row.cardId));
   const mine = kept.flatMap((row) => {
@@ -85,7 +87,9 @@ export async function deckOf(userId: string, today: Day): Promise<Deck> {
   const due = [...ready.filter(({ front }) => front), ...ready.filter(({ front }) => !front)];
   const started = new Set(kept.map((row) => row.cardId));
   const readSlugs = new Set(read.map((row) => row.slug));
-  const unstarted = allCards().filter((card) => readSlugs.has(card.lesson) && !started.has(card.id));
+  const unstarted = [...allCards(), ...own].filter(
+    (card) => (card.own || readSlugs.has(card.lesson)) && !started.has(card.id),
+  );
   // The lesson folds away the passages that deeper cards ask about. The learner can still study them from the deck.
   const fresh = unstarted.filter((card) => !isBeyond(card.depth, depth));
   const room = Math.max(0, newCardsPerDay - seenToday);

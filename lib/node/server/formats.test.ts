@@ -13,6 +13,7 @@ import { type Database, openDatabase } from './db.ts';
 import { deckCards } from './deck.ts';
 import { eveningsOf } from './evenings.ts';
 import { planOf } from './plan.ts';
+import { weightsOf } from './rule-change.ts';
 
 const samples = path.join('prisma', 'formats');
 const formats = readdirSync(samples).map((file) => path.basename(file, '.sql'));
@@ -64,7 +65,11 @@ describe.each(formats)('a database of %s', (format) => {
   test('keeps every row as it was', () => {
     const after = rowsIn(file);
     expect(Object.values(before).flat().length).toBeGreaterThan(50);
-    for (const [name, rows] of Object.entries(before)) expect(after[name], name).toMatchObject(rows);
+    for (const [name, rows] of Object.entries(before)) {
+      // A migration adds a row for each new rule.
+      const kept = name === 'RuleChange' ? after[name]?.slice(0, rows.length) : after[name];
+      expect(kept, name).toMatchObject(rows);
+    }
   });
 
   test('can be read: each learner has their cards, their evenings and a plan', async () => {
@@ -82,13 +87,17 @@ describe.each(formats)('a database of %s', (format) => {
   });
 
   test('has states that are the fold of their logs', async () => {
-    const { since } = await db.ruleChange.findUniqueOrThrow({ where: { name: 'elapsed-days' } });
+    const since = async (name: string) => (await db.ruleChange.findUniqueOrThrow({ where: { name } })).since.getTime();
+    const times = { elapsedDaysSince: await since('elapsed-days'), sameDaySince: await since('same-day') };
     const states = await db.cardState.findMany();
     const folded = await Promise.all(
       states.map(async ({ userId, cardId }) => {
         const log = await db.reviewLog.findMany({ where: { userId, cardId }, orderBy: { version: 'asc' } });
         const events = log.map(eventOf);
-        return { ...columnsOf(fold(cardId, events, since.getTime())!), aside: isAside(events) };
+        return {
+          ...columnsOf(fold(cardId, events, { ...times, weights: await weightsOf(db, userId) })!),
+          aside: isAside(events),
+        };
       }),
     );
     const differ = states.filter((state, at) => {

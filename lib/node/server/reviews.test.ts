@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { allCards } from '#lib/node/content/cards.ts';
 import { dayAt } from '#lib/study/day.ts';
-import { fold, isAside } from '#lib/study/fold.ts';
+import { fold, isAside, standardRules } from '#lib/study/fold.ts';
 import { newCardsPerDay } from '#lib/study/queue.ts';
 import { type GradeNumber, graded, newMemory } from '#lib/study/schedule.ts';
 import { eventOf, memoryOf } from './card-rows.ts';
@@ -73,7 +73,7 @@ async function expectFolded(userId: string): Promise<void> {
     const rows = logged.filter((row) => row.cardId === state.cardId);
     expect(rows.map((row) => row.version)).toEqual(rows.map((_, at) => at + 1));
     expect(state.version).toBe(rows.length);
-    expect(memoryOf(state)).toEqual(fold(state.cardId, rows.map(eventOf), 0));
+    expect(memoryOf(state)).toEqual(fold(state.cardId, rows.map(eventOf), standardRules));
     expect(state.aside).toBe(isAside(rows.map(eventOf)));
   }
 }

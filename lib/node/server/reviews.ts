@@ -1,70 +1,79 @@
-// Reviews. Every change to a card's memory appends one log row and updates the state, in one transaction. Two guards, both taught in the
-// course: the row's id comes from the client, so repeating a request changes nothing (idempotency key), and the version that the client saw
-// must be the newest (fencing token, checked by the resource).
+// Saves one review. Two guards, both taught in the course: the event's id comes from the client, so repeating a request changes nothing
+// (idempotency key), and the version that the client saw must be the newest (fencing token). An event that waited for the network skips
+// the second guard: the learner did that work, so it is merged at its own time.
 import 'server-only';
-import { cardById } from '#lib/node/content/cards.ts';
-import { eventToUndo, fold, isAside } from '#lib/study/fold.ts';
-import type { GradeNumber, Memory } from '#lib/study/schedule.ts';
-import { columnsOf, eventOf, memoryOf } from './card-rows.ts';
+import { type CardEvent, eventToUndo } from '#lib/study/fold.ts';
+import type { GradeNumber } from '#lib/study/schedule.ts';
+import { type CardKey, type CardNow, logOf, storeEvents } from './card-log.ts';
+import { memoryOf } from './card-rows.ts';
 import { database, type Transaction } from './db.ts';
-import { elapsedDaysSince } from './rule-change.ts';
+import { findCard } from './own-cards.ts';
+import { rulesOf } from './rule-change.ts';
 
-type CardNow = { readonly version: number; readonly memory: Memory | null; readonly aside?: true };
-type WriteResult =
+export type WriteResult =
   | ({ readonly kind: 'saved' } & CardNow)
   /** Another tab or device saved first; this is the state it left. */
   | ({ readonly kind: 'stale' } & CardNow)
   | { readonly kind: 'no-such-card' }
   | { readonly kind: 'nothing-to-undo' };
 
-const ifAside = (aside: boolean) => (aside ? ({ aside } as const) : {});
-
-async function stateNow(db: Transaction, userId: string, cardId: string): Promise<CardNow> {
-  const row = await db.cardState.findUnique({ where: { userId_cardId: { userId, cardId } } });
-  if (!row) return { version: 0, memory: null };
-  return { version: row.version, memory: memoryOf(row), ...ifAside(row.aside) };
-}
-
-/** An event that a client may append. The server adds the time. */
-export type NewEvent = { readonly id: string; readonly cardId: string; readonly seenVersion: number | 'any' } & (
+export type NewEvent = {
+  readonly id: string;
+  readonly cardId: string;
+  readonly seenVersion: number | 'any';
+  /** When the learner pressed, by the browser's estimate of the server's clock. Now, if left out. */
+  readonly at?: number | undefined;
+  /** It could not be sent at once. */
+  readonly waited?: boolean | undefined;
+} & (
   | { readonly kind: 'grade'; readonly grade: GradeNumber }
-  | { readonly kind: 'undo' | 'bring' | 'aside' | 'back' }
+  /** Without `undoes`, it takes back the newest event that it can. */
+  | { readonly kind: 'undo'; readonly undoes?: string | undefined }
+  | { readonly kind: 'bring' | 'aside' | 'back' }
 );
 
-async function append(
-  db: Transaction,
-  userId: string,
-  wanted: NewEvent,
-  now: number,
-  since: number,
-): Promise<WriteResult> {
-  const { id, cardId } = wanted;
-  const current = await stateNow(db, userId, cardId);
+async function stateNow(db: Transaction, key: CardKey): Promise<CardNow> {
+  const row = await db.cardState.findUnique({ where: { userId_cardId: key } });
+  if (!row) return { version: 0, memory: null };
+  return { version: row.version, memory: memoryOf(row), ...(row.aside ? { aside: true } : {}) };
+}
+
+/** An event that was sent at once and claims to be older than this comes from a wrong clock. */
+const longestTripMs = 60_000;
+
+/** Never in the future. An event that did not wait comes after all others, even if the machine's clock goes back. */
+function timeOf({ at, waited }: NewEvent, log: readonly CardEvent[], now: number): number {
+  const given = Math.min(at ?? now, now);
+  if (waited) return given;
+  return log.reduce((last, event) => Math.max(last, event.at), given < now - longestTripMs ? now : given);
+}
+
+/** Null for an undo that has nothing to take back. */
+function eventFor(wanted: NewEvent, log: readonly CardEvent[], now: number): CardEvent | null {
+  const seen = wanted.seenVersion === 'any' ? log.length : wanted.seenVersion;
+  const base = { id: wanted.id, at: timeOf(wanted, log, now), seen };
+  if (wanted.kind === 'grade') return { ...base, kind: 'grade', grade: wanted.grade };
+  if (wanted.kind !== 'undo') return { ...base, kind: wanted.kind };
+  const undoes = wanted.undoes ?? eventToUndo(log);
+  return undoes === null ? null : { ...base, kind: 'undo', undoes };
+}
+
+async function append(db: Transaction, userId: string, wanted: NewEvent, now: number): Promise<WriteResult> {
+  const { id, cardId, seenVersion } = wanted;
+  if (!(await findCard(db, userId, cardId))) return { kind: 'no-such-card' };
+  const key = { userId, cardId };
   const repeated = await db.reviewLog.findUnique({ where: { id }, select: { userId: true, cardId: true } });
   if (repeated) {
     const own = repeated.userId === userId && repeated.cardId === cardId;
-    return { kind: own ? 'saved' : 'stale', ...current };
+    return { kind: own ? 'saved' : 'stale', ...(await stateNow(db, key)) };
   }
-  if (wanted.seenVersion !== 'any' && wanted.seenVersion !== current.version) return { kind: 'stale', ...current };
-  const rows = await db.reviewLog.findMany({ where: { userId, cardId }, orderBy: { version: 'asc' } });
-  const history = rows.map(eventOf);
-  // The times in a log never decrease, even if the machine's clock goes back.
-  const at = Math.max(now, history.at(-1)?.at ?? 0);
-  const undoes = wanted.kind === 'undo' ? eventToUndo(history) : null;
-  if (wanted.kind === 'undo' && undoes === null) return { kind: 'nothing-to-undo' };
-  const grade = wanted.kind === 'grade' ? wanted.grade : null;
-  const row = { id, kind: wanted.kind, grade, undoes, at: new Date(at) };
-  const events = [...history, eventOf(row)];
-  const [memory, aside] = [fold(cardId, events, since), isAside(events)];
-  if (!memory) throw new Error('a log with an event in it has a state');
-  const version = current.version + 1;
-  await db.reviewLog.create({ data: { ...row, userId, cardId, version } });
-  await db.cardState.upsert({
-    where: { userId_cardId: { userId, cardId } },
-    create: { userId, cardId, version, ...columnsOf(memory), aside },
-    update: { version, ...columnsOf(memory), aside },
-  });
-  return { kind: 'saved', version, memory, ...ifAside(aside) };
+  const log = await logOf(db, key);
+  // An undo that names its event means the same at any version.
+  const isFenced = seenVersion !== 'any' && !wanted.waited && !(wanted.kind === 'undo' && wanted.undoes);
+  if (isFenced && seenVersion !== log.length) return { kind: 'stale', ...(await stateNow(db, key)) };
+  const event = eventFor(wanted, log, now);
+  if (!event) return { kind: 'nothing-to-undo' };
+  return { kind: 'saved', ...(await storeEvents(db, key, log, [event], await rulesOf(db, userId))) };
 }
 
 /** The id or version is taken (P2002), or another process wrote to the file after we read it (P1008: SQLite is busy). */
@@ -72,12 +81,10 @@ const isOvertaken = (error: unknown) => ['P2002', 'P1008'].includes((error as { 
 
 /** Appends one event. Safe to repeat with the same id; `stale` when the card has changed since the client saw it. */
 export async function appendEvent(userId: string, wanted: NewEvent, now: number): Promise<WriteResult> {
-  if (!cardById(wanted.cardId)) return { kind: 'no-such-card' };
   const db = await database();
-  const since = await elapsedDaysSince();
   for (let left = 3; ; left -= 1) {
     try {
-      return await db.$transaction((transaction) => append(transaction, userId, wanted, now, since));
+      return await db.$transaction((transaction) => append(transaction, userId, wanted, now));
     } catch (error) {
       // Check again against the new state.
       if (left === 0 || !isOvertaken(error)) throw error;

@@ -3,7 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { allCards } from '#lib/node/content/cards.ts';
-import { fold } from '#lib/study/fold.ts';
+import { fold, standardRules } from '#lib/study/fold.ts';
 import { type GradeNumber, graded, gradedByMidnights, newMemory } from '#lib/study/schedule.ts';
 import { carryOver, signUp } from './account.ts';
 import { columnsOf, eventOf, memoryOf } from './card-rows.ts';
@@ -63,7 +63,7 @@ test('an undo of an old grade restores the memory before it', async () => {
     where: { userId, version: { lt: 3 } },
     orderBy: { version: 'asc' },
   });
-  const memory = fold(cardId, before.map(eventOf), since);
+  const memory = fold(cardId, before.map(eventOf), { ...standardRules, elapsedDaysSince: since });
   expect(await put(userId, 3, 'undo', since + day)).toEqual({ kind: 'saved', version: 4, memory });
 });
 

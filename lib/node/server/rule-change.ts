@@ -1,22 +1,22 @@
-// When this database began to follow a new rule; older rows were written by the old one. A migration stores the time once, so a process
-// reads it once.
+// The rules by which a learner's log is folded: their personal weights, and since when this database follows each rule of the scheduler.
 import 'server-only';
-import { database } from './db.ts';
+import type { Rules } from '#lib/study/fold.ts';
+import type { Weights } from '#lib/study/schedule.ts';
+import type { Transaction } from './db.ts';
 
-async function read(): Promise<number> {
-  const db = await database();
-  const row = await db.ruleChange.findUnique({ where: { name: 'elapsed-days' } });
-  return row?.since.getTime() ?? 0;
+/** A migration stores these times once, so a process reads them once. */
+let since: ReadonlyMap<string, number> | undefined;
+
+export async function weightsOf(db: Transaction, userId: string): Promise<Weights> {
+  const fit = await db.fit.findUnique({ where: { userId }, select: { weights: true } });
+  return fit && (JSON.parse(fit.weights) as readonly number[]);
 }
 
-let since: Promise<number> | undefined;
-
-/** Reviews from this time on count the days between them by elapsed time; older ones counted midnights in UTC. */
-export function elapsedDaysSince(): Promise<number> {
-  since ??= read().catch((error) => {
-    // Do not cache a failed read: the next write tries again.
-    since = undefined;
-    throw error;
-  });
-  return since;
+export async function rulesOf(db: Transaction, userId: string): Promise<Rules> {
+  since ??= new Map((await db.ruleChange.findMany()).map((row) => [row.name, row.since.getTime()]));
+  return {
+    elapsedDaysSince: since.get('elapsed-days') ?? 0,
+    sameDaySince: since.get('same-day') ?? 0,
+    weights: await weightsOf(db, userId),
+  };
 }

@@ -1,0 +1,59 @@
+// Reads the logs of cards and stores their folds. Every writer of CardState goes through here, so a state is always the fold of its log.
+import 'server-only';
+import { type CardEvent, fold, isAside, type Rules } from '#lib/study/fold.ts';
+import type { Memory } from '#lib/study/schedule.ts';
+import { columnsOf, eventOf, rowOf } from './card-rows.ts';
+import type { Transaction } from './db.ts';
+import { rulesOf } from './rule-change.ts';
+
+export type CardKey = { readonly userId: string; readonly cardId: string };
+export type CardNow = { readonly version: number; readonly memory: Memory | null; readonly aside?: true };
+
+export async function logOf(db: Transaction, key: CardKey): Promise<readonly CardEvent[]> {
+  return (await db.reviewLog.findMany({ where: key })).map(eventOf);
+}
+
+/** All logs of a learner, by card. */
+export async function logsOf(db: Transaction, userId: string): Promise<ReadonlyMap<string, readonly CardEvent[]>> {
+  const logs = new Map<string, CardEvent[]>();
+  for (const row of await db.reviewLog.findMany({ where: { userId } })) {
+    const log = logs.get(row.cardId) ?? [];
+    log.push(eventOf(row));
+    logs.set(row.cardId, log);
+  }
+  return logs;
+}
+
+/** Adds new events to the stored `log` of a card, and stores the fold of both. */
+export async function storeEvents(
+  db: Transaction,
+  key: CardKey,
+  log: readonly CardEvent[],
+  added: readonly CardEvent[],
+  rules: Rules,
+): Promise<CardNow> {
+  const events = [...log, ...added];
+  const [memory, aside, version] = [fold(key.cardId, events, rules), isAside(events), events.length];
+  if (!memory) return { version, memory };
+  const data = added.map((event, at) => ({ ...key, ...rowOf(event, log.length + at + 1) }));
+  if (data.length > 0) await db.reviewLog.createMany({ data });
+  const state = { version, ...columnsOf(memory), aside };
+  await db.cardState.upsert({ where: { userId_cardId: key }, create: { ...key, ...state }, update: state });
+  return { version, memory, ...(aside ? { aside } : {}) };
+}
+
+/** Folds every card again, after the learner's weights have changed. */
+export async function refoldAll(db: Transaction, userId: string): Promise<void> {
+  const rules = await rulesOf(db, userId);
+  for (const [cardId, log] of await logsOf(db, userId)) await storeEvents(db, { userId, cardId }, log, [], rules);
+}
+
+/** Joins a guest's logs with those of the account they sign in to. */
+export async function carryLogs(db: Transaction, guestId: string, accountId: string): Promise<void> {
+  const [rules, logs] = [await rulesOf(db, accountId), await logsOf(db, guestId)];
+  await db.reviewLog.deleteMany({ where: { userId: guestId } });
+  for (const [cardId, events] of logs) {
+    const key = { userId: accountId, cardId };
+    await storeEvents(db, key, await logOf(db, key), events, rules);
+  }
+}
