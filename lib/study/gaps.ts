@@ -1,0 +1,102 @@
+// Gaps as Anki writes them: `{{c1::text}}`, with a hint `{{c1::text::hint}}`, on two cards `{{c1,2::text}}`, or one inside another.
+// Nothing here recurses or backtracks, so any text takes linear time.
+import type { Card } from './card.ts';
+
+type Opening = { readonly kind: 'open'; readonly numbers: readonly number[]; readonly hint: string };
+type Piece = { readonly kind: 'text'; readonly text: string } | Opening | { readonly kind: 'close' };
+
+const marker = /(\{\{c[1-9]\d{0,2}(?:,[1-9]\d{0,2}){0,19}::|\}\})/;
+/** Invisible. Keeps a `::` or `}}` in a gap from being read as syntax, here and in Anki. */
+const joiner = '\u2060';
+
+/** Every opening in the result has its closing. A marker without a partner stays text. */
+function piecesOf(front: string): readonly Piece[] {
+  const parts = front.split(marker);
+  const pieces = parts.map((text): Piece => ({ kind: 'text', text }));
+  const open: number[] = [];
+  for (let at = 1; at < parts.length; at += 2) {
+    if (parts[at] !== '}}') {
+      open.push(at);
+      continue;
+    }
+    const start = open.pop();
+    if (start === undefined) continue;
+    const [text = '', ...hint] = (parts[at - 1] ?? '').split('::');
+    pieces[start] = { kind: 'open', numbers: parts[start]?.match(/\d+/g)?.map(Number) ?? [], hint: hint.join('::') };
+    pieces[at - 1] = { kind: 'text', text };
+    pieces[at] = { kind: 'close' };
+  }
+  return pieces;
+}
+
+/** The numbers of the gaps, each once, ascending. Empty for a text without gaps. */
+export function gapsIn(front: string): readonly number[] {
+  const numbers = piecesOf(front).flatMap((piece) => (piece.kind === 'open' ? piece.numbers : []));
+  return [...new Set(numbers)].sort((one, two) => one - two);
+}
+
+/** The text with each gap of this number replaced by `show`, and all other gaps filled in. */
+export function withGap(front: string, gap: number, show: (text: string, hint: string) => string): string {
+  let [result, inside, hint, depth] = ['', '', '', 0];
+  for (const piece of piecesOf(front)) {
+    if (piece.kind === 'text') {
+      if (depth > 0) inside += piece.text;
+      else result += piece.text;
+    } else if (depth > 0) {
+      depth += piece.kind === 'open' ? 1 : -1;
+      if (depth === 0) result += show(inside, hint);
+    } else if (piece.kind === 'open' && piece.numbers.includes(gap)) {
+      [inside, hint, depth] = ['', piece.hint, 1];
+    }
+  }
+  return result.replaceAll(joiner, '');
+}
+
+export const blankFor = (hint: string): string => `[${hint.trim() || '…'}]`;
+
+/** Turns the characters from `start` to `end` into the next gap. `caret` is after the gap, or inside an empty one. */
+export function makeGap(front: string, start: number, end: number): { readonly text: string; readonly caret: number } {
+  const selected = front.slice(start, end);
+  const inner = selected.trim();
+  const from = start + selected.indexOf(inner);
+  const hidden = gapsIn(inner).length > 0 ? inner : inner.replace(/:(?=:)|\}(?=\}|$)/g, `$&${joiner}`);
+  const head = `${front.slice(0, from)}{{c${(gapsIn(front).at(-1) ?? 0) + 1}::${hidden}}}`;
+  return { text: head + front.slice(from + inner.length), caret: head.length - (inner ? 0 : 2) };
+}
+
+export type CardSides = Pick<Card, 'question' | 'answer' | 'own'>;
+export type Side = 'question' | 'answer';
+
+function withoutMarkup(prose: string): string {
+  return prose
+    .replace(/!\[([^[\]]*)\]\([^()]*\)/g, (_, alt: string) => `(${alt || 'media'})`)
+    .replace(/\[([^[\]]*)\]\((?:https?:|\/)[^()]*\)/g, '$1')
+    .replace(/\\([!-/:-@[-_{-~])|\*\*|~~|^#{1,6} /gm, '$1');
+}
+
+/** Markdown as one line in the format of the course's cards: plain text with code in backticks. */
+function oneLine(markdown: string): string {
+  return markdown
+    .replaceAll('\\`', 'ˋ')
+    .split(/`{3,}(?:[\w+#-]{0,20}\n)?|`+/)
+    .map((part, at) => (at % 2 === 1 ? part.trim() : withoutMarkup(part)))
+    .join('`')
+    .replace(/\s+/g, ' ')
+    .trim();
+}
+
+/** The question of any card on one line, for lists and messages. It does not give the gap away. */
+export function plainQuestion({ question, own }: Pick<Card, 'question' | 'own'>): string {
+  return own ? oneLine(withGap(question, own.gap, (_, hint) => blankFor(hint))) : question;
+}
+
+/** The answer of any card on one line: what the gap hides, then the back. */
+export function plainAnswer({ question, answer, own }: CardSides): string {
+  if (!own) return answer;
+  const hidden: string[] = [];
+  withGap(question, own.gap, (text) => {
+    hidden.push(text);
+    return text;
+  });
+  return [hidden.join(', '), answer].map(oneLine).filter(Boolean).join(' · ');
+}

@@ -1,0 +1,38 @@
+// The text of a learner's own card, and its limits. The editor, the server and the import check the same ones.
+import { gapsIn, withGap } from './gaps.ts';
+
+export const mostOwnCards = 20_000;
+/** In characters. */
+export const longestSide = 10_000;
+export const longestTag = 200;
+export const mostTags = 50;
+/** Each gap stores the whole text again. */
+export const mostGaps = 100;
+
+export type OwnText = { readonly front: string; readonly back: string; readonly tags: readonly string[] };
+
+/** The `gap` of each card that a text makes: `[0]` without gaps. */
+export function cardGaps(front: string): readonly number[] {
+  const gaps = gapsIn(front);
+  return gaps.length > 0 ? gaps : [0];
+}
+
+export const tagsIn = (typed: string): string[] => [...new Set(typed.split(/[\s,]+/).filter(Boolean))];
+
+const hidesNothing = (front: string, gap: number): boolean =>
+  withGap(front, gap, (text) => text.trim()) === withGap(front, gap, () => '');
+
+/** Why a typed card cannot be saved, or null. */
+export function problemWith({ front, back, tags }: OwnText): string | null {
+  if (Math.max(front.length, back.length) > longestSide) {
+    return `Shorten the ${front.length > longestSide ? 'question' : 'answer'} to ${longestSide.toLocaleString('en')} characters.`;
+  }
+  if (!front.trim()) return 'Write a question.';
+  const gaps = gapsIn(front);
+  if (gaps.length === 0 && !back.trim()) return 'Write an answer, or make a gap.';
+  if (gaps.length > mostGaps) return `Use at most ${mostGaps} gaps.`;
+  const empty = gaps.find((gap) => hidesNothing(front, gap));
+  if (empty) return `Gap ${empty} is empty. Fill it or remove it.`;
+  if (tags.length > mostTags) return `Use at most ${mostTags} tags.`;
+  return tags.some((tag) => tag.length > longestTag) ? `Shorten each tag to ${longestTag} characters.` : null;
+}
