@@ -38,9 +38,11 @@ const zones: readonly { readonly zone: string; readonly may: readonly string[] }
   { zone: 'lib/node/env.ts', may: [] },
   { zone: 'lib/node/cli', may: ['lib/node/content', 'lib/lock', 'lib/wizard', 'lib/practice', 'content'] },
   { zone: 'lib/node/content', may: ['lib/grader', 'lib/study', 'lib/practice', 'content'] },
+  { zone: 'lib/node/anki', may: ['lib/study'] },
   {
     zone: 'lib/node/server',
     may: [
+      'lib/node/anki',
       'prisma/generated',
       'lib/lock',
       'lib/study',

@@ -1,0 +1,57 @@
+// What our own packages carry beyond Anki's format, so that they come back exactly: the Markdown of a note and the times of a card to the
+// millisecond. Anki keeps both without showing them. Each is ignored once the learner has changed its note or card there.
+import { createHash } from 'node:crypto';
+import { z } from 'zod';
+
+/** The guid of a course card's note is this and the card's id. */
+export const courseGuidPrefix = 'fencepost:';
+
+const sourceSchema = z.object({
+  front: z.string(),
+  back: z.string(),
+  tags: z.array(z.string()).readonly(),
+  lesson: z.string().nullable(),
+  /** The learner's notes, by the `ord` of their card in Anki. */
+  notes: z.record(z.string(), z.string()),
+});
+export type Source = z.infer<typeof sourceSchema>;
+
+function parsed<Value>(schema: z.ZodType<Value>, json: string): Value | null {
+  try {
+    return schema.parse(JSON.parse(json));
+  } catch {
+    return null;
+  }
+}
+
+/** Anki normalises Unicode when it imports a note. */
+const checksum = (shown: readonly string[]): string =>
+  createHash('sha256').update(shown.join('\x1f').normalize()).digest('hex').slice(0, 12);
+
+/** Adds the source as a last field. It is in Base64, because Anki looks for gaps and media in every field. */
+export function withSource(shown: readonly string[], source: Source): readonly string[] {
+  return [...shown, `${checksum(shown)}.${Buffer.from(JSON.stringify(source)).toString('base64')}`];
+}
+
+/** Null for a note that is not ours, or that was edited in another program. */
+export function sourceOf(fields: readonly string[]): Source | null {
+  const [, sum, encoded] = /^([0-9a-f]{12})\.(.+)$/.exec(fields.at(-1) ?? '') ?? [];
+  if (!encoded || sum !== checksum(fields.slice(0, -1))) return null;
+  return parsed(sourceSchema, Buffer.from(encoded, 'base64').toString());
+}
+
+type Times = { readonly due: number; readonly lastReview: number | null };
+const timesSchema = z.object({ fpDue: z.int(), fpLast: z.int() });
+
+/** For `cd` in a card's data, where Anki allows 100 bytes and keys of 8. */
+export const customData = ({ due, lastReview }: Times): string => JSON.stringify({ fpDue: due, fpLast: lastReview });
+
+const longestDayMs = 25 * 3_600_000;
+
+/** Restores the milliseconds of times that were read from Anki's columns, unless the card was reviewed or moved since. */
+export function withExactTimes<Read extends Times>(read: Read, custom: unknown): Read {
+  const exact = typeof custom === 'string' ? parsed(timesSchema, custom) : null;
+  if (!exact || read.lastReview === null || Math.abs(exact.fpLast - read.lastReview) >= 1000) return read;
+  const isSameDay = exact.fpDue >= read.due && exact.fpDue < read.due + longestDayMs;
+  return isSameDay ? { ...read, due: exact.fpDue, lastReview: exact.fpLast } : read;
+}
