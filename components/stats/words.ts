@@ -1,0 +1,15 @@
+// How the statistics write numbers and dates.
+
+const numbers = new Intl.NumberFormat('en-GB');
+const dates = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', timeZone: 'UTC' });
+
+export const numberText = (count: number): string => numbers.format(count);
+export const counted = (count: number, thing: string): string =>
+  `${numberText(count)} ${thing}${count === 1 ? '' : 's'}`;
+export const percent = (share: number): string => `${Math.round(share * 100)}%`;
+
+/** `15 Oct`, or in another year than today's `15 Oct 2025`. */
+export function shortDate(date: string, today: string = date): string {
+  const [text, year] = [dates.format(Date.parse(date)), date.slice(0, 4)];
+  return today.startsWith(year) ? text : `${text} ${year}`;
+}
