@@ -1,0 +1,23 @@
+import type { Backing } from '#components/cards/backing.ts';
+import type { Chosen } from '#components/deck/study-head.tsx';
+import type { Faces } from '#lib/study/card-face.ts';
+import type { LocalDay } from '#lib/study/day.ts';
+import type { Send } from './outbox.ts';
+import type { QueuedCard } from './session-state.ts';
+
+export type SessionProps = {
+  readonly viewerId: string;
+  readonly cards: readonly QueuedCard[];
+  /** Null in a review of the due cards. */
+  readonly chosen: Chosen | null;
+  readonly lessonTitles: Readonly<Record<string, string>>;
+  /** The backing of each card, by the id of the card. */
+  readonly backings: Readonly<Record<string, Backing>>;
+  /** For cards whose numbers change: what they ask each time. */
+  readonly faces: Faces;
+  readonly nextDue: number | null;
+  /** When the server rendered this page. */
+  readonly now: number;
+  readonly today: LocalDay;
+  readonly send: Send;
+};
