@@ -2,6 +2,7 @@
 // Opens the palette, also with Ctrl K or Cmd K. The palette is part of every page, so that it opens offline too. The search engine and
 // its index are loaded when the palette first opens, or after some seconds on the page.
 import { useEffect, useState } from 'react';
+import { keyOf } from '#components/ui/shortcut.ts';
 import { loadFinder } from './load-finder.ts';
 import { Palette } from './palette.tsx';
 
@@ -16,8 +17,7 @@ export function FindButton() {
   const [open, setOpen] = useState(false);
   useEffect(() => {
     const press = (event: KeyboardEvent) => {
-      if (event.key.toLowerCase() !== 'k' || !(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey)
-        return;
+      if (keyOf(event) !== 'k' || !(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey) return;
       event.preventDefault();
       setOpen(true);
     };

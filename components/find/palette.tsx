@@ -3,6 +3,7 @@
 // field, and the arrow keys move the selection.
 import { useRouter } from 'next/navigation';
 import { useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { keyOf } from '#components/ui/shortcut.ts';
 import type { Entry } from './entry.ts';
 import type { Finder } from './finder.ts';
 import { loadFinder } from './load-finder.ts';
@@ -74,9 +75,10 @@ export function Palette({ close }: { close: () => void }) {
       onClose={close}
       onClick={(event) => event.target === dialog.current && close()}
       onKeyDown={(event) => {
-        if (event.key === 'ArrowDown') setSelected(at + 1 >= hits.length ? 0 : at + 1);
-        else if (event.key === 'ArrowUp') setSelected(at <= 0 ? hits.length - 1 : at - 1);
-        else if (event.key === 'Enter' && !(event.target instanceof HTMLButtonElement)) go(hits[at]);
+        const key = keyOf(event.nativeEvent);
+        if (key === 'ArrowDown') setSelected(at + 1 >= hits.length ? 0 : at + 1);
+        else if (key === 'ArrowUp') setSelected(at <= 0 ? hits.length - 1 : at - 1);
+        else if (key === 'Enter' && !(event.target instanceof HTMLButtonElement)) go(hits[at]);
         else return;
         event.preventDefault();
       }}

@@ -4,6 +4,7 @@ import { type FormEvent, type KeyboardEvent, type ReactNode, useId, useRef, useS
 import { clock } from '#components/practice/clock.ts';
 import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
+import { keyOf } from '#components/ui/shortcut.ts';
 import { refusalOf, refusals } from '#lib/interview/wording.ts';
 import { Actions, HEADING_ID, mainButtonClass } from './screen.tsx';
 import { useDraft } from './use-draft.ts';
@@ -132,7 +133,7 @@ export function AnswerField(props: Props) {
 }
 
 function submitByKey(event: KeyboardEvent<HTMLFormElement>): void {
-  if (event.key !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
+  if (keyOf(event.nativeEvent) !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
   event.preventDefault();
   if (!event.repeat) event.currentTarget.requestSubmit();
 }

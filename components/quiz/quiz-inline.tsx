@@ -5,6 +5,7 @@ import { useEffect, useId, useRef, useState } from 'react';
 import { useMe } from '#components/shell/use-me.ts';
 import { SaveFailed, useSave } from '#components/shell/use-save.tsx';
 import { Button } from '#components/ui/button.tsx';
+import { keyOf } from '#components/ui/shortcut.ts';
 import { fitsQuestion, type Given, isCorrect, type Quiz } from '#lib/study/quiz.ts';
 import { AnswerFields } from './answer-fields.tsx';
 import { startingOrder } from './order-answer.tsx';
@@ -78,7 +79,7 @@ export function QuizInline({
       <div
         ref={fields}
         onKeyDown={(event) => {
-          if (event.key === 'Enter' && event.target instanceof HTMLInputElement) check();
+          if (keyOf(event.nativeEvent) === 'Enter' && event.target instanceof HTMLInputElement) check();
         }}
       >
         <AnswerFields quiz={quiz} given={given} answered={answer !== null} choose={setChosen} titleId={titleId} />

@@ -4,7 +4,7 @@ import Link from 'next/link';
 import { usePathname } from 'next/navigation';
 import { useEffect, useRef } from 'react';
 import { Kbd } from '#components/ui/kbd.tsx';
-import { isShortcut } from '#components/ui/shortcut.ts';
+import { isShortcut, keyOf } from '#components/ui/shortcut.ts';
 import { currentStep, minutesLeft, type ShownEvening, type ShownStep } from '#lib/study/plan/shown.ts';
 import { goToPlace, keepPlace } from './reading-place.ts';
 import {
@@ -120,7 +120,7 @@ export function SessionBar({ endStep }: { endStep: EndStep }) {
   useEffect(() => {
     if (!isShown) return;
     function press(event: KeyboardEvent) {
-      if (event.key.toLowerCase() !== 'n' || !isShortcut(event)) return;
+      if (keyOf(event) !== 'n' || !isShortcut(event)) return;
       const stepEnd = [...document.querySelectorAll<HTMLElement>('[data-step-end] button')].find(isInSight);
       (stepEnd ?? document.querySelector<HTMLElement>('[data-next-step]'))?.click();
     }

@@ -1,6 +1,7 @@
 // Zooms the timeline with Ctrl or Command and the wheel, with two fingers, and with the keys +, − and 0. The browser's own
 // zoom is replaced only over the picture, and the wheel alone scrolls the page. The point under the pointer stays in place.
 import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
+import { keyOf } from '#components/ui/shortcut.ts';
 import type { Picture } from './layout.ts';
 
 /** Zooms by a factor, or so that the whole run fits. */
@@ -86,7 +87,8 @@ export function useZoom(
     };
     const onKey = (event: KeyboardEvent) => {
       if (event.ctrlKey || event.metaKey || event.altKey) return;
-      const by = zoomOfKey(event.key);
+      // The label comes first: French and Czech keyboards have - or + in the row of digits.
+      const by = zoomOfKey(event.key) ?? zoomOfKey(keyOf(event));
       if (by === null) return;
       event.preventDefault();
       event.stopPropagation();

@@ -1,5 +1,6 @@
 // The keys of a player: arrows step, Home and End jump, space runs.
 import type { KeyboardEvent } from 'react';
+import { keyOf } from '#components/ui/shortcut.ts';
 import type { DemoAction, DemoState } from './use-demo.ts';
 
 /** The `onKeyDown` of the section around a player. Fields keep all their keys, and buttons and links their space. */
@@ -8,8 +9,9 @@ export function playerKeys(state: DemoState, send: (action: DemoAction) => void)
     if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
     const target = event.target as HTMLElement;
     if (target.closest('input, select, textarea')) return;
-    const action = actionFor(event.key, state);
-    if (!action || (event.key === ' ' && target.closest('button, summary, a'))) return;
+    const key = keyOf(event.nativeEvent);
+    const action = actionFor(key, state);
+    if (!action || (key === ' ' && target.closest('button, summary, a'))) return;
     event.preventDefault();
     send(action);
   };
