@@ -1,3 +1,4 @@
+// What a page gives to a review.
 import type { Backing } from '#components/cards/backing.ts';
 import type { Chosen } from '#components/deck/study-head.tsx';
 import type { Faces } from '#lib/study/card-face.ts';

@@ -1,4 +1,5 @@
 'use client';
+// The keys of a review.
 import { useEffect } from 'react';
 import { isShortcut } from '#components/ui/shortcut.ts';
 import type { GradeNumber } from '#lib/study/schedule.ts';

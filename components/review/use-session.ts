@@ -1,4 +1,5 @@
 'use client';
+// Connects the state of a review to the clock and the outbox.
 import { useCallback, useMemo, useReducer, useState } from 'react';
 import { serverTime } from '#components/shell/server-time.ts';
 import { refreshMe } from '#components/shell/use-me.ts';
