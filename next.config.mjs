@@ -30,7 +30,7 @@ export default {
   // Types are checked by npm test; checking them again would only make the first npm start slower.
   typescript: { ignoreBuildErrors: true },
   // Native or WebAssembly parts that must be loaded from node_modules as they are.
-  serverExternalPackages: ['better-sqlite3', '@prisma/client', '@prisma/adapter-better-sqlite3'],
+  serverExternalPackages: ['esbuild', 'better-sqlite3', '@prisma/client', '@prisma/adapter-better-sqlite3'],
   // The matrix of demos is searched in the build, some seconds for a page; on a busy machine that may be minutes.
   staticPageGenerationTimeout: 300,
   compiler: { runAfterProductionCompile: async ({ distDir }) => compileAhead(distDir) },

@@ -2,6 +2,7 @@ import './globals.css';
 import type { Metadata, Viewport } from 'next';
 import localFont from 'next/font/local';
 import type { ReactNode } from 'react';
+import { AppStatus } from '#components/offline/app-status.tsx';
 import { depthScript, foldScript, themeScript, zoneScript } from '#components/shell/chosen.ts';
 import { ReplayEarlyInput } from '#components/shell/replay-early-input.tsx';
 import { SiteHeader } from '#components/shell/site-header.tsx';
@@ -73,6 +74,7 @@ export const metadata: Metadata = {
   title: { default: 'Fencepost: distributed locks for the interview', template: '%s · Fencepost' },
   description:
     'Learn distributed locks for a system-design interview: lessons, recall cards, a decision wizard and answer practice, with every claim runnable.',
+  icons: { icon: { url: '/icon.svg', type: 'image/svg+xml' }, apple: '/icons/apple.png' },
 };
 
 export const viewport: Viewport = {
@@ -117,6 +119,7 @@ export default function RootLayout({ children }: { children: ReactNode }) {
               </AimedLink>
             ))}
             <ThemeButton />
+            <AppStatus />
           </div>
         </footer>
         <ReplayEarlyInput />

@@ -37,6 +37,8 @@ export default defineConfig({
   forbidOnly: process.env.CI === 'true',
   use: {
     baseURL: address,
+    // Otherwise each test downloads the whole app. This also holds for `browser.newContext()`. Offline tests use network.ts.
+    serviceWorkers: 'block',
     // Otherwise the server compresses the same scripts for each test.
     extraHTTPHeaders: { 'accept-encoding': 'identity' },
     // Recording a trace takes longer than many tests do. CI records only the retry of a failed test.

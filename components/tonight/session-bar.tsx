@@ -1,7 +1,7 @@
 'use client';
 // Replaces the site's header during an evening: shows the current step and the time left, and leads to the next step or out.
 import Link from 'next/link';
-import { usePathname } from 'next/navigation';
+import { usePathname, useRouter } from 'next/navigation';
 import { useEffect, useRef } from 'react';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { isShortcut, keyOf } from '#components/ui/shortcut.ts';
@@ -14,6 +14,7 @@ import {
   sendStepsBy,
   showProgress,
   takeOver,
+  useHasUnsentSteps,
   useSession,
 } from './session-store.ts';
 import { useStepStatus } from './step-status.ts';
@@ -67,6 +68,16 @@ function useReadingProgress(step: ShownStep | undefined, here: string): void {
   }, [isReading, here, from, until]);
 }
 
+/** Steps that were ended offline reach the server after it has rendered the home page. */
+function useRefreshHomeWhenSent(isHome: boolean, hasUnsent: boolean): void {
+  const router = useRouter();
+  const wasStale = useRef(false);
+  useEffect(() => {
+    if (wasStale.current && isHome && !hasUnsent) router.refresh();
+    wasStale.current = isHome && hasUnsent;
+  }, [isHome, hasUnsent, router]);
+}
+
 export function SessionBar({ endStep }: { endStep: EndStep }) {
   const here = usePathname();
   const session = useSession();
@@ -81,6 +92,7 @@ export function SessionBar({ endStep }: { endStep: EndStep }) {
   const step = evening?.steps[at];
   const isShown = evening !== undefined && here !== '/';
   useReadingProgress(step, here);
+  useRefreshHomeWhenSent(here === '/', useHasUnsentSteps());
 
   useEffect(() => sendStepsBy(endStep), [endStep]);
 

@@ -2,6 +2,7 @@
 // The evening that is under way in this browser. It is kept in the browser's storage, so that every page shows the bar at once. Each
 // finished step is sent until the server has it. The server's state replaces this one, since another device may be further.
 import { useSyncExternalStore } from 'react';
+import { keepPage } from '#components/offline/register.ts';
 import { refreshMe } from '#components/shell/use-me.ts';
 import { currentStep, type ShownEvening, type ShownStep, withEnded, withProgress } from '#lib/study/plan/shown.ts';
 import { TONIGHT_KEY } from './session-script.ts';
@@ -10,9 +11,11 @@ export type EndedStep = { readonly date: string; readonly at: number; readonly o
 export type EndStep = (ended: EndedStep) => Promise<{ readonly kind: string }>;
 
 type Session = { readonly evening: ShownEvening; readonly unsent: readonly EndedStep[] };
-type LiveSession = Session & { readonly failing: boolean };
+/** An evening that `isPast` is no longer shown. It is kept for its unsent steps. */
+type LiveSession = Session & { readonly failing: boolean; readonly isPast?: boolean };
 
 const RETRY_MS = 5_000;
+const LAST_STEP_WAIT_MS = 3_000;
 
 let session: LiveSession | null = null;
 let isRead = false;
@@ -24,7 +27,7 @@ const listeners = new Set<() => void>();
 function readStorage(): LiveSession | null {
   try {
     const session = JSON.parse(localStorage.getItem(TONIGHT_KEY) ?? 'null') as Session | null;
-    return session && session.evening.ends > Date.now() ? { ...session, failing: false } : null;
+    return session && { ...session, failing: false, isPast: session.evening.ends <= Date.now() };
   } catch {
     return null;
   }
@@ -50,6 +53,8 @@ function current(): LiveSession | null {
   return session;
 }
 
+const underWay = (): LiveSession | null => (current()?.isPast ? null : session);
+
 function subscribe(listener: () => void): () => void {
   listeners.add(listener);
   return () => listeners.delete(listener);
@@ -57,11 +62,25 @@ function subscribe(listener: () => void): () => void {
 
 /** Null if no evening is under way here, and until the page is hydrated. */
 export function useSession(): LiveSession | null {
-  return useSyncExternalStore(subscribe, current, () => null);
+  return useSyncExternalStore(subscribe, underWay, () => null);
+}
+
+export function useHasUnsentSteps(): boolean {
+  return useSyncExternalStore(
+    subscribe,
+    () => Boolean(current()?.unsent.length),
+    () => false,
+  );
 }
 
 export function enterSession(evening: ShownEvening): void {
   set({ evening, unsent: current()?.unsent ?? [], failing: false });
+  for (const { kind, id } of evening.steps) if (kind === 'lesson') keepPage(`/lessons/${id}`);
+}
+
+/** For signing out: unsent steps must not count for the next user of this browser. */
+export function forgetSession(): void {
+  set(null);
 }
 
 /** The evening stays open on the server and can be continued on any device. Unsent steps are kept until they are sent. */
@@ -102,9 +121,9 @@ async function flush(): Promise<void> {
   await sending;
 }
 
-/** Ends the current step and returns the address of the next one. Null means that the evening is over and the server has been told. */
+/** Ends the current step and returns the address of the next one. Null means that the evening is over. */
 export async function endCurrentStep(outcome: 'done' | 'moved'): Promise<string | null> {
-  const now = current();
+  const now = underWay();
   if (!now) return null;
   const at = currentStep(now.evening);
   if (at < 0) return null;
@@ -113,13 +132,14 @@ export async function endCurrentStep(outcome: 'done' | 'moved'): Promise<string 
   const sent = flush();
   const next = evening.steps[currentStep(evening)];
   if (next) return next.href;
-  await sent;
+  // The home page should know of the last step, but a hanging network must not hold the learner here.
+  await Promise.race([sent, new Promise((resolve) => setTimeout(resolve, LAST_STEP_WAIT_MS))]);
   return null;
 }
 
 /** Shows in the bar how much of the current step is done. The server keeps its own count. */
 export function showProgress(kind: ShownStep['kind'], done: number): void {
-  const now = current();
+  const now = underWay();
   const step = now?.evening.steps[currentStep(now.evening)];
   if (now && step?.kind === kind && Math.abs(step.done - done) > 0.01)
     set({ ...now, evening: withProgress(now.evening, done) });
@@ -127,7 +147,7 @@ export function showProgress(kind: ShownStep['kind'], done: number): void {
 
 /** Takes over the server's state, unless this page has steps that the server lacks. */
 export function takeOver(evening: ShownEvening | null): void {
-  const now = current();
+  const now = underWay();
   if (!now || now.unsent.length > 0) return;
   if (!evening) {
     set(null);

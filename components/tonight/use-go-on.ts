@@ -1,7 +1,8 @@
 'use client';
-// Opens the next page of an evening. Offline it stays, since the browser would show its error page.
+// Opens the next page of an evening. Offline and without a service worker it stays, since the browser would show its error page.
 import { useRouter } from 'next/navigation';
 import { useEffect, useState, useTransition } from 'react';
+import { worksOffline } from '#components/offline/register.ts';
 
 export const offlineWords = 'No network. Your place is saved.';
 
@@ -18,8 +19,9 @@ export function useGoOn() {
 
   /** `next` returns an address, or null for the home page. */
   async function goOn(next: () => Promise<string | null>): Promise<void> {
-    setOffline(!navigator.onLine);
-    if (!navigator.onLine) return;
+    const isStuck = !navigator.onLine && !worksOffline();
+    setOffline(isStuck);
+    if (isStuck) return;
     setBusy(true);
     const href = await next();
     open(() => router.push(href ?? '/'));

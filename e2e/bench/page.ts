@@ -148,7 +148,7 @@ export async function benchOfPages(): Promise<readonly PageRow[]> {
       args: flags,
     });
     try {
-      const page = await browser.newPage();
+      const page = await browser.newPage({ serviceWorkers: 'block' });
       await watched(page);
       const rows: PageRow[] = [];
       for (const id of DEMOS) rows.push(await turningKnobs(page, address, id));

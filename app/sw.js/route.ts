@@ -1,0 +1,47 @@
+// Bundles the service worker during the build. Next renders static routes after it has written its scripts, so they can be listed here.
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { build as bundle } from 'esbuild';
+import type { Build } from '#components/offline/worker/build.ts';
+import { path as pathOfLessons } from '#content/path.ts';
+import { scenarios } from '#content/scenarios/index.ts';
+
+export const dynamic = 'force-static';
+
+const inBuild = (name: string): string => path.join(/* turbopackIgnore: true */ process.cwd(), '.next', name);
+
+/** Every script is listed, since Next does not say which ones a page may load later. */
+function assets(): readonly string[] {
+  return readdirSync(inBuild('static'), { recursive: true, encoding: 'utf8' })
+    .filter((file) => /\.(js|css|woff2)$/.test(file))
+    .map((file) => `/_next/static/${file.replaceAll(path.sep, '/')}`);
+}
+
+function thisBuild(): Build {
+  const standIns = {
+    '/': '/offline',
+    ...Object.fromEntries(scenarios.map(({ id }) => [`/demos/${id}`, '/offline/demo'])),
+    // Only a build that has the page can store it.
+    ...(readdirSync(inBuild('server/app/offline')).includes('review') ? { '/review': '/offline/review' } : {}),
+  };
+  const pages = [
+    ...new Set(Object.values(standIns)),
+    ...pathOfLessons.map((slug) => `/lessons/${slug}`),
+    ...['/lessons', '/cheat-sheet', '/find.json', '/manifest.webmanifest', '/icon.svg', '/icons/192.png'],
+  ];
+  return { id: readFileSync(inBuild('BUILD_ID'), 'utf8'), assets: assets(), pages, standIns };
+}
+
+export async function GET(): Promise<Response> {
+  if (process.env.NODE_ENV !== 'production') return new Response(null, { status: 404 });
+  const { outputFiles } = await bundle({
+    entryPoints: ['./components/offline/worker/main.ts'],
+    define: { FENCEPOST_BUILD: JSON.stringify(thisBuild()) },
+    target: 'es2022',
+    bundle: true,
+    minify: true,
+    write: false,
+  });
+  const headers = { 'Content-Type': 'text/javascript; charset=utf-8', 'Cache-Control': 'no-cache' };
+  return new Response(outputFiles[0]?.text, { headers });
+}

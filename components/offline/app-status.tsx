@@ -1,0 +1,39 @@
+'use client';
+// The end of the footer: starts the service worker, says when the site works offline, and offers to install it.
+import { usePathname } from 'next/navigation';
+import { type ReactNode, useEffect, useState } from 'react';
+import { keepPage, keepWorkerCurrent } from './register.ts';
+
+type InstallOffer = Event & { prompt(): Promise<unknown> };
+
+export function AppStatus(): ReactNode {
+  const here = usePathname();
+  const [isReady, setReady] = useState(false);
+  const [offer, setOffer] = useState<InstallOffer | null>(null);
+  useEffect(() => keepPage(here), [here]);
+  useEffect(() => {
+    const listening = new AbortController();
+    const { signal } = listening;
+    keepWorkerCurrent(signal);
+    void navigator.serviceWorker?.ready.then(() => setReady(true));
+    window.addEventListener('beforeinstallprompt', (event) => setOffer(event as InstallOffer), { signal });
+    window.addEventListener('appinstalled', () => setOffer(null), { signal });
+    return () => listening.abort();
+  }, []);
+
+  function install(): void {
+    void offer?.prompt();
+    // An offer can be used once.
+    setOffer(null);
+  }
+  return (
+    <div className="flex min-h-11 items-center gap-x-5 max-sm:w-full sm:flex-1 sm:flex-row-reverse">
+      <span className={isReady ? '' : 'invisible'}>Ready offline</span>
+      {offer && (
+        <button type="button" onClick={install} className="min-h-11 underline underline-offset-[0.18em] hover:text-ink">
+          Install app
+        </button>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,14 @@
+// What the service worker knows about the build that it belongs to.
+export type Build = {
+  readonly id: string;
+  /** Scripts, styles and fonts. Their names change with their content. */
+  readonly assets: readonly string[];
+  /** Pages and files that keep their address from build to build. */
+  readonly pages: readonly string[];
+  /** For a page that the server renders on request: the static page that does its job offline. */
+  readonly standIns: Readonly<Record<string, string>>;
+};
+
+/** Filled in when app/sw.js/route.ts bundles the worker. */
+declare const FENCEPOST_BUILD: Build;
+export const build: Build = FENCEPOST_BUILD;
