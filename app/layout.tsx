@@ -3,6 +3,7 @@ import type { Metadata, Viewport } from 'next';
 import localFont from 'next/font/local';
 import type { ReactNode } from 'react';
 import { AppStatus } from '#components/offline/app-status.tsx';
+import { installScript } from '#components/offline/install-offer.ts';
 import { depthScript, foldScript, themeScript, zoneScript } from '#components/shell/chosen.ts';
 import { ReplayEarlyInput } from '#components/shell/replay-early-input.tsx';
 import { SiteHeader } from '#components/shell/site-header.tsx';
@@ -93,6 +94,7 @@ export default function RootLayout({ children }: { children: ReactNode }) {
         <script dangerouslySetInnerHTML={{ __html: depthScript }} />
         <script dangerouslySetInnerHTML={{ __html: zoneScript }} />
         <script dangerouslySetInnerHTML={{ __html: tonightScript }} />
+        <script dangerouslySetInnerHTML={{ __html: installScript }} />
       </head>
       <body className="flex flex-col">
         <a

@@ -6,7 +6,7 @@ import { pathLessons } from '#lib/node/content/path.ts';
 import { objectionsInBothThemes } from './axe.ts';
 import { moment, ready } from './demo-page.ts';
 import { readyOffline, test } from './network.ts';
-import { hydrated } from './scripts.ts';
+import { holdScripts, hydrated } from './scripts.ts';
 
 const title = (page: Page): Locator => page.getByRole('heading', { level: 1 });
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name }).first();
@@ -193,4 +193,17 @@ test('the manifest names icons of the sizes that installing needs', async ({ req
     found.push(`${sizes} ${purpose}`);
   }
   expect(found).toEqual(['192x192 any', '512x512 any', '512x512 maskable']);
+});
+
+test('the footer passes on the browser’s offer to install, even one made before hydration', async ({ page }) => {
+  const release = await holdScripts(page);
+  await page.goto('/offline', { waitUntil: 'domcontentloaded' });
+  await page.evaluate(() => {
+    const prompt = (): void => sessionStorage.setItem('prompted', 'yes');
+    dispatchEvent(Object.assign(new Event('beforeinstallprompt'), { prompt }));
+  });
+  release();
+  await button(page, 'Install app').click();
+  await expect(button(page, 'Install app')).toBeHidden();
+  expect(await page.evaluate(() => sessionStorage.getItem('prompted'))).toBe('yes');
 });

@@ -2,9 +2,8 @@
 // The end of the footer: starts the service worker, says when the site works offline, and offers to install it.
 import { usePathname } from 'next/navigation';
 import { type ReactNode, useEffect, useState } from 'react';
+import { earlyOffer, type InstallOffer } from './install-offer.ts';
 import { keepPage, keepWorkerCurrent } from './register.ts';
-
-type InstallOffer = Event & { prompt(): Promise<unknown> };
 
 export function AppStatus(): ReactNode {
   const here = usePathname();
@@ -16,6 +15,7 @@ export function AppStatus(): ReactNode {
     const { signal } = listening;
     keepWorkerCurrent(signal);
     void navigator.serviceWorker?.ready.then(() => setReady(true));
+    setOffer(earlyOffer());
     window.addEventListener('beforeinstallprompt', (event) => setOffer(event as InstallOffer), { signal });
     window.addEventListener('appinstalled', () => setOffer(null), { signal });
     return () => listening.abort();

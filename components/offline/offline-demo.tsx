@@ -1,6 +1,6 @@
 'use client';
 // Any demo with any query, rendered in the browser from the address.
-import { type ReactNode, useEffect, useMemo } from 'react';
+import { type ReactNode, useMemo } from 'react';
 import { DemoArticle } from '#components/demo/loading/demo-article.tsx';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { useAskedPath } from './use-asked-path.ts';
@@ -9,9 +9,6 @@ export function OfflineDemo({ lessonTitles }: { lessonTitles: Readonly<Record<st
   const scenario = scenarioById(useAskedPath()?.split('/')[2] ?? '');
   // Read once, since the demo rewrites the query as it runs.
   const query = useMemo(() => scenario && Object.fromEntries(new URLSearchParams(location.search)), [scenario]);
-  useEffect(() => {
-    if (scenario) document.title = `${scenario.title} · Fencepost`;
-  }, [scenario]);
   if (!scenario || !query) return null;
   return <DemoArticle scenario={scenario} query={query} lessonTitle={lessonTitles[scenario.lesson]} />;
 }

@@ -31,10 +31,11 @@ async function page(request: Request, path: string): Promise<Response> {
   return response ?? offlinePage(request, path);
 }
 
-/** Null leaves the request to the browser: writes, the API, downloads and other sites. */
+/** Null leaves the request to the browser: writes, prefetches, the API, downloads and other sites. */
 export function respond(request: Request): Promise<Response> | null {
   const { origin, pathname: path } = new URL(request.url);
   if (request.method !== 'GET' || origin !== location.origin) return null;
+  if (request.headers.has('Next-Router-Prefetch')) return null;
   if (isAsset(path)) return asset(request, path);
   if (path.startsWith('/api/media/')) return media(request, path);
   if (build.pages.includes(path)) return page(request, path);
