@@ -15,7 +15,7 @@ export type Day = {
 /** A day with its time zone, so that later moments can be dated in the same zone. */
 export type LocalDay = Day & { readonly zone: string };
 
-const firstHour = 4;
+export const firstHour = 4;
 const dayMs = 86_400_000;
 
 /** The time zone as this machine spells it, or null if it does not know the name. */

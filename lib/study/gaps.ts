@@ -7,7 +7,7 @@ type Piece = { readonly kind: 'text'; readonly text: string } | Opening | { read
 
 const marker = /(\{\{c[1-9]\d{0,2}(?:,[1-9]\d{0,2}){0,19}::|\}\})/;
 /** Invisible. Keeps a `::` or `}}` in a gap from being read as syntax, here and in Anki. */
-const joiner = '\u2060';
+export const joiner = '\u2060';
 
 /** Every opening in the result has its closing. A marker without a partner stays text. */
 function piecesOf(front: string): readonly Piece[] {

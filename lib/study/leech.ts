@@ -1,7 +1,7 @@
 // A leech is a card that the learner keeps forgetting. Repeating it does not help, so the review offers other ways to learn it.
 import type { Memory } from './schedule.ts';
 
-const leechLapses = 6;
+export const leechLapses = 6;
 
 export const isLeech = ({ lapses }: Memory): boolean => lapses >= leechLapses;
 

@@ -46,12 +46,13 @@ const timesSchema = z.object({ fpDue: z.int(), fpLast: z.int() });
 /** For `cd` in a card's data, where Anki allows 100 bytes and keys of 8. */
 export const customData = ({ due, lastReview }: Times): string => JSON.stringify({ fpDue: due, fpLast: lastReview });
 
-const longestDayMs = 25 * 3_600_000;
+const hourMs = 3_600_000;
 
 /** Restores the milliseconds of times that were read from Anki's columns, unless the card was reviewed or moved since. */
 export function withExactTimes<Read extends Times>(read: Read, custom: unknown): Read {
   const exact = typeof custom === 'string' ? parsed(timesSchema, custom) : null;
   if (!exact || read.lastReview === null || Math.abs(exact.fpLast - read.lastReview) >= 1000) return read;
-  const isSameDay = exact.fpDue >= read.due && exact.fpDue < read.due + longestDayMs;
+  // After the clocks change, the day begins an hour earlier or later.
+  const isSameDay = exact.fpDue >= read.due - hourMs && exact.fpDue < read.due + 25 * hourMs;
   return isSameDay ? { ...read, due: exact.fpDue, lastReview: exact.fpLast } : read;
 }

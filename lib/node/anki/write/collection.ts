@@ -1,0 +1,100 @@
+// A learner's deck as the rows of an Anki collection: a note for each text, a card for each gap, a review for each grade that counts.
+import { createHash } from 'node:crypto';
+import { setImmediate } from 'node:timers/promises';
+import type { Card } from '#lib/study/card.ts';
+import type { LocalDay } from '#lib/study/day.ts';
+import { type CardEvent, historyOf, type Rules } from '#lib/study/fold.ts';
+import type { Memory } from '#lib/study/schedule.ts';
+import { fieldsOf, isCloze, tagsOf } from './fields.ts';
+import { queues, reviewColumns, scheduleColumns } from './schedule.ts';
+import { ids, seconds, settingsRow } from './settings.ts';
+import type { Row, Tables } from './tables.ts';
+
+export type ExportedCard = {
+  readonly card: Card;
+  /** Anki recognises a note by this. The gaps of one text share it. */
+  readonly guid: string;
+  readonly note: string | undefined;
+  /** When the text or the note last changed. Anki replaces its copy only by a newer one. */
+  readonly changedAt: number;
+  readonly memory: Memory | null;
+  readonly aside: boolean;
+  readonly log: readonly CardEvent[];
+};
+
+type Siblings = readonly [ExportedCard, ...ExportedCard[]];
+type TakeId = (wanted: number) => number;
+
+const sha1 = (text: string): Buffer => createHash('sha1').update(text).digest();
+const ordOf = ({ own }: Card): number => Math.max(0, (own?.gap ?? 0) - 1);
+
+/** The same in every export. Anki reads an id as a time and replaces one from the future, so it lies in 2025. */
+const idFor = (name: string): number => Date.UTC(2025, 0) + (sha1(name).readUIntBE(0, 6) % (365 * 86_400_000));
+
+/** Hands out each id once: the wanted one, or the next that is free. */
+function uniqueIds(): TakeId {
+  const searchFrom = new Map<number, number>();
+  return (wanted) => {
+    let id = wanted;
+    while (searchFrom.has(id)) id = searchFrom.get(id)!;
+    searchFrom.set(wanted, id + 1).set(id, id + 1);
+    return id;
+  };
+}
+
+function byNote(deck: readonly ExportedCard[]): Iterable<Siblings> {
+  const notes = new Map<string, Siblings>();
+  for (const card of deck) {
+    const earlier = notes.get(card.guid);
+    notes.set(card.guid, earlier ? [...earlier, card] : [card]);
+  }
+  return notes.values();
+}
+
+function noteColumns(siblings: Siblings): Row<'notes'> {
+  const [{ card, guid }] = siblings;
+  const notes = Object.fromEntries(siblings.flatMap((one) => (one.note ? [[ordOf(one.card), one.note]] : [])));
+  return {
+    guid,
+    mid: isCloze(card) ? ids.cloze : ids.basic,
+    mod: seconds(Math.max(...siblings.map(({ changedAt }) => changedAt))),
+    tags: tagsOf(card),
+    flds: fieldsOf(card, notes).join('\x1f'),
+    // Anki computes these two again when it imports.
+    sfld: card.question,
+    csum: sha1(card.question).readUInt32BE(),
+  };
+}
+
+function cardColumns({ card, memory, aside }: ExportedCard, position: number, today: LocalDay): Row<'cards'> {
+  const row = { did: ids.deck, ord: ordOf(card), ...scheduleColumns(memory, position, today) };
+  return aside ? { ...row, queue: queues.suspended } : row;
+}
+
+/** A review's id is its time. */
+function reviewRows({ card, log }: ExportedCard, cid: number, rules: Rules, takeId: TakeId): Row<'revlog'>[] {
+  return historyOf(card.id, log, rules).flatMap((step) =>
+    step.event.kind === 'grade'
+      ? [{ id: takeId(step.event.at), cid, ease: step.event.grade, ...reviewColumns(step) }]
+      : [],
+  );
+}
+
+export async function collectionOf(deck: readonly ExportedCard[], rules: Rules, today: LocalDay): Promise<Tables> {
+  const notes: Row<'notes'>[] = [];
+  const cards: Row<'cards'>[] = [];
+  const reviews: Row<'revlog'>[][] = [];
+  const [noteId, cardId, reviewId] = [uniqueIds(), uniqueIds(), uniqueIds()];
+  for (const siblings of byNote(deck)) {
+    const nid = noteId(idFor(siblings[0].guid));
+    notes.push({ id: nid, ...noteColumns(siblings) });
+    for (const one of siblings) {
+      const id = cardId(nid + ordOf(one.card));
+      cards.push({ id, nid, ...cardColumns(one, notes.length, today) });
+      reviews.push(reviewRows(one, id, rules, reviewId));
+    }
+    // Replaying a long history must not hold up other requests.
+    await setImmediate();
+  }
+  return { col: [settingsRow(today, rules.weights)], notes, cards, revlog: reviews.flat() };
+}

@@ -1,0 +1,54 @@
+// A card's text as the HTML fields of an Anki note. Text stays text: it cannot become a tag, a command of Anki or another field.
+import type { Card } from '#lib/study/card.ts';
+import { joiner, makeGap } from '#lib/study/gaps.ts';
+import { htmlOf } from '#lib/study/markdown.ts';
+import { withSource } from '../round-trip.ts';
+
+const entity = (character: string): string => `&#${character.codePointAt(0)};`;
+const plainHtml = (text: string): string => text.replace(/[&<>"]/g, entity).replaceAll('\n', '<br>');
+const courseHtml = (text: string): string => plainHtml(text).replace(/`([^`]*)`/g, '<code>$1</code>');
+
+const blank = '____';
+export const isCloze = ({ own, question }: Card): boolean => (own ? own.gap > 0 : question.split(blank).length === 2);
+
+/** A fence or a list marker works only at the start of its line, so the markers of a gap move inside it. */
+function withGapsInsideBlocks(markdown: string): string {
+  return markdown
+    .replace(/^(\{\{c[\d,]+::)(`{3,}[^`\n]*\n|(?:[-*+>]|\d{1,9}\.|#{1,6}) )/gm, '$2$1')
+    .replace(/\}(?=\n`{3,}\}\})/g, `}${joiner}`)
+    .replace(/(\n`{3,})((?:::[^\n}]*)?\}\})/g, '$2$1');
+}
+
+function sidesOf(card: Card): readonly [front: string, back: string] {
+  if (card.own) return [htmlOf(withGapsInsideBlocks(card.question)), htmlOf(card.answer)];
+  const [question, answer] = [courseHtml(card.question), courseHtml(card.answer)];
+  if (!isCloze(card)) return [question, answer];
+  return [question.replace(blank, () => makeGap(answer, 0, answer.length).text), ''];
+}
+
+/** Anki makes a card of a gap in any field of a note. */
+const withoutGaps = (html: string): string => html.replace(/\{(?=\{c)/g, entity);
+
+/** A control character separates fields, and square brackets play sounds or run LaTeX. */
+function forAnki(html: string): string {
+  return html
+    .replace(/(?![\n\t])\p{Cc}/gu, ' ')
+    .replace(/\[(?=sound:|anki:|type:|\/?(?:latex|\$\$?)\])/gi, entity)
+    .replace(/<audio [^>]*src="\/api\/media\/([^"]+)"[^>]*><\/audio>/g, '[sound:$1]')
+    .replaceAll(' src="/api/media/', ' src="');
+}
+
+/** Front, Back, Note and Source. `notes` has the learner's notes by the `ord` of their card. */
+export function fieldsOf(card: Card, notes: Readonly<Record<string, string>>): readonly string[] {
+  const [front, back] = sidesOf(card);
+  const note = plainHtml(Object.values(notes).join('\n\n'));
+  const shown = [isCloze(card) ? front : withoutGaps(front), withoutGaps(back), withoutGaps(note)].map(forAnki);
+  const { question, answer, tags, lesson } = card;
+  return withSource(shown, { front: question, back: answer, tags, lesson: lesson || null, notes });
+}
+
+/** Anki separates tags by spaces. The lesson is a tag too, so that the learner can study one at a time. */
+export function tagsOf({ tags, lesson }: Card): string {
+  const all = new Set([...tags, ...(lesson ? [`lesson::${lesson}`] : [])]);
+  return ` ${[...all].map((tag) => tag.replace(/[\s\p{Cc}]+/gu, '_')).join(' ')} `;
+}

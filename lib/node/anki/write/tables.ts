@@ -1,0 +1,41 @@
+// Writes rows into an SQLite file with the tables of Anki's schema 11, which the current Anki and other programs all read.
+import Sqlite from 'better-sqlite3';
+
+const columns = {
+  col: 'id crt mod scm ver dty usn ls conf models decks dconf tags',
+  notes: 'id guid mid mod usn tags flds sfld csum flags data',
+  cards: 'id nid did ord mod usn type queue due ivl factor reps lapses left odue odid flags data',
+  revlog: 'id cid usn ease ivl lastIvl factor time type',
+  graves: 'usn oid type',
+} as const;
+const textColumns = new Set('conf models decks dconf tags guid flds sfld data'.split(' '));
+
+type Table = keyof typeof columns;
+type Words<Text> = Text extends `${infer First} ${infer Rest}` ? First | Words<Rest> : Text;
+/** A column that is left out is 0, or an empty text. */
+export type Row<Name extends Table> = { readonly [Column in Words<(typeof columns)[Name]>]?: string | number };
+export type Tables = { readonly [Name in Table]?: readonly Row<Name>[] };
+
+function declaration(column: string): string {
+  return `"${column}" ${textColumns.has(column) ? 'text' : 'integer'} ${column === 'id' ? 'PRIMARY KEY' : 'NOT NULL'}`;
+}
+
+function addTable(db: Sqlite.Database, table: Table, rows: readonly Record<string, string | number>[]): void {
+  const names = columns[table].split(' ');
+  db.exec(`CREATE TABLE ${table} (${names.map(declaration).join(', ')})`);
+  const insert = db.prepare(`INSERT INTO ${table} VALUES (${names.map(() => '?').join(', ')})`);
+  for (const row of rows) insert.run(names.map((name) => row[name] ?? (textColumns.has(name) ? '' : 0)));
+}
+
+export function collectionFile(tables: Tables): Uint8Array {
+  const db = new Sqlite(':memory:');
+  try {
+    db.transaction(() => {
+      for (const table of Object.keys(columns) as Table[]) addTable(db, table, tables[table] ?? []);
+    })();
+    db.exec('CREATE INDEX ix_cards_nid ON cards (nid); CREATE INDEX ix_revlog_cid ON revlog (cid)');
+    return db.serialize();
+  } finally {
+    db.close();
+  }
+}
