@@ -59,6 +59,12 @@ export default async function AccountPage({ searchParams }: { searchParams: Prom
             <Link href="/practice">Practise</Link>
           </dd>
         </div>
+        <div>
+          <dt>Your data</dt>
+          <dd>
+            <Link href="/review/export">Export</Link> for Anki or as JSON
+          </dd>
+        </div>
       </dl>
       <SignOutButton />
     </article>

@@ -33,6 +33,11 @@ export default async function SignInPage({ searchParams }: { searchParams: Promi
           <Link href="/plan">Change your plan</Link>
         </p>
       )}
+      {who && (
+        <p className="mt-4">
+          <Link href="/review/export">Export your data</Link>
+        </p>
+      )}
     </article>
   );
 }

@@ -1,0 +1,8 @@
+import { deckPackage } from '#lib/node/server/export-deck.ts';
+import { download } from '../download.ts';
+
+export const dynamic = 'force-dynamic';
+
+export function GET(): Promise<Response> {
+  return download('apkg', deckPackage);
+}

@@ -1,0 +1,72 @@
+import type { Metadata } from 'next';
+import Link from 'next/link';
+import type { ReactNode } from 'react';
+import { PageHeader } from '#components/ui/page-header.tsx';
+import { deckCards } from '#lib/node/server/deck.ts';
+import { viewer } from '#lib/node/server/viewer.ts';
+import { learnerDay } from '#lib/node/server/zone.ts';
+import { cardsOf } from '#lib/study/card.ts';
+import { DownloadLink } from './download-link.tsx';
+
+export const metadata: Metadata = { title: 'Export', description: 'Your deck for Anki, and all your data as JSON.' };
+export const dynamic = 'force-dynamic';
+
+export default async function ExportPage(): Promise<ReactNode> {
+  const who = await viewer();
+  return (
+    <article className="page">
+      <PageHeader eyebrow={<Link href="/review/deck">Your deck</Link>} title="Export" />
+      {who ? (
+        <>
+          <Section title="For Anki">
+            <DeckDownload userId={who.id} />
+          </Section>
+          <Section title="All your data">
+            <p>Cards, reviews, notes, answers and your plan, in one file.</p>
+            <DownloadLink href="/api/export/data.json" variant="quiet">
+              Download data (.json)
+            </DownloadLink>
+          </Section>
+        </>
+      ) : (
+        <p>
+          Nothing to export yet. <Link href="/lessons">Read a lesson</Link> or <Link href="/sign-in">sign in</Link>.
+        </p>
+      )}
+    </article>
+  );
+}
+
+function Section({ title, children }: { title: string; children: ReactNode }): ReactNode {
+  return (
+    <section className="max-w-[42rem] border-t border-line py-6">
+      <h2 className="mb-1 text-lg font-semibold">{title}</h2>
+      {children}
+    </section>
+  );
+}
+
+async function DeckDownload({ userId }: { userId: string }): Promise<ReactNode> {
+  const { length } = await deckCards(userId, await learnerDay(Date.now()));
+  if (length === 0) {
+    return (
+      <p>
+        Your deck is empty. <Link href="/lessons">Read a lesson</Link> to fill it.
+      </p>
+    );
+  }
+  return (
+    <>
+      <p>{cardsOf(length)}, with due dates, history and notes.</p>
+      <DownloadLink href="/api/export/deck.apkg" variant="primary">
+        Download deck (.apkg)
+      </DownloadLink>
+      <ol className="list-decimal space-y-1 pl-5">
+        <li>Open the file in Anki.</li>
+        <li>Turn on “Import any learning progress” and “Import any deck presets”.</li>
+        <li>Turn on FSRS in the deck’s options.</li>
+      </ol>
+      <p className="mt-3 text-sm text-muted">Cards that are already in Anki keep their dates there.</p>
+    </>
+  );
+}

@@ -1,0 +1,40 @@
+// A learner's deck as an Anki package, with schedule, history, notes and media.
+import 'server-only';
+import { courseGuidPrefix } from '#lib/node/anki/round-trip.ts';
+import { collectionOf, type ExportedCard } from '#lib/node/anki/write/collection.ts';
+import { packageOf } from '#lib/node/anki/write/package.ts';
+import { collectionFile } from '#lib/node/anki/write/tables.ts';
+import { lessonBySlug } from '#lib/node/content/lessons.ts';
+import type { LocalDay } from '#lib/study/day.ts';
+import { aboutCard } from '#lib/study/note.ts';
+import { logsOf } from './card-log.ts';
+import { type Database, database } from './db.ts';
+import { deckCards } from './deck.ts';
+import { eachMediaFile } from './export-media.ts';
+import { rulesOf } from './rule-change.ts';
+
+/** A course card counts as changed when its lesson is revised, so that corrections reach Anki. */
+const revisedAt = (lesson: string): number => Date.parse(lessonBySlug(lesson)?.revised.at(-1)?.at ?? '2026-01-01');
+
+async function exportedCards(db: Database, userId: string, today: LocalDay): Promise<readonly ExportedCard[]> {
+  const [deck, logs, ownRows, noteRows] = await Promise.all([
+    deckCards(userId, today),
+    logsOf(db, userId),
+    db.ownCard.findMany({ where: { userId }, select: { id: true, guid: true, changedAt: true } }),
+    db.note.findMany({ where: { userId } }),
+  ]);
+  const ownCards = new Map(ownRows.map((row) => [row.id, row]));
+  const notes = new Map(noteRows.map((row) => [row.about, row]));
+  return deck.map(({ card, memory, aside }) => {
+    const [own, note] = [ownCards.get(card.id), notes.get(aboutCard(card.id))];
+    const changedAt = Math.max(own?.changedAt.getTime() ?? revisedAt(card.lesson), note?.changedAt.getTime() ?? 0);
+    const guid = own?.guid ?? courseGuidPrefix + card.id;
+    return { card, guid, note: note?.text, changedAt, memory, aside, log: logs.get(card.id) ?? [] };
+  });
+}
+
+export async function deckPackage(userId: string, today: LocalDay): Promise<AsyncIterable<Uint8Array>> {
+  const db = await database();
+  const tables = await collectionOf(await exportedCards(db, userId, today), await rulesOf(db, userId), today);
+  return packageOf(collectionFile(tables), eachMediaFile(db, userId));
+}
