@@ -1,7 +1,7 @@
 // How long a review takes. A card has up to about 70 words to read, and the learner thinks between question and answer. This is an estimate
 // for planning, not a measurement of the learner.
 
-const secondsPerCard = 20;
+export const secondsPerCard = 20;
 
 /** Minutes for this many cards: whole, and at least one. */
 export function minutesFor(cards: number): number {

@@ -23,6 +23,8 @@ export const newCardsPerDay = 20;
 const isReview = ({ state }: Memory) => state === 2;
 const isLearning = ({ state }: Memory) => state === 1 || state === 3;
 
+export const isNew = ({ memory }: { readonly memory: Memory | null }): boolean => memory === null || memory.reps === 0;
+
 /** Whether a card is asked on this day. New and learning cards always are. */
 export function isDue(memory: Memory, today: Day): boolean {
   if (!isReview(memory)) return true;
