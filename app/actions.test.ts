@@ -115,7 +115,6 @@ test('the actions of every journey are among those found', () => {
     'markRead',
     'saveAnswer',
     'keepCard',
-    'reviewCard',
     'bringCards',
     'postAside',
     'savePrediction',
@@ -137,7 +136,6 @@ const right: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   markRead: { slug: 'fencing' },
   saveAnswer: { id, quizId: quiz.id, given: [0] },
   keepCard: { id, cardId: card },
-  reviewCard: { viewerId: 'nobody', reviewId: id, cardId: card, seenVersion: 0, kind: 'grade', grade: 3 },
   bringCards: { cardIds: [card] },
   savePrediction: { id, demo: 'crash-holder', question: 'after-crash', given: 'never', sureness: 2 },
 };
@@ -162,26 +160,13 @@ describe('an input with one wrong field is refused, and nothing is written', () 
     expect(site.cookies.size).toBe(0);
   });
 
-  const making = Object.keys(right).filter((name) => name !== 'reviewCard');
-  test.each(making)('%s is saved when nothing is wrong with it, and makes a guest', async (name) => {
+  test.each(Object.keys(right))('%s is saved when nothing is wrong with it, and makes a guest', async (name) => {
     const users = await site.db.user.count();
     const fresh = name === 'bringCards' || name === 'markRead' ? {} : { id: randomUUID() };
     expect(await named(name)({ ...right[name], ...fresh })).toMatchObject({ kind: 'saved' });
     expect(site.cookies.size).toBe(1);
     expect(await site.db.user.count()).toBe(users + 1);
   });
-});
-
-test('a review is saved only for the user whose page sent it', async () => {
-  const [ada, bob] = [await site.newUser(), await site.newUser()];
-  const review = { ...right.reviewCard, reviewId: randomUUID(), viewerId: ada };
-  const before = await site.everything();
-  expect(await named('reviewCard')(review)).toEqual({ kind: 'somebody-else' });
-  await startSession(bob);
-  expect(await named('reviewCard')(review)).toEqual({ kind: 'somebody-else' });
-  expect(await site.everything()).toEqual(before);
-  await startSession(ada);
-  expect(await named('reviewCard')(review)).toMatchObject({ kind: 'saved', version: 1 });
 });
 
 test('the server decides what was right, and refuses questions and options that no lesson has', async () => {

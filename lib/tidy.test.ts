@@ -192,7 +192,12 @@ describe('the rules of each folder', () => {
   test('every file of server actions uses the action wrapper or the sign-up form', () => {
     const actions = sources.filter((file) => /^'use server';/m.test(read(file)));
     expect(actions.length).toBeGreaterThan(2);
-    for (const file of actions) expect(read(file), file).toMatch(/server\/(action|account)\.ts'/);
+    const withNeighbours = (file: string): string[] => [
+      file,
+      ...importsOf(file).filter((one) => path.dirname(one) === path.dirname(file)),
+    ];
+    for (const file of actions)
+      expect(withNeighbours(file).map(read).join(), file).toMatch(/server\/(action|account)\.ts'/);
   });
 
   const inEngine: readonly (readonly [RegExp, string])[] = [

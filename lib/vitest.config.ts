@@ -8,7 +8,7 @@ const root = path.dirname(import.meta.dirname);
 export const isolated = [
   'app/api/health/route.test.ts',
   'components/find/load-finder.test.ts',
-  'components/review/outbox.test.ts',
+  'components/sync/outbox.test.ts',
   'components/shell/server-time.test.ts',
   'components/tonight/session-store.test.ts',
   'lib/node/server/account.test.ts',

@@ -12,7 +12,7 @@ import { allLessons } from '#lib/node/content/lessons.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 import { learnerDay } from '#lib/node/server/zone.ts';
 import type { Query } from '../query.ts';
-import { bringCards, reviewCard } from './actions.ts';
+import { bringCards } from './actions.ts';
 import { studyOf } from './study.ts';
 
 export const metadata: Metadata = { title: 'Review', description: 'The recall cards that are due, one at a time.' };
@@ -42,7 +42,6 @@ export default async function ReviewPage({ searchParams }: { searchParams: Promi
             nextDue={deck.nextDue}
             now={now}
             today={today}
-            send={reviewCard}
             backings={Object.fromEntries(deck.cards.map(({ card }) => [card.id, backingOf(card, allLessons())]))}
             faces={facesOf(deck.cards.map(({ card }) => card))}
             lessonTitles={Object.fromEntries(allLessons().map(({ slug, title }) => [slug, title]))}

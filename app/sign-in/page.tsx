@@ -2,12 +2,10 @@ import type { Metadata } from 'next';
 import Link from 'next/link';
 import { redirect } from 'next/navigation';
 import { SignInForm } from '#components/account/sign-in-form.tsx';
-import { SendWaiting } from '#components/review/send-waiting.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { outsideProviders } from '#lib/node/server/auth.ts';
 import { settingsOf } from '#lib/node/server/plan.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
-import { reviewCard } from '../review/actions.ts';
 
 export const metadata: Metadata = { title: 'Sign in' };
 export const dynamic = 'force-dynamic';
@@ -23,7 +21,6 @@ export default async function SignInPage({ searchParams }: { searchParams: Promi
           {who ? 'Your progress in this browser will be added to your account.' : 'Sign in to continue on this device.'}
         </p>
       </PageHeader>
-      {who && <SendWaiting viewerId={who.id} send={reviewCard} />}
       <SignInForm providers={outsideProviders()} error={typeof error === 'string' ? error : null} />
       <p className="mt-4">
         No account yet? <Link href="/sign-up">Create one</Link> and keep your progress.

@@ -4,7 +4,6 @@ import type { Chosen } from '#components/deck/study-head.tsx';
 import type { Faces } from '#lib/study/card-face.ts';
 import type { LocalDay } from '#lib/study/day.ts';
 import type { Weights } from '#lib/study/schedule.ts';
-import type { Send } from './outbox.ts';
 import type { QueuedCard } from './session-state.ts';
 
 export type SessionProps = {
@@ -28,5 +27,4 @@ export type SessionProps = {
   /** When the server rendered this page. */
   readonly now: number;
   readonly today: LocalDay;
-  readonly send: Send;
 };

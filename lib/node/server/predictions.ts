@@ -16,6 +16,8 @@ export type NewPrediction = {
   readonly given: string;
   readonly sureness: Sureness;
   readonly correct: boolean;
+  /** It was made without a network, so its cards may have newer reviews. */
+  readonly waited?: boolean;
 };
 
 type PredictionResult =
@@ -42,11 +44,19 @@ export async function storePrediction(userId: string, wanted: NewPrediction, now
 }
 
 /** Repeating it adds nothing twice, because the ids of its rows are derived from the prediction's id. */
-async function bringCardsOf(userId: string, { id, demo, question }: NewPrediction, now: number): Promise<number> {
+async function bringCardsOf(
+  userId: string,
+  { id, demo, question, waited }: NewPrediction,
+  now: number,
+): Promise<number> {
   const depth = await depthOf(userId);
   const cards = lessonAsking(demo, question)?.cards.filter((card) => !isBeyond(card.depth, depth)) ?? [];
   for (const card of cards) {
-    await appendEvent(userId, { id: `${id} ${card.id}`, cardId: card.id, kind: 'bring', seenVersion: 'any' }, now);
+    await appendEvent(
+      userId,
+      { id: `${id} ${card.id}`, cardId: card.id, kind: 'bring', seenVersion: 'any', waited },
+      now,
+    );
   }
   return cards.length;
 }

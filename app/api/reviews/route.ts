@@ -1,0 +1,23 @@
+import { z } from 'zod';
+import { postedJson } from '#lib/node/server/posted-json.ts';
+import { renewSession } from '#lib/node/server/session.ts';
+import { viewer } from '#lib/node/server/viewer.ts';
+import { largestBatch, longestOperation, visitorId } from '#lib/study/operation.ts';
+import { saveOperation } from './save-operation.ts';
+
+// Operations are parsed one by one, so that a damaged one does not block the rest.
+const batch = z.object({ viewerId: z.string().min(1).max(80), operations: z.array(z.unknown()).max(largestBatch) });
+const mostBytes = largestBatch * longestOperation * 4;
+
+/** Saves operations in order and answers each. A route, because the id of a server action changes with each build. */
+export async function POST(request: Request): Promise<Response> {
+  const posted = await postedJson(request, batch, mostBytes);
+  if (posted instanceof Response) return posted;
+  const who = await viewer();
+  // A page that another user opened must not write into this deck. A visitor's work goes to the user they have become.
+  if (posted.viewerId !== who?.id && posted.viewerId !== visitorId) return Response.json({ kind: 'somebody-else' });
+  if (who) await renewSession(Date.now());
+  const answers = [];
+  for (const operation of posted.operations) answers.push(await saveOperation(who, operation, Date.now()));
+  return Response.json({ kind: 'answered', answers });
+}

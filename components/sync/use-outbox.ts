@@ -1,0 +1,61 @@
+'use client';
+// The outbox as a review uses it.
+import { createContext, useCallback, useContext, useEffect, useEffectEvent, useSyncExternalStore } from 'react';
+import { serverTime } from '#components/shell/server-time.ts';
+import { askAgain } from '#components/shell/use-me.ts';
+import { type ChangeableCard, withChanges } from '#lib/study/changes.ts';
+import type { Answer, CardOperation } from '#lib/study/operation.ts';
+import type { Weights } from '#lib/study/schedule.ts';
+import { changesOf } from './operation-store.ts';
+import { type Answered, idle, type OutboxState } from './outbox.ts';
+import { outboxOf } from './page-outbox.ts';
+
+/** True around a review of the stored deck, whose versions may be days old. */
+export const FromCopy = createContext(false);
+
+type ReviewOutbox = { readonly push: (operation: CardOperation) => void; readonly sending: OutboxState };
+
+export function useOutbox(
+  viewerId: string,
+  onAnswer: (operation: CardOperation, answer: Answer) => void,
+): ReviewOutbox {
+  const outbox = outboxOf(viewerId);
+  const isFromCopy = useContext(FromCopy);
+  const hear = useEffectEvent((answered: readonly Answered[]) => {
+    for (const one of answered) if ('cardId' in one) onAnswer(one, one.answer);
+    if (answered.length > 0 && outbox.state.waiting === 0) void askAgain();
+  });
+  useEffect(() => {
+    const flush = (): void => void outbox.flush();
+    const unsubscribe = outbox.subscribe((answered) => hear(answered));
+    window.addEventListener('online', flush);
+    flush();
+    return () => {
+      unsubscribe();
+      window.removeEventListener('online', flush);
+    };
+  }, [outbox]);
+  const push = useCallback((operation: CardOperation) => outbox.push(operation, !isFromCopy), [outbox, isFromCopy]);
+  return {
+    push,
+    sending: useSyncExternalStore(
+      outbox.subscribe,
+      () => outbox.state,
+      () => idle,
+    ),
+  };
+}
+
+/** The cards of a page, with the reviews in this browser that the page does not know of. Applying it twice changes nothing. */
+export function withWaiting<C extends ChangeableCard>(
+  cards: readonly C[],
+  viewerId: string,
+  weights: Weights,
+): readonly C[] {
+  return withChanges(
+    cards,
+    changesOf(viewerId).filter((change) => 'cardId' in change),
+    weights,
+    serverTime(),
+  );
+}

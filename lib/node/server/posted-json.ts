@@ -1,0 +1,42 @@
+// Reads the JSON body of a POST. Route handlers lack the two guards that Next gives to server actions: the origin and the size.
+import 'server-only';
+import type { z } from 'zod';
+
+/** A browser names the origin of every POST. Other clients have no learner's cookie to misuse. */
+export function isFromThisSite({ headers }: Request): boolean {
+  const [site, origin] = [headers.get('sec-fetch-site'), headers.get('origin')];
+  if (site !== null) return site === 'same-origin';
+  const host = headers.get('x-forwarded-host') ?? headers.get('host');
+  return origin === null || (URL.canParse(origin) && new URL(origin).host === host);
+}
+
+/** Null as soon as the body is too long. */
+async function textOf({ body }: Request, mostBytes: number): Promise<string | null> {
+  const reader = body?.getReader();
+  const chunks: Uint8Array[] = [];
+  for (let bytes = 0; bytes <= mostBytes; ) {
+    const chunk = (await reader?.read())?.value;
+    if (!chunk) return Buffer.concat(chunks).toString();
+    chunks.push(chunk);
+    bytes += chunk.length;
+  }
+  return null;
+}
+
+const refusal = (status: number, message: string): Response =>
+  Response.json({ kind: 'bad-input', message }, { status });
+
+/** The parsed body, or the response that refuses it. */
+export async function postedJson<S extends z.ZodType>(
+  request: Request,
+  schema: S,
+  mostBytes: number,
+): Promise<z.output<S> | Response> {
+  if (!isFromThisSite(request)) return refusal(403, 'The request comes from another site.');
+  try {
+    const text = await textOf(request, mostBytes);
+    return text === null ? refusal(413, `The body is longer than ${mostBytes} bytes.`) : schema.parse(JSON.parse(text));
+  } catch {
+    return refusal(400, 'The body is not the JSON that this address expects.');
+  }
+}
