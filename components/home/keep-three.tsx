@@ -6,6 +6,7 @@ import { SaveFailed, type SaveResult, useSave } from '#components/shell/use-save
 import { AimedLink } from '#components/ui/aimed-link.tsx';
 import { Button, buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
+import { pressOnce } from '#components/ui/press-once.ts';
 import type { Card } from '#lib/study/card.ts';
 
 export function KeepThree({
@@ -22,7 +23,7 @@ export function KeepThree({
   const { state } = saving;
   const keep = () => saving.save(() => bring({ cardIds: cards.map((card) => card.id) }));
   return (
-    <div className="mt-1.5 max-w-[42rem]">
+    <div className="mt-1.5 max-w-[42rem]" {...pressOnce}>
       <p>They come back tonight.</p>
       <ol className="mt-4 border-t border-line">
         {cards.map((card) => (

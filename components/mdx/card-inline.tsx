@@ -6,6 +6,7 @@ import type { AddCard } from '#components/quiz/review-card-button.tsx';
 import { useMe } from '#components/shell/use-me.ts';
 import { SaveFailed, useSave } from '#components/shell/use-save.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
+import { pressOnce } from '#components/ui/press-once.ts';
 import type { Card } from '#lib/study/card.ts';
 
 /** `kind` goes above the question and `children` under the answer. The server renders both, so they need no script. */
@@ -31,6 +32,7 @@ export function CardInline({
     <div
       id={card.id}
       role="group"
+      {...pressOnce}
       aria-label={`Recall card: ${card.question}`}
       className="recall-card scroll-mt-4 grid grid-cols-[1fr_auto] gap-x-4 border-y border-line py-3 font-sans text-base leading-normal"
     >
