@@ -47,7 +47,7 @@ test('each review asks with other numbers than the last, a reload keeps them, an
   await page.keyboard.press('1');
 
   await expect(question(page)).toHaveText(second!.question);
-  await expect(question(page)).toBeFocused();
+  await expect(page.getByRole('textbox', { name: 'Your number' })).toBeFocused();
   await expect(grades(page)).toBeHidden();
   await allSent(page);
   await page.reload();

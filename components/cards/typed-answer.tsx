@@ -1,17 +1,26 @@
 'use client';
 // A field for cards that ask for a number. Typing one before the answer shows makes it harder to believe afterwards that you
 // knew it. An empty field turns the card like any other.
-import { useId, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
+import { typeDigit } from '#components/ui/type-digit.ts';
 import type { Card } from '#lib/study/card.ts';
 import { typedNumber } from '#lib/study/typed-number.ts';
 
-export function TypedAnswer({ card, commit }: { card: Card; commit: (typed: number | null) => void }) {
+type Props = {
+  readonly card: Card;
+  /** The field takes the focus, so a screen reader needs the question as its description. */
+  readonly questionId: string;
+  readonly commit: (typed: number | null) => void;
+};
+
+export function TypedAnswer({ card, questionId, commit }: Props): ReactNode {
   const [text, setText] = useState('');
   const [fault, setFault] = useState('');
   const input = useRef<HTMLInputElement>(null);
   const faultId = useId();
+  useEffect(() => input.current?.focus(), []);
   function submit() {
     const typed = typedNumber(text);
     if (typed.kind !== 'refused') return commit(typed.kind === 'number' ? typed.number : null);
@@ -35,7 +44,14 @@ export function TypedAnswer({ card, commit }: { card: Card; commit: (typed: numb
           autoComplete="off"
           value={text}
           aria-invalid={fault === '' ? undefined : true}
-          aria-describedby={fault === '' ? undefined : faultId}
+          aria-describedby={fault === '' ? questionId : faultId}
+          // Only while it is empty, or typing “30 s” would set the card aside.
+          data-shortcuts={text === '' ? '' : undefined}
+          onKeyDown={(event) => {
+            // The key that graded the last card may still be held.
+            if (event.repeat && text === '' && event.key.length === 1) event.preventDefault();
+            else typeDigit(event);
+          }}
           onChange={(event) => {
             setText(event.target.value);
             setFault('');

@@ -4,7 +4,9 @@ import Link from 'next/link';
 import { useRouter } from 'next/navigation';
 import { SaveFailed, type SaveResult, useSave } from '#components/shell/use-save.tsx';
 import { Button, buttonClass } from '#components/ui/button.tsx';
+import { pressOnce } from '#components/ui/press-once.ts';
 import { minutesFor } from '#lib/study/effort.ts';
+import { DeckLinks } from './deck-links.tsx';
 
 export function EmptyDeck({
   starter,
@@ -23,7 +25,12 @@ export function EmptyDeck({
         essentials: {starter.length} cards, about {minutesFor(starter.length)} min.
       </p>
       <p className="mt-6 flex flex-wrap gap-3">
-        <Button variant="primary" onClick={start} disabled={saving.state === 'saving' || saving.state === 'saved'}>
+        <Button
+          variant="primary"
+          {...pressOnce}
+          onClick={start}
+          disabled={saving.state === 'saving' || saving.state === 'saved'}
+        >
           Start with {starter.length} cards
         </Button>
         <Link href="/lessons" className={buttonClass('quiet')}>
@@ -33,6 +40,7 @@ export function EmptyDeck({
       <p role="status" className="mt-3 min-h-6 text-sm">
         <SaveFailed saving={saving} tryAgain />
       </p>
+      <DeckLinks isEmpty />
     </section>
   );
 }

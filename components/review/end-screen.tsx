@@ -14,6 +14,12 @@ function onDay(date: string, today: string): string {
   return /^to/.test(name) ? name : `on ${name}`;
 }
 
+function whatIsNext(others: number, sharedOver: number, nextDay: string | null): string {
+  if (others > 0) return `${others === 1 ? '1 other card is' : `${others} other cards are`} due.`;
+  if (sharedOver > 0) return 'The rest is spread over the next evenings.';
+  return nextDay ? `The next card is due ${nextDay}.` : 'New cards come from the lessons that you read.';
+}
+
 /** `graded` and `aside` count each card once, however often it came back. */
 export function EndScreen({
   graded,
@@ -21,6 +27,8 @@ export function EndScreen({
   next,
   today,
   chosen,
+  sharedOver,
+  more,
 }: {
   graded: number;
   aside: number;
@@ -28,6 +36,8 @@ export function EndScreen({
   next: string | null;
   today: string;
   chosen: Chosen | null;
+  sharedOver: number;
+  more: number | null;
 }) {
   const hasDone = graded + aside > 0;
   const others = chosen?.othersDue ?? 0;
@@ -43,10 +53,7 @@ export function EndScreen({
       <p className="mt-3 min-h-14 text-lg">
         {graded > 0 && `You graded ${cardsOf(graded)}. `}
         {aside > 0 && `You set ${cardsOf(aside)} aside. `}
-        {others > 0
-          ? `${others === 1 ? '1 other card is' : `${others} other cards are`} due.`
-          : next !== null && `The next card is due ${onDay(next, today)}.`}
-        {others === 0 && next === null && 'New cards come from the lessons that you read.'}
+        {whatIsNext(others, sharedOver, next && onDay(next, today))}
       </p>
       <StepEnd kind="cards" />
       <p className="mt-4 flex flex-wrap gap-3" data-silent-tonight="">
@@ -55,9 +62,16 @@ export function EndScreen({
             Review what is due
           </Link>
         )}
-        <Link href={chosen?.back ?? '/review/deck'} className={buttonClass('quiet')}>
-          {chosen ? 'Back to your deck' : 'Your deck'}
-        </Link>
+        {chosen && (
+          <Link href={chosen.back} className={buttonClass('quiet')}>
+            Back to your deck
+          </Link>
+        )}
+        {more !== null && (
+          <Link href={`/review?more=${more}`} prefetch={false} className={buttonClass('quiet')}>
+            More cards
+          </Link>
+        )}
         <Link href="/lessons" className={buttonClass('quiet')}>
           Read a lesson
         </Link>

@@ -3,7 +3,7 @@
 import { Kbd } from '#components/ui/kbd.tsx';
 import { dayName, type LocalDay } from '#lib/study/day.ts';
 import { dueDate } from '#lib/study/queue.ts';
-import { durationText, type GradeNumber, grades, type Memory, preview } from '#lib/study/schedule.ts';
+import { durationText, type GradeNumber, grades, type Memory, preview, type Weights } from '#lib/study/schedule.ts';
 
 /** Minutes for a learning card, which comes back within this review; the day for any other. */
 function comesBack(after: Memory, now: number, today: LocalDay): string {
@@ -16,17 +16,19 @@ export function GradeBar({
   memory,
   now,
   today,
+  weights,
   grade,
 }: {
   cardId: string;
   memory: Memory;
   now: number;
   today: LocalDay;
+  weights: Weights;
   grade: (given: GradeNumber) => void;
 }) {
   return (
     <fieldset aria-label="How well did you know it?" className="grid grid-cols-4 gap-2">
-      {preview(cardId, memory, now).map(({ grade: given, after }) => (
+      {preview(cardId, memory, now, weights).map(({ grade: given, after }) => (
         <button
           key={given}
           type="button"

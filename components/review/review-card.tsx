@@ -1,78 +1,87 @@
 'use client';
-// The card on the screen.
-
-import Link from 'next/link';
-import type { Ref } from 'react';
-import { CardBacking } from '#components/cards/card-backing.tsx';
+// The card on the screen. The answer takes the place of its button, so a second press there hits only text. Grades and links come below.
+import { type ReactNode, useEffect, useId, useRef } from 'react';
 import { cardKindWords } from '#components/cards/card-kind.ts';
 import { TypedAnswer } from '#components/cards/typed-answer.tsx';
+import { CardText } from '#components/own/card-text.tsx';
 import { Button } from '#components/ui/button.tsx';
-import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
+import { pressOnce } from '#components/ui/press-once.ts';
 import { GradeBar } from './grade-bar.tsx';
-
-import type { SessionProps } from './session-props.ts';
+import type { SessionCard } from './session-state.ts';
 import { TypedVerdict } from './typed-verdict.tsx';
 import type { Review } from './use-session.ts';
 
-type Props = Pick<SessionProps, 'backings' | 'lessonTitles'> & {
-  review: Review;
-  heading: Ref<HTMLHeadingElement>;
-  shown: string | null;
-};
+/** A question with more characters than this is set as text, not as a headline. */
+const longestHeadline = 280;
 
-export function ReviewCard({ review, backings, lessonTitles, heading, shown }: Props) {
-  const { state, current, typed, now, grade, reveal } = review;
-  if (!current) return null;
-  const backing = backings[current.id];
+function Question({ id, shown, takesFocus }: { id: string; shown: SessionCard; takesFocus: boolean }): ReactNode {
+  const { card, front } = shown;
+  const heading = useRef<HTMLDivElement>(null);
+  // So that a screen reader reads the card and the keyboard starts there.
+  useEffect(() => {
+    if (takesFocus) heading.current?.focus();
+  }, [takesFocus]);
+  const size = card.question.length > longestHeadline ? 'text-xl' : 'text-[1.625rem] font-[560] text-balance';
   return (
-    <section aria-label="Card" className="mt-4 flex min-h-[22rem] flex-col border-t border-ink pt-6">
-      <h2
+    <>
+      {/* biome-ignore lint/a11y/useSemanticElements: An own card has paragraphs and code blocks, which <h2> may not contain. */}
+      <div
+        id={id}
         ref={heading}
+        role="heading"
+        aria-level={2}
         tabIndex={-1}
-        className="font-serif text-[1.625rem] leading-snug font-[560] text-balance outline-none"
+        className={`scroll-mt-24 font-serif leading-snug outline-none ${size}`}
       >
-        <InlineCode text={current.card.question} />
-      </h2>
-      {(current.card.kind !== 'question' || current.card.depth !== 'mid') && (
-        <p className="mt-2 text-sm text-muted">{cardKindWords(current.card)}</p>
+        <CardText card={card} side="question" />
+      </div>
+      {(card.kind !== 'question' || card.depth !== 'mid') && (
+        <p className="mt-2 text-sm text-muted">{cardKindWords(card)}</p>
       )}
-      {current.front && (
+      {front && (
         <p className="mt-2 text-sm text-muted">
           This card comes first because you were certain about a prediction in its lesson and got it wrong.
         </p>
       )}
-      <div aria-live="polite" className="mt-6 min-h-28">
-        {state.revealed && (
-          <>
-            <TypedVerdict card={current.card} typed={typed} />
-            <p className="font-serif text-xl leading-relaxed">
-              <InlineCode text={current.card.answer} />
-            </p>
-            <p className="mt-4 text-sm text-muted">
-              {current.card.practice ? 'You missed this in an answer. See' : 'From'}{' '}
-              <Link href={`/lessons/${current.card.lesson}${current.card.heading ? `#${current.card.heading}` : ''}`}>
-                {lessonTitles[current.card.lesson]}
-              </Link>
-              {current.card.demo && (
-                <>
-                  , shown in <Link href={`/demos/${current.card.demo}`}>this demo</Link>
-                </>
-              )}
-            </p>
-            {backing && <CardBacking {...backing} />}
-          </>
-        )}
+    </>
+  );
+}
+
+/** Mount it again for each question, so that the focus moves. */
+export function ReviewCard({ shown, review }: { shown: SessionCard; review: Review }): ReactNode {
+  const { state, now, grade, reveal } = review;
+  const { id, card, memory } = shown;
+  const questionId = useId();
+  const hasActed = Object.keys(state.sent).length > 0;
+  return (
+    <section aria-label="Card" className="mt-4 touch-manipulation border-t border-ink pt-6" {...pressOnce}>
+      <div className="min-h-56">
+        <Question id={questionId} shown={shown} takesFocus={hasActed} />
+        <div className="mt-6 min-h-26">
+          <div aria-live="polite">
+            {state.revealed && (
+              <>
+                <TypedVerdict card={card} typed={state.typed} />
+                <div className="font-serif text-xl leading-relaxed">
+                  <CardText card={card} side="answer" />
+                </div>
+              </>
+            )}
+          </div>
+          {state.revealed ? null : card.value !== undefined ? (
+            <TypedAnswer card={card} questionId={questionId} commit={reveal} />
+          ) : (
+            <Button variant="primary" onClick={() => reveal(null)} className="min-h-14 w-full">
+              Show answer <Kbd>space</Kbd>
+            </Button>
+          )}
+        </div>
       </div>
-      <div className="mt-auto pt-6">
-        {state.revealed ? (
-          <GradeBar cardId={current.id} memory={current.memory} now={now} today={state.today} grade={grade} />
-        ) : current.card.value !== undefined ? (
-          <TypedAnswer key={shown} card={current.card} commit={reveal} />
-        ) : (
-          <Button variant="primary" onClick={() => reveal()} className="w-full sm:w-auto">
-            Show answer <Kbd>space</Kbd>
-          </Button>
+      {/* Stays on the screen under a long answer. */}
+      <div className={`min-h-22 py-3 ${state.revealed ? 'sticky bottom-0 bg-paper' : ''}`}>
+        {state.revealed && (
+          <GradeBar cardId={id} memory={memory} now={now} today={state.today} weights={state.weights} grade={grade} />
         )}
       </div>
     </section>

@@ -1,22 +1,16 @@
-'use client';
 // Says whether the grades have reached the server.
-
+import type { ReactNode } from 'react';
 import type { Review } from './use-session.ts';
 
-export function SaveStatus({ sending, last }: Review) {
-  return (
-    <p role="status">
-      {sending.foreign
-        ? `${sending.waiting} not saved: a different account is now signed in. Reload the page.`
-        : sending.failing
-          ? `${sending.waiting} not saved yet: the server is not answering. You can keep going while the page retries.`
-          : sending.waiting > 0
-            ? 'Saving…'
-            : last
-              ? last.grade === null
-                ? 'Set aside, and saved'
-                : 'Saved'
-              : ''}
-    </p>
-  );
+function statusWords({ sending: { waiting, foreign, failing }, state }: Review): string {
+  if (foreign) return `${waiting} not saved: a different account is now signed in. Reload the page.`;
+  if (failing) return `${waiting} not saved yet, but kept on this device`;
+  if (waiting > 0) return 'Saving…';
+  const last = state.done.at(-1);
+  if (!last) return '';
+  return last.grade === null ? 'Set aside, and saved' : 'Saved';
+}
+
+export function SaveStatus(review: Review): ReactNode {
+  return <p role="status">{statusWords(review)}</p>;
 }

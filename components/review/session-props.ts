@@ -3,6 +3,7 @@ import type { Backing } from '#components/cards/backing.ts';
 import type { Chosen } from '#components/deck/study-head.tsx';
 import type { Faces } from '#lib/study/card-face.ts';
 import type { LocalDay } from '#lib/study/day.ts';
+import type { Notes } from '#lib/study/note.ts';
 import type { Weights } from '#lib/study/schedule.ts';
 import type { QueuedCard } from './session-state.ts';
 
@@ -17,12 +18,13 @@ export type SessionProps = {
   /** For cards whose numbers change: what they ask each time. */
   readonly faces: Faces;
   readonly weights?: Weights;
-  /** The learner's notes, by the id of the card. */
-  readonly notes?: Readonly<Record<string, string>>;
+  readonly notes?: Notes;
   /** For leeches: the paragraph that explains each. */
   readonly paragraphs?: Readonly<Record<string, string>>;
   /** Over how many coming evenings a backlog is shared out; 0 without one. */
   readonly sharedOver?: number;
+  /** For the address that asks for more cards than today’s share; null if there are none. */
+  readonly more?: number | null;
   readonly nextDue: number | null;
   /** When the server rendered this page. */
   readonly now: number;

@@ -2,36 +2,21 @@
 // learner must see the state that the server has.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Card } from '#lib/study/card.ts';
 import { dayAt } from '#lib/study/day.ts';
 import { type CardEvent, eventToUndo, fold, isAside } from '#lib/study/fold.ts';
 import { type GradeNumber, graded, newMemory } from '#lib/study/schedule.ts';
-import { nextDateOf, type SessionState, shownCard, startSession, step } from './session-state.ts';
+import { begin, cardOf, fresh, start, today } from './session.fixture.ts';
+import { nextDateOf, type SessionState, shownCard, startSession } from './session-state.ts';
+import { step } from './session-step.ts';
 
 const minute = 60_000;
 const day = 24 * 60 * minute;
-const start = Date.UTC(2026, 0, 1, 8);
-const today = dayAt(start, 'Europe/Berlin');
 
-const cardOf = (id: string): Card => ({
-  id,
-  kind: 'question',
-  question: `${id}?`,
-  answer: 'a',
-  cites: ['kleppmann'],
-  depth: 'mid',
-  tags: [],
-  lesson: 'fencing',
-  heading: null,
-});
-const fresh = (...ids: string[]) => ids.map((id) => ({ card: cardOf(id), memory: null, version: 0 }));
-const begin = (...ids: string[]) => startSession(fresh(...ids), start, today);
-
-const reveal = (state: SessionState) => step(state, { kind: 'reveal' });
+const reveal = (state: SessionState) => step(state, { kind: 'reveal', typed: null });
 const grade = (state: SessionState, given: GradeNumber, now = start) =>
-  step(reveal(state), { kind: 'grade', grade: given, now });
-const setAside = (state: SessionState, now = start) => step(state, { kind: 'aside', now });
-const undo = (state: SessionState, now = start) => step(state, { kind: 'undo', now });
+  step(reveal(state), { kind: 'grade', id: crypto.randomUUID(), grade: given, now });
+const setAside = (state: SessionState, now = start) => step(state, { kind: 'aside', id: crypto.randomUUID(), now });
+const undo = (state: SessionState, now = start) => step(state, { kind: 'undo', id: crypto.randomUUID(), now });
 const cardIn = (state: SessionState, id: string) => state.cards.find((card) => card.id === id)!;
 
 describe('a session', () => {
@@ -50,7 +35,7 @@ describe('a session', () => {
 
   test('accepts no grade before the answer is shown', () => {
     const state = begin('a');
-    expect(step(state, { kind: 'grade', grade: 3, now: start })).toBe(state);
+    expect(step(state, { kind: 'grade', id: crypto.randomUUID(), grade: 3, now: start })).toBe(state);
   });
 
   test('shows the next card after a grade, with a hidden answer', () => {
@@ -136,7 +121,15 @@ describe('setting a card aside', () => {
 
   test('on another device removes the card here and tells the learner', () => {
     const memory = newMemory(start);
-    const stale = { kind: 'stale', cardId: 'a', version: 5, memory, aside: true, now: start } as const;
+    const stale = {
+      kind: 'stale',
+      id: crypto.randomUUID(),
+      cardId: 'a',
+      version: 5,
+      memory,
+      aside: true,
+      now: start,
+    } as const;
     const state = step(grade(begin('a', 'b'), 1), stale);
     expect(cardIn(state, 'a')).toMatchObject({ version: 5, aside: true });
     expect(state.notice).toContain('set aside in another tab or on another device');
@@ -176,7 +169,7 @@ describe('a session that studies ahead', () => {
 describe('a card that was reviewed on another device', () => {
   const elsewhere = graded('a', newMemory(start), 4, start);
   const stale = (state: SessionState) =>
-    step(state, { kind: 'stale', cardId: 'a', version: 5, memory: elsewhere, now: start });
+    step(state, { kind: 'stale', id: crypto.randomUUID(), cardId: 'a', version: 5, memory: elsewhere, now: start });
 
   test('gets the state from the server, and the learner is told which card it was', () => {
     const state = stale(grade(begin('a', 'b'), 1));
@@ -235,7 +228,14 @@ describe('a card whose numbers change', () => {
 
   test('is named by the numbers that were graded here when another device has reviewed it', () => {
     const elsewhere = graded('a', newMemory(start), 4, start);
-    const stale = { kind: 'stale', cardId: 'a', version: 9, memory: elsewhere, now: start } as const;
+    const stale = {
+      kind: 'stale',
+      id: crypto.randomUUID(),
+      cardId: 'a',
+      version: 9,
+      memory: elsewhere,
+      now: start,
+    } as const;
     expect(step(grade(sums(), 1), stale).notice).toContain('“1 + 1?”');
     expect(step(sums(), stale).notice).toContain('“1 + 1?”');
     expect(step(grade(sums(), 1), { kind: 'refused', cardId: 'a' }).notice).toContain('“1 + 1?”');
@@ -284,7 +284,7 @@ test('for any actions here and in another tab, no card is lost, versions only gr
       /** Sends what the page would send: with the version that it had before the step. */
       const send = (id: string, version: number, kind: Sent, given: GradeNumber) => {
         if (server.now(id).version === version) return server.append(id, kind, given, now);
-        state = step(state, { kind: 'stale', cardId: id, ...server.now(id), now });
+        state = step(state, { kind: 'stale', id: crypto.randomUUID(), cardId: id, ...server.now(id), now });
       };
       for (const { kind, grade: given, card, gap, there } of actions) {
         now += gap;

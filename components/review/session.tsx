@@ -1,53 +1,66 @@
 'use client';
 // A review: one card, its answer, four grades. Everything can be done from the keyboard, and nothing waits for the network.
-import Link from 'next/link';
-import { useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
+import { loadMarkdown } from '#components/own/card-text.tsx';
 import { showProgress } from '#components/tonight/session-store.ts';
 import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
+import { pressOnce } from '#components/ui/press-once.ts';
 import { countsOf, remaining } from '#lib/study/queue.ts';
+import { grades } from '#lib/study/schedule.ts';
+import { CardDetails } from './card-details.tsx';
+import { DeckLinks } from './deck-links.tsx';
 import { EndScreen } from './end-screen.tsx';
 import { ReviewCard } from './review-card.tsx';
 import { SaveStatus } from './save-status.tsx';
 import type { SessionProps } from './session-props.ts';
-import { nextDateOf } from './session-state.ts';
+import { doneCounts, nextDateOf } from './session-state.ts';
 import { useReviewKeys } from './use-review-keys.ts';
-import { useSession } from './use-session.ts';
+import { type Review, useSession } from './use-session.ts';
 
-/** Counts a card once, however often it came back. */
-const countCards = (done: readonly { readonly cardId: string }[]) => new Set(done.map(({ cardId }) => cardId)).size;
-
-export function Session(props: SessionProps) {
-  const { lessonTitles, backings, nextDue } = props;
-  /** From the first render, since the server may render the page again during the session. */
-  const [ownChoice] = useState(props.chosen);
-  const heading = useRef<HTMLHeadingElement>(null);
-  const review = useSession(props);
-  const { state, now, current, last, undo, setAside } = review;
-  useReviewKeys(review);
+function Counts({ state, now }: Review): ReactNode {
   const left = remaining(state.cards, now, state.today);
-  const counts = countsOf(left);
+  const { fresh, learning, review } = countsOf(left);
   // A learning card comes back once more, so it counts as half done.
-  const open = left.length - counts.learning / 2;
-  const part = state.cards.length === 0 ? 0 : 1 - open / state.cards.length;
+  const part = state.cards.length === 0 ? 0 : 1 - (left.length - learning / 2) / state.cards.length;
   useEffect(() => showProgress('cards', part), [part]);
+  return (
+    <p className="tabular-nums">
+      {fresh} new, {learning} learning, {review} to review
+    </p>
+  );
+}
 
-  // Each new card takes the focus, even the same card again, so that a screen reader reads it and the keyboard starts there.
-  const shown = current && `${current.id} ${current.memory.reps}`;
-  const first = useRef(true);
+function UndoAndAside({ last, current, undo, setAside }: Review): ReactNode {
+  return (
+    <p className="mt-1 flex min-h-11 touch-manipulation flex-wrap gap-x-6" {...pressOnce}>
+      {last && (
+        <Button variant="plain" size="small" className="px-0!" onClick={undo}>
+          {last.grade === null ? 'Undo setting aside' : `Undo “${grades[last.grade - 1]}”`} <Kbd>u</Kbd>
+        </Button>
+      )}
+      {current && (
+        <Button variant="plain" size="small" className="ml-auto px-0! text-muted! hover:text-ink!" onClick={setAside}>
+          Set aside <Kbd>s</Kbd>
+        </Button>
+      )}
+    </p>
+  );
+}
+
+export function Session(props: SessionProps): ReactNode {
+  // The server may render the page again during the session, without the cards that are done.
+  const [page] = useState(props);
+  const review = useSession(page);
+  const { state, current } = review;
+  useReviewKeys(review);
   useEffect(() => {
-    if (shown !== null && !first.current) heading.current?.focus();
-    first.current = false;
-  }, [shown]);
-
+    if (page.cards.some(({ card }) => card.own)) void loadMarkdown();
+  }, [page]);
   return (
     <div>
       <div className="flex min-h-9 flex-wrap items-baseline justify-between gap-x-6 text-sm text-muted">
-        <p>
-          <span className="tabular-nums">{counts.fresh}</span> new,{' '}
-          <span className="tabular-nums">{counts.learning}</span> learning,{' '}
-          <span className="tabular-nums">{counts.review}</span> to review
-        </p>
+        <Counts {...review} />
         <SaveStatus {...review} />
       </div>
       {state.notice && (
@@ -56,37 +69,20 @@ export function Session(props: SessionProps) {
         </p>
       )}
       {current ? (
-        <ReviewCard review={review} backings={backings} lessonTitles={lessonTitles} heading={heading} shown={shown} />
+        <ReviewCard key={`${current.id} ${current.memory.reps}`} shown={current} review={review} />
       ) : (
         <EndScreen
-          graded={countCards(state.done.filter(({ grade: given }) => given !== null))}
-          aside={countCards(state.done.filter(({ grade: given }) => given === null))}
-          next={nextDateOf(state, nextDue)}
+          {...doneCounts(state)}
+          next={nextDateOf(state, page.nextDue)}
           today={state.today.date}
-          chosen={ownChoice}
+          chosen={page.chosen}
+          sharedOver={page.sharedOver ?? 0}
+          more={page.more ?? null}
         />
       )}
-      <p className="mt-4 flex min-h-11 flex-wrap justify-between gap-x-6">
-        {last ? (
-          <Button variant="plain" size="small" className="px-0!" onClick={undo}>
-            {last.grade === null ? 'Undo setting aside' : 'Undo the last grade'} <Kbd>u</Kbd>
-          </Button>
-        ) : (
-          <span />
-        )}
-        {current && (
-          <Button variant="plain" size="small" className="px-0! text-muted! hover:text-ink!" onClick={setAside}>
-            Set aside <Kbd>s</Kbd>
-          </Button>
-        )}
-      </p>
-      {current && !ownChoice && (
-        <p className="mt-6 border-t border-line pt-2 text-sm" data-leads-away="">
-          <Link href="/review/deck" prefetch={false} className="inline-flex min-h-11 items-center">
-            Your deck
-          </Link>
-        </p>
-      )}
+      <UndoAndAside {...review} />
+      {current && state.revealed && <CardDetails key={current.id} shown={current} page={page} />}
+      {!page.chosen && <DeckLinks />}
     </div>
   );
 }

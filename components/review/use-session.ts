@@ -1,72 +1,98 @@
 'use client';
 // Connects the state of a review to the clock and the outbox.
-import { useCallback, useReducer, useState } from 'react';
+import { useEffect, useState, useSyncExternalStore } from 'react';
 import { serverTime } from '#components/shell/server-time.ts';
-import { useOutbox } from '#components/sync/use-outbox.ts';
+import type { OutboxState } from '#components/sync/outbox.ts';
+import { useOutbox, withWaiting } from '#components/sync/use-outbox.ts';
+import type { CardOperation } from '#lib/study/operation.ts';
 import type { GradeNumber } from '#lib/study/schedule.ts';
+import { resumeSession, type SessionStore } from './resume-session.ts';
 import type { SessionProps } from './session-props.ts';
-import { shownCard, startSession, step } from './session-state.ts';
+import { type Done, type SessionCard, type SessionState, shownCard, startSession } from './session-state.ts';
+import { versionAfter } from './session-step.ts';
 
-export type Review = ReturnType<typeof useSession>;
+export type Review = {
+  readonly state: SessionState;
+  readonly now: number;
+  readonly sending: OutboxState;
+  readonly current: SessionCard | null;
+  /** The step that an undo takes back. */
+  readonly last: Done | undefined;
+  reveal(typed: number | null): void;
+  grade(given: GradeNumber): void;
+  setAside(): void;
+  undo(): void;
+};
 
-export function useSession(props: SessionProps) {
-  const { viewerId, cards, faces, today } = props;
-  /** From the first render, since the server may render the page again during the session. */
-  const [madeAt] = useState(props.now);
-  const [state, dispatch] = useReducer(step, null, () => startSession(cards, madeAt, today, faces));
+/** The session as the server renders it, and as the browser continues it. */
+function openSession({
+  viewerId,
+  cards,
+  now,
+  today,
+  faces,
+  weights = null,
+}: SessionProps): [SessionState, SessionStore] {
+  const rendered = startSession(cards, now, today, faces, weights);
+  if (typeof window === 'undefined')
+    return [rendered, { state: () => rendered, dispatch() {}, subscribe: () => () => {} }];
+  const start = startSession(withWaiting(cards, viewerId, weights), now, today, faces, weights);
+  return [rendered, resumeSession(viewerId, start, now, serverTime(now))];
+}
+
+/** An answer may stay open for hours, and the dates on its buttons depend on the time. */
+const tickMs = 60_000;
+
+/** The server's time at the last change of `state`, or at the last tick. */
+function useNow(madeAt: number, state: SessionState): number {
   const [now, setNow] = useState(madeAt);
-  /** The typed answer, if the card asks for a number. */
-  const [typed, setTyped] = useState<number | null>(null);
-  const { push, sending } = useOutbox(viewerId, (operation, answer) => {
-    if (answer.kind !== 'stale' && answer.kind !== 'saved') {
-      return dispatch({ kind: 'refused', cardId: operation.cardId });
-    }
-    const { kind, version, memory, aside } = answer;
-    dispatch({ kind, cardId: operation.cardId, version, memory, aside, now: serverTime(madeAt) });
-  });
-  const last = state.done.at(-1);
+  useEffect(() => {
+    const tick = (): void => setNow(serverTime(madeAt));
+    tick();
+    const timer = state.revealed ? setInterval(tick, tickMs) : undefined;
+    return () => clearInterval(timer);
+  }, [madeAt, state]);
+  return now;
+}
+
+type Stamp = Pick<CardOperation, 'reviewId' | 'cardId' | 'seenVersion'> & { readonly at: number };
+
+function stampFor({ id, version, memory }: SessionCard, madeAt: number): Stamp {
+  // The log is folded in order of time, so a slow clock must not put a grade before the last one.
+  const at = Math.max(serverTime(madeAt), memory.lastReview ?? 0);
+  return { reviewId: crypto.randomUUID(), cardId: id, seenVersion: version, at };
+}
+
+export function useSession(page: SessionProps): Review {
+  const [[rendered, store]] = useState(() => openSession(page));
+  const state = useSyncExternalStore(store.subscribe, store.state, () => rendered);
+  const now = useNow(page.now, state);
+  const { push, sending } = useOutbox(page.viewerId, ({ reviewId: id, cardId }, answer) =>
+    store.dispatch(
+      'version' in answer ? { ...answer, id, cardId, now: serverTime(page.now) } : { kind: 'refused', cardId },
+    ),
+  );
   const current = shownCard(state);
+  const last = state.undoable.at(-1);
 
-  const reveal = useCallback(
-    (answer: number | null = null) => {
-      setTyped(answer);
-      setNow(serverTime(madeAt));
-      dispatch({ kind: 'reveal' });
+  function send(operation: CardOperation & Stamp): void {
+    push(operation);
+    store.dispatch({ ...operation, id: operation.reviewId, now: operation.at });
+  }
+
+  return {
+    ...{ state, now, sending, current, last },
+    reveal: (typed) => store.dispatch({ kind: 'reveal', typed }),
+    grade(grade) {
+      if (current && state.revealed) send({ ...stampFor(current, page.now), kind: 'grade', grade });
     },
-    [madeAt],
-  );
-
-  const grade = useCallback(
-    (given: GradeNumber) => {
-      if (!current || !state.revealed) return;
-      const at = serverTime(madeAt);
-      const { id: cardId, version: seenVersion } = current;
-      push({ kind: 'grade', reviewId: crypto.randomUUID(), at, cardId, seenVersion, grade: given });
-      dispatch({ kind: 'grade', grade: given, now: at });
-      setNow(at);
+    setAside() {
+      if (current) send({ ...stampFor(current, page.now), kind: 'aside' });
     },
-    [current, madeAt, push, state.revealed],
-  );
-
-  const setAside = useCallback(() => {
-    if (!current) return;
-    const at = serverTime(madeAt);
-    const { id: cardId, version: seenVersion } = current;
-    push({ kind: 'aside', reviewId: crypto.randomUUID(), at, cardId, seenVersion });
-    dispatch({ kind: 'aside', now: at });
-    setNow(at);
-  }, [current, madeAt, push]);
-
-  const undo = useCallback(() => {
-    const card = state.cards.find(({ id }) => id === last?.cardId);
-    if (!card) return;
-    push({ kind: 'undo', reviewId: crypto.randomUUID(), cardId: card.id, seenVersion: card.version });
-    // The typed answer belongs to another question.
-    setTyped(null);
-    const at = serverTime(madeAt);
-    dispatch({ kind: 'undo', now: at });
-    setNow(at);
-  }, [last, madeAt, push, state.cards]);
-
-  return { state, now, typed, sending, last, current, reveal, grade, setAside, undo };
+    undo() {
+      if (!last) return;
+      const stamp = stampFor({ ...last.before, version: versionAfter(state, last) }, page.now);
+      send({ ...stamp, kind: 'undo', undoes: last.id, restores: last.before.memory });
+    },
+  };
 }

@@ -1,0 +1,47 @@
+// What belongs to an answer: help with a leech, the lesson and sources, the learner's note, and the card's own page.
+import type { ReactNode } from 'react';
+import { CardBacking } from '#components/cards/card-backing.tsx';
+import { NoteField } from '#components/notes/note-field.tsx';
+import { Anchor } from '#components/ui/anchor.tsx';
+import { isLeech } from '#lib/study/leech.ts';
+import { aboutCard } from '#lib/study/note.ts';
+import { LeechHelp } from './leech-help.tsx';
+import type { SessionProps } from './session-props.ts';
+import type { SessionCard } from './session-state.ts';
+
+export function CardDetails({ shown, page }: { shown: SessionCard; page: SessionProps }): ReactNode {
+  const { id, card, memory } = shown;
+  const backing = page.backings[id];
+  const title = page.lessonTitles[card.lesson];
+  const lesson = title && `/lessons/${card.lesson}${card.heading ? `#${card.heading}` : ''}`;
+  const demo = card.demo && `/demos/${card.demo}`;
+  // An undo can bring back a card whose note this page does not have. An empty field would overwrite that note.
+  const knowsNote = page.cards.some((one) => one.card.id === id);
+  return (
+    <div className="mt-4">
+      {isLeech(memory) && (
+        <LeechHelp shown={shown} paragraph={page.paragraphs?.[id]} lesson={lesson} run={demo ?? backing?.run?.href} />
+      )}
+      {lesson && (
+        <p className="text-sm text-muted">
+          {card.practice ? 'You missed this in an answer. See' : 'From'} <Anchor href={lesson}>{title}</Anchor>
+          {demo && (
+            <>
+              , shown in <Anchor href={demo}>this demo</Anchor>
+            </>
+          )}
+        </p>
+      )}
+      {backing && <CardBacking {...backing} />}
+      {knowsNote && (
+        <NoteField about={aboutCard(id)} text={page.notes?.[aboutCard(id)] ?? ''} viewerId={page.viewerId} />
+      )}
+      <Anchor
+        href={`/review/cards/${id}`}
+        className="inline-flex min-h-11 items-center text-sm text-muted hover:text-ink"
+      >
+        {card.own ? 'Edit this card' : 'History of this card'}
+      </Anchor>
+    </div>
+  );
+}
