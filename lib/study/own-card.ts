@@ -36,3 +36,39 @@ export function problemWith({ front, back, tags }: OwnText): string | null {
   if (tags.length > mostTags) return `Use at most ${mostTags} tags.`;
   return tags.some((tag) => tag.length > longestTag) ? `Shorten each tag to ${longestTag} characters.` : null;
 }
+
+/** A text as the editor opens and saves it. */
+export type EditedText = OwnText & {
+  readonly guid: string;
+  readonly lesson: string | null;
+  /** When the text that the editor opened was stored; null for a new one. */
+  readonly changedAt: number | null;
+};
+
+export type TextResult =
+  /** The ids of its cards, in the order of their gaps. */
+  | { readonly kind: 'saved'; readonly ids: readonly string[] }
+  | { readonly kind: 'stale'; readonly changedAt: number }
+  | { readonly kind: 'full' };
+
+export const deckIsFull = `You can have ${mostOwnCards.toLocaleString('en')} cards of your own. Delete some first.`;
+
+type GapChanges = {
+  readonly added: readonly number[];
+  readonly removed: readonly number[];
+  /** A card that gets its first gap, or loses its last, stays the same card. */
+  readonly renamed: { readonly from: number; readonly to: number } | null;
+};
+
+export function gapChanges(before: readonly number[], after: readonly number[]): GapChanges {
+  const added = after.filter((gap) => !before.includes(gap));
+  const removed = before.filter((gap) => !after.includes(gap));
+  const [from, to] = [removed[0], added[0]];
+  if (from === undefined || to === undefined || (from > 0 && to > 0)) return { added, removed, renamed: null };
+  return { added: added.slice(1), removed: removed.slice(1), renamed: { from, to } };
+}
+
+/** Text of the course, which is plain but for `code`, as Markdown. */
+export function asMarkdown(text: string): string {
+  return text.replace(/`[^`]*`|[\\*_[<~]/g, (found) => (found.length > 1 ? found : `\\${found}`));
+}
