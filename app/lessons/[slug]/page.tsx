@@ -11,6 +11,7 @@ import { MoreExercises } from '#components/mdx/exercises.tsx';
 import { OpenLinkedFold } from '#components/mdx/open-linked-fold.tsx';
 import { registry } from '#components/mdx/registry.tsx';
 import { SourcesSection } from '#components/mdx/sources-section.tsx';
+import { LazyNote } from '#components/notes/lazy-note.tsx';
 import { DepthChoice } from '#components/shell/depth.tsx';
 import { StepEnd } from '#components/tonight/step-end.tsx';
 import { StopHere } from '#components/tonight/stop-here.tsx';
@@ -22,6 +23,7 @@ import { render } from '#lib/node/content/mdx.ts';
 import { minutesAt } from '#lib/node/content/minutes.ts';
 import { placeOf } from '#lib/node/content/path.ts';
 import type { Card } from '#lib/study/card.ts';
+import { aboutLesson } from '#lib/study/note.ts';
 import { keepCard, markRead, saveAnswer, savePrediction } from '../actions.ts';
 
 type Props = { params: Promise<{ slug: string }> };
@@ -70,6 +72,9 @@ export default async function LessonPage({ params }: Props) {
       <div className="prose mt-6">
         <Body components={registry(parts)} />
         <MoreExercises lesson={parts} />
+      </div>
+      <div className="mt-6">
+        <LazyNote key={lesson.slug} about={aboutLesson(lesson.slug)} />
       </div>
       <LessonLevels levels={levelsOfLesson(lesson.slug)} />
       <ReadMarker slug={lesson.slug} markRead={markRead} />

@@ -29,3 +29,11 @@ export function action<S extends z.ZodType, R, F = never>(
     return work(await viewerOrGuest(), parsed.data);
   };
 }
+
+/** A page that one user opened must not write for the user who is signed in now. `viewerId` is null on a visitor's page. */
+export function refuseOthers(
+  { viewerId }: { viewerId: string | null },
+  who: Viewer | null,
+): { readonly kind: 'somebody-else' } | null {
+  return viewerId === null || viewerId === who?.id ? null : { kind: 'somebody-else' };
+}
