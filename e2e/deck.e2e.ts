@@ -139,7 +139,7 @@ test('without the network, a press in the list gives a message and loses nothing
   for (const asked of [first, second]) await expect(row(page, asked)).toContainText('set aside');
 });
 
-test('a card in the list links to its place in the lesson, where a card that was set aside can be kept again', async ({
+test('a card in the list leads to its place in the lesson, where a card that was set aside can be kept again', async ({
   page,
 }) => {
   await readLesson(page);
@@ -147,6 +147,7 @@ test('a card in the list links to its place in the lesson, where a card that was
   await pressByKey(page, `Set aside: ${first}`);
   await expect(said(page)).toContainText('Set aside');
   await page.getByRole('link', { name: first, exact: true }).click();
+  await page.getByRole('link', { name: `Lesson: ${lesson.title}` }).click();
   const card = page.locator(`#${lesson.cards[0]!.id}`);
   await expect(card).toBeInViewport();
   await card.getByRole('button', { name: /^Keep/ }).click();
@@ -244,7 +245,7 @@ test('the list works without script: filters, setting aside and taking back', as
   await context.close();
 });
 
-test('a deck of the whole course is listed and filtered', async ({ page }) => {
+test('a deck of the whole course is listed in pages and filtered', async ({ page }) => {
   await readLesson(page);
   await page.goto('/review/deck');
   const userId = await page.locator('input[name=viewer]').inputValue();
@@ -253,7 +254,10 @@ test('a deck of the whole course is listed and filtered', async ({ page }) => {
   await db.lessonRead.createMany({ data: others.map(({ slug }) => ({ userId, slug, at: new Date() })) });
   await db.$disconnect();
   await page.goto('/review/deck');
-  await expect(page.getByRole('button', { name: /^Set aside: / })).toHaveCount(allCards().length);
+  await expect(page.getByRole('button', { name: /^Set aside: / })).toHaveCount(50);
+  await page.getByRole('link', { name: 'Next', exact: true }).click();
+  await expect(page.getByText(`Page 2 of ${Math.ceil(allCards().length / 50)}`)).toBeVisible();
+  await expect(row(page, plain(allCards()[50]!.question))).toBeVisible();
   await page.goto('/review/deck?kind=number&q=lease');
   await expect(found(page).getByText(new RegExp(`^\\d+ of ${allCards().length} cards\\.$`))).toBeVisible();
 });

@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { allLessons } from '#lib/node/content/lessons.ts';
 import { cardKinds, depths } from '#lib/study/card.ts';
-import { type Choice, states } from '#lib/study/choice.ts';
-import { allTags, fromAddress, listAddress, mostLetters, studyAddress } from './address.ts';
+import { type Choice, origins, states } from '#lib/study/choice.ts';
+import { fromAddress, listAddress, mostLetters, studyAddress } from './address.ts';
 
 const queryOf = (address: string) => Object.fromEntries(new URL(address, 'http://localhost').searchParams);
 
@@ -14,7 +14,8 @@ const choice: fc.Arbitrary<Choice> = fc.record(
     lesson: fc.constantFrom(...allLessons().map(({ slug }) => slug)),
     kind: fc.constantFrom(...cardKinds),
     depth: fc.constantFrom(...depths),
-    tag: fc.constantFrom(...allTags()),
+    tag: fc.constantFrom('redis', 'Anki::Größe&co'),
+    of: fc.constantFrom(...origins),
     state: fc.constantFrom(...states),
   },
   { requiredKeys: [] },
@@ -47,7 +48,7 @@ test.each([
   { lesson: '__proto__' },
   { kind: 'poem' },
   { depth: 'ocean' },
-  { tag: 'constructor' },
+  { tag: 'x'.repeat(201) },
   { state: 'asleep' },
   { of: 'none' },
   { q: 'x'.repeat(mostLetters + 1) },

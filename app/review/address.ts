@@ -1,9 +1,9 @@
 // A choice of cards in the address, `?lesson=fencing&state=soon&q=token`, shared by the list of the deck and the review. Anyone can write
 // an address by hand, so every value has limits, and a value that cannot be used gives a message.
-import { allCards } from '#lib/node/content/cards.ts';
 import { lessonBySlug } from '#lib/node/content/lessons.ts';
 import { cardKinds, depths } from '#lib/study/card.ts';
-import { type Choice, states } from '#lib/study/choice.ts';
+import { type Choice, origins, states } from '#lib/study/choice.ts';
+import { longestTag } from '#lib/study/own-card.ts';
 import { type Query, withQuery } from '../query.ts';
 
 export type Asked =
@@ -17,10 +17,6 @@ export const mostLetters = 100;
 const keys = ['q', 'lesson', 'kind', 'depth', 'tag', 'state', 'of'] as const;
 type Key = (typeof keys)[number];
 
-export function allTags(): readonly string[] {
-  return [...new Set(allCards().flatMap(({ tags }) => tags))].sort();
-}
-
 /** An empty field of a form is no choice. `of=all` alone chooses the whole deck. */
 export function fromAddress(query: Query): Asked {
   const given = keys.filter((key) => query[key] !== undefined);
@@ -31,23 +27,33 @@ export function fromAddress(query: Query): Asked {
   const kind = cardKinds.find((one) => one === value('kind'));
   const depth = depths.find((one) => one === value('depth'));
   const state = states.find((one) => one === value('state'));
+  const of = origins.find((one) => one === value('of'));
   if (words && words.length > mostLetters)
     return bad(`The search text in the link has more than ${mostLetters} characters.`);
   if (lesson && !lessonBySlug(lesson)) return bad('The lesson in the link does not exist.');
   if (value('kind') && !kind) return bad('The kind of card in the link does not exist.');
   if (value('depth') && !depth) return bad(`The depth in the link must be one of ${depths.join(', ')}.`);
-  if (tag && !allTags().includes(tag)) return bad('The tag in the link does not exist.');
+  if (tag && tag.length > longestTag) return bad('The tag in the link does not exist.');
   if (value('state') && !state) return bad('The card state in the link does not exist.');
-  if (value('of') && value('of') !== 'all') return bad('The link cannot be read.');
-  const choice = { words, lesson, kind, depth, tag, state };
+  if (value('of') && !of && value('of') !== 'all') return bad('The link cannot be read.');
+  const choice = { words, lesson, kind, depth, tag, state, of };
   const limits = Object.values(choice).some((limit) => limit !== undefined);
   return limits || value('of') ? { kind: 'choice', choice } : { kind: 'nothing' };
 }
 
-const queryOf = ({ words, lesson, kind, depth, tag, state }: Choice) => ({ q: words, lesson, kind, depth, tag, state });
+const queryOf = ({ words, lesson, kind, depth, tag, state, of }: Choice) => ({
+  q: words,
+  lesson,
+  kind,
+  depth,
+  tag,
+  state,
+  of,
+});
 
 /** The address of the list with these cards. */
-export const listAddress = (choice: Choice): string => withQuery('/review/deck', queryOf(choice));
+export const listAddress = (choice: Choice, page?: number): string =>
+  withQuery('/review/deck', { ...queryOf(choice), page });
 
 /** The address of a review of these cards. Without a choice, /review has only what is due, so the whole deck needs `of=all`. */
 export function studyAddress(choice: Choice): string {

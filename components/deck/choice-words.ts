@@ -28,9 +28,10 @@ const stateWords: Readonly<Record<State, string>> = {
 };
 
 /** `what is due in the next 3 days, of “Fencing tokens”, kind “Fill the gap”, tag “redis”`. */
-export function choiceWords({ words, kind, depth, tag, state, lesson }: Choice, lessonTitle?: string): string {
+export function choiceWords({ words, kind, depth, tag, state, lesson, of }: Choice, lessonTitle?: string): string {
   const limits = [
     lesson === undefined ? '' : `from “${lessonTitle ?? lesson}”`,
+    of === undefined ? '' : of === 'own' ? 'only your own' : 'only the course’s',
     kind === undefined ? '' : `kind “${kindName(kind)}”`,
     depth === undefined ? '' : `level “${depth}”`,
     tag === undefined ? '' : `tag “${tag}”`,

@@ -21,7 +21,7 @@ export function DeckFilter({
     // Opens the page at the results.
     <form action="/review/deck#found" aria-label="Find cards" className="text-sm">
       <div className="grid grid-cols-2 items-end gap-x-4 gap-y-3 md:grid-cols-3">
-        <div className="min-w-0 max-md:col-span-2">
+        <div className="col-span-full min-w-0">
           <label htmlFor="deck-words" className="block text-muted">
             Words
           </label>
@@ -35,7 +35,7 @@ export function DeckFilter({
           />
         </div>
         {filters.map(({ name, title, any, now, options }) => (
-          <div key={name} className={`min-w-0 ${name === 'state' ? 'max-md:col-span-2' : ''}`}>
+          <div key={name} className="min-w-0">
             <label htmlFor={`deck-${name}`} className="block text-muted">
               {title}
             </label>

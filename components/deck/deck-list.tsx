@@ -1,10 +1,13 @@
 // The cards of a deck by lesson, each with its kind, its depth, its state, and a button that sets it aside or takes it back.
+
+import { cardAddress } from '#components/own/card-address.ts';
 import { buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { cardsOf } from '#lib/study/card.ts';
 import { type DeckCard, standingWords } from '#lib/study/choice.ts';
 import type { LocalDay } from '#lib/study/day.ts';
 import { kindName } from './choice-words.ts';
+import { groupOf, shortQuestion } from './listing.ts';
 import type { Lesson } from './options.ts';
 
 export function DeckList({
@@ -16,8 +19,8 @@ export function DeckList({
   lessons: readonly Lesson[];
   today: LocalDay;
 }) {
-  const groups = lessons
-    .map((lesson) => ({ ...lesson, cards: cards.filter(({ card }) => card.lesson === lesson.slug) }))
+  const groups = [{ slug: '', title: 'Your own cards' }, ...lessons]
+    .map((lesson) => ({ ...lesson, cards: cards.filter((item) => groupOf(item) === lesson.slug) }))
     .filter((group) => group.cards.length > 0);
   return groups.map(({ slug, title, cards: own }) => (
     <section key={slug} aria-labelledby={`of-${slug}`} className="mt-8">
@@ -26,7 +29,7 @@ export function DeckList({
         className="flex items-end justify-between gap-x-4 border-b border-ink pb-1.5 text-sm font-medium text-muted"
       >
         <a
-          href={`/lessons/${slug}`}
+          href={slug ? `/lessons/${slug}` : '/review/deck?of=own#found'}
           className="text-muted no-underline hover:text-ink hover:underline pointer-coarse:inline-flex pointer-coarse:min-h-11 pointer-coarse:items-end"
         >
           {title}
@@ -44,19 +47,20 @@ export function DeckList({
 
 function Row({ deckCard, today }: { deckCard: DeckCard; today: LocalDay }) {
   const { card, version, aside } = deckCard;
+  const question = shortQuestion(card);
   const label = aside ? 'Restore' : 'Set aside';
   return (
     <li className="grid grid-cols-[minmax(0,1fr)_auto] items-baseline gap-x-4 border-b border-line py-2.5 sm:grid-cols-[minmax(0,1fr)_5.5rem_5.5rem]">
       <div className="max-sm:col-span-2">
         {/* Plain links: a list of hundreds needs no script for each. */}
         <a
-          href={`/lessons/${card.lesson}${card.practice ? '' : `#${card.id}`}`}
+          href={cardAddress(card.id)}
           className={`scroll-mb-28 font-[520] no-underline hover:underline pointer-coarse:block pointer-coarse:py-2.5 ${aside ? 'text-muted' : 'text-ink'}`}
         >
-          <InlineCode text={card.question} />
+          <InlineCode text={question} />
         </a>
         <span className="mt-0.5 block text-sm text-muted">
-          {kindName(card.kind)}, {card.depth}
+          {[kindName(card.kind), ...(card.own ? card.tags.slice(0, 3) : [card.depth])].join(', ')}
           {card.practice && ', missed in an answer'}
         </span>
       </div>
@@ -66,7 +70,7 @@ function Row({ deckCard, today }: { deckCard: DeckCard; today: LocalDay }) {
         name="card"
         // The version is the fencing token of this change.
         value={`${aside ? 'back' : 'aside'} ${version} ${card.id}`}
-        aria-label={`${label}: ${card.question.replaceAll('`', '')}`}
+        aria-label={`${label}: ${question.replaceAll('`', '')}`}
         // The status line covers the bottom of the window, hence the margin.
         className={`${buttonClass('plain', 'small')} scroll-mb-28 justify-self-end px-0!`}
       >

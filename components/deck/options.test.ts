@@ -22,7 +22,7 @@ const deck = allCards()
   )
   .map(
     (card, at): DeckCard => ({
-      card,
+      card: at % 3 === 0 ? { ...card, own: { gap: 0 } } : card,
       memory: at % 5 === 0 ? null : { ...newMemory(now), state: at % 4, due: now + ((at % 9) - 4) * day },
       version: at % 5 === 0 ? 0 : 1,
       aside: at % 7 === 0,
@@ -32,12 +32,13 @@ const deck = allCards()
 
 test.each<Choice>([
   {},
+  { of: 'own' },
   { lesson: lessons[1]!.slug },
   { kind: 'number', state: 'later' },
   { words: 'lock', depth: 'senior' },
 ])('within %o the number beside each value is the number of cards that it shows', (choice) => {
   const filters = filtersOf(deck, choice, lessons, today);
-  expect(filters.map(({ name }) => name)).toEqual(['lesson', 'kind', 'depth', 'tag', 'state']);
+  expect(filters.map(({ name }) => name)).toEqual(['lesson', 'kind', 'depth', 'tag', 'state', 'of']);
   for (const { name, options } of filters) {
     expect(options.length).toBeGreaterThan(1);
     for (const { value, text } of options) {

@@ -1,7 +1,6 @@
 // Ready selections of cards: forgotten cards, cards due soon, and the cards of each lesson. A selection without cards is left out.
 import Link from 'next/link';
 import { cardsOf } from '#lib/study/card.ts';
-import { mostChosen } from '#lib/study/choice.ts';
 
 type ReadyChoice = { readonly href: string; readonly title: string; readonly cards: number };
 
@@ -48,10 +47,7 @@ function Choices({ choices }: { choices: readonly ReadyChoice[] }) {
             className="group flex min-h-11 items-center justify-between gap-x-6 py-2 no-underline"
           >
             <span className="underline-offset-4 group-hover:underline">{title}</span>
-            <span className="shrink-0 text-right text-sm text-muted tabular-nums">
-              {cardsOf(cards)}
-              {cards > mostChosen && <span className="max-sm:block">, {mostChosen} at a time</span>}
-            </span>
+            <span className="shrink-0 text-right text-sm text-muted tabular-nums">{cardsOf(cards)}</span>
           </Link>
         </li>
       ))}

@@ -45,7 +45,7 @@ export function StudyHead(props: Props) {
       title="Review"
     >
       <p>
-        You chose {words}: {total > cards ? `the first ${cards} of ${cardsOf(total)}` : cardsOf(cards)}
+        You chose {words}: {total > cards ? `the first ${cardsOf(cards)}` : cardsOf(cards)}
         {ahead === 0 ? '.' : ahead === cards ? ', ahead of time.' : `, ${ahead} of them ahead of time.`}
       </p>
     </PageHeader>

@@ -26,7 +26,12 @@ type Standing = (typeof standings)[number];
 export const states = ['new', 'learning', 'due', 'soon', 'later', 'forgotten', 'aside'] as const;
 export type State = (typeof states)[number];
 
+export const origins = ['own', 'course'] as const;
+type Origin = (typeof origins)[number];
+export const originOf = ({ own }: Card): Origin => (own ? 'own' : 'course');
+
 export type Choice = {
+  readonly of?: Origin | undefined;
   readonly words?: string | undefined;
   readonly lesson?: string | undefined;
   readonly kind?: CardKind | undefined;
@@ -54,7 +59,7 @@ export function standingWords(item: DeckCard, today: LocalDay): string {
   return item.memory ? dayName(dueDate(item.memory, today), today.date) : plainWords.new;
 }
 
-function isIn(state: State, item: DeckCard, today: Day): boolean {
+export function isIn(state: State, item: DeckCard, today: Day): boolean {
   const standing = standingOf(item, today);
   if (state === 'forgotten') return item.forgotten && standing !== 'aside';
   if (state !== 'soon') return standing === state;
@@ -62,7 +67,8 @@ function isIn(state: State, item: DeckCard, today: Day): boolean {
   return standing !== 'aside' && standing !== 'new' && (item.memory?.due ?? 0) < today.end + soonMs;
 }
 
-const inLowerCase = (text: string) => text.replaceAll('`', '').toLowerCase();
+/** Without the marks of code and the escapes of Markdown. */
+const inLowerCase = (text: string) => text.replace(/[`\\\u2060]/g, '').toLowerCase();
 
 function hasWords({ question, answer, tags }: Card, words: string): boolean {
   const text = inLowerCase([question, answer, ...tags].join(' '));
@@ -74,8 +80,9 @@ function hasWords({ question, answer, tags }: Card, words: string): boolean {
 /** Whether a card passes every filter of the choice. */
 export function matches(item: DeckCard, choice: Choice, today: Day): boolean {
   const { card } = item;
-  const { words, lesson, kind, depth, tag, state } = choice;
+  const { words, lesson, kind, depth, tag, state, of } = choice;
   return (
+    (of === undefined || originOf(card) === of) &&
     (lesson === undefined || card.lesson === lesson) &&
     (kind === undefined || card.kind === kind) &&
     (depth === undefined || card.depth === depth) &&

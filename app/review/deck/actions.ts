@@ -3,9 +3,12 @@
 // derived from it. So sending a click twice gives one event, and an outdated page is refused.
 import { z } from 'zod';
 import type { AsideResult } from '#components/deck/aside-form.tsx';
-import { cardById } from '#lib/node/content/cards.ts';
-import { action } from '#lib/node/server/action.ts';
+import { shortQuestion } from '#components/deck/listing.ts';
+import { action, refuseOthers } from '#lib/node/server/action.ts';
+import { database } from '#lib/node/server/db.ts';
+import { findCard } from '#lib/node/server/own-cards.ts';
 import { appendEvent } from '#lib/node/server/reviews.ts';
+import { viewer } from '#lib/node/server/viewer.ts';
 
 const input = z.strictObject({
   viewerId: z.string().min(1).max(80),
@@ -20,10 +23,7 @@ const runAside = action(
     const id = [viewer.id, cardId, seenVersion, kind].join(' ');
     return appendEvent(viewer.id, { id, cardId, kind, seenVersion }, Date.now());
   },
-  (input, who) => {
-    if (who?.id !== input.viewerId) return { kind: 'somebody-else' } as const;
-    return cardById(input.cardId) ? null : ({ kind: 'no-such-card' } as const);
-  },
+  refuseOthers,
 );
 
 /** `card` is the value of the clicked button: `aside 3 fencing-who-checks`. */
@@ -36,7 +36,8 @@ export async function postAside(_: AsideResult | null, form: FormData): Promise<
   // The same click on two pages is one event, and the card may have been taken back since.
   const isAsAsked = result.kind !== 'saved' || (result.aside === true) === (kind === 'aside');
   const outcome = isAsAsked ? result.kind : 'stale';
-  return { kind: outcome, message: messageOf(outcome, kind, cardById(cardId)?.question.replaceAll('`', '') ?? '') };
+  const card = await findCard(await database(), (await viewer())?.id ?? '', cardId);
+  return { kind: outcome, message: messageOf(outcome, kind, card ? shortQuestion(card).replaceAll('`', '') : '') };
 }
 
 function messageOf(outcome: string, kind: string, question: string): string {

@@ -1,12 +1,16 @@
 // The learner's whole deck: its cards, where each one stands, and a way to study any part of it.
 import type { Metadata } from 'next';
 import Link from 'next/link';
+import type { ReactNode } from 'react';
 import { AsideForm } from '#components/deck/aside-form.tsx';
 import { STATE_NAMES } from '#components/deck/choice-words.ts';
 import { DeckFilter } from '#components/deck/deck-filter.tsx';
+import { DeckLinks, PageLinks } from '#components/deck/deck-links.tsx';
 import { DeckList } from '#components/deck/deck-list.tsx';
-import { filtersOf } from '#components/deck/options.ts';
+import { pageOf } from '#components/deck/listing.ts';
+import { countsBy, filtersOf } from '#components/deck/options.ts';
 import { ReadyChoices } from '#components/deck/ready-choices.tsx';
+import { DeleteButton } from '#components/own/delete-button.tsx';
 import { EmptyDeck } from '#components/review/empty-deck.tsx';
 import { NewDay } from '#components/shell/new-day.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
@@ -14,22 +18,16 @@ import { PageHeader } from '#components/ui/page-header.tsx';
 import { recallTable } from '#lib/node/content/cards.ts';
 import { allLessons } from '#lib/node/content/lessons.ts';
 import { deckCards } from '#lib/node/server/deck.ts';
+import { waitingToday } from '#lib/node/server/tonight-cards.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 import { learnerDay } from '#lib/node/server/zone.ts';
 import { cardsOf } from '#lib/study/card.ts';
-import {
-  type Choice,
-  type DeckCard,
-  matches,
-  mostChosen,
-  standingOf,
-  standings,
-  withoutAside,
-} from '#lib/study/choice.ts';
+import { type Choice, type DeckCard, matches, mostChosen, type State, withoutAside } from '#lib/study/choice.ts';
 import type { Day } from '#lib/study/day.ts';
 import type { Query } from '../../query.ts';
 import { bringCards } from '../actions.ts';
 import { fromAddress, listAddress, mostLetters, studyAddress } from '../address.ts';
+import { deleteListed } from '../cards/actions.ts';
 import { postAside } from './actions.ts';
 
 export const metadata: Metadata = {
@@ -48,22 +46,33 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
   const who = await viewer();
   const today = await learnerDay(Date.now());
   const deck = who ? await deckCards(who.id, today) : [];
-  if (!who || deck.length === 0) return <NoDeck />;
-  const asked = fromAddress(await searchParams);
+  const query = await searchParams;
+  const deleted = Number(query.deleted) > 0 && (
+    <p role="status" className="text-ink">
+      Deleted {cardsOf(Number(query.deleted))}.
+    </p>
+  );
+  if (!who || deck.length === 0) return <NoDeck>{deleted}</NoDeck>;
+  const asked = fromAddress(query);
   const choice = asked.kind === 'choice' ? asked.choice : {};
   const found = deck.filter((item) => matches(item, choice, today));
+  const page = pageOf(found, allLessons(), Number(query.page));
+  const own = found.filter(({ card }) => card.own).length;
+  const byLesson = countsBy(withoutAside(deck, {}, today), 'lesson', today);
   const isWhole = listAddress(choice) === listAddress({});
-  const ready = (title: string, of: Choice) => ({
+  const ready = (title: string, of: Choice, cards = withoutAside(deck, of, today).length) => ({
     title,
     href: studyAddress(of),
-    cards: withoutAside(deck, of, today).length,
+    cards: Math.min(cards, mostChosen),
   });
   return (
     <article className="page">
       <NewDay today={today} />
       <PageHeader eyebrow={toReview} title="Your deck">
+        {deleted}
         <p>{countsIn(deck, today)}</p>
       </PageHeader>
+      <DeckLinks />
       {asked.kind === 'bad' && (
         <p role="alert" className="mb-6 border-y border-line py-3">
           {asked.why} Here is your whole deck.
@@ -71,13 +80,16 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
       )}
       <ReadyChoices
         choices={[
+          { title: 'Today’s review', href: '/review', cards: await waitingToday(who.id, Date.now(), today) },
           ready('What you forgot in the last 7 days', { state: 'forgotten' }),
           ready(STATE_NAMES.soon, { state: 'soon' }),
+          ready('Your own cards', { of: 'own' }),
         ]}
-        lessons={allLessons().map(({ slug, title }) => ready(title, { lesson: slug }))}
+        lessons={allLessons().map(({ slug, title }) => ready(title, { lesson: slug }, byLesson.get(slug) ?? 0))}
       />
       <h2 className="mb-3 border-b border-ink pb-1.5 font-medium">All cards</h2>
       <DeckFilter
+        key={listAddress(choice)}
         words={choice.words ?? ''}
         mostLetters={mostLetters}
         filters={filtersOf(deck, choice, allLessons(), today)}
@@ -85,21 +97,35 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
       />
       <section id="found" aria-label="Found" className="mt-6 scroll-mt-4">
         <Found found={found} of={deck.length} isWhole={isWhole} study={ready('', choice)} />
+        {own > 0 && !isWhole && (
+          <DeleteButton
+            count={own}
+            remove={deleteListed.bind(null, { viewerId: who.id, address: listAddress(choice), count: own })}
+          >
+            Delete {own === found.length ? cardsOf(own) : `your own ${cardsOf(own)}`}
+          </DeleteButton>
+        )}
         {/* Also shown without a row, to report the result of the last click. */}
         <AsideForm viewerId={who.id} post={postAside}>
-          <DeckList cards={found} lessons={allLessons()} today={today} />
+          <DeckList cards={page.cards} lessons={allLessons()} today={today} />
         </AsideForm>
+        <PageLinks page={page} addressOf={(number) => `${listAddress(choice, number)}#found`} />
       </section>
     </article>
   );
 }
 
-/** `34 cards: 20 new, 3 learning, 2 due now, 8 not yet due, 1 set aside.` */
+/** `34 cards: 20 new, 3 learning, 10 learned, 1 set aside.` Due cards are not counted: the review shares a backlog out. */
 function countsIn(deck: readonly DeckCard[], today: Day): string {
-  const parts = standings.flatMap((standing) => {
-    const count = deck.filter((item) => standingOf(item, today) === standing).length;
-    return count === 0 ? [] : [`${count} ${STATE_NAMES[standing].toLowerCase()}`];
-  });
+  const counts = countsBy(deck, 'state', today);
+  const of = (state: State): number => counts.get(state) ?? 0;
+  const named = {
+    new: of('new'),
+    learning: of('learning'),
+    learned: of('due') + of('later'),
+    'set aside': of('aside'),
+  };
+  const parts = Object.entries(named).flatMap(([name, count]) => (count === 0 ? [] : `${count} ${name}`));
   return `${cardsOf(deck.length)}: ${parts.join(', ')}.`;
 }
 
@@ -115,7 +141,6 @@ function Found({
   study: { readonly href: string; readonly cards: number };
 }) {
   const { href, cards } = study;
-  const some = Math.min(cards, mostChosen);
   const all = cards === 1 ? 'this card' : `these ${cards} cards`;
   return (
     <div className="flex flex-wrap items-center justify-between gap-x-6 gap-y-3">
@@ -123,12 +148,12 @@ function Found({
         {found.length === 0
           ? 'No cards match these filters.'
           : isWhole
-            ? `${cardsOf(of)}, in lesson order.`
+            ? `${cardsOf(of)}.`
             : `${found.length} of ${cardsOf(of)}.`}
       </p>
       {cards > 0 && (
         <Link href={href} prefetch={false} className={buttonClass('primary')}>
-          Study {some === found.length ? all : `${some} of these cards`}
+          Study {cards === found.length ? all : `${cards} of these cards`}
         </Link>
       )}
       {cards === 0 && found.length > 0 && (
@@ -138,10 +163,13 @@ function Found({
   );
 }
 
-function NoDeck() {
+function NoDeck({ children }: { children: ReactNode }) {
   return (
     <article className="page">
-      <PageHeader eyebrow={toReview} title="Your deck" />
+      <PageHeader eyebrow={toReview} title="Your deck">
+        {children}
+      </PageHeader>
+      <DeckLinks />
       <EmptyDeck starter={recallTable().map(({ id }) => id)} bring={bringCards} />
     </article>
   );

@@ -1,0 +1,86 @@
+// One card, of the course or the learner's own: its text, its note and its history.
+import type { Metadata } from 'next';
+import { notFound } from 'next/navigation';
+import type { ReactNode } from 'react';
+import { BackToDeck } from '#components/deck/deck-links.tsx';
+import { NoteField } from '#components/notes/note-field.tsx';
+import { cardAddress } from '#components/own/card-address.ts';
+import { CardText } from '#components/own/card-text.tsx';
+import { DeleteButton } from '#components/own/delete-button.tsx';
+import { OwnText } from '#components/own/own-text.tsx';
+import { CardHistory } from '#components/stats/card-history.tsx';
+import { Anchor } from '#components/ui/anchor.tsx';
+import { buttonClass } from '#components/ui/button.tsx';
+import { PageHeader } from '#components/ui/page-header.tsx';
+import { lessonBySlug } from '#lib/node/content/lessons.ts';
+import { database } from '#lib/node/server/db.ts';
+import { notesOf } from '#lib/node/server/notes.ts';
+import { findCard } from '#lib/node/server/own-cards.ts';
+import { textOfCard } from '#lib/node/server/own-texts.ts';
+import { cardHistory } from '#lib/node/server/stats-history.ts';
+import { viewer } from '#lib/node/server/viewer.ts';
+import { learnerDay } from '#lib/node/server/zone.ts';
+import type { Card } from '#lib/study/card.ts';
+import { aboutCard } from '#lib/study/note.ts';
+import { listAddress } from '../../address.ts';
+import { deleteCard } from '../actions.ts';
+
+export const metadata: Metadata = { title: 'Card', description: 'One card, with your note and its history.' };
+export const dynamic = 'force-dynamic';
+
+export default async function CardPage({ params }: { params: Promise<{ id: string }> }): Promise<ReactNode> {
+  const [who, { id }] = await Promise.all([viewer(), params]);
+  const [viewerId, about, now] = [who?.id ?? '', aboutCard(id), Date.now()];
+  const card = await findCard(await database(), viewerId, id);
+  if (!card) notFound();
+  const [notes, history, stored, today] = await Promise.all([
+    notesOf(viewerId, [about]),
+    cardHistory(viewerId, id),
+    textOfCard(viewerId, id),
+    learnerDay(now),
+  ]);
+  // The server renders the Markdown, so the browser does not load the library.
+  const Text = card.own ? OwnText : CardText;
+  return (
+    <article className="page">
+      <PageHeader eyebrow={<BackToDeck />} title={card.own ? 'Your card' : 'Card'} />
+      <section aria-label="Question" className="border-t border-ink pt-6 font-serif text-2xl leading-snug font-[560]">
+        <Text card={card} side="question" />
+      </section>
+      <section aria-label="Answer" className="mt-6 font-serif text-xl leading-relaxed">
+        <Text card={card} side="answer" />
+      </section>
+      <Links card={card} />
+      <NoteField viewerId={who?.id ?? null} about={about} text={notes[about] ?? ''} />
+      <CardHistory history={history} today={today} now={now} />
+      {stored && (
+        <DeleteButton count={stored.ids.length} remove={deleteCard.bind(null, { viewerId, cardId: id })}>
+          {stored.ids.length > 1 ? `Delete all ${stored.ids.length} cards of this text` : 'Delete this card'}
+        </DeleteButton>
+      )}
+    </article>
+  );
+}
+
+function Links({ card }: { card: Card }): ReactNode {
+  const lesson = lessonBySlug(card.lesson);
+  return (
+    <p className="mt-5 mb-2 flex flex-wrap items-center gap-x-5 text-sm">
+      {card.own && (
+        <Anchor href={`${cardAddress(card.id)}/edit`} className={buttonClass('quiet')}>
+          Edit
+        </Anchor>
+      )}
+      {lesson && (
+        <a href={`/lessons/${lesson.slug}${card.own || card.practice ? '' : `#${card.id}`}`} className="py-3">
+          Lesson: {lesson.title}
+        </a>
+      )}
+      {card.tags.map((tag) => (
+        <Anchor key={tag} href={`${listAddress({ tag })}#found`} className="py-3 text-muted wrap-anywhere">
+          #{tag}
+        </Anchor>
+      ))}
+    </p>
+  );
+}

@@ -1,0 +1,77 @@
+'use server';
+// Saves and deletes a learner's own cards.
+import { z } from 'zod';
+import { lessonBySlug } from '#lib/node/content/lessons.ts';
+import { action, refuseOthers } from '#lib/node/server/action.ts';
+import { deckCards } from '#lib/node/server/deck.ts';
+import { deleteOwnCards } from '#lib/node/server/own-card-deletion.ts';
+import { storeText, textOfCard } from '#lib/node/server/own-texts.ts';
+import { learnerDay } from '#lib/node/server/zone.ts';
+import { matches } from '#lib/study/choice.ts';
+import { problemWith } from '#lib/study/own-card.ts';
+import { fromAddress } from '../address.ts';
+
+const name = z.string().min(1).max(80);
+
+const edited = z.strictObject({
+  /** Null on a page that a visitor opened. */
+  viewerId: name.nullable(),
+  guid: z.string().min(1).max(1000),
+  front: z.string(),
+  back: z.string(),
+  tags: z.array(z.string().min(1)).readonly(),
+  lesson: name.nullable().transform((slug) => lessonBySlug(slug ?? '')?.slug ?? null),
+  changedAt: z.int().nullable(),
+});
+
+const runSave = action(
+  edited,
+  (viewer, text) => storeText(viewer.id, text, Date.now()),
+  (input, who) => {
+    const message = problemWith(input);
+    return message ? ({ kind: 'bad-input', message } as const) : refuseOthers(input, who);
+  },
+);
+
+export async function saveCard(input: z.input<typeof edited>): ReturnType<typeof runSave> {
+  return runSave(input);
+}
+
+const named = z.strictObject({ viewerId: name, cardId: name });
+
+const runDelete = action(
+  named,
+  async (viewer, { cardId }) => {
+    await deleteOwnCards(viewer.id, (await textOfCard(viewer.id, cardId))?.ids ?? []);
+    return { kind: 'saved' } as const;
+  },
+  refuseOthers,
+);
+
+/** Deletes the card's text, and so the cards of its other gaps too. */
+export async function deleteCard(input: z.input<typeof named>): ReturnType<typeof runDelete> {
+  return runDelete(input);
+}
+
+const listed = z.strictObject({ viewerId: name, address: z.string().max(4000), count: z.int().positive() });
+
+const runDeleteListed = action(
+  listed,
+  async (viewer, { address, count }) => {
+    const asked = fromAddress(Object.fromEntries(new URLSearchParams(address.split('?')[1])));
+    if (asked.kind !== 'choice') return { kind: 'stale' } as const;
+    const today = await learnerDay(Date.now());
+    const deck = await deckCards(viewer.id, today);
+    const ids = deck.filter((item) => item.card.own && matches(item, asked.choice, today)).map(({ card }) => card.id);
+    // None is left if the request is repeated.
+    if (ids.length > 0 && ids.length !== count) return { kind: 'stale' } as const;
+    await deleteOwnCards(viewer.id, ids);
+    return { kind: 'saved' } as const;
+  },
+  refuseOthers,
+);
+
+/** Deletes the own cards of a filtered list, if they are still as many as the learner confirmed. */
+export async function deleteListed(input: z.input<typeof listed>): ReturnType<typeof runDeleteListed> {
+  return runDeleteListed(input);
+}

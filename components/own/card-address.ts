@@ -1,0 +1,1 @@
+export const cardAddress = (id: string): string => `/review/cards/${id}`;

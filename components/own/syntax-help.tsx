@@ -1,0 +1,27 @@
+// What can be typed into a card.
+import { Fragment, type ReactNode } from 'react';
+
+const EXAMPLES: Readonly<Record<string, string>> = {
+  Bold: '**lease**',
+  Code: '`SET key NX`',
+  'Code block': '```\nSET key NX\n```',
+  Gap: '{{c1::lease}}',
+  'Gap with a hint': '{{c2::30::seconds}}',
+};
+
+export function SyntaxHelp(): ReactNode {
+  return (
+    <details className="text-sm">
+      <summary className="py-3 text-muted">Markdown and gaps</summary>
+      <dl className="grid grid-cols-[auto_1fr] gap-x-6 gap-y-1">
+        {Object.entries(EXAMPLES).map(([name, typed]) => (
+          <Fragment key={name}>
+            <dt className="text-muted">{name}</dt>
+            <dd className="font-mono whitespace-pre [font-variant-ligatures:none]">{typed}</dd>
+          </Fragment>
+        ))}
+      </dl>
+      <p className="mt-2">Each gap number makes one card. Ctrl+Enter saves.</p>
+    </details>
+  );
+}
