@@ -82,8 +82,8 @@ test('a newcomer does a round by keyboard alone, sees where they were certain an
   await expect(missed).toHaveCount(5 - right);
   await expectVerdict(missed.first().getByText('Wrong', { exact: true }), 'wrong');
   await expectVerdict(missed.first().getByText('Right', { exact: true }), 'right');
-  await missed.first().getByRole('button', { name: 'Review its card today' }).click();
-  await expect(missed.first().getByText('Its card is in')).toBeVisible();
+  await missed.first().getByRole('button', { name: 'Make it a card' }).click();
+  await expect(missed.first().getByText('In today’s review')).toBeVisible();
   await page.getByRole('link', { name: /Retry the missed/ }).click();
   await expect(page).toHaveURL(/depth=senior&only=/);
   await expect(page.getByText(`Question 1 of ${5 - right}`)).toBeVisible();
@@ -184,8 +184,8 @@ test('after a wrong answer to a history, its card can be reviewed', async ({ pag
   await expectVerdict(verdict, 'wrong');
   await expectVerdict(page.getByText('Wrong, your answer'), 'wrong');
   await expectVerdict(page.getByText('Right, but you missed it'), 'right');
-  await page.getByRole('button', { name: 'Review its card today' }).click();
-  await expect(page.getByText('Its card is in')).toBeVisible();
+  await page.getByRole('button', { name: 'Make it a card' }).click();
+  await expect(page.getByText('In today’s review')).toBeVisible();
 });
 
 test('“Another history” shows a different one, and its address repeats it', async ({ page }) => {

@@ -45,8 +45,8 @@ test('a missed question explains every option and brings its card into today’s
   }
   expect(missed).toBe(true);
   expect(await question.locator('li p').count()).toBe(count);
-  await question.getByRole('button', { name: 'Review its card today' }).click();
-  await expect(question.getByText('Its card is in')).toBeVisible();
+  await question.getByRole('button', { name: 'Make it a card' }).click();
+  await expect(question.getByText('In today’s review')).toBeVisible();
   await page.reload();
   await expect(question.getByText('Wrong.', { exact: true })).toBeVisible();
   await page.goto('/review');

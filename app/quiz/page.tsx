@@ -12,7 +12,7 @@ import { allLessons } from '#lib/node/content/lessons.ts';
 import { depthOf } from '#lib/node/server/depth.ts';
 import { readSlugs } from '#lib/node/server/progress.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
-import { keepCard, saveAnswer } from '../lessons/actions.ts';
+import { saveAnswer } from '../lessons/actions.ts';
 import type { Query } from '../query.ts';
 import { COUNTS, fromAddress, MAX_ROUND_SEED, type RoundAddress, toAddress } from './address.ts';
 import { firstLessons, questionsOf, roundOf } from './round.ts';
@@ -66,7 +66,6 @@ export default async function QuizPage({ searchParams }: Props) {
           count: Math.max(round.count, COUNTS[0]),
         })}
         saveAnswer={saveAnswer}
-        addCard={keepCard}
       />
     </article>
   );

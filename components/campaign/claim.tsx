@@ -2,6 +2,7 @@
 // “It holds”: the learner claims that a level cannot be broken, and a search of all schedules judges the claim. A wrong claim
 // only reveals that some schedule breaks it, not which.
 import { useState } from 'react';
+import { MissButton } from '#components/own/miss-button.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { budgetWords } from '#content/levels/fault-words.ts';
 import type { BreakLevel } from '#content/levels/level.ts';
@@ -44,6 +45,7 @@ export function Claim({ level, won }: { level: BreakLevel; won: (words: string) 
         {answer?.kind === 'unknown' && <p>{answer.words}</p>}
         {answer?.kind === 'failed' && <p>{answer.why}</p>}
       </div>
+      {answer?.kind === 'breaks' && <MissButton miss={{ kind: 'level', id: level.id }} />}
     </section>
   );
 }

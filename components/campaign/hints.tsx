@@ -3,6 +3,7 @@
 // has a button of its own, since it also tells whether the level can be broken. A button that disappears passes the focus on.
 import { useEffect, useRef, useState } from 'react';
 import { moveWords } from '#components/demo/picture/words.ts';
+import { MissButton } from '#components/own/miss-button.tsx';
 import { Button } from '#components/ui/button.tsx';
 import type { Advice } from '#content/levels/judgement.ts';
 import type { BreakLevel } from '#content/levels/level.ts';
@@ -92,6 +93,7 @@ export function Hints({
             Show par
           </Button>
         )}
+        {last && <MissButton miss={{ kind: 'level', id: level.id }} />}
       </p>
       {!parOpen && (
         <p className="mt-2 text-sm text-muted">

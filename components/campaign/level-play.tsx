@@ -14,6 +14,7 @@ import { Fold } from '#components/demo/player/panels.tsx';
 import { ProgramPane } from '#components/demo/player/program-pane.tsx';
 import { worldAt } from '#components/demo/player/trace-of.ts';
 import { isOver } from '#components/demo/player/use-demo.ts';
+import { MissButton } from '#components/own/miss-button.tsx';
 import { SaveFailed, type SaveResult, useSave } from '#components/shell/use-save.tsx';
 import { Button } from '#components/ui/button.tsx';
 import type { BreakLevel } from '#content/levels/level.ts';
@@ -139,6 +140,8 @@ export function LevelPlay({ level, par, next, keepBreak, keepClaim }: LevelProps
               {ending && <Button onClick={() => send({ do: 'run' })}>Watch it again</Button>}
               {ending && <Button onClick={() => send({ do: 'reset' })}>Start over</Button>}
               {!ending && <Button onClick={() => setHeld(null)}>Back to the moves</Button>}
+              {/* The hints are hidden now, also for a learner who won by following them. */}
+              <MissButton miss={{ kind: 'level', id: level.id }} />
             </p>
           ) : (
             <LevelMoves offered={offered} state={calm} send={send} />

@@ -5,6 +5,7 @@ import { useDeferredValue, useMemo, useState } from 'react';
 import { CopyLink } from '#components/demo/export/copy-link.tsx';
 import { traceText } from '#components/demo/export/copy-text.ts';
 import { DownloadSvg } from '#components/demo/export/download-svg.tsx';
+import { MissButton } from '#components/own/miss-button.tsx';
 import { SaveFailed, type SaveResult, useSave } from '#components/shell/use-save.tsx';
 import { Button } from '#components/ui/button.tsx';
 import type { Picks, RepairLevel } from '#content/levels/repair.ts';
@@ -86,6 +87,7 @@ export function RepairPlay({ level, best, next, keepRepair }: RepairProps) {
         <Button variant={busy ? 'quiet' : 'primary'} onClick={busy ? stop : checkAll}>
           {busy ? 'Stop' : 'Search for a failure'}
         </Button>
+        {judged?.kind === 'fails' && <MissButton miss={{ kind: 'level', id: level.id }} />}
         {busy && (
           <span className="text-sm tabular-nums">
             {progress

@@ -1,6 +1,7 @@
 'use client';
 // One numeric drill: type the numbers, then see the verdict and the working. “New numbers” makes a new drill by the same rule.
 import { useEffect, useId, useRef, useState } from 'react';
+import { MissButton } from '#components/own/miss-button.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { Verdict } from '#components/ui/verdict.tsx';
 import type { Asked, Drill } from '#content/drill.ts';
@@ -93,6 +94,7 @@ export function DrillForm({
                 <li key={line}>{line}</li>
               ))}
             </ul>
+            {!right && <MissButton miss={{ kind: 'drill', id: drill.id, seed: seed ?? undefined }} />}
           </>
         )}
       </div>

@@ -6,6 +6,7 @@ import type { Turn } from '#lib/interview/interview.ts';
 import { isMistake, type Rubric } from '#lib/practice/rubric.ts';
 import { AnswerField } from './answer-field.tsx';
 import { NextButton } from './findings-screen.tsx';
+import { GapCardButton } from './gap-card-button.tsx';
 import { HeardText } from './heard-text.tsx';
 import { isHeard, MissingPoint } from './missing.tsx';
 import { Actions, Heading, Quote } from './screen.tsx';
@@ -67,6 +68,7 @@ export function ReplyScreen({ live, gap }: Props) {
         <p className="max-w-[46rem] font-serif text-[1.1875rem]/[1.6]">
           <InlineCode text={gap.reply} />
         </p>
+        {!(reply && closes(rubric, reply, gap)) && <GapCardButton kind="follow-up" gap={gap} label="this follow-up" />}
       </section>
       <Actions>
         <NextButton live={live} />

@@ -14,6 +14,7 @@ import { AttackScreen } from './attack-screen.tsx';
 import { type Ending, EndScreen } from './end-screen.tsx';
 import { FindingsScreen, NextButton } from './findings-screen.tsx';
 import { FollowUpScreen, ReplyScreen } from './follow-up-screens.tsx';
+import { QuestionIdContext } from './gap-card-button.tsx';
 import { Actions, MainButton, mainButtonClass, Screen } from './screen.tsx';
 import { type LiveInterview, type SavedInterview, useInterview } from './use-interview.ts';
 
@@ -75,7 +76,13 @@ export function TemplateAttack({ saved }: { saved: SavedInterview }) {
   );
 }
 
-function Frame({ live: { interview, trouble, isSaved }, children }: { live: LiveInterview; children: ReactNode }) {
+function Frame({
+  live: { questionId, interview, trouble, isSaved },
+  children,
+}: {
+  live: LiveInterview;
+  children: ReactNode;
+}) {
   const hasBar = useSession() !== null;
   useShowInBar(stageNames[interview.stage] ?? null, trouble === 'offline');
   const message = trouble === 'offline' ? !hasBar && 'Not saved yet. Keep going.' : trouble && refusals[trouble];
@@ -85,7 +92,7 @@ function Frame({ live: { interview, trouble, isSaved }, children }: { live: Live
       <p role="status" className={message ? 'mb-5 border-l-2 border-ink pl-3' : ''}>
         {message}
       </p>
-      {children}
+      <QuestionIdContext value={questionId}>{children}</QuestionIdContext>
     </article>
   );
 }

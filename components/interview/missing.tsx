@@ -3,6 +3,7 @@ import { InlineCode } from '#components/ui/inline-code.tsx';
 import { saidIn, type Turn } from '#lib/interview/interview.ts';
 import { missingForNextLevel } from '#lib/practice/next-level.ts';
 import { levels, type Point, type Rubric } from '#lib/practice/rubric.ts';
+import { GapCardButton } from './gap-card-button.tsx';
 import { type Correct, Dispute, LessonLink, Met } from './remark.tsx';
 
 type Props = { turn: Turn; onCorrect: Correct };
@@ -47,7 +48,7 @@ export function MissingPoint({ point, turn, onCorrect }: Props & { point: Point 
       <p className="font-serif text-[1.0625rem]">
         {isClaimed ? <Met label={point.label} /> : <InlineCode text={point.advice} />}
       </p>
-      <p className="flex gap-4">
+      <p className="flex flex-wrap gap-x-4">
         {!isHeard(turn, point.id) && (
           <Dispute
             gap={point}
@@ -56,6 +57,7 @@ export function MissingPoint({ point, turn, onCorrect }: Props & { point: Point 
           />
         )}
         <LessonLink gap={point} />
+        {!isClaimed && <GapCardButton kind="point" gap={point} />}
       </p>
     </li>
   );

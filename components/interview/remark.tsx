@@ -5,6 +5,7 @@ import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { Gap } from '#lib/interview/gaps.ts';
 import { isMistake, type Mistake } from '#lib/practice/rubric.ts';
+import { GapCardButton } from './gap-card-button.tsx';
 
 export type Correct = (id: string, said: boolean) => void;
 
@@ -29,9 +30,10 @@ export function Remark({ gap, sure, said, onCorrect }: Props) {
       {(sure || said) && (
         <>
           <Correction mistake={gap} stands={said === true} isNamed={sure} />
-          <p className="flex gap-4">
+          <p className="flex flex-wrap gap-x-4">
             {sure && <Dispute gap={gap} words={said ? 'Disagree' : 'Undo'} onPress={() => onCorrect(gap.id, !said)} />}
             <LessonLink gap={gap} />
+            {said && <GapCardButton kind="follow-up" gap={gap} />}
           </p>
         </>
       )}

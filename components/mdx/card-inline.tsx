@@ -2,12 +2,13 @@
 // A recall card in a lesson, beside the paragraph that answers it. Reading a lesson puts its cards into the review; “Keep” puts a
 // single card there earlier.
 import type { ReactNode } from 'react';
-import type { AddCard } from '#components/quiz/review-card-button.tsx';
 import { useMe } from '#components/shell/use-me.ts';
-import { SaveFailed, useSave } from '#components/shell/use-save.tsx';
+import { SaveFailed, type SaveResult, useSave } from '#components/shell/use-save.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import type { Card } from '#lib/study/card.ts';
+
+export type AddCard = (input: { id: string; cardId: string }) => Promise<SaveResult>;
 
 /** `kind` goes above the question and `children` under the answer. The server renders both, so they need no script. */
 export function CardInline({

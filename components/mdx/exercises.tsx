@@ -2,13 +2,14 @@
 import type { Backing } from '#components/cards/backing.ts';
 import { CardBacking } from '#components/cards/card-backing.tsx';
 import { cardKindWords } from '#components/cards/card-kind.ts';
+import { LazyNote } from '#components/notes/lazy-note.tsx';
 import { QuizInline } from '#components/quiz/quiz-inline.tsx';
-import type { AddCard } from '#components/quiz/review-card-button.tsx';
 import { TraceInLesson } from '#components/quiz/trace-in-lesson.tsx';
 import type { SaveQuizAnswer } from '#components/quiz/use-save-answers.ts';
 import type { Card } from '#lib/study/card.ts';
+import { aboutCard } from '#lib/study/note.ts';
 import type { Quiz } from '#lib/study/quiz.ts';
-import { CardInline } from './card-inline.tsx';
+import { type AddCard, CardInline } from './card-inline.tsx';
 import { Fold } from './fold.tsx';
 
 export type Exercises = {
@@ -25,13 +26,14 @@ export function LessonCard({ card, lesson }: { card: Card; lesson: Exercises }) 
   return (
     <CardInline card={card} kind={cardKindWords(card)} addCard={lesson.keepCard}>
       {backing && <CardBacking {...backing} />}
+      <LazyNote about={aboutCard(card.id)} />
     </CardInline>
   );
 }
 
 export function LessonQuiz({ quiz, lesson }: { quiz: Quiz; lesson: Exercises }) {
   const Question = quiz.kind === 'trace' ? TraceInLesson : QuizInline;
-  return <Question quiz={quiz} lesson={lesson.slug} saveAnswer={lesson.saveAnswer} addCard={lesson.keepCard} />;
+  return <Question quiz={quiz} lesson={lesson.slug} saveAnswer={lesson.saveAnswer} />;
 }
 
 export function MoreExercises({ lesson }: { lesson: Exercises }) {

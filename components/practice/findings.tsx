@@ -1,6 +1,7 @@
 // What the rules find in an answer. Faults show their reason, and praise hides it behind “Why”. The severity is a word and not a colour,
 // since red means a broken guarantee in a demo.
 import Link from 'next/link';
+import { MissButton } from '#components/own/miss-button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { Finding, Severity } from '#lib/practice/rule.ts';
 
@@ -37,9 +38,10 @@ function Why({ finding, titles }: { finding: Finding; titles: LessonTitles }) {
   );
 }
 
-type Props = { findings: readonly Finding[]; titles: LessonTitles };
+/** With `questionId`, a mistake can become a card. */
+type Props = { findings: readonly Finding[]; titles: LessonTitles; questionId?: string | undefined };
 
-function Rows({ findings, titles }: Props) {
+function Rows({ findings, titles, questionId }: Props) {
   return (
     <ul className="space-y-4">
       {findings.map((finding) => (
@@ -70,6 +72,12 @@ function Rows({ findings, titles }: Props) {
                 </blockquote>
               )}
               <Why finding={finding} titles={titles} />
+              {questionId && finding.id.startsWith('mistake:') && (
+                <MissButton
+                  miss={{ kind: 'follow-up', id: finding.id.replace('mistake:', ''), of: questionId }}
+                  label={finding.finding}
+                />
+              )}
             </div>
           )}
         </li>
@@ -81,18 +89,18 @@ function Rows({ findings, titles }: Props) {
 /** A longer list would bury the most severe findings. */
 const mostShown = 4;
 
-export function FindingList({ findings, titles }: Props) {
+export function FindingList({ findings, ...shared }: Props) {
   if (findings.length === 0) {
     return <p className="text-muted">No mistakes found. Compare your reasons with the model answer.</p>;
   }
   const rest = findings.slice(mostShown);
   return (
     <>
-      <Rows findings={findings.slice(0, mostShown)} titles={titles} />
+      <Rows findings={findings.slice(0, mostShown)} {...shared} />
       {rest.length > 0 && (
         <details className="mt-1">
           <summary className="cursor-pointer py-3 text-sm text-muted">{rest.length} more</summary>
-          <Rows findings={rest} titles={titles} />
+          <Rows findings={rest} {...shared} />
         </details>
       )}
     </>

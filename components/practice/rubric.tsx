@@ -3,6 +3,7 @@
 // A missing point links to its lesson. Each tick is saved at once.
 import Link from 'next/link';
 import { useState } from 'react';
+import { MissButton } from '#components/own/miss-button.tsx';
 import { SaveFailed, type SaveResult, useSave } from '#components/shell/use-save.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { LessonTitles } from './findings.tsx';
@@ -20,7 +21,7 @@ export function Rubric({
 }: {
   attempt: string;
   questionId: string;
-  points: readonly { readonly text: string; readonly lesson: string }[];
+  points: readonly { readonly id: string; readonly label: string; readonly text: string; readonly lesson: string }[];
   ticked: readonly number[];
   titles: LessonTitles;
   tick: TickPoints;
@@ -77,6 +78,9 @@ export function Rubric({
                   </Link>
                 </p>
               )}
+              <p className={has ? 'invisible' : 'ml-7'}>
+                <MissButton miss={{ kind: 'point', id: point.id, of: questionId }} label={point.label} />
+              </p>
             </li>
           );
         })}

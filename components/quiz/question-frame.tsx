@@ -2,11 +2,11 @@
 // What every quiz question has in common: its kind, its text, and under it the verdict with what to do next. The answers are its children.
 // The room of the verdict is always there, so nothing moves when it comes.
 import type { ReactNode, Ref } from 'react';
+import { MissButton } from '#components/own/miss-button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Verdict, verdictTint } from '#components/ui/verdict.tsx';
 import type { Quiz } from '#lib/study/quiz.ts';
 import { QUIZ_KINDS, quizKindWords } from './quiz-kind.ts';
-import { type AddCard, ReviewCardButton } from './review-card-button.tsx';
 
 const small = {
   section: 'scroll-mt-4 border-t border-line pt-5 font-sans text-base leading-normal',
@@ -32,7 +32,7 @@ export function QuestionFrame({
   above,
   verdict,
   next,
-  addCard,
+  seed,
   sectionRef,
   titleRef,
   verdictRef,
@@ -42,11 +42,12 @@ export function QuestionFrame({
   place: keyof typeof looks;
   titleId: string;
   above?: ReactNode;
-  /** Once it is answered. A wrong answer offers the card of the question for review. */
+  /** Once it is answered. A wrong answer can become a card. */
   verdict: { readonly right: boolean; readonly words?: string } | null;
   /** Shown beside the verdict. */
   next?: ReactNode;
-  addCard: AddCard;
+  /** Of the generated history, if the question has one. */
+  seed?: number | undefined;
   sectionRef?: Ref<HTMLElement>;
   titleRef?: Ref<HTMLHeadingElement>;
   verdictRef?: Ref<HTMLElement>;
@@ -72,7 +73,7 @@ export function QuestionFrame({
               {verdict.words}
             </Verdict>
             {next}
-            {!verdict.right && <ReviewCardButton card={quiz.card} addCard={addCard} />}
+            {!verdict.right && <MissButton miss={{ kind: 'quiz', id: quiz.id, seed }} />}
           </>
         )}
       </div>

@@ -10,20 +10,9 @@ import { fitsQuestion, type Given, isCorrect, type Quiz } from '#lib/study/quiz.
 import { AnswerFields } from './answer-fields.tsx';
 import { startingOrder } from './order-answer.tsx';
 import { QuestionFrame } from './question-frame.tsx';
-import type { AddCard } from './review-card-button.tsx';
 import type { SaveQuizAnswer } from './use-save-answers.ts';
 
-export function QuizInline({
-  quiz,
-  lesson,
-  saveAnswer,
-  addCard,
-}: {
-  quiz: Quiz;
-  lesson: string;
-  saveAnswer: SaveQuizAnswer;
-  addCard: AddCard;
-}) {
+export function QuizInline({ quiz, lesson, saveAnswer }: { quiz: Quiz; lesson: string; saveAnswer: SaveQuizAnswer }) {
   const me = useMe(lesson);
   const savedAnswer = me?.answers.find((answer) => answer.quizId === quiz.id)?.given;
   const [chosen, setChosen] = useState<Given | null>(null);
@@ -71,7 +60,6 @@ export function QuizInline({
           Try again
         </Button>
       }
-      addCard={addCard}
     >
       {/* Not a form: while a page loads, browsers lay out each of its forms to see what they could fill in, and a lesson has up to
           ten questions. */}

@@ -2,13 +2,13 @@
 // The result of a round: the questions missed, the most certain first, then the score by lesson and by certainty.
 import Link from 'next/link';
 import { type ReactNode, useEffect, useRef } from 'react';
+import { MissButton } from '#components/own/miss-button.tsx';
 import type { Saving } from '#components/shell/use-save.tsx';
 import { Button, buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Verdict } from '#components/ui/verdict.tsx';
 import { SURENESS_THEN, SURENESS_WORDS } from '#lib/study/calibration.ts';
 import type { Depth } from '#lib/study/card.ts';
-import { type AddCard, ReviewCardButton } from './review-card-button.tsx';
 import {
   byLesson,
   calibrationOfRound,
@@ -29,12 +29,11 @@ type Props = {
   readonly another: string;
   readonly depth: Depth;
   readonly again: () => void;
-  readonly addCard: AddCard;
 };
 
 const cell = 'py-2.5 pr-6 text-left align-baseline';
 
-export function RoundEnd({ questions, state, focus, saving, depth, another, again, addCard }: Props) {
+export function RoundEnd({ questions, state, focus, saving, depth, another, again }: Props) {
   const title = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     if (focus) title.current?.focus();
@@ -79,7 +78,7 @@ export function RoundEnd({ questions, state, focus, saving, depth, another, agai
           </h3>
           <ol className="mt-2 border-t border-line">
             {missed.map((one) => (
-              <MissedQuestion key={one.question.quiz.id} {...one} addCard={addCard} />
+              <MissedQuestion key={one.question.quiz.id} {...one} />
             ))}
           </ol>
         </section>
@@ -113,7 +112,7 @@ export function RoundEnd({ questions, state, focus, saving, depth, another, agai
   );
 }
 
-function MissedQuestion({ question, answer, addCard }: Missed & { addCard: AddCard }) {
+function MissedQuestion({ question, answer }: Missed) {
   const { quiz, paragraph, history } = question;
   return (
     <li className="border-b border-line py-4">
@@ -148,7 +147,7 @@ function MissedQuestion({ question, answer, addCard }: Missed & { addCard: AddCa
             Open the run
           </Link>
         )}
-        <ReviewCardButton card={quiz.card} addCard={addCard} />
+        <MissButton miss={{ kind: 'quiz', id: quiz.id, seed: history?.seed }} />
       </p>
     </li>
   );

@@ -11,7 +11,6 @@ import { AnswerFields } from './answer-fields.tsx';
 import { HistoryAnswer } from './history-answer.tsx';
 import { startingOrder } from './order-answer.tsx';
 import { QuestionFrame } from './question-frame.tsx';
-import type { AddCard } from './review-card-button.tsx';
 import { limitOf, RoundClock } from './round-clock.tsx';
 import { RoundEnd } from './round-end.tsx';
 import {
@@ -36,10 +35,9 @@ type Props = {
   readonly another: string;
   readonly depth: Depth;
   readonly saveAnswer: SaveQuizAnswer;
-  readonly addCard: AddCard;
 };
 
-export function Round({ questions, clock, depth, another, saveAnswer, addCard }: Props) {
+export function Round({ questions, clock, depth, another, saveAnswer }: Props) {
   const [state, setState] = useState<RoundState>(emptyRound);
   const [ticking, setTicking] = useState(clock);
   /** Once the reader has done something in this visit, the focus follows what is shown. */
@@ -85,7 +83,6 @@ export function Round({ questions, clock, depth, another, saveAnswer, addCard }:
         depth={depth}
         another={another}
         again={() => change(() => emptyRound)}
-        addCard={addCard}
       />
     );
   }
@@ -100,7 +97,6 @@ export function Round({ questions, clock, depth, another, saveAnswer, addCard }:
       stopClock={ticking ? () => setTicking(false) : null}
       check={(answer) => change(({ answers }) => ({ answers: [...answers, answer], explaining: true }))}
       next={() => change((before) => ({ ...before, explaining: false }))}
-      addCard={addCard}
     />
   );
 }
@@ -124,10 +120,9 @@ type AskedProps = {
   readonly stopClock: (() => void) | null;
   readonly check: (answer: RoundAnswer) => void;
   readonly next: () => void;
-  readonly addCard: AddCard;
 };
 
-function AskedQuestion({ question, place, of, answer, focus, stopClock, check, next, addCard }: AskedProps) {
+function AskedQuestion({ question, place, of, answer, focus, stopClock, check, next }: AskedProps) {
   const { quiz, history, paragraph } = question;
   const titleId = useId();
   const [chosen, setChosen] = useState<Given | null>(quiz.kind === 'order' ? startingOrder(quiz) : null);
@@ -154,6 +149,7 @@ function AskedQuestion({ question, place, of, answer, focus, stopClock, check, n
     <QuestionFrame
       quiz={quiz}
       place="round"
+      seed={question.history?.seed}
       titleId={titleId}
       titleRef={title}
       above={
@@ -179,7 +175,6 @@ function AskedQuestion({ question, place, of, answer, focus, stopClock, check, n
           {place + 1 === of ? 'See the result' : 'Next question'}
         </Button>
       }
-      addCard={addCard}
     >
       <form
         onSubmit={(event) => {

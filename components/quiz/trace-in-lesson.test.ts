@@ -19,9 +19,7 @@ const quiz: Quiz = {
 };
 const save = async () => ({ kind: 'saved' });
 const drawn = (asked: Quiz) =>
-  renderToStaticMarkup(
-    createElement(TraceInLesson, { quiz: asked, lesson: 'fencing', saveAnswer: save, addCard: save }),
-  );
+  renderToStaticMarkup(createElement(TraceInLesson, { quiz: asked, lesson: 'fencing', saveAnswer: save }));
 
 test('a lesson shows its first history with every line, its two answers and a link that repeats it', () => {
   const html = drawn(quiz);

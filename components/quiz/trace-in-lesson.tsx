@@ -4,11 +4,10 @@ import { scenarioById } from '#content/scenarios/index.ts';
 import type { Quiz } from '#lib/study/quiz.ts';
 import { MAX_SEED } from './history.ts';
 import { traceQuestionOf } from './judge.ts';
-import type { AddCard } from './review-card-button.tsx';
 import { TraceInline } from './trace-inline.tsx';
 import type { SaveQuizAnswer } from './use-save-answers.ts';
 
-export function TraceInLesson(props: { quiz: Quiz; lesson: string; saveAnswer: SaveQuizAnswer; addCard: AddCard }) {
+export function TraceInLesson(props: { quiz: Quiz; lesson: string; saveAnswer: SaveQuizAnswer }) {
   const { quiz } = props;
   const first = traceQuestionOf(quiz, seedOf(quiz.id));
   const scenario = scenarioById(quiz.demo ?? '');

@@ -10,7 +10,6 @@ import type { Scenario } from '#lib/lock/index.ts';
 import type { Quiz } from '#lib/study/quiz.ts';
 import { HistoryAnswer } from './history-answer.tsx';
 import { QuestionFrame } from './question-frame.tsx';
-import type { AddCard } from './review-card-button.tsx';
 import type { TraceQuestion } from './trace-question.ts';
 import type { SaveQuizAnswer } from './use-save-answers.ts';
 
@@ -22,14 +21,13 @@ type Props = {
   /** Left out on the question’s own page, whose address names the history. */
   readonly lesson?: string;
   readonly saveAnswer: SaveQuizAnswer;
-  readonly addCard: AddCard;
 };
 
 function historyAddress({ id }: Quiz, { seed }: TraceQuestion): string {
   return `/quiz/history?q=${id}&seed=${seed}`;
 }
 
-export function TraceInline({ quiz, first, scenario, lesson, saveAnswer, addCard }: Props) {
+export function TraceInline({ quiz, first, scenario, lesson, saveAnswer }: Props) {
   const me = useMe(lesson);
   const [history, setHistory] = useState(first);
   const [chosen, setChosen] = useState<number | null>(null);
@@ -86,7 +84,7 @@ export function TraceInline({ quiz, first, scenario, lesson, saveAnswer, addCard
       place={lesson === undefined ? 'page' : 'lesson'}
       titleId={titleId}
       verdict={answered ? { right: chosen === history.right } : null}
-      addCard={addCard}
+      seed={history.seed}
       sectionRef={section}
       titleRef={title}
       verdictRef={verdict}

@@ -21,7 +21,7 @@ export type Quiz = {
   readonly id: string;
   readonly kind: QuizKind;
   readonly question: string;
-  /** The card that is offered for today's review after a miss. */
+  /** The card whose paragraph answers the question. */
   readonly card: string;
   /** In an ordering the options are in the right order. */
   readonly options: readonly QuizOption[];

@@ -53,7 +53,7 @@ export async function TemplateAttempt({ question, attempt }: Props) {
             <h2 id="findings" className="mb-3 text-sm font-[600]">
               Findings
             </h2>
-            <FindingList findings={findings} titles={titles} />
+            <FindingList findings={findings} titles={titles} questionId={question.id} />
             <Link href={`/practice/${question.id}/${attempt.id}/attack`} className={`${buttonClass('quiet')} mt-4`}>
               Attack this design
             </Link>

@@ -9,7 +9,7 @@ import { TraceInline } from '#components/quiz/trace-inline.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { scenarioById } from '#content/scenarios/index.ts';
-import { keepCard, saveAnswer } from '../../lessons/actions.ts';
+import { saveAnswer } from '../../lessons/actions.ts';
 import type { Query } from '../../query.ts';
 import { numberIn } from '../address.ts';
 import { allQuestions, type Question } from '../bank.ts';
@@ -38,13 +38,7 @@ export default async function HistoryPage({ searchParams }: Props) {
         <p>A history lists the events of one run in order. Read it and check it against the claim.</p>
       </PageHeader>
       {question && first && scenario ? (
-        <TraceInline
-          key={question.id}
-          quiz={question.quiz}
-          {...{ first, scenario }}
-          saveAnswer={saveAnswer}
-          addCard={keepCard}
-        />
+        <TraceInline key={question.id} quiz={question.quiz} {...{ first, scenario }} saveAnswer={saveAnswer} />
       ) : (
         <p role="alert">
           {question

@@ -10,6 +10,7 @@ import { type DemoProps, Figure, type RunProgress } from '#components/demo/playe
 import { Fold } from '#components/demo/player/panels.tsx';
 import { firstTrace, replayScript } from '#components/demo/player/trace-of.ts';
 import type { DemoAction, DemoState } from '#components/demo/player/use-demo.ts';
+import { MissButton } from '#components/own/miss-button.tsx';
 import { SaveFailed, useSave } from '#components/shell/use-save.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { Verdict } from '#components/ui/verdict.tsx';
@@ -263,6 +264,10 @@ function Result({
         <div className={seen ? '' : 'invisible'}>
           <p className="font-[560]">
             <Verdict right={right} /> {posed.told}
+          </p>
+          {/* Its room is always kept, or the height would give the outcome away. */}
+          <p className={right ? 'invisible' : ''}>
+            <MissButton miss={{ kind: 'prediction', id: posed.question, of: posed.demo }} />
           </p>
           <div className="mt-1 min-h-12 text-[0.9375rem] leading-6 sm:min-h-6">
             {saving.state === 'saved' && (

@@ -1,0 +1,65 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { drills } from '#content/drills.ts';
+import { breakLevels, repairLevels } from '#content/levels/index.ts';
+import { allLessons } from '#lib/node/content/lessons.ts';
+import { allQuestions as allPractice } from '#lib/node/content/questions.ts';
+import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
+import type { Miss } from '#lib/study/miss.ts';
+import { problemWith } from '#lib/study/own-card.ts';
+import { allQuestions } from '../../quiz/bank.ts';
+import { missText } from './miss-text.ts';
+import { POST } from './route.ts';
+
+let site: Site;
+beforeAll(async () => {
+  site = await openSite();
+});
+afterAll(() => site.close());
+
+const press = (miss: object): Promise<Response> =>
+  POST(new Request('http://localhost/api/misses', { method: 'POST', body: JSON.stringify(miss) }));
+
+const misses: readonly Miss[] = [
+  ...allQuestions().map(({ id }): Miss => ({ kind: 'quiz', id, seed: 1 })),
+  ...drills.map(({ id }): Miss => ({ kind: 'drill', id, seed: 3 })),
+  ...[...breakLevels, ...repairLevels].map(({ id }): Miss => ({ kind: 'level', id })),
+  ...allLessons().flatMap(({ predictions }) =>
+    predictions.map(({ demo, question }): Miss => ({ kind: 'prediction', id: question, of: demo })),
+  ),
+  ...allPractice().flatMap(({ id: of, points, mistakes }) =>
+    [...points, ...mistakes].map(({ id }): Miss => ({ kind: 'follow-up', id, of })),
+  ),
+];
+
+test('everything that can be missed has a card, and no two cards ask the same but answer differently', () => {
+  const answers = new Map<string, string>();
+  for (const miss of misses) {
+    const text = missText(miss)!;
+    expect(text, miss.id).not.toBeNull();
+    expect(problemWith(text), miss.id).toBeNull();
+    expect(text.front + text.back, miss.id).not.toMatch(/undefined|NaN/);
+    const [answer = ''] = text.back.split('[See it run]');
+    expect(answers.get(text.front) ?? answer, text.front).toBe(answer);
+    answers.set(text.front, answer);
+  }
+});
+
+test('an unknown miss makes neither a card nor a guest', async () => {
+  for (const kind of ['quiz', 'drill', 'level']) expect((await press({ kind, id: 'constructor' })).status).toBe(404);
+  for (const kind of ['prediction', 'point', 'follow-up'])
+    expect((await press({ kind, id: 'x', of: 'y' })).status).toBe(404);
+  expect(await site.db.user.count()).toBe(0);
+});
+
+test('a second press makes no second card, and keeps the learner’s edit', async () => {
+  const { id: of, points } = allPractice()[0]!;
+  const kinds = [
+    ...new Map(misses.map((miss) => [miss.kind, miss])).values(),
+    { kind: 'point', id: points[0]!.id, of },
+  ];
+  for (const miss of kinds) await press(miss);
+  await site.db.ownCard.updateMany({ data: { back: 'In my words' } });
+  for (const miss of kinds) expect(await (await press(miss)).json()).toMatchObject({ kind: 'saved' });
+  expect(await site.db.cardState.count()).toBe(6);
+  expect(await site.db.ownCard.count({ where: { back: 'In my words' } })).toBe(5);
+});
