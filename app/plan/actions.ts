@@ -3,6 +3,7 @@
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import type { PlanFault } from '#components/plan/setup-form.tsx';
+import { namedLevels } from '#lib/node/content/path.ts';
 import { action } from '#lib/node/server/action.ts';
 import { settingsOf, storeSettings } from '#lib/node/server/plan.ts';
 import { replanTonight, startTonight } from '#lib/node/server/tonight.ts';
@@ -11,7 +12,6 @@ import { depths } from '#lib/study/card.ts';
 import { dateFault, defaultSettings } from '#lib/study/plan/settings.ts';
 import { currentStep } from '#lib/study/plan/shown.ts';
 import type { Settings } from '#lib/study/plan/types.ts';
-import { namedLevels } from './levels.ts';
 
 const settings = z.strictObject({
   interview: z.string().max(10).nullable(),

@@ -3,6 +3,7 @@
 import { SetupForm } from '#components/plan/setup-form.tsx';
 import { NewDay } from '#components/shell/new-day.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
+import { namedLevels } from '#lib/node/content/path.ts';
 import { progressOf, settingsOf } from '#lib/node/server/plan.ts';
 import { eveningToPlan } from '#lib/node/server/tonight.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
@@ -10,7 +11,6 @@ import { learnerDay } from '#lib/node/server/zone.ts';
 import { defaultSettings } from '#lib/study/plan/settings.ts';
 import { savePlan } from './actions.ts';
 import { KeepChoice } from './keep-choice.tsx';
-import { namedLevels } from './levels.ts';
 import { namesOfCourse } from './names.ts';
 
 /** Not the id of any user: a visitor who has saved nothing has no progress. */

@@ -22,7 +22,7 @@ export default async function ReviewPage({ searchParams }: { searchParams: Promi
   const who = await viewer();
   const now = Date.now();
   const today = await learnerDay(now);
-  const deck = who ? await studyOf(who.id, await searchParams, now, today) : null;
+  const deck = who ? await studyOf(who.id, await searchParams, today) : null;
   // Each day has a session of its own.
   const key = `${deck?.key} ${today.end}`;
   return (

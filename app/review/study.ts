@@ -4,16 +4,15 @@ import { choiceWords } from '#components/deck/choice-words.ts';
 import type { Chosen } from '#components/deck/study-head.tsx';
 import { lessonBySlug } from '#lib/node/content/lessons.ts';
 import { deckCards } from '#lib/node/server/deck.ts';
-import { type Deck, type DueCard, deckOf } from '#lib/node/server/due-cards.ts';
-import { deckTonight } from '#lib/node/server/tonight-cards.ts';
+import { type Deck, deckOf } from '#lib/node/server/due-cards.ts';
 import { chosenCards, withoutAside } from '#lib/study/choice.ts';
 import type { LocalDay } from '#lib/study/day.ts';
 import { isDue } from '#lib/study/queue.ts';
+import { upToIn } from '#lib/study/review.ts';
 import type { Query } from '../query.ts';
 import { fromAddress, listAddress, studyAddress } from './address.ts';
 
-export type Study = Omit<Deck, 'cards'> & {
-  readonly cards: readonly (DueCard & { readonly ahead?: boolean })[];
+export type Study = Deck & {
   /** Differs for each choice, because each has its own session. Does not depend on the cards found, because grading must not change it. */
   readonly key: string;
   readonly chosen: Chosen | null;
@@ -21,19 +20,15 @@ export type Study = Omit<Deck, 'cards'> & {
   readonly trouble: string | null;
 };
 
-export async function studyOf(userId: string, query: Query, now: number, today: LocalDay): Promise<Study> {
+export async function studyOf(userId: string, query: Query, today: LocalDay): Promise<Study> {
   const asked = fromAddress(query);
-  const due = await deckOf(userId, today);
-  const planned = asked.kind === 'nothing' ? await deckTonight(userId, now, today) : null;
-  if (planned) {
-    const inDeck = Math.max(due.inDeck, planned.length);
-    return { cards: planned, nextDue: due.nextDue, inDeck, key: 'tonight', chosen: null, trouble: null };
-  }
-  const ordinary = { ...due, key: 'due', chosen: null, trouble: null };
+  const upTo = upToIn(query.more);
+  const due = await deckOf(userId, today, upTo);
+  const ordinary = { ...due, key: upTo > 0 ? `up to ${upTo}` : 'due', chosen: null, trouble: null };
   if (asked.kind === 'nothing') return ordinary;
   if (asked.kind === 'bad') return { ...ordinary, key: `trouble: ${asked.why}`, trouble: asked.why };
   const { choice } = asked;
-  const deck = await deckCards(userId, today);
+  const deck = await deckCards(userId, today, { lesson: choice.lesson });
   const picked = chosenCards(deck, choice, today);
   const key = studyAddress(choice);
   if (picked.length === 0) return { ...ordinary, key, trouble: 'No cards in your deck match this link.' };
@@ -48,6 +43,8 @@ export async function studyOf(userId: string, query: Query, now: number, today: 
       ...(isFront.has(card.id) ? { front: true } : {}),
     })),
     nextDue: later.length > 0 ? Math.max(Math.min(...later), today.end) : null,
+    sharedOver: 0,
+    more: null,
     inDeck: due.inDeck,
     key,
     trouble: null,

@@ -1,6 +1,8 @@
 // A learner's day. It begins at 4 in the morning in their time zone, so an evening that runs past midnight is one evening. A date is plain
 // text, `2026-12-18`, which means the same in every time zone.
+
 import { TZDate } from '@date-fns/tz';
+import { makeMemo } from './memo.ts';
 
 /** Length of time, or a point in time since 1970, in real milliseconds. */
 type Ms = number;
@@ -18,13 +20,18 @@ export type LocalDay = Day & { readonly zone: string };
 export const firstHour = 4;
 const dayMs = 86_400_000;
 
+/** Making a format takes long, and every request names a zone. */
+const zones = makeMemo<string | null>(100);
+
 /** The time zone as this machine spells it, or null if it does not know the name. */
 export function zoneNamed(name: string): string | null {
-  try {
-    return new Intl.DateTimeFormat('en', { timeZone: name }).resolvedOptions().timeZone;
-  } catch {
-    return null;
-  }
+  return zones(name, () => {
+    try {
+      return new Intl.DateTimeFormat('en', { timeZone: name }).resolvedOptions().timeZone;
+    } catch {
+      return null;
+    }
+  });
 }
 
 export const isZone = (name: string) => zoneNamed(name) !== null;
@@ -45,9 +52,11 @@ export function daysBetween(from: string, to: string): number {
   return Math.round((Date.parse(to) - Date.parse(from)) / dayMs);
 }
 
+const starts = makeMemo<Ms>(200);
+
 function startOf(date: string, zone: string): Ms {
   const [year, month, day] = date.split('-').map(Number) as [number, number, number];
-  return new TZDate(year, month - 1, day, firstHour, zone).getTime();
+  return starts(`${date} ${zone}`, () => new TZDate(year, month - 1, day, firstHour, zone).getTime());
 }
 
 /** The date of the learner's day at this moment in this time zone. */

@@ -27,7 +27,8 @@ export type Priorities = {
 
 /** The learner was certain about its lesson and wrong, and has not graded the card since. */
 export function isFront({ card, memory }: Entry, { wrongAt }: Priorities): boolean {
-  return memory !== null && !card.practice && (memory.lastReview ?? 0) < (wrongAt[card.lesson] ?? 0);
+  if (!memory || card.practice || isOwnId(card.id)) return false;
+  return (memory.lastReview ?? 0) < (wrongAt[card.lesson] ?? 0);
 }
 
 /** 1 for an ordinary card of the path, and for one of the learner's own. */
@@ -42,10 +43,10 @@ const urgencyPerDayLate = 0.003;
 /** Without a limit, a deck that lay unused for years would push out the cards that were relearned yesterday. */
 const mostDaysLate = 30;
 
-/** The recall that another week of waiting would cost, plus a little for each day waited. The same all day, so the order holds. */
+/** The risk of forgetting it within a week, plus a little for each day waited. The same all day, so the order holds. */
 export function urgencyOf(memory: Memory, today: Day): number {
-  const loss = retrievability(memory, today.end) - retrievability(memory, today.end + 7 * dayMs);
-  return loss + urgencyPerDayLate * Math.min(mostDaysLate, (today.end - memory.due) / dayMs);
+  const daysLate = Math.min(mostDaysLate, (today.end - memory.due) / dayMs);
+  return 1 - retrievability(memory, memory.due + (daysLate + 7) * dayMs) + urgencyPerDayLate * daysLate;
 }
 
 /** Equal scores keep their order. */

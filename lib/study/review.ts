@@ -3,14 +3,13 @@ import type { Day } from './day.ts';
 import { secondsPerCard } from './effort.ts';
 import { type Entry, isFront, type Priorities } from './priority.ts';
 import { isDue, isNew } from './queue.ts';
-import { isGradedToday, shareOf } from './share.ts';
+import { isBroughtToday, isGradedToday, shareOf } from './share.ts';
 
-/** The cards that a plan asks on one date. Grades count from `since`, and cards that are brought after `madeAt` join them. */
+/** The cards that a plan asks on one date. Grades count from `since`. Cards that are made, kept or missed today join them. */
 export type Planned = {
   readonly date: string;
   readonly cards: readonly string[];
   readonly since: number;
-  readonly madeAt: number;
 };
 
 export type Learner = Priorities & { readonly minutes: number; readonly planned: Planned | null };
@@ -45,7 +44,7 @@ function plannedCards<E extends Entry>(
   const left = planned.cards
     .flatMap((id) => byId.get(id) ?? [])
     .filter((one) => !isFinished(one, planned.since, today));
-  return [...new Set([...left, ...share.filter(({ broughtAt = 0 }) => broughtAt > planned.madeAt)])];
+  return [...new Set([...left, ...share.filter((entry) => isBroughtToday(entry, today))])];
 }
 
 function nextDueOf(deck: readonly Entry[], asked: ReadonlySet<Entry>, today: Day): number | null {

@@ -21,6 +21,8 @@ export const isGradedToday = ({ memory, importedReview }: Entry, today: Day): bo
 
 export const isBegunToday = (entry: Entry, today: Day): boolean => !isNew(entry) && (entry.begunAt ?? 0) >= today.start;
 
+export const isBroughtToday = ({ broughtAt = 0 }: Entry, today: Day): boolean => broughtAt >= today.start;
+
 /** Due, or new and within the learner's level. The lesson folds away the passages that deeper cards ask about. */
 export function isWaiting({ card, memory, aside }: Entry, { level }: Priorities, today: Day): boolean {
   return !aside && (memory ? isDue(memory, today) : !isBeyond(card.depth, level));
@@ -80,7 +82,7 @@ export function shareOf<E extends Entry>(
   const asked = deck.filter((entry) => isWaiting(entry, learner, today));
   const ranked = highestFirst(asked, (entry) => rankOf(entry, learner, today));
   const isFixed = (entry: E): boolean =>
-    isGradedToday(entry, today) || ((entry.broughtAt ?? 0) >= today.start && isWaiting(entry, learner, today));
+    isGradedToday(entry, today) || (isBroughtToday(entry, today) && isWaiting(entry, learner, today));
   const lane = (isOwn: boolean): Lane<E> => ({
     fixed: deck.filter((entry) => isFixed(entry) && isOwnId(entry.card.id) === isOwn),
     open: ranked.filter((entry) => !isFixed(entry) && isOwnId(entry.card.id) === isOwn),

@@ -1,12 +1,12 @@
 // The viewer's evenings as a calendar file. `?at=19:30` sets the time at which they begin.
 import { postsOf, purposeOf } from '#components/plan/posts.ts';
+import { namedLevels } from '#lib/node/content/path.ts';
 import { env } from '#lib/node/env.ts';
 import { calendarFile, isTimeOfDay, startsAt, usualTime } from '#lib/node/server/calendar.ts';
 import { tonightOf } from '#lib/node/server/tonight.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 import { learnerDay } from '#lib/node/server/zone.ts';
 import { addDays } from '#lib/study/day.ts';
-import { namedLevels } from '../levels.ts';
 import { namesOfCourse } from '../names.ts';
 
 export const dynamic = 'force-dynamic';

@@ -1,5 +1,7 @@
 // The lessons that every learner reads, and those in depth.
+import { breakLevels } from '#content/levels/index.ts';
 import { path, pathQuestions } from '#content/path.ts';
+import type { NamedLevel } from '#lib/study/plan/types.ts';
 import { allLessons, type Lesson } from './lessons.ts';
 import type { Question } from './questions.ts';
 
@@ -20,6 +22,16 @@ export function lessonsInDepth(): readonly Lesson[] {
 
 /** Whether every learner should answer this practice question. */
 export const isOnPath = ({ id }: Question): boolean => pathQuestions.includes(id);
+
+/** Time to read the goal, look at the run and try a few moves. */
+const minutesForLevel = 4;
+
+/** The levels that an evening can end with. */
+export const namedLevels: readonly NamedLevel[] = breakLevels.map(({ id, title }) => ({
+  id,
+  title,
+  minutes: minutesForLevel,
+}));
 
 export type Place = {
   readonly onPath: boolean;

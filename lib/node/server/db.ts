@@ -1,4 +1,4 @@
-// The site's only connection to the database. In WAL mode, readers do not wait for a writer. `synchronous = FULL` puts a review on the
+// The site's only connection that writes. In WAL mode, readers do not wait for a writer. `synchronous = FULL` puts a review on the
 // disk before the browser is told that it is saved. With the busy timeout, a second writer waits instead of failing.
 import 'server-only';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';

@@ -54,7 +54,7 @@ test('new staff cards are offered only to a learner at staff level', async () =>
   await storeLessonRead(user, 'fencing', now);
   const offered = async (): Promise<string[]> => (await deckOf(user, dayOf(now))).cards.map((one) => one.card.depth);
   expect(new Set(await offered())).toEqual(new Set(['mid', 'senior']));
-  await storeSettings(user, { interview: null, minutes: 25, level: 'staff', zone: 'UTC', kept: [] }, now);
+  await storeSettings(user, { interview: null, minutes: 60, level: 'staff', zone: 'UTC', kept: [] }, now);
   expect(await offered()).toContain('staff');
 });
 

@@ -1,38 +1,66 @@
-// A learner's whole deck: the cards of points they missed, then in the order of the course every card they have kept or graded, and every
-// card of a lesson they have read. due-cards.ts says which cards are due today.
+// A learner's whole deck: their own cards, the cards of points they missed, then in the order of the course every card they have kept or
+// graded, and every card of a lesson they have read. due-cards.ts says which cards are asked today.
 import 'server-only';
 import { cardsFor } from '#lib/node/content/cards.ts';
+import type { Card } from '#lib/study/card.ts';
 import { type DeckCard, forgottenDays } from '#lib/study/choice.ts';
 import type { Day } from '#lib/study/day.ts';
-import { memoryOf } from './card-rows.ts';
-import { type Database, database } from './db.ts';
-import { ownCardsOf } from './own-cards.ts';
+import { courseStates, type State, standingSince, statesOf, unstarted } from './card-states.ts';
+import { cardOfRow } from './own-cards.ts';
+import { type Read, reader, storedTime } from './reader.ts';
 
-/** Cards graded Again since this time. Undone grades do not count. */
-async function gradedAgainSince(db: Database, userId: string, since: number): Promise<ReadonlySet<string>> {
-  const at = { gte: new Date(since) };
-  const [again, undone] = await Promise.all([
-    db.reviewLog.findMany({ where: { userId, grade: 1, at }, select: { id: true, cardId: true } }),
-    db.reviewLog.findMany({ where: { userId, kind: 'undo', at }, select: { undoes: true } }),
-  ]);
-  const takenBack = new Set(undone.map(({ undoes }) => undoes));
-  return new Set(again.flatMap(({ id, cardId }) => (takenBack.has(id) ? [] : [cardId])));
+export const lessonsRead = (read: Read, userId: string): ReadonlySet<string> =>
+  new Set(read<[string]>('SELECT slug FROM LessonRead WHERE userId = :userId', { userId }).map(([slug]) => slug));
+
+/** A card that the course no longer has keeps its log but is not asked. */
+export function courseDeck(
+  read: Read,
+  userId: string,
+  planned: readonly string[],
+): readonly (State & { readonly card: Card })[] {
+  const [states, lessons] = [courseStates(read, userId), lessonsRead(read, userId)];
+  return cardsFor([...states.keys()])
+    .filter(({ id, lesson }) => states.has(id) || lessons.has(lesson) || planned.includes(id))
+    .map((card) => {
+      const { memory, version, aside } = states.get(card.id) ?? unstarted;
+      return { card, memory, version, aside };
+    });
 }
 
-export async function deckCards(userId: string, today: Day): Promise<readonly DeckCard[]> {
-  const db = await database();
-  const [own, rows, read, again] = await Promise.all([
-    ownCardsOf(db, userId),
-    db.cardState.findMany({ where: { userId } }),
-    db.lessonRead.findMany({ where: { userId }, select: { slug: true } }),
-    gradedAgainSince(db, userId, today.end - forgottenDays * 86_400_000),
-  ]);
-  const states = new Map(rows.map((row) => [row.cardId, row]));
-  const readSlugs = new Set(read.map(({ slug }) => slug));
-  return [...own, ...cardsFor([...states.keys()])].flatMap((card): readonly DeckCard[] => {
-    const row = states.get(card.id);
-    const forgotten = again.has(card.id);
-    if (row) return [{ card, memory: memoryOf(row), version: row.version, aside: row.aside, forgotten }];
-    return card.own || readSlugs.has(card.lesson) ? [{ card, memory: null, version: 0, aside: false, forgotten }] : [];
-  });
+function ownCards(read: Read, where: string, values: Record<string, string>): readonly Card[] {
+  const sql = `SELECT id, gap, front, back, tags, lesson FROM OwnCard WHERE userId = :userId AND ${where}`;
+  return read<[string, number, string, string, string, string | null]>(sql, values).map(
+    ([id, gap, front, back, tags, lesson]) => cardOfRow({ id, gap, front, back, tags, lesson }),
+  );
+}
+
+export const ownCardsWithIds = (read: Read, userId: string, ids: readonly string[]): readonly Card[] =>
+  ownCards(read, 'id IN (SELECT value FROM json_each(:ids))', { userId, ids: JSON.stringify(ids) });
+
+type Part = {
+  /** Leaves out the own cards of other lessons, which may be thousands. */
+  readonly lesson?: string | undefined;
+  /** Adds these cards of unread lessons. */
+  readonly planned?: readonly string[] | undefined;
+};
+
+export async function deckCards(
+  userId: string,
+  today: Day,
+  { lesson = '', planned = [] }: Part = {},
+): Promise<readonly DeckCard[]> {
+  const read = await reader();
+  const since = storedTime(today.end - forgottenDays * 86_400_000);
+  const again = new Set(read<[string]>(`SELECT cardId ${standingSince} AND grade = 1`, { userId, since }).flat());
+  const cards = ownCards(read, `:lesson IN ('', lesson) ORDER BY createdAt, id`, { userId, lesson });
+  const states = statesOf(
+    read,
+    userId,
+    cards.map(({ id }) => id),
+  );
+  const own = cards.map((card) => ({ card, ...(states.get(card.id) ?? unstarted) }));
+  return [...own, ...courseDeck(read, userId, planned)].map((item) => ({
+    ...item,
+    forgotten: again.has(item.card.id),
+  }));
 }

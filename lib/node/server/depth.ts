@@ -2,11 +2,10 @@
 import 'server-only';
 import { type Depth, depths } from '#lib/study/card.ts';
 import { defaultDepth } from '#lib/study/depth.ts';
-import { database } from './db.ts';
+import { reader } from './reader.ts';
 
 /** The level of their plan, or a newcomer's level. */
 export async function depthOf(userId: string): Promise<Depth> {
-  const db = await database();
-  const plan = await db.plan.findUnique({ where: { userId }, select: { level: true } });
-  return depths.find((depth) => depth === plan?.level) ?? defaultDepth;
+  const [plan] = (await reader())<[string]>('SELECT level FROM Plan WHERE userId = :userId', { userId });
+  return depths.find((depth) => depth === plan?.[0]) ?? defaultDepth;
 }

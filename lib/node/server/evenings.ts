@@ -4,13 +4,20 @@ import 'server-only';
 import { z } from 'zod';
 import { cardById } from '#lib/node/content/cards.ts';
 import { questionById } from '#lib/node/content/questions.ts';
+import { isOwnId } from '#lib/study/card.ts';
 import type { Day } from '#lib/study/day.ts';
 import { weaknessOf } from '#lib/study/plan/question-choice.ts';
-import { type Step, weaknesses } from '#lib/study/plan/types.ts';
+import { cardsIn, type Step, weaknesses } from '#lib/study/plan/types.ts';
+import { isFinished } from '#lib/study/review.ts';
+import type { Attempt } from '#prisma/generated/client.ts';
 import { strengthOf } from './answer-strength.ts';
 import { isUnfinishedRow } from './attempts.ts';
+import { statesOf, unstarted } from './card-states.ts';
 import { database } from './db.ts';
+import { lessonsRead } from './deck.ts';
 import { depthOf } from './depth.ts';
+import { ownAmong } from './own-shortlist.ts';
+import { type Read, reader, storedTime } from './reader.ts';
 import { storeReading } from './reading.ts';
 
 export type Outcome = 'done' | 'moved';
@@ -31,11 +38,12 @@ const stepSchema = z.discriminatedUnion('kind', [
   z.object({ ...common, kind: z.literal('answer'), question: text, weakness: z.enum(weaknesses).optional() }),
   z.object({ ...common, kind: z.literal('level'), level: text }),
 ]);
+const stepsSchema = z.array(stepSchema);
 
 type Row = { readonly date: string; readonly steps: string; readonly startedAt: Date };
 
 function fromRow({ date, steps, startedAt }: Row): StoredEvening {
-  return { date, startedAt: startedAt.getTime(), steps: z.array(stepSchema).parse(JSON.parse(steps)) };
+  return { date, startedAt: startedAt.getTime(), steps: stepsSchema.parse(JSON.parse(steps)) };
 }
 
 const columns = { date: true, steps: true, startedAt: true } as const;
@@ -57,52 +65,45 @@ export type StepNow = {
   readonly isGood: boolean;
 };
 
-export type EveningNow = { readonly date: string; readonly steps: readonly StepNow[] };
+export type EveningNow = { readonly date: string; readonly startedAt: number; readonly steps: readonly StepNow[] };
+
+/** Most visits to the review come before the first answer, and need not load any. */
+async function answersSince(read: Read, userId: string, since: number): Promise<readonly Attempt[]> {
+  const any = 'SELECT 1 FROM Attempt WHERE userId = :userId AND createdAt >= :since LIMIT 1';
+  if (read(any, { userId, since: storedTime(since) }).length === 0) return [];
+  const where = { userId, createdAt: { gte: new Date(since) } };
+  return (await database()).attempt.findMany({ where, orderBy: { createdAt: 'asc' } });
+}
 
 /** The evening of this day with its progress; null if it was not begun. */
 export async function eveningNow(userId: string, day: Day): Promise<EveningNow | null> {
-  const db = await database();
-  const row = await db.evening.findUnique({ where: { userId_date: { userId, date: day.date } }, select: columns });
+  const read = await reader();
+  const sql = 'SELECT steps, startedAt FROM Evening WHERE userId = :userId AND date = :date';
+  const [row] = read<[string, string]>(sql, { userId, date: day.date });
   if (!row) return null;
-  const evening = fromRow(row);
-  const since = { gte: row.startedAt };
-  const wanted = evening.steps.flatMap((step) => (step.kind === 'cards' ? step.cards : []));
-  const [states, read, said, won, level] = await Promise.all([
-    db.cardState.findMany({ where: { userId, cardId: { in: wanted } } }),
-    db.lessonRead.findMany({ where: { userId }, select: { slug: true } }),
-    db.attempt.findMany({
-      where: { userId, createdAt: since },
-      orderBy: { createdAt: 'asc' },
-    }),
-    db.levelResult.findMany({ where: { userId }, select: { levelId: true } }),
-    depthOf(userId),
-  ]);
-  const cards = new Map(states.map((state) => [state.cardId, state]));
-  /** A card in its first learning minutes is asked once more this evening. */
-  const isOver = (id: string) => {
-    // The card was retired after the evening began.
-    if (!cardById(id)) return true;
-    const card = cards.get(id);
-    if (!card) return false;
-    if (card.aside) return true;
-    const isLearning = card.state === 1 || card.state === 3;
-    return (
-      card.lastReview !== null && card.lastReview >= row.startedAt && !(isLearning && card.due.getTime() < day.end)
-    );
-  };
+  const evening = fromRow({ date: day.date, steps: row[0], startedAt: new Date(row[1]) });
+  const { startedAt } = evening;
+  const wanted = cardsIn(evening.steps);
+  const [cards, own] = [statesOf(read, userId, wanted), ownAmong(read, userId, wanted.filter(isOwnId))];
+  const won = read<[string]>('SELECT levelId FROM LevelResult WHERE userId = :userId', { userId }).flat();
+  const [said, level] = [await answersSince(read, userId, startedAt), await depthOf(userId)];
+  /** Retired or deleted after the evening began. */
+  const isGone = (id: string): boolean => (isOwnId(id) ? !own.includes(id) : !cardById(id));
+  const isOver = (id: string): boolean => isFinished(cards.get(id) ?? unstarted, startedAt, day) || isGone(id);
   /** Unfinished cards that were asked once tonight. */
-  const isHalfDone = (id: string) => (cards.get(id)?.lastReview ?? new Date(0)) >= row.startedAt;
+  const isHalfDone = (id: string): boolean => (cards.get(id)?.memory?.lastReview ?? 0) >= startedAt;
   const isDone = (step: StoredStep): boolean => {
     if (step.kind === 'cards') return step.cards.every(isOver);
-    if (step.kind === 'lesson') return read.some(({ slug }) => slug === step.slug);
+    if (step.kind === 'lesson') return lessonsRead(read, userId).has(step.slug);
     if (step.kind === 'answer') {
       // An interview keeps its step open until it ends, or until the learner moves on.
       return said.some((one) => one.questionId === step.question && (step.outcome || !isUnfinishedRow(one)));
     }
-    return won.some(({ levelId }) => levelId === step.level);
+    return won.includes(step.level);
   };
   return {
     date: evening.date,
+    startedAt,
     steps: evening.steps.map((step): StepNow => {
       const state = isDone(step) ? 'done' : (step.outcome ?? 'open');
       const cardsLeft = step.kind === 'cards' ? step.cards.filter((id) => !isOver(id)) : [];

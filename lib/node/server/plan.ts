@@ -6,13 +6,15 @@ import { pathLessons } from '#lib/node/content/path.ts';
 import { type Depth, depths } from '#lib/study/card.ts';
 import { isDate, isZone, type LocalDay } from '#lib/study/day.ts';
 import { defaultDepth, isBeyond } from '#lib/study/depth.ts';
+import { planCards } from '#lib/study/plan/plan-cards.ts';
 import { type Progress, planFor } from '#lib/study/plan/progress.ts';
 import { defaultMinutes, type OpenLesson, type OpenLevel, type Plan, type Settings } from '#lib/study/plan/types.ts';
+import { isBegunToday } from '#lib/study/share.ts';
 import { practiceQuestions } from './answer-strength.ts';
+import { type Candidates, candidatesOf } from './candidates.ts';
 import { database, type Transaction } from './db.ts';
-import { deckCards } from './deck.ts';
-import { firstGradesSince } from './due-cards.ts';
 import { eveningsOf, type StoredEvening } from './evenings.ts';
+import { reader } from './reader.ts';
 
 export type StoredSettings = Settings & {
   readonly zone: string;
@@ -22,13 +24,17 @@ export type StoredSettings = Settings & {
 
 /** The saved settings; null if the learner has not chosen any. */
 export async function settingsOf(userId: string): Promise<StoredSettings | null> {
-  const db = await database();
-  const row = await db.plan.findUnique({ where: { userId } });
+  const sql = 'SELECT interview, minutes, level, zone, kept FROM Plan WHERE userId = :userId';
+  const [row] = (await reader())<[string | null, number, string, string, string]>(sql, { userId });
   if (!row) return null;
-  const level = depths.find((depth) => depth === row.level) ?? defaultDepth;
-  const interview = row.interview !== null && isDate(row.interview) ? row.interview : null;
-  const zone = isZone(row.zone) ? row.zone : 'UTC';
-  return { interview, minutes: row.minutes, level, zone, kept: JSON.parse(row.kept) as readonly string[] };
+  const [interview, minutes, level, zone, kept] = row;
+  return {
+    interview: interview !== null && isDate(interview) ? interview : null,
+    minutes,
+    level: depths.find((depth) => depth === level) ?? defaultDepth,
+    zone: isZone(zone) ? zone : 'UTC',
+    kept: JSON.parse(kept) as readonly string[],
+  };
 }
 
 export async function storeSettings(userId: string, settings: StoredSettings, now: number): Promise<void> {
@@ -67,21 +73,24 @@ function stopsIn(evenings: readonly StoredEvening[]): ReadonlyMap<string, string
   return new Map(done.flatMap((step) => (step.kind === 'lesson' && step.until ? [[step.slug, step.until]] : [])));
 }
 
-/** `levels` are those of “Break it”, in order. The caller passes them, because this folder may not import `content`. */
+/** `levels` are those of “Break it”, in order. `deck` replaces the cards as they are now. */
 export async function progressOf(
   userId: string,
   now: number,
   today: LocalDay,
-  { kept = [], levels = [] }: { kept?: readonly string[]; levels?: readonly OpenLevel[] },
+  {
+    kept = [],
+    levels = [],
+    deck,
+  }: { kept?: readonly string[]; levels?: readonly OpenLevel[]; deck?: Candidates | undefined },
 ): Promise<Progress> {
   const db = await database();
-  const [read, evenings, questions, deck, won, begunToday] = await Promise.all([
+  const { entries, learner } = deck ?? (await candidatesOf(userId, today, await settingsOf(userId)));
+  const [read, evenings, questions, won] = await Promise.all([
     db.lessonRead.findMany({ where: { userId }, select: { slug: true } }),
     eveningsOf(userId),
     practiceQuestions(userId, today.zone),
-    deckCards(userId, today),
     db.levelResult.findMany({ where: { userId }, select: { levelId: true } }),
-    firstGradesSince(db, userId, new Date(today.start)),
   ]);
   const isRead = new Set(read.map(({ slug }) => slug));
   const isWon = new Set(won.map(({ levelId }) => levelId));
@@ -94,12 +103,12 @@ export async function progressOf(
   return {
     now,
     today,
-    begunToday,
+    begunToday: entries.filter((entry) => isBegunToday(entry, today)).length,
     hasRead: stops.size > 0 || pathLessons().some(({ slug }) => isRead.has(slug)),
     lessonsAt: { mid: at('mid'), senior: at('senior'), staff: at('staff') },
     questions: keptFirst(questions, ({ id }) => kept.includes(id)),
     levels: levels.filter(({ id }) => !isWon.has(id)),
-    cards: deck.filter(({ aside }) => !aside).map(({ card, memory }) => ({ id: card.id, depth: card.depth, memory })),
+    cards: planCards(entries, learner, today),
   };
 }
 
@@ -116,10 +125,14 @@ export async function planOf(
   now: number,
   today: LocalDay,
   levels: readonly OpenLevel[] = [],
-  { minutes, without = [] }: { readonly minutes?: number; readonly without?: readonly string[] } = {},
+  {
+    minutes,
+    without = [],
+    deck,
+  }: { readonly deck?: Candidates; readonly minutes?: number; readonly without?: readonly string[] } = {},
 ): Promise<{ readonly settings: StoredSettings | null; readonly plan: Plan }> {
   const settings = await settingsOf(userId);
-  const all = await progressOf(userId, now, today, { kept: settings?.kept ?? [], levels });
+  const all = await progressOf(userId, now, today, { kept: settings?.kept ?? [], levels, deck });
   const isOn = (id: string) => !without.includes(id);
   const at = (level: Depth) => all.lessonsAt[level].filter(({ slug }) => isOn(slug));
   const progress = {

@@ -16,7 +16,6 @@ import { storeLessonRead } from './progress.ts';
 import { readinessOf } from './readiness.ts';
 import { appendEvent } from './reviews.ts';
 import { startTonight } from './tonight.ts';
-import { deckTonight } from './tonight-cards.ts';
 
 const now = Date.UTC(2026, 2, 2, 19);
 const today = dayAt(now, 'UTC');
@@ -38,7 +37,7 @@ async function newLearner(level: Depth = 'senior'): Promise<string> {
 const miss = async (user: string, points: readonly string[], attempt: string = randomUUID()) =>
   (await bringPointCards(user, 'cron', points, attempt, now)).map(({ id }) => id);
 const idsOf = (deck: readonly { readonly card: Card }[] | null) => (deck ?? []).map(({ card }) => card.id);
-const due = async (user: string) => idsOf((await deckOf(user, today)).cards);
+const due = async (user: string) => idsOf((await deckOf(user, today)).cards.filter(({ memory }) => memory));
 const know = (user: string, cardId: string) =>
   appendEvent(user, { id: randomUUID(), cardId, kind: 'grade', grade: 4, seenVersion: 'any' }, now);
 
@@ -69,9 +68,9 @@ test('reading brings no such card, and tonight asks a missed point before hundre
   expect((await deckCards(user, today)).filter(({ card }) => card.practice)).toEqual([]);
   await miss(user, ['run-key']);
   await startTonight(user, now, today, []);
-  expect(idsOf(await deckTonight(user, now, today))[0]).toBe(runKey);
+  expect(idsOf((await deckOf(user, today)).cards)[0]).toBe(runKey);
   await know(user, runKey);
-  expect(idsOf(await deckTonight(user, now, today))).not.toContain(runKey);
+  expect(await due(user)).not.toContain(runKey);
 });
 
 test('a guest’s cards move to their account, and one that was set aside stays aside', async () => {

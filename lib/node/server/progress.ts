@@ -1,10 +1,12 @@
 // The lessons a learner has read, the cards they have kept, and totals.
 import 'server-only';
 import { lessonBySlug } from '#lib/node/content/lessons.ts';
-import type { Day } from '#lib/study/day.ts';
+import type { LocalDay } from '#lib/study/day.ts';
+import { courseStates } from './card-states.ts';
 import { database } from './db.ts';
 import { deckOf } from './due-cards.ts';
 import { newestAnswers } from './quiz-answers.ts';
+import { reader } from './reader.ts';
 import { storeReading } from './reading.ts';
 
 type ReadResult = { readonly kind: 'saved' } | { readonly kind: 'no-such-lesson' };
@@ -22,19 +24,18 @@ export async function readSlugs(userId: string): Promise<readonly string[]> {
 }
 
 /**
- * Ids of the cards that this learner has kept and not set aside. For the named lessons that they have read, that includes every card not
+ * Ids of the course's cards that this learner has kept and not set aside. For the named lessons that they have read, that includes every card not
  * set aside, as the lesson page shows.
  */
 export async function keptCards(userId: string, slug?: string): Promise<readonly string[]> {
   const db = await database();
-  const [rows, read] = await Promise.all([
-    db.cardState.findMany({ where: { userId }, select: { cardId: true, aside: true } }),
+  const [states, read] = await Promise.all([
+    courseStates(await reader(), userId),
     slug === undefined ? null : db.lessonRead.findUnique({ where: { userId_slug: { userId, slug } } }),
   ]);
-  const aside = new Set(rows.flatMap((row) => (row.aside ? [row.cardId] : [])));
   const ofRead = read ? (lessonBySlug(read.slug)?.cards ?? []) : [];
-  const kept = new Set([...rows.map((row) => row.cardId), ...ofRead.map((card) => card.id)]);
-  return [...kept].filter((id) => !aside.has(id));
+  const kept = new Set([...states.keys(), ...ofRead.map((card) => card.id)]);
+  return [...kept].filter((id) => !states.get(id)?.aside);
 }
 
 /** Whether a learner has done more than keep a card, or first came some time ago. They no longer need the introduction on the home page. */
@@ -62,7 +63,7 @@ export type Counts = {
   readonly attempts: number;
 };
 
-export async function countsOf(userId: string, today: Day): Promise<Counts> {
+export async function countsOf(userId: string, today: LocalDay): Promise<Counts> {
   const db = await database();
   const [deck, read, answers, attempts] = await Promise.all([
     deckOf(userId, today),

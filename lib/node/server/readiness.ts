@@ -11,9 +11,11 @@ import {
   type Readiness,
   readiness,
 } from '#lib/study/readiness.ts';
-import { eventOf, memoryOf } from './card-rows.ts';
+import { eventOf } from './card-rows.ts';
+import { courseStates } from './card-states.ts';
 import { type Database, database } from './db.ts';
 import { settingsOf } from './plan.ts';
+import { reader } from './reader.ts';
 import { waitingToday } from './tonight-cards.ts';
 
 export type ReadinessNow = Readiness & {
@@ -41,9 +43,11 @@ export async function readinessOf(userId: string, course: Course, now: number, d
 }
 
 async function cardsDone(db: Database, userId: string): Promise<ReadonlyMap<string, CardDone>> {
-  const states = await db.cardState.findMany({ where: { userId } });
+  const states = [...courseStates(await reader(), userId)];
   // A card in review state was known at the last review. For a card that is being learned, only the log can tell.
-  const learning = states.filter(({ state }) => state === 1 || state === 3).map(({ cardId }) => cardId);
+  const learning = states
+    .filter(([, { memory }]) => memory.state === 1 || memory.state === 3)
+    .map(([cardId]) => cardId);
   const log = await db.reviewLog.findMany({
     where: { userId, cardId: { in: learning } },
     orderBy: { version: 'asc' },
@@ -57,10 +61,10 @@ async function cardsDone(db: Database, userId: string): Promise<ReadonlyMap<stri
     }),
   );
   return new Map(
-    states.map((row) => {
-      const memory = memoryOf(row);
-      return [row.cardId, { memory, knew: memory.reps > 0 && !failed.has(row.cardId), aside: row.aside }];
-    }),
+    states.map(([cardId, { memory, aside }]) => [
+      cardId,
+      { memory, knew: memory.reps > 0 && !failed.has(cardId), aside },
+    ]),
   );
 }
 

@@ -293,12 +293,12 @@ describe('a card set aside', () => {
     const user = await site.newUser();
     await appendEvent(user, bring(), now);
     await appendEvent(user, asideAs('aside', 1), now);
-    expect(await deckOf(user, dayOf(now + 900 * day))).toEqual({ cards: [], nextDue: null, inDeck: 1 });
+    expect(await deckOf(user, dayOf(now + 900 * day))).toMatchObject({ cards: [], nextDue: null, inDeck: 1 });
     expect(await dueCount(user, dayOf(now))).toBe(0);
     await appendEvent(user, bring(other), now);
     const later = await appendEvent(user, grade(1, 4, other), now);
     if (later.kind !== 'saved') throw new Error('it is saved');
-    expect(await deckOf(user, dayOf(now))).toEqual({ cards: [], nextDue: later.memory?.due, inDeck: 2 });
+    expect(await deckOf(user, dayOf(now))).toMatchObject({ cards: [], nextDue: later.memory?.due, inDeck: 2 });
   });
 
   test('that was never seen is not offered as new', async () => {
@@ -408,7 +408,7 @@ describe('the deck', () => {
   const ids = (deck: Awaited<ReturnType<typeof deckOf>>) => deck.cards.map((one) => one.card.id);
 
   test('of a learner who has read and reviewed nothing is empty', async () => {
-    expect(await deckOf(await site.newUser(), dayOf(now))).toEqual({ cards: [], nextDue: null, inDeck: 0 });
+    expect(await deckOf(await site.newUser(), dayOf(now))).toMatchObject({ cards: [], nextDue: null, inDeck: 0 });
   });
 
   test('offers new cards only from lessons that were read', async () => {
@@ -426,7 +426,7 @@ describe('the deck', () => {
     if (saved.kind !== 'saved' || !saved.memory) throw new Error('it is saved');
     const { due } = saved.memory;
     const { start, end } = dayOf(due);
-    expect(await deckOf(user, dayOf(start - 1))).toEqual({ cards: [], nextDue: due, inDeck: 1 });
+    expect(await deckOf(user, dayOf(start - 1))).toMatchObject({ cards: [], nextDue: due, inDeck: 1 });
     expect(ids(await deckOf(user, dayOf(start)))).toEqual([card]);
     expect(await dueCount(user, dayOf(end - 1))).toBe(1);
   });
@@ -449,7 +449,7 @@ describe('the deck', () => {
     const user = await site.newUser();
     await appendEvent(user, bring(), now);
     await site.db.cardState.updateMany({ where: { userId: user }, data: { cardId: 'a-card-of-old' } });
-    expect(await deckOf(user, dayOf(now + day))).toEqual({ cards: [], nextDue: null, inDeck: 0 });
+    expect(await deckOf(user, dayOf(now + day))).toMatchObject({ cards: [], nextDue: null, inDeck: 0 });
   });
 
   describe('with many lessons read', () => {

@@ -2,8 +2,9 @@
 // only the user's row.
 import 'server-only';
 import { cookies } from 'next/headers';
-import { decode, encode } from 'next-auth/jwt';
+import { decode, encode, type JWT } from 'next-auth/jwt';
 import { env } from '#lib/node/env.ts';
+import { makeMemo } from '#lib/study/memo.ts';
 
 /** Half a year, in seconds: preparing for an interview takes weeks, and a guest has no other access to their progress. */
 export const sessionSeconds = 180 * 24 * 60 * 60;
@@ -18,11 +19,15 @@ function isSecure(): boolean {
 
 type Session = { readonly userId: string; readonly startedAtMs: number };
 
+/** Decrypting derives a key each time, and a browser sends the same token all day. */
+const decoded = makeMemo<Promise<JWT | null>>(1000);
+
 async function session(): Promise<Session | null> {
   const token = (await cookies()).get(cookieName())?.value;
   if (!token) return null;
   try {
-    const claims = await decode({ token, secret: env().NEXTAUTH_SECRET });
+    const claims = await decoded(token, () => decode({ token, secret: env().NEXTAUTH_SECRET }));
+    if (Number(claims?.exp) * 1000 <= Date.now()) return null;
     return claims?.sub ? { userId: claims.sub, startedAtMs: Number(claims.iat ?? 0) * 1000 } : null;
   } catch {
     // The cookie comes from another installation, or was changed.

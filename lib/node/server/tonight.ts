@@ -1,72 +1,14 @@
 // Tonight for one learner: the steps of the plan, or of the evening they have begun, with the texts and links that a page needs.
 import 'server-only';
-import { lessonBySlug } from '#lib/node/content/lessons.ts';
-import { questionById } from '#lib/node/content/questions.ts';
-import { cardsOf } from '#lib/study/card.ts';
 import { type Day, dayAt, type LocalDay } from '#lib/study/day.ts';
-import type { ShownEvening, ShownStep } from '#lib/study/plan/shown.ts';
-import type { OpenLevel, Plan, Step, Weakness } from '#lib/study/plan/types.ts';
+import type { ShownEvening } from '#lib/study/plan/shown.ts';
+import { cardsIn, type NamedLevel, type Plan, type Step } from '#lib/study/plan/types.ts';
+import { candidatesOf } from './candidates.ts';
+import { dayPlan, stepsLeft } from './day-plan.ts';
+import { deckOf } from './due-cards.ts';
 import { beginEvening, type EveningNow, eveningNow, isOpen, replaceOpenSteps, type StepNow } from './evenings.ts';
 import { planOf, type StoredSettings, settingsOf } from './plan.ts';
-
-/** A level of “Break it” with its title. The caller passes these, because this folder may not import `content`. */
-export type NamedLevel = OpenLevel & { readonly title: string };
-
-const whyAgain: Readonly<Record<Weakness, string>> = {
-  mistake: 'Your last answer had a mistake.',
-  'few-points': 'Your last answer missed key points.',
-};
-
-/** For a lesson or tonight's part of it: before and after the step is done. */
-const verbs = { begin: ['Begin', 'Began'], finish: ['Finish', 'Finished'], read: ['Read', 'Read'] } as const;
-
-function shownStep({ step, state, done, cardsLeft, isGood }: StepNow, levels: readonly NamedLevel[]): ShownStep {
-  const common = { state, done, minutes: step.minutes, until: null, isLearnt: false };
-  const isDone = state === 'done';
-  if (step.kind === 'cards') {
-    const count = state === 'open' ? cardsLeft.length : step.cards.length;
-    const title = isDone ? `Recalled ${cardsOf(count)}` : `Recall ${cardsOf(count)}`;
-    return { ...common, kind: 'cards', id: '', title, name: 'Cards', about: '', href: '/review' };
-  }
-  if (step.kind === 'answer') {
-    const question = questionById(step.question);
-    return {
-      ...common,
-      kind: 'answer',
-      id: step.question,
-      title: isDone ? 'Answered aloud' : step.weakness ? 'Answer again' : 'Answer aloud',
-      name: 'Answer aloud',
-      about: question?.asks ?? '',
-      href: question ? `/practice/${question.id}` : '/practice',
-      isLearnt: isGood,
-      ...(step.weakness ? { why: whyAgain[step.weakness] } : {}),
-    };
-  }
-  if (step.kind === 'level') {
-    const title = levels.find(({ id }) => id === step.level)?.title ?? 'a lock';
-    const href = `/demos/break/${step.level}`;
-    return { ...common, kind: 'level', id: step.level, title: `Break “${title}”`, name: title, about: '', href };
-  }
-  const lesson = lessonBySlug(step.slug);
-  const title = lesson?.title ?? step.slug;
-  const verb = verbs[step.until ? 'begin' : step.from ? 'finish' : 'read'][isDone ? 1 : 0];
-  const href = `/lessons/${step.slug}${step.from ? `#${step.from}` : ''}`;
-  return {
-    ...common,
-    kind: 'lesson',
-    id: step.slug,
-    title: `${verb} “${title}”`,
-    name: title,
-    about: lesson?.question ?? '',
-    href,
-    until: step.until,
-    isLearnt: isDone && step.until === null,
-  };
-}
-
-function shownEvening(evening: EveningNow, day: Day, levels: readonly NamedLevel[]): ShownEvening {
-  return { date: evening.date, ends: day.end, steps: evening.steps.map((step) => shownStep(step, levels)) };
-}
+import { shownEvening } from './shown-evening.ts';
 
 const notBegun = (step: Step): StepNow => ({
   step,
@@ -104,14 +46,41 @@ export async function eveningToPlan(
 const isAllOver = (running: EveningNow | null): running is EveningNow =>
   running !== null && !running.steps.some(isOpen);
 
+/** What is left of the day's plan; for an evening that was begun, what could be added to it. */
+async function planTonight(
+  userId: string,
+  now: number,
+  day: LocalDay,
+  levels: readonly NamedLevel[],
+): ReturnType<typeof planOf> {
+  if (await eveningNow(userId, day)) return planOf(userId, now, day, levels);
+  const settings = await settingsOf(userId);
+  const plan = await dayPlan(userId, day, settings, levels);
+  const { entries } = await candidatesOf(userId, day, settings, cardsIn(plan.tonight));
+  return { settings, plan: { ...plan, tonight: stepsLeft(plan.tonight, entries, day) } };
+}
+
+/** The next step with cards counts all that the review asks, such as a card that was made after the evening began. */
+async function asReviewed(userId: string, day: LocalDay, steps: readonly StepNow[]): Promise<readonly StepNow[]> {
+  const next = steps.find((step) => isOpen(step) && step.cardsLeft.length > 0);
+  const cardsLeft = next ? (await deckOf(userId, day)).cards.map(({ card }) => card.id) : [];
+  return steps.map((step) => (step === next && cardsLeft.length > 0 ? { ...step, cardsLeft } : step));
+}
+
 export async function tonightOf(
   userId: string,
   now: number,
   day: LocalDay,
   levels: readonly NamedLevel[],
 ): Promise<Tonight> {
-  const [{ settings, plan }, running] = await Promise.all([planOf(userId, now, day, levels), eveningNow(userId, day)]);
-  const evening = running ?? { date: day.date, steps: plan.tonight.map(notBegun) };
+  const [{ settings, plan }, running] = await Promise.all([
+    planTonight(userId, now, day, levels),
+    eveningNow(userId, day),
+  ]);
+  const evening = {
+    date: day.date,
+    steps: await asReviewed(userId, day, running?.steps ?? plan.tonight.map(notBegun)),
+  };
   const isOver = isAllOver(running);
   const more = isOver && { date: day.date, steps: [...running.steps, ...plan.tonight.map(notBegun)] };
   const next = isOver ? await planOf(userId, day.end, dayAfter(day), levels) : null;
@@ -141,7 +110,7 @@ export async function startTonight(
   day: LocalDay,
   levels: readonly NamedLevel[],
 ): Promise<ShownEvening> {
-  const { plan } = await planOf(userId, now, day, levels);
+  const { plan } = await planTonight(userId, now, day, levels);
   await beginEvening(userId, day, plan.tonight, now);
   const running = await runningEvening(userId, day, levels);
   return running ?? { date: day.date, ends: day.end, steps: [] };

@@ -3,6 +3,7 @@ import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { cache } from 'react';
 import { database } from './db.ts';
+import { reader } from './reader.ts';
 import { renewSession, sessionUserId, startSession } from './session.ts';
 
 export type Viewer = {
@@ -16,14 +17,11 @@ export type Viewer = {
 export const viewer = cache(async (): Promise<Viewer | null> => {
   const id = await sessionUserId();
   if (!id) return null;
-  const db = await database();
-  const user = await db.user.findUnique({
-    where: { id },
-    select: { id: true, email: true, name: true, _count: { select: { accounts: true } } },
-  });
+  const sql = 'SELECT email, name, (SELECT count(*) FROM OAuthAccount WHERE userId = :id) FROM User WHERE id = :id';
+  const [user] = (await reader())<[string | null, string | null, number]>(sql, { id });
   if (!user) return null;
-  const { _count, ...rest } = user;
-  return { ...rest, guest: rest.email === null && _count.accounts === 0 };
+  const [email, name, accounts] = user;
+  return { id, email, name, guest: email === null && accounts === 0 };
 });
 
 /** The viewer. A visitor becomes a guest when they first save something. */

@@ -1,8 +1,10 @@
 // How much of the path fits until the interview. Only the date and the length of an evening decide, never the deck. So extra study can only
 // make room, and a missed evening can only cost some.
+
+import { isOwnId } from '../card.ts';
 import { secondsKnown, secondsNew } from '../effort.ts';
+import { isNew } from '../queue.ts';
 import { retrievability } from '../schedule.ts';
-import { isNew } from './card-choice.ts';
 import { minutesOf } from './minutes.ts';
 import { needsFirstAnswer } from './question-choice.ts';
 import type { OpenLesson, Plan, PlanInput, PracticeQuestion } from './types.ts';
@@ -18,8 +20,12 @@ export type Pace = {
   readonly answersAnEvening: number;
 };
 
-export function paceOf(minutes: number, questions: readonly PracticeQuestion[]): Pace {
-  const forCards = Math.max(1, Math.round(minutes / 5));
+/** A backlog leaves the rest of the evening to lessons and answers. */
+const mostForBacklog = 0.6;
+
+/** `dueMinutes` is given only without a date, where the path can wait for a backlog. */
+export function paceOf(minutes: number, questions: readonly PracticeQuestion[], dueMinutes = 0): Pace {
+  const forCards = Math.max(1, Math.round(minutes / 5), Math.round(Math.min(dueMinutes, minutes * mostForBacklog)));
   const answer = Math.max(0, ...questions.map((question) => question.minutes));
   const answersAnEvening = answer > 0 ? Math.floor((minutes - forCards) / answer) : 0;
   return { minutes, forCards, answer, answersAnEvening };
@@ -88,7 +94,8 @@ const fewCards = 0.1;
 const knownEnough = 0.85;
 
 /** Cards of unread lessons count too, so reading a lesson does not change the total. */
-function cardsLeftOut(pace: Pace, evenings: number, { lessons, questions, cards, now }: PlanInput): number {
+function cardsLeftOut(pace: Pace, evenings: number, { lessons, questions, cards: deck, now }: PlanInput): number {
+  const cards = deck.filter(({ id }) => !isOwnId(id));
   const unsaid = questions.filter(needsFirstAnswer).length;
   const path = Math.min(capacity(pace, evenings), lessonMinutes(lessons) + unsaid * pace.answer);
   const inDeck = new Set(cards.map(({ id }) => id));

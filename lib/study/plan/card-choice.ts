@@ -1,7 +1,8 @@
 // Chooses tonight's cards. With a date: those that gain the most recall for that morning for each second. Without one: plain spaced
 // repetition.
 import type { Day } from '../day.ts';
-import { isDue, newCardsPerDay } from '../queue.ts';
+import { highestFirst, inTurns, urgencyOf } from '../priority.ts';
+import { isDue, isNew, newCardsPerDay } from '../queue.ts';
 import { retrievability } from '../schedule.ts';
 import { secondsFor, secondsForNew, worthTonight } from './look-ahead.ts';
 import type { PlanCard } from './types.ts';
@@ -37,8 +38,6 @@ const leastGain = 1e-4;
 /** The time until the interview never counts as less than this. */
 const leastDays = 0.05;
 
-export const isNew = ({ memory }: PlanCard) => memory === null || memory.reps === 0;
-
 /** Seconds for a card tonight, with repetitions. */
 export function secondsOf(card: PlanCard, now: Ms): number {
   return isNew(card) ? secondsForNew : secondsFor(retrievability(card.memory!, now));
@@ -46,7 +45,8 @@ export function secondsOf(card: PlanCard, now: Ms): number {
 
 export function chooseCards(question: CardQuestion): CardChoice {
   const { interview, minutes, now } = question;
-  const ordered = interview === null ? dueFirst(question) : bestFirst(question, interview);
+  const best = interview === null ? dueFirst(question) : bestFirst(question, interview);
+  const ordered = new Set([...question.cards.filter(({ first }) => first), ...inTurns(best, ({ id }) => id)]);
   const limit = minutes * 60;
   const cards: string[] = [];
   let seconds = 0;
@@ -61,14 +61,17 @@ export function chooseCards(question: CardQuestion): CardChoice {
   return { cards, minutes: seconds / 60 };
 }
 
-/** What is due today, weakest first, then new cards. */
-function dueFirst({ cards, now, day, begunToday = 0 }: CardQuestion): readonly PlanCard[] {
-  const due = cards
-    .filter((card) => !isNew(card) && isDue(card.memory!, day))
-    .map((card) => ({ card, recall: retrievability(card.memory!, now) }))
-    .sort((one, two) => one.recall - two.recall);
-  const room = Math.max(0, newCardsPerDay - begunToday);
-  return [...due.map(({ card }) => card), ...cards.filter(isNew).slice(0, room)];
+/** What is due today, by what matters, then new cards. */
+function dueFirst({ cards, day, begunToday = 0 }: CardQuestion): readonly PlanCard[] {
+  const due = cards.filter((card) => !isNew(card) && isDue(card.memory!, day));
+  const fresh = highestFirst(
+    inTurns(cards.filter(isNew), ({ id }) => id),
+    ({ first }) => (first ? 1 : 0),
+  );
+  return [
+    ...highestFirst(due, ({ memory, importance = 1 }) => importance * urgencyOf(memory!, day)),
+    ...fresh.slice(0, Math.max(0, newCardsPerDay - begunToday)),
+  ];
 }
 
 function bestFirst(question: CardQuestion, interview: Ms): readonly PlanCard[] {
@@ -91,6 +94,6 @@ function bestFirst(question: CardQuestion, interview: Ms): readonly PlanCard[] {
     ...fresh.map((card) => ({ card, gain: worth.fresh / secondsForNew })),
   ]
     .filter(({ gain }) => gain > leastGain)
-    .sort((one, two) => two.gain - one.gain)
+    .sort((one, two) => two.gain * (two.card.importance ?? 1) - one.gain * (one.card.importance ?? 1))
     .map(({ card }) => card);
 }

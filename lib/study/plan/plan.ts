@@ -1,9 +1,11 @@
 // The plan: what to do tonight, what the evenings until the interview are for, and what has no time. It is computed from the learner's
 // progress each time. So a missed evening leaves no debt: the remaining work is spread over the remaining evenings.
+import { isOwnId } from '../card.ts';
 import { addDays, daysBetween } from '../day.ts';
+import { isDue, isNew } from '../queue.ts';
 import { retrievability } from '../schedule.ts';
 import { leftOutOf, lessonMinutes, type Pace, paceOf, whatFits } from './capacity.ts';
-import { chooseCards, isNew, secondsOf } from './card-choice.ts';
+import { chooseCards, secondsOf } from './card-choice.ts';
 import { fillEvening, lastEvenings, type Path, type Taken } from './evening.ts';
 import { secondsForNew } from './look-ahead.ts';
 import { minutesOf, wholeMinutes } from './minutes.ts';
@@ -26,7 +28,7 @@ export function planFrom(input: PlanInput): Plan {
   // A learner who starts on the day itself still gets the best use of the time.
   const isLast = days === 0 && !untaught && cards.some((card) => !isNew(card));
   const evenings = days < 0 ? Number.POSITIVE_INFINITY : Math.min(isLast ? 0 : Math.max(1, days), mostEvenings);
-  const pace = paceOf(settings.minutes, questions);
+  const pace = paceOf(settings.minutes, questions, interview === null ? dueMinutes(input) : 0);
   const kept = whatFits(pace, evenings, input, untaught);
   const leftOut = leftOutOf(pace, evenings, input, kept);
   if (isLast) return { tonight: cardsOfTheDay(input), later: [], leftOut };
@@ -60,6 +62,12 @@ export function planFrom(input: PlanInput): Plan {
     return choice.cards.length > 0 ? cardStep(choice.cards, choice.minutes) : null;
   };
   return { tonight: stepsOf(input, pace, taken, { choose, isShort }), later, leftOut };
+}
+
+/** Own cards do not count, so that an imported deck takes no time from the lessons. */
+function dueMinutes({ cards, now, today }: PlanInput): number {
+  const due = cards.filter((card) => !isOwnId(card.id) && !isNew(card) && isDue(card.memory!, today));
+  return due.reduce((sum, card) => sum + secondsOf(card, now), 0) / 60;
 }
 
 /** Cards that enter the deck once this lesson is read. */

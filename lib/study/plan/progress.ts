@@ -13,6 +13,6 @@ export type Progress = Omit<PlanInput, 'settings' | 'lessons' | 'cards'> & {
 /** The plan leaves out new cards above the learner's level, but keeps those they have begun. */
 export function planFor({ lessonsAt, cards, ...progress }: Progress, settings: Settings): Plan {
   const isBegun = ({ memory }: PlanCard) => memory !== null && memory.reps > 0;
-  const asked = cards.filter((card) => isBegun(card) || !isBeyond(card.depth, settings.level));
+  const asked = cards.filter((card) => isBegun(card) || card.first || !isBeyond(card.depth, settings.level));
   return planFrom({ ...progress, settings, lessons: lessonsAt[settings.level], cards: asked });
 }

@@ -59,12 +59,17 @@ export type PracticeQuestion = {
 
 /** A level of “Break it” that is not won yet. */
 export type OpenLevel = { readonly id: string; readonly minutes: number };
+export type NamedLevel = OpenLevel & { readonly title: string };
 
 /** A card of the deck: kept, graded, or of a lesson that was read. */
 export type PlanCard = {
   readonly id: string;
   /** Null before the first event. */
   readonly memory: Memory | null;
+  /** How much it matters in an interview; 1 by default. */
+  readonly importance?: number;
+  /** Made, kept or missed today, or the learner was certain and wrong: asked before all others. */
+  readonly first?: boolean;
 };
 
 export type PlanInput = {
@@ -100,6 +105,9 @@ export type Step =
       readonly weakness?: Weakness | undefined;
     }
   | { readonly kind: 'level'; readonly level: string; readonly minutes: number };
+
+export const cardsIn = (steps: readonly Step[]): readonly string[] =>
+  steps.flatMap((step) => (step.kind === 'cards' ? step.cards : []));
 
 /** A coming evening, as far as it can be predicted today. */
 export type LaterEvening = {

@@ -1,0 +1,16 @@
+// Remembers the results of a costly computation. The key must name everything that the result depends on.
+
+export type Memo<T> = (key: string, compute: () => T) => T;
+
+/** Forgets the oldest result beyond `most`, and a promise that fails. */
+export function makeMemo<T>(most: number): Memo<T> {
+  const results = new Map<string, T>();
+  return (key, compute) => {
+    if (results.has(key)) return results.get(key) as T;
+    const result = compute();
+    results.set(key, result);
+    if (results.size > most) results.delete(results.keys().next().value!);
+    if (result instanceof Promise) result.catch(() => results.delete(key));
+    return result;
+  };
+}
