@@ -1,22 +1,27 @@
 import type { Metadata } from 'next';
 import { Fragment } from 'react';
-import { backingOf } from '#components/cards/backing.ts';
 import { StudyHead } from '#components/deck/study-head.tsx';
 import { EmptyDeck } from '#components/review/empty-deck.tsx';
-import { Session } from '#components/review/session.tsx';
+import type { SessionProps } from '#components/review/session-props.ts';
 import { NewDay } from '#components/shell/new-day.tsx';
 import { PlaceLinks } from '#components/shell/place-links.tsx';
-import { facesOf } from '#lib/node/content/card-faces.ts';
 import { recallTable } from '#lib/node/content/cards.ts';
-import { allLessons } from '#lib/node/content/lessons.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 import { learnerDay } from '#lib/node/server/zone.ts';
+import type { LocalDay } from '#lib/study/day.ts';
 import type { Query } from '../query.ts';
 import { bringCards } from './actions.ts';
-import { studyOf } from './study.ts';
+import { extrasOf } from './card-extras.ts';
+import { PackedSession } from './packed-session.tsx';
+import { type Study, studyOf } from './study.ts';
 
 export const metadata: Metadata = { title: 'Review', description: 'The recall cards that are due, one at a time.' };
 export const dynamic = 'force-dynamic';
+
+async function sessionOf(viewerId: string, study: Study, now: number, today: LocalDay): Promise<SessionProps> {
+  const { cards, chosen, nextDue, sharedOver, more } = study;
+  return { viewerId, cards, chosen, nextDue, sharedOver, more, now, today, ...(await extrasOf(viewerId, cards)) };
+}
 
 export default async function ReviewPage({ searchParams }: { searchParams: Promise<Query> }) {
   const who = await viewer();
@@ -35,17 +40,7 @@ export default async function ReviewPage({ searchParams }: { searchParams: Promi
           cards={deck?.cards.length ?? 0}
         />
         {who && deck && deck.inDeck > 0 ? (
-          <Session
-            chosen={deck.chosen}
-            viewerId={who.id}
-            cards={deck.cards}
-            nextDue={deck.nextDue}
-            now={now}
-            today={today}
-            backings={Object.fromEntries(deck.cards.map(({ card }) => [card.id, backingOf(card, allLessons())]))}
-            faces={facesOf(deck.cards.map(({ card }) => card))}
-            lessonTitles={Object.fromEntries(allLessons().map(({ slug, title }) => [slug, title]))}
-          />
+          <PackedSession json={JSON.stringify(await sessionOf(who.id, deck, now, today))} />
         ) : (
           <EmptyDeck starter={recallTable().map(({ id }) => id)} bring={bringCards} />
         )}

@@ -45,13 +45,17 @@ export function paragraphOf(card: Card): string | null {
   return scored.sort((one, two) => two.score - one.score)[0]?.text ?? null;
 }
 
+const found = new WeakMap<Card, string | null>();
+
 /** The paragraphs that a review of these cards may need, by card id. */
 export function leechParagraphs(
   cards: readonly { readonly card: Card; readonly memory: Memory | null }[],
 ): Readonly<Record<string, string>> {
   return Object.fromEntries(
     cards.flatMap(({ card, memory }) => {
-      const text = memory && mayBecomeLeech(memory) ? paragraphOf(card) : null;
+      if (!memory || !mayBecomeLeech(memory)) return [];
+      if (!found.has(card)) found.set(card, paragraphOf(card));
+      const text = found.get(card) ?? null;
       return text === null ? [] : [[card.id, text]];
     }),
   );

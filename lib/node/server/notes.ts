@@ -4,13 +4,13 @@ import { lessonBySlug } from '#lib/node/content/lessons.ts';
 import { longestJoinedNote, mergedNote, type NoteEdit, type Notes } from '#lib/study/note.ts';
 import { database } from './db.ts';
 import { findCard } from './own-cards.ts';
+import { reader } from './reader.ts';
 
 /** All notes, or only those about the given things. */
 export async function notesOf(userId: string, abouts?: readonly string[]): Promise<Notes> {
-  const db = await database();
-  const where = { userId, ...(abouts ? { about: { in: [...abouts] } } : {}) };
-  const rows = await db.note.findMany({ where, select: { about: true, text: true } });
-  return Object.fromEntries(rows.map(({ about, text }) => [about, text]));
+  const only = abouts ? 'AND about IN (SELECT value FROM json_each(:abouts))' : '';
+  const sql = `SELECT about, text FROM Note WHERE userId = :userId ${only}`;
+  return Object.fromEntries((await reader())<[string, string]>(sql, { userId, abouts: JSON.stringify(abouts ?? []) }));
 }
 
 /** Whether `about` names a lesson, a card of the course or one of this learner's own. */

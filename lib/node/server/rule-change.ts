@@ -3,6 +3,7 @@ import 'server-only';
 import type { Rules } from '#lib/study/fold.ts';
 import type { Weights } from '#lib/study/schedule.ts';
 import type { Transaction } from './db.ts';
+import { reader } from './reader.ts';
 
 /** A migration stores these times once, so a process reads them once. */
 let since: ReadonlyMap<string, number> | undefined;
@@ -10,6 +11,12 @@ let since: ReadonlyMap<string, number> | undefined;
 export async function weightsOf(db: Transaction, userId: string): Promise<Weights> {
   const fit = await db.fit.findUnique({ where: { userId }, select: { weights: true } });
   return fit && (JSON.parse(fit.weights) as readonly number[]);
+}
+
+/** The same outside a transaction, and faster. */
+export async function savedWeights(userId: string): Promise<Weights> {
+  const [fit] = (await reader())<[string]>('SELECT weights FROM Fit WHERE userId = :userId', { userId });
+  return fit ? (JSON.parse(fit[0]) as readonly number[]) : null;
 }
 
 export async function rulesOf(db: Transaction, userId: string): Promise<Rules> {
