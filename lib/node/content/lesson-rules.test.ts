@@ -110,6 +110,13 @@ function startsWithItsNumber({ answer, value, unit }: NumberAnswer): boolean {
   return shown !== undefined && shown === value && (shownUnit === undefined || shownUnit === unit);
 }
 
+test('no card asks for a list of three or more, which a learner can only half know', () => {
+  const lists = cards.filter(({ question }) =>
+    /\b(which|what are|name|list) (the )?(three|four|five|six)\b/i.test(question),
+  );
+  expect(ids(lists)).toEqual([]);
+});
+
 describe('a card that asks for a number', () => {
   test('starts its answer with that number, in its own unit', () => {
     const wrong = cards.filter((card) => card.kind === 'number' && !startsWithItsNumber(card));
