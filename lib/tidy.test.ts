@@ -32,6 +32,7 @@ const zones: readonly { readonly zone: string; readonly may: readonly string[] }
   { zone: 'lib/vitest.config.ts', may: [] },
   { zone: 'lib/fail-on-console.ts', may: [] },
   { zone: 'lib/node/typescript', may: [] },
+  { zone: 'lib/node/fit', may: [] },
   { zone: 'lib/seed.ts', may: [] },
   { zone: 'prisma/generated', may: [] },
   { zone: 'content', may: ['lib/lock', 'lib/wizard', 'lib/practice', 'lib/attack'] },

@@ -11,9 +11,9 @@ import { type GradeNumber, newMemory } from '#lib/study/schedule.ts';
 import { fillTables } from '#prisma/fill-tables.fixture.ts';
 import { carryOver, checkPassword, emailSchema, passwordSchema, signUp, userOfOAuth } from './account.ts';
 import { authOptions, outsideProviders } from './auth.ts';
-import { refoldAll } from './card-log.ts';
 import { columnsOf, eventOf, memoryOf } from './card-rows.ts';
 import { deckOf } from './due-cards.ts';
+import { storeFit } from './fit-store.ts';
 import { openSite, type Site } from './fresh-site.fixture.ts';
 import { storeLessonRead } from './progress.ts';
 import { storeAnswer } from './quiz-answers.ts';
@@ -203,7 +203,7 @@ describe('moving a guest into an account', () => {
     // A user with a GitHub or Google identity is not a guest.
     fillTables(process.env.DATABASE_URL!.replace('file:', ''), guest, ['OAuthAccount']);
     await site.db.fit.update({ where: { userId: guest }, data: { weights: JSON.stringify(default_w) } });
-    await refoldAll(site.db, guest);
+    await storeFit(guest, { weights: default_w, reviews: 400, lossBefore: 0.4, lossAfter: 0.3, at: now });
     const rows = async () =>
       Object.entries(await site.everything()).flatMap(([table, all]) =>
         all.map((row) => `${table} ${JSON.stringify(row)}`).filter((row) => !row.includes(`User {"id":"${guest}"`)),

@@ -1,4 +1,4 @@
-// Reads the logs of cards and stores their folds. Every writer of CardState goes through here, so a state is always the fold of its log.
+// Reads the logs of cards and stores their folds. A state is always the fold of its log.
 import 'server-only';
 import { type CardEvent, fold, isAside, type Rules } from '#lib/study/fold.ts';
 import type { Memory } from '#lib/study/schedule.ts';
@@ -7,16 +7,21 @@ import type { Transaction } from './db.ts';
 import { rulesOf } from './rule-change.ts';
 
 export type CardKey = { readonly userId: string; readonly cardId: string };
+export type CardRange = { readonly gte: string; readonly lte: string };
 export type CardNow = { readonly version: number; readonly memory: Memory | null; readonly aside?: true };
 
 export async function logOf(db: Transaction, key: CardKey): Promise<readonly CardEvent[]> {
   return (await db.reviewLog.findMany({ where: key })).map(eventOf);
 }
 
-/** All logs of a learner, by card. */
-export async function logsOf(db: Transaction, userId: string): Promise<ReadonlyMap<string, readonly CardEvent[]>> {
+/** The logs of a learner, by card: all, or those of some cards. */
+export async function logsOf(
+  db: Transaction,
+  userId: string,
+  among?: CardRange | { in: string[] },
+): Promise<ReadonlyMap<string, readonly CardEvent[]>> {
   const logs = new Map<string, CardEvent[]>();
-  for (const row of await db.reviewLog.findMany({ where: { userId } })) {
+  for (const row of await db.reviewLog.findMany({ where: { userId, cardId: among ?? {} } })) {
     const log = logs.get(row.cardId) ?? [];
     log.push(eventOf(row));
     logs.set(row.cardId, log);
@@ -40,12 +45,6 @@ export async function storeEvents(
   const state = { version, ...columnsOf(memory), aside };
   await db.cardState.upsert({ where: { userId_cardId: key }, create: { ...key, ...state }, update: state });
   return { version, memory, ...(aside ? { aside } : {}) };
-}
-
-/** Folds every card again, after the learner's weights have changed. */
-export async function refoldAll(db: Transaction, userId: string): Promise<void> {
-  const rules = await rulesOf(db, userId);
-  for (const [cardId, log] of await logsOf(db, userId)) await storeEvents(db, { userId, cardId }, log, [], rules);
 }
 
 /** Joins a guest's logs with those of the account they sign in to. */
