@@ -19,6 +19,7 @@ const routes = [
   ...allUseCases().map(({ id }) => `/use-cases/${id}`),
   ...oneOfEachLock.map(({ id }) => `/demos/${id}`),
   ...['/demos/matrix', '/demos/matrix/nobody-stuck', '/drills', '/map', '/cheat-sheet', '/review/deck'],
+  '/review/stats',
   ...['/quiz', '/quiz?seed=3&n=5&depth=staff&of=seat-14a.fencing', '/quiz?seed=x'],
   ...['/quiz/history?q=history-pause-no-fence-step&seed=1', '/quiz/history?q=history-redlock-restart-safe&seed=1'],
   '/review/export',

@@ -19,6 +19,7 @@ const pages: readonly (readonly [href: string, title: string, text: string])[] =
   ['/review', 'Review', 'recall cards due today'],
   ['/review/deck', 'Your deck', 'all cards list set aside study ahead filter search'],
   ['/review/cards/new', 'New card', 'write add own cloze markdown'],
+  ['/review/stats', 'Card statistics', 'stats forecast retention calendar streak fsrs parameters optimize'],
   ['/review/export', 'Export', 'anki apkg json download backup data'],
   ['/quiz', 'Quiz', 'mixed questions clock confidence'],
   ['/quiz/history', 'Judge a history', 'safe trace run step refused checker'],

@@ -90,6 +90,9 @@ export default async function ProgressPage() {
             </>
           )}
         </p>
+        <p className="mt-3">
+          <Link href="/review/stats">Card statistics</Link>: forecast, retention and study days.
+        </p>
       </section>
       <section aria-labelledby="calibration" className="mt-14">
         <h2 id="calibration" className="mb-3 text-lg font-[600]">

@@ -1,0 +1,10 @@
+'use server';
+import { z } from 'zod';
+import { action } from '#lib/node/server/action.ts';
+import { fitParameters, resetParameters } from '#lib/node/server/fit.ts';
+
+export const changeParameters = action(
+  z.strictObject({ to: z.enum(['personal', 'standard']) }),
+  (who, { to }) => (to === 'personal' ? fitParameters(who.id, Date.now()) : resetParameters(who.id)),
+  (_, who) => (who ? null : ({ kind: 'signed-out' } as const)),
+);

@@ -1,0 +1,57 @@
+// Statistics of a learner's cards, and their personal parameters.
+import type { Metadata } from 'next';
+import Link from 'next/link';
+import type { ReactNode } from 'react';
+import { NewDay } from '#components/shell/new-day.tsx';
+import { Calendar } from '#components/stats/calendar.tsx';
+import { Forecast } from '#components/stats/forecast.tsx';
+import { Hardest } from '#components/stats/hardest.tsx';
+import { Parameters } from '#components/stats/parameters.tsx';
+import { Retention } from '#components/stats/retention.tsx';
+import { buttonClass } from '#components/ui/button.tsx';
+import { PageHeader } from '#components/ui/page-header.tsx';
+import { statisticsOf } from '#lib/node/server/stats.ts';
+import { viewer } from '#lib/node/server/viewer.ts';
+import { learnerDay } from '#lib/node/server/zone.ts';
+import { changeParameters } from './actions.ts';
+
+const title = 'Card statistics';
+export const metadata: Metadata = { title, description: 'Your coming reviews, true retention and study days.' };
+export const dynamic = 'force-dynamic';
+
+const reviewLink = (
+  <Link href="/review" className={`${buttonClass('primary')} max-md:min-h-13 max-md:w-full`}>
+    Review cards
+  </Link>
+);
+
+export default async function StatisticsPage(): Promise<ReactNode> {
+  const who = await viewer();
+  const today = await learnerDay(Date.now());
+  const statistics = who && (await statisticsOf(who.id, today));
+  if (!statistics) return <NothingYet />;
+  const { forecast, days, reviews, hardest, fit } = statistics;
+  return (
+    <article className="page">
+      <NewDay today={today} />
+      <PageHeader title={title} />
+      <Forecast {...forecast} today={today.date} />
+      {forecast.counts[0] !== 0 && reviewLink}
+      <Retention days={days} />
+      {reviews > 0 && <Calendar days={days} reviews={reviews} today={today.date} />}
+      <Hardest cards={hardest} />
+      <Parameters fit={fit} reviews={reviews} today={today} change={changeParameters} />
+    </article>
+  );
+}
+
+function NothingYet(): ReactNode {
+  return (
+    <article className="page">
+      <PageHeader title={title}>
+        <p>Review your first cards. This page then shows when they return and how many you remember.</p>
+      </PageHeader>
+      {reviewLink}
+    </article>
+  );
+}

@@ -1,0 +1,63 @@
+// Everything that the page of card statistics shows.
+import 'server-only';
+import { cardById } from '#lib/node/content/cards.ts';
+import { type Card, isOwnId } from '#lib/study/card.ts';
+import type { LocalDay } from '#lib/study/day.ts';
+import { reviewOf } from '#lib/study/review.ts';
+import { type StudyDays, studyDays } from '#lib/study/stats/days.ts';
+import type { Fit } from '#lib/study/stats/fit.ts';
+import { type Forecast, forecastOf } from '#lib/study/stats/forecast.ts';
+import { reviewCount } from '#lib/study/stats/series.ts';
+import { type Database, database } from './db.ts';
+import { todayOf } from './due-cards.ts';
+import { fitOf } from './fit-store.ts';
+import { findCard } from './own-cards.ts';
+import { inMs, reader } from './reader.ts';
+import { allSeries } from './stats-log.ts';
+
+type Statistics = {
+  readonly forecast: Forecast;
+  readonly days: StudyDays;
+  readonly reviews: number;
+  readonly hardest: readonly { readonly card: Card; readonly lapses: number }[];
+  readonly fit: Fit | null;
+};
+type Seen = readonly [cardId: string, due: number, lapses: number];
+
+const hardestShown = 5;
+
+/** The reviewed cards that are still asked, hardest first. */
+async function seenCards(userId: string): Promise<readonly Seen[]> {
+  const sql = `SELECT cardId, ${inMs('due')}, lapses FROM CardState
+    WHERE userId = :userId AND state > 0 AND NOT aside ORDER BY lapses DESC, difficulty DESC`;
+  return (await reader())<Seen>(sql, { userId }).filter(([id]) => isOwnId(id) || cardById(id));
+}
+
+async function forecastFor(userId: string, seen: readonly Seen[], today: LocalDay): Promise<Forecast> {
+  const { entries, learner } = await todayOf(userId, today);
+  const asked = new Set(reviewOf(entries, learner, today).cards.map(({ card }) => card.id));
+  const dues = seen.flatMap(([id, due]) => (asked.has(id) ? [] : [due]));
+  return forecastOf(asked.size, dues, learner.minutes, today);
+}
+
+async function hardestOf(db: Database, userId: string, seen: readonly Seen[]): Promise<Statistics['hardest']> {
+  const found = seen.slice(0, hardestShown).map(async ([id, , lapses]) => {
+    const card = lapses > 0 && (await findCard(db, userId, id));
+    return card ? [{ card, lapses }] : [];
+  });
+  return (await Promise.all(found)).flat();
+}
+
+/** Null before the first review. */
+export async function statisticsOf(userId: string, today: LocalDay): Promise<Statistics | null> {
+  const db = await database();
+  const [all, seen, fit] = [await allSeries(db, userId), await seenCards(userId), await fitOf(db, userId)];
+  if (all.length === 0 && seen.length === 0 && !fit) return null;
+  return {
+    forecast: await forecastFor(userId, seen, today),
+    days: studyDays(all, today),
+    reviews: reviewCount(all),
+    hardest: await hardestOf(db, userId, seen),
+    fit,
+  };
+}
