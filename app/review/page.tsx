@@ -13,7 +13,8 @@ import type { Query } from '../query.ts';
 import { bringCards } from './actions.ts';
 import { extrasOf } from './card-extras.ts';
 import { PackedSession } from './packed-session.tsx';
-import { type Study, studyOf } from './study.ts';
+import type { Study } from './pick-study.ts';
+import { studyOf } from './study.ts';
 
 export const metadata: Metadata = { title: 'Review', description: 'The recall cards that are due, one at a time.' };
 export const dynamic = 'force-dynamic';
