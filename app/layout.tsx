@@ -8,6 +8,7 @@ import { depthScript, foldScript, themeScript, zoneScript } from '#components/sh
 import { ReplayEarlyInput } from '#components/shell/replay-early-input.tsx';
 import { SiteHeader } from '#components/shell/site-header.tsx';
 import { ThemeButton } from '#components/shell/theme.tsx';
+import { Sync } from '#components/sync/sync.tsx';
 import { SessionBar } from '#components/tonight/session-bar.tsx';
 import { tonightScript } from '#components/tonight/session-script.ts';
 import { AimedLink } from '#components/ui/aimed-link.tsx';
@@ -124,6 +125,7 @@ export default function RootLayout({ children }: { children: ReactNode }) {
             <AppStatus />
           </div>
         </footer>
+        <Sync />
         <ReplayEarlyInput />
       </body>
     </html>

@@ -1,13 +1,38 @@
 'use client';
-// Signing out also deletes the learner's unsaved answers from the browser.
+// Signing out also deletes the learner's drafts, cards and media from the browser.
 import { signOut } from 'next-auth/react';
+import { type ReactNode, useState } from 'react';
+import { sendNotes } from '#components/notes/note-store.ts';
 import { dropAllDrafts } from '#components/practice/draft.ts';
+import { browserUser, visitor } from '#components/sync/browser-user.ts';
+import { outboxOf } from '#components/sync/page-outbox.ts';
+import { switchUser } from '#components/sync/switch-user.ts';
 import { Button } from '#components/ui/button.tsx';
 
-export function SignOutButton() {
-  const deleteAndSignOut = () => {
-    dropAllDrafts();
-    void signOut({ callbackUrl: '/' });
-  };
-  return <Button onClick={deleteAndSignOut}>Sign out</Button>;
+async function leave(): Promise<void> {
+  await Promise.all([outboxOf(browserUser().id).flush(), sendNotes()]);
+  await signOut({ redirect: false });
+  dropAllDrafts();
+  await switchUser(visitor);
+  window.location.assign('/');
+}
+
+export function SignOutButton(): ReactNode {
+  const [state, setState] = useState<'idle' | 'busy' | 'failed'>('idle');
+  function press(): void {
+    setState('busy');
+    leave().catch(() => setState('failed'));
+  }
+  return (
+    <>
+      <Button onClick={press} disabled={state === 'busy'}>
+        {state === 'busy' ? 'Signing out' : 'Sign out'}
+      </Button>
+      {state === 'failed' && (
+        <span role="alert" className="mt-2 block">
+          You are still signed in: the server did not answer. Try again.
+        </span>
+      )}
+    </>
+  );
 }

@@ -4,6 +4,7 @@ import Link from 'next/link';
 import { useCallback, useEffect, useRef } from 'react';
 import { useMe } from '#components/shell/use-me.ts';
 import { SaveFailed, type SaveResult, useSave } from '#components/shell/use-save.tsx';
+import { saveOrQueue } from '#components/sync/save-or-queue.ts';
 import { Button } from '#components/ui/button.tsx';
 
 /** Scrolling to the end sooner than this is skimming. */
@@ -31,7 +32,10 @@ export function ReadMarker({
       });
   }, [changed]);
 
-  const mark = useCallback(() => save(() => markRead({ slug })), [save, markRead, slug]);
+  const mark = useCallback(
+    () => save(() => saveOrQueue({ kind: 'read', input: { slug } }, markRead)),
+    [save, markRead, slug],
+  );
 
   useEffect(() => {
     if (isRead || !end.current) return;

@@ -4,6 +4,7 @@
 import type { ReactNode } from 'react';
 import { useMe } from '#components/shell/use-me.ts';
 import { SaveFailed, type SaveResult, useSave } from '#components/shell/use-save.tsx';
+import { saveOrQueue } from '#components/sync/save-or-queue.ts';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import type { Card } from '#lib/study/card.ts';
@@ -27,7 +28,7 @@ export function CardInline({
   const inDeck = saving.state === 'saved' || me?.kept.includes(card.id);
   function press() {
     const id = crypto.randomUUID();
-    saving.save(() => addCard({ cardId: card.id, id }));
+    saving.save(() => saveOrQueue({ kind: 'keep', input: { cardId: card.id, id } }, addCard));
   }
   return (
     <div

@@ -4,6 +4,7 @@ import Link from 'next/link';
 import { useEffect, useId, useRef, useState } from 'react';
 import { useMe } from '#components/shell/use-me.ts';
 import { SaveFailed, useSave } from '#components/shell/use-save.tsx';
+import { saveOrQueue } from '#components/sync/save-or-queue.ts';
 import { Button } from '#components/ui/button.tsx';
 import { keyOf } from '#components/ui/shortcut.ts';
 import { fitsQuestion, type Given, isCorrect, type Quiz } from '#lib/study/quiz.ts';
@@ -39,7 +40,7 @@ export function QuizInline({ quiz, lesson, saveAnswer }: { quiz: Quiz; lesson: s
     if (!isReady || given === null) return void fields.current?.querySelector('input')?.reportValidity();
     setChecked(given);
     const input = { id: crypto.randomUUID(), quizId: quiz.id, given: typeof given === 'number' ? given : [...given] };
-    saving.save(() => saveAnswer(input));
+    saving.save(() => saveOrQueue({ kind: 'answer', input }, saveAnswer));
   }
 
   function tryAgain() {

@@ -5,6 +5,7 @@ import Link from 'next/link';
 import { useEffect, useId, useRef, useState } from 'react';
 import { useMe } from '#components/shell/use-me.ts';
 import { SaveFailed, useSave } from '#components/shell/use-save.tsx';
+import { saveOrQueue } from '#components/sync/save-or-queue.ts';
 import { Button } from '#components/ui/button.tsx';
 import type { Scenario } from '#lib/lock/index.ts';
 import type { Quiz } from '#lib/study/quiz.ts';
@@ -96,7 +97,7 @@ export function TraceInline({ quiz, first, scenario, lesson, saveAnswer }: Props
           touched.current = true;
           setAnswered(true);
           const input = { id: crypto.randomUUID(), quizId: quiz.id, given: [history.seed, chosen] };
-          saving.save(() => saveAnswer(input));
+          saving.save(() => saveOrQueue({ kind: 'answer', input }, saveAnswer));
         }}
       >
         <HistoryAnswer

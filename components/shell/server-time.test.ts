@@ -46,3 +46,18 @@ test('it is never earlier than the page itself', async () => {
   noteServerTime(real, Date.now(), Date.now());
   expect(serverTime(real + 5_000)).toBe(real + 5_000);
 });
+
+test('a start without a network uses the last measurement, and time does not go back with the clock', async () => {
+  const items = new Map<string, string>();
+  vi.stubGlobal('localStorage', { getItem: items.get.bind(items), setItem: items.set.bind(items) });
+  (await pageWith(90 * minute)).noteServerTime(real, Date.now(), Date.now());
+  vi.resetModules();
+  expect((await pageWith(100 * minute)).serverTime()).toBe(real + 10 * minute);
+  vi.resetModules();
+  const { catchUpTo, serverTime } = await pageWith(-real);
+  expect(serverTime()).toBe(real);
+  catchUpTo(real + minute);
+  vi.advanceTimersByTime(minute);
+  expect(serverTime()).toBe(real + 2 * minute);
+  vi.unstubAllGlobals();
+});

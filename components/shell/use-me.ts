@@ -2,25 +2,9 @@
 // The learner's own marks on a page (name, cards due, lessons read). Pages are rendered ahead of time and the same for all users, so
 // the browser fetches these once for all components of the page.
 import { useCallback, useSyncExternalStore } from 'react';
-import type { Depth } from '#lib/study/card.ts';
-import type { Given } from '#lib/study/quiz.ts';
 import { followLevel } from './depth.tsx';
+import type { Me } from './me.ts';
 import { noteServerTime } from './server-time.ts';
-
-type Me = {
-  readonly who: { readonly name: string | null; readonly guest: boolean } | null;
-  readonly due: number;
-  readonly read: readonly string[];
-  /** For each lesson: how many corrections were made since the learner read it. */
-  readonly changed: Readonly<Record<string, number>>;
-  /** Cards in the deck that are not set aside: all cards of the lesson asked for, and those of others that were added singly. */
-  readonly kept: readonly string[];
-  readonly answers: readonly { readonly quizId: string; readonly given: Given; readonly correct: boolean }[];
-  /** Levels of the campaign that were won, with the best result of each. */
-  readonly levels: readonly { readonly level: string; readonly best: number }[];
-  /** The level of the learner's plan, if there is one. */
-  readonly depth?: Depth;
-};
 
 type Entry = {
   value: Me | null;
@@ -33,28 +17,51 @@ type Entry = {
 };
 const entries = new Map<string, Entry>();
 
+/** On a network that hangs, the stored marks are shown after this time. */
+const PATIENCE_MS = 2_000;
+const TIMEOUT_MS = 30_000;
+
+function show(entry: Entry, value: Me): void {
+  entry.value = value;
+  for (const listener of entry.listeners) listener();
+}
+
+async function showStored(entry: Entry, number: number): Promise<void> {
+  // Only a service worker can deliver the script now.
+  if (!navigator.serviceWorker?.controller) return;
+  const stored = await import('#components/sync/deck-now.ts')
+    .then(({ storedMe }) => storedMe(entry.value))
+    .catch(() => null);
+  if (stored && entry.answered < number) show(entry, stored);
+}
+
+async function fetchMe(address: string): Promise<Me | null> {
+  const sentAt = Date.now();
+  const response = await fetch(address, {
+    headers: { Accept: 'application/json' },
+    signal: AbortSignal.timeout(TIMEOUT_MS),
+  });
+  if (!response.ok) return null;
+  const { now, ...value } = (await response.json()) as Me & { readonly now: number };
+  noteServerTime(now, sentAt, Date.now());
+  return value;
+}
+
 /** Whether the server answered. */
 async function ask(address: string, entry: Entry): Promise<boolean> {
   entry.asked += 1;
   entry.stale = false;
   const number = entry.asked;
-  const sentAt = Date.now();
-  try {
-    const response = await fetch(address, { headers: { Accept: 'application/json' } });
-    if (!response.ok) return false;
-    const { now, ...value } = (await response.json()) as Me & { readonly now: number };
-    noteServerTime(now, sentAt, Date.now());
-    // This answer is older than the one already shown.
-    if (number < entry.answered) return true;
+  const timer = setTimeout(showStored, PATIENCE_MS, entry, number);
+  const value = await fetchMe(address).catch(() => null);
+  clearTimeout(timer);
+  if (!value) void showStored(entry, number);
+  else if (number > entry.answered) {
     entry.answered = number;
-    entry.value = value;
     if (value.depth) followLevel(value.depth);
-    for (const listener of entry.listeners) listener();
-    return true;
-  } catch {
-    // Offline: the page works without its personal marks.
-    return false;
+    show(entry, value);
   }
+  return value !== null;
 }
 
 function entryOf(address: string): Entry {
@@ -92,7 +99,10 @@ export async function askAgain(): Promise<boolean> {
   return (await Promise.all(asked)).includes(true);
 }
 
-/** To call after something was saved. */
+export const SAVED_EVENT = 'fencepost-saved';
+
+/** To call after something was saved. Also renews the copy of the deck. */
 export function refreshMe(): void {
   void askAgain();
+  globalThis.dispatchEvent?.(new Event(SAVED_EVENT));
 }

@@ -23,7 +23,8 @@ export function useOutbox(
   const isFromCopy = useContext(FromCopy);
   const hear = useEffectEvent((answered: readonly Answered[]) => {
     for (const one of answered) if ('cardId' in one) onAnswer(one, one.answer);
-    if (answered.length > 0 && outbox.state.waiting === 0) void askAgain();
+    const { waiting, failing } = outbox.state;
+    if (waiting === 0 || failing) void askAgain();
   });
   useEffect(() => {
     const flush = (): void => void outbox.flush();

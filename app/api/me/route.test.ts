@@ -48,6 +48,7 @@ test('a learner gets the lessons they read, the cards they kept, and the answers
   await startSession(await learner());
   const { body } = await ask(`?lesson=${lesson.slug}`);
   expect(body).toMatchObject({
+    viewerId: expect.any(String),
     who: { name: null, guest: true },
     due: lesson.cards.length,
     read: [lesson.slug],
@@ -86,7 +87,11 @@ test('a learner learns which lessons changed since they read them, and a lesson 
 test('a viewer never gets data of another user', async () => {
   await learner();
   await startSession(await site.newUser());
-  expect((await ask(`?lesson=${lesson.slug}`)).body).toEqual({ ...nobody, who: { name: null, guest: true } });
+  expect((await ask(`?lesson=${lesson.slug}`)).body).toEqual({
+    ...nobody,
+    viewerId: expect.any(String),
+    who: { name: null, guest: true },
+  });
 });
 
 test('an invalid cookie names no user', async () => {

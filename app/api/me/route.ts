@@ -44,5 +44,5 @@ export async function GET(request: Request) {
   const name = who.name ?? who.email;
   const own = { due, read, changed, kept, answers, levels, depth: settings?.level };
   // Read the clock last, because the browser compares it with its own when the response arrives.
-  return Response.json({ now: Date.now(), who: { name, guest: who.guest }, ...own }, { headers });
+  return Response.json({ now: Date.now(), viewerId: who.id, who: { name, guest: who.guest }, ...own }, { headers });
 }

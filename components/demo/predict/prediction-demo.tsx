@@ -12,6 +12,7 @@ import { firstTrace, replayScript } from '#components/demo/player/trace-of.ts';
 import type { DemoAction, DemoState } from '#components/demo/player/use-demo.ts';
 import { MissButton } from '#components/own/miss-button.tsx';
 import { SaveFailed, useSave } from '#components/shell/use-save.tsx';
+import { saveOrQueue } from '#components/sync/save-or-queue.ts';
 import { Button } from '#components/ui/button.tsx';
 import { Verdict } from '#components/ui/verdict.tsx';
 import { assemble, rowsOf, scriptOf } from '#lib/lock/index.ts';
@@ -230,7 +231,7 @@ function Result({
     // The pressed button is gone, so the focus moves to the result above the picture.
     box.current?.focus({ preventScroll: true });
     box.current?.scrollIntoView({ block: 'nearest' });
-    saving.save(() => save(prediction));
+    saving.save(() => saveOrQueue({ kind: 'prediction', input: prediction }, save));
   });
 
   const given = posed.options.find(({ id }) => id === prediction.given)?.text ?? prediction.given;

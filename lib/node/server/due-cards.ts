@@ -17,7 +17,10 @@ import { reader } from './reader.ts';
 type DueCard = { readonly card: Card; readonly memory: Memory | null; readonly version: number };
 export type Deck = Review<DueCard> & Pick<Candidates, 'inDeck'>;
 
-export async function todayOf(userId: string, today: LocalDay): Promise<Candidates & { readonly learner: Learner }> {
+/** `tonight` has the cards of each open step. */
+type Today = Candidates & { readonly learner: Learner; readonly tonight: readonly (readonly string[])[] };
+
+export async function todayOf(userId: string, today: LocalDay): Promise<Today> {
   const [settings, running] = [await settingsOf(userId), await eveningNow(userId, today)];
   const begun = running?.steps.find((step) => isOpen(step) && step.cardsLeft.length > 0)?.cardsLeft;
   const steps = settings && !running ? (await dayPlan(userId, today, settings, namedLevels)).tonight : [];
@@ -27,7 +30,9 @@ export async function todayOf(userId: string, today: LocalDay): Promise<Candidat
     cards: begun ?? stepsLeft(steps, found.entries, today).find((step) => step.kind === 'cards')?.cards ?? [],
     since: running?.startedAt ?? today.start,
   };
-  return { ...found, learner: { ...found.learner, planned: settings || running ? planned : null } };
+  const tonight =
+    running?.steps.filter(isOpen).map(({ cardsLeft }) => cardsLeft) ?? steps.map((step) => cardsIn([step]));
+  return { ...found, tonight, learner: { ...found.learner, planned: settings || running ? planned : null } };
 }
 
 /** For `upTo`, see `reviewOf`. */

@@ -1,0 +1,121 @@
+import { randomUUID } from 'node:crypto';
+import { gunzipSync } from 'node:zlib';
+import fc from 'fast-check';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import type { DeckCopy } from '#components/sync/deck-copy.ts';
+import { allCards } from '#lib/node/content/cards.ts';
+import { lessonBySlug } from '#lib/node/content/lessons.ts';
+import { beginEvening } from '#lib/node/server/evenings.ts';
+import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
+import { startSession } from '#lib/node/server/session.ts';
+import { dayAt } from '#lib/study/day.ts';
+import type { Change } from '#lib/study/operation.ts';
+import { reviewOf } from '#lib/study/review.ts';
+import { type GradeNumber, newMemory } from '#lib/study/schedule.ts';
+import { caughtUp } from '#lib/study/stored-deck.ts';
+import { saveOperation } from '../reviews/save-operation.ts';
+import { GET } from './route.ts';
+
+let site: Site;
+let userId: string;
+beforeAll(async () => {
+  site = await openSite();
+});
+afterAll(() => site.close());
+async function newLearner(): Promise<void> {
+  userId = await site.newUser();
+  await startSession(userId);
+}
+beforeEach(newLearner);
+
+const today = dayAt(Date.now(), 'UTC');
+const get = (headers: HeadersInit = {}): Promise<Response> =>
+  GET(new Request('http://localhost/api/deck', { headers }));
+const copy = async (): Promise<DeckCopy> => (await get()).json();
+const save = (change: Change): Promise<unknown> => saveOperation(null, { ...change, waited: true }, Date.now());
+const read = (slug: string): Change => ({ reviewId: randomUUID(), kind: 'read', input: { slug } });
+const easy = (cardId: string): Change => ({ reviewId: randomUUID(), kind: 'grade', grade: 4, cardId, seenVersion: 0 });
+
+function asked(stored: DeckCopy, changes: readonly Change[]): DeckCopy['deck'] {
+  const { deck, learner } = caughtUp(stored, changes, Date.now(), today);
+  return reviewOf(deck, learner, today).cards;
+}
+
+test('the deck is sent again only after a change, and only to its owner', async () => {
+  const own = { userId, id: 'own_1', guid: '1', gap: 0, front: 'a', back: 'b', createdAt: new Date(0) };
+  const changes = [
+    () => save(read('leases')),
+    () => save(easy('fencing-who-checks')),
+    () => site.db.ownCard.create({ data: { ...own, changedAt: new Date(0) } }),
+    () => site.db.ownCard.updateMany({ data: { front: 'c', changedAt: new Date(1) } }),
+    () => site.db.note.create({ data: { userId, about: 'lesson:leases', text: 'mine', changedAt: new Date() } }),
+    () => site.cookies.clear(),
+  ];
+  for (const change of changes) {
+    const headers = { 'if-none-match': (await get()).headers.get('etag')! };
+    expect((await get(headers)).status).toBe(304);
+    await change();
+    expect((await get(headers)).status).toBe(200);
+  }
+  const { deck, notes, others } = JSON.parse(
+    gunzipSync(await (await get({ 'accept-encoding': 'gzip' })).arrayBuffer()).toString(),
+  );
+  expect([deck, notes, others.length, site.cookies.size]).toEqual([[], {}, allCards().length, 0]);
+});
+
+/** Reads three lessons, then answers the cards as they come. */
+function study(stored: DeckCopy, presses: readonly (GradeNumber | 'aside' | 'undone')[]): readonly Change[] {
+  const changes = ['leases', 'fencing', 'clocks'].map(read);
+  for (const [place, press] of presses.entries()) {
+    const { card, version, memory } = asked(stored, changes)[0]!;
+    const base = { reviewId: randomUUID(), cardId: card.id, seenVersion: version, at: today.start + place };
+    changes.push(
+      press === 'aside' ? { ...base, kind: press } : { ...base, kind: 'grade', grade: press === 'undone' ? 4 : press },
+    );
+    const undo = {
+      reviewId: randomUUID(),
+      seenVersion: version + 1,
+      undoes: base.reviewId,
+      restores: memory ?? newMemory(base.at),
+    };
+    if (press === 'undone') changes.push({ ...base, ...undo, kind: 'undo' });
+  }
+  return changes;
+}
+
+test('a copy with its changes asks what the server would, whether they are unsent, answered or already in it', async () => {
+  const presses = fc.array(fc.constantFrom(1, 2, 3, 4, 'aside', 'undone'), { minLength: 6, maxLength: 10 });
+  const states = (stored: DeckCopy, changes: readonly Change[]): object =>
+    Object.fromEntries(asked(stored, changes).map(({ card, memory, version }) => [card.id, { memory, version }]));
+  const property = fc.asyncProperty(presses, async (pressed) => {
+    await newLearner();
+    const before = await copy();
+    const changes = study(before, pressed);
+    const answered: Change[] = [];
+    for (const change of changes) answered.push({ ...change, answer: await save(change) } as Change);
+    const after = await copy();
+    expect(states(before, changes)).toEqual(states(after, []));
+    expect(states(before, answered)).toEqual(states(after, []));
+    expect(states(after, changes)).toEqual(states(after, []));
+  });
+  await fc.assert(property, { numRuns: 6 });
+});
+
+test('an evening goes on to its next cards, and a lesson outside it adds its core cards', async () => {
+  const [first, second] = ['fencing-who-checks', 'fencing-random'];
+  await beginEvening(
+    userId,
+    today,
+    [first, second].map((id) => ({ kind: 'cards', cards: [id], minutes: 1 })),
+    today.start,
+  );
+  const stored = await copy();
+  const idsAfter = (...changes: Change[]): string[] => asked(stored, changes).map(({ card }) => card.id);
+  expect(idsAfter()).toEqual([first]);
+  expect(idsAfter(easy(first))).toEqual([second]);
+  expect(idsAfter(easy(first), read('fencing'), easy(second))).toEqual([]);
+  expect(idsAfter(read('leases'))).toEqual([
+    first,
+    ...lessonBySlug('leases')!.cards.flatMap(({ id, core }) => (core ? [id] : [])),
+  ]);
+});

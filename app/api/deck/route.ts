@@ -1,0 +1,55 @@
+import { createHash, randomUUID } from 'node:crypto';
+import type { DeckCopy } from '#components/sync/deck-copy.ts';
+import { allCards } from '#lib/node/content/cards.ts';
+import { deckStamp } from '#lib/node/server/deck-stamp.ts';
+import { todayOf } from '#lib/node/server/due-cards.ts';
+import { notesOf } from '#lib/node/server/notes.ts';
+import { readSlugs } from '#lib/node/server/progress.ts';
+import { wholeDeck } from '#lib/node/server/tonight-cards.ts';
+import { viewer } from '#lib/node/server/viewer.ts';
+import { learnerDay } from '#lib/node/server/zone.ts';
+import type { LocalDay } from '#lib/study/day.ts';
+import { visitorId } from '#lib/study/operation.ts';
+import { extrasOf } from '../../review/card-extras.ts';
+
+export const dynamic = 'force-dynamic';
+
+/** The course can change only with a restart. */
+const processId = randomUUID();
+
+async function copyOf(viewerId: string, today: LocalDay, tonight: DeckCopy['tonight']): Promise<DeckCopy> {
+  const { deck, learner } = await wholeDeck(viewerId, Date.now(), today);
+  const inDeck = new Set(deck.map(({ card }) => card.id));
+  const others = allCards().filter(({ id }) => !inDeck.has(id));
+  const ofCourse = [
+    ...deck.filter(({ card }) => card.lesson),
+    ...others.map((card) => ({ card, memory: null, version: 0 })),
+  ];
+  const [extras, notes, read] = await Promise.all([
+    extrasOf(viewerId, ofCourse),
+    notesOf(viewerId),
+    readSlugs(viewerId),
+  ]);
+  return { ...extras, viewerId, deck, others, learner, tonight, notes, read };
+}
+
+/** Next compresses pages, but not the answers of route handlers. */
+function compressed(request: Request, response: Response): Response {
+  if (!request.headers.get('accept-encoding')?.includes('gzip')) return response;
+  response.headers.set('Content-Encoding', 'gzip');
+  return new Response(response.body?.pipeThrough(new CompressionStream('gzip')), { headers: response.headers });
+}
+
+/** All that a review needs without a network. A visitor gets the course's cards, and does not become a guest. */
+export async function GET(request: Request): Promise<Response> {
+  const viewerId = (await viewer())?.id ?? visitorId;
+  const today = await learnerDay(Date.now());
+  const { learner, tonight } = await todayOf(viewerId, today);
+  const state = JSON.stringify([processId, viewerId, today, learner, tonight, await deckStamp(viewerId)]);
+  const headers = {
+    'Cache-Control': 'private, no-store',
+    ETag: `W/"${createHash('sha256').update(state).digest('base64url')}"`,
+  };
+  if (request.headers.get('if-none-match') === headers.ETag) return new Response(null, { status: 304, headers });
+  return compressed(request, Response.json(await copyOf(viewerId, today, tonight), { headers }));
+}

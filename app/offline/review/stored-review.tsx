@@ -1,0 +1,55 @@
+'use client';
+// The review, made in the browser from its copy of the deck.
+import { type ReactNode, useMemo } from 'react';
+import { StudyHead } from '#components/deck/study-head.tsx';
+import { Session } from '#components/review/session.tsx';
+import type { DeckNow } from '#components/sync/deck-now.ts';
+import { useDeckNow } from '#components/sync/use-deck-now.ts';
+import { FromCopy } from '#components/sync/use-outbox.ts';
+import { buttonClass } from '#components/ui/button.tsx';
+import { PageHeader } from '#components/ui/page-header.tsx';
+import { reviewOf, upToIn } from '#lib/study/review.ts';
+import { askedIn } from '../../review/choice-address.ts';
+import { chosenStudy, dueStudy, type Study } from '../../review/pick-study.ts';
+
+function studyHere({ deck, learner, today, lessonTitles }: DeckNow): Study {
+  // The router does not know the query, since this page was rendered for another address.
+  const query = Object.fromEntries(new URLSearchParams(location.search));
+  const asked = askedIn(query, (slug) => Object.hasOwn(lessonTitles, slug));
+  const upTo = upToIn(query.more);
+  const due = { ...reviewOf(deck, learner, today, upTo), inDeck: deck.length };
+  if (asked.kind !== 'choice') return dueStudy(due, asked, upTo);
+  return chosenStudy(due, deck, asked.choice, today, lessonTitles[asked.choice.lesson ?? '']);
+}
+
+function StoredSession({ stored }: { stored: DeckNow }): ReactNode {
+  const { key: _, trouble, ...study } = useMemo(() => studyHere(stored), [stored]);
+  return (
+    <FromCopy value={true}>
+      <StudyHead chosen={study.chosen} trouble={trouble} cards={study.cards.length} />
+      <Session {...stored} {...study} />
+    </FromCopy>
+  );
+}
+
+export function StoredReview(): ReactNode {
+  const stored = useDeckNow();
+  if (stored === undefined) return <PageHeader title="Review" />;
+  if (stored?.deck.length) return <StoredSession key={`${stored.viewerId} ${stored.today.end}`} stored={stored} />;
+  return (
+    <>
+      <PageHeader title="Review">
+        <p>
+          {stored
+            ? 'Your deck is empty. Cards come from the lessons you read.'
+            : 'Your cards are not on this device yet. Go online once to get them.'}
+        </p>
+      </PageHeader>
+      <p>
+        <a href="/lessons" className={buttonClass('primary')}>
+          Read a lesson
+        </a>
+      </p>
+    </>
+  );
+}

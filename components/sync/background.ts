@@ -1,0 +1,65 @@
+// On every page: sends what waits, updates the page afterwards, and keeps the copy of the deck current.
+import { sendNotes } from '#components/notes/note-store.ts';
+import { askAgain, SAVED_EVENT } from '#components/shell/use-me.ts';
+import { type BrowserUser, browserUser } from './browser-user.ts';
+import { refreshCopy, storedCopy } from './deck-copy.ts';
+import { answeredOf } from './operation-store.ts';
+import type { Answered } from './outbox.ts';
+import { outboxOf } from './page-outbox.ts';
+import { switchUser } from './switch-user.ts';
+
+const QUIET_MS = 1_000;
+/** Other pages are not rendered again, since a quiz would draw new questions. */
+const pagesWithCounts = ['/', '/progress', '/account', '/review/deck', '/review/stats'];
+
+function showArrival(arrived: readonly Answered[], refreshPage: () => void): void {
+  void askAgain();
+  if (pagesWithCounts.includes(location.pathname)) refreshPage();
+  // A review keeps its first cards, and the server chose those before it knew of this work.
+  const lacksCards = location.pathname === '/review' && !document.querySelector('[data-from-copy]');
+  if (lacksCards && arrived.some((one) => 'input' in one && one.kind !== 'answer')) location.reload();
+}
+
+function watchArrivals(viewerId: string, refreshPage: () => void, signal: AbortSignal): void {
+  const outbox = outboxOf(viewerId);
+  const arrived: Answered[] = [];
+  const unsubscribe = outbox.subscribe((answered) => {
+    arrived.push(...answered.filter(({ waited }) => waited));
+    if (arrived.length > 0 && outbox.state.waiting === 0) showArrival(arrived.splice(0), refreshPage);
+  });
+  signal.addEventListener('abort', unsubscribe);
+}
+
+/** Only a copy of the deck needs the answers of earlier pages. */
+async function dropOldAnswers(viewerId: string): Promise<void> {
+  const old = answeredOf(viewerId).load();
+  if (old.length > 0 && !(await storedCopy())) answeredOf(viewerId).remove(old);
+}
+
+/** `user` is null unless the server has just said who is signed in. */
+export async function keepInSync(
+  user: BrowserUser | null,
+  refreshPage: () => void,
+  signal: AbortSignal,
+): Promise<void> {
+  if (user) await switchUser(user);
+  if (signal.aborted) return;
+  const { id } = browserUser();
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  async function sync(): Promise<void> {
+    await outboxOf(id).flush();
+    clearTimeout(timer);
+    // Without a service worker no page opens offline, so a copy would be of no use.
+    timer = setTimeout(
+      () => navigator.serviceWorker?.ready.then(() => (signal.aborted ? undefined : refreshCopy())),
+      QUIET_MS,
+    );
+  }
+  const syncAll = (): void => void Promise.all([sync(), sendNotes()]);
+  watchArrivals(id, refreshPage, signal);
+  window.addEventListener(SAVED_EVENT, sync, { signal });
+  window.addEventListener('online', syncAll, { signal });
+  document.addEventListener('visibilitychange', syncAll, { signal });
+  syncAll();
+  await dropOldAnswers(id);
+}

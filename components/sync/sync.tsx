@@ -1,0 +1,29 @@
+'use client';
+// Starts background.ts on every page. Renders nothing.
+import { usePathname, useRouter } from 'next/navigation';
+import { useEffect, useRef } from 'react';
+import { useMe } from '#components/shell/use-me.ts';
+import { visitorId } from '#lib/study/operation.ts';
+
+export function Sync(): null {
+  const [me, path, router] = [useMe(), usePathname(), useRouter()];
+  const id = me && (me.viewerId ?? visitorId);
+  const guest = me?.who?.guest ?? true;
+  /** Each user is reported once. Repeating it on the next page could undo a sign-out in another tab. */
+  const reported = useRef('');
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each page starts it again
+  useEffect(() => {
+    const stop = new AbortController();
+    async function start(): Promise<void> {
+      // If the script cannot be loaded, the next page sends what waits.
+      const background = await import('./background.ts').catch(() => null);
+      if (!background || stop.signal.aborted) return;
+      const isNews = id !== null && reported.current !== `${id} ${guest}`;
+      reported.current = `${id} ${guest}`;
+      await background.keepInSync(isNews ? { id, guest } : null, router.refresh, stop.signal);
+    }
+    void start();
+    return () => stop.abort();
+  }, [id, guest, path, router]);
+  return null;
+}
