@@ -1,0 +1,46 @@
+// Opens a stranger's SQLite file so that reading it runs none of its SQL.
+import Sqlite from 'better-sqlite3';
+import { notCards, Refusal } from './refusal.ts';
+
+export type Database = Sqlite.Database;
+
+const notAnki = notCards('not an Anki collection');
+
+export const isSqlite = (start: Uint8Array): boolean =>
+  Buffer.from(start.subarray(0, 15)).toString() === 'SQLite format 3';
+
+/** Changes the file, which must be a copy. */
+export function openCollection(file: string): Database {
+  const db = new Sqlite(file).unsafeMode();
+  // Anki sorts names with a collation of its own, and SQLite cannot scan some tables without it. Nothing here depends on that order.
+  db.exec(`
+    PRAGMA trusted_schema = OFF; PRAGMA cell_size_check = ON; PRAGMA synchronous = OFF; PRAGMA writable_schema = ON;
+    DELETE FROM sqlite_schema WHERE type IN ('view', 'trigger');
+    UPDATE sqlite_schema SET sql = replace(sql, 'unicase', 'nocase');
+    PRAGMA writable_schema = RESET; PRAGMA query_only = ON`);
+  return db.unsafeMode(false);
+}
+
+/** A view, a virtual table or a generated column would compute whatever its author wants. */
+function checkTable(db: Database, table: string): void {
+  const [found] = db.pragma(`table_list(${table})`) as { type: string }[];
+  if (found?.type !== 'table') throw new Refusal(notAnki);
+  const columns = db.pragma(`table_xinfo(${table})`) as { hidden: number }[];
+  if (columns.some(({ hidden }) => hidden !== 0)) throw new Refusal(notAnki);
+}
+
+type Types = { integer: number; text: string; blob: Buffer };
+type Columns = Readonly<Record<string, keyof Types>>;
+export type Row<C extends Columns> = { readonly [Name in keyof C]: Types[C[Name]] };
+
+/** A column of SQLite can hold any type, so each value is cast. */
+export function rowsOf<C extends Columns>(db: Database, table: string, columns: C, order = '1'): Iterable<Row<C>> {
+  checkTable(db, table);
+  const values = Object.entries(columns).map(([name, type]) => `CAST(ifnull("${name}", '') AS ${type}) AS "${name}"`);
+  return db.prepare<[], Row<C>>(`SELECT ${values.join()} FROM ${table} ORDER BY ${order}`).iterate();
+}
+
+export function hasMoreRows(db: Database, table: string, most: number): boolean {
+  checkTable(db, table);
+  return db.prepare(`SELECT 1 FROM ${table} LIMIT 1 OFFSET ${most}`).get() !== undefined;
+}

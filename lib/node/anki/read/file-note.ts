@@ -1,0 +1,73 @@
+// What every format is read into.
+import { type LeftOut, leaveOut } from '#lib/study/import.ts';
+import { longestJoinedNote } from '#lib/study/note.ts';
+import { cardGaps, longestSide, longestTag, mostGaps, mostTags, type OwnText } from '#lib/study/own-card.ts';
+import type { GradeNumber, Memory } from '#lib/study/schedule.ts';
+import { allow } from './allowance.ts';
+import { Skip, tooLong } from './refusal.ts';
+
+export type FileGrade = readonly [at: number, grade: GradeNumber];
+
+export type FileSchedule = {
+  /** Oldest first. */
+  readonly grades: readonly FileGrade[];
+  /** Null for a card that was never studied. */
+  readonly memory: Memory | null;
+  /** When the card got this memory. */
+  readonly since: number;
+  readonly suspended: boolean;
+  readonly changedAt: number;
+};
+
+/** One text. It makes a card for each gap, or one card without gaps. */
+export type FileNote = OwnText & {
+  readonly guid: string;
+  readonly lesson?: string | null;
+  readonly changedAt: number;
+  /** The learner's notes, by the position of the card in Anki. */
+  readonly notes?: Readonly<Record<string, string>>;
+  /** By the position of the card in Anki: see `positionOf`. */
+  readonly schedules: Readonly<Record<number, FileSchedule>>;
+};
+
+export type Losses = { readonly skipped: LeftOut[]; readonly omitted: LeftOut[] };
+
+/** Stands in for a missing or impossible date, so that anything done here counts as newer. */
+export const longAgo = Date.UTC(2000, 0, 1);
+
+export const positionOf = (gap: number): number => Math.max(0, gap - 1);
+
+/** Each template of a note makes its own text here. The first keeps the guid of the note. */
+export const guidFor = (guid: string, template: number): string => (template === 0 ? guid : `${guid}#${template + 1}`);
+
+/** There are no decks here, so the name of the deck becomes a tag. The learner finds and deletes its cards by that. */
+export function tagsOf(tags: string, deck?: string): readonly string[] {
+  const name = deck === undefined || deck === 'Fencepost' ? '' : deck.trim().replace(/^(Default)?$/, 'imported');
+  const deckTag = name.replace(/[\s,]+/g, '_');
+  const words = [...tags.trim().split(/[\s,]+/, mostTags), deckTag].filter(Boolean);
+  return [...new Set(words.map((tag) => tag.slice(0, longestTag)))].slice(0, mostTags);
+}
+
+function check({ front, back, guid, notes = {} }: FileNote): void {
+  if (Object.values(notes).some((note) => note.length > longestJoinedNote)) throw new Skip(tooLong);
+  if (Math.max(front.length, back.length) > longestSide || guid.length > 500) throw new Skip(tooLong);
+  if (!front) throw new Skip('No question');
+  const gaps = cardGaps(front);
+  if (!back && gaps[0] === 0) throw new Skip('No answer');
+  if (gaps.length > mostGaps) throw new Skip(`More than ${mostGaps} gaps`);
+}
+
+/** The note that `read` makes, or nothing if it cannot be a card. The reason then goes to `losses`. */
+export function noteOrSkip(losses: Losses, name: string, read: () => FileNote, cards = 1): readonly FileNote[] {
+  try {
+    const note = read();
+    check(note);
+    allow('card');
+    return [note];
+  } catch (error) {
+    if (!(error instanceof Skip)) throw error;
+    allow('skippedCard');
+    for (let card = 0; card < cards; card += 1) leaveOut(losses.skipped, error.message, name);
+    return [];
+  }
+}

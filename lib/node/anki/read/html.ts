@@ -1,0 +1,116 @@
+// Converts the HTML of a card to Markdown that shows the same text. Colours, fonts and scripts are dropped.
+import { Parser } from 'htmlparser2';
+import { mediaAddress } from '#lib/study/import.ts';
+import * as markup from './markup.ts';
+import type { FindMedia } from './media.ts';
+import { Skip, tooLong } from './refusal.ts';
+import { longestHtml } from './template.ts';
+
+type Element = {
+  readonly name: string;
+  readonly attributes: Record<string, string>;
+  /** Whether it is code, or inside code. */
+  readonly isCode: boolean;
+  text: string;
+};
+
+const deepest = 100;
+const unseen = /^(script|style|title|template|button|svg|rp)$/;
+const ownLine = /^(div|section|article|header|footer|center|details|summary|figure|figcaption|dl|dt|dd)$/;
+const isWeb = (address: string): boolean => /^https?:\/\//i.test(address);
+const target = (address: string): string =>
+  markup.withoutMarks(address).replace(/[ \t\n()<>\\]/g, (sign) => `%${Buffer.from(sign).toString('hex')}`);
+
+function media(name: string, alt: string, find: FindMedia): string {
+  const label = markup.literal(markup.withoutMarks(alt).replace(/\s+/g, ' '));
+  if (isWeb(name)) return `![${label}](${target(name)})`;
+  const stored = name && find(name);
+  return stored ? `![${label}](${mediaAddress}${stored})` : label;
+}
+
+function prose(text: string, find: FindMedia): string {
+  return text
+    .replace(/[\t\n]/g, ' ')
+    .split(/\[sound:([^[\]]+)\]/)
+    .map((part, at) => (at % 2 === 1 ? media(part, '', find) : markup.literal(part)))
+    .join('');
+}
+
+/** Without this, 10<sup>3</sup> would read as 103. */
+function shifted(text: string, digits: string, sign: string): string {
+  return /^[\d\s]*$/.test(text) ? text.replace(/\d/g, (digit) => digits.charAt(Number(digit))) : `${sign}(${text})`;
+}
+
+function inlineOf({ name, text, attributes: { href = '', src, alt = '' } }: Element, find: FindMedia): string {
+  if (name === 'b' || name === 'strong') return markup.emphasized(text, 2);
+  if (name === 'i' || name === 'em' || name === 'u') return markup.emphasized(text, 1);
+  if (name === 's' || name === 'del' || name === 'strike') return markup.struck(text);
+  if (name === 'a' && isWeb(href) && !text.includes('](http')) return markup.wrapped(text, '[', `](${target(href)})`);
+  if (name === 'sup') return shifted(text, '⁰¹²³⁴⁵⁶⁷⁸⁹', '^');
+  if (name === 'sub') return shifted(text, '₀₁₂₃₄₅₆₇₈₉', '\\_');
+  if (name === 'rt') return `(${text})`;
+  return src ? media(src, alt, find) : text;
+}
+
+function blockOf({ name, text, attributes }: Element): string | null {
+  if (name === 'p' || name === 'hr') return markup.paragraphEdge + text + markup.paragraphEdge;
+  if (/^h[1-6]$/.test(name)) return markup.paragraphEdge + markup.emphasized(text, 2) + markup.paragraphEdge;
+  if (name === 'blockquote') return markup.block(markup.settled(text).replace(/^(?=.|\n)/gm, '> '));
+  if (name === 'li' || name === 'tr') return markup.itemStart + text;
+  if (name === 'td' || name === 'th') return text + markup.cellEnd;
+  if (name === 'ul') return markup.list(text, null);
+  if (name === 'ol') return markup.list(text, Number(attributes.start?.match(/^\d{1,6}$/)?.[0] ?? 1));
+  return name === 'table' ? markup.table(text) : null;
+}
+
+function codeOf({ name, text, attributes }: Element, parent: Element): string {
+  if (parent.isCode) {
+    if (name === 'code' && attributes.class) parent.attributes.class = attributes.class;
+    return /^(p|li|tr)$/.test(name) ? text + markup.lineEdge : text;
+  }
+  const language = attributes.class?.match(/language-([\w+#-]+)/)?.[1] ?? '';
+  return markup.code(text, name === 'pre' ? language : null);
+}
+
+function closed(element: Element, parent: Element, find: FindMedia): string {
+  if (unseen.test(element.name) || element.attributes.class === 'fencepost-note') return '';
+  if (element.name === 'br') return '\n';
+  if (ownLine.test(element.name)) return markup.lineEdge + element.text + markup.lineEdge;
+  return element.isCode ? codeOf(element, parent) : (blockOf(element) ?? inlineOf(element, find));
+}
+
+const isHidden = ({ attributes }: Element): boolean =>
+  'hidden' in attributes || /display: *none/i.test(attributes.style ?? '');
+
+/** Anki's cards reveal hidden elements by script. They are dropped from a question and shown in an answer. */
+export function markdownOf(html: string, side: 'question' | 'answer', find: FindMedia): string {
+  if (html.length > longestHtml) throw new Skip(tooLong);
+  const parents: Element[] = [];
+  let current: Element = { name: '', attributes: {}, isCode: false, text: '' };
+  let pending = '';
+  const takeText = (): void => {
+    if (pending) current.text += current.isCode ? pending : prose(pending, find);
+    pending = '';
+  };
+  new Parser({
+    ontext(text): void {
+      pending += markup.withoutMarks(text);
+    },
+    onopentag(name, attributes): void {
+      takeText();
+      if (parents.push(current) > deepest) throw new Skip('HTML nested too deeply');
+      current = { name, attributes, isCode: current.isCode || /^(pre|code|kbd|tt)$/.test(name), text: '' };
+    },
+    onclosetag(): void {
+      takeText();
+      const parent = parents.pop();
+      if (!parent) return;
+      const piece = side === 'answer' || !isHidden(current) ? closed(current, parent, find) : '';
+      parent.text = parent.isCode ? parent.text + piece : markup.joined(parent.text, piece);
+      if (parent.text.length > longestHtml) throw new Skip(tooLong);
+      current = parent;
+    },
+    onend: takeText,
+  }).end(html);
+  return markup.finished(current.text);
+}

@@ -1,0 +1,65 @@
+// Unpacks the pictures and sounds that cards refer to. Each is named after its bytes, so no name from the file reaches the disk.
+import { createHash } from 'node:crypto';
+import { writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { unescape as percentDecoded } from 'node:querystring';
+import { largest, leaveOut, megabyte } from '#lib/study/import.ts';
+import type { Losses } from './file-note.ts';
+import { extensionOf } from './media-formats.ts';
+import { messagesAt, textAt } from './protobuf.ts';
+import { damaged, Refusal, Skip } from './refusal.ts';
+import { unpack, type Zip } from './zip.ts';
+
+/** From the name in a card to the name here; null if the file is left out. */
+export type FindMedia = (name: string) => string | null;
+
+/** From file names to zip entries. Older packages list them as JSON, newer ones as protobuf in the order of the entries. */
+function listOf(zip: Zip): ReadonlyMap<string, string> {
+  const list = Buffer.concat(unpack(zip, 'media', 8 * megabyte, new Refusal(damaged)));
+  const names: object =
+    list.toString('utf8', 0, 1) === '{'
+      ? JSON.parse(list.toString())
+      : messagesAt(list, 1).map((entry) => textAt(entry, 1));
+  return new Map(Object.entries(names).map(([entry, name]) => [String(name).normalize(), entry]));
+}
+
+function bytesReader(zip: Zip | null): (name: string) => Buffer {
+  const list = zip && listOf(zip);
+  const tooLarge = new Skip(`Media larger than ${largest.mediaFile} MB`);
+  return (name) => {
+    if (name.startsWith('data:')) return Buffer.from(name.slice(name.indexOf(',') + 1), 'base64');
+    const entry = list?.get(name.normalize()) ?? list?.get(percentDecoded(name).normalize()) ?? '';
+    if (!zip?.entries.has(entry)) throw new Skip('Media missing from the file');
+    return Buffer.concat(unpack(zip, entry, largest.mediaFile * megabyte, tooLarge));
+  };
+}
+
+export function mediaName(bytes: Buffer): string {
+  const extension = extensionOf(bytes);
+  if (!extension) throw new Skip('Media in an unsupported format');
+  return `${createHash('sha256').update(bytes).digest('hex').slice(0, 32)}.${extension}`;
+}
+
+export function mediaFinder(zip: Zip | null, folder: string, losses: Losses): FindMedia {
+  const bytesOf = bytesReader(zip);
+  const found = new Map<string, string | null>();
+  let room = largest.allMedia * megabyte;
+  const take: FindMedia = (name) => {
+    try {
+      const bytes = bytesOf(name);
+      room -= bytes.length;
+      if (room < 0) throw new Refusal(`This file has more than ${largest.allMedia} MB of media. Export it without.`);
+      const stored = mediaName(bytes);
+      writeFileSync(path.join(folder, stored), bytes);
+      return stored;
+    } catch (error) {
+      if (!(error instanceof Skip)) throw error;
+      leaveOut(losses.omitted, error.message, name);
+      return null;
+    }
+  };
+  return (name) => {
+    if (!found.has(name)) found.set(name, take(name));
+    return found.get(name) ?? null;
+  };
+}

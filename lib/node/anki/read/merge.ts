@@ -1,0 +1,89 @@
+// The events that a file adds to a card's log. Each is dated when it happened in the other program, so the fold puts anything that was
+// done here later on top of it.
+import { createHash } from 'node:crypto';
+import { type CardEvent, fold, isAside, type Rules } from '#lib/study/fold.ts';
+import type { Memory } from '#lib/study/schedule.ts';
+import { type FileSchedule, longAgo } from './file-note.ts';
+
+export type Merge = {
+  readonly userId: string;
+  readonly cardId: string;
+  readonly log: readonly CardEvent[];
+  readonly file: FileSchedule;
+};
+
+/** Anki moves a review by milliseconds to make its id unique, and Mnemosyne keeps only seconds. */
+const toleranceMs = 1000;
+
+/** Ids are unique over all learners, and two of them may import the same file. */
+const idPrefix = ({ userId, cardId }: Merge): string =>
+  `import-${createHash('sha256').update(`${userId} ${cardId}`).digest('base64url').slice(0, 16)}`;
+
+const isImported = (id: string): boolean => id.startsWith('import-');
+
+/** A guest may have imported what their account has already, under other ids. */
+export function withoutCopies(events: readonly CardEvent[], log: readonly CardEvent[]): readonly CardEvent[] {
+  const isCopy = (one: CardEvent, two: CardEvent): boolean =>
+    one.kind === two.kind && Math.abs(one.at - two.at) <= toleranceMs && (isImported(one.id) || isImported(two.id));
+  return events.filter((event) => !log.some((other) => isCopy(event, other)));
+}
+
+const latest = (events: readonly CardEvent[]): number => events.reduce((last, { at }) => Math.max(last, at), 0);
+
+/** Grades are matched by time, because those of our own export have other ids here. One that was undone here stays undone. */
+export function newGrades(merge: Merge): readonly CardEvent[] {
+  const here = merge.log.flatMap(({ kind, at }) => (kind === 'grade' ? [at] : []));
+  const [exact, inFile] = [new Set(here), new Set(merge.file.grades.map(([at]) => at))];
+  const unmatched = here.filter((at) => !inFile.delete(at)).sort((one, two) => one - two);
+  const prefix = idPrefix(merge);
+  return merge.file.grades.flatMap(([at, grade]): CardEvent[] => {
+    if (exact.has(at)) return [];
+    const match = unmatched.findIndex((time) => Math.abs(time - at) <= toleranceMs);
+    if (match < 0) return [{ id: `${prefix}-${at}`, kind: 'grade', grade, at, seen: 0 }];
+    unmatched.splice(match, 1);
+    return [];
+  });
+}
+
+/** Anki rounds stability and difficulty. */
+const agree = (ours: Memory, theirs: Memory): boolean =>
+  (['state', 'due', 'reps', 'lapses', 'stability', 'difficulty'] as const).every(
+    (key) => Math.abs(ours[key] - theirs[key]) < 0.001,
+  );
+
+/** The file's memory counts only if the file knows something new, and our fold would end elsewhere. */
+function memoryEvents(merge: Merge, grades: readonly CardEvent[], rules: Rules): readonly CardEvent[] {
+  const { cardId, log, file } = merge;
+  const { memory, since: at } = file;
+  const lastHere = latest(log.filter(({ kind }) => kind === 'grade' || kind === 'set'));
+  if (!memory || (grades.length === 0 && at <= lastHere + toleranceMs)) return [];
+  const earlier = [...log.filter((event) => event.at <= at || event.kind === 'undo'), ...grades];
+  const folded = fold(cardId, earlier, rules);
+  if (folded && agree(folded, memory)) return [];
+  return [{ id: `${idPrefix(merge)}-${at}-set`, kind: 'set', memory, at, seen: earlier.length }];
+}
+
+function placeEvent(merge: Merge, kind: 'aside' | 'back', now: number): CardEvent {
+  const { changedAt, since, grades } = merge.file;
+  const at = Math.max(changedAt === longAgo ? now : changedAt, since);
+  return { id: `${idPrefix(merge)}-${at}-${kind}`, kind, at, seen: merge.log.length + grades.length + 1 };
+}
+
+/** A shared deck has no schedule, so it does not restore a card that the learner set aside here. */
+function asideEvents(merge: Merge, now: number): readonly CardEvent[] {
+  const { log, file } = merge;
+  if (file.suspended === isAside(log) || file.changedAt <= latest(log)) return [];
+  if (file.suspended) return [placeEvent(merge, 'aside', now)];
+  return file.memory || log.every(({ id }) => isImported(id)) ? [placeEvent(merge, 'back', now)] : [];
+}
+
+/** What is needed besides the new `grades`. A card of the course is in the deck only with an event, or once its lesson is read. */
+export function otherEvents(
+  merge: Merge,
+  grades: readonly CardEvent[],
+  { rules, now, isInDeck }: { readonly rules: Rules; readonly now: number; readonly isInDeck: boolean },
+): readonly CardEvent[] {
+  const events = [...memoryEvents(merge, grades, rules), ...asideEvents(merge, now)];
+  if (!isInDeck && events.length + grades.length === 0) return [placeEvent(merge, 'back', now)];
+  return events.filter(({ id }) => !merge.log.some((event) => event.id === id));
+}

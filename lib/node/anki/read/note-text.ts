@@ -1,0 +1,62 @@
+// The text that one template makes of an Anki note.
+import { gapsIn } from '#lib/study/gaps.ts';
+import { mediaNames } from '#lib/study/import.ts';
+import { type Source, sourceOf } from '../round-trip.ts';
+import { type FileNote, tagsOf } from './file-note.ts';
+import { markdownOf } from './html.ts';
+import type { FindMedia } from './media.ts';
+import { Skip } from './refusal.ts';
+import type { NoteType } from './settings.ts';
+import { type Fields, fillTemplates } from './template.ts';
+
+export type AnkiNote = {
+  readonly type: NoteType | undefined;
+  readonly values: readonly string[];
+  readonly tags: string;
+  readonly deck: string;
+};
+type Text = Pick<FileNote, 'front' | 'back' | 'tags' | 'lesson' | 'notes'>;
+
+/** Our export adds a tag for the lesson. */
+const withoutLesson = (tags: readonly string[]): readonly string[] => tags.filter((tag) => !tag.startsWith('lesson::'));
+
+/** Anki sorts tags and unifies their case, so ours stay unless the learner added or removed one. */
+function fromSource(source: Source, { tags }: AnkiNote, find: FindMedia): Text {
+  const withMedia = (markdown: string): string => markdown.replace(mediaNames, (name) => find(name) ?? name);
+  const [ours, theirs] = [tagsOf(source.tags.join(' ')), withoutLesson(tagsOf(tags))];
+  const key = (list: readonly string[]): string =>
+    list
+      .map((tag) => tag.toLowerCase())
+      .sort()
+      .join();
+  const isSame = key(withoutLesson(ours)) === key(theirs);
+  return { ...source, front: withMedia(source.front), back: withMedia(source.back), tags: isSame ? ours : theirs };
+}
+
+function fieldsOf({ type, values, tags, deck }: AnkiNote): Fields {
+  const special = Object.entries({ Tags: tags, Deck: deck, Subdeck: deck.split('::').at(-1) ?? '' });
+  return new Map([
+    ...special.map(([name, text]) => [name, text.replaceAll('<', '&lt;')] as const),
+    ...(type?.fields ?? []).map((name, at) => [name, values[at] ?? ''] as const),
+  ]);
+}
+
+/** Many templates repeat the question above the answer. */
+const withoutQuestion = (back: string, front: string): string =>
+  back.startsWith(`${front}\n`) ? back.slice(front.length).trim() : back;
+
+export function textOf(note: AnkiNote, position: number, find: FindMedia): Text {
+  const source = position === 0 ? sourceOf(note.values) : null;
+  if (source) return fromSource(source, note, find);
+  const template = note.type?.templates[position];
+  if (!template) throw new Skip('Its template is missing');
+  const [question, answer] = fillTemplates(template.front, template.back, fieldsOf(note));
+  if (/::image-occlusion:|id="io-overlay"/.test(question)) throw new Skip('Image occlusion');
+  const front = markdownOf(question, 'question', find);
+  if (note.type?.isCloze && gapsIn(front).length === 0) throw new Skip('No gap');
+  return {
+    front,
+    back: withoutQuestion(markdownOf(answer, 'answer', find), front),
+    tags: tagsOf(note.tags, note.deck),
+  };
+}

@@ -1,0 +1,39 @@
+// Reads a file in a process of its own, so that no file can block the server, use up its memory or crash it.
+import { type ExecFileException, execFile } from 'node:child_process';
+import { promisify } from 'node:util';
+import { build } from 'esbuild';
+import { refused } from '#lib/study/import.ts';
+import type { Job, ReadResult } from './job.ts';
+
+let program: string | undefined;
+
+/** Node 20 cannot run TypeScript, and Next bundles only the server itself. */
+async function bundled(): Promise<string> {
+  const { outputFiles } = await build({
+    entryPoints: ['./lib/node/anki/read/main.ts'],
+    external: ['better-sqlite3'],
+    platform: 'node',
+    bundle: true,
+    minifyWhitespace: true,
+    write: false,
+  });
+  return outputFiles[0]?.text ?? '';
+}
+
+/** With a small heap, garbage is collected before it counts against the limit of memory. */
+const nodeOptions = ['--max-old-space-size=150', '--max-semi-space-size=4', '--input-type=commonjs'];
+
+export async function readInProcess(job: Job, signal?: AbortSignal): Promise<ReadResult> {
+  program ??= await bundled();
+  // The process gets none of the server's secrets.
+  const options = { env: { NODE_ENV: 'production' }, timeout: 120_000, signal } as const;
+  const run = promisify(execFile)(process.execPath, [...nodeOptions, '-', JSON.stringify(job)], options);
+  // The pipe breaks if the process dies early, which `run` reports.
+  run.child.stdin?.on('error', () => {}).end(program);
+  try {
+    return JSON.parse((await run).stdout) as ReadResult;
+  } catch (error) {
+    if (!(error as ExecFileException).signal) throw error;
+    return refused('This file takes too much time or memory to read. Export a smaller deck.');
+  }
+}

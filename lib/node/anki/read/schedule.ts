@@ -1,0 +1,112 @@
+// Converts Anki's schedule of a card to ours. Any number in the file may be absurd, so each is checked or clamped.
+import { default_w, FSRS6_DEFAULT_DECAY } from 'ts-fsrs';
+import { type GradeNumber, type Memory, newMemory, retentionGoal } from '#lib/study/schedule.ts';
+import { withExactTimes } from '../round-trip.ts';
+import type { Row } from './database.ts';
+import { type FileGrade, type FileSchedule, longAgo } from './file-note.ts';
+import type { Settings } from './settings.ts';
+
+const integers = <Name extends string>(...names: Name[]): Record<Name, 'integer'> =>
+  Object.fromEntries(names.map((name) => [name, 'integer'])) as Record<Name, 'integer'>;
+
+export const cardColumns = {
+  ...integers('id', 'nid', 'did', 'ord', 'mod', 'type', 'queue', 'due', 'ivl', 'factor', 'reps', 'lapses', 'left'),
+  ...integers('odue', 'odid'),
+  data: 'text',
+} as const;
+export const reviewColumns = integers('id', 'cid', 'ease', 'factor', 'type');
+export type CardRow = Row<typeof cardColumns>;
+export type ReviewRow = Row<typeof reviewColumns>;
+
+const day = 86_400_000;
+const mostDays = 36_500;
+const cardType = { new: 0, learning: 1, review: 2, relearning: 3 } as const;
+const reviewType = { learning: 0, relearning: 2, filtered: 3 } as const;
+const suspendedQueue = -1;
+
+const clamp = (value: number, least: number, most: number): number => Math.min(Math.max(value, least), most);
+
+/** Allows for a clock that is a minute fast. */
+export const isPast = (at: number, now: number): boolean => at >= longAgo && at <= now + 60_000;
+
+export const changeTime = (seconds: number, now: number): number =>
+  isPast(seconds * 1000, now) ? Math.min(seconds * 1000, now) : longAgo;
+
+/** Rescheduling by hand has no button, and a preview in a filtered deck has no factor. Neither is a grade. */
+function gradesIn({ id, ease, factor, type }: ReviewRow, { isFirstScheduler }: Settings): readonly FileGrade[] {
+  if (ease < 1 || ease > 4 || type > reviewType.filtered || (type === reviewType.filtered && factor === 0)) return [];
+  const lacksHard = isFirstScheduler && (type === reviewType.learning || type === reviewType.relearning);
+  return [[id, (lacksHard && ease > 1 ? Math.min(ease + 1, 4) : ease) as GradeNumber]];
+}
+
+/** Stability, difficulty, the forgetting curve, the time of the last review and custom data, as far as Anki stored them. */
+function fsrsData(json: string): Partial<Record<'s' | 'd' | 'decay' | 'lrt', number> & { cd: unknown }> {
+  try {
+    const values = Object.entries(JSON.parse(json || '{}'));
+    return Object.fromEntries(
+      values.filter(([key, value]) => key === 'cd' || (typeof value === 'number' && value > 0)),
+    );
+  } catch {
+    return {};
+  }
+}
+
+/** The difficulty at which FSRS would multiply the interval by the same ease: its formula for stability after Good, solved for it. */
+function difficultyFor(ease: number, stability: number): number {
+  const [scale = 0, damping = 0, gain = 0] = default_w.slice(8);
+  return 11 - (ease - 1) / (Math.exp(scale) * stability ** -damping * Math.expm1((1 - retentionGoal) * gain));
+}
+
+/** A filtered deck keeps the real date in `odue`. It is in seconds for a step within a day, else in days since the collection began. */
+function dueOf(card: CardRow, { createdAt }: Settings): { readonly start: number; readonly middle: number } {
+  const due = card.odid !== 0 && card.odue !== 0 ? card.odue : card.due;
+  if (due > 1e9) return { start: due * 1000, middle: due * 1000 };
+  return { start: createdAt + due * day, middle: createdAt + (due + 0.5) * day };
+}
+
+function memoryOf(card: CardRow, lastGrade: number | undefined, settings: Settings, now: number): Memory {
+  const { s, d, cd, decay = FSRS6_DEFAULT_DECAY, lrt = 0 } = fsrsData(card.data);
+  const [{ start, middle }, interval] = [dueOf(card, settings), clamp(card.ivl, 0, mostDays)];
+  const scheduledDays = card.type === cardType.review ? Math.max(1, interval) : 0;
+  const estimate = Math.min(middle - scheduledDays * day, card.mod * 1000);
+  const stated = lrt * 1000 > (lastGrade ?? 0) ? lrt * 1000 : 0;
+  const lastReview = [stated, lastGrade ?? 0, estimate].find((at) => isPast(at, now)) ?? longAgo;
+  const read = { due: start, lastReview };
+  const exact = withExactTimes(read, cd);
+  // The middle of Anki's day is on the same date here, even if the two days start a few hours apart.
+  const due = exact === read ? middle : exact.due;
+  const stability = clamp(s ?? Math.max(1, interval), 0.001, mostDays);
+  return {
+    due: due >= longAgo && due <= now + (mostDays + 7) * day ? due : lastReview,
+    stability,
+    difficulty: clamp(d ?? difficultyFor((card.factor || 2500) / 1000, stability), 1, 10),
+    scheduledDays,
+    learningSteps: card.type === cardType.learning && card.left % 1000 === 1 ? 1 : 0,
+    reps: clamp(card.reps, 1, 100_000),
+    lapses: clamp(card.lapses, 0, 100_000),
+    state: card.type,
+    lastReview: exact.lastReview,
+    ...(Math.abs(decay - FSRS6_DEFAULT_DECAY) < 0.001 ? {} : { decay: clamp(decay, 0.1, 0.8) }),
+  };
+}
+
+/** `reviews` are in the past, oldest first. */
+export function scheduleOf(
+  card: CardRow,
+  reviews: readonly ReviewRow[],
+  settings: Settings,
+  now: number,
+): FileSchedule {
+  const grades = reviews.flatMap((review) => gradesIn(review, settings));
+  const isStudied = card.type > cardType.new && card.type <= cardType.relearning;
+  const memory = isStudied ? memoryOf(card, grades.at(-1)?.[0], settings, now) : null;
+  const since = Math.max(reviews.at(-1)?.id ?? longAgo, memory?.lastReview ?? longAgo);
+  return {
+    grades,
+    // A new card that has grades was reset.
+    memory: memory ?? (grades.length > 0 ? newMemory(since) : null),
+    since,
+    suspended: card.queue === suspendedQueue,
+    changedAt: changeTime(card.mod, now),
+  };
+}

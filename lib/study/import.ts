@@ -1,0 +1,86 @@
+// What the import page, the server and the reader of files agree on: limits, choices and the report.
+import type { CardSides } from './gaps.ts';
+
+export const megabyte = 1024 * 1024;
+
+/** In megabytes. */
+export const largest = { file: 100, text: 10, collection: 64, mediaFile: 5, allMedia: 100, memory: 300 } as const;
+export const mostReviews = 500_000;
+
+export const fileTooLarge = `This file is larger than ${largest.file} MB. Export one deck, or leave out the media.`;
+
+export const separators = { tab: '\t', semicolon: ';', comma: ',', pipe: '|', colon: ':', space: ' ' } as const;
+export type Separator = keyof typeof separators;
+
+export const encodings = {
+  'utf-8': 'UTF-8',
+  'utf-16le': 'UTF-16',
+  'utf-16be': 'UTF-16, big-endian',
+  'windows-1252': 'Western (Windows)',
+  macintosh: 'Western (Mac)',
+  'windows-1250': 'Central European (Windows)',
+  'iso-8859-2': 'Central European (ISO)',
+  'windows-1251': 'Cyrillic (Windows)',
+  'koi8-r': 'Cyrillic (KOI8-R)',
+  'windows-1253': 'Greek',
+  'windows-1254': 'Turkish',
+  'windows-1255': 'Hebrew',
+  'windows-1256': 'Arabic',
+  'windows-1257': 'Baltic',
+  shift_jis: 'Japanese (Shift-JIS)',
+  'euc-jp': 'Japanese (EUC)',
+  gb18030: 'Chinese (GB)',
+  big5: 'Chinese (Big5)',
+  'euc-kr': 'Korean',
+} as const;
+export type Encoding = keyof typeof encodings;
+
+export const firstRows = { card: 'A card', names: 'Column names' } as const;
+
+/** How a text file is read. Whatever the learner does not choose is detected. */
+export type TextFormat = {
+  readonly encoding: Encoding;
+  readonly separator: Separator;
+  readonly firstRow: keyof typeof firstRows;
+};
+
+/** Things of one kind that were not imported, with the names of the first few. */
+export type LeftOut = { readonly why: string; count: number; readonly names: string[] };
+
+export function leaveOut(list: LeftOut[], why: string, name: string): void {
+  const entry = list.find((other) => other.why === why) ?? { why, count: 0, names: [] };
+  if (entry.count === 0) list.push(entry);
+  entry.count += 1;
+  const short = name.length > 60 ? `${name.slice(0, 60)}…` : name;
+  if (short && entry.names.length < 3 && !entry.names.includes(short)) entry.names.push(short);
+}
+
+export type ImportReport = {
+  readonly kind: 'report';
+  added: number;
+  updated: number;
+  unchanged: number;
+  /** Reviews and media files that the learner did not have before. */
+  reviews: number;
+  media: number;
+  /** Whole cards. */
+  readonly skipped: LeftOut[];
+  /** Parts of cards, such as a picture. */
+  readonly omitted: LeftOut[];
+  readonly samples: CardSides[];
+  /** Null for a package. */
+  readonly format: TextFormat | null;
+};
+
+export type Refused = { readonly kind: 'refused'; readonly message: string };
+export type ImportResult = ImportReport | Refused;
+
+export const refused = (message: string): Refused => ({ kind: 'refused', message });
+
+export const mediaAddress = '/api/media/';
+
+/** Matches the names of stored pictures and sounds in a Markdown text. */
+export const mediaNames = /(?<=\/api\/media\/)[\w-]+\.\w+/g;
+
+export const mediaIn = ({ front, back }: Record<'front' | 'back', string>): string[] =>
+  `${front} ${back}`.match(mediaNames) ?? [];
