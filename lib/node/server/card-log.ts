@@ -1,10 +1,11 @@
 // Reads the logs of cards and stores their folds. A state is always the fold of its log.
 import 'server-only';
+import { withoutCopies } from '#lib/node/anki/read/merge.ts';
 import { type CardEvent, fold, isAside, type Rules } from '#lib/study/fold.ts';
 import type { Memory } from '#lib/study/schedule.ts';
 import { columnsOf, eventOf, rowOf } from './card-rows.ts';
 import type { Transaction } from './db.ts';
-import { rulesOf } from './rule-change.ts';
+import { rulesOf, weightsOf } from './rule-change.ts';
 
 export type CardKey = { readonly userId: string; readonly cardId: string };
 export type CardRange = { readonly gte: string; readonly lte: string };
@@ -47,12 +48,24 @@ export async function storeEvents(
   return { version, memory, ...(aside ? { aside } : {}) };
 }
 
+/** Folding an imported deck card by card would hold the database for a minute. */
+async function moveUnsharedCards(db: Transaction, guestId: string, accountId: string): Promise<void> {
+  await db.$executeRaw`
+    UPDATE ReviewLog SET userId = ${accountId}
+    WHERE userId = ${guestId} AND cardId IN
+      (SELECT cardId FROM CardState WHERE userId = ${guestId} EXCEPT SELECT cardId FROM ReviewLog WHERE userId = ${accountId})`;
+  await db.$executeRaw`UPDATE OR IGNORE CardState SET userId = ${accountId} WHERE userId = ${guestId}`;
+}
+
 /** Joins a guest's logs with those of the account they sign in to. */
 export async function carryLogs(db: Transaction, guestId: string, accountId: string): Promise<void> {
-  const [rules, logs] = [await rulesOf(db, accountId), await logsOf(db, guestId)];
+  const rules = await rulesOf(db, accountId);
+  if (!rules.weights && !(await weightsOf(db, guestId))) await moveUnsharedCards(db, guestId, accountId);
+  const logs = await logsOf(db, guestId);
   await db.reviewLog.deleteMany({ where: { userId: guestId } });
   for (const [cardId, events] of logs) {
     const key = { userId: accountId, cardId };
-    await storeEvents(db, key, await logOf(db, key), events, rules);
+    const log = await logOf(db, key);
+    await storeEvents(db, key, log, withoutCopies(events, log), rules);
   }
 }

@@ -7,7 +7,7 @@ import type { SqlDriverAdapter, SqlDriverAdapterFactory } from '@prisma/driver-a
 type Release = () => void;
 
 /** Returns a function that acquires a mutex, in the order of the calls. */
-function makeMutex(): () => Promise<Release> {
+export function makeMutex(): () => Promise<Release> {
   let lastReleased: Promise<void> = Promise.resolve();
   return () => {
     let release: Release = () => {};
