@@ -24,6 +24,7 @@ const routes = [
   ...['/quiz/history?q=history-pause-no-fence-step&seed=1', '/quiz/history?q=history-redlock-restart-safe&seed=1'],
   '/review/export',
   ...['/review/cards/new', '/review/cards/pauses-gap'],
+  '/review/import',
   ...['/progress', '/demos/break', '/demos/break/paused-holder', '/demos/fix', '/demos/fix/fix-paused-holder'],
 ];
 

@@ -20,6 +20,8 @@ function caretIn(field: Field): readonly [number, number] | null {
 
 /** Remembers the reader's value now and returns how to enter it again, since hydration may change the field in between. */
 function replayOf(field: Field): () => void {
+  // A script cannot set the value of a file field.
+  if (field.type === 'file') return () => field.dispatchEvent(new Event('change', { bubbles: true }));
   if (isToggle(field)) {
     const { checked } = field;
     return () => {

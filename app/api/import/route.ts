@@ -1,0 +1,38 @@
+// Takes a file of cards as the body. With `?write=true` it is imported, else only previewed.
+import { z } from 'zod';
+import { importUpload, type Upload } from '#lib/node/server/import.ts';
+import { isFromThisSite } from '#lib/node/server/posted-json.ts';
+import { viewer, viewerOrGuest } from '#lib/node/server/viewer.ts';
+import { encodings, fileTooLarge, firstRows, largest, megabyte, refused, separators } from '#lib/study/import.ts';
+
+const keyOf = <Key extends string>(options: Record<Key, string>): z.ZodType<Key> =>
+  z.enum(Object.keys(options) as Key[]);
+
+const querySchema = z
+  .strictObject({
+    write: z.stringbool(),
+    encoding: keyOf(encodings),
+    separator: keyOf(separators),
+    firstRow: keyOf(firstRows),
+  })
+  .partial();
+
+const refusal = (status: number, message: string): Response => Response.json(refused(message), { status });
+
+export async function POST(request: Request): Promise<Response> {
+  if (!isFromThisSite(request)) return refusal(403, 'Import from this site’s own page.');
+  const query = querySchema.safeParse(Object.fromEntries(new URL(request.url).searchParams));
+  if (!query.success) return refusal(400, 'The options are not valid. Reload the page.');
+  if (Number(request.headers.get('content-length')) > largest.file * megabyte) return refusal(413, fileTooLarge);
+  const { write = false, ...chosen } = query.data;
+  // A preview makes no guest. No row has an empty id, so a visitor is compared with an empty deck.
+  const userId = async (): Promise<string> => (await (write ? viewerOrGuest() : viewer()))?.id ?? '';
+  const body = (request.body ?? []) as Upload['body'];
+  try {
+    const result = await importUpload({ body, write, chosen, userId, now: Date.now(), signal: request.signal });
+    return Response.json(result, { status: result.kind === 'refused' ? 422 : 200 });
+  } catch (error) {
+    if (request.signal.aborted) return refusal(400, 'The import was stopped.');
+    throw error;
+  }
+}

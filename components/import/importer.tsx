@@ -1,0 +1,106 @@
+'use client';
+// Choose a file, check the preview, import.
+import Link from 'next/link';
+import type { ReactNode } from 'react';
+import { Button, buttonClass } from '#components/ui/button.tsx';
+import { FileField } from './file-field.tsx';
+import { FormatFields } from './format-fields.tsx';
+import { Counts, counted, LeftOutList, Samples } from './report.tsx';
+import type { Sending } from './send-file.ts';
+import { type ImportState, useImport } from './use-import.ts';
+
+type Props = { state: ImportState; send: (sending: Sending) => void };
+
+const isStored = ({ write, sent, failure }: ImportState): boolean => write && sent === null && !failure;
+const changedIn = ({ report }: ImportState): number => (report ? report.added + report.updated : 0);
+const focus = (link: HTMLAnchorElement | null): void => link?.focus();
+
+function statusOf(state: ImportState): string {
+  const { sent, write, failure, report } = state;
+  if (sent !== null) return write ? 'Importing…' : 'Reading…';
+  if (failure || !report) return failure ?? '';
+  const counts = Object.entries({ card: changedIn(state), review: report.reviews, 'media file': report.media });
+  const parts = counts.flatMap(([thing, count]) => (count > 0 ? counted(count, thing) : []));
+  if (changedIn(state) > 0) return `${write ? 'Imported' : 'Ready:'} ${parts.join(', ')}.`;
+  if (report.unchanged > 0) return 'Nothing new in this file.';
+  return report.format ? 'No cards to import. Check the separator.' : 'No cards to import.';
+}
+
+function NextStep({ state, send }: Props): ReactNode {
+  const isBusy = state.sent !== null;
+  if (isStored(state)) {
+    return (
+      <p className="flex gap-2">
+        <Link ref={focus} href="/review" prefetch={false} className={buttonClass('primary')}>
+          Study now
+        </Link>
+        <Link href="/review/deck?of=own" prefetch={false} className={buttonClass('plain')}>
+          See cards
+        </Link>
+      </p>
+    );
+  }
+  if (changedIn(state) === 0) return null;
+  return (
+    <Button variant="primary" aria-disabled={isBusy} onClick={() => isBusy || send({ ...state, write: true })}>
+      Import {counted(changedIn(state), 'card')}
+    </Button>
+  );
+}
+
+function Preview({ state, send }: Props): ReactNode {
+  const { report, file, chosen } = state;
+  if (!report) return null;
+  return (
+    <div className="space-y-8">
+      <div className="flex flex-wrap items-center justify-between gap-4">
+        <Counts report={report} />
+        <NextStep state={state} send={send} />
+      </div>
+      {report.format && (
+        <FormatFields
+          format={{ ...report.format, ...chosen }}
+          disabled={state.write && !state.failure}
+          onChoose={(choice) => send({ file, chosen: { ...chosen, ...choice }, write: false })}
+        />
+      )}
+      <Samples cards={report.samples} isStored={isStored(state)} />
+      <LeftOutList title="Skipped cards" list={report.skipped} />
+      <LeftOutList title="Left out" list={report.omitted} />
+    </div>
+  );
+}
+
+export function Importer(): ReactNode {
+  const { state, send, stop } = useImport();
+  return (
+    <div className="max-w-[42rem]">
+      <FileField name={state?.file.name} onFile={(file) => send({ file, chosen: {}, write: false })} />
+      <div className="my-3 flex min-h-12 items-center gap-4">
+        <p role="status" className="font-medium">
+          {state && statusOf(state)}
+        </p>
+        {state && state.sent !== null && (
+          <>
+            <progress
+              aria-label="Progress"
+              value={state.sent % 1 || undefined}
+              className="min-w-0 flex-1 accent-accent"
+            />
+            <Button size="small" onClick={stop}>
+              Stop
+            </Button>
+          </>
+        )}
+      </div>
+      {state ? (
+        <Preview state={state} send={send} />
+      ) : (
+        <ul className="-mt-12 space-y-1 text-sm text-muted">
+          <li>In Anki: File, Export, with scheduling information.</li>
+          <li>In a spreadsheet: question, then answer, one card per row.</li>
+        </ul>
+      )}
+    </div>
+  );
+}
