@@ -56,8 +56,9 @@ async function reviewCards(page: Page, press: Hand): Promise<void> {
     await expect(ask.or(done).or(grades).first()).toBeVisible();
     if (await done.isVisible()) return;
     if (press === byThumb) {
-      await ask.tap();
-      await grades.getByRole('button', { name: /^Good/ }).tap();
+      // Away from Good: a test taps so fast that two taps at one place would be a double tap.
+      await ask.tap({ position: { x: 4, y: 20 } });
+      await grades.getByRole('button', { name: /^Good/ }).tap({ position: { x: 70, y: 20 } });
     } else {
       if (await page.getByRole('textbox').isVisible()) await press(page, ask);
       else await page.keyboard.press(' ');

@@ -214,7 +214,7 @@ test.describe('review', () => {
     await expect(page.getByRole('heading', { level: 2 })).not.toHaveText(first ?? '');
     await page.keyboard.press('u');
     await expect(page.getByRole('heading', { level: 2 })).toHaveText(first ?? '');
-    await expect(page.getByRole('button', { name: /Good/ })).toBeVisible();
+    await expect(page.getByRole('button', { name: /^Good/ })).toBeVisible();
     await allSent(page);
     await page.reload();
     await expect(page.getByText(/8 new/)).toBeVisible();
@@ -227,8 +227,8 @@ test.describe('review', () => {
     const promised: string[] = [];
     for (let card = 0; card < 8; card += 1) {
       await reveal(page);
-      await expect(page.getByRole('button', { name: /Again/ })).toContainText('in 1 min');
-      promised.push((await page.getByRole('button', { name: /Easy/ }).textContent()) ?? '');
+      await expect(page.getByRole('button', { name: /^Again/ })).toContainText('in 1 min');
+      promised.push((await page.getByRole('button', { name: /^Easy/ }).textContent()) ?? '');
       await page.keyboard.press('4');
     }
     const next = page.getByText(/The next card is due/);
@@ -261,7 +261,7 @@ test.describe('review', () => {
     });
     // The browser's clock alone is not enough: the server has to agree that a day has passed.
     await page.clock.fastForward('24:00:00');
-    await expect(page.getByRole('button', { name: /Good/ })).toBeVisible();
+    await expect(page.getByRole('button', { name: /^Good/ })).toBeVisible();
     expect(renders).toEqual([]);
     await page.route('**/api/me', async (route) => {
       const response = await route.fetch();

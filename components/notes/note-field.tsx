@@ -3,6 +3,7 @@
 import { type ReactNode, useId, useRef, useState, useSyncExternalStore } from 'react';
 import { flushSync } from 'react-dom';
 import { Button } from '#components/ui/button.tsx';
+import { keyOf } from '#components/ui/shortcut.ts';
 import { longestNote } from '#lib/study/note.ts';
 import { type NoteStatus, sendNotes, statusOf, watchNotes, writeNote, writtenText } from './note-store.ts';
 import type { NoteKey } from './unsent-notes.ts';
@@ -60,7 +61,7 @@ export function NoteField({ text, ...key }: NoteKey & { text: string }): ReactNo
         onChange={({ target }) => writeNote(key, shown, target.value)}
         onBlur={sendNotes}
         // Gives the keys back to the review.
-        onKeyDown={(event) => event.key === 'Escape' && event.currentTarget.blur()}
+        onKeyDown={(event) => keyOf(event.nativeEvent) === 'Escape' && event.currentTarget.blur()}
       />
     </div>
   );

@@ -33,15 +33,17 @@ export function CardDetails({ shown, page }: { shown: SessionCard; page: Session
         </p>
       )}
       {backing && <CardBacking {...backing} />}
-      {knowsNote && (
-        <NoteField about={aboutCard(id)} text={page.notes?.[aboutCard(id)] ?? ''} viewerId={page.viewerId} />
-      )}
-      <Anchor
-        href={`/review/cards/${id}`}
-        className="inline-flex min-h-11 items-center text-sm text-muted hover:text-ink"
-      >
-        {card.own ? 'Edit this card' : 'History of this card'}
-      </Anchor>
+      <div className="flex flex-wrap items-center gap-x-5">
+        {knowsNote && (
+          <NoteField about={aboutCard(id)} text={page.notes?.[aboutCard(id)] ?? ''} viewerId={page.viewerId} />
+        )}
+        <Anchor
+          href={`/review/cards/${id}`}
+          className="inline-flex min-h-11 items-center text-sm text-muted hover:text-ink"
+        >
+          {card.own ? 'Edit this card' : 'History of this card'}
+        </Anchor>
+      </div>
     </div>
   );
 }

@@ -33,12 +33,12 @@ export function GradeBar({
           key={given}
           type="button"
           onClick={() => grade(given)}
-          className="flex min-h-14 flex-col items-center justify-center rounded-[3px] border border-muted px-1 py-2 hover:border-ink hover:bg-raised"
+          className="flex min-h-14 flex-col items-center rounded-[3px] border border-muted px-1 py-2 hover:border-ink hover:bg-raised"
         >
           <span className="flex items-center gap-2 font-[560]">
             {grades[given - 1]} <Kbd>{given}</Kbd>
           </span>
-          <span className="text-center text-sm text-muted">{comesBack(after, now, today)}</span>
+          <span className="text-center text-xs text-muted sm:text-sm">{comesBack(after, now, today)}</span>
         </button>
       ))}
     </fieldset>

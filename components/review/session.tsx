@@ -59,7 +59,7 @@ export function Session(props: SessionProps): ReactNode {
   }, [page]);
   return (
     <div>
-      <div className="flex min-h-9 flex-wrap items-baseline justify-between gap-x-6 text-sm text-muted">
+      <div className="flex min-h-10 flex-wrap items-baseline justify-between gap-x-6 text-sm text-muted">
         <Counts {...review} />
         <SaveStatus {...review} />
       </div>
