@@ -64,7 +64,7 @@ async function DeckDownload({ userId }: { userId: string }): Promise<ReactNode> 
       <ol className="list-decimal space-y-1 pl-5">
         <li>Open the file in Anki.</li>
         <li>Turn on “Import any learning progress” and “Import any deck presets”.</li>
-        <li>Turn on FSRS in the deck’s options.</li>
+        <li>For intervals like ours, turn on FSRS in the deck’s options.</li>
       </ol>
       <p className="mt-3 text-sm text-muted">Cards that are already in Anki keep their dates there.</p>
     </>

@@ -1,0 +1,118 @@
+// An exported deck comes back: directly, and by way of an independent program.
+import { State } from 'ts-fsrs';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { courseGuidPrefix } from '#lib/node/anki/round-trip.ts';
+import {
+  hasMnemosyne,
+  intervalOf,
+  intoMnemosyne,
+  type MnemosyneCard,
+  outOfMnemosyne,
+  type Stored,
+} from '#lib/node/anki/write/mnemosyne.fixture.ts';
+import { seconds } from '#lib/node/anki/write/settings.ts';
+import type { Card } from '#lib/study/card.ts';
+import { dateAt } from '#lib/study/day.ts';
+import { standing } from '#lib/study/fold.ts';
+import type { Memory } from '#lib/study/schedule.ts';
+import { logsOf } from './card-log.ts';
+import { deckCards } from './deck.ts';
+import { exported, now, picture, studiedLearner, today } from './export.fixture.ts';
+import { openSite, type Site } from './fresh-site.fixture.ts';
+import { importFile } from './import.fixture.ts';
+import { notesOf } from './notes.ts';
+import { ownCardId } from './own-cards.ts';
+
+type Studied = {
+  readonly card: Card;
+  readonly aside: boolean;
+  /** Null for a new card. */
+  readonly memory: Memory | null;
+  readonly grades: readonly (readonly [second: number, grade: number])[];
+};
+
+let site: Site;
+let learner: string;
+let file: Buffer;
+let deck: readonly Studied[];
+beforeAll(async () => {
+  site = await openSite();
+  learner = await studiedLearner(site);
+  [file, deck] = [await exported(learner), await deckOf(learner)];
+});
+afterAll(() => site.close());
+
+async function deckOf(userId: string): Promise<readonly Studied[]> {
+  const logs = await logsOf(site.db, userId);
+  const cards = (await deckCards(userId, today)).toSorted((one, two) => one.card.id.localeCompare(two.card.id));
+  return cards.map(({ card, aside, memory }) => ({
+    card,
+    aside,
+    memory: memory?.state ? memory : null,
+    grades: standing(logs.get(card.id) ?? []).flatMap((event) =>
+      event.kind === 'grade' ? [[seconds(event.at), event.grade] as const] : [],
+    ),
+  }));
+}
+
+async function importInto(userId: string, bytes: Uint8Array): Promise<string> {
+  expect(await importFile(userId, bytes, { now: now + 60_000, write: true })).toMatchObject({ kind: 'report' });
+  return userId;
+}
+
+test('importing your own export changes nothing', async () => {
+  const before = await site.everything();
+  await importInto(learner, file);
+  expect(await site.everything()).toEqual(before);
+});
+
+test('a new account gets the same text, memory, history, notes and media', async () => {
+  const userId = await importInto(await site.newUser(), file);
+  expect(new Set(deck.map(({ memory }) => memory?.state)).size).toBe(4);
+  expect(await deckOf(userId)).toEqual(deck);
+  expect(await notesOf(userId)).toEqual(await notesOf(learner));
+  expect(await site.db.media.findMany({ where: { userId } })).toMatchObject([{ name: picture.name }]);
+});
+
+describe.runIf(process.env.CI || hasMnemosyne())('Mnemosyne (.ci/run shows how to get it)', () => {
+  let stored: Stored;
+  beforeAll(() => {
+    stored = intoMnemosyne(file);
+  });
+
+  function idOf({ guid, ord }: MnemosyneCard): string {
+    if (guid.startsWith(courseGuidPrefix)) return guid.slice(courseGuidPrefix.length);
+    return ownCardId(guid, guid === 'gaps' ? ord + 1 : 0);
+  }
+  const there = (id: string): MnemosyneCard => stored.cards.find((card) => idOf(card) === id)!;
+
+  /** Mnemosyne schedules by whole days, so a forgotten card has an interval of one. */
+  function scheduleOf({ memory, grades }: Studied): object | null {
+    if (!memory) return null;
+    const { due, state, scheduledDays, reps, lapses } = memory;
+    const days = state === State.Learning ? 0 : Math.max(1, scheduledDays);
+    return { date: dateAt(due, today.zone), days, reps, lapses, reviewed: grades.map(([at]) => at) };
+  }
+
+  function scheduleThere(card: MnemosyneCard): object | null {
+    const { grade, next, reps, lapses, reviews } = card;
+    // Its days all have 24 hours, so in winter they begin an hour early.
+    const date = dateAt((grade < 2 ? next : next + 3600) * 1000, today.zone);
+    return grade < 0 ? null : { date, days: intervalOf(card), reps, lapses, reviewed: reviews.map(([at]) => at) };
+  }
+
+  test('reads each card’s due date, interval, lapses and history, and asks the right gap', () => {
+    expect(stored.cards).toHaveLength(deck.length);
+    expect(deck.map(({ card }) => scheduleThere(there(card.id)))).toEqual(deck.map(scheduleOf));
+    // Graded 4, 2, 2 and 3, 3, 1, 3, 3. Mnemosyne stores 0 for each grade of a card that is not learnt yet.
+    const grades = stored.cards.map(({ reviews }) => reviews.map(([, grade]) => grade).join(''));
+    expect(grades).toEqual(expect.arrayContaining(['033', '00244']));
+    expect(there(ownCardId('gaps', 1)).question).toMatch(/A .*\[noun\].* needs a <strong>token/);
+  });
+
+  test('gives the deck back to a new account with the same text and schedule', async () => {
+    const back = await deckOf(await importInto(await site.newUser(), outOfMnemosyne(stored)));
+    expect(back.map(({ card }) => card)).toEqual(deck.map(({ card }) => card));
+    expect(back.map(scheduleOf)).toEqual(deck.map(scheduleOf));
+  });
+});
