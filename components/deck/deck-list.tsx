@@ -3,7 +3,6 @@
 import { cardAddress } from '#components/own/card-address.ts';
 import { buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import { cardsOf } from '#lib/study/card.ts';
 import { type DeckCard, standingWords } from '#lib/study/choice.ts';
 import type { LocalDay } from '#lib/study/day.ts';
 import { kindName } from './choice-words.ts';
@@ -34,7 +33,6 @@ export function DeckList({
         >
           {title}
         </a>
-        <span className="shrink-0 font-normal">{cardsOf(own.length)}</span>
       </h3>
       <ul>
         {own.map((deckCard) => (

@@ -61,7 +61,8 @@ export function filtersOf(
   return filters.map(([name, title, any, values, textOf]) => {
     const others = { ...limits, [name]: undefined };
     const passing = withWords.filter((item) => matches(item, others, today));
-    const [present, left] = [countsBy(deck, name, today), countsBy(passing, name, today)];
+    const present = countsBy(deck, name, today);
+    const left = passing.length === deck.length ? present : countsBy(passing, name, today);
     const options = values
       .filter((value) => value === choice[name] || present.has(value))
       .map((value) => ({ value, text: `${textOf(value) ?? value} (${left.get(value) ?? 0})` }));

@@ -71,7 +71,7 @@ function withoutMarkup(prose: string): string {
   return prose
     .replace(/!\[([^[\]]*)\]\([^()]*\)/g, (_, alt: string) => `(${alt || 'media'})`)
     .replace(/\[([^[\]]*)\]\((?:https?:|\/)[^()]*\)/g, '$1')
-    .replace(/\\([!-/:-@[-_{-~])|\*\*|~~|^#{1,6} /gm, '$1');
+    .replace(/\\([!-/:-@[-_{-~])|\*\*|~~|^(?:#{1,6}|>) /gm, '$1');
 }
 
 /** Markdown as one line in the format of the course's cards: plain text with code in backticks. */

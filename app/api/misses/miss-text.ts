@@ -23,7 +23,7 @@ type Written = Sides & { readonly lesson: string };
 
 const bullets = (items: readonly string[]): string => items.map((item) => `- ${item}`).join('\n');
 const numbered = (items: readonly string[]): string => items.map((item, at) => `${at + 1}. ${item}`).join('\n');
-const steps = (lines: TraceQuestion['lines']): string => numbered(lines.map(({ at, text }) => `${at} ms: ${text}`));
+const steps = (lines: TraceQuestion['lines']): string => numbered(lines.map(({ at, text }) => `At ${at} ms: ${text}`));
 const amount = (value: number | undefined, unit: string | undefined): string => `${value} ${unit ?? ''}`.trim();
 
 function quizSides(quiz: Quiz): Sides {
@@ -89,7 +89,7 @@ function ofLevel(id: string): Written | null {
 function ofFollowUp(questionId: string, id: string): Written | null {
   const question = practiceById(questionId);
   const gap = question && gapById(question, id);
-  return question && gap ? { front: [`> ${question.title}`, gap.ask], back: [gap.reply], lesson: gap.lesson } : null;
+  return question && gap ? { front: [`> ${question.title}:`, gap.ask], back: [gap.reply], lesson: gap.lesson } : null;
 }
 
 function written(miss: Miss): Written | null {

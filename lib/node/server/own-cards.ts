@@ -32,12 +32,6 @@ export function cardOfRow({
   };
 }
 
-/** Oldest first. */
-export async function ownCardsOf(db: Transaction, userId: string): Promise<readonly Card[]> {
-  const rows = await db.ownCard.findMany({ where: { userId }, orderBy: [{ createdAt: 'asc' }, { id: 'asc' }] });
-  return rows.map(cardOfRow);
-}
-
 /** A card of the course, or one of this learner's own. */
 export async function findCard(db: Transaction, userId: string, id: string): Promise<Card | undefined> {
   if (!isOwnId(id)) return cardById(id);
