@@ -63,7 +63,7 @@ test('a visitor writes a card with gaps, keeps it through a failed save, reviews
   await expect(page.getByRole('main')).toContainText(/Deleted 1 card.*New card.*Your deck is empty/);
 });
 
-test('a note on a lesson, written offline, is sent by the next page and shown again', async ({ page, context }) => {
+test('a visitor’s note and miss, made offline, are sent by the next page', async ({ page, context }) => {
   const place = '[data-note="lesson:fencing"]';
   await page.goto('/lessons/fencing');
   await page.locator(place).scrollIntoViewIfNeeded();
@@ -71,10 +71,15 @@ test('a note on a lesson, written offline, is sent by the next page and shown ag
   await context.setOffline(true);
   await page.keyboard.insertText('The <store> checks.');
   await expect(page.getByText('Kept on this device')).toBeVisible();
+  const quiz = page.getByRole('region', { name: 'Which value makes a reliable fencing token?' });
+  await quiz.getByRole('radio', { name: /clock/ }).check();
+  for (const name of ['Check', 'Make it a card']) await quiz.getByRole('button', { name }).click();
+  await expect(quiz).toContainText('Will be added when you are online');
   await page.close();
   await context.setOffline(false);
   const next = await context.newPage();
-  await Promise.all([next.waitForResponse('**/api/notes'), next.goto('/sources')]);
+  await Promise.all([next.waitForResponse('**/api/notes'), next.goto('/review/deck')]);
+  await expect(region(next, 'Found')).toContainText('reliable fencing token');
   await next.evaluate(() => localStorage.clear());
   await next.goto('/lessons/fencing');
   await next.locator(place).scrollIntoViewIfNeeded();
@@ -113,7 +118,7 @@ test('a missed prediction, drill, claim, repair and answer each become one card,
   await makeCard(page.getByRole('listitem').filter({ hasText: 'I said this' }).first());
 
   await page.goto('/review/deck?tag=missed');
-  await expect(region(page, 'Your own cards').getByRole('listitem')).toHaveText([
+  await expect(region(page, 'Found').getByRole('listitem')).toHaveText([
     /What stops its write/,
     /\d/,
     /What happens to B/,

@@ -1,7 +1,10 @@
+// The field of a note with its stored text: from the server, or else from the copy of the deck.
 import type { ReactNode } from 'react';
+import { browserUser } from '#components/sync/browser-user.ts';
+import { storedCopy } from '#components/sync/deck-copy.ts';
 import { NoteField } from './note-field.tsx';
 
-type Stored = { readonly viewerId: string | null; readonly text: string };
+type Stored = { readonly viewerId: string; readonly text: string };
 
 async function storedNote(about: string): Promise<Stored> {
   try {
@@ -12,7 +15,7 @@ async function storedNote(about: string): Promise<Stored> {
   } catch {
     // Offline.
   }
-  return { viewerId: null, text: '' };
+  return { viewerId: browserUser().id, text: (await storedCopy())?.notes[about] ?? '' };
 }
 
 export async function fetchedNote(about: string): Promise<ReactNode> {

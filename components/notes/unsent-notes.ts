@@ -3,12 +3,12 @@
 import { localKeys, readLocal, writeLocal } from '#components/sync/local-store.ts';
 import type { NoteEdit } from '#lib/study/note.ts';
 
-/** `viewerId` is null for a visitor, who becomes a guest when the note arrives. */
-export type NoteKey = { readonly viewerId: string | null; readonly about: string };
+/** `viewerId` is `visitorId` for a visitor, who becomes a guest when the note arrives. */
+export type NoteKey = { readonly viewerId: string; readonly about: string };
 export type UnsentNote = NoteKey & NoteEdit;
 
 const prefix = 'fencepost.note.';
-export const nameOf = ({ viewerId, about }: NoteKey): string => `${prefix}${viewerId ?? ''}.${about}`;
+export const nameOf = ({ viewerId, about }: NoteKey): string => `${prefix}${viewerId}.${about}`;
 
 export function unsentNote(name: string): UnsentNote | null {
   const note = readLocal(name) as UnsentNote | null;
@@ -17,3 +17,12 @@ export function unsentNote(name: string): UnsentNote | null {
 
 export const setUnsent: (name: string, note: UnsentNote | null) => void = writeLocal;
 export const unsentNames = (): readonly string[] => localKeys(prefix);
+
+/** A guest's notes go with them into the account. */
+export function moveUnsentNotes(fromId: string, viewerId: string): void {
+  for (const name of localKeys(nameOf({ viewerId: fromId, about: '' }))) {
+    const note = unsentNote(name);
+    if (note) setUnsent(nameOf({ ...note, viewerId }), { ...note, viewerId });
+    setUnsent(name, null);
+  }
+}

@@ -2,6 +2,7 @@
 // Offered after any miss: makes a card of it for today's review.
 import { type ReactNode, useState } from 'react';
 import { refreshMe } from '#components/shell/use-me.ts';
+import { saveOrQueue } from '#components/sync/save-or-queue.ts';
 import { Anchor } from '#components/ui/anchor.tsx';
 import type { Miss } from '#lib/study/miss.ts';
 
@@ -12,30 +13,36 @@ const WORDS = {
   idle: 'Make it a card',
   saving: 'Adding…',
   saved: 'In today’s review',
+  waiting: 'Will be added when you are online',
   failed: 'Not saved. Try again',
 } as const;
 type State = keyof typeof WORDS | 'full';
 
-async function post(body: string): Promise<State> {
+async function post(miss: Miss): Promise<{ readonly kind: string; readonly ids?: readonly string[] }> {
   const response = await fetch('/api/misses', {
     method: 'POST',
     headers: { 'Content-Type': 'application/json' },
-    body,
+    body: JSON.stringify(miss),
   });
-  const { kind } = (await response.json()) as { kind: string };
-  return kind === 'saved' || kind === 'full' ? kind : 'failed';
+  return response.json();
+}
+
+async function save(miss: Miss): Promise<State> {
+  const result = await saveOrQueue({ kind: 'miss', input: miss }, post);
+  if (result.kind === 'saved') return 'ids' in result ? 'saved' : 'waiting';
+  return result.kind === 'full' ? 'full' : 'failed';
 }
 
 export function MissButton({ miss, label }: Props): ReactNode {
   const body = JSON.stringify(miss);
   const [pressed, setPressed] = useState<{ body: string; state: State } | null>(null);
   const state = pressed?.body === body ? pressed.state : 'idle';
-  const isDone = state === 'saving' || state === 'saved';
+  const isDone = state !== 'idle' && state !== 'failed';
 
   async function press(): Promise<void> {
     if (isDone) return;
     setPressed({ body, state: 'saving' });
-    setPressed({ body, state: await post(body).catch((): State => 'failed') });
+    setPressed({ body, state: await save(miss) });
     refreshMe();
   }
 

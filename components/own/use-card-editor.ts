@@ -9,13 +9,13 @@ import { type CardDraft, useCardDraft } from './use-card-draft.ts';
 type Result = TextResult | { readonly kind: 'somebody-else' | 'bad-input' | 'unanswered' };
 
 export type EditorProps = {
-  readonly viewerId: string | null;
+  readonly viewerId: string;
   /** The card that is edited; null for a new one. */
   readonly cardId: string | null;
   readonly draftName: string;
   /** The guid is empty for a new card. */
   readonly text: EditedText;
-  readonly save: (input: EditedText & { viewerId: string | null }) => Promise<Result>;
+  readonly save: (input: EditedText & { viewerId: string }) => Promise<Result>;
 };
 
 type Editor = CardDraft & {

@@ -55,7 +55,8 @@ export async function keepInSync(
       QUIET_MS,
     );
   }
-  const syncAll = (): void => void Promise.all([sync(), sendNotes()]);
+  // One after the other, or a visitor would become two guests.
+  const syncAll = (): void => void sync().then(sendNotes);
   watchArrivals(id, refreshPage, signal);
   window.addEventListener(SAVED_EVENT, sync, { signal });
   window.addEventListener('online', syncAll, { signal });

@@ -1,4 +1,6 @@
 // What happens to the browser's data when its user changes.
+
+import { moveUnsentNotes } from '#components/notes/unsent-notes.ts';
 import { forgetMedia } from '#components/offline/media.ts';
 import { forgetSession } from '#components/tonight/session-store.ts';
 import { type BrowserUser, browserUser, USER_KEY, visitor } from './browser-user.ts';
@@ -28,6 +30,9 @@ export async function switchUser(next: BrowserUser): Promise<void> {
   }
   if (former.id === next.id) return;
   if (former.id === visitor.id) return writeLocal(`fencepost-undo-${visitor.id}`, null);
-  if (former.guest) move(unsentOf, former.id, next.id);
+  if (former.guest) {
+    move(unsentOf, former.id, next.id);
+    moveUnsentNotes(former.id, next.id);
+  }
   await forget(former);
 }

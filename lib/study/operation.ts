@@ -18,7 +18,7 @@ export type CardOperation = Stamp & { readonly cardId: string; readonly seenVers
 export type LessonWork =
   | { readonly kind: 'read'; readonly input: { readonly slug: string } }
   | { readonly kind: 'keep'; readonly input: { readonly id: string; readonly cardId: string } }
-  | { readonly kind: 'answer' | 'prediction'; readonly input: { readonly id: string } };
+  | { readonly kind: 'answer' | 'prediction' | 'miss'; readonly input: { readonly id: string } };
 
 export type Operation = CardOperation | (Stamp & LessonWork);
 

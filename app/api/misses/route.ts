@@ -1,37 +1,12 @@
-// Makes a card of a miss, for today's review. The same miss always leads to the same card.
 import { z } from 'zod';
-import { pointCard } from '#lib/node/content/point-cards.ts';
-import { questionById } from '#lib/node/content/questions.ts';
-import { bringText } from '#lib/node/server/own-texts.ts';
 import { postedJson } from '#lib/node/server/posted-json.ts';
-import { appendEvent } from '#lib/node/server/reviews.ts';
-import { viewerOrGuest } from '#lib/node/server/viewer.ts';
-import { missText } from './miss-text.ts';
+import { saveMiss } from './save-miss.ts';
 
-const id = z.string().min(1).max(80);
-const named = z.discriminatedUnion('kind', [
-  z.strictObject({ kind: z.literal(['quiz', 'drill']), id, seed: z.int().nonnegative().optional() }),
-  z.strictObject({ kind: z.literal('level'), id }),
-  z.strictObject({ kind: z.literal(['prediction', 'point', 'follow-up']), id, of: id }),
-]);
 const mostBytes = 1000;
 
-const unknown = (): Response => Response.json({ kind: 'no-such-miss' }, { status: 404 });
-
-/** The course already has a card for each point of a rubric. */
-async function bringPoint(questionId: string, pointId: string): Promise<Response> {
-  const point = questionById(questionId)?.points.find((one) => one.id === pointId);
-  if (!point) return unknown();
-  const cardId = pointCard(questionId, point).id;
-  const event = { id: crypto.randomUUID(), cardId, kind: 'bring', seenVersion: 'any' } as const;
-  const { kind } = await appendEvent((await viewerOrGuest()).id, event, Date.now());
-  return Response.json({ kind, ids: [cardId] });
-}
-
 export async function POST(request: Request): Promise<Response> {
-  const miss = await postedJson(request, named, mostBytes);
+  const miss = await postedJson(request, z.looseObject({}), mostBytes);
   if (miss instanceof Response) return miss;
-  if (miss.kind === 'point') return bringPoint(miss.of, miss.id);
-  const text = missText(miss);
-  return text ? Response.json(await bringText((await viewerOrGuest()).id, text, Date.now())) : unknown();
+  const result = await saveMiss(miss, Date.now());
+  return Response.json(result, { status: result.kind === 'no-such-miss' ? 404 : 200 });
 }

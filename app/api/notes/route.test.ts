@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
 import { startSession } from '#lib/node/server/session.ts';
+import { visitorId } from '#lib/study/operation.ts';
 import { GET, POST } from './route.ts';
 
 let site: Site;
@@ -13,7 +14,7 @@ beforeEach(() => site.cookies.clear());
 const address = 'http://localhost/api/notes?about=lesson:fencing';
 const read = async (): Promise<{ viewerId: string; text: string }> => (await GET(new Request(address))).json();
 async function write(text: string, seen: string[], more: object = {}): Promise<{ kind: string; text?: string }> {
-  const body = JSON.stringify({ viewerId: null, about: 'lesson:fencing', text, seen, ...more });
+  const body = JSON.stringify({ viewerId: visitorId, about: 'lesson:fencing', text, seen, ...more });
   return (await POST(new Request(address, { method: 'POST', body }))).json();
 }
 

@@ -4,12 +4,13 @@ import { refuseOthers } from '#lib/node/server/action.ts';
 import { canHaveNote, notesOf, storeNote } from '#lib/node/server/notes.ts';
 import { postedJson } from '#lib/node/server/posted-json.ts';
 import { viewer, viewerOrGuest } from '#lib/node/server/viewer.ts';
+import { visitorId } from '#lib/study/operation.ts';
 
 export const dynamic = 'force-dynamic';
 
 const name = z.string().min(1).max(100);
 const edit = z.strictObject({
-  viewerId: name.nullable(),
+  viewerId: name,
   about: name,
   text: z.string(),
   seen: z.array(z.string()).max(3),
@@ -20,7 +21,7 @@ export async function GET(request: Request): Promise<Response> {
   const about = new URL(request.url).searchParams.get('about') ?? '';
   const who = await viewer();
   const [text = ''] = who ? Object.values(await notesOf(who.id, [about])) : [];
-  return Response.json({ viewerId: who?.id ?? null, text }, { headers: { 'Cache-Control': 'private, no-store' } });
+  return Response.json({ viewerId: who?.id ?? visitorId, text }, { headers: { 'Cache-Control': 'private, no-store' } });
 }
 
 export async function POST(request: Request): Promise<Response> {

@@ -11,7 +11,7 @@ const schema = z.discriminatedUnion('kind', [
   z.object({ ...onCard, kind: z.literal('grade'), grade: z.literal([1, 2, 3, 4]) }),
   z.object({ ...onCard, kind: z.literal('undo'), undoes: z.uuid().optional() }),
   z.object({ ...onCard, kind: z.literal('aside') }),
-  z.object({ ...stamp, kind: z.literal(['read', 'keep', 'answer', 'prediction']), input: z.looseObject({}) }),
+  z.object({ ...stamp, kind: z.literal(['read', 'keep', 'answer', 'prediction', 'miss']), input: z.looseObject({}) }),
 ]);
 
 /** A session ends after half a year without a visit, so an older time most likely comes from a wrong clock. */
@@ -29,7 +29,8 @@ export async function saveOperation(
   if (!operation) return { kind: 'bad-input' };
   const at = believable(operation.at, now);
   if ('input' in operation) {
-    // Loads the lock engine, which grades do not need.
+    // Both load the lock engine, which grades do not need.
+    if (operation.kind === 'miss') return (await import('../misses/save-miss.ts')).saveMiss(operation.input, now);
     const { lessonWorkAt } = await import('../../lessons/work.ts');
     // Each action parses its own input.
     return lessonWorkAt(at, true)[operation.kind](operation.input as never);

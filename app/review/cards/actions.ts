@@ -14,13 +14,12 @@ import { fromAddress } from '../address.ts';
 const name = z.string().min(1).max(80);
 
 const edited = z.strictObject({
-  /** Null on a page that a visitor opened. */
-  viewerId: name.nullable(),
+  viewerId: name,
   guid: z.string().min(1).max(1000),
   front: z.string(),
   back: z.string(),
   tags: z.array(z.string().min(1)).readonly(),
-  lesson: name.nullable().transform((slug) => lessonBySlug(slug ?? '')?.slug ?? null),
+  lesson: name.nullable().transform((slug) => (slug && lessonBySlug(slug) ? slug : null)),
   changedAt: z.int().nullable(),
 });
 

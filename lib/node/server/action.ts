@@ -2,6 +2,7 @@
 // looks up the viewer or writes, and answers bad input with a value.
 import 'server-only';
 import type { z } from 'zod';
+import { visitorId } from '#lib/study/operation.ts';
 import { type Viewer, viewer, viewerOrGuest } from './viewer.ts';
 
 type BadInput = { readonly kind: 'bad-input'; readonly message: string };
@@ -30,10 +31,10 @@ export function action<S extends z.ZodType, R, F = never>(
   };
 }
 
-/** A page that one user opened must not write for the user who is signed in now. `viewerId` is null on a visitor's page. */
+/** A page that one user opened must not write for the user who is signed in now. A visitor's page writes for anyone. */
 export function refuseOthers(
-  { viewerId }: { viewerId: string | null },
+  { viewerId }: { viewerId: string },
   who: Viewer | null,
 ): { readonly kind: 'somebody-else' } | null {
-  return viewerId === null || viewerId === who?.id ? null : { kind: 'somebody-else' };
+  return viewerId === visitorId || viewerId === who?.id ? null : { kind: 'somebody-else' };
 }

@@ -22,6 +22,7 @@ import { viewer } from '#lib/node/server/viewer.ts';
 import { learnerDay } from '#lib/node/server/zone.ts';
 import type { Card } from '#lib/study/card.ts';
 import { aboutCard } from '#lib/study/note.ts';
+import { visitorId } from '#lib/study/operation.ts';
 import { listAddress } from '../../address.ts';
 import { deleteCard } from '../actions.ts';
 
@@ -30,7 +31,7 @@ export const dynamic = 'force-dynamic';
 
 export default async function CardPage({ params }: { params: Promise<{ id: string }> }): Promise<ReactNode> {
   const [who, { id }] = await Promise.all([viewer(), params]);
-  const [viewerId, about, now] = [who?.id ?? '', aboutCard(id), Date.now()];
+  const [viewerId, about, now] = [who?.id ?? visitorId, aboutCard(id), Date.now()];
   const card = await findCard(await database(), viewerId, id);
   if (!card) notFound();
   const [notes, history, stored, today] = await Promise.all([
@@ -47,11 +48,11 @@ export default async function CardPage({ params }: { params: Promise<{ id: strin
       <section aria-label="Question" className="border-t border-ink pt-6 font-serif text-2xl leading-snug font-[560]">
         <Text card={card} side="question" />
       </section>
-      <section aria-label="Answer" className="mt-6 font-serif text-xl leading-relaxed">
+      <section aria-label="Answer" className="mt-5 border-t border-line pt-5 font-serif text-xl leading-relaxed">
         <Text card={card} side="answer" />
       </section>
       <Links card={card} />
-      <NoteField viewerId={who?.id ?? null} about={about} text={notes[about] ?? ''} />
+      <NoteField viewerId={viewerId} about={about} text={notes[about] ?? ''} />
       <CardHistory history={history} today={today} now={now} />
       {stored && (
         <DeleteButton count={stored.ids.length} remove={deleteCard.bind(null, { viewerId, cardId: id })}>

@@ -9,6 +9,7 @@ import { findCard } from '#lib/node/server/own-cards.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 import type { Card } from '#lib/study/card.ts';
 import { withGap } from '#lib/study/gaps.ts';
+import { visitorId } from '#lib/study/operation.ts';
 import { asMarkdown, type OwnText } from '#lib/study/own-card.ts';
 import type { Query } from '../../../query.ts';
 import { saveCard } from '../actions.ts';
@@ -24,7 +25,8 @@ function textOf({ question, answer, tags, own }: Card): OwnText {
 
 export default async function NewCardPage({ searchParams }: { searchParams: Promise<Query> }): Promise<ReactNode> {
   const [who, { simpler }] = await Promise.all([viewer(), searchParams]);
-  const hard = typeof simpler === 'string' ? await findCard(await database(), who?.id ?? '', simpler) : undefined;
+  const hard =
+    typeof simpler === 'string' ? await findCard(await database(), who?.id ?? visitorId, simpler) : undefined;
   const text = hard ? textOf(hard) : { front: '', back: '', tags: [] };
   const draftName = `new.${hard?.id ?? ''}`;
   return (
@@ -35,7 +37,7 @@ export default async function NewCardPage({ searchParams }: { searchParams: Prom
       <CardEditor
         key={draftName}
         draftName={draftName}
-        viewerId={who?.id ?? null}
+        viewerId={who?.id ?? visitorId}
         cardId={null}
         text={{ ...text, guid: '', lesson: hard?.lesson || null, changedAt: null }}
         save={saveCard}
