@@ -1,15 +1,19 @@
 // A site of its own whose clock can be moved, and browsers whose clocks move with it, so that a test can live through several evenings.
+
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { TZDate } from '@date-fns/tz';
 import { type Browser, type BrowserContextOptions, expect, type Page } from '@playwright/test';
+import { siteSecret } from './stored-learner.ts';
 
 const root = path.dirname(import.meta.dirname);
 const hourMs = 3_600_000;
 
 export type EveningSite = {
   readonly address: string;
+  /** Its database. */
+  readonly file: string;
   /** Moves the server's clock to this moment. Resolves when the server has done so. */
   moveTo(moment: number): Promise<void>;
   close(): Promise<void>;
@@ -38,12 +42,13 @@ export async function openEveningSite(name: string, port: number): Promise<Eveni
       MOVED_CLOCK: clock,
       DATABASE_URL: `file:${file}`,
       NEXTAUTH_URL: address,
-      NEXTAUTH_SECRET: 'a secret for this test alone, and no other',
+      NEXTAUTH_SECRET: siteSecret,
     },
   });
   await expect.poll(() => serverTime(address), { timeout: 30_000 }).toBeGreaterThan(0);
   return {
     address,
+    file,
     async moveTo(moment) {
       writeFileSync(clock, String(moment - Date.now()));
       server.kill('SIGUSR2');

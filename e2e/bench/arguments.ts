@@ -4,11 +4,12 @@ import type { Engine } from './engines/engine.ts';
 import { engines } from './engines/index.ts';
 import { type Question, questions } from './questions.ts';
 
-export const USAGE = `usage: npm run bench -- [--runs N] [--question ID]… [--engine ID]… [--json] [--page] [--recall] [--grader] [--help]
+export const USAGE = `usage: npm run bench -- [--runs N] [--question ID]… [--engine ID]… [--json] [--page] [--recall] [--grader] [--review] [--help]
 
 With --page, how a demo's page answers in Chromium while a knob is turned and while a search runs. With --recall, how much
 simulated learners recall on the morning of an interview, by how their cards are chosen (N learners, 20 unless told). With
---grader, how well the grader hears labelled answers that it has not learnt from. Without,
+--grader, how well the grader hears labelled answers that it has not learnt from. With --review, the server's processor time
+for /review with 50,000 reviews in the log; a run that names no question or engine ends with this too. Without,
 measures each engine on each question, in a fresh process every time, and prints the median of N runs (5 unless told).
 Ratios are to the engine '${engines[0].id}', on the same question in the same session.
 'To the verdict' is all that one waits for from asking: starting a process and loading code, or generating and compiling, and
@@ -21,7 +22,7 @@ engines
 ${engines.map(({ id, title, about }) => `  ${id.padEnd(11)} ${title.padEnd(18)} ${about}`).join('\n')}`;
 
 type Asked = {
-  readonly what: 'help' | 'page' | 'recall' | 'grader' | 'engines';
+  readonly what: 'help' | 'page' | 'recall' | 'grader' | 'review' | 'engines' | 'all';
   readonly runs: number;
   readonly json: boolean;
   readonly questions: readonly Question[];
@@ -52,11 +53,13 @@ export function readArguments(args: readonly string[]): Asked {
       page: { type: 'boolean', default: false },
       recall: { type: 'boolean', default: false },
       grader: { type: 'boolean', default: false },
+      review: { type: 'boolean', default: false },
       help: { type: 'boolean', default: false },
     },
   });
   const { json, recall } = values;
-  const what = values.help ? 'help' : values.page ? 'page' : recall ? 'recall' : values.grader ? 'grader' : 'engines';
+  const alone = (['help', 'page', 'recall', 'grader', 'review'] as const).find((name) => values[name]);
+  const what = alone ?? (values.question || values.engine ? 'engines' : 'all');
   const runs = Number(values.runs ?? (recall ? 20 : 5));
   if (!Number.isInteger(runs) || runs < 1 || runs > 1000)
     throw new Error('--runs must be a whole number from 1 to 1000');

@@ -1,10 +1,12 @@
 // `npm run bench`: compares our search with its peers on the same questions in the same session. The engines take turns, and their order
 // changes with each run, so that a machine that warms up or is busy for a while gives none of them an advantage. The bench only measures
 // and prints, without a limit for any result. It fails if engines disagree about a verdict.
+
 import { cpus } from 'node:os';
 import { readArguments, USAGE } from './arguments.ts';
 import type { Sample } from './engines/engine.ts';
 import { engines } from './engines/index.ts';
+import type { ReviewRow } from './review/review.ts';
 import { disagreements, type Row, rowOf } from './rows.ts';
 import { tableOf } from './table.ts';
 
@@ -50,7 +52,7 @@ const machine = `${cpus().length} × ${cpus()[0]?.model.trim() ?? 'unknown'}, No
 if (!json) console.log(`${machine}; median of ${runs} ${runs === 1 ? 'run' : 'runs'}`);
 
 const rows: Row[] = [];
-for (const question of chosen.questions) {
+for (const question of what === 'review' ? [] : chosen.questions) {
   const samples = new Map<string, Sample[]>(present.map(({ id }) => [id, []]));
   for (let run = 0; run < runs; run += 1) {
     const turn = run % Math.max(1, present.length);
@@ -73,8 +75,16 @@ for (const question of chosen.questions) {
   if (!json) console.log(`\n${tableOf(question, engines, table)}`);
 }
 
+async function reviewRows(): Promise<readonly ReviewRow[]> {
+  const { benchOfReview, reviewTable } = await import('./review/review.ts');
+  const found = await benchOfReview(runs);
+  if (!json) console.log(`\n${reviewTable(found)}`);
+  return found;
+}
+const review = what === 'engines' ? undefined : await reviewRows();
+
 const rounded = (_: string, value: unknown) => (typeof value === 'number' ? Number(value.toPrecision(6)) : value);
-if (json) console.log(JSON.stringify({ machine, runs, rows }, rounded, 2));
+if (json) console.log(JSON.stringify({ machine, runs, rows, review }, rounded, 2));
 const split = disagreements(rows);
 for (const line of split) console.error(`bench: no agreement on ${line}`);
 process.exitCode = split.length > 0 ? 1 : 0;

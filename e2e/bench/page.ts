@@ -3,13 +3,11 @@
 // figures come from the browser's own records (Event Timing, Long Tasks). There are no limits.
 import { spawn } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
-import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { chromium, type Page } from '@playwright/test';
 import { flags } from '../playwright.config.ts';
-
-const root = path.resolve(import.meta.dirname, '../..');
+import { answers, freePort, root } from './site.ts';
 
 const DEMOS = ['pause-no-fence', 'pause-fence-seal', 'seat-14a'];
 /** Some 250,000 states: the search takes so long that a reader would go on working meanwhile. */
@@ -45,27 +43,6 @@ async function withSite<T>(use: (address: string) => Promise<T>): Promise<T> {
     await gone.catch(() => {});
     rmSync(folder, { recursive: true, force: true });
   }
-}
-
-function freePort(): Promise<number> {
-  return new Promise((resolve, reject) => {
-    const probe = createServer();
-    probe.once('error', reject);
-    probe.listen(0, '127.0.0.1', () => {
-      const { port } = probe.address() as { port: number };
-      probe.close(() => resolve(port));
-    });
-  });
-}
-
-/** Building the site can take minutes. */
-async function answers(address: string): Promise<void> {
-  for (let second = 0; second < 600; second += 1) {
-    const response = await fetch(address).catch(() => null);
-    if (response?.ok) return;
-    await new Promise((resolve) => setTimeout(resolve, 1000));
-  }
-  throw new Error('the site did not answer within ten minutes');
 }
 
 /** Collects every main-thread task of 50 ms or more, and every event with its next frame. It starts before the page's own script runs. */
