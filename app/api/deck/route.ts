@@ -5,8 +5,8 @@ import { deckStamp } from '#lib/node/server/deck-stamp.ts';
 import { todayOf } from '#lib/node/server/due-cards.ts';
 import { notesOf } from '#lib/node/server/notes.ts';
 import { readSlugs } from '#lib/node/server/progress.ts';
-import { wholeDeck } from '#lib/node/server/tonight-cards.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
+import { wholeDeck } from '#lib/node/server/whole-deck.ts';
 import { learnerDay } from '#lib/node/server/zone.ts';
 import type { LocalDay } from '#lib/study/day.ts';
 import { visitorId } from '#lib/study/operation.ts';
@@ -18,7 +18,7 @@ export const dynamic = 'force-dynamic';
 const processId = randomUUID();
 
 async function copyOf(viewerId: string, today: LocalDay, tonight: DeckCopy['tonight']): Promise<DeckCopy> {
-  const { deck, learner } = await wholeDeck(viewerId, Date.now(), today);
+  const { deck, learner } = await wholeDeck(viewerId, today);
   const inDeck = new Set(deck.map(({ card }) => card.id));
   const others = allCards().filter(({ id }) => !inDeck.has(id));
   const ofCourse = [

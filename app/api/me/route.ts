@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { lessonBySlug } from '#lib/node/content/lessons.ts';
+import { dueCount } from '#lib/node/server/due-cards.ts';
 import { levelsWon } from '#lib/node/server/levels.ts';
 import { settingsOf } from '#lib/node/server/plan.ts';
 import { keptCards, readSlugs } from '#lib/node/server/progress.ts';
 import { newestAnswers } from '#lib/node/server/quiz-answers.ts';
 import { changedLessons } from '#lib/node/server/reading.ts';
-import { waitingToday } from '#lib/node/server/tonight-cards.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 import { learnerDay } from '#lib/node/server/zone.ts';
 
@@ -28,7 +28,7 @@ export async function GET(request: Request) {
   }
   const lesson = asked.data.lesson === undefined ? undefined : lessonBySlug(asked.data.lesson);
   const [due, read, changed, kept, answers, levels, settings] = await Promise.all([
-    learnerDay(now).then((today) => waitingToday(who.id, now, today)),
+    learnerDay(now).then((today) => dueCount(who.id, today)),
     readSlugs(who.id),
     changedLessons(who.id),
     keptCards(who.id, lesson?.slug),

@@ -18,7 +18,7 @@ import { PageHeader } from '#components/ui/page-header.tsx';
 import { recallTable } from '#lib/node/content/cards.ts';
 import { allLessons } from '#lib/node/content/lessons.ts';
 import { deckCards } from '#lib/node/server/deck.ts';
-import { waitingToday } from '#lib/node/server/tonight-cards.ts';
+import { dueCount } from '#lib/node/server/due-cards.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 import { learnerDay } from '#lib/node/server/zone.ts';
 import { cardsOf } from '#lib/study/card.ts';
@@ -80,7 +80,7 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
       )}
       <ReadyChoices
         choices={[
-          { title: 'Today’s review', href: '/review', cards: await waitingToday(who.id, Date.now(), today) },
+          { title: 'Today’s review', href: '/review', cards: await dueCount(who.id, today) },
           ready('What you forgot in the last 7 days', { state: 'forgotten' }),
           ready(STATE_NAMES.soon, { state: 'soon' }),
           ready('Your own cards', { of: 'own' }),

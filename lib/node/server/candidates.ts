@@ -51,7 +51,7 @@ export async function candidatesOf(
     (id): Candidate => ({ card: { id, lesson: '', depth: 'mid' }, ...(states.get(id) ?? unstarted) }),
   );
   return {
-    entries: [...course, ...own].map((entry) => withActivity(entry, done, today)),
+    entries: [...own, ...course].map((entry) => withActivity(entry, done, today)),
     learner: { minutes, level, path: pathLessons().map(({ slug }) => slug), wrongAt: wrongAtOf(read, userId) },
     inDeck: course.length + total,
   };

@@ -13,7 +13,7 @@ import { openSite, type Site } from './fresh-site.fixture.ts';
 import { progressOf, storeSettings } from './plan.ts';
 import { appendEvent } from './reviews.ts';
 import { startTonight, tonightOf } from './tonight.ts';
-import { wholeDeck } from './tonight-cards.ts';
+import { wholeDeck } from './whole-deck.ts';
 
 const now = Date.UTC(2026, 2, 21, 20);
 const longAgo = Date.UTC(2026, 2, 1, 20);
@@ -72,7 +72,7 @@ describe.each([
     await put(user, first!, 'grade');
     const { evening } = await tonightOf(user, now, today, namedLevels);
     expect(evening.steps[0]?.title).toBe(`Recall ${rest.length} cards`);
-    const { deck, learner } = await wholeDeck(user, now, today);
+    const { deck, learner } = await wholeDeck(user, today);
     expect(reviewOf(deck, learner, today).cards.map(({ card }) => card.id)).toEqual(rest);
     for (const id of rest) await put(user, id, 'grade');
     expect(await asked(user)).toEqual([]);

@@ -14,9 +14,9 @@ import {
 import { eventOf } from './card-rows.ts';
 import { courseStates } from './card-states.ts';
 import { type Database, database } from './db.ts';
+import { dueCount } from './due-cards.ts';
 import { settingsOf } from './plan.ts';
 import { reader } from './reader.ts';
-import { waitingToday } from './tonight-cards.ts';
 
 export type ReadinessNow = Readiness & {
   /** The date of the interview for which recall is predicted; null to predict it for now. */
@@ -31,7 +31,7 @@ export async function readinessOf(userId: string, course: Course, now: number, d
     newestAnswers(db, userId),
     newestSaid(db, userId),
     db.lessonRead.findMany({ where: { userId }, select: { slug: true } }),
-    waitingToday(userId, now, day),
+    dueCount(userId, day),
   ]);
   const morning = interviewMorning(settings?.interview ?? null, day, now);
   const done = { cards, answers, said, read: new Set(read.map(({ slug }) => slug)), due, planned: morning !== null };

@@ -2,7 +2,7 @@
 // input.
 import { randomUUID } from 'node:crypto';
 import { decode, encode } from 'next-auth/jwt';
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
 import { action } from './action.ts';
 import { openSite, type Site, sessionCookie } from './fresh-site.fixture.ts';
@@ -111,6 +111,14 @@ describe('a session', () => {
     await renewSession(iat * 1000 + 25 * 60 * 60_000);
     expect(site.cookies.get(sessionCookie)).not.toBe(first);
     expect(await sessionUserId()).toBe(id);
+  });
+
+  test('expires even if the server has accepted it before', async () => {
+    await startSession('somebody');
+    expect(await sessionUserId()).toBe('somebody');
+    const clock = vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 181 * 86_400_000);
+    onTestFinished(() => clock.mockRestore());
+    expect(await sessionUserId()).toBeNull();
   });
 
   test('without a user is not renewed', async () => {

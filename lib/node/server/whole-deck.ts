@@ -6,16 +6,14 @@ import type { Entry } from '#lib/study/priority.ts';
 import type { Learner } from '#lib/study/review.ts';
 import { activityOf, withActivity } from './card-states.ts';
 import { deckCards } from './deck.ts';
-import { dueCount, todayOf } from './due-cards.ts';
+import { todayOf } from './due-cards.ts';
 import { reader } from './reader.ts';
 
 type WholeDeck = { readonly deck: readonly (DeckCard & Entry)[]; readonly learner: Learner };
 
-export async function wholeDeck(userId: string, _now: number, today: LocalDay): Promise<WholeDeck> {
+export async function wholeDeck(userId: string, today: LocalDay): Promise<WholeDeck> {
   const { learner } = await todayOf(userId, today);
   const cards = await deckCards(userId, today, { planned: learner.planned?.cards });
   const done = activityOf(await reader(), userId, today);
   return { deck: cards.map((item) => withActivity(item, done, today)), learner };
 }
-
-export const waitingToday = (userId: string, _now: number, today: LocalDay): Promise<number> => dueCount(userId, today);
