@@ -21,7 +21,7 @@ test('a package is previewed, imported once and studied, and only its owner gets
   ];
   const file = ankiPackage(notes, { generation: 'anki21b', media: { p: png } });
   await page.goto('/review/import');
-  await hydrated(page);
+  await hydrated(page.getByLabel('Choose a file'));
   await choose(page, file);
   await expectStatus(page, 'Ready: 1 card, 2 reviews, 1 media file.');
   await expect(page.getByRole('region', { name: 'First cards' }).locator('code')).toHaveText('NX');
