@@ -36,13 +36,13 @@ function guess(bytes: Buffer): Encoding {
     .split(/[^@-\xff]+/)
     .filter((word) => /[\x80-\xff]/.test(word));
   const isLatin = words.filter((word) => /[\x80-\xff]{3}|([\x81-\x9f].){3}/.test(word)).length < words.length / 3;
+  // In the other encodings, hardly a word starts with these bytes.
+  if (!isLatin && words.filter((word) => /^[\x81-\x9f]/.test(word)).length > words.length / 2) return 'shift_jis';
   const names = analyse(isLatin ? sample : Buffer.from(` ${words.join(' ')} `, 'latin1'))
     .filter(({ confidence }) => confidence > 20)
     .map(({ name }) => supersets[name.toLowerCase()] ?? name.toLowerCase());
   const found = names.find((name) => name in encodings && !name.startsWith('utf') && latin.includes(name) === isLatin);
-  if (found) return found as Encoding;
-  if (isLatin) return 'windows-1252';
-  return words.some((word) => /^[\x81-\x9f]/.test(word)) ? 'shift_jis' : 'windows-1251';
+  return (found as Encoding | undefined) ?? (isLatin ? 'windows-1252' : 'windows-1251');
 }
 
 /** One broken byte does not make a file of UTF-8 something else. */

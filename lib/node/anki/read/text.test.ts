@@ -35,6 +35,7 @@ test.each(
 
 test.each([
   ['блокировка', 'e1ebeeeae8f0eee2eae0'],
+  ['食べる 飲む 犬', '904882d782e92088f982de208ca2'],
   ['ロックです', '838d8362834e82c582b7'],
 ])('%s is recognized in its Windows encoding', (word, hex) => {
   expect(sidesIn(Buffer.concat([Buffer.from('lock;'), Buffer.from(hex, 'hex')]))).toEqual([['lock', word]]);
