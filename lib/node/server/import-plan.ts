@@ -4,7 +4,7 @@ import { type FileNote, positionOf } from '#lib/node/anki/read/file-note.ts';
 import { newGrades, otherEvents } from '#lib/node/anki/read/merge.ts';
 import { courseGuidPrefix } from '#lib/node/anki/round-trip.ts';
 import { cardById } from '#lib/node/content/cards.ts';
-import { allLessons } from '#lib/node/content/lessons.ts';
+import { lessonBySlug } from '#lib/node/content/lessons.ts';
 import type { Card } from '#lib/study/card.ts';
 import type { CardEvent, Rules } from '#lib/study/fold.ts';
 import { plainQuestion } from '#lib/study/gaps.ts';
@@ -104,7 +104,7 @@ function replaces(note: FileNote, here: OwnCard, { omitted }: ImportReport): boo
 
 function rowsOf(note: FileNote, here: OwnCard | undefined, { userId, now, room }: Run): readonly OwnCard[] {
   const { guid, front, back } = note;
-  const lesson = allLessons().find(({ slug }) => slug === note.lesson)?.slug ?? here?.lesson ?? null;
+  const lesson = note.lesson && lessonBySlug(note.lesson) ? note.lesson : (here?.lesson ?? null);
   // New cards are asked in the order of `createdAt`, which so follows the file.
   const createdAt = here?.createdAt ?? new Date(now - room);
   const text = {

@@ -1,10 +1,10 @@
-// Reads and writes the rows of one batch of an import, with one statement for each table.
+// Reads and writes the rows of one batch of an import, many in each statement.
 import 'server-only';
 import type { FileNote } from '#lib/node/anki/read/file-note.ts';
 import { fold, isAside, type Rules } from '#lib/study/fold.ts';
 import { aboutCard } from '#lib/study/note.ts';
 import { cardGaps } from '#lib/study/own-card.ts';
-import type { CardState } from '#prisma/generated/client.ts';
+import type { CardState, Prisma } from '#prisma/generated/client.ts';
 import { logsOf } from './card-log.ts';
 import { columnsOf, rowOf } from './card-rows.ts';
 import type { Transaction } from './db.ts';
@@ -45,19 +45,33 @@ function stateOf(userId: string, { cardId, log, added }: LogChange, rules: Rules
   return { userId, cardId, version: events.length, aside: isAside(events), ...columnsOf(memory) };
 }
 
+const rowsPerStatement = 70;
+
+/** Prisma's `createMany` plans every call anew, which takes several times as long as storing the rows. */
+async function insert(
+  db: Transaction,
+  into: `${'INSERT' | 'REPLACE'} INTO ${Prisma.ModelName}`,
+  rows: readonly Record<string, unknown>[],
+): Promise<void> {
+  const columns = Object.keys(rows[0] ?? {});
+  const places = `(${columns.map(() => '?').join()})`;
+  for (let from = 0; from < rows.length; from += rowsPerStatement) {
+    const values = rows.slice(from, from + rowsPerStatement).map((row) => columns.map((column) => row[column]));
+    await db.$executeRawUnsafe(
+      `${into} (${columns.join()}) VALUES ${values.map(() => places).join()}`,
+      ...values.flat(),
+    );
+  }
+}
+
 export async function storePlan(db: Transaction, userId: string, plan: Plan, rules: Rules): Promise<void> {
-  const { texts, removed, logs, notes } = plan;
-  await deleteRows(db, userId, removed);
-  await db.ownCard.deleteMany({ where: { userId, id: { in: texts.map(({ id }) => id) } } });
-  await db.cardState.deleteMany({
-    where: { userId, cardId: { in: logs.map(({ cardId }) => cardId) } },
-  });
-  await db.ownCard.createMany({ data: texts });
-  await db.cardState.createMany({ data: logs.map((change) => stateOf(userId, change, rules)) });
-  await db.note.createMany({ data: notes });
-  await db.reviewLog.createMany({
-    data: logs.flatMap(({ cardId, log, added }) =>
-      added.map((event, at) => ({ userId, cardId, ...rowOf(event, log.length + at + 1) })),
-    ),
-  });
+  const states = plan.logs.map((change) => stateOf(userId, change, rules));
+  const events = plan.logs.flatMap(({ cardId, log, added }) =>
+    added.map((event, at) => ({ userId, cardId, ...rowOf(event, log.length + at + 1) })),
+  );
+  await deleteRows(db, userId, plan.removed);
+  await insert(db, 'REPLACE INTO OwnCard', plan.texts);
+  await insert(db, 'REPLACE INTO CardState', states);
+  await insert(db, 'INSERT INTO ReviewLog', events);
+  await insert(db, 'INSERT INTO Note', plan.notes);
 }

@@ -3,7 +3,7 @@ import 'server-only';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { mediaTypeOf } from '#lib/node/anki/read/media-formats.ts';
 import { largest, mediaAddress, mediaIn, megabyte } from '#lib/study/import.ts';
-import { database } from './db.ts';
+import { database, type Transaction } from './db.ts';
 
 export type MediaFile = { readonly type: string; readonly bytes: Uint8Array<ArrayBuffer> };
 type MediaPlan = { readonly folder: string; readonly added: readonly string[]; readonly dropped: readonly string[] };
@@ -14,10 +14,9 @@ export async function mediaOf(userId: string, name: string): Promise<MediaFile |
   return row && type ? { type, bytes: row.bytes } : null;
 }
 
-async function namesInUse(userId: string): Promise<readonly string[]> {
-  const db = await database();
+export async function mediaInUse(db: Transaction, userId: string): Promise<ReadonlySet<string>> {
   const where = { userId, OR: [{ front: { contains: mediaAddress } }, { back: { contains: mediaAddress } }] };
-  return (await db.ownCard.findMany({ where, select: { front: true, back: true } })).flatMap(mediaIn);
+  return new Set((await db.ownCard.findMany({ where, select: { front: true, back: true } })).flatMap(mediaIn));
 }
 
 /** Which files of this folder are new; null if they do not fit. If room is short, files that no card shows any more are dropped. */
@@ -31,7 +30,7 @@ export async function mediaPlan(userId: string, folder: string): Promise<MediaPl
   const hasRoom = (kept: Iterable<string>): boolean =>
     [...kept].reduce((sum, name) => sum + (sizes.get(name) ?? 0), 0) <= largest.allMedia * megabyte;
   if (added.length === 0 || hasRoom(sizes.keys())) return { folder, added, dropped: [] };
-  const used = new Set([...names, ...(await namesInUse(userId))]);
+  const used = new Set([...names, ...(await mediaInUse(db, userId))]);
   return hasRoom(used) ? { folder, added, dropped: [...sizes.keys()].filter((name) => !used.has(name)) } : null;
 }
 

@@ -58,7 +58,8 @@ function memoryEvents(merge: Merge, grades: readonly CardEvent[], rules: Rules):
   const lastHere = latest(log.filter(({ kind }) => kind === 'grade' || kind === 'set'));
   if (!memory || (grades.length === 0 && at <= lastHere + toleranceMs)) return [];
   const earlier = [...log.filter((event) => event.at <= at || event.kind === 'undo'), ...grades];
-  const folded = fold(cardId, earlier, rules);
+  // Folding is slow. Our intervals are whole minutes, so any other cannot agree.
+  const folded = (memory.due - (memory.lastReview ?? 0)) % 60_000 === 0 && fold(cardId, earlier, rules);
   if (folded && agree(folded, memory)) return [];
   return [{ id: `${idPrefix(merge)}-${at}-set`, kind: 'set', memory, at, seen: earlier.length }];
 }
