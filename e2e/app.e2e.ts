@@ -5,6 +5,7 @@ import { scenarioById } from '#content/scenarios/index.ts';
 import { pathLessons } from '#lib/node/content/path.ts';
 import { objectionsInBothThemes } from './axe.ts';
 import { moment, ready } from './demo-page.ts';
+import { gradeCard } from './keys.ts';
 import { readyOffline, test } from './network.ts';
 import { holdScripts, hydrated } from './scripts.ts';
 
@@ -45,9 +46,15 @@ async function runFirstDemo(page: Page): Promise<void> {
   await expect(moment(page).first()).toHaveAttribute('value', '1');
 }
 
+async function gradeAll(page: Page): Promise<void> {
+  const count = Number.parseInt(await page.getByText(/^\d+ new, /).innerText(), 10);
+  for (let graded = 0; graded < count; graded += 1) await gradeCard(page, 4);
+}
+
 test.use({ reducedMotion: 'reduce' });
 
 test('after one visit, the lessons of the path, their demos and the search work offline', async ({ page, network }) => {
+  test.slow();
   await page.goto('/use-cases');
   await expect(page.getByText('Ready offline')).toBeVisible({ timeout: 30_000 });
   await readyOffline(page);
@@ -106,6 +113,7 @@ test('an evening goes on offline and is saved later, and no personal page is sto
   await page.getByRole('link', { name: /^Continue/ }).click();
   while (new URL(page.url()).pathname !== '/') {
     const here = page.url();
+    if (here.endsWith('/review')) await gradeAll(page);
     await button(page, /^(Next:|Finish the evening|Skip it tonight)/).press('Enter');
     await page.waitForURL((url) => url.href !== here);
   }

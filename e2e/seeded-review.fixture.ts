@@ -12,7 +12,7 @@ const dayMs = 86_400_000;
 /** A card of the course, or an own card if it has `text`. */
 type Seed = { readonly id: string; readonly lapses?: number; readonly text?: { front: string; back: string } };
 
-async function withDatabase<T>(work: (db: PrismaClient) => Promise<T>): Promise<T> {
+export async function withDatabase<T>(work: (db: PrismaClient) => Promise<T>): Promise<T> {
   const db = new PrismaClient({ adapter: new PrismaBetterSqlite3({ url: `file:${path.join(data, 'site.db')}` }) });
   return work(db).finally(() => db.$disconnect());
 }

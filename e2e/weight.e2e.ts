@@ -66,7 +66,8 @@ const alive = (page: Page) =>
 
 async function readToTheEnd(page: Page) {
   for (let at = 0; at < (await demos(page).count()); at += 1) {
-    await demos(page).nth(at).scrollIntoViewIfNeeded();
+    // The live demo may replace its picture during the scroll.
+    await expect(() => demos(page).nth(at).scrollIntoViewIfNeeded()).toPass();
     await expect.poll(() => alive(page)).toBeGreaterThan(at);
   }
   await page.waitForLoadState('networkidle');

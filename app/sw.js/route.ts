@@ -21,8 +21,7 @@ function thisBuild(): Build {
   const standIns = {
     '/': '/offline',
     ...Object.fromEntries(scenarios.map(({ id }) => [`/demos/${id}`, '/offline/demo'])),
-    // Only a build that has the page can store it.
-    ...(readdirSync(inBuild('server/app/offline')).includes('review') ? { '/review': '/offline/review' } : {}),
+    '/review': '/offline/review',
   };
   const pages = [
     ...new Set(Object.values(standIns)),
