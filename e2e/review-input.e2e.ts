@@ -51,12 +51,7 @@ for (const width of [360, 390, 1200]) {
       page,
       hasTouch,
     }) => {
-      await openReviewOf(page, [
-        { id: 'leases-definition' },
-        { id: 'leases-crash' },
-        allLinks,
-        { id: 'leases-formula' },
-      ]);
+      await openReviewOf(page, [{ id: 'leases-definition' }, { id: 'leases-crash' }, allLinks, { id: 'leases-third' }]);
       const press = await handOf(page, hasTouch);
       for (const [done, gap] of [0, 130, 450, 300].entries()) {
         await press(button(page, /^Show answer/), [later, gap], 0.1 + done * 0.26);
@@ -95,7 +90,7 @@ async function strike(cdp: CDPSession, key: string, code: string, more: object =
 }
 
 test('keys work on other layouts, and the field of a number card has the focus', async ({ page, context }) => {
-  await openReviewOf(page, [{ id: 'leases-crash' }, { id: 'leases-least-ttl' }, { id: 'leases-formula' }]);
+  await openReviewOf(page, [{ id: 'leases-crash' }, { id: 'leases-least-ttl' }, { id: 'leases-third' }]);
   const cdp = await context.newCDPSession(page);
   const field = page.getByRole('textbox', { name: 'Your number' });
   await expect(field).toBeFocused();

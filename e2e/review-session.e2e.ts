@@ -1,5 +1,6 @@
 // A review continues where the learner left it, and helps with cards that they keep forgetting.
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { cardById } from '#lib/node/content/cards.ts';
 import { objectionsInBothThemes } from './axe.ts';
 import { evening, learnerAt, openEveningSite } from './evening-site.ts';
 import { allSent, gradeCard, reveal } from './keys.ts';
@@ -24,7 +25,7 @@ test('undo and the open answer survive the lesson and a reload, and undo is exac
   for (const comeBack of [() => page.goBack(), () => page.reload()]) {
     await comeBack();
     await expect(good(page)).toBeVisible();
-    await expect(question(page)).toHaveText(/^Which four terms/);
+    await expect(question(page)).toHaveText(cardById('leases-formula')!.question);
     await expect(page.getByText('0 new, 0 learning, 1 to review')).toBeVisible();
     await expect(undo(page)).toContainText('Easy');
   }
@@ -37,11 +38,11 @@ test('undo and the open answer survive the lesson and a reload, and undo is exac
   const otherTab = await context.newPage();
   await otherTab.goto('/review');
   await undo(otherTab).click();
-  await expect(question(otherTab)).toHaveText(/^Which four terms/);
+  await expect(question(otherTab)).toHaveText(cardById('leases-formula')!.question);
   await expect(undo(page)).toContainText('Easy');
   await context.setOffline(true);
   await page.keyboard.press('u');
-  await expect(question(page)).toHaveText(/^A lock that expires/);
+  await expect(question(page)).toHaveText(cardById('leases-definition')!.question);
   await expect(good(page)).toBeVisible();
   await context.setOffline(false);
   await allSent(page);

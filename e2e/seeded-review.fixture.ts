@@ -29,7 +29,7 @@ async function addCard(db: PrismaClient, userId: string, { id, lapses = 0, text 
   await db.cardState.create({ data: { ...key, ...learnt, due: new Date(due), lastReview: at } });
 }
 
-/** Opens a review in which these cards are due, in this order. Returns the learner's id. */
+/** Opens a review in which these cards are due: core cards first, otherwise in this order. Returns the learner's id. */
 export async function openReviewOf(page: Page, seeds: readonly Seed[]): Promise<string> {
   await page.goto('/review');
   await page.getByRole('button', { name: /Start with/ }).click();
