@@ -48,7 +48,7 @@ export function EndScreen({
   return (
     <section aria-label="Done" className="mt-4 border-t border-ink pt-6">
       <h2 ref={heading} tabIndex={-1} className="font-serif text-[1.625rem] font-[560] outline-none">
-        {hasDone ? 'Done for now.' : 'Nothing is due.'}
+        {hasDone || sharedOver > 0 ? 'Done for now.' : 'Nothing is due.'}
       </h2>
       <p className="mt-3 min-h-14 text-lg">
         {graded > 0 && `You graded ${cardsOf(graded)}. `}
