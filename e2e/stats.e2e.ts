@@ -2,6 +2,7 @@
 import path from 'node:path';
 import { expect, test } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
+import { addDays, dateAt, dayName } from '#lib/study/day.ts';
 import { forgetful, simulate } from '#lib/study/stats/learner.fixture.ts';
 import { PrismaClient } from '#prisma/generated/client.ts';
 import { storeReviews } from '#prisma/reviews.fixture.ts';
@@ -10,7 +11,7 @@ import { allSent, reveal } from './keys.ts';
 import { data } from './playwright.config.ts';
 import { hydrated } from './scripts.ts';
 
-test.use({ viewport: { width: 390, height: 844 } });
+test.use({ viewport: { width: 390, height: 844 }, timezoneId: 'UTC' });
 
 async function studyUntilTenDaysAgo(userId: string): Promise<void> {
   const db = new PrismaClient({ adapter: new PrismaBetterSqlite3({ url: `file:${path.join(data, 'site.db')}` }) });
@@ -51,13 +52,15 @@ test('a learner reads their statistics on a phone, fits parameters, reviews with
   await expect(parameters).toContainText(/use personal parameters.*less error/);
   await page.getByRole('link', { name: 'Review cards' }).click();
   await reveal(page);
-  const [interval] = /\d+ (days?|months)/.exec(await page.getByRole('button', { name: /Easy/ }).innerText())!;
+  const promised = await page.getByRole('button', { name: /Easy/ }).innerText();
   const sent = page.waitForRequest('**/api/reviews');
   await page.keyboard.press('4');
   const [, cardId] = /"cardId":"([^"]+)"/.exec((await sent).postData()!)!;
   await allSent(page);
   await page.goto(`/review/cards/${cardId}`);
-  await expect(part('History').getByRole('row').nth(1).getByRole('cell')).toHaveText(['Easy', interval]);
+  const [, days] = /Easy\s+(\d+) day/.exec(await part('History').getByRole('row').nth(1).innerText())!;
+  const today = dateAt(Date.now(), 'UTC');
+  expect(promised).toContain(dayName(addDays(today, Number(days)), today));
 
   await page.goto('/review/stats');
   await press('Go back to standard');

@@ -11,7 +11,7 @@ type Kind = FitResult['kind'] | 'bad-input' | 'signed-out';
 export type ChangeParameters = (input: { to: Wanted }) => Promise<{ readonly kind: Kind }>;
 
 const messages: Record<Kind, string> = {
-  applied: 'Applied. Your cards are rescheduled.',
+  applied: 'Applied. The cards you reviewed here are rescheduled.',
   standard: 'Your cards are back on the standard schedule.',
   'no-better': 'Nothing changed: the fit did not predict clearly better. Try again in a few weeks.',
   'too-few': 'Nothing changed: you need more reviews first.',

@@ -14,7 +14,7 @@ export function Hardest({ cards }: { cards: readonly { card: Card; lapses: numbe
       key={card.id}
       href={`/review/cards/${card.id}#history`}
       prefetch={false}
-      className="line-clamp-3 wrap-anywhere"
+      className="line-clamp-3 wrap-anywhere normal-nums"
     >
       <InlineCode text={plainQuestion(card)} />
     </Link>,

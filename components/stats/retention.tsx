@@ -28,11 +28,11 @@ function share({ passed, of }: Tally): ReactNode {
 }
 
 export function Retention({ days }: { days: StudyDays }): ReactNode {
-  const periods = retentionByPeriod(days);
+  const periods = retentionByPeriod(days).filter(([, { all }]) => all.of > 0);
   const rows = periods.map(([name, { young, mature, all }]) => [name, share(young), share(mature), share(all)]);
   return (
     <Section id="retention" title="True retention" finding={findingOf(retentionOver(days, 30).all)}>
-      {periods.some(([, { all }]) => all.of > 0) ? (
+      {rows.length > 0 ? (
         <>
           <Table caption="Cards recalled" head={['Period', 'Young', 'Mature', 'All']} rows={rows} />
           <p className="mt-3 text-sm text-muted">
