@@ -1,5 +1,5 @@
 // The copy of the deck in IndexedDB, from which the review works without a network.
-import { del, get, set } from 'idb-keyval';
+import { delMany, get, setMany } from 'idb-keyval';
 import type { Backing } from '#components/cards/backing.ts';
 import { keepMedia } from '#components/offline/media.ts';
 import type { Faces } from '#lib/study/card-face.ts';
@@ -21,13 +21,17 @@ export type DeckCopy = StoredDeck & {
 type TaggedCopy = DeckCopy & { readonly tag: string };
 
 const KEY = 'fencepost-deck';
+const TAG_KEY = 'fencepost-deck-tag';
 const TIMEOUT_MS = 60_000;
+
+/** Reading thousands of cards blocks the page, so they are read again only if their tag has changed. */
+let lastRead: TaggedCopy | undefined;
 
 /** A visitor's copy holds nothing personal, so it serves a new guest until their own arrives. */
 export async function storedCopy(): Promise<TaggedCopy | null> {
   try {
-    const copy = await get<TaggedCopy>(KEY);
-    return copy && [browserUser().id, visitor.id].includes(copy.viewerId) ? copy : null;
+    if ((await get<string>(TAG_KEY)) !== lastRead?.tag) lastRead = await get<TaggedCopy>(KEY);
+    return lastRead && [browserUser().id, visitor.id].includes(lastRead.viewerId) ? lastRead : null;
   } catch {
     return null;
   }
@@ -35,7 +39,7 @@ export async function storedCopy(): Promise<TaggedCopy | null> {
 
 export async function forgetCopy(): Promise<void> {
   try {
-    await del(KEY);
+    await delMany([KEY, TAG_KEY]);
   } catch {
     // Storage is forbidden, so there is no copy.
   }
@@ -62,11 +66,15 @@ async function download(): Promise<void> {
   });
   if (!response.ok && response.status !== 304) return;
   const copy = response.ok
-    ? { ...((await response.json()) as DeckCopy), tag: response.headers.get('ETag') ?? '' }
+    ? { ...((await response.json()) as DeckCopy), tag: response.headers.get('ETag') ?? crypto.randomUUID() }
     : old;
   // The learner may have signed out meanwhile.
   if (copy?.viewerId !== browserUser().id) return;
-  if (copy !== old) await set(KEY, copy);
+  if (copy !== old)
+    await setMany([
+      [KEY, copy],
+      [TAG_KEY, copy.tag],
+    ]);
   answered.remove(included);
   if (copy.viewerId === browserUser().id) void keepMedia(ownTexts(copy));
 }

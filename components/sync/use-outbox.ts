@@ -1,6 +1,6 @@
 'use client';
 // The outbox as a review uses it.
-import { createContext, useCallback, useContext, useEffect, useEffectEvent, useSyncExternalStore } from 'react';
+import { createContext, useCallback, useContext, useEffect, useEffectEvent, useRef, useSyncExternalStore } from 'react';
 import { serverTime } from '#components/shell/server-time.ts';
 import { askAgain } from '#components/shell/use-me.ts';
 import { type ChangeableCard, withChanges } from '#lib/study/changes.ts';
@@ -21,10 +21,14 @@ export function useOutbox(
 ): ReviewOutbox {
   const outbox = outboxOf(viewerId);
   const isFromCopy = useContext(FromCopy);
+  const counted = useRef(0);
   const hear = useEffectEvent((answered: readonly Answered[]) => {
     for (const one of answered) if ('cardId' in one) onAnswer(one, one.answer);
     const { waiting, failing } = outbox.state;
-    if (waiting === 0 || failing) void askAgain();
+    // The header is counted again once for each offline grade, and not for each retry.
+    if (waiting > 0 && (!failing || waiting === counted.current)) return;
+    counted.current = waiting;
+    void askAgain();
   });
   useEffect(() => {
     const flush = (): void => void outbox.flush();

@@ -1,5 +1,4 @@
 import { randomUUID } from 'node:crypto';
-import { gunzipSync } from 'node:zlib';
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import type { DeckCopy } from '#components/sync/deck-copy.ts';
@@ -57,9 +56,7 @@ test('the deck is sent again only after a change, and only to its owner', async 
     await change();
     expect((await get(headers)).status).toBe(200);
   }
-  const { deck, notes, others } = JSON.parse(
-    gunzipSync(await (await get({ 'accept-encoding': 'gzip' })).arrayBuffer()).toString(),
-  );
+  const { deck, notes, others } = await copy();
   expect([deck, notes, others.length, site.cookies.size]).toEqual([[], {}, allCards().length, 0]);
 });
 

@@ -33,13 +33,6 @@ async function copyOf(viewerId: string, today: LocalDay, tonight: DeckCopy['toni
   return { ...extras, viewerId, deck, others, learner, tonight, notes, read };
 }
 
-/** Next compresses pages, but not the answers of route handlers. */
-function compressed(request: Request, response: Response): Response {
-  if (!request.headers.get('accept-encoding')?.includes('gzip')) return response;
-  response.headers.set('Content-Encoding', 'gzip');
-  return new Response(response.body?.pipeThrough(new CompressionStream('gzip')), { headers: response.headers });
-}
-
 /** All that a review needs without a network. A visitor gets the course's cards, and does not become a guest. */
 export async function GET(request: Request): Promise<Response> {
   const viewerId = (await viewer())?.id ?? visitorId;
@@ -51,5 +44,5 @@ export async function GET(request: Request): Promise<Response> {
     ETag: `W/"${createHash('sha256').update(state).digest('base64url')}"`,
   };
   if (request.headers.get('if-none-match') === headers.ETag) return new Response(null, { status: 304, headers });
-  return compressed(request, Response.json(await copyOf(viewerId, today, tonight), { headers }));
+  return Response.json(await copyOf(viewerId, today, tonight), { headers });
 }
