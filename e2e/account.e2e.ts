@@ -1,27 +1,6 @@
 // From guest to account, then to a second device, with the errors that can happen on the way.
 import { type Browser, expect, type Page, test } from '@playwright/test';
-
-const password = 'correct horse battery';
-let people = 0;
-function freshEmail(): string {
-  people += 1;
-  return `learner-${Date.now()}-${process.pid}-${people}@example.com`;
-}
-
-async function signUp(page: Page, email: string) {
-  await page.goto('/sign-up');
-  await page.getByLabel('E-mail').fill(email);
-  await page.getByLabel('Password').fill(password);
-  await page.getByRole('button', { name: 'Create the account' }).click();
-  await expect(page.getByText('Your account is ready.')).toBeVisible();
-}
-
-async function signIn(page: Page, email: string, secret = password) {
-  await page.goto('/sign-in');
-  await page.getByLabel('E-mail').fill(email);
-  await page.getByLabel('Password').fill(secret);
-  await page.getByRole('button', { name: 'Sign in', exact: true }).click();
-}
+import { freshEmail, password, signIn, signUp } from './account-forms.ts';
 
 async function read(page: Page, slug: string) {
   await page.goto(`/lessons/${slug}`);

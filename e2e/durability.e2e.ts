@@ -4,7 +4,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page, type Request, test } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import { PrismaClient } from '#prisma/generated/client.ts';
 import { gradeCard } from './keys.ts';
@@ -53,14 +53,16 @@ function kill(server: ChildProcess): Promise<void> {
 function listen(page: Page) {
   const sent = new Set<string>();
   const saved = new Set<string>();
+  const idsOf = (request: Request): string[] =>
+    [...(request.postData() ?? '').matchAll(/"reviewId":"([^"]+)"/g)].map(([, id]) => id!);
   page.on('request', (request) => {
-    const id = /"reviewId":"([^"]+)"/.exec(request.postData() ?? '')?.[1];
-    if (id) sent.add(id);
+    for (const id of idsOf(request)) sent.add(id);
   });
   page.on('response', async (response) => {
-    const id = /"reviewId":"([^"]+)"/.exec(response.request().postData() ?? '')?.[1];
-    const text = await response.text().catch(() => '');
-    if (id && text.includes('"kind":"saved"')) saved.add(id);
+    for (const [at, id] of idsOf(response.request()).entries()) {
+      const body = await response.json().catch(() => null);
+      if (body?.answers[at].kind === 'saved') saved.add(id);
+    }
   });
   return { sent, saved };
 }

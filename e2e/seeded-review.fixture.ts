@@ -12,8 +12,11 @@ const dayMs = 86_400_000;
 /** A card of the course, or an own card if it has `text`. */
 type Seed = { readonly id: string; readonly lapses?: number; readonly text?: { front: string; back: string } };
 
-export async function withDatabase<T>(work: (db: PrismaClient) => Promise<T>): Promise<T> {
-  const db = new PrismaClient({ adapter: new PrismaBetterSqlite3({ url: `file:${path.join(data, 'site.db')}` }) });
+export async function withDatabase<T>(
+  work: (db: PrismaClient) => Promise<T>,
+  file = path.join(data, 'site.db'),
+): Promise<T> {
+  const db = new PrismaClient({ adapter: new PrismaBetterSqlite3({ url: `file:${file}` }) });
   return work(db).finally(() => db.$disconnect());
 }
 

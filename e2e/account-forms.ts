@@ -1,0 +1,24 @@
+// Signs up and in through the forms.
+import { expect, type Page } from '@playwright/test';
+
+export const password = 'correct horse battery';
+let people = 0;
+export function freshEmail(): string {
+  people += 1;
+  return `learner-${Date.now()}-${process.pid}-${people}@example.com`;
+}
+
+export async function signUp(page: Page, email: string): Promise<void> {
+  await page.goto('/sign-up');
+  await page.getByLabel('E-mail').fill(email);
+  await page.getByLabel('Password').fill(password);
+  await page.getByRole('button', { name: 'Create the account' }).click();
+  await expect(page.getByText('Your account is ready.')).toBeVisible();
+}
+
+export async function signIn(page: Page, email: string, secret = password): Promise<void> {
+  await page.goto('/sign-in');
+  await page.getByLabel('E-mail').fill(email);
+  await page.getByLabel('Password').fill(secret);
+  await page.getByRole('button', { name: 'Sign in', exact: true }).click();
+}
