@@ -46,7 +46,8 @@ test('after a cold start offline, lessons, a demo and ten cards arrive once when
       baseURL: network.address,
       reducedMotion: 'reduce',
     });
-    await app.clock.setSystemTime(Date.now() - 2 * dayMs);
+    // Two days slow. Playwright's own clock would also replace `performance.now`.
+await app.addInitScript((offMs) => { const { now } = Date; Date.now = () => now() - offMs; }, 2 * dayMs);
     return app;
   }
   let app = await launch();
@@ -103,6 +104,7 @@ test('a reload offline continues the review, also weeks later, and signing out l
   await gradeCard(page, 4);
   await page.reload();
   await expect(page.getByText('5 new, 0 learning, 0 to review')).toBeVisible();
+  await expect(page.getByText('1 not saved yet')).toBeVisible();
   for (const left of [6, 7]) {
     await page.keyboard.press('u');
     await expect(page.getByRole('link', { name: new RegExp(`Review.*${left} due`) })).toBeVisible();

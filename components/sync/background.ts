@@ -1,34 +1,14 @@
 // On every page: sends what waits, updates the page afterwards, and keeps the copy of the deck current.
 import { sendNotes } from '#components/notes/note-store.ts';
-import { askAgain, SAVED_EVENT } from '#components/shell/use-me.ts';
+import { SAVED_EVENT } from '#components/shell/use-me.ts';
 import { type BrowserUser, browserUser } from './browser-user.ts';
 import { refreshCopy, storedCopy } from './deck-copy.ts';
 import { answeredOf } from './operation-store.ts';
-import type { Answered } from './outbox.ts';
+import { watchArrivals } from './arrivals.ts';
 import { outboxOf } from './page-outbox.ts';
 import { switchUser } from './switch-user.ts';
 
 const QUIET_MS = 1_000;
-/** Other pages are not rendered again, since a quiz would draw new questions. */
-const pagesWithCounts = ['/', '/progress', '/account', '/review/deck', '/review/stats'];
-
-function showArrival(arrived: readonly Answered[], refreshPage: () => void): void {
-  void askAgain();
-  if (pagesWithCounts.includes(location.pathname)) refreshPage();
-  // A review keeps its first cards, and the server chose those before it knew of this work.
-  const lacksCards = location.pathname === '/review' && !document.querySelector('[data-from-copy]');
-  if (lacksCards && arrived.some((one) => 'input' in one && one.kind !== 'answer')) location.reload();
-}
-
-function watchArrivals(viewerId: string, refreshPage: () => void, signal: AbortSignal): void {
-  const outbox = outboxOf(viewerId);
-  const arrived: Answered[] = [];
-  const unsubscribe = outbox.subscribe((answered) => {
-    arrived.push(...answered.filter(({ waited }) => waited));
-    if (arrived.length > 0 && outbox.state.waiting === 0) showArrival(arrived.splice(0), refreshPage);
-  });
-  signal.addEventListener('abort', unsubscribe);
-}
 
 /** Only a copy of the deck needs the answers of earlier pages. */
 async function dropOldAnswers(viewerId: string): Promise<void> {
