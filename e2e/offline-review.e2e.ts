@@ -47,7 +47,10 @@ test('after a cold start offline, lessons, a demo and ten cards arrive once when
       reducedMotion: 'reduce',
     });
     // Two days slow. Playwright's own clock would also replace `performance.now`.
-await app.addInitScript((offMs) => { const { now } = Date; Date.now = () => now() - offMs; }, 2 * dayMs);
+    await app.addInitScript((offMs) => {
+      const { now } = Date;
+      Date.now = () => now() - offMs;
+    }, 2 * dayMs);
     return app;
   }
   let app = await launch();

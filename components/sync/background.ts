@@ -1,10 +1,10 @@
 // On every page: sends what waits, updates the page afterwards, and keeps the copy of the deck current.
 import { sendNotes } from '#components/notes/note-store.ts';
 import { SAVED_EVENT } from '#components/shell/use-me.ts';
+import { watchArrivals } from './arrivals.ts';
 import { type BrowserUser, browserUser } from './browser-user.ts';
 import { refreshCopy, storedCopy } from './deck-copy.ts';
 import { answeredOf } from './operation-store.ts';
-import { watchArrivals } from './arrivals.ts';
 import { outboxOf } from './page-outbox.ts';
 import { switchUser } from './switch-user.ts';
 

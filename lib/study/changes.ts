@@ -1,5 +1,5 @@
 // Applies what was done in a browser to cards that the server sent earlier.
-import { type CardOperation, type CardState, type Change, cardIdOf } from './operation.ts';
+import { type CardOperation, type CardState, type Change, cardIdOf, withoutUndone } from './operation.ts';
 import { graded, newMemory, type Weights } from './schedule.ts';
 
 /** The server may move the time of a grade by this much. */
@@ -47,7 +47,7 @@ export function withChanges<C extends ChangeableCard>(
   now: number,
 ): readonly C[] {
   const byId = new Map(cards.map((one) => [one.card.id, one]));
-  for (const change of changes) {
+  for (const change of withoutUndone(changes)) {
     const one = byId.get(cardIdOf(change) ?? '');
     if (one) byId.set(one.card.id, withChange(one, change, weights, now));
   }

@@ -36,6 +36,11 @@ export function cardIdOf(operation: Operation): string | null {
   return 'cardId' in operation ? operation.cardId : null;
 }
 
+export function withoutUndone(changes: readonly Change[]): readonly Change[] {
+  const undone = new Set(changes.map((change) => change.kind === 'undo' && change.undoes));
+  return changes.filter(({ reviewId }) => !undone.has(reviewId));
+}
+
 /** Stands for a learner who has saved nothing yet. Their first operation makes them a guest. */
 export const visitorId = 'visitor';
 /** Operations in one request. */

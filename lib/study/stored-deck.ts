@@ -3,7 +3,7 @@ import type { Card } from './card.ts';
 import { withChanges } from './changes.ts';
 import { type DeckCard, forgottenDays } from './choice.ts';
 import type { Day } from './day.ts';
-import { type Change, cardIdOf } from './operation.ts';
+import { type Change, cardIdOf, withoutUndone } from './operation.ts';
 import type { Entry } from './priority.ts';
 import { isFinished, type Learner } from './review.ts';
 import type { Weights } from './schedule.ts';
@@ -22,8 +22,7 @@ export type StoredDeck = {
 
 /** Without those that were refused or undone. */
 function counting(changes: readonly Change[]): readonly Change[] {
-  const undone = new Set(changes.map((change) => change.kind === 'undo' && change.undoes));
-  return changes.filter(({ reviewId, answer }) => !undone.has(reviewId) && (answer?.kind ?? 'saved') === 'saved');
+  return withoutUndone(changes).filter(({ answer }) => (answer?.kind ?? 'saved') === 'saved');
 }
 
 export const lessonsRead = (changes: readonly Change[]): readonly string[] =>

@@ -87,7 +87,7 @@ test('a copy with its changes asks what the server would, whether they are unsen
   const property = fc.asyncProperty(presses, async (pressed) => {
     await newLearner();
     const before = await copy();
-    const changes = study(before, pressed);
+    const changes = study(before, [...pressed, 'undone']);
     const answered: Change[] = [];
     for (const change of changes) answered.push({ ...change, answer: await save(change) } as Change);
     const after = await copy();
