@@ -68,7 +68,7 @@ export function gapChanges(before: readonly number[], after: readonly number[]):
   return { added: added.slice(1), removed: removed.slice(1), renamed: { from, to } };
 }
 
-/** Text of the course, which is plain but for `code`, as Markdown. */
+/** Text of the course, which is plain but for `code`, as Markdown. A blank, ____, needs no escapes. */
 export function asMarkdown(text: string): string {
-  return text.replace(/`[^`]*`|[\\*_[<~]/g, (found) => (found.length > 1 ? found : `\\${found}`));
+  return text.replace(/`[^`]*`| _{4}|[\\*_[<~]/g, (found) => (found.length > 1 ? found : `\\${found}`));
 }

@@ -3,6 +3,7 @@ import 'server-only';
 import { isOwnId } from '#lib/study/card.ts';
 import { aboutCard } from '#lib/study/note.ts';
 import { database, type Transaction } from './db.ts';
+import { mediaInUse } from './media.ts';
 
 /** A list as one parameter, because SQLite limits their number. */
 const asJson = (values: Iterable<string>): string => JSON.stringify([...values]);
@@ -15,12 +16,6 @@ export async function deleteRows(db: Transaction, userId: string, cardIds: reado
   await db.$executeRaw`DELETE FROM CardState WHERE userId = ${userId} AND cardId IN (SELECT value FROM json_each(${ids}))`;
   await db.$executeRaw`DELETE FROM Note WHERE userId = ${userId} AND about IN (SELECT value FROM json_each(${abouts}))`;
   await db.$executeRaw`DELETE FROM OwnCard WHERE userId = ${userId} AND id IN (SELECT value FROM json_each(${ids}))`;
-}
-
-async function mediaInUse(db: Transaction, userId: string): Promise<ReadonlySet<string>> {
-  const rows = await db.$queryRaw<{ text: string }[]>`
-    SELECT front || ' ' || back AS text FROM OwnCard WHERE userId = ${userId} AND instr(text, '/api/media/')`;
-  return new Set(rows.flatMap(({ text }) => text.match(/(?<=\/api\/media\/)[\w-]+\.\w+/g) ?? []));
 }
 
 /** Also deletes the pictures and sounds that only these cards used. */
