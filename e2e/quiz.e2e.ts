@@ -140,6 +140,7 @@ test('the clock can be stopped, and answers still count when time has run out', 
   await page.goto('/quiz?seed=1&n=5&depth=mid&of=seat-14a&clock=on');
   await expect(page.getByText('Question 1 of 5')).toBeVisible();
   await expect(page.getByText(/^About .* left$/)).toBeVisible();
+  await hydrated(page);
   await page.clock.runFor(160_000);
   await expect(page.getByText('Out of time, but you can still answer')).toBeVisible();
   await expect(page.getByText('Time is up.')).toBeAttached();
