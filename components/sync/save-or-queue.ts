@@ -7,6 +7,8 @@ import { answeredOf, unsentOf } from './operation-store.ts';
 const PATIENCE_MS = 5_000;
 /** A second request during a visitor's first would make a second guest. */
 const VISITOR_PATIENCE_MS = 30_000;
+/** For the same reason, each request waits for the one before. */
+let previous: Promise<unknown> = Promise.resolve();
 
 export async function saveOrQueue<Work extends LessonWork, Result extends { readonly kind: string }>(
   work: Work,
@@ -21,7 +23,9 @@ export async function saveOrQueue<Work extends LessonWork, Result extends { read
   const queue = (): void => unsentOf(id).add([operation]);
   // On a network that hangs, the learner may leave first.
   window.addEventListener('pagehide', queue, { signal: waiting.signal });
-  const result = await Promise.race([action(work.input).catch(() => null), givenUp]);
+  const outcome = Promise.race([previous.then(() => action(work.input)).catch(() => null), givenUp]);
+  previous = outcome;
+  const result = await outcome;
   waiting.abort();
   if (result) answeredOf(id).add([{ ...operation, answer: result as Answer }]);
   else queue();
