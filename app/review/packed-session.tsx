@@ -2,9 +2,9 @@
 // A review whose props arrive as one JSON text. The server would otherwise encode and decode thousands of values one by one.
 import { type ReactNode, useMemo } from 'react';
 import { Session } from '#components/review/session.tsx';
-import { unpack } from './pack.ts';
+import type { SessionProps } from '#components/review/session-props.ts';
 
 export function PackedSession({ json }: { json: string }): ReactNode {
-  const props = useMemo(() => unpack(json), [json]);
+  const props = useMemo(() => JSON.parse(json) as SessionProps, [json]);
   return <Session {...props} />;
 }

@@ -12,7 +12,6 @@ import type { LocalDay } from '#lib/study/day.ts';
 import type { Query } from '../query.ts';
 import { bringCards } from './actions.ts';
 import { extrasOf } from './card-extras.ts';
-import { pack } from './pack.ts';
 import { PackedSession } from './packed-session.tsx';
 import type { Study } from './pick-study.ts';
 import { studyOf } from './study.ts';
@@ -42,7 +41,7 @@ export default async function ReviewPage({ searchParams }: { searchParams: Promi
           cards={deck?.cards.length ?? 0}
         />
         {who && deck && deck.inDeck > 0 ? (
-          <PackedSession json={pack(await sessionOf(who.id, deck, now, today))} />
+          <PackedSession json={JSON.stringify(await sessionOf(who.id, deck, now, today))} />
         ) : (
           <EmptyDeck starter={recallTable().map(({ id }) => id)} bring={bringCards} />
         )}
