@@ -70,14 +70,15 @@ test('a preview writes nothing and says what the import then does, once', async 
   await expectNoChange(file);
 });
 
-test('reviews from both sides count, and the newest decides', async () => {
+test('reviews from both sides count, whichever came last', async () => {
   await importFile(userId, fileWith(studied([1, 5])));
   await forget(20);
   for (const older of [studied([1, 5]), studied([1]), {}]) await expectNoChange(fileWith(older));
   expect(await importFile(userId, fileWith(studied([1, 5, 10])))).toMatchObject({ updated: 1, reviews: 1 });
   await expectState({ state: 3, lastReview: on(20), reps: 4 });
   await importFile(userId, fileWith(studied([1, 5, 10, 30])));
-  await expectState({ state: 2, due: on(60.5) });
+  await expectState({ state: 2, lastReview: on(30), reps: 5, lapses: 1 });
+  await expectNoChange(fileWith(studied([1, 5, 10, 30])));
 });
 
 test('a card is suspended, restored or moved only by a newer change in Anki', async () => {

@@ -1,7 +1,7 @@
 // The events that a file adds to a card's log. Each is dated when it happened in the other program, so the fold puts anything that was
 // done here later on top of it.
 import { createHash } from 'node:crypto';
-import { type CardEvent, fold, isAside, type Rules } from '#lib/study/fold.ts';
+import { type CardEvent, fold, isAside, type Rules, standing } from '#lib/study/fold.ts';
 import type { Memory } from '#lib/study/schedule.ts';
 import { type FileSchedule, longAgo } from './file-note.ts';
 
@@ -51,12 +51,20 @@ const agree = (ours: Memory, theirs: Memory): boolean =>
     (key) => Math.abs(ours[key] - theirs[key]) < 0.001,
   );
 
-/** The file's memory counts only if the file knows something new, and our fold would end elsewhere. */
+/** Whether the file's memory was computed without a grade that was given here. A date that was set by hand is not computed. */
+function missesGrades({ log, file: { grades, since } }: Merge): boolean {
+  const isInFile = (time: number): boolean => grades.some(([at]) => Math.abs(at - time) <= toleranceMs);
+  const isMissed = ({ id, kind, at }: CardEvent): boolean =>
+    kind === 'grade' && !isImported(id) && at < since && !isInFile(at);
+  return isInFile(since) && standing(log).some(isMissed);
+}
+
+/** The file's memory counts only if the file knows something new, misses nothing, and our fold would end elsewhere. */
 function memoryEvents(merge: Merge, grades: readonly CardEvent[], rules: Rules): readonly CardEvent[] {
   const { cardId, log, file } = merge;
   const { memory, since: at } = file;
   const lastHere = latest(log.filter(({ kind }) => kind === 'grade' || kind === 'set'));
-  if (!memory || (grades.length === 0 && at <= lastHere + toleranceMs)) return [];
+  if (!memory || (grades.length === 0 && at <= lastHere + toleranceMs) || missesGrades(merge)) return [];
   const earlier = [...log.filter((event) => event.at <= at || event.kind === 'undo'), ...grades];
   // Folding is slow. Our intervals are whole minutes, so any other cannot agree.
   const folded = (memory.due - (memory.lastReview ?? 0)) % 60_000 === 0 && fold(cardId, earlier, rules);
