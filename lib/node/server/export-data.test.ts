@@ -1,9 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { ankiPackage, studied } from '#lib/node/anki/read/package.fixture.ts';
 import { fillTables } from '#prisma/fill-tables.fixture.ts';
 import { dataFile } from './export-data.ts';
 import { openSite, type Site } from './fresh-site.fixture.ts';
+import { importFile } from './import.fixture.ts';
 
 let site: Site;
 let user: string;
@@ -45,4 +47,11 @@ test('a user gets their own media, but no password hash and no row of another us
   expect(User).toEqual([{ id: 'second', email: 'second@example.org', name: null, createdAt: expect.any(String) }]);
   expect(Media).toEqual(['a', 'b'].map((name) => ({ name, bytes: 'AP8=' })));
   expect(Object.values(others).flat()).toEqual([]);
+});
+
+test('a deck that is read in several parts has each row once', async () => {
+  const userId = await site.newUser();
+  await importFile(userId, ankiPackage(Array(1001).fill({ fields: ['q', 'a'], cards: [studied([])] })));
+  const { tables } = JSON.parse(await fileOf(userId));
+  for (const name of ['OwnCard', 'CardState', 'ReviewLog']) expect(tables[name], name).toHaveLength(1001);
 });

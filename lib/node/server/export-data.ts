@@ -1,12 +1,15 @@
 // Everything that a user has stored, as one JSON file: the rows of each table under its name, one on a line.
 import 'server-only';
-import { type Database, database, type Transaction } from './db.ts';
+import type { OwnCard } from '#prisma/generated/client.ts';
+import { type Database, database } from './db.ts';
 import { eachMediaFile } from './export-media.ts';
+import { cardRanges } from './stats-log.ts';
 
 /** Raise this when a table or column is renamed, removed or changes its meaning. */
 const formatVersion = 1;
 
 type Row = Readonly<Record<string, unknown>>;
+type Parts = AsyncIterable<readonly Row[]>;
 type Tables = Readonly<Record<string, readonly Row[]>>;
 
 /** Parses the columns that hold JSON. */
@@ -17,8 +20,10 @@ function parsed<Stored extends Row>(rows: readonly Stored[], ...columns: (keyof 
   }));
 }
 
-async function tablesOf(db: Transaction, userId: string): Promise<Tables> {
-  const own = { where: { userId }, omit: { userId: true } } as const;
+const omit = { userId: true } as const;
+
+async function smallTables(db: Database, userId: string): Promise<Tables> {
+  const own = { where: { userId }, omit };
   return {
     User: await db.user.findMany({ where: { id: userId }, omit: { passwordHash: true } }),
     OAuthAccount: await db.oAuthAccount.findMany(own),
@@ -31,29 +36,66 @@ async function tablesOf(db: Transaction, userId: string): Promise<Tables> {
     LevelResult: await db.levelResult.findMany(own),
     Attempt: parsed(await db.attempt.findMany(own), 'blanks', 'ticked', 'interview'),
     Fit: parsed(await db.fit.findMany(own), 'weights'),
-    OwnCard: parsed(await db.ownCard.findMany(own), 'tags'),
-    CardState: await db.cardState.findMany(own),
-    ReviewLog: parsed(await db.reviewLog.findMany({ ...own, orderBy: { at: 'asc' } }), 'memory'),
   };
 }
 
-const line = (row: Row): string => `\n  ${JSON.stringify(row)}`;
+const rowsPerPart = 1000;
 
-async function* piecesOf(db: Database, userId: string, tables: Tables, now: number): AsyncGenerator<string> {
-  yield `{"format":"fencepost","version":${formatVersion},"exportedAt":"${new Date(now).toISOString()}","tables":{\n`;
-  for (const [name, rows] of Object.entries(tables)) yield `"${name}":[${rows.map(line).join(',')}],\n`;
-  yield '"Media":[';
-  let comma = '';
-  for await (const { name, bytes } of eachMediaFile(db, userId)) {
-    yield comma + line({ name, bytes: Buffer.from(bytes).toString('base64') });
-    comma = ',';
+async function* ownCardRows(db: Database, userId: string): Parts {
+  for (let after: string | undefined = ''; after !== undefined; ) {
+    const rows: Omit<OwnCard, 'userId'>[] = await db.ownCard.findMany({
+      where: { userId, id: { gt: after } },
+      omit,
+      orderBy: { id: 'asc' },
+      take: rowsPerPart,
+    });
+    yield parsed(rows, 'tags');
+    after = rows.at(-1)?.id;
   }
-  yield ']\n}}\n';
+}
+
+async function* stateRows(db: Database, userId: string): Parts {
+  for await (const cardId of cardRanges(db, userId, rowsPerPart)) {
+    yield db.cardState.findMany({ where: { userId, cardId }, omit });
+  }
+}
+
+async function* logRows(db: Database, userId: string): Parts {
+  for await (const cardId of cardRanges(db, userId, rowsPerPart)) {
+    yield parsed(await db.reviewLog.findMany({ where: { userId, cardId }, omit }), 'memory');
+  }
+}
+
+async function* mediaRows(db: Database, userId: string): Parts {
+  for await (const { name, bytes } of eachMediaFile(db, userId)) {
+    yield [{ name, bytes: Buffer.from(bytes).toString('base64') }];
+  }
+}
+
+/** Read in parts. The log comes after the states, so it has every event that a state's version counts. */
+const largeTables = { OwnCard: ownCardRows, CardState: stateRows, ReviewLog: logRows, Media: mediaRows };
+
+const linesOf = (rows: readonly Row[]): string => rows.map((row) => `\n  ${JSON.stringify(row)}`).join();
+
+async function* piecesOf(db: Database, userId: string, small: Tables, now: number): AsyncGenerator<string> {
+  yield `{"format":"fencepost","version":${formatVersion},"exportedAt":"${new Date(now).toISOString()}","tables":{\n`;
+  yield Object.entries(small)
+    .map(([name, rows]) => `"${name}":[${linesOf(rows)}]`)
+    .join(',\n');
+  for (const [name, partsOf] of Object.entries(largeTables)) {
+    yield `,\n"${name}":[`;
+    let comma = '';
+    for await (const rows of partsOf(db, userId)) {
+      if (rows.length === 0) continue;
+      yield comma + linesOf(rows);
+      comma = ',';
+    }
+    yield ']';
+  }
+  yield '\n}}\n';
 }
 
 export async function dataFile(userId: string, now: number): Promise<AsyncIterable<string>> {
   const db = await database();
-  // In one transaction, so that each card's state agrees with its log.
-  const tables = await db.$transaction((transaction) => tablesOf(transaction, userId));
-  return piecesOf(db, userId, tables, now);
+  return piecesOf(db, userId, await smallTables(db, userId), now);
 }

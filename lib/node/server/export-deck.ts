@@ -1,7 +1,7 @@
 // A learner's deck as an Anki package, with schedule, history, notes and media.
 import 'server-only';
 import { courseGuidPrefix } from '#lib/node/anki/round-trip.ts';
-import { collectionOf, type ExportedCard } from '#lib/node/anki/write/collection.ts';
+import { collectionOf, type ExportedCard, type Logs } from '#lib/node/anki/write/collection.ts';
 import { packageOf } from '#lib/node/anki/write/package.ts';
 import { collectionFile } from '#lib/node/anki/write/tables.ts';
 import { lessonBySlug } from '#lib/node/content/lessons.ts';
@@ -12,14 +12,14 @@ import { type Database, database } from './db.ts';
 import { deckCards } from './deck.ts';
 import { eachMediaFile } from './export-media.ts';
 import { rulesOf } from './rule-change.ts';
+import { cardRanges } from './stats-log.ts';
 
 /** A course card counts as changed when its lesson is revised, so that corrections reach Anki. */
 const revisedAt = (lesson: string): number => Date.parse(lessonBySlug(lesson)?.revised.at(-1)?.at ?? '2026-01-01');
 
 async function exportedCards(db: Database, userId: string, today: LocalDay): Promise<readonly ExportedCard[]> {
-  const [deck, logs, ownRows, noteRows] = await Promise.all([
+  const [deck, ownRows, noteRows] = await Promise.all([
     deckCards(userId, today),
-    logsOf(db, userId),
     db.ownCard.findMany({ where: { userId }, select: { id: true, guid: true, changedAt: true } }),
     db.note.findMany({ where: { userId } }),
   ]);
@@ -29,12 +29,17 @@ async function exportedCards(db: Database, userId: string, today: LocalDay): Pro
     const [own, note] = [ownCards.get(card.id), notes.get(aboutCard(card.id))];
     const changedAt = Math.max(own?.changedAt.getTime() ?? revisedAt(card.lesson), note?.changedAt.getTime() ?? 0);
     const guid = own?.guid ?? courseGuidPrefix + card.id;
-    return { card, guid, note: note?.text, changedAt, memory, aside, log: logs.get(card.id) ?? [] };
+    return { card, guid, note: note?.text, changedAt, memory, aside };
   });
+}
+
+async function* eachLog(db: Database, userId: string): Logs {
+  for await (const range of cardRanges(db, userId, 1000)) yield* await logsOf(db, userId, range);
 }
 
 export async function deckPackage(userId: string, today: LocalDay): Promise<AsyncIterable<Uint8Array>> {
   const db = await database();
-  const tables = await collectionOf(await exportedCards(db, userId, today), await rulesOf(db, userId), today);
+  const deck = await exportedCards(db, userId, today);
+  const tables = await collectionOf(deck, eachLog(db, userId), await rulesOf(db, userId), today);
   return packageOf(collectionFile(tables), eachMediaFile(db, userId));
 }

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import type { Card } from '#lib/study/card.ts';
 import type { LocalDay } from '#lib/study/day.ts';
-import { type CardEvent, historyOf, type Rules } from '#lib/study/fold.ts';
+import { type CardEvent, type HistoryStep, historyOf, type Rules } from '#lib/study/fold.ts';
 import type { Memory } from '#lib/study/schedule.ts';
 import { fieldsOf, isCloze, tagsOf } from './fields.ts';
 import { queues, reviewColumns, scheduleColumns } from './schedule.ts';
@@ -19,8 +19,10 @@ export type ExportedCard = {
   readonly changedAt: number;
   readonly memory: Memory | null;
   readonly aside: boolean;
-  readonly log: readonly CardEvent[];
 };
+
+/** They come a few at a time, because all logs together may be very large. */
+export type Logs = AsyncIterable<readonly [cardId: string, log: readonly CardEvent[]]>;
 
 type Siblings = readonly [ExportedCard, ...ExportedCard[]];
 type TakeId = (wanted: number) => number;
@@ -72,18 +74,24 @@ function cardColumns({ card, memory, aside }: ExportedCard, position: number, to
 }
 
 /** A review's id is its time. */
-function reviewRows({ card, log }: ExportedCard, cid: number, rules: Rules, takeId: TakeId): Row<'revlog'>[] {
-  return historyOf(card.id, log, rules).flatMap((step) =>
+function reviewRows(history: readonly HistoryStep[], cid: number, takeId: TakeId): Row<'revlog'>[] {
+  return history.flatMap((step) =>
     step.event.kind === 'grade'
       ? [{ id: takeId(step.event.at), cid, ease: step.event.grade, ...reviewColumns(step) }]
       : [],
   );
 }
 
-export async function collectionOf(deck: readonly ExportedCard[], rules: Rules, today: LocalDay): Promise<Tables> {
+export async function collectionOf(
+  deck: readonly ExportedCard[],
+  logs: Logs,
+  rules: Rules,
+  today: LocalDay,
+): Promise<Tables> {
   const notes: Row<'notes'>[] = [];
   const cards: Row<'cards'>[] = [];
   const reviews: Row<'revlog'>[][] = [];
+  const ankiIds = new Map<string, number>();
   const [noteId, cardId, reviewId] = [uniqueIds(), uniqueIds(), uniqueIds()];
   for (const siblings of byNote(deck)) {
     const nid = noteId(idFor(siblings[0].guid));
@@ -91,10 +99,14 @@ export async function collectionOf(deck: readonly ExportedCard[], rules: Rules, 
     for (const one of siblings) {
       const id = cardId(nid + ordOf(one.card));
       cards.push({ id, nid, ...cardColumns(one, notes.length, today) });
-      reviews.push(reviewRows(one, id, rules, reviewId));
+      ankiIds.set(one.card.id, id);
     }
-    // Replaying a long history must not hold up other requests.
+    // A large deck must not hold up other requests.
     await setImmediate();
+  }
+  for await (const [id, log] of logs) {
+    const cid = ankiIds.get(id);
+    if (cid) reviews.push(reviewRows(historyOf(id, log, rules), cid, reviewId));
   }
   return { col: [settingsRow(today, rules.weights)], notes, cards, revlog: reviews.flat() };
 }
