@@ -1,4 +1,5 @@
 // The pictures and sounds that are stored, told by their first bytes. SVG is left out, because it can hold scripts.
+// Phones and browsers record sound as MP4 and WebM. Of a video in these formats, only the sound plays.
 
 const formats: readonly (readonly [extension: string, type: string, start: RegExp])[] = [
   ['png', 'image/png', /^\x89PNG\r\n/],
@@ -10,7 +11,9 @@ const formats: readonly (readonly [extension: string, type: string, start: RegEx
   ['ogg', 'audio/ogg', /^OggS/],
   ['wav', 'audio/wav', /^RIFF.{4}WAVE/s],
   ['flac', 'audio/flac', /^fLaC/],
-  ['m4a', 'audio/mp4', /^.{4}ftyp(M4A|3gp)/s],
+  ['m4a', 'audio/mp4', /^.{4}ftyp(M4[AB]|3gp|mp4[12]|iso[m2-6]|dash)/s],
+  ['aac', 'audio/aac', /^\xff[\xf0\xf1\xf8\xf9]/],
+  ['webm', 'audio/webm', /^.E\xdf\xa3/],
 ];
 
 export const extensionOf = (bytes: Buffer): string | undefined =>

@@ -31,6 +31,12 @@ function headersOf(lines: readonly string[]): { readonly headers: Headers; reado
   return { headers, length };
 }
 
+/** Text that was copied from a chat or a README often comes in a code fence. Its lines stay, empty, so that line numbers are right. */
+function withoutFence(lines: readonly string[]): readonly string[] {
+  const [first, last] = [lines.findIndex(Boolean), lines.findLastIndex(Boolean)];
+  return /^```\w*$/.test(lines[first] ?? '') && lines[last] === '```' ? lines.with(first, '').with(last, '') : lines;
+}
+
 function separatorNamed(value = ''): Separator | undefined {
   const names = Object.keys(separators) as Separator[];
   return names.find((name) => name === value.toLowerCase() || separators[name] === value);
@@ -81,15 +87,21 @@ function guessSeparator(lines: readonly string[]): Separator {
   return likely.reduce((best, name) => (score(name) > score(best) ? name : best));
 }
 
+/** A spreadsheet saves with its own separator, and keeps the header that names the old one. Only a text with gaps needs no second cell. */
+function separatorOf(lines: readonly string[], stated: Separator | undefined): Separator {
+  const fits = stated && lines.some((line) => line.includes(separators[stated]) || line.includes('{{c'));
+  return fits ? stated : guessSeparator(lines);
+}
+
 export function sheetOf(text: string, chosen?: Separator): Sheet {
-  const lines = text.split(/\r{0,2}\n|\r/, mostLines + 1);
+  const lines = withoutFence(text.split(/\r{0,2}\n|\r/, mostLines + 1));
   if (lines.length > mostLines)
     throw new Refusal(`This file has more than ${mostLines.toLocaleString('en')} lines. Split it.`);
   const endless = lines.findIndex((line) => line.length > longestHtml);
   if (endless >= 0) throw new Refusal(`Line ${endless + 1} is too long. Put one card on each line.`);
   const { headers, length } = headersOf(lines);
   const start = lines.slice(length, length + 200).map((line) => line.slice(0, 5000));
-  const separator = chosen ?? separatorNamed(headers.get('separator')) ?? guessSeparator(start);
+  const separator = chosen ?? separatorOf(start, separatorNamed(headers.get('separator')));
   const rows = rowsOf(lines, length, separators[separator]);
   const wide = rows.find(({ cells }) => cells.findLastIndex(Boolean) >= mostColumns);
   if (wide) throw new Refusal(`Line ${wide.line} has too many columns. Put one card on each line.`);

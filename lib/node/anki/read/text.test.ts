@@ -23,6 +23,8 @@ test.each(
     'named columns in another order': `No;Answer;Question\n${cards.map(([front, back], at) => `${at};${back};${front}`).join('\n')}`,
     'Excel’s hint': `sep=:\n${tsv.replaceAll('\t', ':')}`,
     'padded headers': `#Separator:COMMA,\n#HTML:False,\n# a comment\n${csv}`,
+    'a header that names the old separator': `#separator:tab,\n${csv}`,
+    'a code fence': ['```csv', '#html:false', csv, '```', ''].join('\n'),
     'UTF-16 with a mark': Buffer.from(`\ufeff${tsv}`, 'utf16le'),
     'UTF-16 without a mark': Buffer.from(tsv, 'utf16le').swap16(),
     'Windows-1252': Buffer.from(csv.replace('’', '\x92').replace('€', '\x80'), 'latin1'),
