@@ -1,6 +1,7 @@
 // A first-time visitor imports an Anki package and a spreadsheet.
 import { expect, type Page, test } from '@playwright/test';
-import { ankiPackage, png, studied, zipped, zstdBlock, zstdFrame } from '#lib/node/anki/read/package.fixture.ts';
+import { zipSync } from 'fflate';
+import { ankiPackage, png, studied, zstdBlock, zstdFrame } from '#lib/node/anki/read/package.fixture.ts';
 import { objectionsInBothThemes } from './axe.ts';
 import { hydrated } from './scripts.ts';
 
@@ -22,6 +23,8 @@ test('a package is previewed, imported once and studied, and only its owner gets
   const file = ankiPackage(notes, { generation: 'anki21b', media: { p: png } });
   await page.goto('/review/import');
   await hydrated(page.getByLabel('Choose a file'));
+  await page.getByText('Limits', { exact: true }).click();
+  await expect(page.getByText('300 MB')).toBeVisible();
   await choose(page, file);
   await expectStatus(page, 'Ready: 1 card, 2 reviews, 1 media file.');
   await expect(page.getByRole('region', { name: 'First cards' }).locator('code')).toHaveText('NX');
@@ -66,14 +69,15 @@ test('a sheet chosen before hydration is read, and the preview corrects its sepa
   await expect(page.getByRole('listitem').filter({ hasText: 'alpha' })).toBeVisible();
 });
 
-test('files that would take minutes or gigabytes are stopped, other sites are refused, and no guest is made', async ({
+test('files that would take minutes or gigabytes are stopped even if padded, other sites are refused, and no guest is made', async ({
   request,
 }) => {
   // One block with 32,512 copies of 131,074 bytes each.
   const slow = zstdBlock(2, Buffer.from(`00ff000054000034${'ffff'.repeat(32_512)}01`, 'hex'));
   const hugeWindow = zstdFrame([zstdBlock(0, png)], 'a0');
   for (const frame of [zstdFrame([slow]), hugeWindow]) {
-    const response = await request.post('/api/import?write=true', { data: zipped({ 'collection.anki21b': frame }) });
+    const padded = zipSync({ 'collection.anki21b': frame, padding: Buffer.alloc(20_000_000) }, { level: 0 });
+    const response = await request.post('/api/import?write=true', { data: Buffer.from(padded) });
     expect(await response.text()).toContain('too much time or memory');
   }
   const headers = { Origin: 'https://example.org' };

@@ -5,6 +5,7 @@ import type { ReactNode } from 'react';
 import { Button, buttonClass } from '#components/ui/button.tsx';
 import { FileField } from './file-field.tsx';
 import { FormatFields } from './format-fields.tsx';
+import { Limits } from './limits.tsx';
 import { Counts, counted, LeftOutList, Samples } from './report.tsx';
 import type { Sending } from './send-file.ts';
 import { type ImportState, useImport } from './use-import.ts';
@@ -101,6 +102,7 @@ export function Importer(): ReactNode {
           <li>In a spreadsheet: question, then answer, one card per row.</li>
         </ul>
       )}
+      <Limits />
     </div>
   );
 }

@@ -1,11 +1,32 @@
 // The processor time that reading may take. It starts small and grows with the work that is done, so a large deck has time enough, while
-// a file that only burns time is stopped early. Each amount is several times what that work usually takes.
+// a file that only burns time is stopped early. Size alone earns nothing, because any file can be padded. Each amount is several times what
+// that work usually takes.
 
-const microseconds = { start: 500_000, megabyte: 400_000, row: 100, card: 4000, skippedCard: 1000 } as const;
+const microseconds = {
+  start: 500_000,
+  unpackedByte: 0.2,
+  mediaFile: 5000,
+  row: 100,
+  card: 4000,
+  cardCharacter: 5,
+  skippedCard: 1000,
+} as const;
 
-/** The thread that watches the process collects it. */
-export const allowance = new Int32Array(new SharedArrayBuffer(4));
+const shared = (): Int32Array => new Int32Array(new SharedArrayBuffer(4));
+
+/** The thread that watches the process reads both. */
+export const allowance = { earned: shared(), paused: shared() };
 
 export function allow(work: keyof typeof microseconds, count = 1): void {
-  Atomics.add(allowance, 0, count * microseconds[work]);
+  Atomics.add(allowance.earned, 0, count * microseconds[work]);
+}
+
+/** For one long step that cannot report its progress, and whose time is linear in a size that has a limit. */
+export function uncounted<Result>(step: () => Result): Result {
+  Atomics.store(allowance.paused, 0, 1);
+  try {
+    return step();
+  } finally {
+    Atomics.store(allowance.paused, 0, 0);
+  }
 }

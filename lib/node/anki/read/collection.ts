@@ -66,6 +66,7 @@ function textsOf(row: Row<typeof noteColumns>, cards: readonly AnkiCard[], conte
   const name = withoutTags(values[0]?.slice(0, 1000) ?? '')
     .replaceAll('&nbsp;', ' ')
     .trim();
+  const origin = { name, length: row.flds.length };
   const read = (template: number, schedules: FileNote['schedules'], deck = ''): FileNote => ({
     ...textOf({ type, values, tags: row.tags, deck }, template, find),
     guid: guidFor(row.guid || String(row.id), template),
@@ -74,11 +75,11 @@ function textsOf(row: Row<typeof noteColumns>, cards: readonly AnkiCard[], conte
   });
   if (!type?.isCloze) {
     return cards.flatMap(({ position, deck, schedule }) =>
-      noteOrSkip(losses, name, () => read(position, { 0: schedule }, deck)),
+      noteOrSkip(losses, origin, () => read(position, { 0: schedule }, deck)),
     );
   }
   const schedules = Object.fromEntries(cards.map(({ position, schedule }) => [position, schedule]));
-  const [note] = noteOrSkip(losses, name, () => read(0, schedules, cards[0]?.deck), cards.length);
+  const [note] = noteOrSkip(losses, { ...origin, cards: cards.length }, () => read(0, schedules, cards[0]?.deck));
   if (!note) return [];
   const asked = cardGaps(note.front).map(positionOf);
   for (const { position } of cards) if (!asked.includes(position)) leaveOut(losses.skipped, 'No gap', name);

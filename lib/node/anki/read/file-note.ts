@@ -57,12 +57,20 @@ function check({ front, back, guid, notes = {} }: FileNote): void {
   if (gaps.length > mostGaps) throw new Skip(`More than ${mostGaps} gaps`);
 }
 
+/** A row of the file: its name in the report, and how many characters and cards it has. */
+type Origin = { readonly name: string; readonly length: number; readonly cards?: number };
+
 /** The note that `read` makes, or nothing if it cannot be a card. The reason then goes to `losses`. */
-export function noteOrSkip(losses: Losses, name: string, read: () => FileNote, cards = 1): readonly FileNote[] {
+export function noteOrSkip(
+  losses: Losses,
+  { name, length, cards = 1 }: Origin,
+  read: () => FileNote,
+): readonly FileNote[] {
   try {
     const note = read();
     check(note);
     allow('card');
+    allow('cardCharacter', length);
     return [note];
   } catch (error) {
     if (!(error instanceof Skip)) throw error;

@@ -1,6 +1,7 @@
 // Reads an uploaded file of any format. The format is told by content, since mail programs and browsers rename files.
 import { appendFileSync, closeSync, fstatSync, mkdirSync, openSync, readSync } from 'node:fs';
 import { largest, megabyte, refused } from '#lib/study/import.ts';
+import { uncounted } from './allowance.ts';
 import { writeBatches } from './batches.ts';
 import { readCollection } from './collection.ts';
 import { isSqlite, openCollection } from './database.ts';
@@ -44,7 +45,7 @@ function unpackCollection(zip: Zip, file: string): void {
   const tooLarge = new Refusal(`These cards unpack to more than ${largest.collection} MB. Export a smaller deck.`);
   const parts = unpack(zip, name, largest.collection * megabyte, tooLarge);
   if (!parts[0] || !isSqlite(parts[0])) throw new Refusal(damaged);
-  for (const part of parts) appendFileSync(file, part);
+  for (const part of parts) uncounted(() => appendFileSync(file, part));
 }
 
 /** Without `zip`, the upload is the collection itself, as it lies in Anki's folder. */

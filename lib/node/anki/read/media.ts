@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { unescape as percentDecoded } from 'node:querystring';
 import { largest, leaveOut, megabyte } from '#lib/study/import.ts';
+import { allow } from './allowance.ts';
 import type { Losses } from './file-note.ts';
 import { extensionOf } from './media-formats.ts';
 import { messagesAt, textAt } from './protobuf.ts';
@@ -47,6 +48,8 @@ export function mediaFinder(zip: Zip | null, folder: string, losses: Losses): Fi
   const take: FindMedia = (name) => {
     try {
       const bytes = bytesOf(name);
+      allow('mediaFile');
+      allow('unpackedByte', bytes.length);
       room -= bytes.length;
       if (room < 0) throw new Refusal(`This file has more than ${largest.allMedia} MB of media. Export it without.`);
       const stored = mediaName(bytes);

@@ -25,8 +25,8 @@ const nodeOptions = ['--max-old-space-size=150', '--max-semi-space-size=4', '--i
 
 export async function readInProcess(job: Job, signal?: AbortSignal): Promise<ReadResult> {
   program ??= await bundled();
-  // The process gets none of the server's secrets.
-  const options = { env: { NODE_ENV: 'production' }, timeout: 120_000, signal } as const;
+  // The process gets none of the server's secrets. It limits its own processor time, so the timeout can leave room for a busy server.
+  const options = { env: { NODE_ENV: 'production' }, timeout: 900_000, signal } as const;
   const run = promisify(execFile)(process.execPath, [...nodeOptions, '-', JSON.stringify(job)], options);
   // The pipe breaks if the process dies early, which `run` reports.
   run.child.stdin?.on('error', () => {}).end(program);

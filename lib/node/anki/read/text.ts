@@ -2,6 +2,7 @@
 import { createHash } from 'node:crypto';
 import type { TextFormat } from '#lib/study/import.ts';
 import { mostOwnCards } from '#lib/study/own-card.ts';
+import { uncounted } from './allowance.ts';
 import { type Columns, columnsOf, namesRow } from './columns.ts';
 import { decoded, encodingOf } from './encoding.ts';
 import { type FileNote, guidFor, type Losses, longAgo, noteOrSkip, tagsOf } from './file-note.ts';
@@ -53,7 +54,7 @@ function* notesIn(sheet: Sheet, namesAt: number, find: FindMedia, losses: Losses
     const tags = tagsOf(`${cell('tags')} ${headers.get('tags') ?? ''}`, cell('deck') || headers.get('deck') || '');
     for (const [template, cells] of cardsIn(row, columns, headers).entries()) {
       const [front = '', ...back] = cells.map((text) => htmlIn(text, headers));
-      yield* noteOrSkip(losses, `line ${row.line}`, () => ({
+      yield* noteOrSkip(losses, { name: `line ${row.line}`, length: cells.join().length }, () => ({
         guid: guidFor(guid, template),
         front: markdownOf(front, 'question', find),
         back: markdownOf(back.join('<hr>'), 'answer', find),
@@ -80,7 +81,7 @@ export function readText(
   losses: Losses,
 ): { readonly notes: Iterable<FileNote>; readonly format: TextFormat } {
   const encoding = chosen.encoding ?? encodingOf(bytes);
-  const text = decoded(bytes, encoding);
+  const text = uncounted(() => decoded(bytes, encoding));
   checkIsText(text.slice(0, 2000));
   const sheet = sheetOf(text.replaceAll('\ufeff', '').normalize(), chosen.separator);
   const namesAt = namesRow(sheet, chosen.firstRow);

@@ -3,6 +3,7 @@
 import { crc32, inflateRawSync } from 'node:zlib';
 import { Decompress } from 'fzstd';
 import { megabyte } from '#lib/study/import.ts';
+import { allow, uncounted } from './allowance.ts';
 import { damaged, Refusal } from './refusal.ts';
 
 export type Source = { readonly size: number; read(start: number, length: number): Buffer };
@@ -55,18 +56,28 @@ function inflated(source: Source, { start, packed, size, method, checksum }: Ent
   return bytes;
 }
 
+/**
+ * Anki declares a window of 2 MB even for a tiny sound, and fzstd allocates it each time. A frame whose first block is its last needs only
+ * 128 KB. Offsets: RFC 8878, section 3.1.1.
+ */
+function narrowWindow(frame: Buffer): void {
+  if (frame[4] === 0 && frame.readUInt8(6) & 1) frame[5] = 0x38;
+}
+
 /** The bytes of an entry, in parts. Newer packages compress them again with zstd. Throws `tooLarge` as soon as they pass `most`. */
 export function unpack({ source, entries }: Zip, name: string, most: number, tooLarge: Error): readonly Uint8Array[] {
   const entry = entries.get(name);
   if (!entry) return [];
   if (Math.max(entry.size, entry.packed) > most) throw tooLarge;
-  const bytes = inflated(source, entry);
+  const bytes = uncounted(() => inflated(source, entry));
   if (bytes.toString('hex', 0, 4) !== '28b52ffd') return [bytes];
+  narrowWindow(bytes);
   const parts: Uint8Array[] = [];
   let size = 0;
   new Decompress((part) => {
     size += part.length;
     if (size > most) throw tooLarge;
+    allow('unpackedByte', part.length);
     parts.push(part);
   }).push(bytes, true);
   return parts;
