@@ -35,6 +35,17 @@ export default {
   staticPageGenerationTimeout: 300,
   compiler: { runAfterProductionCompile: async ({ distDir }) => compileAhead(distDir) },
   turbopack: { root: import.meta.dirname },
+  async rewrites() {
+    // The keys that choose cards, as in app/review/choice-address.ts.
+    const keys = ['q', 'lesson', 'kind', 'depth', 'tag', 'state', 'of'];
+    return {
+      beforeFiles: keys.map((key) => ({
+        source: '/review',
+        has: [{ type: 'query', key }],
+        destination: '/review/chosen',
+      })),
+    };
+  },
   async headers() {
     const everywhere = [
       { key: 'X-Content-Type-Options', value: 'nosniff' },

@@ -153,7 +153,8 @@ test.describe('a learner in Tokyo', () => {
       page.waitForEvent('requestfinished', isRenewal),
       page.waitForEvent('requestfailed', isRenewal),
     ]);
-    await page.goto('/review');
+    // The server renders chosen cards, before the browser can correct the cookie.
+    await page.goto('/review?of=all');
     await renewed;
     await reveal(page);
     await expect(page.getByRole('heading', { level: 1 })).toHaveCount(1);
@@ -257,7 +258,7 @@ test.describe('review', () => {
     await reveal(page);
     const renders: string[] = [];
     page.on('request', (request) => {
-      if (request.headers().rsc === '1' && new URL(request.url()).pathname === '/review') renders.push(request.url());
+      if (new URL(request.url()).pathname === '/api/study') renders.push(request.url());
     });
     // The browser's clock alone is not enough: the server has to agree that a day has passed.
     await page.clock.fastForward('24:00:00');

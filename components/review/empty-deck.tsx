@@ -11,12 +11,14 @@ import { DeckLinks } from './deck-links.tsx';
 export function EmptyDeck({
   starter,
   bring,
+  refresh,
 }: {
   starter: readonly string[];
   bring: (input: { cardIds: string[] }) => Promise<SaveResult>;
+  refresh?: (() => void) | undefined;
 }) {
   const router = useRouter();
-  const saving = useSave(() => router.refresh());
+  const saving = useSave(() => (refresh ?? router.refresh)());
   const start = () => saving.save(() => bring({ cardIds: [...starter] }));
   return (
     <section aria-label="No cards yet" className="border-t border-ink pt-6">

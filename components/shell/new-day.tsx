@@ -11,7 +11,7 @@ import { askAgain, useMe } from './use-me.ts';
 /** Checked often, since a timer until the end of the day would stop while the computer sleeps. */
 const CHECK_EVERY_MS = 60_000;
 
-export function NewDay({ today: { end } }: { today: Day }) {
+export function NewDay({ today: { end }, refresh }: { today: Day; refresh?: (() => void) | undefined }) {
   const router = useRouter();
   /** The zone last sent to the server. It may not know this zone, so it is not sent again. */
   const sentZone = useRef<string | null>(null);
@@ -30,7 +30,7 @@ export function NewDay({ today: { end } }: { today: Day }) {
       // Offline, a refresh would replace this page by the browser's error page. The answer also corrects the time.
       if ((await askAgain()) && (isOver() || hasMoved())) {
         sentZone.current = here;
-        router.refresh();
+        (refresh ?? router.refresh)();
       }
       isChecking = false;
     }
@@ -43,6 +43,6 @@ export function NewDay({ today: { end } }: { today: Day }) {
       document.removeEventListener('visibilitychange', check);
       window.removeEventListener('online', check);
     };
-  }, [end, router]);
+  }, [end, refresh, router]);
   return null;
 }

@@ -1,13 +1,13 @@
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
-import { StoredReview } from './stored-review.tsx';
+import { StoredReview } from '../../review/stored-review.tsx';
 
 export const metadata: Metadata = { title: 'Review', robots: { index: false } };
 
 /** The service worker shows this page for /review when the server does not answer. */
 export default function OfflineReviewPage(): ReactNode {
   return (
-    <article className="page" data-from-copy="">
+    <article className="page">
       <StoredReview />
     </article>
   );

@@ -1,5 +1,5 @@
-// `npm run bench -- --review`: the processor time that the production server spends on one whole request for /review, with compression and
-// garbage collection. The cases take turns, and a nearly empty dynamic page shows what the framework and the layout cost alone.
+// `npm run bench -- --review`: the processor time that the production server spends on /review and on the request for its cards together,
+// with compression and garbage collection. The cases take turns, and a nearly empty dynamic page shows what rendering alone would cost.
 import { randomUUID } from 'node:crypto';
 import { allCards } from '#lib/node/content/cards.ts';
 import { type StoredLearner, sessionCookie, storeLearner } from '../../stored-learner.ts';
@@ -29,23 +29,30 @@ async function grade({ address }: Server, learner: StoredLearner, turn: number):
   if (!answer.includes('"saved"')) throw new Error(`a grade was refused: ${answer}`);
 }
 
+async function get({ address }: Server, path: string, learner?: StoredLearner): Promise<string> {
+  const response = await fetch(`${address}${path}`, { headers: headersOf(learner) });
+  if (!response.ok) throw new Error(`${path} answered ${response.status}`);
+  return response.text();
+}
+
 async function measure(server: Server, { name, path, learner, grades }: Case): Promise<Sample> {
   let [total, cards] = [0, 0];
   for (let turn = 0; turn < requestsPerRun; turn += 1) {
     if (learner && grades) await grade(server, learner, turn);
     const before = await server.cpuMs();
-    const response = await fetch(`${server.address}${path}`, { headers: headersOf(learner) });
-    const html = (await response.text()).replaceAll('<!-- -->', '');
+    await get(server, path, learner);
+    if (learner) cards = JSON.parse(await get(server, '/api/study', learner)).cards.length;
     total += (await server.cpuMs()) - before;
-    const counts = /(\d+) new, (\d+) learning, (\d+) to review/.exec(html)?.slice(1) ?? [];
-    cards = counts.reduce((sum, count) => sum + Number(count), 0);
-    if (!response.ok || (learner && cards === 0)) throw new Error(`${name}: the page failed, or has no cards`);
+    if (learner && cards === 0) throw new Error(`${name}: the review has no cards`);
   }
   return { cpuMs: total / requestsPerRun, cards };
 }
 
 async function storeCases(file: string): Promise<readonly Case[]> {
-  const cases: Case[] = [{ name: '/sign-up, for comparison', path: '/sign-up' }];
+  const cases: Case[] = [
+    { name: '/sign-up, for comparison', path: '/sign-up' },
+    { name: '/review without its cards', path: '/review' },
+  ];
   for (const [name, tables] of Object.entries(learnersAt(Date.now()))) {
     cases.push({ name, path: '/review', learner: await storeLearner(file, tables) });
     cases.push({
@@ -75,7 +82,7 @@ export function reviewTable(rows: readonly ReviewRow[]): string {
   const line = (name: string, ...cells: readonly string[]): string =>
     `  ${name.padEnd(32)}${cells.map((cell) => cell.padStart(14)).join('')}`;
   return [
-    `/review with 50,000 reviews in the log and 200 cards due (a run is the mean of ${requestsPerRun} requests)`,
+    `/review and its cards, with 50,000 reviews in the log and 200 cards due (a run is the mean of ${requestsPerRun} visits)`,
     line('', 'cards', 'server CPU', 'from … to', '÷ /sign-up'),
     ...rows.map(({ name, cards, cpuMs, min, max }) =>
       line(

@@ -9,11 +9,11 @@ import { FromCopy } from '#components/sync/use-outbox.ts';
 import { buttonClass } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { reviewOf, upToIn } from '#lib/study/review.ts';
-import { askedIn } from '../../review/choice-address.ts';
-import { chosenStudy, dueStudy, type Study } from '../../review/pick-study.ts';
+import { askedIn } from './choice-address.ts';
+import { chosenStudy, dueStudy, type Study } from './pick-study.ts';
 
 function studyHere({ deck, learner, today, lessonTitles }: DeckNow): Study {
-  // The router does not know the query, since this page was rendered for another address.
+  // The router does not know the query, if the page was rendered for another address.
   const query = Object.fromEntries(new URLSearchParams(location.search));
   const asked = askedIn(query, (slug) => Object.hasOwn(lessonTitles, slug));
   const upTo = upToIn(query.more);
@@ -27,7 +27,9 @@ function StoredSession({ stored }: { stored: DeckNow }): ReactNode {
   return (
     <FromCopy value={true}>
       <StudyHead chosen={study.chosen} trouble={trouble} cards={study.cards.length} />
-      <Session {...stored} {...study} />
+      <div data-from-copy="">
+        <Session {...stored} {...study} />
+      </div>
     </FromCopy>
   );
 }
@@ -42,7 +44,7 @@ export function StoredReview(): ReactNode {
         <p>
           {stored
             ? 'Your deck is empty. Cards come from the lessons you read.'
-            : 'Your cards are not on this device yet. Go online once to get them.'}
+            : 'Your cards are not on this device yet. Reload when you are online.'}
         </p>
       </PageHeader>
       <p>

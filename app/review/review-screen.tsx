@@ -1,0 +1,33 @@
+'use client';
+// The review, or the offer of first cards.
+import { Fragment, type ReactNode } from 'react';
+import { StudyHead } from '#components/deck/study-head.tsx';
+import { EmptyDeck } from '#components/review/empty-deck.tsx';
+import { Session } from '#components/review/session.tsx';
+import { NewDay } from '#components/shell/new-day.tsx';
+import { PageHeader } from '#components/ui/page-header.tsx';
+import { bringCards } from './actions.ts';
+import type { ReviewData } from './review-data.ts';
+
+/** `refresh` gets the data again. By default the server renders the page again. */
+export function ReviewScreen({ data, refresh }: { data: ReviewData; refresh?: () => void }): ReactNode {
+  if (data.kind === 'empty') {
+    return (
+      <>
+        <PageHeader title="Review" />
+        <EmptyDeck starter={data.starter} bring={bringCards} refresh={refresh} />
+      </>
+    );
+  }
+  const { key, trouble, ...session } = data;
+  return (
+    <>
+      <NewDay today={data.today} refresh={refresh} />
+      {/* Each day has a session of its own. */}
+      <Fragment key={`${key} ${data.today.end}`}>
+        <StudyHead chosen={data.chosen} trouble={trouble} cards={data.cards.length} />
+        <Session {...session} />
+      </Fragment>
+    </>
+  );
+}
