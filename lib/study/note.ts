@@ -16,12 +16,17 @@ export type NoteEdit = {
   readonly seen: readonly string[];
 };
 
-const seam = '\n\n';
-
-/** Keeps stored text that the writer has not seen, and puts the edit after it. Repeating an edit changes nothing. */
+/** Keeps the stored lines that the writer has not seen, where the two texts first differ. Repeating an edit changes nothing. */
 export function mergedNote(stored: string, { text, seen }: NoteEdit): string {
-  if (seen.includes(stored) || text.includes(stored)) return text;
-  const draft = [text, ...seen].find((known) => known !== '' && stored.endsWith(seam + known));
-  const unseen = draft ? stored.slice(0, -(seam + draft).length) : stored;
-  return text === '' ? unseen : unseen + seam + text;
+  if (text.includes(stored)) return text;
+  const [theirs, mine] = [stored.split('\n'), text.split('\n')];
+  const known = new Set([text, ...seen].flatMap((one) => one.split('\n')).filter(Boolean));
+  const unseen = theirs
+    .filter((line) => !known.has(line))
+    .join('\n')
+    .trim();
+  if (unseen === '' || text === '') return unseen || text;
+  const shared = theirs.findIndex((line, at) => line !== mine[at]);
+  const rest = mine.slice(shared);
+  return [...mine.slice(0, shared), unseen, ...(rest[0] ? [''] : []), ...rest].join('\n');
 }
