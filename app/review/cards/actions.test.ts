@@ -70,6 +70,7 @@ test.each<[RegExp, Partial<EditedText>]>([
   [/Write an answer/, { back: '' }],
   [/Gap 2 is empty/, { front: '{{c1::a}} {{c2::}}' }],
   [/answer to 10,000/, { back: 'x'.repeat(10_001) }],
+  [/guid/, { guid: '\ud800' }],
 ])('a faulty card is refused with %s', async (message, changed) => {
   expect(await save(changed)).toEqual({ kind: 'bad-input', message: expect.stringMatching(message) });
 });

@@ -15,7 +15,8 @@ const name = z.string().min(1).max(80);
 
 const edited = z.strictObject({
   viewerId: name,
-  guid: z.string().min(1).max(1000),
+  // Broken Unicode would give different guids the same card id.
+  guid: z.string().regex(/^\P{Surrogate}{1,1000}$/u),
   front: z.string(),
   back: z.string(),
   tags: z.array(z.string().min(1)).readonly(),
