@@ -86,7 +86,7 @@ test('a visitor’s note and miss, made offline, are sent by the next page', asy
   await expect(next.getByLabel('Your note')).toHaveValue('The <store> checks.');
 });
 
-test('a missed prediction, drill, claim, repair and answer each become one card, and a filter deletes them', async ({
+test('a missed prediction, drill, claim, repair, answer and attack each become one card, and a filter deletes them', async ({
   page,
 }) => {
   async function makeCard(within: Locator | Page = page): Promise<void> {
@@ -116,16 +116,25 @@ test('a missed prediction, drill, claim, repair and answer each become one card,
   await press(page, /^Done/);
   await makeCard(page.getByRole('listitem').filter({ hasText: 'Disagree' }).first());
   await makeCard(page.getByRole('listitem').filter({ hasText: 'I said this' }).first());
+  await page.goto('/practice/booking?lock=redis&ttl=30&fencing=none');
+  await press(page, 'Save attempt');
+  await hydrated(button(page, 'Make it a card'));
+  await makeCard(page.locator('[data-rule="no-fencing"]'));
+  await page.getByRole('link', { name: 'Attack this design' }).click();
+  await press(page, 'I don’t know');
+  await makeCard();
 
   await page.goto('/review/deck?tag=missed');
   await expect(region(page, 'Found').getByRole('listitem')).toHaveText([
+    /Your server freezes/,
     /What stops its write/,
     /\d/,
     /What happens to B/,
     /nightly job/,
     /sold twice/,
   ]);
-  await press(page, 'Delete 5 cards');
-  await press(page, 'Yes, delete 5 cards');
-  await expect(page.getByText('1 card: 1 new.')).toBeVisible();
+  await press(page, 'Delete 6 cards');
+  await press(page, 'Yes, delete 6 cards');
+  // The course's cards stay: three missed points and the finding's card.
+  await expect(page.getByText('4 cards: 4 new.')).toBeVisible();
 });

@@ -3,6 +3,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { AttackPicture } from '#components/attack/attack-picture.tsx';
 import { DesignLine } from '#components/attack/design-line.tsx';
 import { useAttack } from '#components/attack/use-attack.ts';
+import { MissButton } from '#components/own/miss-button.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { type Design, describeDesign } from '#lib/attack/design.ts';
 import type { AttackResult, Broken } from '#lib/attack/result.ts';
@@ -104,7 +105,7 @@ function isUnchanged({ source, text, design }: Round, before: Round | undefined)
 type BrokenProps = { live: LiveInterview; round: Round; broken: Broken; href: string | null };
 
 /** The run's ending shows once the learner has answered this threat and it still breaks the design. */
-function BrokenRun({ live: { attemptId, interview, press, say }, round, broken, href }: BrokenProps) {
+function BrokenRun({ live: { questionId, attemptId, interview, press, say }, round, broken, href }: BrokenProps) {
   const { threat, question, fix } = broken;
   const isRevealed = round.threat === threat;
   const giveUp = () => press({ kind: 'attack', round: { ...round, text: '', threat } });
@@ -126,6 +127,7 @@ function BrokenRun({ live: { attemptId, interview, press, say }, round, broken, 
           <Button variant="plain" onClick={showFix}>
             Show me
           </Button>
+          <MissButton miss={{ kind: 'attack', id: threat, of: questionId }} />
         </AnswerField>
       ) : (
         <AnswerField {...field} seconds={secondsToReply}>

@@ -4,6 +4,7 @@ import Link from 'next/link';
 import { MissButton } from '#components/own/miss-button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { Finding, Severity } from '#lib/practice/rule.ts';
+import type { Miss } from '#lib/study/miss.ts';
 
 export type LessonTitles = Readonly<Record<string, string>>;
 
@@ -38,8 +39,12 @@ function Why({ finding, titles }: { finding: Finding; titles: LessonTitles }) {
   );
 }
 
-/** With `questionId`, a mistake can become a card. */
-type Props = { findings: readonly Finding[]; titles: LessonTitles; questionId?: string | undefined };
+function missOf({ id }: Finding, of: string): Miss {
+  const [prefix, name] = id.split(':');
+  return name ? { kind: prefix === 'gap' ? 'point' : 'follow-up', id: name, of } : { kind: 'rule', id, of };
+}
+
+type Props = { findings: readonly Finding[]; titles: LessonTitles; questionId: string };
 
 function Rows({ findings, titles, questionId }: Props) {
   return (
@@ -72,12 +77,7 @@ function Rows({ findings, titles, questionId }: Props) {
                 </blockquote>
               )}
               <Why finding={finding} titles={titles} />
-              {questionId && finding.id.startsWith('mistake:') && (
-                <MissButton
-                  miss={{ kind: 'follow-up', id: finding.id.replace('mistake:', ''), of: questionId }}
-                  label={finding.finding}
-                />
-              )}
+              <MissButton miss={missOf(finding, questionId)} label={finding.finding} />
             </div>
           )}
         </li>

@@ -96,21 +96,11 @@ function shortRun(system: System, property: PropertyId, next: (below: number) =>
   const tooMany = shown[MAX_LINES];
   const trace = tooMany === undefined ? whole : traceOf(system, whole.start, whole.steps.slice(0, tooMany));
   const kept = new Set(shown.slice(0, MAX_LINES));
-  const lines = linesOf(trace, system.scenario, (_, index) => kept.has(index));
-  return { trace, lines, violation: trace.violations.find((one) => one.property === property) ?? null };
-}
-
-/** The chosen steps of a run, in words. */
-export function linesOf(
-  trace: Trace,
-  scenario: Scenario,
-  keeps: (step: Step, index: number) => boolean,
-): readonly Line[] {
-  const kept = trace.steps.map(keeps);
-  return rowsOf(trace, scenario).flatMap(({ position, at, who, what }) => {
+  const lines = rowsOf(trace, system.scenario).flatMap(({ position, at, who, what }): Line[] => {
     const step = position - 1;
-    return kept[step] ? [{ at, step, text: shortText(who, what) }] : [];
+    return kept.has(step) ? [{ at, step, text: shortText(who, what) }] : [];
   });
+  return { trace, lines, violation: trace.violations.find((one) => one.property === property) ?? null };
 }
 
 /** Follows the first lines of the script at random times, then picks random moves, with a few faults. */
@@ -137,7 +127,7 @@ function randomInstant({ window: [from, to] }: Move, next: (below: number) => nu
 }
 
 /** Leaves out messages on their way: the lines say who has the lock, who believes so, what the store did, and what went wrong. */
-export function isShown({ move, events }: Step): boolean {
+function isShown({ move, events }: Step): boolean {
   return move.kind === 'fault' || events.some(isNotable);
 }
 

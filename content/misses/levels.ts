@@ -21,7 +21,7 @@ export const levelCards: Readonly<Record<string, readonly [string, string]>> = {
   ],
   'late-packet': [
     'No client pauses, and each sends its write within its lease. How can an update still be lost?',
-    'The network delays a write until the next holder has written.',
+    'The network delays a write until the next holder has read the old value.',
   ],
   'two-ms-left': [
     'A holder checks its lease, finds 2 ms left and writes. What can go wrong without any fault?',
@@ -52,7 +52,7 @@ export const levelCards: Readonly<Record<string, readonly [string, string]>> = {
     'The client’s own key blocks its retry and all other clients until it expires.',
   ],
   failover: [
-    'How does one Redis failover give a lock two holders?',
+    'How can one Redis failover lead to two holders?',
     'The primary grants the lock and fails before the replica has the key. The replica then grants it again.',
   ],
   'same-number': [
@@ -92,7 +92,7 @@ export const levelCards: Readonly<Record<string, readonly [string, string]>> = {
     'No. A paused client keeps the lock. A crashed one loses the lock and its uncommitted write together.',
   ],
   'fix-paused-holder': [
-    'A holder may pause for longer than any lease you choose. What keeps its late write out?',
+    'A holder may pause for longer than any lease you choose. What stops it from overwriting the next holder’s write?',
     'The store checks a fencing token on each write.',
   ],
   'fix-dead-holder': [
@@ -108,8 +108,8 @@ export const levelCards: Readonly<Record<string, readonly [string, string]>> = {
     'One that stores each grant on a majority before it answers, such as ZooKeeper.',
   ],
   'fix-clock-jump': [
-    'A jump of one server’s wall clock can break Redlock. Which kind of lock service survives it?',
-    'One that measures expiry with a monotonic clock, such as ZooKeeper.',
+    'A jump of one server’s wall clock can break Redlock. How must a lock service measure expiry instead?',
+    'With a monotonic clock, which never jumps.',
   ],
   'fix-hung-worker': [
     'A worker hangs while it holds a lock. How do you let the next one in without losing an update?',
@@ -117,7 +117,7 @@ export const levelCards: Readonly<Record<string, readonly [string, string]>> = {
   ],
   'fix-double-job': [
     'Two hosts start the same nightly job, one after the other has released the lock. What stops the second run?',
-    'A unique row for that night.',
+    'Each host first inserts a row with that night as a unique key. The second insert fails.',
   ],
   'fix-fencing-gap': [
     'Tokens on writes alone can lose an update between a read and a write. What prevents that without a lock?',

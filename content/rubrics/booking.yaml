@@ -158,7 +158,7 @@ mistakes:
     lesson: seat-14a
     central: true
     fixedBy: [conditional-update, unique-constraint]
-    ask: Despite that, two requests for 14A reach your servers in the same millisecond. What happens?
+    ask: It is rare, but two requests for 14A reach your servers in the same millisecond. What happens?
     reply: Both would succeed unless the write checks. I’d use one update that takes the seat only if it is free, and reject the request that changed no row.
   - id: coarse-lock
     label: Locks the whole flight or table to sell one seat

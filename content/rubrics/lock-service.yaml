@@ -98,7 +98,7 @@ mistakes:
     lesson: lock-service
     central: true
     fixedBy: [majority-log]
-    ask: That server and its disk are gone, and the jobs are still running. Who knows which locks are taken?
+    ask: Your lock server and its disk are gone, and the jobs are still running. Who knows which locks are taken?
     reply: Other servers have to know. I’d run five with Raft, and commit every grant on a majority before replying.
   - id: trusts-redlock
     label: Relies on Redlock to protect the teams’ data

@@ -1,7 +1,7 @@
 // What "Show me" offers for a broken design.
 import type { Model } from './model.ts';
 import type { Fix } from './result.ts';
-import type { Remedy, ThreatId } from './target.ts';
+import type { Remedy, Target, ThreatId } from './target.ts';
 
 /** The other threats are met by the remedy of the question. */
 const REMEDIES: { readonly [threat in ThreatId]?: Remedy } = {
@@ -19,7 +19,9 @@ const REMEDIES: { readonly [threat in ThreatId]?: Remedy } = {
   },
 };
 
+export const remedyFor = (target: Target, threat: ThreatId): Remedy => REMEDIES[threat] ?? target.remedy;
+
 export function fixFor({ design, target }: Model, threat: ThreatId): Fix {
-  const { words, change } = REMEDIES[threat] ?? target.remedy;
+  const { words, change } = remedyFor(target, threat);
   return { words, design: { ...design, ...change, said: null } };
 }

@@ -16,9 +16,11 @@ export function misfitOf({ blanks, facts, stated }: Given): Misfit | undefined {
   return facts.misfits.find((one) => isChosen(one, blanks) && !one.unless.some((id) => stated.includes(id)));
 }
 
+export const misfitIds = { wrong: 'wrong-tool', weak: 'half-tool' } as const;
+
 export function misfitFindings(given: Given): Finding[] {
   const misfit = misfitOf(given);
   if (!misfit) return [];
   const { severity, finding, why, lesson } = misfit;
-  return [{ id: severity === 'wrong' ? 'wrong-tool' : 'half-tool', field: 'lock', severity, finding, why, lesson }];
+  return [{ id: misfitIds[severity], field: 'lock', severity, finding, why, lesson }];
 }

@@ -1,15 +1,17 @@
 // Writes the card for a miss. It carries its own context, because it is asked days later and far from its page.
-import { firstTrace } from '#components/demo/player/trace-of.ts';
 import { pose } from '#components/demo/predict/prediction.ts';
-import { isShown, linesOf } from '#components/quiz/history.ts';
 import { traceQuestionOf } from '#components/quiz/judge.ts';
+import { QUIZ_KINDS } from '#components/quiz/quiz-kind.ts';
 import type { TraceQuestion } from '#components/quiz/trace-question.ts';
+import { targetOf } from '#content/attacks.ts';
 import { drillById, sumOf } from '#content/drills.ts';
-import { levelCards } from '#content/levels/cards.ts';
 import { breakLevelById, repairLevelById } from '#content/levels/index.ts';
+import { attackQuestions } from '#content/misses/attacks.ts';
+import { levelCards } from '#content/misses/levels.ts';
+import { situations } from '#content/misses/predictions.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
+import { remedyFor } from '#lib/attack/fix.ts';
 import { gapById } from '#lib/interview/gaps.ts';
-import { compile } from '#lib/lock/index.ts';
 import { lessonAsking } from '#lib/node/content/lessons.ts';
 import { questionById as practiceById } from '#lib/node/content/questions.ts';
 import type { Miss } from '#lib/study/miss.ts';
@@ -19,7 +21,7 @@ import { questionById } from '../../quiz/bank.ts';
 
 /** Paragraphs of plain text, and the address of a run. */
 type Sides = { readonly front: readonly string[]; readonly back: readonly string[]; readonly run?: string };
-type Written = Sides & { readonly lesson: string };
+type Written = Sides & { readonly lesson: string | null };
 
 const bullets = (items: readonly string[]): string => items.map((item) => `- ${item}`).join('\n');
 const numbered = (items: readonly string[]): string => items.map((item, at) => `${at + 1}. ${item}`).join('\n');
@@ -29,7 +31,8 @@ const amount = (value: number | undefined, unit: string | undefined): string => 
 function quizSides(quiz: Quiz): Sides {
   const { kind, question, options } = quiz;
   if (kind === 'number') return { front: [question], back: [amount(quiz.answer, quiz.unit), quiz.why ?? ''] };
-  const front = [question, bullets(shownOrder(quiz).map((at) => options[at]?.text ?? ''))];
+  const asked = kind === 'several' ? `${question} ${QUIZ_KINDS.several}.` : question;
+  const front = [asked, bullets(shownOrder(quiz).map((at) => options[at]?.text ?? ''))];
   if (kind === 'order') return { front, back: [numbered(options.map(({ text }) => text))] };
   return { front, back: options.filter(({ correct }) => correct).map(({ text, why }) => `${text}\n${why}`) };
 }
@@ -61,19 +64,11 @@ function ofDrill(id: string, seed: number | null): Written | null {
 }
 
 function ofPrediction(demo: string, question: string): Written | null {
-  const [lesson, scenario] = [lessonAsking(demo, question), scenarioById(demo)];
-  if (!lesson || !scenario) return null;
-  const { title, setup, ask, told, until } = pose(scenario, question);
-  // The last steps say where exactly the clients stand.
-  const soFar = linesOf(
-    firstTrace(compile(scenario)),
-    scenario,
-    (step, at) => at < until && (at >= until - 3 || isShown(step)),
-  );
-  // The lesson describes what the clients do. Here their program has to.
-  const program = Object.values(scenario.clients)[0]?.lines.map(({ text }) => text) ?? [];
+  const [lesson, scenario, situation] = [lessonAsking(demo, question), scenarioById(demo), situations[demo]];
+  if (!lesson || !scenario || !situation) return null;
+  const { ask, told } = pose(scenario, question);
   return {
-    front: [ask, `> ${title.replace('Predict: ', '')}, ${setup}`, ['```', ...program, '```'].join('\n'), steps(soFar)],
+    front: [`> ${situation}`, ask],
     back: [told, scenario.point],
     run: `/demos/${demo}`,
     lesson: lesson.slug,
@@ -92,6 +87,19 @@ function ofFollowUp(questionId: string, id: string): Written | null {
   return question && gap ? { front: [`> ${question.title}:`, gap.ask], back: [gap.reply], lesson: gap.lesson } : null;
 }
 
+function ofAttack(questionId: string, id: string): Written | null {
+  const question = practiceById(questionId);
+  if (!question) return null;
+  const target = targetOf(questionId);
+  const threat = target.threats.find((one) => one === id);
+  if (!threat) return null;
+  return {
+    front: [`> ${question.title}:`, attackQuestions(target)[threat]],
+    back: [remedyFor(target, threat).words],
+    lesson: question.lessons[0] ?? null,
+  };
+}
+
 function written(miss: Miss): Written | null {
   switch (miss.kind) {
     case 'quiz':
@@ -102,6 +110,8 @@ function written(miss: Miss): Written | null {
       return ofLevel(miss.id);
     case 'prediction':
       return ofPrediction(miss.of, miss.id);
+    case 'attack':
+      return ofAttack(miss.of, miss.id);
     default:
       return ofFollowUp(miss.of, miss.id);
   }

@@ -1,12 +1,17 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { targetOf } from '#content/attacks.ts';
 import { drills } from '#content/drills.ts';
 import { breakLevels, repairLevels } from '#content/levels/index.ts';
+import { rulesByCard } from '#content/misses/findings.ts';
+import { cardById } from '#lib/node/content/cards.ts';
 import { allLessons } from '#lib/node/content/lessons.ts';
 import { allQuestions as allPractice } from '#lib/node/content/questions.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
+import { rules } from '#lib/practice/rules.ts';
 import type { Miss } from '#lib/study/miss.ts';
 import { problemWith } from '#lib/study/own-card.ts';
 import { allQuestions } from '../../quiz/bank.ts';
+import { cardOfRule } from './course-card.ts';
 import { missText } from './miss-text.ts';
 import { POST } from './route.ts';
 
@@ -27,6 +32,7 @@ const misses: readonly Miss[] = [
   ...allLessons().flatMap(({ predictions }) =>
     predictions.map(({ demo, question }): Miss => ({ kind: 'prediction', id: question, of: demo })),
   ),
+  ...allPractice().flatMap(({ id: of }) => targetOf(of).threats.map((id): Miss => ({ kind: 'attack', id, of }))),
   ...allPractice()
     .slice(0, 1)
     .flatMap(({ id: of, points, mistakes }) =>
@@ -34,23 +40,31 @@ const misses: readonly Miss[] = [
     ),
 ];
 
-test('every level, drill, prediction and kind of question has a card, and equal questions have equal answers', () => {
+test('every level, drill, prediction, attack and kind of question has a card, and equal questions have equal answers', () => {
   const answers = new Map<string, string>();
   for (const miss of misses) {
     const text = missText(miss)!;
     expect(text, miss.id).not.toBeNull();
     expect(problemWith(text), miss.id).toBeNull();
     expect(text.front + text.back, miss.id).not.toMatch(/undefined|NaN/);
-    const [answer = ''] = text.back.split('[See it run]');
+    const [answer = ''] = text.back.split('\n');
+    if (miss.kind === 'prediction') expect(text.front.split(' ').length, text.front).toBeLessThan(55);
     expect(answers.get(text.front) ?? answer, text.front).toBe(answer);
     answers.set(text.front, answer);
   }
 });
 
+test('every fault that the practice template finds leads to a card of the course', () => {
+  const faults = rules.filter(({ severity }) => severity !== 'good').map(({ id }) => id);
+  expect(faults).toEqual(expect.arrayContaining(Object.values(rulesByCard).flat()));
+  for (const id of [...faults, 'wrong-tool', 'half-tool'])
+    expect(cardById(cardOfRule('booking', id)!), id).toBeDefined();
+});
+
 test('an unknown miss makes neither a card nor a guest', async () => {
   for (const kind of ['quiz', 'drill', 'level']) expect((await press({ kind, id: 'constructor' })).status).toBe(404);
-  for (const kind of ['prediction', 'point', 'follow-up'])
-    expect((await press({ kind, id: 'x', of: 'y' })).status).toBe(404);
+  for (const kind of ['prediction', 'point', 'follow-up', 'rule', 'attack'])
+    expect((await press({ kind, id: 'x', of: 'booking' })).status).toBe(404);
   expect(await site.db.user.count()).toBe(0);
 });
 
@@ -58,11 +72,12 @@ test('a second press makes no second card, and keeps the learner’s edit', asyn
   const { id: of, points } = allPractice()[0]!;
   const kinds = [
     ...new Map(misses.map((miss) => [miss.kind, miss])).values(),
+    { kind: 'rule', id: 'ttl-long', of },
     { kind: 'point', id: points[0]!.id, of },
   ];
   for (const miss of kinds) await press(miss);
   await site.db.ownCard.updateMany({ data: { back: 'In my words' } });
   for (const miss of kinds) expect(await (await press(miss)).json()).toMatchObject({ kind: 'saved' });
-  expect(await site.db.cardState.count()).toBe(6);
-  expect(await site.db.ownCard.count({ where: { back: 'In my words' } })).toBe(5);
+  expect(await site.db.cardState.count()).toBe(8);
+  expect(await site.db.ownCard.count({ where: { back: 'In my words' } })).toBe(6);
 });

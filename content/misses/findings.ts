@@ -1,0 +1,27 @@
+// The card of the course that teaches what a rule of the practice template found.
+
+/** Rules by card. The other rules fault the design as a whole, so their card is the question's main point. */
+export const rulesByCard: Readonly<Record<string, readonly string[]>> = {
+  'thirty-seconds-purposes': ['cost-blank'],
+  'decide-cheap-lease': ['cost-understated', 'cost-overstated', 'redis-for-correctness'],
+  'follow-ups-fail-open': ['outage-blank', 'outage-unprotected'],
+  'bathroom-key-occupant': ['fencing-blank', 'no-fencing', 'lease-alone'],
+  'decide-payment-token': ['fencing-uncheckable'],
+  'fencing-who-checks': ['fencing-possible'],
+  'fencing-random': ['redlock-for-correctness', 'redis-token'],
+  'decide-client-go': ['k8s-token'],
+  'fencing-gap': ['token-gap'],
+  'alternatives-abort': ['row-lock-elsewhere', 'serializable-retry'],
+  'sql-advisory-session': ['advisory-scope'],
+  'sql-lease-row': ['lease-row-clock'],
+  'leases-third': ['heartbeat-lapses', 'heartbeat-no-retry', 'heartbeat-load'],
+  'leases-long-work': ['heartbeat-none', 'heartbeat-blank'],
+  'bathroom-key-trade': ['ttl-blank'],
+  'three-mistakes-safe-ttl': ['ttl-long'],
+  'leases-formula': ['ttl-short'],
+  'thirty-seconds-replica': ['just-setnx', 'failover-unsaid'],
+  'redis-crash-part': ['setnx-command'],
+  'three-mistakes-blind-delete': ['bare-delete'],
+  'decide-truetime': ['truetime-lock'],
+  'properties-two-locks': ['deadlock-word'],
+};
