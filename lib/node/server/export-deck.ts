@@ -3,7 +3,6 @@ import 'server-only';
 import { courseGuidPrefix } from '#lib/node/anki/round-trip.ts';
 import { collectionOf, type ExportedCard, type Logs } from '#lib/node/anki/write/collection.ts';
 import { packageOf } from '#lib/node/anki/write/package.ts';
-import { collectionFile } from '#lib/node/anki/write/tables.ts';
 import { lessonBySlug } from '#lib/node/content/lessons.ts';
 import type { LocalDay } from '#lib/study/day.ts';
 import { aboutCard } from '#lib/study/note.ts';
@@ -40,6 +39,6 @@ async function* eachLog(db: Database, userId: string): Logs {
 export async function deckPackage(userId: string, today: LocalDay): Promise<AsyncIterable<Uint8Array>> {
   const db = await database();
   const deck = await exportedCards(db, userId, today);
-  const tables = await collectionOf(deck, eachLog(db, userId), await rulesOf(db, userId), today);
-  return packageOf(collectionFile(tables), eachMediaFile(db, userId));
+  const collection = await collectionOf(deck, eachLog(db, userId), await rulesOf(db, userId), today);
+  return packageOf(collection, eachMediaFile(db, userId));
 }

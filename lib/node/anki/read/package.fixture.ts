@@ -2,7 +2,8 @@
 import Sqlite from 'better-sqlite3';
 import { zipSync } from 'fflate';
 import { PbfWriter } from 'pbf';
-import { collectionFile, type Row } from '../write/tables.ts';
+import { collectionFile } from '../write/tables.fixture.ts';
+import type { Row } from '../write/tables.ts';
 
 export const day = 86_400_000;
 /** When day 0 of these collections began. */

@@ -8,7 +8,7 @@ import type { Memory } from '#lib/study/schedule.ts';
 import { fieldsOf, isCloze, tagsOf } from './fields.ts';
 import { queues, reviewColumns, scheduleColumns } from './schedule.ts';
 import { ids, seconds, settingsRow } from './settings.ts';
-import type { Row, Tables } from './tables.ts';
+import { newCollection, type Row } from './tables.ts';
 
 export type ExportedCard = {
   readonly card: Card;
@@ -87,18 +87,17 @@ export async function collectionOf(
   logs: Logs,
   rules: Rules,
   today: LocalDay,
-): Promise<Tables> {
-  const notes: Row<'notes'>[] = [];
-  const cards: Row<'cards'>[] = [];
-  const reviews: Row<'revlog'>[][] = [];
+): Promise<Uint8Array> {
+  const file = newCollection();
+  file.add({ col: [settingsRow(today, rules.weights)] });
   const ankiIds = new Map<string, number>();
   const [noteId, cardId, reviewId] = [uniqueIds(), uniqueIds(), uniqueIds()];
-  for (const siblings of byNote(deck)) {
+  for (const [at, siblings] of [...byNote(deck)].entries()) {
     const nid = noteId(idFor(siblings[0].guid));
-    notes.push({ id: nid, ...noteColumns(siblings) });
+    file.add({ notes: [{ id: nid, ...noteColumns(siblings) }] });
     for (const one of siblings) {
       const id = cardId(nid + ordOf(one.card));
-      cards.push({ id, nid, ...cardColumns(one, notes.length, today) });
+      file.add({ cards: [{ id, nid, ...cardColumns(one, at + 1, today) }] });
       ankiIds.set(one.card.id, id);
     }
     // A large deck must not hold up other requests.
@@ -106,7 +105,7 @@ export async function collectionOf(
   }
   for await (const [id, log] of logs) {
     const cid = ankiIds.get(id);
-    if (cid) reviews.push(reviewRows(historyOf(id, log, rules), cid, reviewId));
+    if (cid) file.add({ revlog: reviewRows(historyOf(id, log, rules), cid, reviewId) });
   }
-  return { col: [settingsRow(today, rules.weights)], notes, cards, revlog: reviews.flat() };
+  return file.finish();
 }

@@ -3,7 +3,8 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { strToU8, zipSync } from 'fflate';
-import { collectionFile, type Row } from './tables.ts';
+import { collectionFile } from './tables.fixture.ts';
+import type { Row } from './tables.ts';
 
 /** Times are in seconds. */
 export type MnemosyneCard = {

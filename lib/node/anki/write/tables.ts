@@ -20,22 +20,30 @@ function declaration(column: string): string {
   return `"${column}" ${textColumns.has(column) ? 'text' : 'integer'} ${column === 'id' ? 'PRIMARY KEY' : 'NOT NULL'}`;
 }
 
-function addTable(db: Sqlite.Database, table: Table, rows: readonly Record<string, string | number>[]): void {
+type Insert = (row: Record<string, string | number>) => void;
+
+function addTable(db: Sqlite.Database, table: Table): Insert {
   const names = columns[table].split(' ');
   db.exec(`CREATE TABLE ${table} (${names.map(declaration).join(', ')})`);
   const insert = db.prepare(`INSERT INTO ${table} VALUES (${names.map(() => '?').join(', ')})`);
-  for (const row of rows) insert.run(names.map((name) => row[name] ?? (textColumns.has(name) ? '' : 0)));
+  return (row) => insert.run(names.map((name) => row[name] ?? (textColumns.has(name) ? '' : 0)));
 }
 
-export function collectionFile(tables: Tables): Uint8Array {
-  const db = new Sqlite(':memory:');
-  try {
-    db.transaction(() => {
-      for (const table of Object.keys(columns) as Table[]) addTable(db, table, tables[table] ?? []);
-    })();
-    db.exec('CREATE INDEX ix_cards_nid ON cards (nid); CREATE INDEX ix_revlog_cid ON revlog (cid)');
-    return db.serialize();
-  } finally {
-    db.close();
-  }
+type Collection = { add(tables: Tables): void; finish(): Uint8Array };
+
+/** The rows wait on disk: without a name, SQLite makes a temporary file, and deletes it when the connection is closed or collected. */
+export function newCollection(): Collection {
+  const db = new Sqlite('').exec('BEGIN');
+  const inserts = (Object.keys(columns) as Table[]).map((table) => [table, addTable(db, table)] as const);
+  return {
+    add(tables): void {
+      for (const [table, insert] of inserts) for (const row of tables[table] ?? []) insert(row);
+    },
+    finish(): Uint8Array {
+      db.exec('CREATE INDEX ix_cards_nid ON cards (nid); CREATE INDEX ix_revlog_cid ON revlog (cid); COMMIT');
+      const bytes = db.serialize();
+      db.close();
+      return bytes;
+    },
+  };
 }
