@@ -1,27 +1,30 @@
-// What belongs to an answer: help with a leech, the lesson and sources, the learner's note, and the card's own page.
+// What belongs to an answer: the lesson and sources, the learner's note, and the card's own page.
 import type { ReactNode } from 'react';
 import { CardBacking } from '#components/cards/card-backing.tsx';
 import { NoteField } from '#components/notes/note-field.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
-import { isLeech } from '#lib/study/leech.ts';
+import type { Card } from '#lib/study/card.ts';
 import { aboutCard } from '#lib/study/note.ts';
-import { LeechHelp } from './leech-help.tsx';
 import type { SessionProps } from './session-props.ts';
 import type { SessionCard } from './session-state.ts';
 
+/** An own card may have neither. */
+export function addressesOf(card: Card, page: SessionProps): Record<'lesson' | 'demo', string | undefined> {
+  return {
+    lesson: page.lessonTitles[card.lesson] && `/lessons/${card.lesson}${card.heading ? `#${card.heading}` : ''}`,
+    demo: card.demo && `/demos/${card.demo}`,
+  };
+}
+
 export function CardDetails({ shown, page }: { shown: SessionCard; page: SessionProps }): ReactNode {
-  const { id, card, memory } = shown;
+  const { id, card } = shown;
   const backing = page.backings[id];
   const title = page.lessonTitles[card.lesson];
-  const lesson = title && `/lessons/${card.lesson}${card.heading ? `#${card.heading}` : ''}`;
-  const demo = card.demo && `/demos/${card.demo}`;
+  const { lesson, demo } = addressesOf(card, page);
   // An undo can bring back a card whose note this page does not have. An empty field would overwrite that note.
   const knowsNote = page.cards.some((one) => one.card.id === id);
   return (
     <div className="mt-4">
-      {isLeech(memory) && (
-        <LeechHelp shown={shown} paragraph={page.paragraphs?.[id]} lesson={lesson} run={demo ?? backing?.run?.href} />
-      )}
       {lesson && (
         <p className="text-sm text-muted">
           {card.practice ? 'You missed this in an answer. See' : 'From'} <Anchor href={lesson}>{title}</Anchor>

@@ -2,24 +2,22 @@
 import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
+import { isLeech } from '#lib/study/leech.ts';
+import { addressesOf } from './card-details.tsx';
+import type { SessionProps } from './session-props.ts';
 import type { SessionCard } from './session-state.ts';
 
-type Props = {
-  readonly shown: SessionCard;
-  readonly paragraph: string | undefined;
-  /** Addresses. An own card may have neither. */
-  readonly lesson: string | undefined;
-  readonly run: string | undefined;
-};
-
-export function LeechHelp({ shown, paragraph, lesson, run }: Props): ReactNode {
+export function LeechHelp({ shown, page }: { shown: SessionCard; page: SessionProps }): ReactNode {
+  if (!isLeech(shown.memory)) return null;
+  const { lesson, demo } = addressesOf(shown.card, page);
+  const paragraph = page.paragraphs?.[shown.id];
   const ways = [
     [lesson, 'Read the section'],
-    [run, 'Watch it run'],
+    [demo ?? page.backings[shown.id]?.run?.href, 'Watch it run'],
     [`/review/cards/new?simpler=${shown.id}`, 'Make a simpler card'],
   ].filter(([href]) => href);
   return (
-    <section aria-label="Another way to learn it" className="mb-5 border-l-2 border-ink pl-4">
+    <section aria-label="Another way to learn it" className="my-2 border-l-2 border-ink pl-4">
       <p className="font-[560]">Forgotten {shown.memory.lapses} times. Try another way.</p>
       {paragraph && (
         <blockquote className="mt-2 font-serif text-lg leading-relaxed">

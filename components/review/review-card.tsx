@@ -48,8 +48,10 @@ function Question({ id, shown, takesFocus }: { id: string; shown: SessionCard; t
   );
 }
 
-/** Mount it again for each question, so that the focus moves. */
-export function ReviewCard({ shown, review }: { shown: SessionCard; review: Review }): ReactNode {
+type Props = { readonly shown: SessionCard; readonly review: Review; readonly children: ReactNode };
+
+/** Mount it again for each question, so that the focus moves. `children` show between the answer and the grades. */
+export function ReviewCard({ shown, review, children }: Props): ReactNode {
   const { state, now, grade, reveal } = review;
   const { id, card, memory } = shown;
   const questionId = useId();
@@ -78,6 +80,7 @@ export function ReviewCard({ shown, review }: { shown: SessionCard; review: Revi
           )}
         </div>
       </div>
+      {state.revealed && children}
       {/* Stays on the screen under a long answer. */}
       <div className={`min-h-22 py-3 ${state.revealed ? 'sticky bottom-0 bg-paper' : ''}`}>
         {state.revealed && (

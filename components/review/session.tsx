@@ -4,6 +4,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { loadMarkdown } from '#components/own/card-text.tsx';
 import { showProgress } from '#components/tonight/session-store.ts';
 import { Button } from '#components/ui/button.tsx';
+import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { countsOf, remaining } from '#lib/study/queue.ts';
@@ -11,6 +12,7 @@ import { grades } from '#lib/study/schedule.ts';
 import { CardDetails } from './card-details.tsx';
 import { DeckLinks } from './deck-links.tsx';
 import { EndScreen } from './end-screen.tsx';
+import { LeechHelp } from './leech-help.tsx';
 import { ReviewCard } from './review-card.tsx';
 import { SaveStatus } from './save-status.tsx';
 import type { SessionProps } from './session-props.ts';
@@ -65,11 +67,13 @@ export function Session(props: SessionProps): ReactNode {
       </div>
       {state.notice && (
         <p role="alert" className="mt-3 border-l-2 border-ink pl-4">
-          {state.notice}
+          <InlineCode text={state.notice} />
         </p>
       )}
       {current ? (
-        <ReviewCard key={`${current.id} ${current.memory.reps}`} shown={current} review={review} />
+        <ReviewCard key={`${current.id} ${current.memory.reps}`} shown={current} review={review}>
+          <LeechHelp shown={current} page={page} />
+        </ReviewCard>
       ) : (
         <EndScreen
           {...doneCounts(state)}

@@ -22,10 +22,8 @@ export const places: readonly (SitePage & { readonly under: readonly SitePage[] 
     under: [
       { href: '/quiz', name: 'Quiz' },
       { href: '/drills', name: 'Numeric drills' },
-      { href: '/review/cards/new', name: 'New card' },
       { href: '/review/import', name: 'Import' },
       { href: '/review/export', name: 'Export' },
-      { href: '/review/stats', name: 'Statistics' },
     ],
   },
   { href: '/wizard', name: 'Wizard', under: [] },
