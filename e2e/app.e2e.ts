@@ -8,6 +8,7 @@ import { moment, ready } from './demo-page.ts';
 import { gradeCard } from './keys.ts';
 import { readyOffline, test } from './network.ts';
 import { holdScripts, hydrated } from './scripts.ts';
+import { deckCopied, viewerOf } from './stored-work.fixture.ts';
 
 const title = (page: Page): Locator => page.getByRole('heading', { level: 1 });
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name }).first();
@@ -105,6 +106,7 @@ test('an evening goes on offline and is saved later, and no personal page is sto
   await hydrated(button(page, /^Start/));
   await button(page, /^Start/).click();
   await page.waitForURL('**/lessons/**');
+  await deckCopied(page, await viewerOf(page));
 
   network.cut('bad-gateway');
   await page.goto('/account');

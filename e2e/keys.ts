@@ -21,5 +21,6 @@ export async function gradeCard(page: Page, grade: 1 | 2 | 3 | 4): Promise<void>
 export async function allSent(page: Page): Promise<void> {
   const waiting = () =>
     page.evaluate(() => Object.keys(localStorage).filter((key) => key.startsWith('fencepost-outbox')).length);
-  await expect.poll(waiting).toBe(0);
+  // Unlike `expect.poll`, this survives a navigation.
+  await expect(async () => expect(await waiting()).toBe(0)).toPass();
 }
