@@ -6,7 +6,15 @@ import { readyOffline, test } from './network.ts';
 import { address } from './playwright.config.ts';
 import { hydrated } from './scripts.ts';
 import { storedCards, withDatabase } from './seeded-review.fixture.ts';
-import { browserData, deckCopied, gradeCards, gradesOf, startDeck, viewerOf } from './stored-work.fixture.ts';
+import {
+  browserData,
+  deckCopied,
+  gradeCards,
+  gradesOf,
+  shiftClock,
+  startDeck,
+  viewerOf,
+} from './stored-work.fixture.ts';
 
 const dayMs = 86_400_000;
 
@@ -46,11 +54,7 @@ test('after a cold start offline, lessons, a demo and ten cards arrive once when
       baseURL: network.address,
       reducedMotion: 'reduce',
     });
-    // Two days slow. Playwright's own clock would also replace `performance.now`.
-    await app.addInitScript((offMs) => {
-      const { now } = Date;
-      Date.now = () => now() - offMs;
-    }, 2 * dayMs);
+    await shiftClock(app, -2 * dayMs);
     return app;
   }
   let app = await launch();

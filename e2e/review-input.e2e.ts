@@ -1,7 +1,9 @@
 // A review does what the learner meant: after a double press, and on any keyboard.
 import { type CDPSession, expect, type Locator, type Page, test } from '@playwright/test';
+import { TONIGHT_KEY } from '#components/tonight/session-script.ts';
 import { hydrated } from './scripts.ts';
 import { openReviewOf } from './seeded-review.fixture.ts';
+import { shiftClock } from './stored-work.fixture.ts';
 import { expectVerdict } from './verdict.ts';
 
 const button = (page: Page, name: RegExp): Locator => page.getByRole('button', { name });
@@ -133,4 +135,42 @@ test('keys work on other layouts, and the field of a number card has the focus',
   await expect(page).toHaveURL(/wizard\?/);
   await strike(cdp, 'л', 'KeyK', { modifiers: 2 });
   await expect(page.getByRole('dialog')).toBeVisible();
+});
+
+test('drills and quizzes take French digits, and a double click on “Check” keeps the verdict', async ({
+  page,
+  context,
+}) => {
+  const cdp = await context.newCDPSession(page);
+  const field = page.locator('input[inputmode=decimal]:visible').first();
+  for (const address of ['/lessons/leases', '/drills']) {
+    await page.goto(address);
+    await hydrated(field);
+    await field.focus();
+    await strike(cdp, '-', 'Digit6');
+    await strike(cdp, 'à', 'Digit0');
+    await expect(field).toHaveValue('60');
+  }
+  const drill = page.locator('#hot-row');
+  await drill.getByLabel('At most').fill('125');
+  await drill.evaluate((element) => element.scrollIntoView());
+  await (await handOf(page, false))(drill.getByRole('button', { name: 'Check' }), [0, 130]);
+  await expectVerdict(drill.getByText('Right.'), 'right');
+});
+
+test('an evening survives a reload with a fast clock, and a double click skips only one step', async ({ page }) => {
+  await shiftClock(page.context(), 2 * 86_400_000);
+  await page.goto('/plan');
+  await button(page, /^Plan my evenings/).click();
+  await hydrated(button(page, /^Start/));
+  await button(page, /^Start/).click();
+  await page.waitForURL(/lessons/);
+  await page.reload();
+  const [press, next] = [await handOf(page, false), button(page, /^Next step/)];
+  await press(next, [0]);
+  await page.waitForURL((url) => !url.pathname.startsWith('/lessons'));
+  await expect(next).toBeEnabled();
+  await press(next, [450]);
+  const stored = await page.evaluate((key) => localStorage.getItem(key), TONIGHT_KEY);
+  expect(stored?.match(/"state":"moved"/g)).toHaveLength(1);
 });

@@ -1,5 +1,5 @@
 // Reads what the server and the browser have stored of a learner's work.
-import { expect, type Page } from '@playwright/test';
+import { type BrowserContext, expect, type Page } from '@playwright/test';
 import type { ReviewLog } from '#prisma/generated/client.ts';
 import { gradeCard } from './keys.ts';
 import { hydrated } from './scripts.ts';
@@ -45,4 +45,12 @@ export function browserData(page: Page): Promise<string> {
 
 export async function deckCopied(page: Page, viewerId: string): Promise<void> {
   await expect.poll(async () => (await browserData(page)).includes(`"viewerId":"${viewerId}"`)).toBe(true);
+}
+
+/** Makes the browser's date wrong. Playwright's own clock would also replace `performance.now` and the times of events. */
+export async function shiftClock(context: BrowserContext, aheadMs: number): Promise<void> {
+  await context.addInitScript((ms) => {
+    const { now } = Date;
+    Date.now = () => now() + ms;
+  }, aheadMs);
 }

@@ -4,7 +4,7 @@
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
-import { typeDigit } from '#components/ui/type-digit.ts';
+import { numberField } from '#components/ui/number-field.ts';
 import type { Card } from '#lib/study/card.ts';
 import { typedNumber } from '#lib/study/typed-number.ts';
 
@@ -40,8 +40,7 @@ export function TypedAnswer({ card, questionId, commit }: Props): ReactNode {
         <input
           ref={input}
           className="field w-36! tabular-nums"
-          inputMode="decimal"
-          autoComplete="off"
+          {...numberField}
           value={text}
           aria-invalid={fault === '' ? undefined : true}
           aria-describedby={fault === '' ? questionId : faultId}
@@ -50,7 +49,7 @@ export function TypedAnswer({ card, questionId, commit }: Props): ReactNode {
           onKeyDown={(event) => {
             // The key that graded the last card may still be held.
             if (event.repeat && text === '' && event.key.length === 1) event.preventDefault();
-            else typeDigit(event);
+            else numberField.onKeyDown(event);
           }}
           onChange={(event) => {
             setText(event.target.value);

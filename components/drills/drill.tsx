@@ -3,6 +3,8 @@
 import { useEffect, useId, useRef, useState } from 'react';
 import { MissButton } from '#components/own/miss-button.tsx';
 import { Button } from '#components/ui/button.tsx';
+import { numberField } from '#components/ui/number-field.ts';
+import { pressOnce } from '#components/ui/press-once.ts';
 import { Verdict } from '#components/ui/verdict.tsx';
 import type { Asked, Drill } from '#content/drill.ts';
 import { sumOf } from '#content/drills.ts';
@@ -60,8 +62,7 @@ export function DrillForm({
             <span className="flex items-center gap-2">
               <input
                 className="field w-28! tabular-nums"
-                inputMode="decimal"
-                autoComplete="off"
+                {...numberField}
                 value={texts[at]}
                 readOnly={checked}
                 aria-invalid={missing && at === faultAt ? true : undefined}
@@ -73,7 +74,7 @@ export function DrillForm({
             </span>
           </label>
         ))}
-        <Button type="submit" variant={checked ? 'quiet' : 'primary'}>
+        <Button {...pressOnce} type="submit" variant={checked ? 'quiet' : 'primary'}>
           {checked ? 'New numbers' : 'Check'}
         </Button>
       </div>

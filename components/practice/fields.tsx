@@ -1,5 +1,6 @@
 // The blanks of the template as form fields. They also work without script.
 import type { ReactNode } from 'react';
+import { numberField } from '#components/ui/number-field.ts';
 import {
   longestNotes,
   longestReason,
@@ -91,8 +92,7 @@ export function BlankFields({
       input: (
         <input
           {...text(name)}
-          inputMode="decimal"
-          autoComplete="off"
+          {...numberField}
           pattern="\s*\d{1,5}(\.\d{1,2})?\s*"
           title={plainNumber}
           aria-invalid={hint === plainNumber}

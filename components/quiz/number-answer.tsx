@@ -3,6 +3,7 @@
 // an explanation for mistakes that the author expected.
 import { useEffect, useId, useRef, useState } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
+import { numberField } from '#components/ui/number-field.ts';
 import { Verdict } from '#components/ui/verdict.tsx';
 import { isCorrect } from '#lib/study/quiz.ts';
 import { numberIn, typedNumber } from '#lib/study/typed-number.ts';
@@ -27,8 +28,7 @@ export function NumberAnswer({ quiz, given, answered, choose, titleId }: AnswerP
         <input
           ref={input}
           className="field w-36! tabular-nums"
-          inputMode="decimal"
-          autoComplete="off"
+          {...numberField}
           aria-labelledby={titleId}
           value={shown}
           readOnly={answered}

@@ -6,6 +6,7 @@ import { useMe } from '#components/shell/use-me.ts';
 import { SaveFailed, useSave } from '#components/shell/use-save.tsx';
 import { saveOrQueue } from '#components/sync/save-or-queue.ts';
 import { Button } from '#components/ui/button.tsx';
+import { pressOnce } from '#components/ui/press-once.ts';
 import { keyOf } from '#components/ui/shortcut.ts';
 import { fitsQuestion, type Given, isCorrect, type Quiz } from '#lib/study/quiz.ts';
 import { AnswerFields } from './answer-fields.tsx';
@@ -73,7 +74,13 @@ export function QuizInline({ quiz, lesson, saveAnswer }: { quiz: Quiz; lesson: s
       >
         <AnswerFields quiz={quiz} given={given} answered={answer !== null} choose={setChosen} titleId={titleId} />
         {answer === null && (
-          <Button size="small" className="mt-3" onClick={check} disabled={!isReady && quiz.kind !== 'number'}>
+          <Button
+            size="small"
+            className="mt-3"
+            onClickCapture={pressOnce.onClickCapture}
+            onClick={check}
+            disabled={!isReady && quiz.kind !== 'number'}
+          >
             Check
           </Button>
         )}

@@ -4,6 +4,7 @@
 import Link from 'next/link';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
+import { pressOnce } from '#components/ui/press-once.ts';
 import type { Sureness } from '#lib/study/calibration.ts';
 import type { Depth } from '#lib/study/card.ts';
 import { fitsQuestion, type Given } from '#lib/study/quiz.ts';
@@ -196,7 +197,12 @@ function AskedQuestion({ question, place, of, answer, focus, stopClock, check, n
         {!answered && (
           <>
             <SurenessChoice chosen={sureness} choose={setSureness} />
-            <Button type="submit" className="mt-3" disabled={quiz.kind === 'number' ? sureness === null : !ready}>
+            <Button
+              onClickCapture={pressOnce.onClickCapture}
+              type="submit"
+              className="mt-3"
+              disabled={quiz.kind === 'number' ? sureness === null : !ready}
+            >
               Check
             </Button>
           </>

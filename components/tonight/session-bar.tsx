@@ -4,6 +4,7 @@ import Link from 'next/link';
 import { usePathname, useRouter } from 'next/navigation';
 import { useEffect, useRef } from 'react';
 import { Kbd } from '#components/ui/kbd.tsx';
+import { pressOnce } from '#components/ui/press-once.ts';
 import { isShortcut, keyOf } from '#components/ui/shortcut.ts';
 import { currentStep, minutesLeft, type ShownEvening, type ShownStep } from '#lib/study/plan/shown.ts';
 import { goToPlace, keepPlace } from './reading-place.ts';
@@ -177,6 +178,7 @@ export function SessionBar({ endStep }: { endStep: EndStep }) {
               data-next-step=""
               disabled={busy}
               onClick={next}
+              {...pressOnce}
               className="inline-flex min-h-11 items-center gap-2 text-muted hover:text-ink disabled:opacity-50"
             >
               {step ? 'Next step' : 'Finish'} <Kbd>n</Kbd>

@@ -3,6 +3,7 @@
 // finished step is sent until the server has it. The server's state replaces this one, since another device may be further.
 import { useSyncExternalStore } from 'react';
 import { keepPage } from '#components/offline/register.ts';
+import { serverTime } from '#components/shell/server-time.ts';
 import { refreshMe } from '#components/shell/use-me.ts';
 import { currentStep, type ShownEvening, type ShownStep, withEnded, withProgress } from '#lib/study/plan/shown.ts';
 import { TONIGHT_KEY } from './session-script.ts';
@@ -27,7 +28,7 @@ const listeners = new Set<() => void>();
 function readStorage(): LiveSession | null {
   try {
     const session = JSON.parse(localStorage.getItem(TONIGHT_KEY) ?? 'null') as Session | null;
-    return session && { ...session, failing: false, isPast: session.evening.ends <= Date.now() };
+    return session && { ...session, failing: false, isPast: session.evening.ends <= serverTime() };
   } catch {
     return null;
   }

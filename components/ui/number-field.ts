@@ -2,8 +2,8 @@ import type { KeyboardEvent } from 'react';
 import { setByHand } from './fields.ts';
 import { keyOf } from './shortcut.ts';
 
-/** The `onKeyDown` of a field for a number that is never negative. French and Czech keyboards then type digits without Shift. */
-export function typeDigit(event: KeyboardEvent<HTMLInputElement>): void {
+/** Lets French and Czech keyboards type digits without Shift. */
+function typeDigit(event: KeyboardEvent<HTMLInputElement>): void {
   const field = event.currentTarget;
   const digit = keyOf(event.nativeEvent);
   if (event.ctrlKey || event.metaKey || event.altKey || field.readOnly) return;
@@ -13,3 +13,6 @@ export function typeDigit(event: KeyboardEvent<HTMLInputElement>): void {
   setByHand(field, field.value.slice(0, start) + digit + field.value.slice(end));
   field.setSelectionRange(start + 1, start + 1);
 }
+
+/** Spread this on an input for a number that is never negative: the French minus key types a 6. */
+export const numberField = { inputMode: 'decimal', autoComplete: 'off', onKeyDown: typeDigit } as const;
