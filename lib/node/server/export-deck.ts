@@ -10,6 +10,7 @@ import { logsOf } from './card-log.ts';
 import { type Database, database } from './db.ts';
 import { deckCards } from './deck.ts';
 import { eachMediaFile } from './export-media.ts';
+import { makeMutex, withMutex } from './mutex.ts';
 import { rulesOf } from './rule-change.ts';
 import { cardRanges } from './stats-log.ts';
 
@@ -36,9 +37,13 @@ async function* eachLog(db: Database, userId: string): Logs {
   for await (const range of cardRanges(db, userId, 1000)) yield* await logsOf(db, userId, range);
 }
 
+/** The largest deck takes hundreds of megabytes to build, so only one is built at a time. */
+const takeTurn = makeMutex();
+
 export async function deckPackage(userId: string, today: LocalDay): Promise<AsyncIterable<Uint8Array>> {
   const db = await database();
-  const deck = await exportedCards(db, userId, today);
-  const collection = await collectionOf(deck, eachLog(db, userId), await rulesOf(db, userId), today);
+  const collection = await withMutex(takeTurn, async () =>
+    collectionOf(await exportedCards(db, userId, today), eachLog(db, userId), await rulesOf(db, userId), today),
+  );
   return packageOf(collection, eachMediaFile(db, userId));
 }

@@ -12,7 +12,7 @@ import { database } from './db.ts';
 import { planBatch, type Run } from './import-plan.ts';
 import { storedFor, storePlan } from './import-store.ts';
 import { mediaPlan, storeMedia } from './media.ts';
-import { makeMutex } from './one-at-a-time.ts';
+import { makeMutex, withMutex } from './mutex.ts';
 
 export type Upload = Omit<Job, 'folder'> & {
   readonly body: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
@@ -26,11 +26,6 @@ export type Upload = Omit<Job, 'folder'> & {
 export const mostUploads = 8;
 let uploads = 0;
 const [takeReadingTurn, takeWritingTurn] = [makeMutex(), makeMutex()];
-
-async function inTurn<Result>(takeTurn: typeof takeReadingTurn, work: () => Promise<Result>): Promise<Result> {
-  const release = await takeTurn();
-  return work().finally(release);
-}
 
 /** False as soon as the body passes the limit. */
 async function saveUpload(body: Upload['body'], path: string): Promise<boolean> {
@@ -71,10 +66,10 @@ async function takeCards(job: Job, { batches, ...read }: Read, upload: Upload): 
 async function importIn(folder: string, upload: Upload): Promise<ImportResult> {
   const job = { folder, chosen: upload.chosen, now: upload.now };
   if (!(await saveUpload(upload.body, pathIn(job, 'upload')))) return refused(fileTooLarge);
-  const read = await inTurn(takeReadingTurn, () => readInProcess(job, upload.signal));
+  const read = await withMutex(takeReadingTurn, () => readInProcess(job, upload.signal));
   if (read.kind === 'refused') return read;
   // Two imports at once could both use the last room in a deck.
-  return upload.write ? inTurn(takeWritingTurn, () => takeCards(job, read, upload)) : takeCards(job, read, upload);
+  return upload.write ? withMutex(takeWritingTurn, () => takeCards(job, read, upload)) : takeCards(job, read, upload);
 }
 
 export async function importUpload(upload: Upload): Promise<ImportResult> {

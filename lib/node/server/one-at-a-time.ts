@@ -3,37 +3,15 @@
 // waits until the earlier ones have ended.
 import 'server-only';
 import type { SqlDriverAdapter, SqlDriverAdapterFactory } from '@prisma/driver-adapter-utils';
-
-type Release = () => void;
-
-/** Returns a function that acquires a mutex, in the order of the calls. */
-export function makeMutex(): () => Promise<Release> {
-  let lastReleased: Promise<void> = Promise.resolve();
-  return () => {
-    let release: Release = () => {};
-    const previousReleased = lastReleased;
-    lastReleased = new Promise((resolve) => {
-      release = resolve;
-    });
-    return previousReleased.then(() => release);
-  };
-}
+import { makeMutex, withMutex } from './mutex.ts';
 
 function withQueue(adapter: SqlDriverAdapter): SqlDriverAdapter {
   const acquire = makeMutex();
-  const withMutex = async <T>(work: () => Promise<T>): Promise<T> => {
-    const release = await acquire();
-    try {
-      return await work();
-    } finally {
-      release();
-    }
-  };
   const { queryRaw, executeRaw, executeScript, startTransaction } = adapter;
   return Object.assign(adapter, {
-    queryRaw: (query: Parameters<typeof queryRaw>[0]) => withMutex(() => queryRaw.call(adapter, query)),
-    executeRaw: (query: Parameters<typeof executeRaw>[0]) => withMutex(() => executeRaw.call(adapter, query)),
-    executeScript: (script: string) => withMutex(() => executeScript.call(adapter, script)),
+    queryRaw: (query: Parameters<typeof queryRaw>[0]) => withMutex(acquire, () => queryRaw.call(adapter, query)),
+    executeRaw: (query: Parameters<typeof executeRaw>[0]) => withMutex(acquire, () => executeRaw.call(adapter, query)),
+    executeScript: (script: string) => withMutex(acquire, () => executeScript.call(adapter, script)),
     async startTransaction(level?: Parameters<typeof startTransaction>[0]) {
       const release = await acquire();
       try {
