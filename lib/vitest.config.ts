@@ -15,7 +15,7 @@ export const isolated = [
   'lib/node/server/attempts.test.ts',
   'lib/node/server/calendar.test.ts',
   'lib/node/server/formats.test.ts',
-  'lib/node/server/import.test.ts',
+  'lib/node/server/import/import.test.ts',
   'lib/node/server/password.test.ts',
   'lib/node/server/reviews.test.ts',
   'lib/node/server/rule-change.test.ts',

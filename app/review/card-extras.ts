@@ -4,7 +4,7 @@ import type { SessionProps } from '#components/review/session-props.ts';
 import { facesOf } from '#lib/node/content/card-faces.ts';
 import { leechParagraphs } from '#lib/node/content/card-paragraph.ts';
 import { allLessons } from '#lib/node/content/lessons.ts';
-import { notesOf } from '#lib/node/server/notes.ts';
+import { notesOf } from '#lib/node/server/own/notes.ts';
 import { savedWeights } from '#lib/node/server/rule-change.ts';
 import type { Card } from '#lib/study/card.ts';
 import { aboutCard } from '#lib/study/note.ts';

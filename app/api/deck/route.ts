@@ -3,7 +3,7 @@ import type { DeckCopy } from '#components/sync/deck-copy.ts';
 import { allCards } from '#lib/node/content/cards.ts';
 import { deckStamp } from '#lib/node/server/deck-stamp.ts';
 import { todayOf } from '#lib/node/server/due-cards.ts';
-import { notesOf } from '#lib/node/server/notes.ts';
+import { notesOf } from '#lib/node/server/own/notes.ts';
 import { readSlugs } from '#lib/node/server/progress.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 import { wholeDeck } from '#lib/node/server/whole-deck.ts';

@@ -1,6 +1,6 @@
 // Takes a file of cards as the body. With `?write=true` it is imported, else only previewed.
 import { z } from 'zod';
-import { importUpload, type Upload } from '#lib/node/server/import.ts';
+import { importUpload, type Upload } from '#lib/node/server/import/import.ts';
 import { isFromThisSite } from '#lib/node/server/posted-json.ts';
 import { viewer, viewerOrGuest } from '#lib/node/server/viewer.ts';
 import { encodings, fileTooLarge, firstRows, largest, megabyte, refused, separators } from '#lib/study/import.ts';

@@ -1,6 +1,6 @@
 // Makes a card of a miss, for today's review. The same miss always leads to the same card.
 import { z } from 'zod';
-import { bringText } from '#lib/node/server/own-texts.ts';
+import { bringText } from '#lib/node/server/own/texts.ts';
 import { appendEvent } from '#lib/node/server/reviews.ts';
 import { viewerOrGuest } from '#lib/node/server/viewer.ts';
 import { cardOfPoint, cardOfRule } from './course-card.ts';

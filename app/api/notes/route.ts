@@ -1,7 +1,7 @@
 // Reads and saves one note. A route and not an action, because a note written offline may be sent to a later version of the site.
 import { z } from 'zod';
 import { refuseOthers } from '#lib/node/server/action.ts';
-import { canHaveNote, notesOf, storeNote } from '#lib/node/server/notes.ts';
+import { canHaveNote, notesOf, storeNote } from '#lib/node/server/own/notes.ts';
 import { postedJson } from '#lib/node/server/posted-json.ts';
 import { viewer, viewerOrGuest } from '#lib/node/server/viewer.ts';
 import { visitorId } from '#lib/study/operation.ts';

@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
-import { notesOf, storeNote } from '#lib/node/server/notes.ts';
-import { ownCardId } from '#lib/node/server/own-cards.ts';
-import { textOfCard } from '#lib/node/server/own-texts.ts';
+import { ownCardId } from '#lib/node/server/own/cards.ts';
+import { notesOf, storeNote } from '#lib/node/server/own/notes.ts';
+import { textOfCard } from '#lib/node/server/own/texts.ts';
 import { appendEvent } from '#lib/node/server/reviews.ts';
 import { startSession } from '#lib/node/server/session.ts';
 import { aboutCard } from '#lib/study/note.ts';

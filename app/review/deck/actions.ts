@@ -6,7 +6,7 @@ import type { AsideResult } from '#components/deck/aside-form.tsx';
 import { shortQuestion } from '#components/deck/listing.ts';
 import { action, refuseOthers } from '#lib/node/server/action.ts';
 import { database } from '#lib/node/server/db.ts';
-import { findCard } from '#lib/node/server/own-cards.ts';
+import { findCard } from '#lib/node/server/own/cards.ts';
 import { appendEvent } from '#lib/node/server/reviews.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 

@@ -1,7 +1,7 @@
 'use server';
 import { z } from 'zod';
 import { action } from '#lib/node/server/action.ts';
-import { fitParameters, resetParameters } from '#lib/node/server/fit.ts';
+import { fitParameters, resetParameters } from '#lib/node/server/fit/fit.ts';
 
 export const changeParameters = action(
   z.strictObject({ to: z.enum(['personal', 'standard']) }),

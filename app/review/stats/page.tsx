@@ -10,7 +10,7 @@ import { Parameters } from '#components/stats/parameters.tsx';
 import { Retention } from '#components/stats/retention.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { statisticsOf } from '#lib/node/server/stats.ts';
+import { statisticsOf } from '#lib/node/server/stats/stats.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 import { learnerDay } from '#lib/node/server/zone.ts';
 import { changeParameters } from './actions.ts';

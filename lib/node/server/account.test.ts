@@ -13,7 +13,7 @@ import { carryOver, checkPassword, emailSchema, passwordSchema, signUp, userOfOA
 import { authOptions, outsideProviders } from './auth.ts';
 import { columnsOf, eventOf, memoryOf } from './card-rows.ts';
 import { deckOf } from './due-cards.ts';
-import { storeFit } from './fit-store.ts';
+import { storeFit } from './fit/store.ts';
 import { openSite, type Site } from './fresh-site.fixture.ts';
 import { storeLessonRead } from './progress.ts';
 import { storeAnswer } from './quiz-answers.ts';

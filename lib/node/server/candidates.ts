@@ -9,7 +9,7 @@ import { defaultMinutes, type Settings } from '#lib/study/plan/types.ts';
 import type { Entry, Priorities } from '#lib/study/priority.ts';
 import { activityOf, type State, statesOf, unstarted, withActivity } from './card-states.ts';
 import { courseDeck } from './deck.ts';
-import { ownShortlist } from './own-shortlist.ts';
+import { ownShortlist } from './own/shortlist.ts';
 import { inMs, type Read, reader } from './reader.ts';
 
 export type Candidate = Entry & State;

@@ -6,7 +6,7 @@ import type { Card } from '#lib/study/card.ts';
 import { type DeckCard, forgottenDays } from '#lib/study/choice.ts';
 import type { Day } from '#lib/study/day.ts';
 import { courseStates, type State, standingSince, statesOf, unstarted } from './card-states.ts';
-import { cardOfRow } from './own-cards.ts';
+import { cardOfRow } from './own/cards.ts';
 import { type Read, reader, storedTime } from './reader.ts';
 
 export const lessonsRead = (read: Read, userId: string): ReadonlySet<string> =>

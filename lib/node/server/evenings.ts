@@ -16,7 +16,7 @@ import { statesOf, unstarted } from './card-states.ts';
 import { database } from './db.ts';
 import { lessonsRead } from './deck.ts';
 import { depthOf } from './depth.ts';
-import { ownAmong } from './own-shortlist.ts';
+import { ownAmong } from './own/shortlist.ts';
 import { type Read, reader, storedTime } from './reader.ts';
 import { storeReading } from './reading.ts';
 

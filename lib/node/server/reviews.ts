@@ -7,7 +7,7 @@ import type { GradeNumber } from '#lib/study/schedule.ts';
 import { type CardKey, type CardNow, logOf, storeEvents } from './card-log.ts';
 import { memoryOf } from './card-rows.ts';
 import { database, type Transaction } from './db.ts';
-import { findCard } from './own-cards.ts';
+import { findCard } from './own/cards.ts';
 import { rulesOf } from './rule-change.ts';
 
 export type WriteResult =

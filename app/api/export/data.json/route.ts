@@ -1,4 +1,4 @@
-import { dataFile } from '#lib/node/server/export-data.ts';
+import { dataFile } from '#lib/node/server/export/data.ts';
 import { download } from '../download.ts';
 
 export const dynamic = 'force-dynamic';

@@ -1,4 +1,4 @@
-import { deckPackage } from '#lib/node/server/export-deck.ts';
+import { deckPackage } from '#lib/node/server/export/deck.ts';
 import { download } from '../download.ts';
 
 export const dynamic = 'force-dynamic';

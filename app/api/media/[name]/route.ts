@@ -1,5 +1,5 @@
 // A picture or sound, for its owner only.
-import { type MediaFile, mediaOf } from '#lib/node/server/media.ts';
+import { type MediaFile, mediaOf } from '#lib/node/server/own/media.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 
 export const dynamic = 'force-dynamic';

@@ -5,7 +5,7 @@ import { BackToDeck } from '#components/deck/deck-links.tsx';
 import { CardEditor } from '#components/own/card-editor.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { database } from '#lib/node/server/db.ts';
-import { findCard } from '#lib/node/server/own-cards.ts';
+import { findCard } from '#lib/node/server/own/cards.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 import type { Card } from '#lib/study/card.ts';
 import { withGap } from '#lib/study/gaps.ts';

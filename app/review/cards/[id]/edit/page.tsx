@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { BackToDeck } from '#components/deck/deck-links.tsx';
 import { CardEditor } from '#components/own/card-editor.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { textOfCard } from '#lib/node/server/own-texts.ts';
+import { textOfCard } from '#lib/node/server/own/texts.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 import { saveCard } from '../../actions.ts';
 

@@ -13,13 +13,13 @@ import {
 } from '#lib/node/anki/read/package.fixture.ts';
 import { fold, standardRules } from '#lib/study/fold.ts';
 import { fileTooLarge, largest, megabyte } from '#lib/study/import.ts';
-import { carryLogs, logOf } from './card-log.ts';
-import { memoryOf } from './card-rows.ts';
-import { openSite, type Site } from './fresh-site.fixture.ts';
+import { carryLogs, logOf } from '../card-log.ts';
+import { memoryOf } from '../card-rows.ts';
+import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { ownCardId } from '../own/cards.ts';
+import { appendEvent } from '../reviews.ts';
 import { importFile } from './import.fixture.ts';
 import { mostUploads } from './import.ts';
-import { ownCardId } from './own-cards.ts';
-import { appendEvent } from './reviews.ts';
 
 // Starting a process for each file would take most of the time.
 vi.mock('#lib/node/anki/read/process.ts', () => ({

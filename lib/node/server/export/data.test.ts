@@ -3,9 +3,9 @@ import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ankiPackage, studied } from '#lib/node/anki/read/package.fixture.ts';
 import { fillTables } from '#prisma/fill-tables.fixture.ts';
-import { dataFile } from './export-data.ts';
-import { openSite, type Site } from './fresh-site.fixture.ts';
-import { importFile } from './import.fixture.ts';
+import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { importFile } from '../import/import.fixture.ts';
+import { dataFile } from './data.ts';
 
 let site: Site;
 let user: string;

@@ -2,7 +2,7 @@
 import 'server-only';
 import { isOwnId } from '#lib/study/card.ts';
 import { aboutCard } from '#lib/study/note.ts';
-import { database, type Transaction } from './db.ts';
+import { database, type Transaction } from '../db.ts';
 import { mediaInUse } from './media.ts';
 
 /** A list as one parameter, because SQLite limits their number. */

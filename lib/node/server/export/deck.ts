@@ -6,13 +6,13 @@ import { packageOf } from '#lib/node/anki/write/package.ts';
 import { lessonBySlug } from '#lib/node/content/lessons.ts';
 import type { LocalDay } from '#lib/study/day.ts';
 import { aboutCard } from '#lib/study/note.ts';
-import { logsOf } from './card-log.ts';
-import { type Database, database } from './db.ts';
-import { deckCards } from './deck.ts';
-import { eachMediaFile } from './export-media.ts';
-import { makeMutex, withMutex } from './mutex.ts';
-import { rulesOf } from './rule-change.ts';
-import { cardRanges } from './stats-log.ts';
+import { logsOf } from '../card-log.ts';
+import { type Database, database } from '../db.ts';
+import { deckCards } from '../deck.ts';
+import { makeMutex, withMutex } from '../mutex.ts';
+import { rulesOf } from '../rule-change.ts';
+import { cardRanges } from '../stats/log.ts';
+import { eachMediaFile } from './media.ts';
 
 /** A course card counts as changed when its lesson is revised, so that corrections reach Anki. */
 const revisedAt = (lesson: string): number => Date.parse(lessonBySlug(lesson)?.revised.at(-1)?.at ?? '2026-01-01');

@@ -2,8 +2,8 @@
 import 'server-only';
 import { setImmediate } from 'node:timers/promises';
 import { type Entry, type Series, seriesOf } from '#lib/study/stats/series.ts';
-import type { CardRange } from './card-log.ts';
-import type { Database } from './db.ts';
+import type { CardRange } from '../card-log.ts';
+import type { Database } from '../db.ts';
 
 /** Ranges of card ids that have about `events` events each. A state's version is the length of its log. */
 export async function* cardRanges(db: Database, userId: string, events: number): AsyncGenerator<CardRange> {

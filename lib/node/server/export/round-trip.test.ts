@@ -15,13 +15,13 @@ import type { Card } from '#lib/study/card.ts';
 import { dateAt } from '#lib/study/day.ts';
 import { standing } from '#lib/study/fold.ts';
 import type { Memory } from '#lib/study/schedule.ts';
-import { logsOf } from './card-log.ts';
-import { deckCards } from './deck.ts';
+import { logsOf } from '../card-log.ts';
+import { deckCards } from '../deck.ts';
+import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { importFile } from '../import/import.fixture.ts';
+import { ownCardId } from '../own/cards.ts';
+import { notesOf } from '../own/notes.ts';
 import { exported, now, picture, studiedLearner, today } from './export.fixture.ts';
-import { openSite, type Site } from './fresh-site.fixture.ts';
-import { importFile } from './import.fixture.ts';
-import { notesOf } from './notes.ts';
-import { ownCardId } from './own-cards.ts';
 
 type Studied = {
   readonly card: Card;

@@ -9,12 +9,12 @@ import { dayAt } from '#lib/study/day.ts';
 import { type CardEvent, fold } from '#lib/study/fold.ts';
 import { cardGaps } from '#lib/study/own-card.ts';
 import type { GradeNumber } from '#lib/study/schedule.ts';
-import { storeEvents } from './card-log.ts';
-import { deckPackage } from './export-deck.ts';
-import type { Site } from './fresh-site.fixture.ts';
-import { ownCardId } from './own-cards.ts';
-import { appendEvent } from './reviews.ts';
-import { rulesOf } from './rule-change.ts';
+import { storeEvents } from '../card-log.ts';
+import type { Site } from '../fresh-site.fixture.ts';
+import { ownCardId } from '../own/cards.ts';
+import { appendEvent } from '../reviews.ts';
+import { rulesOf } from '../rule-change.ts';
+import { deckPackage } from './deck.ts';
 
 const began = Date.parse('2026-09-01T19:00:00.250Z');
 /** Some cards are overdue, and some are due after the clocks change. */

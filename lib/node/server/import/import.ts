@@ -8,11 +8,11 @@ import { type Job, pathIn, type Read } from '#lib/node/anki/read/job.ts';
 import { readInProcess } from '#lib/node/anki/read/process.ts';
 import { fileTooLarge, type ImportReport, type ImportResult, largest, megabyte, refused } from '#lib/study/import.ts';
 import { mostOwnCards } from '#lib/study/own-card.ts';
-import { database } from './db.ts';
-import { planBatch, type Run } from './import-plan.ts';
-import { storedFor, storePlan } from './import-store.ts';
-import { mediaPlan, storeMedia } from './media.ts';
-import { makeMutex, withMutex } from './mutex.ts';
+import { database } from '../db.ts';
+import { makeMutex, withMutex } from '../mutex.ts';
+import { mediaPlan, storeMedia } from '../own/media.ts';
+import { planBatch, type Run } from './plan.ts';
+import { storedFor, storePlan } from './store.ts';
 
 export type Upload = Omit<Job, 'folder'> & {
   readonly body: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;

@@ -12,7 +12,7 @@ import { type ImportReport, leaveOut, mediaIn } from '#lib/study/import.ts';
 import { aboutCard } from '#lib/study/note.ts';
 import { cardGaps, mostOwnCards } from '#lib/study/own-card.ts';
 import type { Note, OwnCard } from '#prisma/generated/client.ts';
-import { cardOfRow, ownCardId } from './own-cards.ts';
+import { cardOfRow, ownCardId } from '../own/cards.ts';
 
 export type Run = {
   readonly userId: string;

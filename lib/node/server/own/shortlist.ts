@@ -5,7 +5,7 @@ import type { Day } from '#lib/study/day.ts';
 import { makeMemo } from '#lib/study/memo.ts';
 import { newCardsPerDay } from '#lib/study/queue.ts';
 import { cardsPerMore } from '#lib/study/review.ts';
-import { type Read, storedTime } from './reader.ts';
+import { type Read, storedTime } from '../reader.ts';
 
 const byDue = (part: string): string => `SELECT * FROM (SELECT cardId FROM CardState INDEXED BY CardState_userId_due_idx
   WHERE userId = :userId AND NOT aside AND cardId GLOB '${ownPrefix}*' AND ${part} LIMIT :most)`;

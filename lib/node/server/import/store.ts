@@ -5,13 +5,13 @@ import { fold, isAside, type Rules } from '#lib/study/fold.ts';
 import { aboutCard } from '#lib/study/note.ts';
 import { cardGaps } from '#lib/study/own-card.ts';
 import type { CardState, Prisma } from '#prisma/generated/client.ts';
-import { logsOf } from './card-log.ts';
-import { columnsOf, rowOf } from './card-rows.ts';
-import type { Transaction } from './db.ts';
-import { courseIdOf, type LogChange, type Plan, type Stored } from './import-plan.ts';
-import { deleteRows } from './own-card-deletion.ts';
-import { ownCardId } from './own-cards.ts';
-import { rulesOf } from './rule-change.ts';
+import { logsOf } from '../card-log.ts';
+import { columnsOf, rowOf } from '../card-rows.ts';
+import type { Transaction } from '../db.ts';
+import { deleteRows } from '../own/card-deletion.ts';
+import { ownCardId } from '../own/cards.ts';
+import { rulesOf } from '../rule-change.ts';
+import { courseIdOf, type LogChange, type Plan, type Stored } from './plan.ts';
 
 export async function storedFor(db: Transaction, userId: string, notes: readonly FileNote[]): Promise<Stored> {
   const texts = await db.ownCard.findMany({ where: { userId, guid: { in: notes.map(({ guid }) => guid) } } });

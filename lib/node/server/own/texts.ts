@@ -4,11 +4,11 @@ import { randomUUID } from 'node:crypto';
 import { aboutCard } from '#lib/study/note.ts';
 import { cardGaps, type EditedText, gapChanges, mostOwnCards, type TextResult } from '#lib/study/own-card.ts';
 import type { OwnCard } from '#prisma/generated/client.ts';
-import { logOf, storeEvents } from './card-log.ts';
-import { database, type Transaction } from './db.ts';
-import { deleteRows } from './own-card-deletion.ts';
-import { cardOfRow, ownCardId } from './own-cards.ts';
-import { rulesOf } from './rule-change.ts';
+import { logOf, storeEvents } from '../card-log.ts';
+import { database, type Transaction } from '../db.ts';
+import { rulesOf } from '../rule-change.ts';
+import { deleteRows } from './card-deletion.ts';
+import { cardOfRow, ownCardId } from './cards.ts';
 
 function rowsOf(db: Transaction, userId: string, guid: string): Promise<OwnCard[]> {
   return db.ownCard.findMany({ where: { userId, guid }, orderBy: { gap: 'asc' } });

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { cardById } from '#lib/node/content/cards.ts';
 import { type Card, isOwnId, ownPrefix } from '#lib/study/card.ts';
 import type { OwnCard } from '#prisma/generated/client.ts';
-import type { Transaction } from './db.ts';
+import type { Transaction } from '../db.ts';
 
 export function ownCardId(guid: string, gap: number): string {
   return `${ownPrefix}${createHash('sha256').update(guid).digest('hex').slice(0, 20)}-${gap}`;

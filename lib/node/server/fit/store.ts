@@ -4,11 +4,11 @@ import 'server-only';
 import { fold, type Rules } from '#lib/study/fold.ts';
 import type { Memory } from '#lib/study/schedule.ts';
 import type { Fit } from '#lib/study/stats/fit.ts';
-import { logOf, logsOf } from './card-log.ts';
-import { columnsOf } from './card-rows.ts';
-import { type Database, database, type Transaction } from './db.ts';
-import { rulesOf } from './rule-change.ts';
-import { cardRanges } from './stats-log.ts';
+import { logOf, logsOf } from '../card-log.ts';
+import { columnsOf } from '../card-rows.ts';
+import { type Database, database, type Transaction } from '../db.ts';
+import { rulesOf } from '../rule-change.ts';
+import { cardRanges } from '../stats/log.ts';
 
 type Folds = ReadonlyMap<string, { readonly version: number; readonly memory: Memory | null }>;
 type CardMemory = readonly [cardId: string, memory: Memory];

@@ -3,10 +3,10 @@ import { strFromU8, unzipSync } from 'fflate';
 import { default_w } from 'ts-fsrs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { allCards } from '#lib/node/content/cards.ts';
-import { deckCards } from './deck.ts';
+import { deckCards } from '../deck.ts';
+import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { appendEvent } from '../reviews.ts';
 import { exported, now, picture, select, studiedLearner, today } from './export.fixture.ts';
-import { openSite, type Site } from './fresh-site.fixture.ts';
-import { appendEvent } from './reviews.ts';
 
 let site: Site;
 let learner: string;

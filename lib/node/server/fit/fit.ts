@@ -2,10 +2,10 @@
 import 'server-only';
 import type { FitResult } from '#lib/study/stats/fit.ts';
 import { reviewCount } from '#lib/study/stats/series.ts';
-import { database } from './db.ts';
-import { betterWeights } from './fit-search.ts';
-import { fitOf, storeFit } from './fit-store.ts';
-import { allSeries } from './stats-log.ts';
+import { database } from '../db.ts';
+import { allSeries } from '../stats/log.ts';
+import { betterWeights } from './search.ts';
+import { fitOf, storeFit } from './store.ts';
 
 const mostAtOnce = 2;
 /** The learners whose parameters are being changed. One process serves the site. */

@@ -3,7 +3,7 @@ import 'server-only';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { mediaTypeOf } from '#lib/node/anki/read/media-formats.ts';
 import { largest, mediaAddress, mediaIn, megabyte } from '#lib/study/import.ts';
-import { database, type Transaction } from './db.ts';
+import { database, type Transaction } from '../db.ts';
 
 export type MediaFile = { readonly type: string; readonly bytes: Uint8Array<ArrayBuffer> };
 type MediaPlan = { readonly folder: string; readonly added: readonly string[]; readonly dropped: readonly string[] };

@@ -2,9 +2,9 @@
 import 'server-only';
 import { lessonBySlug } from '#lib/node/content/lessons.ts';
 import { longestJoinedNote, mergedNote, type NoteEdit, type Notes } from '#lib/study/note.ts';
-import { database } from './db.ts';
-import { findCard } from './own-cards.ts';
-import { reader } from './reader.ts';
+import { database } from '../db.ts';
+import { reader } from '../reader.ts';
+import { findCard } from './cards.ts';
 
 /** All notes, or only those about the given things. */
 export async function notesOf(userId: string, abouts?: readonly string[]): Promise<Notes> {

@@ -8,12 +8,12 @@ import { type StudyDays, studyDays } from '#lib/study/stats/days.ts';
 import type { Fit } from '#lib/study/stats/fit.ts';
 import { type Forecast, forecastOf } from '#lib/study/stats/forecast.ts';
 import { reviewCount } from '#lib/study/stats/series.ts';
-import { type Database, database } from './db.ts';
-import { todayOf } from './due-cards.ts';
-import { fitOf } from './fit-store.ts';
-import { findCard } from './own-cards.ts';
-import { inMs, reader } from './reader.ts';
-import { allSeries } from './stats-log.ts';
+import { type Database, database } from '../db.ts';
+import { todayOf } from '../due-cards.ts';
+import { fitOf } from '../fit/store.ts';
+import { findCard } from '../own/cards.ts';
+import { inMs, reader } from '../reader.ts';
+import { allSeries } from './log.ts';
 
 type Statistics = {
   readonly forecast: Forecast;
