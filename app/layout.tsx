@@ -13,7 +13,7 @@ import { SessionBar } from '#components/tonight/session-bar.tsx';
 import { tonightScript } from '#components/tonight/session-script.ts';
 import { AimedLink } from '#components/ui/aimed-link.tsx';
 import { endStep } from './plan/step-actions.ts';
-import { reviewScript } from './review/fetch-review.ts';
+import { reviewScript } from './review/early-request.ts';
 
 // Until a font arrives, text is shown in a fallback font that globals.css scales to the same size, so few lines move. The fallbacks that
 // Next makes do not know the fonts of Linux. Latin only: arrows and ticks come from the reader's own fonts. Two weights are smaller than a

@@ -15,7 +15,7 @@ test.use({ timezoneId: 'UTC' });
 test('the home page sends the grades of a closed tab three days later, with the time they were given', async ({
   browser,
 }) => {
-  const site = await openEveningSite('late-grades', Number(new URL(address).port) + 9);
+  const site = await openEveningSite('late-grades', Number(new URL(address).port) + 10);
   const context = await browser.newContext({ baseURL: site.address });
   try {
     const page = await context.newPage();
@@ -35,6 +35,20 @@ test('the home page sends the grades of a closed tab three days later, with the 
     await context.close();
     await site.close();
   }
+});
+
+test('a card whose grade was undone offline is back when the review opens online', async ({ page, context }) => {
+  await startDeck(page);
+  await gradeCards(page, 3, 4);
+  await allSent(page);
+  await context.setOffline(true);
+  await page.keyboard.press('u');
+  await expect(page.getByText(/6 new/)).toBeVisible();
+  await page.close();
+  await context.setOffline(false);
+  const again = await context.newPage();
+  await again.goto('/review');
+  await expect(again.getByText(/6 new/)).toBeVisible();
 });
 
 test('two devices that studied offline both count, and the next grade is not refused', async ({

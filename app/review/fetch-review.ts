@@ -1,23 +1,16 @@
 // Fetches the cards of a review in the browser.
+import { browserUser } from '#components/sync/browser-user.ts';
+import { changesOf } from '#components/sync/operation-store.ts';
+import { outboxOf } from '#components/sync/page-outbox.ts';
+import { TIMEOUT_MS, takeEarlyRequest } from './early-request.ts';
 import type { ReviewData } from './review-data.ts';
 
-const TIMEOUT_MS = 10_000;
-
-/** Runs in the head of the page, so that the cards load at the same time as the scripts. */
-export const reviewScript = `if(location.pathname+location.search==='/review')window.fencepostReview=fetch('/api/study',{signal:AbortSignal.timeout(${TIMEOUT_MS})}).then(r=>r.ok?r.json():null).catch(()=>null)`;
-
-/** The script's request, once, and only while it is recent. */
-function takeEarlyRequest(): Promise<ReviewData | null> | undefined {
-  const page = window as { fencepostReview?: Promise<ReviewData | null> };
-  const request = page.fencepostReview;
-  delete page.fencepostReview;
-  return performance.now() < TIMEOUT_MS ? request : undefined;
-}
-
 /** Null if the server does not answer. */
-export function fetchReview(query: string): Promise<ReviewData | null> {
-  const early = takeEarlyRequest();
-  if (early && query === '') return early;
+export async function fetchReview(query: string): Promise<ReviewData | null> {
+  const [early, { id }] = [takeEarlyRequest(), browserUser()];
+  // The server leaves a graded card out until it has heard of the undo.
+  if (changesOf(id).some(({ kind, answer }) => kind === 'undo' && !answer)) await outboxOf(id).flush();
+  else if (early && query === '') return early;
   return fetch(`/api/study?${query}`, { signal: AbortSignal.timeout(TIMEOUT_MS) })
     .then((response) => (response.ok ? response.json() : null))
     .catch(() => null);
