@@ -43,7 +43,8 @@ test.each<Choice>([
     expect(options.length).toBeGreaterThan(1);
     for (const { value, text } of options) {
       const shown = deck.filter((one) => matches(one, { ...choice, [name]: value }, today)).length;
-      expect(text.endsWith(` (${shown})`), `${name} ${value}: ${text}`).toBe(true);
+      const isBacklog = name === 'state' && ['due', 'soon'].includes(value);
+      expect(text.endsWith(` (${shown})`), `${name} ${value}: ${text}`).toBe(!isBacklog);
     }
   }
 });

@@ -63,9 +63,12 @@ export function filtersOf(
     const passing = withWords.filter((item) => matches(item, others, today));
     const present = countsBy(deck, name, today);
     const left = passing.length === deck.length ? present : countsBy(passing, name, today);
+    // These two would show a backlog as one pile.
+    const countOf = (value: string): string =>
+      name === 'state' && ['due', 'soon'].includes(value) ? '' : ` (${left.get(value) ?? 0})`;
     const options = values
       .filter((value) => value === choice[name] || present.has(value))
-      .map((value) => ({ value, text: `${textOf(value) ?? value} (${left.get(value) ?? 0})` }));
+      .map((value) => ({ value, text: `${textOf(value) ?? value}${countOf(value)}` }));
     return { name, title, any, now: choice[name] ?? '', options };
   });
 }

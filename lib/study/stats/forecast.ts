@@ -12,14 +12,19 @@ export type Forecast = {
 const forecastDays = 28;
 
 /** `asked` cards are in today's review. `dues` are the due times of the other cards that the learner has seen. */
-export function forecastOf(asked: number, dues: readonly number[], minutes: number, today: LocalDay): Forecast {
+export function forecastOf(
+  asked: number,
+  dues: readonly number[],
+  minutesOn: (daysAhead: number) => number,
+  today: LocalDay,
+): Forecast {
   const daysAgo = dayCounter(today);
   const horizon = today.end + forecastDays * 86_400_000;
   const daysAhead = dues.filter((due) => due < horizon).map((due) => -daysAgo(Math.max(due, today.end)));
-  const room = Math.floor((minutes * 60) / secondsPerCard);
   const counts = [asked];
   let [waiting, isSharedOut] = [0, dues.some((due) => due < today.end)];
   for (let day = 1; day < forecastDays; day += 1) {
+    const room = Math.floor((minutesOn(day) * 60) / secondsPerCard);
     waiting += daysAhead.filter((ahead) => ahead === day).length;
     counts.push(Math.min(waiting, room));
     waiting = Math.max(0, waiting - room);

@@ -8,6 +8,7 @@ import { graded, newMemory } from '#lib/study/schedule.ts';
 import { storeEvents } from '../card-log.ts';
 import { dueCount } from '../due-cards.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { storeSettings } from '../plan.ts';
 import { appendEvent } from '../reviews.ts';
 import { cardHistory } from './history.ts';
 import { allSeries } from './log.ts';
@@ -66,6 +67,15 @@ test('the forecast of a backlog is what the review then asks, evening by evening
   const asked = [await dueCount(userId, today), await dueCount(userId, dayAt(now + day, today.zone))];
   expect(forecast.counts.slice(0, 6)).toEqual([...asked, 10, 0, 1, 0]);
   expect(forecast.isSharedOut).toBe(true);
+  // A plan keeps a part of each evening for lessons and answers.
+  await storeSettings(
+    userId,
+    { interview: '2027-02-10', minutes: 25, level: 'senior', zone: today.zone, kept: [] },
+    now,
+  );
+  const planned = (await statisticsOf(userId, today))!.forecast.counts[1];
+  expect(planned).toBeGreaterThan(0);
+  expect(planned).toBeLessThan(asked[1]!);
 });
 
 test('cards that are set aside or gone from the course are neither forecast nor hardest', async () => {

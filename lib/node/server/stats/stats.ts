@@ -1,6 +1,7 @@
 // Everything that the page of card statistics shows.
 import 'server-only';
 import { cardById } from '#lib/node/content/cards.ts';
+import { namedLevels } from '#lib/node/content/path.ts';
 import { type Card, isOwnId } from '#lib/study/card.ts';
 import type { LocalDay } from '#lib/study/day.ts';
 import { reviewOf } from '#lib/study/review.ts';
@@ -8,10 +9,12 @@ import { type StudyDays, studyDays } from '#lib/study/stats/days.ts';
 import type { Fit } from '#lib/study/stats/fit.ts';
 import { type Forecast, forecastOf } from '#lib/study/stats/forecast.ts';
 import { reviewCount } from '#lib/study/stats/series.ts';
+import { dayPlan } from '../day-plan.ts';
 import { type Database, database } from '../db.ts';
 import { todayOf } from '../due-cards.ts';
 import { fitOf } from '../fit/store.ts';
 import { findCard } from '../own/cards.ts';
+import { settingsOf } from '../plan.ts';
 import { inMs, reader } from '../reader.ts';
 import { allSeries } from './log.ts';
 
@@ -37,7 +40,9 @@ async function forecastFor(userId: string, seen: readonly Seen[], today: LocalDa
   const { entries, learner } = await todayOf(userId, today);
   const asked = new Set(reviewOf(entries, learner, today).cards.map(({ card }) => card.id));
   const dues = seen.flatMap(([id, due]) => (asked.has(id) ? [] : [due]));
-  return forecastOf(asked.size, dues, learner.minutes, today);
+  const settings = await settingsOf(userId);
+  const later = settings ? (await dayPlan(userId, today, settings, namedLevels)).later : [];
+  return forecastOf(asked.size, dues, (day) => later[day - 1]?.cards ?? learner.minutes, today);
 }
 
 async function hardestOf(db: Database, userId: string, seen: readonly Seen[]): Promise<Statistics['hardest']> {
