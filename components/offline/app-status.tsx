@@ -3,7 +3,7 @@
 import { usePathname } from 'next/navigation';
 import { type ReactNode, useEffect, useState } from 'react';
 import { earlyOffer, type InstallOffer } from './install-offer.ts';
-import { keepPage, keepWorkerCurrent } from './register.ts';
+import { keepPage, keepWorkerCurrent, READY_EVENT } from './register.ts';
 
 export function AppStatus(): ReactNode {
   const here = usePathname();
@@ -14,7 +14,7 @@ export function AppStatus(): ReactNode {
     const listening = new AbortController();
     const { signal } = listening;
     keepWorkerCurrent(signal);
-    void navigator.serviceWorker?.ready.then(() => setReady(true));
+    window.addEventListener(READY_EVENT, () => setReady(true), { signal });
     setOffer(earlyOffer());
     window.addEventListener('beforeinstallprompt', (event) => setOffer(event as InstallOffer), { signal });
     window.addEventListener('appinstalled', () => setOffer(null), { signal });

@@ -1,6 +1,9 @@
 // The page's side of the service worker. Browsers offer one only over HTTPS and on localhost.
 const SETTLE_MS = 2_000;
 
+/** Sent on the window when both the worker and the copy of the deck are there. */
+export const READY_EVENT = 'fencepost-ready-offline';
+
 export const worksOffline = (): boolean => Boolean(navigator.serviceWorker?.controller);
 
 /** Asks the worker to store a page, if it is the same for every user. */

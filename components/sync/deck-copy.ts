@@ -2,6 +2,7 @@
 import { delMany, get, setMany } from 'idb-keyval';
 import type { Backing } from '#components/cards/backing.ts';
 import { keepMedia } from '#components/offline/media.ts';
+import { READY_EVENT } from '#components/offline/register.ts';
 import type { Faces } from '#lib/study/card-face.ts';
 import type { Notes } from '#lib/study/note.ts';
 import type { StoredDeck } from '#lib/study/stored-deck.ts';
@@ -86,4 +87,5 @@ export async function refreshCopy(): Promise<void> {
   } catch {
     // No network or no room. The old copy stays, with the changes since.
   }
+  if (await storedCopy()) window.dispatchEvent(new Event(READY_EVENT));
 }
