@@ -22,11 +22,12 @@ function Question({ id, shown, takesFocus }: { id: string; shown: SessionCard; t
   useEffect(() => {
     if (takesFocus) heading.current?.focus();
   }, [takesFocus]);
+  // An own card has paragraphs and code blocks, which <h2> may not contain.
+  const Heading = card.own ? 'div' : 'h2';
   const size = card.question.length > longestHeadline ? 'text-xl' : 'text-[1.625rem] font-[560] text-balance';
   return (
     <>
-      {/* biome-ignore lint/a11y/useSemanticElements: An own card has paragraphs and code blocks, which <h2> may not contain. */}
-      <div
+      <Heading
         id={id}
         ref={heading}
         role="heading"
@@ -35,7 +36,7 @@ function Question({ id, shown, takesFocus }: { id: string; shown: SessionCard; t
         className={`scroll-mt-24 font-serif leading-snug outline-none ${size}`}
       >
         <CardText card={card} side="question" />
-      </div>
+      </Heading>
       {(card.kind !== 'question' || card.depth !== 'mid') && (
         <p className="mt-2 text-sm text-muted">{cardKindWords(card)}</p>
       )}
