@@ -62,7 +62,9 @@ export const appliedTo = (file: string) =>
 /** The file is up to date, has all its earlier rows, and only its lock file beside it. */
 export function expectWhole(file: string, before: ReturnType<typeof rowsIn>): void {
   expect(appliedTo(file)).toEqual(namesOf(all));
-  expect(rowsIn(file)).toMatchObject(before);
+  const after = rowsIn(file);
+  // A migration adds a row for each new rule.
+  expect({ ...after, RuleChange: after.RuleChange?.slice(0, before.RuleChange?.length) }).toMatchObject(before);
   expect(query(file, 'PRAGMA foreign_key_check')).toEqual([]);
   expect(query(file, 'PRAGMA integrity_check')).toEqual([{ integrity_check: 'ok' }]);
   expect(readdirSync(path.dirname(file))).toEqual(['site.db', 'site.db.lock']);
