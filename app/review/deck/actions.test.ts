@@ -64,6 +64,7 @@ test('a click on another user’s page writes nothing and makes no guest', async
   const ada = await site.newUser();
   const before = await site.everything();
   expect(await press(ada, `aside 0 ${card}`)).toMatchObject({ kind: 'somebody-else' });
+  expect(await press('visitor', 'aside 0 nowhere')).toMatchObject({ kind: 'somebody-else' });
   expect(await site.everything()).toEqual(before);
   await signedIn();
   const then = await site.everything();

@@ -4,7 +4,7 @@
 import { z } from 'zod';
 import type { AsideResult } from '#components/deck/aside-form.tsx';
 import { shortQuestion } from '#components/deck/listing.ts';
-import { action, refuseOthers } from '#lib/node/server/action.ts';
+import { action } from '#lib/node/server/action.ts';
 import { database } from '#lib/node/server/db.ts';
 import { findCard } from '#lib/node/server/own/cards.ts';
 import { appendEvent } from '#lib/node/server/reviews.ts';
@@ -23,7 +23,8 @@ const runAside = action(
     const id = [viewer.id, cardId, seenVersion, kind].join(' ');
     return appendEvent(viewer.id, { id, cardId, kind, seenVersion }, Date.now());
   },
-  refuseOthers,
+  // A visitor has no deck, and must not become a guest here.
+  (input, who) => (who?.id === input.viewerId ? null : ({ kind: 'somebody-else' } as const)),
 );
 
 /** `card` is the value of the clicked button: `aside 3 fencing-who-checks`. */
