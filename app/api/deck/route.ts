@@ -17,8 +17,12 @@ export const dynamic = 'force-dynamic';
 /** The course can change only with a restart. */
 const processId = randomUUID();
 
-async function copyOf(viewerId: string, today: LocalDay, tonight: DeckCopy['tonight']): Promise<DeckCopy> {
-  const { deck, learner } = await wholeDeck(viewerId, today);
+async function copyOf(
+  viewerId: string,
+  today: LocalDay,
+  { learner, tonight }: Pick<DeckCopy, 'learner' | 'tonight'>,
+): Promise<DeckCopy> {
+  const deck = await wholeDeck(viewerId, today, learner);
   const inDeck = new Set(deck.map(({ card }) => card.id));
   const others = allCards().filter(({ id }) => !inDeck.has(id));
   const ofCourse = [
@@ -44,5 +48,5 @@ export async function GET(request: Request): Promise<Response> {
     ETag: `W/"${createHash('sha256').update(state).digest('base64url')}"`,
   };
   if (request.headers.get('if-none-match') === headers.ETag) return new Response(null, { status: 304, headers });
-  return Response.json(await copyOf(viewerId, today, tonight), { headers });
+  return Response.json(await copyOf(viewerId, today, { learner, tonight }), { headers });
 }

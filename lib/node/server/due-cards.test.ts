@@ -8,7 +8,7 @@ import { dayAt } from '#lib/study/day.ts';
 import { reviewOf } from '#lib/study/review.ts';
 import { graded, newMemory } from '#lib/study/schedule.ts';
 import { columnsOf } from './card-rows.ts';
-import { deckOf } from './due-cards.ts';
+import { deckOf, todayOf } from './due-cards.ts';
 import { openSite, type Site } from './fresh-site.fixture.ts';
 import { progressOf, storeSettings } from './plan.ts';
 import { appendEvent } from './reviews.ts';
@@ -72,7 +72,8 @@ describe.each([
     await put(user, first!, 'grade');
     const { evening } = await tonightOf(user, now, today, namedLevels);
     expect(evening.steps[0]?.title).toBe(`Recall ${rest.length} cards`);
-    const { deck, learner } = await wholeDeck(user, today);
+    const { learner } = await todayOf(user, today);
+    const deck = await wholeDeck(user, today, learner);
     expect(reviewOf(deck, learner, today).cards.map(({ card }) => card.id)).toEqual(rest);
     for (const id of rest) await put(user, id, 'grade');
     expect(await asked(user)).toEqual([]);

@@ -52,8 +52,9 @@ async function planTonight(
   now: number,
   day: LocalDay,
   levels: readonly NamedLevel[],
+  running: EveningNow | null,
 ): ReturnType<typeof planOf> {
-  if (await eveningNow(userId, day)) return planOf(userId, now, day, levels);
+  if (running) return planOf(userId, now, day, levels);
   const settings = await settingsOf(userId);
   const plan = await dayPlan(userId, day, settings, levels);
   const { entries } = await candidatesOf(userId, day, settings, cardsIn(plan.tonight));
@@ -73,10 +74,8 @@ export async function tonightOf(
   day: LocalDay,
   levels: readonly NamedLevel[],
 ): Promise<Tonight> {
-  const [{ settings, plan }, running] = await Promise.all([
-    planTonight(userId, now, day, levels),
-    eveningNow(userId, day),
-  ]);
+  const running = await eveningNow(userId, day);
+  const { settings, plan } = await planTonight(userId, now, day, levels, running);
   const evening = {
     date: day.date,
     steps: await asReviewed(userId, day, running?.steps ?? plan.tonight.map(notBegun)),
@@ -110,7 +109,7 @@ export async function startTonight(
   day: LocalDay,
   levels: readonly NamedLevel[],
 ): Promise<ShownEvening> {
-  const { plan } = await planTonight(userId, now, day, levels);
+  const { plan } = await planTonight(userId, now, day, levels, await eveningNow(userId, day));
   await beginEvening(userId, day, plan.tonight, now);
   const running = await runningEvening(userId, day, levels);
   return running ?? { date: day.date, ends: day.end, steps: [] };
