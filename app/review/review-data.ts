@@ -3,14 +3,13 @@ import type { SessionProps } from '#components/review/session-props.ts';
 import { recallTable } from '#lib/node/content/cards.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 import { learnerDay } from '#lib/node/server/zone.ts';
-import type { LocalDay } from '#lib/study/day.ts';
 import type { Query } from '../query.ts';
 import { extrasOf } from './card-extras.ts';
 import type { Study } from './pick-study.ts';
 import { studyOf } from './study.ts';
 
 export type ReviewData =
-  | { readonly kind: 'empty'; readonly today: LocalDay; readonly starter: readonly string[] }
+  | { readonly kind: 'empty'; readonly starter: readonly string[] }
   | ({ readonly kind: 'cards' } & SessionProps & Pick<Study, 'key' | 'trouble'>);
 
 export async function reviewData(query: Query): Promise<ReviewData> {
@@ -18,6 +17,6 @@ export async function reviewData(query: Query): Promise<ReviewData> {
   const now = Date.now();
   const today = await learnerDay(now);
   const study = who && (await studyOf(who.id, query, today));
-  if (!who || !study?.inDeck) return { kind: 'empty', today, starter: recallTable().map(({ id }) => id) };
+  if (!who || !study?.inDeck) return { kind: 'empty', starter: recallTable().map(({ id }) => id) };
   return { kind: 'cards', viewerId: who.id, now, today, ...study, ...(await extrasOf(who.id, study.cards)) };
 }

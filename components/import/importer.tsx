@@ -3,10 +3,11 @@
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { Button, buttonClass } from '#components/ui/button.tsx';
+import { counted } from '#components/ui/figures.ts';
 import { FileField } from './file-field.tsx';
 import { FormatFields } from './format-fields.tsx';
 import { Limits } from './limits.tsx';
-import { Counts, counted, LeftOutList, Samples } from './report.tsx';
+import { Counts, LeftOutList, Samples } from './report.tsx';
 import type { Sending } from './send-file.ts';
 import { type ImportState, useImport } from './use-import.ts';
 

@@ -1,8 +1,8 @@
 // The limits of an import, folded away until someone asks.
 import type { ReactNode } from 'react';
+import { counted } from '#components/ui/figures.ts';
 import { largest, mostReviews } from '#lib/study/import.ts';
 import { longestSide, mostOwnCards } from '#lib/study/own-card.ts';
-import { counted } from './report.tsx';
 
 const limits = {
   'Anki file': `${largest.file} MB, ${counted(mostReviews, 'review')}`,

@@ -6,9 +6,6 @@ import type { ImportReport, LeftOut } from '#lib/study/import.ts';
 
 const heading = 'border-b border-ink pb-1.5 font-medium';
 
-export const counted = (count: number, thing: string): string =>
-  `${count.toLocaleString('en')} ${thing}${count === 1 ? '' : 's'}`;
-
 export function Counts({ report }: { report: ImportReport }): ReactNode {
   const skipped = report.skipped.reduce((sum, { count }) => sum + count, 0);
   const counts = { New: report.added, Updated: report.updated, Unchanged: report.unchanged, Skipped: skipped };

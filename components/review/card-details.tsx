@@ -1,7 +1,9 @@
 // What belongs to an answer: the lesson and sources, the learner's note, and the card's own page.
+
 import type { ReactNode } from 'react';
 import { CardBacking } from '#components/cards/card-backing.tsx';
 import { NoteField } from '#components/notes/note-field.tsx';
+import { cardAddress } from '#components/own/card-address.ts';
 import { Anchor } from '#components/ui/anchor.tsx';
 import type { Card } from '#lib/study/card.ts';
 import { aboutCard } from '#lib/study/note.ts';
@@ -40,10 +42,7 @@ export function CardDetails({ shown, page }: { shown: SessionCard; page: Session
         {knowsNote && (
           <NoteField about={aboutCard(id)} text={page.notes?.[aboutCard(id)] ?? ''} viewerId={page.viewerId} />
         )}
-        <Anchor
-          href={`/review/cards/${id}`}
-          className="inline-flex min-h-11 items-center text-sm text-muted hover:text-ink"
-        >
+        <Anchor href={cardAddress(id)} className="inline-flex min-h-11 items-center text-sm text-muted hover:text-ink">
           {card.own ? 'Edit this card' : 'History of this card'}
         </Anchor>
       </div>

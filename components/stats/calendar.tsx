@@ -1,10 +1,10 @@
 // The study days of a year, one column a week, with more ink for more reviews. A phone has room for the newest weeks only.
 import type { ReactNode } from 'react';
+import { counted, numberText, shortDate } from '#components/ui/figures.ts';
 import { addDays } from '#lib/study/day.ts';
 import { type StudyDays, streakOf } from '#lib/study/stats/days.ts';
 import { Section } from './section.tsx';
 import { Folded, Table } from './table.tsx';
-import { counted, numberText, shortDate } from './words.ts';
 
 type Cell = { readonly date: string; readonly reviews: number };
 

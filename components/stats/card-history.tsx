@@ -1,10 +1,10 @@
 // One card's history, newest first, under a line on how well the learner knows it now.
 import type { ReactNode } from 'react';
+import { counted, numberText, percent, shortDate } from '#components/ui/figures.ts';
 import { dateAt, type LocalDay } from '#lib/study/day.ts';
 import type { HistoryStep } from '#lib/study/fold.ts';
 import { durationText, grades, retrievability } from '#lib/study/schedule.ts';
 import { Folded, Table } from './table.tsx';
-import { counted, numberText, percent, shortDate } from './words.ts';
 
 const unfolded = 12;
 const head = ['Day', 'Grade', 'Interval'];

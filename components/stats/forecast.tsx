@@ -1,9 +1,9 @@
 // The cards to review on each coming day, as bars and as a table.
 import type { ReactNode } from 'react';
+import { counted, numberText, shortDate } from '#components/ui/figures.ts';
 import { addDays } from '#lib/study/day.ts';
 import { Section } from './section.tsx';
 import { Folded, Table } from './table.tsx';
-import { counted, numberText, shortDate } from './words.ts';
 
 type Props = { readonly counts: readonly number[]; readonly today: string };
 

@@ -1,6 +1,8 @@
 // The cards that the learner forgot most often, each leading to its history.
+
 import Link from 'next/link';
 import type { ReactNode } from 'react';
+import { cardAddress } from '#components/own/card-address.ts';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { Card } from '#lib/study/card.ts';
 import { plainQuestion } from '#lib/study/gaps.ts';
@@ -12,7 +14,7 @@ export function Hardest({ cards }: { cards: readonly { card: Card; lapses: numbe
   const rows = cards.map(({ card, lapses }) => [
     <Link
       key={card.id}
-      href={`/review/cards/${card.id}#history`}
+      href={`${cardAddress(card.id)}#history`}
       prefetch={false}
       className="line-clamp-3 wrap-anywhere normal-nums"
     >

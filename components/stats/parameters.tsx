@@ -1,10 +1,10 @@
 // Which parameters schedule the learner's cards, and what personal ones have changed.
 import type { ReactNode } from 'react';
+import { counted, percent, shortDate } from '#components/ui/figures.ts';
 import { dateAt, type LocalDay } from '#lib/study/day.ts';
 import { type Fit, fewestReviews, sampleInterval } from '#lib/study/stats/fit.ts';
 import { type ChangeParameters, FitButtons } from './fit-buttons.tsx';
 import { Section } from './section.tsx';
-import { counted, percent, shortDate } from './words.ts';
 
 function explanationOf(fit: Fit | null, reviews: number): string {
   if (fit) {

@@ -1,11 +1,11 @@
 // True retention by period, held against the goal. Few reviews are shown as a count, because a percentage would look too exact.
 import type { ReactNode } from 'react';
+import { numberText, percent } from '#components/ui/figures.ts';
 import { retentionGoal } from '#lib/study/schedule.ts';
 import { matureDays, type StudyDays, type Tally } from '#lib/study/stats/days.ts';
 import { fewestForShare, retentionByPeriod, retentionOver, verdictOn } from '#lib/study/stats/retention.ts';
 import { Section } from './section.tsx';
 import { Table } from './table.tsx';
-import { numberText, percent } from './words.ts';
 
 const goal = `the goal of ${percent(retentionGoal)}`;
 const verdictWords = { below: `below ${goal}`, near: `in line with ${goal}`, above: `above ${goal}` };

@@ -2,6 +2,7 @@
 
 import { moveUnsentNotes } from '#components/notes/unsent-notes.ts';
 import { forgetMedia } from '#components/offline/media.ts';
+import { undoKey } from '#components/review/session-storage.ts';
 import { forgetSession } from '#components/tonight/session-store.ts';
 import { type BrowserUser, browserUser, USER_KEY, visitor } from './browser-user.ts';
 import { forgetCopy } from './deck-copy.ts';
@@ -16,7 +17,7 @@ function move(storeOf: (viewerId: string) => OperationStore, fromId: string, toI
 
 /** An account's unsent operations stay until it signs in again. They hold ids and times, but no text. */
 async function forget({ id, guest }: BrowserUser): Promise<void> {
-  for (const key of [`fencepost-undo-${id}`, ...localKeys(`fencepost-answered-${id}`)]) writeLocal(key, null);
+  for (const key of [undoKey(id), ...localKeys(`fencepost-answered-${id}`)]) writeLocal(key, null);
   if (!guest) forgetSession();
   await Promise.all([forgetCopy(), forgetMedia()]);
 }
@@ -29,7 +30,7 @@ export async function switchUser(next: BrowserUser): Promise<void> {
     for (const storeOf of [answeredOf, unsentOf]) move(storeOf, visitor.id, next.id);
   }
   if (former.id === next.id) return;
-  if (former.id === visitor.id) return writeLocal(`fencepost-undo-${visitor.id}`, null);
+  if (former.id === visitor.id) return writeLocal(undoKey(visitor.id), null);
   if (former.guest) {
     move(unsentOf, former.id, next.id);
     moveUnsentNotes(former.id, next.id);

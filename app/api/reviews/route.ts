@@ -1,8 +1,9 @@
 import { z } from 'zod';
+import { refuseOthers } from '#lib/node/server/action.ts';
 import { postedJson } from '#lib/node/server/posted-json.ts';
 import { renewSession } from '#lib/node/server/session.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
-import { largestBatch, longestOperation, visitorId } from '#lib/study/operation.ts';
+import { largestBatch, longestOperation } from '#lib/study/operation.ts';
 import { saveOperation } from './save-operation.ts';
 
 // Operations are parsed one by one, so that a damaged one does not block the rest.
@@ -14,8 +15,8 @@ export async function POST(request: Request): Promise<Response> {
   const posted = await postedJson(request, batch, mostBytes);
   if (posted instanceof Response) return posted;
   const who = await viewer();
-  // A page that another user opened must not write into this deck. A visitor's work goes to the user they have become.
-  if (posted.viewerId !== who?.id && posted.viewerId !== visitorId) return Response.json({ kind: 'somebody-else' });
+  const refused = refuseOthers(posted, who);
+  if (refused) return Response.json(refused);
   if (who) await renewSession(Date.now());
   const answers = [];
   for (const operation of posted.operations) answers.push(await saveOperation(who, operation, Date.now()));

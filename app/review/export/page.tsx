@@ -1,6 +1,7 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import type { ReactNode } from 'react';
+import { BackToDeck } from '#components/deck/deck-links.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { deckCards } from '#lib/node/server/deck.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
@@ -15,7 +16,7 @@ export default async function ExportPage(): Promise<ReactNode> {
   const who = await viewer();
   return (
     <article className="page">
-      <PageHeader eyebrow={<Link href="/review/deck">Your deck</Link>} title="Export" />
+      <PageHeader eyebrow={<BackToDeck />} title="Export" />
       {who ? (
         <>
           <Section title="For Anki">

@@ -1,4 +1,4 @@
-// How the statistics write numbers and dates.
+// How statistics and reports write numbers and dates.
 
 const numbers = new Intl.NumberFormat('en-GB');
 const dates = new Intl.DateTimeFormat('en-GB', { day: 'numeric', month: 'short', timeZone: 'UTC' });
