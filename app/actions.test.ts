@@ -9,8 +9,8 @@ import { pose } from '#components/demo/predict/prediction.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { allCards } from '#lib/node/content/cards.ts';
 import { allLessons } from '#lib/node/content/lessons.ts';
+import { startSession } from '#lib/node/server/account/session.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
-import { startSession } from '#lib/node/server/session.ts';
 
 type Action = (...inputs: unknown[]) => Promise<unknown>;
 

@@ -198,7 +198,7 @@ describe('the rules of each folder', () => {
       ...importsOf(file).filter((one) => path.dirname(one) === path.dirname(file)),
     ];
     for (const file of actions)
-      expect(withNeighbours(file).map(read).join(), file).toMatch(/server\/(action|account)\.ts'/);
+      expect(withNeighbours(file).map(read).join(), file).toMatch(/server\/(action|account\/account)\.ts'/);
   });
 
   const inEngine: readonly (readonly [RegExp, string])[] = [

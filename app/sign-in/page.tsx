@@ -3,7 +3,7 @@ import Link from 'next/link';
 import { redirect } from 'next/navigation';
 import { SignInForm } from '#components/account/sign-in-form.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { outsideProviders } from '#lib/node/server/auth.ts';
+import { outsideProviders } from '#lib/node/server/account/auth.ts';
 import { settingsOf } from '#lib/node/server/plan.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 

@@ -2,8 +2,8 @@
 // Adds an account to the current user, so nothing is lost. A form post, so that it works before any script runs.
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
-import { emailSchema, isEmailTaken, passwordSchema, signUp } from '#lib/node/server/account.ts';
-import { startSession } from '#lib/node/server/session.ts';
+import { emailSchema, isEmailTaken, passwordSchema, signUp } from '#lib/node/server/account/account.ts';
+import { startSession } from '#lib/node/server/account/session.ts';
 import { viewerOrGuest } from '#lib/node/server/viewer.ts';
 
 type SignUpState = {

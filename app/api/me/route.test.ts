@@ -2,12 +2,12 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { allLessons } from '#lib/node/content/lessons.ts';
+import { startSession } from '#lib/node/server/account/session.ts';
 import { openSite, type Site, sessionCookie } from '#lib/node/server/fresh-site.fixture.ts';
 import { storeLevel } from '#lib/node/server/levels.ts';
 import { storeLessonRead } from '#lib/node/server/progress.ts';
 import { storeAnswer } from '#lib/node/server/quiz-answers.ts';
 import { appendEvent } from '#lib/node/server/reviews.ts';
-import { startSession } from '#lib/node/server/session.ts';
 import { GET } from './route.ts';
 
 let site: Site;

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { startSession } from '#lib/node/server/account/session.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
-import { startSession } from '#lib/node/server/session.ts';
 import { visitorId } from '#lib/study/operation.ts';
 import { GET, POST } from './route.ts';
 

@@ -1,7 +1,7 @@
 import { z } from 'zod';
+import { renewSession } from '#lib/node/server/account/session.ts';
 import { refuseOthers } from '#lib/node/server/action.ts';
 import { postedJson } from '#lib/node/server/posted-json.ts';
-import { renewSession } from '#lib/node/server/session.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 import { largestBatch, longestOperation } from '#lib/study/operation.ts';
 import { saveOperation } from './save-operation.ts';

@@ -1,6 +1,6 @@
 // Wins are stored for guests and accounts, the better result stays, and no learner sees another's.
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { carryOver } from './account.ts';
+import { carryOver } from './account/account.ts';
 import { openSite, type Site } from './fresh-site.fixture.ts';
 import { levelsWon, storeLevel } from './levels.ts';
 

@@ -6,7 +6,7 @@ import { questionById } from '#lib/node/content/questions.ts';
 import type { Card, Depth } from '#lib/study/card.ts';
 import { addDays, dayAt } from '#lib/study/day.ts';
 import { interviewCourse } from '../../../app/progress/course.ts';
-import { carryOver } from './account.ts';
+import { carryOver } from './account/account.ts';
 import { deckCards } from './deck.ts';
 import { deckOf } from './due-cards.ts';
 import { openSite, type Site } from './fresh-site.fixture.ts';

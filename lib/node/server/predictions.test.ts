@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { cardById } from '#lib/node/content/cards.ts';
 import { allLessons } from '#lib/node/content/lessons.ts';
 import { dayAt } from '#lib/study/day.ts';
-import { carryOver, signUp } from './account.ts';
+import { carryOver, signUp } from './account/account.ts';
 import { deckOf } from './due-cards.ts';
 import { openSite, type Site } from './fresh-site.fixture.ts';
 import { type NewPrediction, predictionsOf, storePrediction } from './predictions.ts';

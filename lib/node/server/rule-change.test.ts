@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { allCards } from '#lib/node/content/cards.ts';
 import { fold, standardRules } from '#lib/study/fold.ts';
 import { type GradeNumber, graded, gradedByMidnights, newMemory } from '#lib/study/schedule.ts';
-import { carryOver, signUp } from './account.ts';
+import { carryOver, signUp } from './account/account.ts';
 import { columnsOf, eventOf, memoryOf } from './card-rows.ts';
 import { openSite, type Site } from './fresh-site.fixture.ts';
 import { appendEvent } from './reviews.ts';

@@ -5,7 +5,7 @@ import { pathLessons } from '#lib/node/content/path.ts';
 import { emptyBlanks } from '#lib/practice/template.ts';
 import { addDays, dayAt } from '#lib/study/day.ts';
 import { currentStep, minutesLeft, type ShownEvening } from '#lib/study/plan/shown.ts';
-import { carryOver } from './account.ts';
+import { carryOver } from './account/account.ts';
 import { storeAttempt, storeTicks } from './attempts.ts';
 import { endStep, eveningsOf } from './evenings.ts';
 import { openSite, type Site } from './fresh-site.fixture.ts';

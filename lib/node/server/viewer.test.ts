@@ -4,9 +4,9 @@ import { randomUUID } from 'node:crypto';
 import { decode, encode } from 'next-auth/jwt';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
+import { renewSession, sessionUserId, startSession } from './account/session.ts';
 import { action } from './action.ts';
 import { openSite, type Site, sessionCookie } from './fresh-site.fixture.ts';
-import { renewSession, sessionUserId, startSession } from './session.ts';
 import { type Viewer, viewer, viewerOrGuest } from './viewer.ts';
 
 let site: Site;

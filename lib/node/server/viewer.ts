@@ -2,9 +2,9 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { cache } from 'react';
+import { renewSession, sessionUserId, startSession } from './account/session.ts';
 import { database } from './db.ts';
 import { reader } from './reader.ts';
-import { renewSession, sessionUserId, startSession } from './session.ts';
 
 export type Viewer = {
   readonly id: string;

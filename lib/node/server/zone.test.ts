@@ -1,8 +1,8 @@
 // Decides which day it is for the viewer: by the browser's zone, then by the plan's. It never throws.
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { zoneCookie, zoneScript } from '#components/shell/chosen.ts';
+import { startSession } from './account/session.ts';
 import { openSite, type Site } from './fresh-site.fixture.ts';
-import { startSession } from './session.ts';
 import { learnerDay, learnerZone } from './zone.ts';
 
 let site: Site;

@@ -1,7 +1,7 @@
 import type { NextRequest } from 'next/server';
 import NextAuth from 'next-auth';
-import { authOptions } from '#lib/node/server/auth.ts';
-import { sessionUserId } from '#lib/node/server/session.ts';
+import { authOptions } from '#lib/node/server/account/auth.ts';
+import { sessionUserId } from '#lib/node/server/account/session.ts';
 
 async function handler(request: NextRequest, context: { params: Promise<{ nextauth: string[] }> }) {
   return NextAuth(request, context, authOptions(await sessionUserId()));

@@ -9,15 +9,15 @@ import { dayAt } from '#lib/study/day.ts';
 import { fold, isAside, standardRules, standing } from '#lib/study/fold.ts';
 import { type GradeNumber, newMemory } from '#lib/study/schedule.ts';
 import { fillTables } from '#prisma/fill-tables.fixture.ts';
+import { columnsOf, eventOf, memoryOf } from '../card-rows.ts';
+import { deckOf } from '../due-cards.ts';
+import { storeFit } from '../fit/store.ts';
+import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { storeLessonRead } from '../progress.ts';
+import { storeAnswer } from '../quiz-answers.ts';
+import { appendEvent, type NewEvent } from '../reviews.ts';
 import { carryOver, checkPassword, emailSchema, passwordSchema, signUp, userOfOAuth } from './account.ts';
 import { authOptions, outsideProviders } from './auth.ts';
-import { columnsOf, eventOf, memoryOf } from './card-rows.ts';
-import { deckOf } from './due-cards.ts';
-import { storeFit } from './fit/store.ts';
-import { openSite, type Site } from './fresh-site.fixture.ts';
-import { storeLessonRead } from './progress.ts';
-import { storeAnswer } from './quiz-answers.ts';
-import { appendEvent, type NewEvent } from './reviews.ts';
 import { recordTry } from './throttle.ts';
 
 // With the real parameters each hash takes a third of a second. password.test.ts tests those.

@@ -3,13 +3,13 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
-import { carryLogs } from './card-log.ts';
+import { carryLogs } from '../card-log.ts';
+import { database, type Transaction } from '../db.ts';
+import { carryLevels } from '../levels.ts';
+import { carryPlan } from '../plan.ts';
+import { storeReading } from '../reading.ts';
 import { carryFit, carryWritings } from './carry.ts';
-import { database, type Transaction } from './db.ts';
-import { carryLevels } from './levels.ts';
 import { hashPassword, verifyPassword } from './password.ts';
-import { carryPlan } from './plan.ts';
-import { storeReading } from './reading.ts';
 import { clearTries, isThrottled, recordTry } from './throttle.ts';
 
 export const emailSchema = z

@@ -1,6 +1,6 @@
 // Moves a guest's own cards, notes, media and parameters to the account they sign in to, which may have some of the same.
 import 'server-only';
-import type { Transaction } from './db.ts';
+import type { Transaction } from '../db.ts';
 
 /** Of a card that both have, the newer text stays. Two notes on the same thing are joined. */
 export async function carryWritings(db: Transaction, guestId: string, accountId: string): Promise<void> {
