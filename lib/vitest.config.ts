@@ -17,7 +17,6 @@ export const isolated = [
   'lib/node/server/formats.test.ts',
   'lib/node/server/import/import.test.ts',
   'lib/node/server/account/password.test.ts',
-  'lib/node/server/reviews.test.ts',
   'lib/node/server/rule-change.test.ts',
   '{prisma,lib}/*.test.ts',
 ];

@@ -148,10 +148,9 @@ describe('an opened database', () => {
     return String(Object.values(row!)[0]);
   };
 
-  test('uses the write-ahead log, waits for other writers, writes to the disk before it answers, and checks references', async () => {
+  test('uses the write-ahead log, writes to the disk before it answers, and checks references', async () => {
     expect(await pragma('journal_mode')).toBe('wal');
     expect(await pragma('synchronous')).toBe('2');
-    expect(await pragma('busy_timeout')).toBe('5000');
     expect(await pragma('foreign_keys')).toBe('1');
   });
 

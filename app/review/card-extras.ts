@@ -5,7 +5,8 @@ import { facesOf } from '#lib/node/content/card-faces.ts';
 import { leechParagraphs } from '#lib/node/content/card-paragraph.ts';
 import { allLessons } from '#lib/node/content/lessons.ts';
 import { notesOf } from '#lib/node/server/own/notes.ts';
-import { savedWeights } from '#lib/node/server/rule-change.ts';
+import { reader } from '#lib/node/server/reader.ts';
+import { weightsOf } from '#lib/node/server/rule-change.ts';
 import type { Card } from '#lib/study/card.ts';
 import { aboutCard } from '#lib/study/note.ts';
 
@@ -29,6 +30,6 @@ export async function extrasOf(userId: string, queued: SessionProps['cards']): P
     lessonTitles: Object.fromEntries(allLessons().map(({ slug, title }) => [slug, title])),
     paragraphs: leechParagraphs(queued),
     notes: await notesOf(userId, abouts),
-    weights: await savedWeights(userId),
+    weights: weightsOf(await reader(), userId),
   };
 }

@@ -5,8 +5,8 @@ import { z } from 'zod';
 import type { AsideResult } from '#components/deck/aside-form.tsx';
 import { shortQuestion } from '#components/deck/listing.ts';
 import { action } from '#lib/node/server/action.ts';
-import { database } from '#lib/node/server/db.ts';
 import { findCard } from '#lib/node/server/own/cards.ts';
+import { reader } from '#lib/node/server/reader.ts';
 import { appendEvent } from '#lib/node/server/reviews.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 
@@ -37,7 +37,7 @@ export async function postAside(_: AsideResult | null, form: FormData): Promise<
   // The same click on two pages is one event, and the card may have been taken back since.
   const isAsAsked = result.kind !== 'saved' || (result.aside === true) === (kind === 'aside');
   const outcome = isAsAsked ? result.kind : 'stale';
-  const card = await findCard(await database(), (await viewer())?.id ?? '', cardId);
+  const card = findCard(await reader(), (await viewer())?.id ?? '', cardId);
   return { kind: outcome, message: messageOf(outcome, kind, card ? shortQuestion(card).replaceAll('`', '') : '') };
 }
 

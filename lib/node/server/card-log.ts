@@ -1,18 +1,26 @@
 // Reads the logs of cards and stores their folds. A state is always the fold of its log.
 import 'server-only';
 import { withoutCopies } from '#lib/node/anki/read/merge.ts';
-import { type CardEvent, fold, isAside, type Rules } from '#lib/study/fold.ts';
+import { type CardEvent, foldOnto, isAside, type Rules } from '#lib/study/fold.ts';
 import type { Memory } from '#lib/study/schedule.ts';
 import { columnsOf, eventOf, rowOf } from './card-rows.ts';
-import type { Transaction } from './db.ts';
+import { statementsIn, type Transaction } from './db.ts';
 import { rulesOf, weightsOf } from './rule-change.ts';
+import { inMs, type Read, type Statements, storedTime, type Values } from './statements.ts';
 
 export type CardKey = { readonly userId: string; readonly cardId: string };
 export type CardRange = { readonly gte: string; readonly lte: string };
 export type CardNow = { readonly version: number; readonly memory: Memory | null; readonly aside?: true };
 
-export async function logOf(db: Transaction, key: CardKey): Promise<readonly CardEvent[]> {
-  return (await db.reviewLog.findMany({ where: key })).map(eventOf);
+type Row = [string, number, string, number | null, string | null, string | null, number | null, number];
+
+const selectLog = `SELECT id, version, kind, grade, undoes, memory, seen, ${inMs('at')} FROM ReviewLog
+  WHERE userId = :userId AND cardId = :cardId`;
+
+export function logOf(read: Read, key: CardKey): readonly CardEvent[] {
+  return read<Row>(selectLog, key).map(([id, version, kind, grade, undoes, memory, seen, at]) =>
+    eventOf({ id, version, kind, grade, undoes, memory, seen, at: new Date(at) }),
+  );
 }
 
 /** The logs of a learner, by card: all, or those of some cards. */
@@ -30,21 +38,28 @@ export async function logsOf(
   return logs;
 }
 
-/** Adds new events to the stored `log` of a card, and stores the fold of both. */
-export async function storeEvents(
-  db: Transaction,
+function insert({ run }: Statements, into: string, row: Readonly<Record<string, Values[string] | Date>>): void {
+  const names = Object.keys(row);
+  const values = Object.entries(row).map(([name, value]) => [name, value instanceof Date ? storedTime(+value) : value]);
+  run(`${into} (${names}) VALUES (${names.map((name) => `:${name}`)})`, Object.fromEntries(values));
+}
+
+/** Adds new events to the stored `log` of a card, and stores the fold of both. With `folded`, the fold of `log`, that can be quicker. */
+export function storeEvents(
+  sql: Statements,
   key: CardKey,
   log: readonly CardEvent[],
   added: readonly CardEvent[],
   rules: Rules,
-): Promise<CardNow> {
+  folded: Memory | null = null,
+): CardNow {
   const events = [...log, ...added];
-  const [memory, aside, version] = [fold(key.cardId, events, rules), isAside(events), events.length];
+  const [memory, aside, version] = [foldOnto(key.cardId, folded, log, added, rules), isAside(events), events.length];
   if (!memory) return { version, memory };
-  const data = added.map((event, at) => ({ ...key, ...rowOf(event, log.length + at + 1) }));
-  if (data.length > 0) await db.reviewLog.createMany({ data });
-  const state = { version, ...columnsOf(memory), aside };
-  await db.cardState.upsert({ where: { userId_cardId: key }, create: { ...key, ...state }, update: state });
+  for (const [at, event] of added.entries()) {
+    insert(sql, 'INSERT INTO ReviewLog', { ...key, ...rowOf(event, log.length + at + 1) });
+  }
+  insert(sql, 'REPLACE INTO CardState', { ...key, version, ...columnsOf(memory), aside: Number(aside) });
   return { version, memory, ...(aside ? { aside } : {}) };
 }
 
@@ -59,13 +74,14 @@ async function moveUnsharedCards(db: Transaction, guestId: string, accountId: st
 
 /** Joins a guest's logs with those of the account they sign in to. */
 export async function carryLogs(db: Transaction, guestId: string, accountId: string): Promise<void> {
-  const rules = await rulesOf(db, accountId);
-  if (!rules.weights && !(await weightsOf(db, guestId))) await moveUnsharedCards(db, guestId, accountId);
+  const sql = statementsIn(db);
+  const rules = rulesOf(sql.read, accountId);
+  if (!rules.weights && !weightsOf(sql.read, guestId)) await moveUnsharedCards(db, guestId, accountId);
   const logs = await logsOf(db, guestId);
   await db.reviewLog.deleteMany({ where: { userId: guestId } });
   for (const [cardId, events] of logs) {
     const key = { userId: accountId, cardId };
-    const log = await logOf(db, key);
-    await storeEvents(db, key, log, withoutCopies(events, log), rules);
+    const log = logOf(sql.read, key);
+    storeEvents(sql, key, log, withoutCopies(events, log), rules);
   }
 }

@@ -11,22 +11,18 @@ import { isGradedToday } from '#lib/study/share.ts';
 import { type Candidate, candidatesOf } from './candidates.ts';
 import { logOf } from './card-log.ts';
 import { doneHere } from './card-states.ts';
-import { database } from './db.ts';
 import { planOf, type StoredSettings } from './plan.ts';
-import { reader, storedTime } from './reader.ts';
+import { type Read, reader, storedTime } from './reader.ts';
 import { rulesOf } from './rule-change.ts';
 
-async function beforeGrades(userId: string, entries: readonly Candidate[], today: Day): Promise<readonly Candidate[]> {
-  const db = await database();
-  const rules = await rulesOf(db, userId);
-  return Promise.all(
-    entries.map(async (entry) => {
-      if (!isGradedToday(entry, today)) return entry;
-      const log = await logOf(db, { userId, cardId: entry.card.id });
-      const earlier = log.filter(({ kind, at }) => kind !== 'grade' || at < today.start);
-      return { ...entry, memory: fold(entry.card.id, earlier, rules) };
-    }),
-  );
+function beforeGrades(read: Read, userId: string, entries: readonly Candidate[], today: Day): readonly Candidate[] {
+  const rules = rulesOf(read, userId);
+  return entries.map((entry) => {
+    if (!isGradedToday(entry, today)) return entry;
+    const log = logOf(read, { userId, cardId: entry.card.id });
+    const earlier = log.filter(({ kind, at }) => kind !== 'grade' || at < today.start);
+    return { ...entry, memory: fold(entry.card.id, earlier, rules) };
+  });
 }
 
 const from = (table: string, value: string, where = 'true'): string =>
@@ -54,10 +50,11 @@ export async function dayPlan(
   settings: StoredSettings | null,
   levels: readonly OpenLevel[],
 ): Promise<Plan> {
-  const progress = (await reader())(stamp, { userId, since: storedTime(today.start) });
+  const read = await reader();
+  const progress = read(stamp, { userId, since: storedTime(today.start) });
   return plans(JSON.stringify([userId, today, settings, levels.map(({ id }) => id), progress]), async () => {
     const candidates = await candidatesOf(userId, today, settings);
-    const deck = { ...candidates, entries: await beforeGrades(userId, candidates.entries, today) };
+    const deck = { ...candidates, entries: beforeGrades(read, userId, candidates.entries, today) };
     return (await planOf(userId, today.start + afterDayStartMs, today, levels, { deck })).plan;
   });
 }

@@ -1,38 +1,84 @@
-// The site's only connection that writes. In WAL mode, readers do not wait for a writer. `synchronous = FULL` puts a review on the
-// disk before the browser is told that it is saved. With the busy timeout, a second writer waits instead of failing.
+// The site's two connections. In WAL mode, the one that reads does not wait for the one that writes.
 import 'server-only';
+import { statSync } from 'node:fs';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
+import Sqlite from 'better-sqlite3';
 import { env } from '#lib/node/env.ts';
 import { PrismaClient } from '#prisma/generated/client.ts';
-import { oneAtATime } from './one-at-a-time.ts';
+import { lockPatienceMs, oneAtATime } from './one-at-a-time.ts';
+import { type Read, type Statements, statementsOn } from './statements.ts';
 
-export type Database = PrismaClient;
+/** The database without Prisma. */
+type Direct = {
+  readonly file: string;
+  /** Tells the open file from another one of the same name. */
+  readonly inode: number;
+  readonly read: Read;
+  /** Only for use inside a transaction. */
+  readonly statements: Statements;
+  readonly write: <Result>(work: (statements: Statements) => Result, patienceMs?: number) => Promise<Result>;
+};
+
+export type Database = PrismaClient & { readonly direct: Direct };
 /** The models of the client, for use inside a transaction. */
-export type Transaction = Parameters<Parameters<Database['$transaction']>[0]>[0];
+export type Transaction = Parameters<Parameters<PrismaClient['$transaction']>[0]>[0];
 
-const busyTimeoutMs = 5_000;
-/** The longest that a transaction may wait to begin, and the longest that it may take. */
-const transactionTimeoutMs = 15_000;
+/** Prepared statements that run inside this transaction, and see its changes. */
+export const statementsIn = (transaction: Transaction): Statements => (transaction as Database).direct.statements;
+
+const longestTransactionMs = 15_000;
+
+function configure(writer: Sqlite.Database): void {
+  if (writer.pragma('journal_mode = WAL', { simple: true }) !== 'wal') {
+    throw new Error(`${writer.name} cannot use SQLite's write-ahead log. Put it on a local disk.`);
+  }
+  // A review is on the disk before the browser is told that it is saved.
+  writer.pragma('synchronous = FULL');
+  writer.pragma('foreign_keys = ON');
+  writer.pragma('secure_delete = ON');
+  // one-at-a-time.ts waits for a lock instead.
+  writer.pragma('busy_timeout = 0');
+}
 
 export async function openDatabase(url: string): Promise<Database> {
-  const adapter = oneAtATime(new PrismaBetterSqlite3({ url, timeout: busyTimeoutMs }));
-  const client = new PrismaClient({
-    adapter,
-    transactionOptions: { maxWait: transactionTimeoutMs, timeout: transactionTimeoutMs },
-  });
+  const factory = new PrismaBetterSqlite3({ url, fileMustExist: true });
+  const adapter = await factory.connect();
+  const writer = (adapter as unknown as { client: Sqlite.Database }).client;
+  const connections = [writer];
+  // The last connection to close moves the log into the file and deletes it. Node does not close them when it is told to exit.
+  function close(): void {
+    process.off('exit', close);
+    for (const connection of connections.toReversed()) connection.close();
+  }
   try {
-    for (const pragma of ['journal_mode = WAL', 'synchronous = FULL', 'foreign_keys = ON']) {
-      await client.$queryRawUnsafe(`PRAGMA ${pragma}`);
-    }
-    return client;
+    configure(writer);
+    const reader = new Sqlite(writer.name, { fileMustExist: true });
+    connections.push(reader);
+    reader.pragma('query_only = ON');
+    process.on('exit', close);
+    adapter.dispose = async () => close();
+    const [transact, statements] = [oneAtATime(adapter, writer), statementsOn(writer)];
+    const client = new PrismaClient({
+      adapter: { provider: factory.provider, adapterName: factory.adapterName, connect: async () => adapter },
+      transactionOptions: { maxWait: lockPatienceMs + longestTransactionMs, timeout: longestTransactionMs },
+    });
+    await client.$connect();
+    const direct: Direct = {
+      file: writer.name,
+      inode: statSync(writer.name).ino,
+      read: statementsOn(reader).read,
+      statements,
+      write: (work, patienceMs) => transact(() => work(statements), patienceMs),
+    };
+    return Object.assign(client, { direct });
   } catch (error) {
     // A monitor may call the health check every few seconds. Each failed call would leave a file open.
-    await client.$disconnect();
+    close();
     throw error;
   }
 }
 
-// The development server reloads modules. A global keeps the connection open.
+// Next loads this module several times. A global lets all copies share the connections.
 const globals = globalThis as { fencepostDatabase?: Promise<Database> };
 
 export function database(): Promise<Database> {

@@ -6,7 +6,7 @@ import type { Card } from '#lib/study/card.ts';
 import { type DeckCard, forgottenDays } from '#lib/study/choice.ts';
 import type { Day } from '#lib/study/day.ts';
 import { courseStates, type State, standingSince, statesOf, unstarted } from './card-states.ts';
-import { cardOfRow } from './own/cards.ts';
+import { ownCards } from './own/cards.ts';
 import { type Read, reader, storedTime } from './reader.ts';
 
 export const lessonsRead = (read: Read, userId: string): ReadonlySet<string> =>
@@ -25,13 +25,6 @@ export function courseDeck(
       const { memory, version, aside } = states.get(card.id) ?? unstarted;
       return { card, memory, version, aside };
     });
-}
-
-function ownCards(read: Read, where: string, values: Record<string, string>): readonly Card[] {
-  const sql = `SELECT id, gap, front, back, tags, lesson FROM OwnCard WHERE userId = :userId AND ${where}`;
-  return read<[string, number, string, string, string, string | null]>(sql, values).map(
-    ([id, gap, front, back, tags, lesson]) => cardOfRow({ id, gap, front, back, tags, lesson }),
-  );
 }
 
 export const ownCardsWithIds = (read: Read, userId: string, ids: readonly string[]): readonly Card[] =>

@@ -95,7 +95,7 @@ describe.each(formats)('a database of %s', (format) => {
         const log = await db.reviewLog.findMany({ where: { userId, cardId }, orderBy: { version: 'asc' } });
         const events = log.map(eventOf);
         return {
-          ...columnsOf(fold(cardId, events, { ...times, weights: await weightsOf(db, userId) })!),
+          ...columnsOf(fold(cardId, events, { ...times, weights: weightsOf(db.direct.read, userId) })!),
           aside: isAside(events),
         };
       }),

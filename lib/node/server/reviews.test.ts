@@ -1,9 +1,9 @@
 // Reviews in a real SQLite file. The two guards must work as the course teaches: a repeated id changes nothing, and of several writers that
 // saw the same version exactly one succeeds.
 import { randomUUID } from 'node:crypto';
-import { createRequire } from 'node:module';
+import Sqlite from 'better-sqlite3';
 import fc from 'fast-check';
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { allCards } from '#lib/node/content/cards.ts';
 import { dayAt } from '#lib/study/day.ts';
 import { fold, isAside, standardRules } from '#lib/study/fold.ts';
@@ -14,19 +14,6 @@ import { deckOf, dueCount } from './due-cards.ts';
 import { openSite, type Site } from './fresh-site.fixture.ts';
 import { storeLessonRead } from './progress.ts';
 import { appendEvent, type NewEvent } from './reviews.ts';
-
-/** Runs once between a writer's read and its write. */
-const between = vi.hoisted(() => ({ read: (() => {}) as () => void }));
-vi.mock('#lib/study/fold.ts', async (original) => {
-  const real = await original<typeof import('#lib/study/fold.ts')>();
-  const fold: typeof real.fold = (...all) => {
-    const happens = between.read;
-    between.read = () => {};
-    happens();
-    return real.fold(...all);
-  };
-  return { ...real, fold };
-});
 
 const minute = 60_000;
 const hour = 60 * minute;
@@ -192,14 +179,11 @@ describe('an outdated version', () => {
   });
 });
 
-type Connection = { prepare(sql: string): { run(...values: unknown[]): unknown }; close(): void };
-const Sqlite = createRequire(import.meta.url)('better-sqlite3') as new (file: string) => Connection;
-
-describe('another process that writes between the read and the write', () => {
-  /** Writes as another server on the same file would, on a connection of its own. */
+describe('another process that holds the lock when a review arrives', () => {
+  /** Writes as another server on the same file would, on a connection of its own, and commits after the review has found the lock. */
   function slipIn(userId: string, id: string): void {
     const file = process.env.DATABASE_URL!.slice('file:'.length);
-    const other = new Sqlite(file);
+    const other = new Sqlite(file).exec('BEGIN IMMEDIATE');
     const at = new Date(now).toISOString();
     const { stability, difficulty, scheduledDays, learningSteps, reps, lapses, state, due } = graded(
       card,
@@ -216,12 +200,12 @@ describe('another process that writes between the read and the write', () => {
     other
       .prepare(`INSERT INTO CardState (${names}) VALUES (?, ?, 1, ?, ?, ?, ?, ?, ?, ?, ?, ?)`)
       .run(userId, card, new Date(due).toISOString(), ...columns);
-    other.close();
+    setImmediate(() => other.exec('COMMIT').close());
   }
 
   test('is not overwritten: this writer is told that its version is outdated', async () => {
     const user = await site.newUser();
-    between.read = () => slipIn(user, randomUUID());
+    slipIn(user, randomUUID());
     expect(await appendEvent(user, grade(0, 4), now)).toMatchObject({ kind: 'stale', version: 1 });
     await expectFolded(user);
   });
@@ -229,7 +213,7 @@ describe('another process that writes between the read and the write', () => {
   test('makes this request a repetition if it was the same request', async () => {
     const user = await site.newUser();
     const submission = grade(0, 1);
-    between.read = () => slipIn(user, submission.id);
+    slipIn(user, submission.id);
     expect(await appendEvent(user, submission, now)).toMatchObject({ kind: 'saved', version: 1 });
     await expectFolded(user);
   });

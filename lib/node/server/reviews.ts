@@ -5,10 +5,11 @@ import 'server-only';
 import { type CardEvent, eventToUndo } from '#lib/study/fold.ts';
 import type { GradeNumber } from '#lib/study/schedule.ts';
 import { type CardKey, type CardNow, logOf, storeEvents } from './card-log.ts';
-import { memoryOf } from './card-rows.ts';
-import { database, type Transaction } from './db.ts';
+import { statesOf, unstarted } from './card-states.ts';
+import { database } from './db.ts';
 import { findCard } from './own/cards.ts';
 import { rulesOf } from './rule-change.ts';
+import type { Read, Statements } from './statements.ts';
 
 export type WriteResult =
   | ({ readonly kind: 'saved' } & CardNow)
@@ -32,10 +33,9 @@ export type NewEvent = {
   | { readonly kind: 'bring' | 'aside' | 'back' }
 );
 
-async function stateNow(db: Transaction, key: CardKey): Promise<CardNow> {
-  const row = await db.cardState.findUnique({ where: { userId_cardId: key } });
-  if (!row) return { version: 0, memory: null };
-  return { version: row.version, memory: memoryOf(row), ...(row.aside ? { aside: true } : {}) };
+function stateNow(read: Read, { userId, cardId }: CardKey): CardNow {
+  const { version, memory, aside } = statesOf(read, userId, [cardId]).get(cardId) ?? unstarted;
+  return { version, memory, ...(aside ? { aside } : {}) };
 }
 
 /** An event that was sent at once and claims to be older than this comes from a wrong clock. */
@@ -58,36 +58,24 @@ function eventFor(wanted: NewEvent, log: readonly CardEvent[], now: number): Car
   return undoes === null ? null : { ...base, kind: 'undo', undoes };
 }
 
-async function append(db: Transaction, userId: string, wanted: NewEvent, now: number): Promise<WriteResult> {
+function append(sql: Statements, userId: string, wanted: NewEvent, now: number): WriteResult {
   const { id, cardId, seenVersion } = wanted;
-  if (!(await findCard(db, userId, cardId))) return { kind: 'no-such-card' };
+  if (!findCard(sql.read, userId, cardId)) return { kind: 'no-such-card' };
   const key = { userId, cardId };
-  const repeated = await db.reviewLog.findUnique({ where: { id }, select: { userId: true, cardId: true } });
-  if (repeated) {
-    const own = repeated.userId === userId && repeated.cardId === cardId;
-    return { kind: own ? 'saved' : 'stale', ...(await stateNow(db, key)) };
-  }
-  const log = await logOf(db, key);
+  const state = stateNow(sql.read, key);
+  const [repeated] = sql.read<[string, string]>('SELECT userId, cardId FROM ReviewLog WHERE id = :id', { id });
+  if (repeated) return { kind: repeated[0] === userId && repeated[1] === cardId ? 'saved' : 'stale', ...state };
+  const log = logOf(sql.read, key);
   // An undo that names its event means the same at any version.
   const isFenced = seenVersion !== 'any' && !wanted.waited && !(wanted.kind === 'undo' && wanted.undoes);
-  if (isFenced && seenVersion !== log.length) return { kind: 'stale', ...(await stateNow(db, key)) };
+  if (isFenced && seenVersion !== log.length) return { kind: 'stale', ...state };
   const event = eventFor(wanted, log, now);
   if (!event) return { kind: 'nothing-to-undo' };
-  return { kind: 'saved', ...(await storeEvents(db, key, log, [event], await rulesOf(db, userId))) };
+  const folded = state.version === log.length ? state.memory : null;
+  return { kind: 'saved', ...storeEvents(sql, key, log, [event], rulesOf(sql.read, userId), folded) };
 }
-
-/** The id or version is taken (P2002), or another process wrote to the file after we read it (P1008: SQLite is busy). */
-const isOvertaken = (error: unknown) => ['P2002', 'P1008'].includes((error as { code?: string }).code ?? '');
 
 /** Appends one event. Safe to repeat with the same id; `stale` when the card has changed since the client saw it. */
 export async function appendEvent(userId: string, wanted: NewEvent, now: number): Promise<WriteResult> {
-  const db = await database();
-  for (let left = 3; ; left -= 1) {
-    try {
-      return await db.$transaction((transaction) => append(transaction, userId, wanted, now));
-    } catch (error) {
-      // Check again against the new state.
-      if (left === 0 || !isOvertaken(error)) throw error;
-    }
-  }
+  return (await database()).direct.write((sql) => append(sql, userId, wanted, now));
 }

@@ -2,28 +2,21 @@
 import 'server-only';
 import type { Rules } from '#lib/study/fold.ts';
 import type { Weights } from '#lib/study/schedule.ts';
-import type { Transaction } from './db.ts';
-import { reader } from './reader.ts';
+import { inMs, type Read } from './statements.ts';
 
 /** A migration stores these times once, so a process reads them once. */
 let since: ReadonlyMap<string, number> | undefined;
 
-export async function weightsOf(db: Transaction, userId: string): Promise<Weights> {
-  const fit = await db.fit.findUnique({ where: { userId }, select: { weights: true } });
-  return fit && (JSON.parse(fit.weights) as readonly number[]);
-}
-
-/** The same outside a transaction, and faster. */
-export async function savedWeights(userId: string): Promise<Weights> {
-  const [fit] = (await reader())<[string]>('SELECT weights FROM Fit WHERE userId = :userId', { userId });
+export function weightsOf(read: Read, userId: string): Weights {
+  const [fit] = read<[string]>('SELECT weights FROM Fit WHERE userId = :userId', { userId });
   return fit ? (JSON.parse(fit[0]) as readonly number[]) : null;
 }
 
-export async function rulesOf(db: Transaction, userId: string): Promise<Rules> {
-  since ??= new Map((await db.ruleChange.findMany()).map((row) => [row.name, row.since.getTime()]));
+export function rulesOf(read: Read, userId: string): Rules {
+  since ??= new Map(read<[string, number]>(`SELECT name, ${inMs('since')} FROM RuleChange`, {}));
   return {
     elapsedDaysSince: since.get('elapsed-days') ?? 0,
     sameDaySince: since.get('same-day') ?? 0,
-    weights: await weightsOf(db, userId),
+    weights: weightsOf(read, userId),
   };
 }

@@ -13,10 +13,10 @@ import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { lessonBySlug } from '#lib/node/content/lessons.ts';
-import { database } from '#lib/node/server/db.ts';
 import { findCard } from '#lib/node/server/own/cards.ts';
 import { notesOf } from '#lib/node/server/own/notes.ts';
 import { textOfCard } from '#lib/node/server/own/texts.ts';
+import { reader } from '#lib/node/server/reader.ts';
 import { cardHistory } from '#lib/node/server/stats/history.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 import { learnerDay } from '#lib/node/server/zone.ts';
@@ -32,7 +32,7 @@ export const dynamic = 'force-dynamic';
 export default async function CardPage({ params }: { params: Promise<{ id: string }> }): Promise<ReactNode> {
   const [who, { id }] = await Promise.all([viewer(), params]);
   const [viewerId, about, now] = [who?.id ?? visitorId, aboutCard(id), Date.now()];
-  const card = await findCard(await database(), viewerId, id);
+  const card = findCard(await reader(), viewerId, id);
   if (!card) notFound();
   const [notes, history, stored, today] = await Promise.all([
     notesOf(viewerId, [about]),

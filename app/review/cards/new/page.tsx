@@ -4,8 +4,8 @@ import type { ReactNode } from 'react';
 import { BackToDeck } from '#components/deck/deck-links.tsx';
 import { CardEditor } from '#components/own/card-editor.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { database } from '#lib/node/server/db.ts';
 import { findCard } from '#lib/node/server/own/cards.ts';
+import { reader } from '#lib/node/server/reader.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 import type { Card } from '#lib/study/card.ts';
 import { withGap } from '#lib/study/gaps.ts';
@@ -25,8 +25,7 @@ function textOf({ question, answer, tags, own }: Card): OwnText {
 
 export default async function NewCardPage({ searchParams }: { searchParams: Promise<Query> }): Promise<ReactNode> {
   const [who, { simpler }] = await Promise.all([viewer(), searchParams]);
-  const hard =
-    typeof simpler === 'string' ? await findCard(await database(), who?.id ?? visitorId, simpler) : undefined;
+  const hard = typeof simpler === 'string' ? findCard(await reader(), who?.id ?? visitorId, simpler) : undefined;
   const text = hard ? textOf(hard) : { front: '', back: '', tags: [] };
   const draftName = `new.${hard?.id ?? ''}`;
   return (

@@ -98,7 +98,7 @@ async function isGuest(db: Transaction, userId: string): Promise<boolean> {
 }
 
 /** Moving thousands of reviews takes a second or two, and much longer on a slow machine. */
-const carryOverLimits = { timeout: 60_000, maxWait: 10_000 };
+const carryOverLimits = { timeout: 60_000 };
 
 /** Moves a guest's rows to an account and deletes the guest. Does nothing if the first user is not a guest. */
 export async function carryOver(guestId: string, accountId: string): Promise<void> {

@@ -43,7 +43,7 @@ const takeTurn = makeMutex();
 export async function deckPackage(userId: string, today: LocalDay): Promise<AsyncIterable<Uint8Array>> {
   const db = await database();
   const collection = await withMutex(takeTurn, async () =>
-    collectionOf(await exportedCards(db, userId, today), eachLog(db, userId), await rulesOf(db, userId), today),
+    collectionOf(await exportedCards(db, userId, today), eachLog(db, userId), rulesOf(db.direct.read, userId), today),
   );
   return packageOf(collection, eachMediaFile(db, userId));
 }

@@ -44,13 +44,13 @@ const histories = ['333', '4', '33133', '3', '1', '41', '444', '1233', '41313', 
 
 /** Each grade is given when the card is due, or earlier if that is in the future. */
 async function study(site: Site, userId: string, cardId: string, grades: string, first: number): Promise<void> {
-  const rules = await rulesOf(site.db, userId);
+  const rules = rulesOf(site.db.direct.read, userId);
   const log: CardEvent[] = [];
   for (const [seen, grade] of [...grades].entries()) {
     const at = Math.min(fold(cardId, log, rules)?.due ?? first, now - (9 - seen) * 60_000 - (first - began) / 1000);
     log.push({ id: randomUUID(), at, seen, kind: 'grade', grade: Number(grade) as GradeNumber });
   }
-  await storeEvents(site.db, { userId, cardId }, [], log, rules);
+  await site.db.direct.write((sql) => storeEvents(sql, { userId, cardId }, [], log, rules));
 }
 
 async function write(site: Site, userId: string): Promise<void> {

@@ -37,7 +37,7 @@ async function learnerWith(log: readonly Series[]): Promise<string> {
 }
 
 async function expectStatesAreFolds(userId: string): Promise<void> {
-  const [logs, rules] = [await logsOf(site.db, userId), await rulesOf(site.db, userId)];
+  const [logs, rules] = [await logsOf(site.db, userId), rulesOf(site.db.direct.read, userId)];
   const states = await site.db.cardState.findMany({ where: { userId } });
   expect(states.map(memoryOf)).toEqual(states.map((row) => fold(row.cardId, logs.get(row.cardId)!, rules)));
 }

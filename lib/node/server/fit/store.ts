@@ -6,7 +6,7 @@ import type { Memory } from '#lib/study/schedule.ts';
 import type { Fit } from '#lib/study/stats/fit.ts';
 import { logOf, logsOf } from '../card-log.ts';
 import { columnsOf } from '../card-rows.ts';
-import { type Database, database, type Transaction } from '../db.ts';
+import { type Database, database, statementsIn, type Transaction } from '../db.ts';
 import { rulesOf } from '../rule-change.ts';
 import { cardRanges } from '../stats/log.ts';
 
@@ -31,11 +31,12 @@ async function foldAll(db: Database, userId: string, rules: Rules): Promise<Fold
 }
 
 async function upToDate(db: Transaction, userId: string, folds: Folds, rules: Rules): Promise<readonly CardMemory[]> {
+  const { read } = statementsIn(db);
   const cards: CardMemory[] = [];
   const states = await db.cardState.findMany({ where: { userId }, select: { cardId: true, version: true } });
   for (const { cardId, version } of states) {
     const known = folds.get(cardId);
-    const memory = known?.version === version ? known.memory : fold(cardId, await logOf(db, { userId, cardId }), rules);
+    const memory = known?.version === version ? known.memory : fold(cardId, logOf(read, { userId, cardId }), rules);
     if (memory) cards.push([cardId, memory]);
   }
   return cards;
@@ -62,7 +63,7 @@ async function storeMemories(db: Transaction, userId: string, cards: readonly Ca
 /** Null goes back to the standard weights. */
 export async function storeFit(userId: string, fit: Fit | null): Promise<void> {
   const db = await database();
-  const rules = { ...(await rulesOf(db, userId)), weights: fit?.weights ?? null };
+  const rules = { ...rulesOf(db.direct.read, userId), weights: fit?.weights ?? null };
   const folds = await foldAll(db, userId, rules);
   await db.$transaction(async (transaction) => {
     const cards = await upToDate(transaction, userId, folds, rules);

@@ -49,7 +49,7 @@ const forget = (days: number, id = cardId): Promise<unknown> =>
 
 async function expectState(expected: object): Promise<void> {
   const row = await site.db.cardState.findFirstOrThrow({ where: { userId, cardId } });
-  const log = await logOf(site.db, { userId, cardId });
+  const log = logOf(site.db.direct.read, { userId, cardId });
   expect([memoryOf(row), row.version]).toEqual([fold(cardId, log, standardRules), log.length]);
   expect({ ...row, ...memoryOf(row) }).toMatchObject(expected);
 }

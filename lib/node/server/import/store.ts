@@ -7,7 +7,7 @@ import { cardGaps } from '#lib/study/own-card.ts';
 import type { CardState, Prisma } from '#prisma/generated/client.ts';
 import { logsOf } from '../card-log.ts';
 import { columnsOf, rowOf } from '../card-rows.ts';
-import type { Transaction } from '../db.ts';
+import { statementsIn, type Transaction } from '../db.ts';
 import { deleteRows } from '../own/card-deletion.ts';
 import { ownCardId } from '../own/cards.ts';
 import { rulesOf } from '../rule-change.ts';
@@ -29,7 +29,7 @@ export async function storedFor(db: Transaction, userId: string, notes: readonly
     logs: await logsOf(db, userId, { in: ids }),
     noted: new Set(noted.map(({ about }) => about)),
     lessonsRead: new Set(read.map(({ slug }) => slug)),
-    rules: await rulesOf(db, userId),
+    rules: rulesOf(statementsIn(db).read, userId),
   };
 }
 

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { cardById } from '#lib/node/content/cards.ts';
 import { type Card, isOwnId, ownPrefix } from '#lib/study/card.ts';
 import type { OwnCard } from '#prisma/generated/client.ts';
-import type { Transaction } from '../db.ts';
+import type { Read, Values } from '../statements.ts';
 
 export function ownCardId(guid: string, gap: number): string {
   return `${ownPrefix}${createHash('sha256').update(guid).digest('hex').slice(0, 20)}-${gap}`;
@@ -32,9 +32,14 @@ export function cardOfRow({
   };
 }
 
+export function ownCards(read: Read, where: string, values: Values): readonly Card[] {
+  const sql = `SELECT id, gap, front, back, tags, lesson FROM OwnCard WHERE userId = :userId AND ${where}`;
+  return read<[string, number, string, string, string, string | null]>(sql, values).map(
+    ([id, gap, front, back, tags, lesson]) => cardOfRow({ id, gap, front, back, tags, lesson }),
+  );
+}
+
 /** A card of the course, or one of this learner's own. */
-export async function findCard(db: Transaction, userId: string, id: string): Promise<Card | undefined> {
-  if (!isOwnId(id)) return cardById(id);
-  const row = await db.ownCard.findUnique({ where: { userId_id: { userId, id } } });
-  return row ? cardOfRow(row) : undefined;
+export function findCard(read: Read, userId: string, id: string): Card | undefined {
+  return isOwnId(id) ? ownCards(read, 'id = :id', { userId, id })[0] : cardById(id);
 }

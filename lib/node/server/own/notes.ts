@@ -16,7 +16,7 @@ export async function notesOf(userId: string, abouts?: readonly string[]): Promi
 /** Whether `about` names a lesson, a card of the course or one of this learner's own. */
 export async function canHaveNote(userId: string | undefined, about: string): Promise<boolean> {
   const [, kind, id = ''] = /^(card|lesson):(.+)$/.exec(about) ?? [];
-  return Boolean(kind === 'lesson' ? lessonBySlug(id) : await findCard(await database(), userId ?? '', id));
+  return Boolean(kind === 'lesson' ? lessonBySlug(id) : findCard(await reader(), userId ?? '', id));
 }
 
 type NoteResult = { readonly kind: 'saved'; readonly text: string } | { readonly kind: 'too-long' };

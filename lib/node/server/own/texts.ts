@@ -5,7 +5,7 @@ import { aboutCard } from '#lib/study/note.ts';
 import { cardGaps, type EditedText, gapChanges, mostOwnCards, type TextResult } from '#lib/study/own-card.ts';
 import type { OwnCard } from '#prisma/generated/client.ts';
 import { logOf, storeEvents } from '../card-log.ts';
-import { database, type Transaction } from '../db.ts';
+import { database, statementsIn, type Transaction } from '../db.ts';
 import { rulesOf } from '../rule-change.ts';
 import { deleteRows } from './card-deletion.ts';
 import { cardOfRow, ownCardId } from './cards.ts';
@@ -30,23 +30,25 @@ export async function textOfCard(userId: string, id: string): Promise<StoredText
   return { text, ids: rows.map((one) => one.id) };
 }
 
-async function bring(db: Transaction, userId: string, ids: readonly string[], now: number): Promise<void> {
-  const rules = await rulesOf(db, userId);
+function bring(db: Transaction, userId: string, ids: readonly string[], now: number): void {
+  const sql = statementsIn(db);
+  const rules = rulesOf(sql.read, userId);
   for (const cardId of ids) {
     const key = { userId, cardId };
-    const log = await logOf(db, key);
-    await storeEvents(db, key, log, [{ id: randomUUID(), kind: 'bring', at: now, seen: log.length }], rules);
+    const log = logOf(sql.read, key);
+    storeEvents(sql, key, log, [{ id: randomUUID(), kind: 'bring', at: now, seen: log.length }], rules);
   }
 }
 
 /** Gives a card another gap, and so another id. Its log and its note move with it. */
 async function rename(db: Transaction, userId: string, guid: string, from: number, to: number): Promise<void> {
   const [old, cardId] = [ownCardId(guid, from), ownCardId(guid, to)];
-  const log = await logOf(db, { userId, cardId: old });
+  const sql = statementsIn(db);
+  const log = logOf(sql.read, { userId, cardId: old });
   await db.ownCard.updateMany({ where: { userId, id: old }, data: { id: cardId, gap: to } });
   await db.note.updateMany({ where: { userId, about: aboutCard(old) }, data: { about: aboutCard(cardId) } });
   await deleteRows(db, userId, [old]);
-  await storeEvents(db, { userId, cardId }, [], log, await rulesOf(db, userId));
+  storeEvents(sql, { userId, cardId }, [], log, rulesOf(sql.read, userId));
 }
 
 async function write(db: Transaction, userId: string, text: EditedText, now: number): Promise<TextResult> {
@@ -63,7 +65,7 @@ async function write(db: Transaction, userId: string, text: EditedText, now: num
   await db.ownCard.createMany({
     data: added.map((gap) => ({ ...data, userId, guid, gap, id: idOf(gap), createdAt: data.changedAt })),
   });
-  await bring(db, userId, added.map(idOf), now);
+  bring(db, userId, added.map(idOf), now);
   return saved(await rowsOf(db, userId, guid));
 }
 
@@ -86,7 +88,7 @@ export async function bringText(userId: string, text: EditedText, now: number): 
   return (await database()).$transaction(async (db): Promise<TextResult> => {
     const ids = (await rowsOf(db, userId, text.guid)).map(({ id }) => id);
     if (ids.length === 0) return write(db, userId, text, now);
-    await bring(db, userId, ids, now);
+    bring(db, userId, ids, now);
     return { kind: 'saved', ids };
   });
 }

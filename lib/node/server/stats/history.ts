@@ -2,11 +2,11 @@
 import 'server-only';
 import { type HistoryStep, historyOf } from '#lib/study/fold.ts';
 import { logOf } from '../card-log.ts';
-import { database } from '../db.ts';
+import { reader } from '../reader.ts';
 import { rulesOf } from '../rule-change.ts';
 
 /** Oldest first, without undone grades. */
 export async function cardHistory(userId: string, cardId: string): Promise<readonly HistoryStep[]> {
-  const db = await database();
-  return historyOf(cardId, await logOf(db, { userId, cardId }), await rulesOf(db, userId));
+  const read = await reader();
+  return historyOf(cardId, logOf(read, { userId, cardId }), rulesOf(read, userId));
 }

@@ -29,12 +29,8 @@ afterAll(() => site.close());
 async function importCard(userId: string, cardId: string, due: number, lapses = 0): Promise<void> {
   const at = now - 30 * day;
   const memory = { ...graded(cardId, newMemory(at), 4, at), due, lapses };
-  await storeEvents(
-    site.db,
-    { userId, cardId },
-    [],
-    [{ id: randomUUID(), at, seen: 0, kind: 'set', memory }],
-    standardRules,
+  await site.db.direct.write((sql) =>
+    storeEvents(sql, { userId, cardId }, [], [{ id: randomUUID(), at, seen: 0, kind: 'set', memory }], standardRules),
   );
 }
 
@@ -49,7 +45,7 @@ test('the statistics see the same grades as a card’s history, in whatever orde
   const property = fc.asyncProperty(fc.array(step), async (steps) => {
     const userId = await site.newUser();
     const events = steps.map((one, at): CardEvent => ({ ...one, id: userId + at, undoes: userId + one.target }));
-    await storeEvents(site.db, { userId, cardId }, [], events, standardRules);
+    await site.db.direct.write((sql) => storeEvents(sql, { userId, cardId }, [], events, standardRules));
     const history = await cardHistory(userId, cardId);
     const grades = history.flatMap(({ event }) =>
       event.kind === 'grade' ? [{ at: event.at, grade: event.grade }] : [],

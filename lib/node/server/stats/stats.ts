@@ -47,7 +47,7 @@ async function forecastFor(userId: string, seen: readonly Seen[], today: LocalDa
 
 async function hardestOf(db: Database, userId: string, seen: readonly Seen[]): Promise<Statistics['hardest']> {
   const found = seen.slice(0, hardestShown).map(async ([id, , lapses]) => {
-    const card = lapses > 0 && (await findCard(db, userId, id));
+    const card = lapses > 0 && findCard(db.direct.read, userId, id);
     return card ? [{ card, lapses }] : [];
   });
   return (await Promise.all(found)).flat();
