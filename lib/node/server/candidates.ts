@@ -7,7 +7,7 @@ import { defaultDepth } from '#lib/study/depth.ts';
 import { secondsPerCard } from '#lib/study/effort.ts';
 import { defaultMinutes, type Settings } from '#lib/study/plan/types.ts';
 import type { Entry, Priorities } from '#lib/study/priority.ts';
-import { activityOf, type State, statesOf, unstarted, withActivity } from './card-states.ts';
+import { activityOf, asOf, type State, statesOf, unstarted, withActivity } from './card-states.ts';
 import { courseDeck } from './deck.ts';
 import { ownShortlist } from './own/shortlist.ts';
 import { inMs, type Read, reader } from './reader.ts';
@@ -51,7 +51,7 @@ export async function candidatesOf(
     (id): Candidate => ({ card: { id, lesson: '', depth: 'mid' }, ...(states.get(id) ?? unstarted) }),
   );
   return {
-    entries: [...own, ...course].map((entry) => withActivity(entry, done, today)),
+    entries: [...own, ...course].map((entry) => withActivity(asOf(entry, today), done, today)),
     learner: { minutes, level, path: pathLessons().map(({ slug }) => slug), wrongAt: wrongAtOf(read, userId) },
     inDeck: course.length + total,
   };

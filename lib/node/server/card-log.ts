@@ -3,6 +3,7 @@ import 'server-only';
 import { withoutCopies } from '#lib/node/anki/read/merge.ts';
 import { type CardEvent, foldOnto, isAside, type Rules } from '#lib/study/fold.ts';
 import type { Memory } from '#lib/study/schedule.ts';
+import { movedToPast } from '#lib/study/wrong-clock.ts';
 import { columnsOf, eventOf, rowOf } from './card-rows.ts';
 import { statementsIn, type Transaction } from './db.ts';
 import { rulesOf, weightsOf } from './rule-change.ts';
@@ -61,6 +62,18 @@ export function storeEvents(
   }
   insert(sql, 'REPLACE INTO CardState', { ...key, version, ...columnsOf(memory), aside: Number(aside) });
   return { version, memory, ...(aside ? { aside } : {}) };
+}
+
+/** Moves events that a wrong clock dated in the future. Returns `log` itself if there are none. */
+export function withTimesCorrected(
+  { read, run }: Statements,
+  key: CardKey,
+  log: readonly CardEvent[],
+  now: number,
+): readonly CardEvent[] {
+  const moved = movedToPast(log, now);
+  for (const { id, at } of moved) run('UPDATE ReviewLog SET at = :at WHERE id = :id', { id, at: storedTime(at) });
+  return moved.length > 0 ? logOf(read, key) : log;
 }
 
 /** Folding an imported deck card by card would hold the database for a minute. */

@@ -4,6 +4,7 @@ import { ownPrefix } from '#lib/study/card.ts';
 import type { Day } from '#lib/study/day.ts';
 import type { Entry } from '#lib/study/priority.ts';
 import type { Memory } from '#lib/study/schedule.ts';
+import { believedMemory, clockSlackMs } from '#lib/study/wrong-clock.ts';
 import { inMs, type Read, storedTime } from './reader.ts';
 
 export type State = { readonly memory: Memory | null; readonly version: number; readonly aside: boolean };
@@ -54,6 +55,11 @@ function stateOf(row: Row): [string, StoredState] {
 const ofCourse = `${select} AND cardId < '${ownPrefix}' UNION ALL ${select} AND cardId > '${ownPrefix}~'`;
 const ofIds = `${select} AND cardId IN (SELECT value FROM json_each(:ids))`;
 
+export const asOf = <Item extends State>(item: Item, today: Day): Item => {
+  const memory = item.memory && believedMemory(item.memory, today);
+  return memory === item.memory ? item : { ...item, memory };
+};
+
 export const courseStates = (read: Read, userId: string): States =>
   new Map(read<Row>(ofCourse, { userId }).map(stateOf));
 
@@ -70,11 +76,13 @@ export const doneHere = `id NOT GLOB 'import-*'`;
 type Activity = readonly [id: string, grades: number, firstGrade: number | null, lastBring: number | null];
 
 const activity = `SELECT cardId, sum(kind = 'grade'), ${inMs(`min(at) FILTER (WHERE kind = 'grade')`)},
-  ${inMs(`max(at) FILTER (WHERE kind = 'bring')`)} ${standingSince} AND kind IN ('grade', 'bring') AND ${doneHere} GROUP BY cardId`;
+  ${inMs(`max(at) FILTER (WHERE kind = 'bring')`)} ${standingSince} AND at <= :until
+  AND kind IN ('grade', 'bring') AND ${doneHere} GROUP BY cardId`;
 
 /** The cards that the learner graded or brought today. */
 export function activityOf(read: Read, userId: string, today: Day): ReadonlyMap<string, Activity> {
-  return new Map(read<Activity>(activity, { userId, since: storedTime(today.start) }).map((row) => [row[0], row]));
+  const [since, until] = [storedTime(today.start), storedTime(today.end + clockSlackMs)];
+  return new Map(read<Activity>(activity, { userId, since, until }).map((row) => [row[0], row]));
 }
 
 /** Adds what happened to the card today. */

@@ -5,7 +5,7 @@ import { cardsFor } from '#lib/node/content/cards.ts';
 import type { Card } from '#lib/study/card.ts';
 import { type DeckCard, forgottenDays } from '#lib/study/choice.ts';
 import type { Day } from '#lib/study/day.ts';
-import { courseStates, type State, standingSince, statesOf, unstarted } from './card-states.ts';
+import { asOf, courseStates, type State, standingSince, statesOf, unstarted } from './card-states.ts';
 import { ownCards } from './own/cards.ts';
 import { type Read, reader, storedTime } from './reader.ts';
 
@@ -53,7 +53,7 @@ export async function deckCards(
   );
   const own = cards.map((card) => ({ card, ...(states.get(card.id) ?? unstarted) }));
   return [...own, ...courseDeck(read, userId, planned)].map((item) => ({
-    ...item,
+    ...asOf(item, today),
     forgotten: again.has(item.card.id),
   }));
 }

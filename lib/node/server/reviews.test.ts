@@ -87,6 +87,22 @@ describe('a review that is saved', () => {
     await expectFolded(user);
   });
 
+  test('that was saved while the clock ran far ahead does not hide its card, and the next grade mends the log', async () => {
+    const user = await site.newUser();
+    await appendEvent(user, grade(0, 4), now - 30 * day);
+    await appendEvent(user, grade(1), now + 390 * day);
+    await appendEvent(user, grade(2), now + 397 * day);
+    const before = await site.everything();
+    const { cards: due } = await deckOf(user, dayOf(now));
+    expect(due.map((one) => one.card.id)).toEqual([card]);
+    expect(await site.everything()).toEqual(before);
+    expect(await appendEvent(user, grade(3), now)).toMatchObject({ memory: { lastReview: now, reps: 4 } });
+    const rows = await site.db.reviewLog.findMany({ where: { userId: user }, orderBy: { version: 'asc' } });
+    expect(rows.map((row) => (now - row.at.getTime()) / day)).toEqual([30, 7.5, 0.5, 0]);
+    expect(await dueCount(user, dayOf(now))).toBe(0);
+    await expectFolded(user);
+  });
+
   test('of one user does not affect another one’s review of the same card', async () => {
     const [one, two] = [await site.newUser(), await site.newUser()];
     await appendEvent(one, grade(0, 1), now);

@@ -4,7 +4,7 @@
 import 'server-only';
 import { type CardEvent, eventToUndo } from '#lib/study/fold.ts';
 import type { GradeNumber } from '#lib/study/schedule.ts';
-import { type CardKey, type CardNow, logOf, storeEvents } from './card-log.ts';
+import { type CardKey, type CardNow, logOf, storeEvents, withTimesCorrected } from './card-log.ts';
 import { statesOf, unstarted } from './card-states.ts';
 import { database } from './db.ts';
 import { findCard } from './own/cards.ts';
@@ -65,13 +65,14 @@ function append(sql: Statements, userId: string, wanted: NewEvent, now: number):
   const state = stateNow(sql.read, key);
   const [repeated] = sql.read<[string, string]>('SELECT userId, cardId FROM ReviewLog WHERE id = :id', { id });
   if (repeated) return { kind: repeated[0] === userId && repeated[1] === cardId ? 'saved' : 'stale', ...state };
-  const log = logOf(sql.read, key);
   // An undo that names its event means the same at any version.
   const isFenced = seenVersion !== 'any' && !wanted.waited && !(wanted.kind === 'undo' && wanted.undoes);
-  if (isFenced && seenVersion !== log.length) return { kind: 'stale', ...state };
+  const stored = logOf(sql.read, key);
+  if (isFenced && seenVersion !== stored.length) return { kind: 'stale', ...state };
+  const log = wanted.kind === 'grade' ? withTimesCorrected(sql, key, stored, now) : stored;
   const event = eventFor(wanted, log, now);
   if (!event) return { kind: 'nothing-to-undo' };
-  const folded = state.version === log.length ? state.memory : null;
+  const folded = log === stored && state.version === log.length ? state.memory : null;
   return { kind: 'saved', ...storeEvents(sql, key, log, [event], rulesOf(sql.read, userId), folded) };
 }
 
