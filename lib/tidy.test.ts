@@ -84,10 +84,13 @@ const zones: readonly { readonly zone: string; readonly may: readonly string[] }
       'lib/study',
       'lib/node/content',
       'lib/node/cli',
+      'lib/node/command',
       'lib/lock',
       'content',
     ],
   },
+  { zone: 'lib/node/command', may: ['prisma'] },
+  { zone: 'prisma/setup.mjs', may: ['lib/node/command'] },
   { zone: 'prisma', may: [] },
 ];
 

@@ -4,6 +4,7 @@ import { mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 
 import path from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { expect, test } from 'vitest';
+import { root } from '../lib/node/command/settings.mjs';
 import { type Migration, migrate } from './apply-migrations.mjs';
 import {
   all,
@@ -17,7 +18,6 @@ import {
   rowsIn,
   run,
 } from './databases.fixture.ts';
-import { root } from './settings.mjs';
 
 // Some databases have applied an earlier text of this migration, without this column.
 const kept = /^ {4}"kept" .*\n/m;

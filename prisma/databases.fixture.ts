@@ -5,9 +5,9 @@ import os from 'node:os';
 import path from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { afterAll, expect } from 'vitest';
+import { root } from '../lib/node/command/settings.mjs';
 import { type Migration, migrate, readMigrations } from './apply-migrations.mjs';
 import { fillTables } from './fill-tables.fixture.ts';
-import { root } from './settings.mjs';
 
 export const folder = mkdtempSync(path.join(os.tmpdir(), 'fencepost-apply-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));

@@ -3,8 +3,8 @@
 import { spawn } from 'node:child_process';
 import net from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { prepare, prepareSite } from './prepare.mjs';
-import { checkNode, readSettings, root, stop } from './settings.mjs';
+import { prepare, prepareSite } from '../lib/node/command/prepare.mjs';
+import { checkNode, readSettings, root, stop } from '../lib/node/command/settings.mjs';
 
 /** Returns the error code that a server would get on this port, or null. */
 function portError(port) {

@@ -1,7 +1,7 @@
 // `npm start` in a bare clone. A mistake in the settings ends it with one line and exit code 1, before anything is installed. The scripts
 // run from a copy in an empty folder, like a bare clone, without npm.
 import { spawn, spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
@@ -11,10 +11,8 @@ const clone = mkdtempSync(path.join(os.tmpdir(), 'fencepost-setup-'));
 const script = path.join(clone, 'prisma', 'setup.mjs');
 
 function copySetupTo(folder: string): void {
-  mkdirSync(path.join(folder, 'prisma'));
-  for (const name of ['setup.mjs', 'prepare.mjs', 'settings.mjs']) {
-    copyFileSync(path.join(import.meta.dirname, name), path.join(folder, 'prisma', name));
-  }
+  for (const name of ['prisma/setup.mjs', 'lib/node/command'])
+    cpSync(name, path.join(folder, name), { recursive: true });
 }
 
 beforeAll(() => copySetupTo(clone));
@@ -35,7 +33,7 @@ function expectOneLine(result: ReturnType<typeof node>, words: RegExp): void {
   expect(result.stderr).toMatch(words);
   expect(result.status).toBe(1);
   expect(result.stdout).toBe('');
-  expect(readdirSync(clone)).toEqual(['prisma']);
+  expect(readdirSync(clone)).toEqual(['lib', 'prisma']);
 }
 
 /** A port that no program listens on, at least a moment ago. */
@@ -52,7 +50,7 @@ describe('the version of Node', () => {
     node([
       '--input-type=module',
       '-e',
-      `import { checkNode } from './prisma/settings.mjs'; checkNode(${JSON.stringify(version)})`,
+      `import { checkNode } from './lib/node/command/settings.mjs'; checkNode(${JSON.stringify(version)})`,
     ]);
 
   test.each(['18.0.0', '20.18.3', '16.20.2'])('%s is too old, and the line says which would do', (version) => {

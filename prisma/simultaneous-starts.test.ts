@@ -3,10 +3,10 @@ import { spawn } from 'node:child_process';
 import { copyFileSync } from 'node:fs';
 import Sqlite from 'better-sqlite3';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { root } from '../lib/node/command/settings.mjs';
 import { migrate } from './apply-migrations.mjs';
 import { all, databaseAfter, expectWhole, query, rowsIn, run } from './databases.fixture.ts';
 import { copyOf } from './safety-copy.mjs';
-import { root } from './settings.mjs';
 
 test('if several processes start at once, one does the work and none fails', async () => {
   const file = await databaseAfter(all.slice(0, -1));
