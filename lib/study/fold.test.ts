@@ -1,7 +1,7 @@
 // A card's state is fully determined by its log. These laws allow the database to store a copy of it.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type CardEvent, eventToUndo, fold as foldBy, foldOnto, isAside, standardRules } from './fold.ts';
+import { type CardEvent, eventToUndo, fold as foldBy, isAside, standardRules } from './fold.ts';
 import { type GradeNumber, graded, gradedByMidnights, type Memory, newMemory } from './schedule.ts';
 
 const day = 86_400_000;
@@ -273,15 +273,4 @@ describe('eventToUndo', () => {
     ];
     expect(eventToUndo(both)).toBeNull();
   });
-});
-
-test('continuing a fold gives the fold of the whole log, whichever event arrives last', () => {
-  fc.assert(
-    fc.property(someLog, fc.nat(), (events, place) => {
-      const last = events.at(-1 - (place % events.length))!;
-      const before = events.filter((event) => event !== last);
-      expect(foldOnto(card, fold(card, before), before, [last], standardRules)).toEqual(fold(card, events));
-    }),
-    { numRuns: 500 },
-  );
 });

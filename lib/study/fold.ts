@@ -68,22 +68,6 @@ export function fold(cardId: string, events: readonly CardEvent[], rules: Rules)
   return standing(events).reduce((memory, event) => applied(cardId, memory, event, rules), memoryBefore(events));
 }
 
-/** The fold of `log` and `added`. One more grade at the end of a log takes one step from `folded`, the fold of `log`. */
-export function foldOnto(
-  cardId: string,
-  folded: Memory | null,
-  log: readonly CardEvent[],
-  added: readonly CardEvent[],
-  rules: Rules,
-): Memory | null {
-  const [next] = added;
-  if (folded && added.length === 1 && next?.kind === 'grade') {
-    const isLast = log.every((event) => byTime(event, next) < 0 && (event.kind !== 'undo' || event.undoes !== next.id));
-    if (isLast) return applied(cardId, folded, next, rules);
-  }
-  return fold(cardId, [...log, ...added], rules);
-}
-
 export type HistoryStep = { readonly event: CardEvent; readonly before: Memory; readonly after: Memory };
 
 /** Each step of the fold. */

@@ -1,7 +1,7 @@
 // Reads the logs of cards and stores their folds. A state is always the fold of its log.
 import 'server-only';
 import { withoutCopies } from '#lib/node/anki/read/merge.ts';
-import { type CardEvent, foldOnto, isAside, type Rules } from '#lib/study/fold.ts';
+import { type CardEvent, fold, isAside, type Rules } from '#lib/study/fold.ts';
 import type { Memory } from '#lib/study/schedule.ts';
 import { movedToPast } from '#lib/study/wrong-clock.ts';
 import { columnsOf, eventOf, rowOf } from './card-rows.ts';
@@ -39,38 +39,46 @@ export async function logsOf(
   return logs;
 }
 
-function insert({ run }: Statements, into: string, row: Readonly<Record<string, Values[string] | Date>>): void {
+function insert(
+  { run }: Statements,
+  table: string,
+  row: Readonly<Record<string, Values[string] | Date>>,
+  end = '',
+): void {
   const names = Object.keys(row);
   const values = Object.entries(row).map(([name, value]) => [name, value instanceof Date ? storedTime(+value) : value]);
-  run(`${into} (${names}) VALUES (${names.map((name) => `:${name}`)})`, Object.fromEntries(values));
+  run(`INSERT INTO ${table} (${names}) VALUES (${names.map((name) => `:${name}`)}) ${end}`, Object.fromEntries(values));
 }
 
-/** Adds new events to the stored `log` of a card, and stores the fold of both. With `folded`, the fold of `log`, that can be quicker. */
+/** Adds events at the end of a log, and stores the state that they lead to. */
+export function storeStep(sql: Statements, key: CardKey, added: readonly CardEvent[], after: CardNow): CardNow {
+  const { version, memory, aside } = after;
+  if (!memory) return after;
+  for (const [at, event] of added.entries()) {
+    insert(sql, 'ReviewLog', { ...key, ...rowOf(event, version - added.length + at + 1) });
+  }
+  const state = { version, ...columnsOf(memory), aside: aside ? 1 : 0 };
+  const changes = Object.keys(state).map((name) => `${name} = :${name}`);
+  insert(sql, 'CardState', { ...key, ...state }, `ON CONFLICT DO UPDATE SET ${changes}`);
+  return after;
+}
+
+/** Adds new events to the stored `log` of a card, and stores the fold of both. */
 export function storeEvents(
   sql: Statements,
   key: CardKey,
   log: readonly CardEvent[],
   added: readonly CardEvent[],
   rules: Rules,
-  folded: Memory | null = null,
 ): CardNow {
   const events = [...log, ...added];
-  const [memory, aside, version] = [foldOnto(key.cardId, folded, log, added, rules), isAside(events), events.length];
-  if (!memory) return { version, memory };
-  for (const [at, event] of added.entries()) {
-    insert(sql, 'INSERT INTO ReviewLog', { ...key, ...rowOf(event, log.length + at + 1) });
-  }
-  insert(sql, 'REPLACE INTO CardState', { ...key, version, ...columnsOf(memory), aside: Number(aside) });
-  return { version, memory, ...(aside ? { aside } : {}) };
+  const after = { version: events.length, memory: fold(key.cardId, events, rules) };
+  return storeStep(sql, key, added, isAside(events) ? { ...after, aside: true } : after);
 }
 
-/** Moves events that a wrong clock dated in the future. Returns `log` itself if there are none. */
-export function withTimesCorrected(
-  { read, run }: Statements,
-  key: CardKey,
-  log: readonly CardEvent[],
-  now: number,
-): readonly CardEvent[] {
+/** The log, after moving the events that a wrong clock dated in the future. The caller must store its fold. */
+export function correctedLogOf({ read, run }: Statements, key: CardKey, now: number): readonly CardEvent[] {
+  const log = logOf(read, key);
   const moved = movedToPast(log, now);
   for (const { id, at } of moved) run('UPDATE ReviewLog SET at = :at WHERE id = :id', { id, at: storedTime(at) });
   return moved.length > 0 ? logOf(read, key) : log;

@@ -2,14 +2,14 @@
 // (idempotency key), and the version that the client saw must be the newest (fencing token). An event that waited for the network skips
 // the second guard: the learner did that work, so it is merged at its own time.
 import 'server-only';
-import { type CardEvent, eventToUndo } from '#lib/study/fold.ts';
+import { applied, type CardEvent, eventToUndo } from '#lib/study/fold.ts';
 import type { GradeNumber } from '#lib/study/schedule.ts';
-import { type CardKey, type CardNow, logOf, storeEvents, withTimesCorrected } from './card-log.ts';
+import { type CardKey, type CardNow, correctedLogOf, logOf, storeEvents, storeStep } from './card-log.ts';
 import { statesOf, unstarted } from './card-states.ts';
 import { database } from './db.ts';
 import { findCard } from './own/cards.ts';
 import { rulesOf } from './rule-change.ts';
-import type { Read, Statements } from './statements.ts';
+import { inMs, type Read, type Statements } from './statements.ts';
 
 export type WriteResult =
   | ({ readonly kind: 'saved' } & CardNow)
@@ -42,21 +42,27 @@ function stateNow(read: Read, { userId, cardId }: CardKey): CardNow {
 const longestTripMs = 60_000;
 
 /** Never in the future. An event that did not wait comes after all others, even if the machine's clock goes back. */
-function timeOf({ at, waited }: NewEvent, log: readonly CardEvent[], now: number): number {
+function timeOf({ at, waited }: NewEvent, newestAt: number, now: number): number {
   const given = Math.min(at ?? now, now);
-  if (waited) return given;
-  return log.reduce((last, event) => Math.max(last, event.at), given < now - longestTripMs ? now : given);
+  return waited ? given : Math.max(newestAt, given < now - longestTripMs ? now : given);
 }
+
+const seenBy = ({ seenVersion }: NewEvent, length: number): number => (seenVersion === 'any' ? length : seenVersion);
 
 /** Null for an undo that has nothing to take back. */
 function eventFor(wanted: NewEvent, log: readonly CardEvent[], now: number): CardEvent | null {
-  const seen = wanted.seenVersion === 'any' ? log.length : wanted.seenVersion;
-  const base = { id: wanted.id, at: timeOf(wanted, log, now), seen };
+  const newestAt = log.reduce((last, { at }) => Math.max(last, at), 0);
+  const base = { id: wanted.id, at: timeOf(wanted, newestAt, now), seen: seenBy(wanted, log.length) };
   if (wanted.kind === 'grade') return { ...base, kind: 'grade', grade: wanted.grade };
   if (wanted.kind !== 'undo') return { ...base, kind: wanted.kind };
   const undoes = wanted.undoes ?? eventToUndo(log);
   return undoes === null ? null : { ...base, kind: 'undo', undoes };
 }
+
+/** `undone`: the undo of the event `:id` has arrived before it. */
+type Summary = [length: number, newestAt: number | null, undone: number];
+const summary = `SELECT count(*), ${inMs('max(at)')}, total(undoes = :id) FROM ReviewLog
+  WHERE userId = :userId AND cardId = :cardId`;
 
 function append(sql: Statements, userId: string, wanted: NewEvent, now: number): WriteResult {
   const { id, cardId, seenVersion } = wanted;
@@ -67,13 +73,18 @@ function append(sql: Statements, userId: string, wanted: NewEvent, now: number):
   if (repeated) return { kind: repeated[0] === userId && repeated[1] === cardId ? 'saved' : 'stale', ...state };
   // An undo that names its event means the same at any version.
   const isFenced = seenVersion !== 'any' && !wanted.waited && !(wanted.kind === 'undo' && wanted.undoes);
-  const stored = logOf(sql.read, key);
-  if (isFenced && seenVersion !== stored.length) return { kind: 'stale', ...state };
-  const log = wanted.kind === 'grade' ? withTimesCorrected(sql, key, stored, now) : stored;
+  const [length, newestAt, undone] = sql.read<Summary>(summary, { ...key, id })[0]!;
+  if (isFenced && seenVersion !== length) return { kind: 'stale', ...state };
+  const [at, rules] = [timeOf(wanted, newestAt ?? 0, now), rulesOf(sql.read, userId)];
+  // A grade after all other events is one more step of the fold, so a long log need not be read.
+  if (wanted.kind === 'grade' && state.memory && at > (newestAt ?? 0) && !undone) {
+    const grade = { id, at, seen: seenBy(wanted, length), kind: wanted.kind, grade: wanted.grade };
+    const after = { ...state, version: length + 1, memory: applied(cardId, state.memory, grade, rules) };
+    return { kind: 'saved', ...storeStep(sql, key, [grade], after) };
+  }
+  const log = wanted.kind === 'grade' ? correctedLogOf(sql, key, now) : logOf(sql.read, key);
   const event = eventFor(wanted, log, now);
-  if (!event) return { kind: 'nothing-to-undo' };
-  const folded = log === stored && state.version === log.length ? state.memory : null;
-  return { kind: 'saved', ...storeEvents(sql, key, log, [event], rulesOf(sql.read, userId), folded) };
+  return event ? { kind: 'saved', ...storeEvents(sql, key, log, [event], rules) } : { kind: 'nothing-to-undo' };
 }
 
 /** Appends one event. Safe to repeat with the same id; `stale` when the card has changed since the client saw it. */
