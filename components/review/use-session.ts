@@ -5,6 +5,7 @@ import { serverTime } from '#components/shell/server-time.ts';
 import type { OutboxState } from '#components/sync/outbox.ts';
 import { useOutbox, withWaiting } from '#components/sync/use-outbox.ts';
 import type { CardOperation } from '#lib/study/operation.ts';
+import { remaining } from '#lib/study/queue.ts';
 import type { GradeNumber } from '#lib/study/schedule.ts';
 import { resumeSession, type SessionStore } from './resume-session.ts';
 import type { SessionProps } from './session-props.ts';
@@ -67,10 +68,14 @@ export function useSession(page: SessionProps): Review {
   const [[rendered, store]] = useState(() => openSession(page));
   const state = useSyncExternalStore(store.subscribe, store.state, () => rendered);
   const now = useNow(page.now, state);
-  const { push, sending } = useOutbox(page.viewerId, ({ reviewId: id, cardId }, answer) =>
-    store.dispatch(
-      'version' in answer ? { ...answer, id, cardId, now: serverTime(page.now) } : { kind: 'refused', cardId },
-    ),
+  const { push, sending } = useOutbox(
+    page.viewerId,
+    ({ reviewId: id, cardId }, answer) =>
+      store.dispatch(
+        'version' in answer ? { ...answer, id, cardId, now: serverTime(page.now) } : { kind: 'refused', cardId },
+      ),
+    // The server does not count chosen cards, or more cards than today's share.
+    () => (page.chosen || location.search ? 0 : remaining(store.state().cards, now, page.today).length),
   );
   const current = shownCard(state);
   const last = state.undoable.at(-1);

@@ -99,6 +99,16 @@ export async function askAgain(): Promise<boolean> {
   return (await Promise.all(asked)).includes(true);
 }
 
+/** Shows a number of due cards that the page knows without asking. */
+export function showDue(due: number): void {
+  for (const entry of entries.values()) {
+    // An answer that is still on its way is older than this.
+    if (entry.value && entry.listeners.size > 0)
+      show(Object.assign(entry, { answered: entry.asked }), { ...entry.value, due });
+    else entry.stale = true;
+  }
+}
+
 export const SAVED_EVENT = 'fencepost-saved';
 
 /** To call after something was saved. Also renews the copy of the deck. */

@@ -2,7 +2,7 @@
 // The outbox as a review uses it.
 import { createContext, useCallback, useContext, useEffect, useEffectEvent, useRef, useSyncExternalStore } from 'react';
 import { serverTime } from '#components/shell/server-time.ts';
-import { askAgain } from '#components/shell/use-me.ts';
+import { askAgain, showDue } from '#components/shell/use-me.ts';
 import { type ChangeableCard, withChanges } from '#lib/study/changes.ts';
 import type { Answer, CardOperation } from '#lib/study/operation.ts';
 import type { Weights } from '#lib/study/schedule.ts';
@@ -15,9 +15,11 @@ export const FromCopy = createContext(false);
 
 type ReviewOutbox = { readonly push: (operation: CardOperation) => void; readonly sending: OutboxState };
 
+/** `cardsLeft` is the number for the header, or 0 if only the server knows it. Asking costs the server more than a grade does. */
 export function useOutbox(
   viewerId: string,
   onAnswer: (operation: CardOperation, answer: Answer) => void,
+  cardsLeft: () => number,
 ): ReviewOutbox {
   const outbox = outboxOf(viewerId);
   const isFromCopy = useContext(FromCopy);
@@ -28,7 +30,10 @@ export function useOutbox(
     // The header is counted again once for each offline grade, and not for each retry.
     if (waiting > 0 && (!failing || waiting === counted.current)) return;
     counted.current = waiting;
-    void askAgain();
+    const isPlain = waiting === 0 && answered.every(({ waited, answer }) => !waited && answer.kind === 'saved');
+    const left = isPlain ? cardsLeft() : 0;
+    if (left > 0) showDue(left);
+    else void askAgain();
   });
   useEffect(() => {
     const flush = (): void => void outbox.flush();
