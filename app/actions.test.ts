@@ -1,8 +1,5 @@
-// Every server action is a public address. Whatever anyone posts to it, it does not throw, writes nothing and creates no guest. The test
-// finds the actions by reading the folders, so it covers new ones too.
+// Every server action is a public address. Whatever anyone posts to it, it does not throw, writes nothing and creates no guest.
 import { randomUUID } from 'node:crypto';
-import { readdirSync } from 'node:fs';
-import path from 'node:path';
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { pose } from '#components/demo/predict/prediction.ts';
@@ -11,20 +8,9 @@ import { allCards } from '#lib/node/content/cards.ts';
 import { allLessons } from '#lib/node/content/lessons.ts';
 import { startSession } from '#lib/node/server/account/session.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
+import { type Action, allActions } from './actions.fixture.ts';
 
-type Action = (...inputs: unknown[]) => Promise<unknown>;
-
-const here = import.meta.dirname;
-const files = readdirSync(here, { recursive: true, encoding: 'utf8' }).filter((file) =>
-  /(^|-)actions\.ts$/.test(path.basename(file)),
-);
-const actions: (readonly [string, Action])[] = [];
-for (const file of files) {
-  const module = (await import(path.join(here, file))) as Record<string, unknown>;
-  for (const [name, value] of Object.entries(module)) {
-    if (typeof value === 'function') actions.push([`${file} ${name}`, value as Action]);
-  }
-}
+const actions = allActions.map(({ file, name, run }) => [`${file} ${name}`, run] as const);
 const named = (name: string): Action => actions.find(([title]) => title.endsWith(` ${name}`))![1];
 
 let site: Site;
@@ -81,7 +67,7 @@ describe.each(actions)('%s', (_, run) => {
       fc.asyncProperty(fc.array(fc.anything({ withDate: true, withMap: true }), { maxLength: 3 }), async (inputs) => {
         expectFailure(await run(...inputs));
       }),
-      { numRuns: 50 },
+      { numRuns: 200 },
     );
     expect(await site.everything()).toEqual(before);
   });
@@ -215,7 +201,7 @@ describe('signing up', () => {
       errors: { email: expect.stringMatching(/already an account/) },
     });
     const { id } = (await site.db.user.findUnique({ where: { email: 'ada@example.org' } }))!;
-    await startSession(id);
+    await startSession(id, 1);
     expect(await named('createAccount')(state, typed('new@example.org', 'correct horse'))).toMatchObject({
       errors: { form: expect.stringMatching(/already signed in/) },
     });

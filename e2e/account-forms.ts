@@ -8,8 +8,8 @@ export function freshEmail(): string {
   return `learner-${Date.now()}-${process.pid}-${people}@example.com`;
 }
 
-export async function signUp(page: Page, email: string): Promise<void> {
-  await page.goto('/sign-up');
+export async function signUp(page: Page, email: string, site = ''): Promise<void> {
+  await page.goto(`${site}/sign-up`);
   await page.getByLabel('E-mail').fill(email);
   await page.getByLabel('Password').fill(password);
   await page.getByRole('button', { name: 'Create the account' }).click();

@@ -1,6 +1,7 @@
 // From guest to account, then to a second device, with the errors that can happen on the way.
 import { type Browser, expect, type Page, test } from '@playwright/test';
 import { freshEmail, password, signIn, signUp } from './account-forms.ts';
+import { objectionsInBothThemes } from './axe.ts';
 
 async function read(page: Page, slug: string) {
   await page.goto(`/lessons/${slug}`);
@@ -108,4 +109,52 @@ test('a forged session counts as signed out', async ({ context, page, baseURL })
   await expect(page).toHaveURL(/sign-in/);
   await page.goto('/');
   await expect(page.getByRole('heading', { level: 1 })).toContainText('Seat 14A');
+});
+
+test('a new password and e-mail are set by keyboard, and the other device is signed out', async ({ page, browser }) => {
+  const [email, moved, next] = [freshEmail(), freshEmail(), 'purple monkey dishwasher'];
+  await signUp(page, email);
+  const second = await newDevice(browser);
+  await signIn(second, email);
+  await expect(second).toHaveURL(/\/$/);
+  async function fill(first: string, values: readonly [string, string]): Promise<void> {
+    await page.getByLabel(first).fill(values[0]);
+    await page.keyboard.press('Tab');
+    await page.keyboard.type(`${values[1]}\n`);
+  }
+  await page.getByRole('link', { name: 'Change password' }).click();
+  await fill('Current password', ['not my password', next]);
+  await expect(page.getByLabel('Current password')).toHaveAccessibleDescription('Wrong password.');
+  await expect(page.getByLabel('Current password')).toBeFocused();
+  expect(await objectionsInBothThemes(page, { targets: true })).toEqual([]);
+  await fill('Current password', [password, next]);
+  await expect(page.getByText('Your password is changed.')).toBeVisible();
+  await page.getByRole('link', { name: 'Change e-mail' }).click();
+  await fill('New e-mail', [moved, next]);
+  await expect(page.getByRole('definition').first()).toHaveText(moved);
+  expect(await objectionsInBothThemes(page, { targets: true })).toEqual([]);
+  await second.goto('/account');
+  await expect(second).toHaveURL(/sign-in/);
+  await signIn(second, moved, next);
+  await expect(second).toHaveURL(/\/$/);
+});
+
+test('deleting an account leaves nothing in the browser, and frees its e-mail', async ({ page, context }) => {
+  const email = freshEmail();
+  await read(page, 'leases');
+  await page.goto('/practice/cron');
+  await expect(page.getByLabel('Your answer')).toBeFocused();
+  await page.getByLabel('Your answer').fill('my draft');
+  await signUp(page, email);
+  const { viewerId } = await (await page.request.get('/api/me')).json();
+  await page.getByRole('link', { name: 'Delete account' }).click();
+  await page.getByLabel('Current password').fill(password);
+  await page.getByRole('button', { name: 'Delete everything' }).click();
+  await expect(page.getByRole('heading', { name: 'Your data is deleted' })).toBeVisible();
+  const stored = JSON.stringify(await context.storageState({ indexedDB: true }));
+  expect(
+    [viewerId, 'my draft', 'session-token', 'fencepost-browser'].filter((trace) => stored.includes(trace)),
+  ).toEqual([]);
+  await signUp(page, email);
+  expect((await (await page.request.get('/api/me')).json()).read).toEqual([]);
 });

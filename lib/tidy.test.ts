@@ -37,6 +37,10 @@ const zones: readonly { readonly zone: string; readonly may: readonly string[] }
   { zone: 'prisma/generated', may: [] },
   { zone: 'content', may: ['lib/lock', 'lib/wizard', 'lib/practice', 'lib/attack'] },
   { zone: 'lib/node/env.ts', may: [] },
+  { zone: 'lib/node/offered-site.ts', may: [] },
+  { zone: 'lib/node/reset-link.mjs', may: [] },
+  { zone: 'lib/node/security-headers.mjs', may: [] },
+  { zone: 'prisma/advice.mjs', may: [] },
   { zone: 'lib/node/cli', may: ['lib/node/content', 'lib/lock', 'lib/wizard', 'lib/practice', 'content'] },
   { zone: 'lib/node/content', may: ['lib/grader', 'lib/study', 'lib/practice', 'content'] },
   { zone: 'lib/node/anki', may: ['lib/study'] },
@@ -53,6 +57,10 @@ const zones: readonly { readonly zone: string; readonly may: readonly string[] }
       'lib/interview',
       'lib/node/content',
       'lib/node/env.ts',
+      'lib/node/offered-site.ts',
+      'lib/node/reset-link.mjs',
+      'lib/node/security-headers.mjs',
+      'prisma/advice.mjs',
     ],
   },
   {
@@ -89,9 +97,12 @@ const zones: readonly { readonly zone: string; readonly may: readonly string[] }
       'content',
     ],
   },
-  { zone: 'lib/node/command', may: ['prisma'] },
+  {
+    zone: 'lib/node/command',
+    may: ['prisma', 'prisma/advice.mjs', 'lib/node/offered-site.ts', 'lib/node/reset-link.mjs', 'lib/node/anki'],
+  },
   { zone: 'prisma/setup.mjs', may: ['lib/node/command'] },
-  { zone: 'prisma', may: [] },
+  { zone: 'prisma', may: ['prisma/advice.mjs'] },
 ];
 
 const zoneOf = (file: string) => zones.find(({ zone }) => file === zone || file.startsWith(`${zone}/`));
@@ -193,7 +204,7 @@ describe('the rules of each folder', () => {
     expect(taken).toEqual([]);
   });
 
-  test('every file of server actions uses the action wrapper or the sign-up form', () => {
+  test('every file of server actions uses the wrapper for actions or for account forms', () => {
     const actions = sources.filter((file) => /^'use server';/m.test(read(file)));
     expect(actions.length).toBeGreaterThan(2);
     const withNeighbours = (file: string): string[] => [
@@ -201,7 +212,7 @@ describe('the rules of each folder', () => {
       ...importsOf(file).filter((one) => path.dirname(one) === path.dirname(file)),
     ];
     for (const file of actions)
-      expect(withNeighbours(file).map(read).join(), file).toMatch(/server\/(action|account\/account)\.ts'/);
+      expect(withNeighbours(file).map(read).join(), file).toMatch(/server\/(action|account\/form)\.ts'/);
   });
 
   const inEngine: readonly (readonly [RegExp, string])[] = [
@@ -288,7 +299,7 @@ describe('registries equal their folders', () => {
         '.gitignore',
         'README.md',
       ],
-      ...['CONTRIBUTING.md', 'LICENSE', '.ci'],
+      ...['CONTRIBUTING.md', 'LICENSE', '.ci', 'Dockerfile', '.dockerignore'],
     ]);
     const tracked = execFileSync('git', ['ls-files'], { cwd: root, encoding: 'utf8' }).split('\n').filter(Boolean);
     const top = new Set(tracked.map((file) => file.split('/')[0]!));

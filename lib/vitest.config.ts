@@ -6,6 +6,7 @@ import { defineConfig } from 'vitest/config';
 const root = path.dirname(import.meta.dirname);
 /** These tests need modules of their own, because they replace some of them, or change what a module keeps for as long as it lives. */
 export const isolated = [
+  'app/account/actions.test.ts',
   'app/api/health/route.test.ts',
   'components/find/load-finder.test.ts',
   'components/sync/outbox.test.ts',

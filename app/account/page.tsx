@@ -9,11 +9,18 @@ import { countsOf } from '#lib/node/server/progress.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 import { learnerDay } from '#lib/node/server/zone.ts';
 import type { Settings } from '#lib/study/plan/types.ts';
+import type { Query } from '../query.ts';
 
 export const metadata: Metadata = { title: 'Account' };
 export const dynamic = 'force-dynamic';
 
-export default async function AccountPage({ searchParams }: { searchParams: Promise<{ new?: string | string[] }> }) {
+function newsIn(query: Query): string | null {
+  if (query.new !== undefined) return 'Your account is ready. Sign in on any other device to continue there.';
+  if (query.changed === 'password') return 'Your password is changed. Your other devices are signed out.';
+  return query.changed === 'email' ? 'Your e-mail is changed. Use it the next time you sign in.' : null;
+}
+
+export default async function AccountPage({ searchParams }: { searchParams: Promise<Query> }) {
   const who = await viewer();
   if (!who || who.guest) redirect('/sign-in');
   const now = Date.now();
@@ -21,17 +28,24 @@ export default async function AccountPage({ searchParams }: { searchParams: Prom
     learnerDay(now).then((day) => countsOf(who.id, day)),
     settingsOf(who.id),
   ]);
-  const isNew = (await searchParams).new !== undefined;
+  const news = newsIn(await searchParams);
   return (
     <article className="page">
-      <PageHeader title="Account">
-        {isNew && <p role="status">Your account is ready. Sign in on any other device to continue there.</p>}
-      </PageHeader>
+      <PageHeader title="Account">{news && <p role="status">{news}</p>}</PageHeader>
       <dl className="mb-8 max-w-[42rem] border-t border-line [&>div]:grid [&>div]:gap-x-6 [&>div]:border-b [&>div]:border-line [&>div]:py-3 sm:[&>div]:grid-cols-[9rem_1fr] [&_dt]:text-muted">
         <div>
           <dt>Signed in as</dt>
-          <dd>{who.email ?? who.name}</dd>
+          <dd className="wrap-anywhere">{who.email ?? who.name}</dd>
         </div>
+        {who.email && (
+          <div>
+            <dt>Sign-in</dt>
+            <dd className="flex flex-wrap gap-x-5">
+              <Link href="/account/password">Change password</Link>
+              <Link href="/account/email">Change e-mail</Link>
+            </dd>
+          </div>
+        )}
         <div>
           <dt>Interview</dt>
           <dd>
@@ -61,8 +75,9 @@ export default async function AccountPage({ searchParams }: { searchParams: Prom
         </div>
         <div>
           <dt>Your data</dt>
-          <dd>
-            <Link href="/review/export">Export</Link> for Anki or as JSON
+          <dd className="flex flex-wrap gap-x-5">
+            <Link href="/review/export">Export everything</Link>
+            <Link href="/account/delete">Delete account</Link>
           </dd>
         </div>
       </dl>

@@ -3,28 +3,36 @@ import Link from 'next/link';
 import { redirect } from 'next/navigation';
 import { SignInForm } from '#components/account/sign-in-form.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
+import { isSignUpOpen } from '#lib/node/server/account/account.ts';
 import { outsideProviders } from '#lib/node/server/account/auth.ts';
 import { settingsOf } from '#lib/node/server/plan.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
+import type { Query } from '../query.ts';
 
 export const metadata: Metadata = { title: 'Sign in' };
 export const dynamic = 'force-dynamic';
 
-export default async function SignInPage({ searchParams }: { searchParams: Promise<{ error?: string | string[] }> }) {
+export default async function SignInPage({ searchParams }: { searchParams: Promise<Query> }) {
   const who = await viewer();
   if (who && !who.guest) redirect('/account');
-  const { error } = await searchParams;
+  const { error, changed } = await searchParams;
   return (
     <article className="page">
       <PageHeader title="Sign in">
+        {changed && <p role="status">Your password is changed.</p>}
         <p>
           {who ? 'Your progress in this browser will be added to your account.' : 'Sign in to continue on this device.'}
         </p>
       </PageHeader>
       <SignInForm providers={outsideProviders()} error={typeof error === 'string' ? error : null} />
       <p className="mt-4">
-        No account yet? <Link href="/sign-up">Create one</Link> and keep your progress.
+        <Link href="/reset-password">Forgot your password?</Link>
       </p>
+      {isSignUpOpen() && (
+        <p className="mt-4">
+          No account yet? <Link href="/sign-up">Create one</Link> and keep your progress.
+        </p>
+      )}
       {who && (await settingsOf(who.id)) && (
         <p className="mt-4">
           <Link href="/plan">Change your plan</Link>
@@ -32,7 +40,7 @@ export default async function SignInPage({ searchParams }: { searchParams: Promi
       )}
       {who && (
         <p className="mt-4">
-          <Link href="/review/export">Export your data</Link>
+          <Link href="/review/export">Export your data</Link> or <Link href="/account/delete">delete it</Link>
         </p>
       )}
     </article>

@@ -1,28 +1,53 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { redirect } from 'next/navigation';
-import { SignUpForm } from '#components/account/sign-up-form.tsx';
+import type { ReactNode } from 'react';
+import { AccountForm } from '#components/account/account-form.tsx';
+import { emailField, newPasswordField } from '#components/account/form-fields.ts';
 import { PageHeader } from '#components/ui/page-header.tsx';
+import { isSignUpOpen } from '#lib/node/server/account/account.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 import { createAccount } from './actions.ts';
 
 export const metadata: Metadata = { title: 'Create an account' };
 export const dynamic = 'force-dynamic';
 
-export default async function SignUpPage() {
-  const who = await viewer();
-  if (who && !who.guest) redirect('/account');
+function Open({ hasProgress }: { hasProgress: boolean }): ReactNode {
   return (
-    <article className="page">
+    <>
       <PageHeader title="Create an account">
         <p>
-          {who
+          {hasProgress
             ? 'Your progress so far will be saved to your account.'
             : 'An account carries your progress from one device to another.'}{' '}
           No e-mail will be sent.
         </p>
       </PageHeader>
-      <SignUpForm create={createAccount} />
+      <AccountForm
+        action={createAccount}
+        fields={[emailField, { ...newPasswordField, label: 'Password' }]}
+        button="Create the account"
+      />
+    </>
+  );
+}
+
+function Closed(): ReactNode {
+  return (
+    <PageHeader title="Sign-up is closed">
+      <p>
+        You can still <Link href="/">study in this browser</Link> without an account.
+      </p>
+    </PageHeader>
+  );
+}
+
+export default async function SignUpPage(): Promise<ReactNode> {
+  const who = await viewer();
+  if (who && !who.guest) redirect('/account');
+  return (
+    <article className="page">
+      {isSignUpOpen() ? <Open hasProgress={who !== null} /> : <Closed />}
       <p className="mt-8">
         Already have an account? <Link href="/sign-in">Sign in</Link>.
       </p>

@@ -7,13 +7,16 @@ import { Field } from './field.tsx';
 
 const messages: Record<string, string> = {
   CredentialsSignin: 'Wrong e-mail or password. Check both and try again.',
-  Throttled: 'Too many wrong passwords for this e-mail. Wait 15 minutes, then try again.',
+  Throttled: 'Too many wrong passwords. Wait 15 minutes, then try again.',
+  SignUpClosed: 'This site takes no new accounts.',
+  TooManySignUps: 'Too many new accounts from your network. Wait an hour.',
   OAuthCallback: 'The sign-in provider did not confirm who you are. Try again.',
   OAuthSignin: 'The sign-in provider could not be reached. Try again.',
   AccessDenied: 'The sign-in provider denied access. You can sign in with e-mail and password instead.',
 };
 
-const messageFor = (code: string) => messages[code] ?? 'Signing in failed. Try again.';
+const messageFor = (code: string) =>
+  (Object.hasOwn(messages, code) && messages[code]) || 'Signing in failed. Try again.';
 
 export function SignInForm({
   providers,

@@ -1,5 +1,5 @@
 'use client';
-// Signing out also deletes the learner's drafts, cards and media from the browser.
+// Signing out ends the learner's sessions on all devices. It also deletes the learner's drafts, cards and media from the browser.
 import { signOut } from 'next-auth/react';
 import { type ReactNode, useState } from 'react';
 import { sendNotes } from '#components/notes/note-store.ts';
@@ -26,7 +26,7 @@ export function SignOutButton(): ReactNode {
   return (
     <>
       <Button onClick={press} disabled={state === 'busy'}>
-        {state === 'busy' ? 'Signing out' : 'Sign out'}
+        {state === 'busy' ? 'Signing out' : 'Sign out everywhere'}
       </Button>
       {state === 'failed' && (
         <span role="alert" className="mt-2 block">

@@ -4,6 +4,9 @@ import { z } from 'zod';
 
 const optional = z.string().min(1).optional().catch(undefined);
 
+const count = (standard: number) =>
+  optional.transform((text) => Number(text ?? standard)).pipe(z.int('must be a number'));
+
 const unset = { error: 'is not set' };
 
 const schema = z.object({
@@ -13,6 +16,14 @@ const schema = z.object({
   NEXTAUTH_URL: z
     .string(unset)
     .pipe(z.url({ protocol: /^https?$/, error: 'must be the address of the site, such as http://localhost:3000' })),
+  TRUSTED_PROXIES: optional.transform((list = '127.0.0.1,::1') => list.split(',').map((proxy) => proxy.trim())),
+  SIGN_UP: optional
+    .transform((state = 'open') => state.toLowerCase())
+    .pipe(z.enum(['open', 'closed'], 'must be open or closed')),
+  SIGN_UPS_PER_HOUR: count(20),
+  GUESTS_PER_HOUR: count(60),
+  SMTP_URL: optional,
+  MAIL_FROM: optional,
   GITHUB_ID: optional,
   GITHUB_SECRET: optional,
   GOOGLE_ID: optional,

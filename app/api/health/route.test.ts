@@ -14,7 +14,11 @@ async function close(): Promise<void> {
   await db?.$disconnect();
   delete opened.fencepostDatabase;
 }
+/** Empties the log, since a test that leaves an error there fails. */
+const takeLog = (): string => vi.mocked(console.error).mock.calls.splice(0).join('\n');
+
 afterEach(async () => {
+  takeLog();
   await close();
   vi.unstubAllEnvs();
 });
@@ -38,6 +42,7 @@ const ill = {
   cache: 'no-store',
   body: { ok: false, version: '1.2.3', database: 'does not answer' },
 };
+const cannotSave = { ...ill, body: { ...ill.body, database: 'cannot save' } };
 const lessons = readdirSync('content/lessons').length;
 const well = { status: 200, cache: 'no-store', body: { ok: true, version: '1.2.3', database: 'answers', lessons } };
 
@@ -57,6 +62,7 @@ test('a file that is no database is 503, and repeated requests leave no open fil
   writeFileSync(file, 'not a database at all, but long enough to have a header '.repeat(100));
   const ask = await server(`file:${file}`);
   for (let at = 0; at < 5; at += 1) expect(await ask()).toEqual(ill);
+  expect(takeLog()).toContain('fencepost restore FILE');
   if (process.platform !== 'linux') return;
   const held = readdirSync('/proc/self/fd').filter((fd) => {
     try {
@@ -66,6 +72,27 @@ test('a file that is no database is 503, and repeated requests leave no open fil
     }
   });
   expect(held).toEqual([]);
+});
+
+test('a full disk is 503 with advice in the log, until there is room again', async () => {
+  const ask = await server(`file:${migratedFile(mkdtempSync(`${folder}/`))}`);
+  const { database } = await import('#lib/node/server/db.ts');
+  const db = await database();
+  await db.$queryRaw`PRAGMA max_page_count = 1`;
+  for (let at = 0; at < 2; at += 1) expect(await ask()).toEqual(cannotSave);
+  expect(takeLog()).toMatch(/^fencepost: The disk of .* is full[^\n]*$/);
+  await db.$queryRaw`PRAGMA max_page_count = 100000`;
+  expect(await ask()).toEqual(well);
+  expect(await db.user.count()).toBe(0);
+});
+
+test('a database that was deleted under the site is 503', async () => {
+  const file = migratedFile(mkdtempSync(`${folder}/`));
+  const ask = await server(`file:${file}`);
+  expect(await ask()).toEqual(well);
+  rmSync(file);
+  expect(await ask()).toEqual(cannotSave);
+  expect(takeLog()).toContain('was deleted or replaced');
 });
 
 test('a missing folder is 503, and the site recovers when the folder exists', async () => {

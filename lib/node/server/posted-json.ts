@@ -2,8 +2,15 @@
 import 'server-only';
 import type { z } from 'zod';
 
+/** The parts of a request that a route gets both from Next and from http/direct.ts. */
+export type PlainRequest = {
+  readonly url: string;
+  readonly headers: Pick<Headers, 'get'>;
+  readonly body: AsyncIterable<Uint8Array> | ReadableStream<Uint8Array> | null;
+};
+
 /** A browser names the origin of every POST. Other clients have no learner's cookie to misuse. */
-export function isFromThisSite({ headers }: Request): boolean {
+export function isFromThisSite({ headers }: PlainRequest): boolean {
   const [site, origin] = [headers.get('sec-fetch-site'), headers.get('origin')];
   if (site !== null) return site === 'same-origin';
   const host = headers.get('x-forwarded-host') ?? headers.get('host');
@@ -11,11 +18,12 @@ export function isFromThisSite({ headers }: Request): boolean {
 }
 
 /** Null as soon as the body is too long. */
-async function textOf({ body }: Request, mostBytes: number): Promise<string | null> {
-  const reader = body?.getReader();
+export async function textOf({ body }: PlainRequest, mostBytes: number): Promise<string | null> {
+  // Leaving a `for await` early would close the connection before the refusal is sent.
+  const parts = (body as AsyncIterable<Uint8Array> | null)?.[Symbol.asyncIterator]();
   const chunks: Uint8Array[] = [];
   for (let bytes = 0; bytes <= mostBytes; ) {
-    const chunk = (await reader?.read())?.value;
+    const chunk = (await parts?.next())?.value;
     if (!chunk) return Buffer.concat(chunks).toString();
     chunks.push(chunk);
     bytes += chunk.length;
@@ -28,7 +36,7 @@ const refusal = (status: number, message: string): Response =>
 
 /** The parsed body, or the response that refuses it. */
 export async function postedJson<S extends z.ZodType>(
-  request: Request,
+  request: PlainRequest,
   schema: S,
   mostBytes: number,
 ): Promise<z.output<S> | Response> {

@@ -112,7 +112,9 @@ describe('certain and wrong', () => {
 
 test('a guest keeps predictions when they sign in to an account', async () => {
   const [guest, account] = [await site.newUser(), await site.newUser()];
-  expect(await signUp(account, `${randomUUID()}@example.org`, 'a long enough password')).toEqual({ kind: 'saved' });
+  expect(await signUp(account, `${randomUUID()}@example.org`, 'a long enough password')).toMatchObject({
+    kind: 'saved',
+  });
   await storePrediction(guest, wrong(), now);
   await carryOver(guest, account);
   expect(await predictionsOf(account)).toHaveLength(1);

@@ -4,8 +4,9 @@ import { randomUUID } from 'node:crypto';
 import { decode, encode } from 'next-auth/jwt';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { z } from 'zod';
-import { renewSession, sessionUserId, startSession } from './account/session.ts';
+import { renewSession, session, startSession } from './account/session.ts';
 import { action } from './action.ts';
+import { noteTime } from './clock.ts';
 import { openSite, type Site, sessionCookie } from './fresh-site.fixture.ts';
 import { type Viewer, viewer, viewerOrGuest } from './viewer.ts';
 
@@ -16,6 +17,7 @@ beforeAll(async () => {
 afterAll(() => site.close());
 beforeEach(() => site.cookies.clear());
 
+const sessionUserId = async () => (await session())?.userId ?? null;
 const secret = () => process.env.NEXTAUTH_SECRET!;
 const cookieOf = (sub: string, more: object = {}) => encode({ token: { sub, ...more }, secret: secret() });
 
@@ -98,7 +100,7 @@ describe('a session', () => {
     const token = site.cookies.get(sessionCookie)!;
     const { sub, iat, exp, jti, ...rest } = (await decode({ token, secret: secret() }))!;
     expect(sub).toBe('somebody');
-    expect(rest).toEqual({});
+    expect(rest).toEqual({ version: 0 });
   });
 
   test('is renewed once a day with a save, so that it ends half a year after the last visit', async () => {
@@ -119,6 +121,21 @@ describe('a session', () => {
     const clock = vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 181 * 86_400_000);
     onTestFinished(() => clock.mockRestore());
     expect(await sessionUserId()).toBeNull();
+  });
+
+  test('outlives a clock that leaps ten years ahead, but not half a year more', async () => {
+    const [start, day] = [Date.now(), 86_400_000];
+    await startSession('somebody');
+    await noteTime(start);
+    const clock = vi.spyOn(Date, 'now');
+    onTestFinished(() => clock.mockRestore());
+    const seen = [];
+    for (const days of [3650, 3650 + 179, 3650 + 181, 2, 181]) {
+      clock.mockReturnValue(start + days * day);
+      await noteTime(Date.now());
+      seen.push(await sessionUserId());
+    }
+    expect(seen).toEqual(['somebody', 'somebody', null, 'somebody', null]);
   });
 
   test('without a user is not renewed', async () => {

@@ -2,9 +2,11 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { cache } from 'react';
-import { renewSession, sessionUserId, startSession } from './account/session.ts';
+import { mayBecomeGuest } from './account/limits.ts';
+import { renewSession, type Session, session, startSession } from './account/session.ts';
 import { database } from './db.ts';
 import { reader } from './reader.ts';
+import { thisRequest } from './this-request.ts';
 
 export type Viewer = {
   readonly id: string;
@@ -13,16 +15,29 @@ export type Viewer = {
   readonly guest: boolean;
 };
 
-/** The viewer of this request, or null for a visitor who has not saved anything yet. */
-export const viewer = cache(async (): Promise<Viewer | null> => {
-  const id = await sessionUserId();
-  if (!id) return null;
-  const sql = 'SELECT email, name, (SELECT count(*) FROM OAuthAccount WHERE userId = :id) FROM User WHERE id = :id';
-  const [user] = (await reader())<[string | null, string | null, number]>(sql, { id });
+const selectUser = `SELECT email, name, (SELECT count(*) FROM OAuthAccount WHERE userId = :id) FROM User
+  WHERE id = :id AND sessionVersion = :version`;
+
+/** Null if the user is deleted, or has ended this session. */
+export async function userOf(of: Session | null): Promise<Viewer | null> {
+  if (!of) return null;
+  const { userId: id, version } = of;
+  const [user] = (await reader())<[string | null, string | null, number]>(selectUser, { id, version });
   if (!user) return null;
   const [email, name, accounts] = user;
   return { id, email, name, guest: email === null && accounts === 0 };
-});
+}
+
+/** The viewer of this request, or null for a visitor who has not saved anything yet. */
+export const viewer = cache(async (): Promise<Viewer | null> => userOf(await session()));
+
+/** Fails the whole request, which the front answers with 429. The browser keeps its work, as after any failure. */
+function refuseGuest(): never {
+  const request = thisRequest();
+  if (request) request.isLimited = true;
+  const reason = `${request?.address} has made too many guests; see GUESTS_PER_HOUR.`;
+  throw Object.assign(new Error(reason), { stack: reason });
+}
 
 /** The viewer. A visitor becomes a guest when they first save something. */
 export async function viewerOrGuest(): Promise<Viewer> {
@@ -31,6 +46,7 @@ export async function viewerOrGuest(): Promise<Viewer> {
     await renewSession(Date.now());
     return known;
   }
+  if (!mayBecomeGuest(Date.now())) refuseGuest();
   const db = await database();
   const { id } = await db.user.create({ data: { id: randomUUID() }, select: { id: true } });
   await startSession(id);

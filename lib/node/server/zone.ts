@@ -1,17 +1,17 @@
 // The learner's time zone, which decides what day it is for them. The browser sends it in a small cookie (components/shell/chosen.ts) that
 // does not identify the learner.
 import 'server-only';
-import { cookies } from 'next/headers';
 import { cache } from 'react';
 import { dayAt, type LocalDay, zoneNamed } from '#lib/study/day.ts';
 import { database } from './db.ts';
+import { cookieJar } from './this-request.ts';
 import { viewer } from './viewer.ts';
 
 const zoneCookie = 'fencepost-zone';
 
 /** The browser's zone; until it has sent one, the zone of the learner's last plan; else UTC. */
 export const learnerZone = cache(async (): Promise<string> => {
-  const said = zoneNamed((await cookies()).get(zoneCookie)?.value ?? '');
+  const said = zoneNamed((await cookieJar()).get(zoneCookie)?.value ?? '');
   if (said) return said;
   const who = await viewer();
   if (!who) return 'UTC';

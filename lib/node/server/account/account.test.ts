@@ -2,9 +2,10 @@
 import { randomUUID } from 'node:crypto';
 import fc from 'fast-check';
 import { default_w } from 'ts-fsrs';
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { allCards } from '#lib/node/content/cards.ts';
 import { allLessons } from '#lib/node/content/lessons.ts';
+import { env } from '#lib/node/env.ts';
 import { dayAt } from '#lib/study/day.ts';
 import { fold, isAside, standardRules, standing } from '#lib/study/fold.ts';
 import { type GradeNumber, newMemory } from '#lib/study/schedule.ts';
@@ -16,9 +17,11 @@ import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../progress.ts';
 import { storeAnswer } from '../quiz-answers.ts';
 import { appendEvent, type NewEvent } from '../reviews.ts';
-import { carryOver, checkPassword, emailSchema, passwordSchema, signUp, userOfOAuth } from './account.ts';
+import { carryOver, userOfOAuth as sessionOfOAuth, signUp } from './account.ts';
 import { authOptions, outsideProviders } from './auth.ts';
-import { recordTry } from './throttle.ts';
+import { emailSchema, passwordSchema } from './credentials.ts';
+import { takeGuess } from './limits.ts';
+import { checkPassword } from './sign-in.ts';
 
 // With the real parameters each hash takes a third of a second. password.test.ts tests those.
 vi.mock('node:crypto', async (original) => {
@@ -30,6 +33,8 @@ vi.mock('node:crypto', async (original) => {
       real.scrypt(password, salt, bytes, quick, done),
   };
 });
+
+vi.mock('next/headers', () => import('../next-headers.fixture.ts'));
 
 const day = 86_400_000;
 const now = Date.UTC(2026, 2, 1, 9);
@@ -46,13 +51,14 @@ beforeAll(async () => {
 });
 afterAll(() => site.close());
 
+const userOfOAuth = async (...all: Parameters<typeof sessionOfOAuth>) => (await sessionOfOAuth(...all)).userId;
 const newEmail = () => `${randomUUID()}@example.org`;
 const grade = (userId: string, cardId: string, given: GradeNumber, at: number) =>
   appendEvent(userId, { id: randomUUID(), cardId, seenVersion: 'any', kind: 'grade', grade: given }, at);
 
 async function withAccount(): Promise<{ id: string; email: string }> {
   const [id, email] = [await site.newUser(), newEmail()];
-  expect(await signUp(id, email, password)).toEqual({ kind: 'saved' });
+  expect(await signUp(id, email, password)).toEqual({ kind: 'saved', userId: id, version: 1 });
   return { id, email };
 }
 
@@ -115,9 +121,9 @@ describe('signing up', () => {
     await learn(id, first, now);
     const before = await kept(id);
     const email = newEmail();
-    expect(await signUp(id, email, password)).toEqual({ kind: 'saved' });
+    expect(await signUp(id, email, password)).toEqual({ kind: 'saved', userId: id, version: 1 });
     expect(await kept(id)).toEqual(before);
-    expect(await checkPassword(email, password, now)).toEqual({ kind: 'signed-in', userId: id, email });
+    expect(await checkPassword(email, password, now)).toEqual({ kind: 'signed-in', userId: id, version: 1 });
   });
 
   test('with the e-mail of an existing account changes neither of the two', async () => {
@@ -167,7 +173,7 @@ describe('signing in', () => {
 
   test('with the right password resets the count', async () => {
     const { email } = await withAccount();
-    for (let at = 0; at < 9; at += 1) recordTry(email, now);
+    for (let at = 0; at < 9; at += 1) takeGuess(email, null, now);
     expect(await checkPassword(email, password, now)).toMatchObject({ kind: 'signed-in' });
     expect(await checkPassword(email, 'wrong password', now)).toEqual({ kind: 'wrong' });
     expect(await checkPassword(email, password, now)).toMatchObject({ kind: 'signed-in' });
@@ -348,7 +354,7 @@ describe('an identity from a provider', () => {
     const before = await kept(guest);
     expect(await userOfOAuth(identity(), guest)).toBe(guest);
     expect(await kept(guest)).toEqual(before);
-    expect(await site.db.user.findUnique({ where: { id: guest } })).toMatchObject({ name: 'Ada' });
+    expect(await site.db.user.findUnique({ where: { id: guest } })).toMatchObject({ name: 'Ada', sessionVersion: 1 });
   });
 
   test('finds the same user on every device, and moves what a guest learned there', async () => {
@@ -384,7 +390,7 @@ describe('the settings of next-auth', () => {
     const { id, email } = await withAccount();
     const guest = await site.newUser();
     await learn(guest, first, now);
-    expect(await authorize(guest, { email: ` ${email.toUpperCase()} `, password })).toEqual({ id });
+    expect(await authorize(guest, { email: ` ${email.toUpperCase()} `, password })).toEqual({ id, version: 1 });
     expect((await kept(id)).logs).toHaveLength(1);
   });
 
@@ -412,16 +418,27 @@ describe('the settings of next-auth', () => {
 
   test('report too many tries', async () => {
     const { email } = await withAccount();
-    for (let at = 0; at < 10; at += 1) recordTry(email, Date.now());
+    for (let at = 0; at < 10; at += 1) takeGuess(email, null, Date.now());
     await expect(authorize(null, { email, password })).rejects.toThrow('Throttled');
   });
 
-  test('store only the user’s id in a session', async () => {
+  test('store only the user’s id and session version in a session', async () => {
     const { jwt } = authOptions(null).callbacks!;
-    const token = { sub: 'somebody', name: 'Ada', email: 'ada@example.org', picture: 'x' };
-    expect(await jwt!({ token, user: { id: 'x' }, account: null } as never)).toEqual({ sub: 'somebody' });
+    const token = { sub: 'somebody', version: 2, name: 'Ada', email: 'ada@example.org', picture: 'x' };
+    expect(await jwt!({ token, user: { id: 'x' }, account: null } as never)).toEqual({ sub: 'somebody', version: 2 });
     const account = { type: 'credentials', provider: 'credentials', providerAccountId: 'x' };
-    expect(await jwt!({ token, user: { id: 'me' }, account } as never)).toEqual({ sub: 'me' });
+    expect(await jwt!({ token, user: { id: 'me', version: 3 }, account } as never)).toEqual({ sub: 'me', version: 3 });
+  });
+
+  test('let only known identities in while sign-up is closed', async () => {
+    const [known, unknown] = [randomUUID(), randomUUID()].map((id) => ({ provider: 'github', providerAccountId: id }));
+    await userOfOAuth({ ...known!, name: null }, null);
+    const signIn = (identity: unknown) =>
+      authOptions(null).callbacks!.signIn!({ account: { type: 'oauth', ...Object(identity) } } as never);
+    expect(await signIn(unknown)).toBe(true);
+    env().SIGN_UP = 'closed';
+    onTestFinished(() => void Object.assign(env(), { SIGN_UP: 'open' }));
+    expect([await signIn(known), await signIn(unknown)]).toEqual([true, '/sign-in?error=SignUpClosed']);
   });
 
   test('offer no provider whose variables are not set', () => {

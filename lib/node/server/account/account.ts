@@ -1,91 +1,71 @@
-// Signing up and signing in. Signing up adds an e-mail and a password to the guest's own user, so no rows move. When a guest signs in to an
-// account that exists, the guest's rows move to it, and the state of each card is folded again from both histories.
+// Creates accounts. Signing up adds an e-mail and a password to the guest's own user, so no rows move. When a guest signs in to an account
+// that exists, the guest's rows move to it, and the state of each card is folded again from both histories.
 import 'server-only';
 import { randomUUID } from 'node:crypto';
-import { z } from 'zod';
+import { env } from '#lib/node/env.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
 import { carryLogs } from '../card-log.ts';
 import { database, type Transaction } from '../db.ts';
 import { carryLevels } from '../levels.ts';
 import { carryPlan } from '../plan.ts';
 import { storeReading } from '../reading.ts';
 import { carryFit, carryWritings } from './carry.ts';
-import { hashPassword, verifyPassword } from './password.ts';
-import { clearTries, isThrottled, recordTry } from './throttle.ts';
+import { isTakenError } from './changes.ts';
+import { hashPassword } from './password.ts';
+import type { Session } from './session.ts';
 
-export const emailSchema = z
-  .string()
-  .trim()
-  .toLowerCase()
-  .max(254, 'That e-mail address is too long.')
-  .pipe(z.email('That is not an e-mail address.'));
+type SignUpResult = ({ readonly kind: 'saved' } & Session) | { readonly kind: 'email-taken' | 'has-account' };
 
-export const longestPassword = 200;
+export const isSignUpOpen = (): boolean => env().SIGN_UP === 'open';
 
-export const passwordSchema = z
-  .string()
-  .min(10, 'Use at least 10 characters.')
-  .max(longestPassword, `Use at most ${longestPassword} characters.`);
-
-type SignUpResult = { readonly kind: 'saved' } | { readonly kind: 'email-taken' } | { readonly kind: 'has-account' };
-
-/** Lets the sign-up form refuse an e-mail before it creates a guest for a new visitor. */
-export async function isEmailTaken(email: string): Promise<boolean> {
+/** Adds e-mail and password to a guest, whose cookies end. Without a guest, it makes a new user. */
+export async function signUp(guestId: string | null, email: string, password: string): Promise<SignUpResult> {
   const db = await database();
-  return (await db.user.findUnique({ where: { email }, select: { id: true } })) !== null;
-}
-
-/** Adds e-mail and password to a user who has none. */
-export async function signUp(userId: string, email: string, password: string): Promise<SignUpResult> {
-  const db = await database();
-  const passwordHash = await hashPassword(password);
+  const data = { email, passwordHash: await hashPassword(password) };
   try {
-    const { count } = await db.user.updateMany({ where: { id: userId, email: null }, data: { email, passwordHash } });
-    return count === 1 ? { kind: 'saved' } : { kind: 'has-account' };
+    return await db.$transaction(async (transaction): Promise<SignUpResult> => {
+      if (guestId && !(await isGuest(transaction, guestId))) return { kind: 'has-account' };
+      return { kind: 'saved', ...(await makeAccount(transaction, guestId, data)) };
+    });
   } catch (error) {
-    if ((error as { code?: string }).code === 'P2002') return { kind: 'email-taken' };
+    if (isTakenError(error)) return { kind: 'email-taken' };
     throw error;
   }
 }
 
-type SignInResult =
-  | { readonly kind: 'signed-in'; readonly userId: string; readonly email: string }
-  | { readonly kind: 'wrong' }
-  | { readonly kind: 'throttled' };
+type NewAccount = Pick<Prisma.UserCreateInput, 'email' | 'passwordHash' | 'name'>;
 
-/** Checks e-mail and password. Does not say which of the two was wrong. */
-export async function checkPassword(email: string, password: string, now: number): Promise<SignInResult> {
-  if (isThrottled(email, now)) return { kind: 'throttled' };
-  recordTry(email, now);
+async function makeAccount(db: Transaction, guestId: string | null, data: NewAccount): Promise<Session> {
+  const { id, sessionVersion } = await (guestId
+    ? db.user.update({ where: { id: guestId }, data: { ...data, sessionVersion: { increment: 1 } } })
+    : db.user.create({ data: { ...data, id: randomUUID() } }));
+  return { userId: id, version: sessionVersion };
+}
+
+type Identity = { readonly provider: string; readonly providerAccountId: string };
+
+export async function ownerOf({ provider, providerAccountId }: Identity): Promise<Session | null> {
   const db = await database();
-  const user = await db.user.findUnique({ where: { email }, select: { id: true, passwordHash: true } });
-  if (await verifyPassword(password, user?.passwordHash ?? null)) {
-    clearTries(email);
-    return { kind: 'signed-in', userId: user?.id ?? '', email };
-  }
-  return { kind: 'wrong' };
+  const user = await db.user.findFirst({ where: { accounts: { some: { provider, providerAccountId } } } });
+  return user && { userId: user.id, version: user.sessionVersion };
 }
 
 /** Finds the user of a GitHub or Google identity: its owner, or else this browser's guest, or else a new user. */
 export async function userOfOAuth(
-  identity: { readonly provider: string; readonly providerAccountId: string; readonly name: string | null },
+  { name, ...identity }: Identity & { readonly name: string | null },
   currentUserId: string | null,
-): Promise<string> {
-  const db = await database();
-  const { provider, providerAccountId, name } = identity;
-  const key = { provider_providerAccountId: { provider, providerAccountId } };
-  const owner = await db.oAuthAccount.findUnique({ where: key, select: { userId: true } });
+): Promise<Session> {
+  const owner = await ownerOf(identity);
   if (owner) {
     if (currentUserId) await carryOver(currentUserId, owner.userId);
-    return owner.userId;
+    return owner;
   }
-  return db.$transaction(async (transaction) => {
+  return (await database()).$transaction(async (transaction) => {
     // A guest gets the identity. A user who has an account does not: the identity gets a new user.
-    const takesIdentity = currentUserId !== null && (await isGuest(transaction, currentUserId));
-    const guest = takesIdentity ? await transaction.user.findUnique({ where: { id: currentUserId } }) : null;
-    const user = guest ?? (await transaction.user.create({ data: { id: randomUUID(), name } }));
-    if (!user.name && name) await transaction.user.update({ where: { id: user.id }, data: { name } });
-    await transaction.oAuthAccount.create({ data: { provider, providerAccountId, userId: user.id } });
-    return user.id;
+    const guestId = currentUserId !== null && (await isGuest(transaction, currentUserId)) ? currentUserId : null;
+    const session = await makeAccount(transaction, guestId, { name });
+    await transaction.oAuthAccount.create({ data: { ...identity, userId: session.userId } });
+    return session;
   });
 }
 

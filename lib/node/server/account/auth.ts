@@ -1,13 +1,20 @@
-// next-auth's settings. Sessions are its signed tokens and contain only the user's id. GitHub and Google appear when their variables are
-// set.
+// next-auth's settings. Sessions are its signed tokens and contain only the user's id and session version. GitHub and Google appear
+// when their variables are set.
 import 'server-only';
 import type { NextAuthOptions } from 'next-auth';
+import { decode, type JWT } from 'next-auth/jwt';
 import Credentials from 'next-auth/providers/credentials';
 import GitHub from 'next-auth/providers/github';
 import Google from 'next-auth/providers/google';
 import { env } from '#lib/node/env.ts';
-import { carryOver, checkPassword, emailSchema, longestPassword, userOfOAuth } from './account.ts';
-import { sessionSeconds } from './session.ts';
+import { userOf } from '../viewer.ts';
+import { carryOver, isSignUpOpen, ownerOf, userOfOAuth } from './account.ts';
+import { endSessions } from './changes.ts';
+import { emailSchema, givenPasswordSchema } from './credentials.ts';
+import { rememberBrowser } from './known-browser.ts';
+import { maySignUp } from './limits.ts';
+import { claimsOf, type Session, sessionIn, sessionSeconds } from './session.ts';
+import { checkPassword } from './sign-in.ts';
 
 type OutsideProvider = { readonly id: 'github' | 'google'; readonly name: string };
 
@@ -20,6 +27,15 @@ export function outsideProviders(): readonly OutsideProvider[] {
   ];
 }
 
+/** Where a `callbackUrl` may lead: to its path if that is on this site, and else to the home page. */
+export function pathOnSite(url: string): string {
+  const { origin } = new URL(env().NEXTAUTH_URL);
+  const target = /^(\/|https?:)/.test(url) && URL.canParse(url, origin) ? new URL(url, origin) : null;
+  return target?.origin === origin ? target.href.slice(origin.length).replace(/^\/+/, '/') : '/';
+}
+
+const sessionOfClaims = ({ sub = '', version = 0 }: JWT): Session => ({ userId: sub, version: Number(version) });
+
 /** Settings for one request. `currentUserId` is the guest who signs in, whose progress is kept. */
 export function authOptions(currentUserId: string | null): NextAuthOptions {
   const { GITHUB_ID, GITHUB_SECRET, GOOGLE_ID, GOOGLE_SECRET, NEXTAUTH_SECRET } = env();
@@ -27,32 +43,47 @@ export function authOptions(currentUserId: string | null): NextAuthOptions {
     credentials: { email: { label: 'E-mail', type: 'email' }, password: { label: 'Password', type: 'password' } },
     async authorize(credentials) {
       const email = emailSchema.safeParse(credentials?.email);
-      // Longer than any allowed password, so do not hash it.
-      if (!email.success || !credentials?.password || credentials.password.length > longestPassword) return null;
-      const result = await checkPassword(email.data, credentials.password, Date.now());
+      const given = givenPasswordSchema.safeParse(credentials?.password);
+      if (!email.success || !given.success) return null;
+      const result = await checkPassword(email.data, given.data, Date.now());
       if (result.kind === 'throttled') throw new Error('Throttled');
-      if (result.kind === 'wrong') return null;
+      if (result.kind !== 'signed-in') return null;
       if (currentUserId) await carryOver(currentUserId, result.userId);
-      return { id: result.userId };
+      await rememberBrowser(result.userId);
+      return { id: result.userId, version: result.version };
     },
   });
   return {
     secret: NEXTAUTH_SECRET,
     session: { strategy: 'jwt', maxAge: sessionSeconds },
-    pages: { signIn: '/sign-in', error: '/sign-in' },
+    jwt: {
+      async decode({ token, salt, secret }) {
+        // With a salt, the token is one of the short-lived cookies of a sign-in with GitHub or Google.
+        if (salt) return decode({ token, salt, secret });
+        const session = await sessionIn(token);
+        return session && (await userOf(session)) && claimsOf(session);
+      },
+    },
+    pages: { signIn: '/sign-in', signOut: '/account', error: '/sign-in' },
+    events: { signOut: async ({ token }) => (token ? endSessions(sessionOfClaims(token)) : undefined) },
     providers: [
       password,
       ...(GITHUB_ID && GITHUB_SECRET ? [GitHub({ clientId: GITHUB_ID, clientSecret: GITHUB_SECRET })] : []),
       ...(GOOGLE_ID && GOOGLE_SECRET ? [Google({ clientId: GOOGLE_ID, clientSecret: GOOGLE_SECRET })] : []),
     ],
     callbacks: {
+      redirect: ({ url, baseUrl }) => baseUrl + pathOnSite(url),
+      async signIn({ account }) {
+        if (!account || account.type === 'credentials' || (await ownerOf(account))) return true;
+        if (!isSignUpOpen()) return '/sign-in?error=SignUpClosed';
+        return maySignUp(Date.now()) || '/sign-in?error=TooManySignUps';
+      },
       async jwt({ token, user, account }) {
         // next-auth passes an account only at sign-in; later calls renew the token.
-        if (!account) return { sub: token.sub };
-        if (account.type === 'credentials') return { sub: user.id };
+        if (!account) return claimsOf(sessionOfClaims(token));
+        if (account.type === 'credentials') return claimsOf(sessionOfClaims({ ...user, sub: user.id }));
         const { provider, providerAccountId } = account;
-        const sub = await userOfOAuth({ provider, providerAccountId, name: user.name ?? null }, currentUserId);
-        return { sub };
+        return claimsOf(await userOfOAuth({ provider, providerAccountId, name: user.name ?? null }, currentUserId));
       },
     },
   };

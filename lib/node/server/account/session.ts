@@ -1,43 +1,53 @@
 // The session cookie is next-auth's own signed and encrypted token. Guests get the same kind of cookie as accounts, so signing up changes
-// only the user's row.
+// only the user's row. A cookie names the user's session version, and raising that number ends all their cookies.
 import 'server-only';
-import { cookies } from 'next/headers';
-import { decode, encode, type JWT } from 'next-auth/jwt';
+import { hkdfSync } from 'node:crypto';
+import { jwtDecrypt } from 'jose';
+import { encode, type JWT } from 'next-auth/jwt';
 import { env } from '#lib/node/env.ts';
 import { makeMemo } from '#lib/study/memo.ts';
+import { noteTime } from '../clock.ts';
+import { cookieJar } from '../this-request.ts';
 
 /** Half a year, in seconds: preparing for an interview takes weeks, and a guest has no other access to their progress. */
 export const sessionSeconds = 180 * 24 * 60 * 60;
 
-function cookieName(): string {
-  return `${isSecure() ? '__Secure-' : ''}next-auth.session-token`;
+export type Session = { readonly userId: string; readonly version: number };
+type StartedSession = Session & { readonly startedAtMs: number };
+
+const isSecure = (): boolean => env().NEXTAUTH_URL.startsWith('https://');
+const cookieName = (): string => `${isSecure() ? '__Secure-' : ''}next-auth.session-token`;
+
+export const claimsOf = ({ userId, version }: Session): JWT => ({ sub: userId, version });
+
+/** As next-auth's `decode`, but leaves the expiry to the caller. */
+async function decrypt(token: string): Promise<JWT> {
+  const key = hkdfSync('sha256', env().NEXTAUTH_SECRET, '', 'NextAuth.js Generated Encryption Key', 32);
+  return (await jwtDecrypt(token, new Uint8Array(key), { currentDate: new Date(0) })).payload;
 }
 
-function isSecure(): boolean {
-  return env().NEXTAUTH_URL.startsWith('https://');
+/** A browser sends the same token all day. */
+const decrypted = makeMemo<Promise<JWT>>(1000);
+
+async function hasExpired(startedAtMs: number, endMs: number): Promise<boolean> {
+  const now = Date.now();
+  if (now < endMs) return false;
+  const leap = await noteTime(now);
+  return !leap || startedAtMs > leap.from || now - leap.lengthMs >= endMs;
 }
 
-type Session = { readonly userId: string; readonly startedAtMs: number };
-
-/** Decrypting derives a key each time, and a browser sends the same token all day. */
-const decoded = makeMemo<Promise<JWT | null>>(1000);
-
-async function session(): Promise<Session | null> {
-  const token = (await cookies()).get(cookieName())?.value;
-  if (!token) return null;
-  try {
-    const claims = await decoded(token, () => decode({ token, secret: env().NEXTAUTH_SECRET }));
-    if (Number(claims?.exp) * 1000 <= Date.now()) return null;
-    return claims?.sub ? { userId: claims.sub, startedAtMs: Number(claims.iat ?? 0) * 1000 } : null;
-  } catch {
-    // The cookie comes from another installation, or was changed.
-    return null;
-  }
+/** The session in a token. Its user may no longer exist, or have ended it: see viewer.ts. */
+export async function sessionIn(token: string | undefined): Promise<StartedSession | null> {
+  // It fails for a cookie that comes from another installation, or was changed.
+  const claims = token ? await decrypted(token, () => decrypt(token)).catch(() => null) : null;
+  const startedAtMs = Number(claims?.iat ?? 0) * 1000;
+  if (!claims?.sub || (await hasExpired(startedAtMs, Number(claims.exp) * 1000))) return null;
+  // Cookies from before sessions had versions belong to the first one.
+  return { userId: claims.sub, version: Number(claims.version ?? 0), startedAtMs };
 }
 
-/** The user id in the request's cookie, or null. That user may no longer exist. */
-export async function sessionUserId(): Promise<string | null> {
-  return (await session())?.userId ?? null;
+export async function session(): Promise<StartedSession | null> {
+  return sessionIn((await cookieJar()).get(cookieName())?.value);
 }
 
 const renewAfterMs = 24 * 60 * 60_000;
@@ -45,17 +55,26 @@ const renewAfterMs = 24 * 60 * 60_000;
 /** Renews the cookie once a day, so that a session ends half a year after the last visit, not after the first. */
 export async function renewSession(now: number): Promise<void> {
   const current = await session();
-  if (current && now - current.startedAtMs > renewAfterMs) await startSession(current.userId);
+  if (current && Math.abs(now - current.startedAtMs) > renewAfterMs)
+    await startSession(current.userId, current.version);
 }
 
-/** Signs this browser in as the user. Only a server action or a route handler may call it. */
-export async function startSession(userId: string): Promise<void> {
-  const token = await encode({ token: { sub: userId }, secret: env().NEXTAUTH_SECRET, maxAge: sessionSeconds });
-  (await cookies()).set(cookieName(), token, {
-    httpOnly: true,
-    sameSite: 'lax',
-    secure: isSecure(),
-    path: '/',
-    maxAge: sessionSeconds,
-  });
+export async function cookieOfSession(of: Session): Promise<{ readonly name: string; readonly value: string }> {
+  return {
+    name: cookieName(),
+    value: await encode({ token: claimsOf(of), secret: env().NEXTAUTH_SECRET, maxAge: sessionSeconds }),
+  };
 }
+
+/** Only a server action or a route handler may set a cookie. */
+export async function setCookie(name: string, value: string, maxAge: number): Promise<void> {
+  (await cookieJar()).set(name, value, { httpOnly: true, sameSite: 'lax', secure: isSecure(), path: '/', maxAge });
+}
+
+/** Signs this browser in as the user. */
+export async function startSession(userId: string, version = 0): Promise<void> {
+  const { name, value } = await cookieOfSession({ userId, version });
+  await setCookie(name, value, sessionSeconds);
+}
+
+export const dropSession = (): Promise<void> => setCookie(cookieName(), '', 0);

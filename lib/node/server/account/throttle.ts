@@ -1,27 +1,30 @@
-// Slows down password guessing: after ten failures for one e-mail within 15 minutes, further tries are refused until the oldest failure is
-// 15 minutes old. Kept in memory, since one process serves the site; a restart clears it.
+// Counts tries within a sliding window. Kept in memory, since one process serves the site; a restart clears it.
 import 'server-only';
 
-const windowMs = 15 * 60_000;
-const allowed = 10;
+export type Throttle = {
+  /** Counts a try, unless the key has had `allowed` tries within the window. Returns whether it did. */
+  take(key: string, allowed: number, now: number): boolean;
+  /** Takes back the newest try. */
+  refund(key: string): void;
+  clear(key: string): void;
+};
+
 const mostKeys = 10_000;
-const tries = new Map<string, number[]>();
 
-const recent = (key: string, now: number) => (tries.get(key) ?? []).filter((at) => at > now - windowMs);
-
-export function isThrottled(key: string, now: number): boolean {
-  return recent(key, now).length >= allowed;
-}
-
-/** Counts a try before the password is checked, so that parallel tries count too. `clearTries` clears the count. */
-export function recordTry(key: string, now: number): void {
-  // Limit memory by dropping the key whose last failure is oldest.
-  if (tries.size >= mostKeys) tries.delete(tries.keys().next().value ?? '');
-  const times = [...recent(key, now), now];
-  tries.delete(key);
-  tries.set(key, times);
-}
-
-export function clearTries(key: string): void {
-  tries.delete(key);
+export function makeThrottle(windowMs: number): Throttle {
+  const tries = new Map<string, number[]>();
+  return {
+    take(key, allowed, now) {
+      // A try from the future was counted by a wrong clock.
+      const recent = (tries.get(key) ?? []).filter((at) => Math.abs(now - at) < windowMs);
+      if (recent.length >= allowed) return false;
+      tries.delete(key);
+      // Limit memory by dropping the key whose last try is oldest.
+      if (tries.size >= mostKeys) tries.delete(tries.keys().next().value ?? '');
+      tries.set(key, [...recent, now]);
+      return true;
+    },
+    refund: (key) => void tries.get(key)?.pop(),
+    clear: (key) => void tries.delete(key),
+  };
 }

@@ -25,7 +25,10 @@ const omit = { userId: true } as const;
 async function smallTables(db: Database, userId: string): Promise<Tables> {
   const own = { where: { userId }, omit };
   return {
-    User: await db.user.findMany({ where: { id: userId }, omit: { passwordHash: true } }),
+    User: await db.user.findMany({
+      where: { id: userId },
+      omit: { passwordHash: true, sessionVersion: true, resetHash: true, resetUntil: true },
+    }),
     OAuthAccount: await db.oAuthAccount.findMany(own),
     Plan: parsed(await db.plan.findMany(own), 'kept'),
     Evening: parsed(await db.evening.findMany(own), 'steps'),

@@ -1,0 +1,65 @@
+'use server';
+// Changes and deletes the viewer's account. Each asks for the password again, so a stolen cookie is not enough.
+import { redirect } from 'next/navigation';
+import { z } from 'zod';
+import { changeEmail, changePassword } from '#lib/node/server/account/changes.ts';
+import { emailSchema, givenPasswordSchema, isGuessable, passwordSchema } from '#lib/node/server/account/credentials.ts';
+import { deleteUser } from '#lib/node/server/account/deletion.ts';
+import { type FormErrors, formAction, messages } from '#lib/node/server/account/form.ts';
+import { forgetBrowser } from '#lib/node/server/account/known-browser.ts';
+import { maySignUp } from '#lib/node/server/account/limits.ts';
+import { dropSession, type Session, startSession } from '#lib/node/server/account/session.ts';
+import { checkPassword } from '#lib/node/server/account/sign-in.ts';
+import type { Viewer } from '#lib/node/server/viewer.ts';
+
+const signedOut = { form: messages.signedOut };
+
+async function withPassword(
+  who: Viewer | null,
+  current: string,
+  work: (session: Session, email: string) => Promise<FormErrors>,
+): Promise<FormErrors> {
+  if (!who?.email) return signedOut;
+  const result = await checkPassword(who.email, current, Date.now());
+  if (result.kind === 'signed-in') return work(result, who.email);
+  return { current: result.kind === 'wrong' ? 'Wrong password.' : 'Too many wrong passwords. Wait 15 minutes.' };
+}
+
+export const savePassword = formAction(
+  { current: givenPasswordSchema, password: passwordSchema },
+  ({ current, password }, who) =>
+    withPassword(who, current, async (session, email) => {
+      if (await isGuessable(password, email)) return { password: messages.guessable };
+      const result = await changePassword(session, password);
+      if (result.kind !== 'saved') return signedOut;
+      await startSession(result.userId, result.version);
+      redirect('/account?changed=password');
+    }),
+);
+
+export const saveEmail = formAction({ email: emailSchema, current: givenPasswordSchema }, ({ email, current }, who) =>
+  withPassword(who, current, async (session) => {
+    // As at sign-up, the answer shows who has an account.
+    if (!maySignUp(Date.now())) return { form: messages.tooMany };
+    const { kind } = await changeEmail(session, email);
+    if (kind !== 'saved') return kind === 'email-taken' ? { email: messages.emailTaken } : signedOut;
+    redirect('/account?changed=email');
+  }),
+);
+
+async function erase(userId: string): Promise<FormErrors> {
+  await deleteUser(userId);
+  await dropSession();
+  await forgetBrowser();
+  return {};
+}
+
+/** A user without a password types a word instead. `viewerId` keeps an old tab from deleting the user who has signed in since. */
+export const deleteAccount = formAction(
+  { viewerId: z.string(), current: givenPasswordSchema },
+  async ({ viewerId, current }, who) => {
+    if (who?.id !== viewerId) return signedOut;
+    if (who.email) return withPassword(who, current, ({ userId }) => erase(userId));
+    return current.trim().toLowerCase() === 'delete' ? erase(who.id) : { current: 'Type the word “delete”.' };
+  },
+);

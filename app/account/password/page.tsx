@@ -1,0 +1,28 @@
+import type { Metadata } from 'next';
+import { redirect } from 'next/navigation';
+import type { ReactNode } from 'react';
+import { AccountForm } from '#components/account/account-form.tsx';
+import { currentPasswordField, newPasswordField } from '#components/account/form-fields.ts';
+import { PageHeader } from '#components/ui/page-header.tsx';
+import { viewer } from '#lib/node/server/viewer.ts';
+import { savePassword } from '../actions.ts';
+import { BackToAccount } from '../back-to-account.tsx';
+
+export const metadata: Metadata = { title: 'Change your password' };
+export const dynamic = 'force-dynamic';
+
+export default async function PasswordPage(): Promise<ReactNode> {
+  const who = await viewer();
+  if (!who?.email) redirect('/account');
+  return (
+    <article className="page">
+      <PageHeader eyebrow={<BackToAccount />} title="Change your password">
+        <p>Your other devices will be signed out.</p>
+      </PageHeader>
+      <AccountForm action={savePassword} fields={[currentPasswordField, newPasswordField]} button="Change password">
+        {/* Tells a password manager which entry to update. */}
+        <input hidden readOnly autoComplete="username" value={who.email} />
+      </AccountForm>
+    </article>
+  );
+}

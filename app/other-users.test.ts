@@ -1,0 +1,109 @@
+// Every action is called with well-formed input that names one user's things: by a visitor, and by another user. Neither gets any of that
+// user's data, and none of that user's rows change.
+import { randomUUID } from 'node:crypto';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { allLessons } from '#lib/node/content/lessons.ts';
+import { formOf, newAccount, newPassword, password } from '#lib/node/server/account/account.fixture.ts';
+import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
+import { ownCardId } from '#lib/node/server/own/cards.ts';
+import { dayAt } from '#lib/study/day.ts';
+import { allActions } from './actions.fixture.ts';
+
+const secret = 'zebra crossing';
+const [owner, attemptId, interviewId, eventId, answerId, predictionId] = Array.from({ length: 6 }, () => randomUUID());
+const today = dayAt(Date.now(), 'UTC');
+const cardId = ownCardId('guid', 0);
+const quiz = allLessons()
+  .flatMap(({ quizzes }) => quizzes)
+  .find(({ kind }) => kind === 'single');
+const questionId = 'booking';
+const spoken = 'I use one update that takes the seat only if it is still free, and check how many rows changed.';
+
+const attempt = { id: attemptId!, questionId, reason: 'because' };
+const interview = { id: interviewId!, questionId, text: spoken };
+const card = { viewerId: owner, guid: 'guid', front: 'Front', back: 'Back', tags: [], lesson: null, changedAt: null };
+const credentials = { email: `${owner}@example.org`, current: password, password: newPassword };
+const form = (fields: Record<string, string>): unknown[] => [null, formOf(fields)];
+
+const inputs: Readonly<Record<string, readonly unknown[]>> = {
+  'account savePassword': form(credentials),
+  'account saveEmail': form(credentials),
+  'account deleteAccount': form({ viewerId: owner!, current: password }),
+  'reset-password askForLink': form(credentials),
+  'reset-password resetPassword': form({ token: owner!, password: newPassword }),
+  'sign-up createAccount': form(credentials),
+  'demos keepBreak': [{ level: 'open-seat', script: [] }],
+  'demos keepClaim': [{ level: 'open-seat' }],
+  'demos keepRepair': [{ level: 'fix-paused-holder', picks: [0] }],
+  'lessons markRead': [{ slug: 'fencing' }],
+  'lessons saveAnswer': [{ id: answerId, quizId: quiz?.id, given: [0] }],
+  'lessons keepCard': [{ id: eventId, cardId: 'fencing-who-checks' }],
+  'lessons savePrediction': [
+    { id: predictionId, demo: 'crash-holder', question: 'after-crash', given: 'never', sureness: 2 },
+  ],
+  'plan savePlan': form({ skip: '1' }),
+  'plan startEvening': [],
+  'plan endStep': [{ date: today.date, at: 0, outcome: 'done' }],
+  'practice saveAttempt': [attempt],
+  'practice postAttempt': form(attempt),
+  'practice tickPoints': [{ id: attemptId, questionId, ticked: [0] }],
+  'practice postTicks': [formOf({ id: attemptId!, questionId, ticked: '0' })],
+  'practice saveAnswer': [{ ...interview, seconds: 1 }],
+  'practice postAnswer': form(interview),
+  'practice saveMove': [{ questionId, attemptId: interviewId, id: 'move', version: 0, move: { kind: 'finish' } }],
+  'review bringCards': [{ cardIds: [cardId] }],
+  'review saveCard': [card],
+  'review deleteCard': [{ viewerId: owner, cardId }],
+  'review deleteListed': [{ viewerId: owner, address: '/review/deck?of=own', count: 1 }],
+  'review postAside': form({ viewer: owner!, card: `aside 1 ${cardId}` }),
+  'review changeParameters': [{ to: 'standard' }],
+};
+
+const actions = new Map(allActions.map(({ file, name, run }) => [`${file.split(/[\\/]/)[0]} ${name}`, run]));
+
+/** A redirect is an answer too. */
+const call = (name: string, input: readonly unknown[]): Promise<unknown> =>
+  actions.get(name)!(...input).catch((error) => error.digest ?? Promise.reject(error));
+
+let site: Site;
+beforeAll(async () => {
+  site = await openSite();
+  await newAccount(site, owner);
+  const own = ['markRead', 'saveAnswer', 'keepCard', 'savePrediction'].map((name) => `lessons ${name}`);
+  for (const [name, input] of [
+    ...own.map((name) => [name, inputs[name]![0]] as const),
+    ['practice saveAttempt', { ...attempt, reason: secret }],
+    ['practice saveAnswer', { ...interview, text: `${spoken} ${secret}`, seconds: 1 }],
+    ['review saveCard', { ...card, front: secret }],
+  ] as const) {
+    expect(await call(name, [input]), name).toMatchObject({ kind: 'saved' });
+  }
+  await call('plan savePlan', inputs['plan savePlan']!);
+  await call('plan startEvening', []);
+  expect(await site.db.evening.count()).toBe(1);
+});
+afterAll(() => site.close());
+
+async function rowsOfOwner(): Promise<readonly unknown[]> {
+  const rows = Object.values(await site.everything()).flat() as { id?: string; userId?: string }[];
+  return rows.filter(({ id, userId = id }) => userId === owner);
+}
+
+test('every action has an input here', () => {
+  expect(Object.keys(inputs).sort()).toEqual([...actions.keys()].sort());
+});
+
+test.each(Object.keys(inputs))('%s keeps a visitor and another user away from the owner’s data', async (name) => {
+  const before = await rowsOfOwner();
+  const other = randomUUID();
+  // The other user also tries with their own id as the viewer, which passes the first check.
+  const asOther = inputs[name]!.map((one) => (one && 'viewerId' in Object(one) ? { ...one, viewerId: other } : one));
+  site.cookies.clear();
+  const answers = [await call(name, inputs[name]!)];
+  await newAccount(site, other);
+  answers.push(await call(name, inputs[name]!), await call(name, asOther));
+  expect(JSON.stringify(answers)).not.toContain(secret);
+  // An input that is refused for its form would prove nothing.
+  expect(JSON.stringify(answers)).not.toMatch(/"bad-input","message":"(?!id: already used)/);
+  expect(await rowsOfOwner()).toEqual(before);
+});

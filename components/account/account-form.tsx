@@ -1,0 +1,67 @@
+'use client';
+// A form about an account: a few fields, one button, and the server's messages beside their fields.
+import Link from 'next/link';
+import { type ComponentProps, type ReactNode, useActionState, useEffect, useRef } from 'react';
+import { Button } from '#components/ui/button.tsx';
+import { Field } from './field.tsx';
+
+type State = { readonly email: string; readonly errors: Readonly<Record<string, string | undefined>> };
+export type Submit = (before: State, form: FormData) => Promise<State>;
+export type FormField = ComponentProps<typeof Field> & { readonly name: string };
+
+type Props = {
+  readonly action: Submit;
+  readonly fields: readonly FormField[];
+  readonly button: string;
+  /** Hidden inputs. */
+  readonly children?: ReactNode;
+};
+
+const linked = /(Sign in instead|Sign in again)/;
+
+/** Turns the advice to sign in into a link. */
+function withSignInLink(error: string | undefined): ReactNode {
+  const [before, advice, after] = error?.split(linked) ?? [];
+  if (!advice) return error;
+  return (
+    <>
+      {before}
+      <Link href="/sign-in">{advice}</Link>
+      {after}
+    </>
+  );
+}
+
+export function AccountForm({ action, fields, button, children }: Props): ReactNode {
+  const [{ email, errors }, submit, busy] = useActionState(action, { email: '', errors: {} });
+  const form = useRef<HTMLFormElement>(null);
+  // A screen reader reads a field's message when the field gets the focus.
+  useEffect(() => {
+    if (Object.keys(errors).length > 0) form.current?.querySelector<HTMLElement>('[aria-invalid]')?.focus();
+  }, [errors]);
+  return (
+    <form
+      ref={form}
+      action={submit}
+      onSubmit={(event) => busy && event.preventDefault()}
+      className="max-w-96 space-y-5"
+    >
+      {children}
+      {fields.map((field) => (
+        <Field
+          key={field.name}
+          required
+          {...field}
+          defaultValue={field.name === 'email' ? email : undefined}
+          error={withSignInLink(errors[field.name])}
+        />
+      ))}
+      <Button type="submit" variant="primary" aria-disabled={busy}>
+        {button}
+      </Button>
+      <p role="alert" className="font-[560]">
+        {withSignInLink(errors.form)}
+      </p>
+    </form>
+  );
+}

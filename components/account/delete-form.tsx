@@ -1,0 +1,40 @@
+'use client';
+// Deletes the user on the server, and then everything that this browser has stored about them.
+import type { ReactNode } from 'react';
+import { forgetMedia } from '#components/offline/media.ts';
+import { THEME_KEY } from '#components/shell/chosen.ts';
+import { forgetCopy } from '#components/sync/deck-copy.ts';
+import { localKeys, writeLocal } from '#components/sync/local-store.ts';
+import { AccountForm, type FormField, type Submit } from './account-form.tsx';
+import { currentPasswordField } from './form-fields.ts';
+
+const wordField: FormField = {
+  label: 'Type “delete” to confirm',
+  name: 'current',
+  autoComplete: 'off',
+  autoCapitalize: 'none',
+};
+
+async function forgetEverything(): Promise<void> {
+  await Promise.all([forgetCopy(), forgetMedia()]);
+  for (const key of localKeys('fencepost')) if (key !== THEME_KEY) writeLocal(key, null);
+  sessionStorage.clear();
+}
+
+type Props = { readonly remove: Submit; readonly viewerId: string; readonly hasPassword: boolean };
+
+export function DeleteForm({ remove, viewerId, hasPassword }: Props): ReactNode {
+  const submit: Submit = async (before, form) => {
+    const state = await remove(before, form);
+    if (Object.keys(state.errors).length > 0) return state;
+    // Storage may be forbidden, and then holds nothing.
+    await forgetEverything().catch(() => {});
+    window.location.replace('/account/delete?done=1');
+    return state;
+  };
+  return (
+    <AccountForm action={submit} fields={[hasPassword ? currentPasswordField : wordField]} button="Delete everything">
+      <input type="hidden" name="viewerId" value={viewerId} />
+    </AccountForm>
+  );
+}

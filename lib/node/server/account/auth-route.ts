@@ -1,0 +1,62 @@
+// Answers /api/auth/… with next-auth, and mends what it gets wrong about requests and addresses.
+import 'server-only';
+import { NextRequest } from 'next/server';
+import NextAuth from 'next-auth';
+import { env } from '#lib/node/env.ts';
+import { textOf } from '../posted-json.ts';
+import { viewer } from '../viewer.ts';
+import { authOptions, pathOnSite } from './auth.ts';
+
+type Context = { params: Promise<{ nextauth: string[] }> };
+
+const mostBytes = 10_000;
+
+/** next-auth answers 500 to a body or a `callbackUrl` that it cannot read. Null for such a body. */
+async function readable(request: NextRequest): Promise<NextRequest | null> {
+  const { method, headers } = request;
+  const url = new URL(request.url);
+  const callbackUrl = url.searchParams.get('callbackUrl');
+  if (callbackUrl !== null) url.searchParams.set('callbackUrl', pathOnSite(callbackUrl));
+  if (method !== 'POST') return new NextRequest(url, { method, headers });
+  try {
+    const text = await textOf(request, mostBytes);
+    if (text === null) return null;
+    const fields = headers.get('content-type')?.includes('application/json') ? JSON.parse(text) : text;
+    return new NextRequest(url, { method, body: new URLSearchParams(fields ?? '') });
+  } catch {
+    return null;
+  }
+}
+
+/** next-auth leads to NEXTAUTH_URL. If that is localhost, a visitor who came by another address stays at theirs. */
+async function atVisitorsHost(response: Response, { headers: asked }: NextRequest): Promise<Response> {
+  const site = new URL(env().NEXTAUTH_URL);
+  const host = asked.get('x-forwarded-host') ?? asked.get('host') ?? '';
+  const theirs = `${asked.get('x-forwarded-proto') === 'https' ? 'https' : 'http'}://${host}`;
+  if (site.hostname !== 'localhost' || !/^[\w.:[\]-]+$/.test(host)) return response;
+  const headers = new Headers(response.headers);
+  const location = headers.get('location');
+  if (location?.startsWith(site.origin)) headers.set('location', location.slice(site.origin.length) || '/');
+  const body = (await response.text()).replace(`{"url":"${site.origin}`, `{"url":"${theirs}`);
+  return new Response(body || null, { status: response.status, headers });
+}
+
+export async function answerAuth(request: NextRequest, context: Context): Promise<Response> {
+  // Here next-auth would write whatever a visitor sends into the log.
+  if ((await context.params).nextauth[0] === '_log') return new Response(null, { status: 204 });
+  const read = await readable(request);
+  if (!read) return Response.json({ kind: 'bad-input' }, { status: 400 });
+  let failure: Error | undefined;
+  const logger = {
+    error(code: string, details: Error | { readonly error: Error }): void {
+      const error = 'error' in details ? details.error : details;
+      if (code === 'SIGNOUT_ERROR') failure = error;
+      // The second is a cookie that has ended.
+      else if (code !== 'JWT_SESSION_ERROR') console.error(`fencepost: Signing in failed (${code}): ${error.message}`);
+    },
+  };
+  const response: Response = await NextAuth(read, context, { ...authOptions((await viewer())?.id ?? null), logger });
+  // next-auth would report success, although the user's other cookies still work.
+  if (failure) throw failure;
+  return atVisitorsHost(response, request);
+}

@@ -1,0 +1,59 @@
+// A deleted user leaves no row and no byte, and no other user is touched.
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { fillTables } from '#prisma/fill-tables.fixture.ts';
+import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { newAccount } from './account.fixture.ts';
+import { deleteUser, removeEmptyGuests } from './deletion.ts';
+
+let site: Site;
+beforeAll(async () => {
+  site = await openSite();
+});
+afterAll(() => site.close());
+
+const day = 86_400_000;
+
+function filesWith(text: string): readonly string[] {
+  const folder = path.dirname(site.db.direct.file);
+  return readdirSync(folder).filter((name) => readFileSync(path.join(folder, name)).includes(text));
+}
+
+test('deleting a user leaves nothing in any table or file, not even a note that an earlier release deleted', async () => {
+  const { id: other } = await newAccount(site);
+  await site.db.note.create({ data: { userId: other, about: 'x', text: 'stays', changedAt: new Date() } });
+  const before = await site.everything();
+  const { id } = await newAccount(site);
+  expect(fillTables(site.db.direct.file, id).length).toBeGreaterThan(12);
+  const note = { userId: id, about: 'old', text: 'my secret '.repeat(20_000), changedAt: new Date() };
+  await site.db.$queryRaw`PRAGMA secure_delete = OFF`;
+  await site.db.note.create({ data: note });
+  await site.db.note.deleteMany({ where: { about: 'old' } });
+  await site.db.$queryRaw`PRAGMA secure_delete = ON`;
+  await deleteUser(id);
+  expect(await site.everything()).toEqual(before);
+  expect([id, 'my secret'].flatMap(filesWith)).toEqual([]);
+});
+
+test('a guest is removed after a day if no table has a row of theirs; an account never is', async () => {
+  const [empty, account, sample] = [await site.newUser(), await newAccount(site), await site.newUser()];
+  const tables = fillTables(site.db.direct.file, sample);
+  await site.db.user.delete({ where: { id: sample } });
+  const kept = [account.id];
+  for (const table of tables) {
+    const id = await site.newUser();
+    expect(
+      fillTables(
+        site.db.direct.file,
+        id,
+        tables.filter((one) => one !== table),
+      ),
+    ).toEqual([table]);
+    kept.push(id);
+  }
+  expect(await removeEmptyGuests(Date.now() + day - 60_000)).toBe(0);
+  expect(await removeEmptyGuests(Date.now() + 3650 * day)).toBe(1);
+  const left = await site.db.user.findMany({ where: { id: { in: [empty, ...kept] } } });
+  expect(left.map(({ id }) => id).sort()).toEqual(kept.sort());
+});

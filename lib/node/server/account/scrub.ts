@@ -1,0 +1,44 @@
+// Removes the last traces of deleted rows from the database's files. SQLite overwrites a deleted row, but older copies of it stay in the
+// write-ahead log, and in pages from which it was once moved. So the file is rewritten, in a thread of its own, while saves wait.
+import 'server-only';
+import { once } from 'node:events';
+import { Worker } from 'node:worker_threads';
+import { reportFailure } from '../health.ts';
+
+const program = `
+  const db = new (require('better-sqlite3'))(require('node:worker_threads').workerData, { fileMustExist: true, timeout: 30000 });
+  try {
+    db.exec('VACUUM; PRAGMA wal_checkpoint(TRUNCATE)');
+  } finally {
+    db.close();
+  }`;
+
+/** A rewrite that takes longer than this is followed by a pause, so that deletions cannot keep a large database locked. */
+const quickMs = 500;
+const pausePerWork = 20;
+
+let last: Promise<void> = Promise.resolve();
+let pauseEndsAt = 0;
+let isPlanned = false;
+
+async function rewrite(file: string): Promise<void> {
+  const start = performance.now();
+  await once(new Worker(program, { eval: true, execArgv: [], workerData: file }), 'exit').catch(reportFailure);
+  const workMs = performance.now() - start;
+  if (workMs > quickMs) pauseEndsAt = performance.now() + pausePerWork * workMs;
+}
+
+/** Resolves when the traces are gone, or at once if that has to wait for the end of a pause. */
+export function scrub(file: string): Promise<void> {
+  last = last.then(async () => {
+    const waitMs = pauseEndsAt - performance.now();
+    if (waitMs <= 0) return rewrite(file);
+    if (isPlanned) return;
+    isPlanned = true;
+    setTimeout(() => {
+      isPlanned = false;
+      void scrub(file);
+    }, waitMs).unref();
+  });
+  return last;
+}

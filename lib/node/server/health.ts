@@ -1,0 +1,57 @@
+// Whether a review could be saved now, and advice in the log when it could not.
+import 'server-only';
+import { statSync } from 'node:fs';
+import { adviceFor } from '#prisma/advice.mjs';
+import { type Database, database } from './db.ts';
+
+export type Health = 'answers' | 'cannot save' | 'does not answer';
+
+const patienceMs = 3_000;
+/** More than a review writes. */
+const probeBytes = 40_000;
+const quietMs = 60_000;
+
+let reported = { advice: '', at: 0 };
+
+/** Logs what the operator can do about an error of the database, once a minute. Any other error is a bug, and is logged in full. */
+export function reportFailure(error: unknown): void {
+  const advice = adviceFor(error, process.env.DATABASE_URL?.slice('file:'.length) ?? '');
+  if (advice !== null && advice === reported.advice && performance.now() < reported.at + quietMs) return;
+  reported = { advice: advice ?? '', at: performance.now() };
+  console.error(advice === null ? error : `fencepost: ${advice}`);
+}
+
+/** A write that is rolled back never reaches the disk. This one is committed, and leaves no row. */
+async function trySaving({ direct: { file, inode, write } }: Database): Promise<void> {
+  // Writing to a file that was deleted or replaced succeeds, but the next start would not find it.
+  if (statSync(file, { throwIfNoEntry: false })?.ino !== inode)
+    throw Object.assign(new Error(), { code: 'DATABASE_GONE' });
+  await write(({ run }) => {
+    run("INSERT INTO User (id, name) VALUES ('health', hex(zeroblob(:half)))", { half: probeBytes / 2 });
+    run("DELETE FROM User WHERE id = 'health'", {});
+  }, patienceMs);
+}
+
+async function examine(): Promise<Health> {
+  let ifItFails: Health = 'does not answer';
+  try {
+    const db = await database();
+    db.direct.read('SELECT id FROM User LIMIT 1', {});
+    ifItFails = 'cannot save';
+    await trySaving(db);
+    return 'answers';
+  } catch (error) {
+    reportFailure(error);
+    return ifItFails;
+  }
+}
+
+let running: Promise<Health> | undefined;
+
+/** Anyone may ask, so requests at the same time share one write. */
+export function health(): Promise<Health> {
+  running ??= examine().finally(() => {
+    running = undefined;
+  });
+  return running;
+}

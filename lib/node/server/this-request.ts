@@ -1,0 +1,41 @@
+// What the front of the server (http/front.ts) knows about the request that is being answered. Without that front, as in development,
+// there is no address, and so no limit by address.
+import 'server-only';
+import { AsyncLocalStorage } from 'node:async_hooks';
+import type { CookieSerializeOptions } from 'cookie';
+import { cookies } from 'next/headers';
+
+export type CookieJar = {
+  get(name: string): { readonly value: string } | undefined;
+  set(
+    name: string,
+    value: string,
+    options: Pick<CookieSerializeOptions, 'httpOnly' | 'secure' | 'path' | 'maxAge'> & { sameSite: 'lax' },
+  ): void;
+};
+
+export type ThisRequest = {
+  /** The visitor's, also behind a proxy. */
+  readonly address: string;
+  /** Set for a request that does not go through Next. */
+  jar?: CookieJar;
+  /** Our code has asked who sends it. An error before that is Next's, about a request that it could not read. */
+  hasBegun?: true;
+  /** It failed because its address has reached a limit. */
+  isLimited?: true;
+};
+
+// Next loads this module several times.
+const globals = globalThis as { fencepostRequest?: AsyncLocalStorage<ThisRequest> };
+globals.fencepostRequest ??= new AsyncLocalStorage();
+const storage = globals.fencepostRequest;
+
+export const thisRequest = (): ThisRequest | undefined => storage.getStore();
+
+export const withRequest = <Result>(request: ThisRequest, work: () => Result): Result => storage.run(request, work);
+
+export async function cookieJar(): Promise<CookieJar> {
+  const request = thisRequest();
+  if (request) request.hasBegun = true;
+  return request?.jar ?? cookies();
+}

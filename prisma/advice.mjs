@@ -1,0 +1,27 @@
+// @ts-check
+// What an operator can do about an error of SQLite.
+
+/**
+ * Null for any other error.
+ *
+ * @param {unknown} error
+ * @param {string} file the database
+ * @param {string} command what the operator types to run `fencepost`
+ * @returns {string | null}
+ */
+export function adviceFor(error, file, command = 'fencepost') {
+  const restore = `Restore a backup with "${command} restore FILE", or move the file away to start empty.`;
+  const advice = {
+    SQLITE_BUSY: 'The database is in use: stop the program that has it open (another server?), then try again.',
+    SQLITE_FULL: `The disk of ${file} is full. Free some space.`,
+    SQLITE_READONLY: `${file} cannot be written: check the rights of the file and of its folder.`,
+    SQLITE_CANTOPEN: `${file} cannot be opened: check the rights of the file and of its folder.`,
+    SQLITE_IOERR: `The disk refuses to read or write ${file}. Is it full, or is there a limit on the size of files?`,
+    SQLITE_NOTADB: `${file} is damaged, or is not a SQLite database. ${restore}`,
+    SQLITE_CORRUPT: `${file} is damaged. ${restore}`,
+    DATABASE_GONE: `${file} was deleted or replaced while the site ran. Put it back, or stop the site and restore a backup.`,
+  };
+  // SQLite's extended codes, such as SQLITE_READONLY_DIRECTORY, begin with a plain one.
+  const code = String(/** @type {{ code?: unknown }} */ (error).code);
+  return Object.entries(advice).find(([start]) => code.startsWith(start))?.[1] ?? null;
+}
