@@ -1,6 +1,7 @@
 // Next.js settings. Few on purpose: content is evaluated by our own loader, so no MDX plugin has to be named here.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { securityHeaders } from './lib/node/security-headers.mjs';
 
 const { version } = JSON.parse(readFileSync(new URL('./package.json', import.meta.url), 'utf8'));
 
@@ -20,12 +21,16 @@ function compileAhead(distDir) {
 
 /** @type {import('next').NextConfig} */
 export default {
+  // What `npm pack` ships; lib/node/command/pack.mjs completes it.
+  output: 'standalone',
+  images: { unoptimized: true },
   env: { FENCEPOST_VERSION: version },
   poweredByHeader: false,
   devIndicators: false,
   // Otherwise `next dev` writes an AGENTS.md into the project.
   agentRules: false,
-  experimental: { agentUpgrade: false },
+  // The site must not write into its own folder, which may belong to another user.
+  experimental: { agentUpgrade: false, isrFlushToDisk: false },
   reactStrictMode: true,
   // Types are checked by npm test; checking them again would only make the first npm start slower.
   typescript: { ignoreBuildErrors: true },
@@ -47,18 +52,7 @@ export default {
     };
   },
   async headers() {
-    const everywhere = [
-      { key: 'X-Content-Type-Options', value: 'nosniff' },
-      { key: 'X-Frame-Options', value: 'DENY' },
-      // No word on scripts and styles: pages are rendered ahead, so they cannot carry a nonce.
-      {
-        key: 'Content-Security-Policy',
-        value: "frame-ancestors 'none'; object-src 'none'; base-uri 'self'; form-action 'self'",
-      },
-      { key: 'Referrer-Policy', value: 'strict-origin-when-cross-origin' },
-      // Only practice uses the microphone, but the router keeps the policy of the page that was loaded first.
-      { key: 'Permissions-Policy', value: 'camera=(), microphone=(self), geolocation=()' },
-    ];
-    return [{ source: '/:path*', headers: everywhere }];
+    const headers = Object.entries(securityHeaders).map(([key, value]) => ({ key, value }));
+    return [{ source: '/:path*', headers }];
   },
 };

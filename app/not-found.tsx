@@ -1,19 +1,9 @@
 import type { Metadata } from 'next';
-import Link from 'next/link';
-import { PageHeader } from '#components/ui/page-header.tsx';
+import type { ReactNode } from 'react';
+import { DeadEnd } from '#components/shell/dead-end.tsx';
 
 export const metadata: Metadata = { title: 'No such page' };
 
-export default function NotFound() {
-  return (
-    <article className="page">
-      <PageHeader title="There is no page at this address">
-        <p>The link may be out of date or mistyped.</p>
-      </PageHeader>
-      <p>
-        Go to <Link href="/lessons">the lessons</Link>, <Link href="/demos">the demos</Link> or{' '}
-        <Link href="/">the home page</Link>.
-      </p>
-    </article>
-  );
+export default function NotFound(): ReactNode {
+  return <DeadEnd title="There is no page at this address">The link may be out of date or mistyped.</DeadEnd>;
 }

@@ -1,7 +1,5 @@
-// Builds the site for the end-to-end tests.
-import path from 'node:path';
-import { prepareSite } from '../lib/node/command/prepare.mjs';
-import { root } from '../lib/node/command/settings.mjs';
+// Builds the site for the end-to-end tests and the benchmarks.
+import { build, prepare } from '../lib/node/command/prepare.mjs';
 
-process.env.DATABASE_URL = `file:${path.join(root, 'test-results', 'build', 'site.db')}`;
-prepareSite({ production: true });
+prepare();
+build();

@@ -1,6 +1,5 @@
 // “Saved” is a promise. This test kills the server again and again, without warning, in the middle of a review. The database must then have
 // every review that the browser was told is saved, each once.
-import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
@@ -8,46 +7,12 @@ import { expect, type Page, type Request, test } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import { PrismaClient } from '#prisma/generated/client.ts';
 import { gradeCard } from './keys.ts';
+import { root, startSite } from './own-site.ts';
 
-const root = path.dirname(import.meta.dirname);
 const port = Number(process.env.E2E_PORT ?? 3210) + 1;
 const address = `http://localhost:${port}`;
 const folder = path.join(root, 'test-results', 'durability');
 const file = path.join(folder, 'site.db');
-
-function startServer(): ChildProcess {
-  // Start Node directly, so that SIGKILL hits the process that writes.
-  return spawn(process.execPath, ['node_modules/next/dist/bin/next', 'start', '--port', String(port)], {
-    cwd: root,
-    stdio: 'ignore',
-    env: {
-      ...process.env,
-      DATABASE_URL: `file:${file}`,
-      NEXTAUTH_URL: address,
-      NEXTAUTH_SECRET: 'a secret for this test alone, and no other',
-    },
-  });
-}
-
-async function untilUp(): Promise<void> {
-  await expect
-    .poll(
-      () =>
-        fetch(`${address}/api/health`).then(
-          (response) => response.status,
-          () => 0,
-        ),
-      { timeout: 30_000 },
-    )
-    .toBe(200);
-}
-
-function kill(server: ChildProcess): Promise<void> {
-  return new Promise((resolve) => {
-    server.once('exit', () => resolve());
-    server.kill('SIGKILL');
-  });
-}
 
 /** Collects the ids of the reviews that were sent, and of those that the server has confirmed as saved. */
 function listen(page: Page) {
@@ -78,16 +43,12 @@ test('killing the server at any moment loses no review that the browser was told
   test.setTimeout(180_000);
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
-  const migrated = spawn(process.execPath, ['prisma/migrate.mjs', file], { cwd: root, stdio: 'ignore' });
-  expect(await new Promise((resolve) => migrated.once('exit', resolve))).toBe(0);
-  let server = startServer();
+  let server = await startSite(file, { port });
   try {
-    await untilUp();
     for (const slug of ['leases', 'fencing']) {
       await page.goto(`${address}/lessons/${slug}`);
       await page.getByRole('button', { name: 'Mark as read' }).click();
-      // A server that has just started reads the whole course before its first answer.
-      await expect(page.getByText('You have read this lesson.')).toBeVisible({ timeout: 60_000 });
+      await expect(page.getByText('You have read this lesson.')).toBeVisible();
     }
     const { sent, saved } = listen(page);
     await page.goto(`${address}/review`);
@@ -97,12 +58,11 @@ test('killing the server at any moment loses no review that the browser was told
       await gradeCard(page, 4);
       // This test waits for real time on purpose: it varies the moment of the crash.
       await pause(afterMs);
-      await kill(server);
+      await server.stop('SIGKILL');
       const toldSoFar = [...saved];
       const kept = await reviewIds();
       expect(toldSoFar.filter((id) => !kept.includes(id))).toEqual([]);
-      server = startServer();
-      await untilUp();
+      server = await startSite(file, { port });
     }
     await expect(page.getByText('Saved', { exact: true })).toBeVisible({ timeout: 60_000 });
     const kept = await reviewIds();
@@ -112,6 +72,6 @@ test('killing the server at any moment loses no review that the browser was told
     await page.reload();
     await expect(page.getByText(/8 new/)).toBeVisible();
   } finally {
-    await kill(server);
+    await server.stop('SIGKILL');
   }
 });

@@ -1,13 +1,11 @@
 // A site of its own whose clock can be moved, and browsers whose clocks move with it, so that a test can live through several evenings.
 
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { TZDate } from '@date-fns/tz';
 import { type Browser, type BrowserContextOptions, expect, type Page } from '@playwright/test';
-import { siteSecret } from './stored-learner.ts';
+import { root, startSite } from './own-site.ts';
 
-const root = path.dirname(import.meta.dirname);
 const hourMs = 3_600_000;
 
 export type EveningSite = {
@@ -30,22 +28,8 @@ export async function openEveningSite(name: string, port: number): Promise<Eveni
   mkdirSync(folder, { recursive: true });
   const [file, clock] = [path.join(folder, 'site.db'), path.join(folder, 'clock')];
   writeFileSync(clock, '0');
-  expect(spawnSync(process.execPath, ['prisma/migrate.mjs', file], { cwd: root, stdio: 'ignore' }).status).toBe(0);
-  const address = `http://localhost:${port}`;
-  const moved = path.join(import.meta.dirname, 'moved-clock.mjs');
-  const args = ['--import', moved, 'node_modules/next/dist/bin/next', 'start', '--port', String(port)];
-  const server: ChildProcess = spawn(process.execPath, args, {
-    cwd: root,
-    stdio: 'ignore',
-    env: {
-      ...process.env,
-      MOVED_CLOCK: clock,
-      DATABASE_URL: `file:${file}`,
-      NEXTAUTH_URL: address,
-      NEXTAUTH_SECRET: siteSecret,
-    },
-  });
-  await expect.poll(() => serverTime(address), { timeout: 30_000 }).toBeGreaterThan(0);
+  const launcher = [process.execPath, '--import', path.join(import.meta.dirname, 'moved-clock.mjs')];
+  const { address, process: server, stop } = await startSite(file, { port, launcher, env: { MOVED_CLOCK: clock } });
   return {
     address,
     file,
@@ -54,11 +38,7 @@ export async function openEveningSite(name: string, port: number): Promise<Eveni
       server.kill('SIGUSR2');
       await expect.poll(async () => Math.abs((await serverTime(address)) - moment)).toBeLessThan(hourMs / 60);
     },
-    close: () =>
-      new Promise((resolve) => {
-        server.once('exit', () => resolve());
-        server.kill('SIGTERM');
-      }),
+    close: async () => void (await stop()),
   };
 }
 

@@ -61,6 +61,9 @@ export default defineConfig({
       NEXTAUTH_URL: address,
       DATABASE_URL: `file:${path.join(data, 'site.db')}`,
       E2E_DATA: data,
+      // All tests come from one address.
+      GUESTS_PER_HOUR: '100000',
+      SIGN_UPS_PER_HOUR: '100000',
     },
   },
 });

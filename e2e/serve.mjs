@@ -2,7 +2,7 @@
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { root } from '../lib/node/command/settings.mjs';
+import { root } from '../lib/node/command/installation.mjs';
 
 const deleteData = () => fs.rmSync(process.env.E2E_DATA, { recursive: true, force: true });
 deleteData();

@@ -4,8 +4,8 @@
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
+import { checkNode, root } from '../lib/node/command/installation.mjs';
 import { generateClient, installPackages } from '../lib/node/command/prepare.mjs';
-import { checkNode, root } from '../lib/node/command/settings.mjs';
 
 const bin = (...parts) => path.join(root, 'node_modules', ...parts);
 const results = path.join(root, 'test-results');

@@ -5,9 +5,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { fileURLToPath } from 'node:url';
-import Sqlite from 'better-sqlite3';
-import { openExclusive, readDatabase } from './connections.mjs';
-import { withLockFile } from './lock-file.mjs';
+import { isDamage, openExclusive, readDatabase } from './connections.mjs';
+import { lockFileOf, withLockFile } from './lock-file.mjs';
 import { copyOf, isDamaged, makeCopy, removeCopy, restore } from './safety-copy.mjs';
 import { UserError } from './user-error.mjs';
 
@@ -51,7 +50,9 @@ export function readMigrations() {
 function compare(db, migrations) {
   const tables = db.prepare("SELECT name FROM sqlite_master WHERE type = 'table'").pluck().all();
   if (tables.length > 0 && !tables.includes('_prisma_migrations')) {
-    throw new UserError(`${db.name} belongs to another program: none of its tables is Fencepost's.`);
+    throw new UserError(
+      `${db.name} belongs to another program: none of its tables is Fencepost's. Set DATABASE_URL to another file.`,
+    );
   }
   const rows = tables.length ? db.prepare('SELECT * FROM _prisma_migrations WHERE rolled_back_at IS NULL').all() : [];
   const checksums = new Map(rows.map((row) => [row.migration_name, row.checksum]));
@@ -120,13 +121,16 @@ function apply(db, { name, sql, checksum }) {
   ).run(randomUUID(), checksum, now(), name, startedAt);
 }
 
+/** @type {(file: string) => UserError} */
+const damagedBeside = (file) => new UserError(`${file} is damaged. Put ${copyOf(file)} in its place.`);
+
 /** @type {(file: string, migrations: readonly Migration[]) => Promise<string[]>} */
 async function bringUpToDate(file, migrations) {
   const copy = copyOf(file);
   const { unfinished, missing, unknown } = readDatabase(file, (db) => compare(db, migrations));
   if (unfinished && existsSync(copy) && !isDamaged(copy, file)) await restore(copy, file);
   // An interrupted start has left a copy. It may be the only whole one, even if no migration is missing.
-  if (existsSync(copy) && isDamaged(file, copy)) throw new Sqlite.SqliteError('damaged', 'SQLITE_CORRUPT');
+  if (existsSync(copy) && isDamaged(file, copy)) throw damagedBeside(file);
   const applied = unfinished || missing.length > 0 ? await applyMissing(file, migrations) : [];
   removeCopy(copy);
   if (unknown.length > 0) {
@@ -148,8 +152,9 @@ export async function migrate(file, migrations = readMigrations()) {
   for (;;) {
     try {
       // The database's own lock ends with each connection, and does not protect the copy.
-      return await withLockFile(`${file}.lock`, () => bringUpToDate(file, migrations));
+      return await withLockFile(lockFileOf(file), () => bringUpToDate(file, migrations));
     } catch (error) {
+      if (isDamage(error) && existsSync(copyOf(file))) throw damagedBeside(file);
       // Another process may be migrating the file. Compare again when it has finished.
       if (!error.code?.startsWith('SQLITE_BUSY') || Date.now() > giveUpAt) throw error;
       await sleep(50 + Math.random() * 100);

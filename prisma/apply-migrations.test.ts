@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 
 import path from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { expect, test } from 'vitest';
-import { root } from '../lib/node/command/settings.mjs';
+import { root } from '../lib/node/command/installation.mjs';
 import { type Migration, migrate } from './apply-migrations.mjs';
 import {
   all,

@@ -1,4 +1,4 @@
-// The two ways in which a migration opens a database.
+// The ways in which a migration, a backup or a restore opens a database.
 import Sqlite from 'better-sqlite3';
 
 /**
@@ -25,5 +25,19 @@ export function openExclusive(file) {
   } catch (error) {
     db.close();
     throw error;
+  }
+}
+
+/** @type {(error: unknown) => boolean} */
+export const isDamage = (error) => /^SQLITE_(CORRUPT|NOTADB)/.test(error.code);
+
+/**
+ * Reads every page, and throws SQLITE_CORRUPT if one is damaged. `integrity_check` also compares the indexes with their tables.
+ *
+ * @type {(file: string, check?: 'quick_check' | 'integrity_check') => void}
+ */
+export function checkWhole(file, check = 'quick_check') {
+  if (readDatabase(file, (db) => db.pragma(check, { simple: true })) !== 'ok') {
+    throw new Sqlite.SqliteError(`${file} is damaged`, 'SQLITE_CORRUPT');
   }
 }

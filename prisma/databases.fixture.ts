@@ -5,7 +5,7 @@ import os from 'node:os';
 import path from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { afterAll, expect } from 'vitest';
-import { root } from '../lib/node/command/settings.mjs';
+import { root } from '../lib/node/command/installation.mjs';
 import { type Migration, migrate, readMigrations } from './apply-migrations.mjs';
 import { fillTables } from './fill-tables.fixture.ts';
 

@@ -82,7 +82,7 @@ describe('migrating', () => {
     writeFileSync(path.join(folder, 'odd.db'), text);
     const { status, stderr } = migrate('odd.db');
     expect(status).toBe(1);
-    expect(stderr).toMatch(/odd\.db is not a SQLite database\.\n$/);
+    expect(stderr).toMatch(/odd\.db is damaged, or is not a SQLite database\. Restore a backup [^\n]+\n$/);
     expect(readFileSync(path.join(folder, 'odd.db'), 'utf8')).toBe(text);
   });
 

@@ -1,7 +1,7 @@
 // The copy that lies beside a database while it is migrated.
 import { renameSync, rmSync } from 'node:fs';
 import Sqlite from 'better-sqlite3';
-import { openExclusive, readDatabase } from './connections.mjs';
+import { checkWhole, isDamage, openExclusive, readDatabase } from './connections.mjs';
 
 export const copyOf = (file) => `${file}.before-migration`;
 
@@ -16,9 +16,9 @@ const hasUsers = (db) =>
  */
 export function isDamaged(file, other) {
   try {
-    if (readDatabase(file, (db) => db.pragma('quick_check', { simple: true })) !== 'ok') return true;
+    checkWhole(file);
   } catch (error) {
-    if (/^SQLITE_(CORRUPT|NOTADB)/.test(error.code)) return true;
+    if (isDamage(error)) return true;
     throw error;
   }
   return !readDatabase(file, hasUsers) && readDatabase(other, hasUsers);

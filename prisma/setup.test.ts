@@ -11,7 +11,13 @@ const clone = mkdtempSync(path.join(os.tmpdir(), 'fencepost-setup-'));
 const script = path.join(clone, 'prisma', 'setup.mjs');
 
 function copySetupTo(folder: string): void {
-  for (const name of ['prisma/setup.mjs', 'lib/node/command'])
+  for (const name of [
+    'package.json',
+    'prisma/setup.mjs',
+    'prisma/advice.mjs',
+    'lib/node/command',
+    'lib/node/anki/read/bundle.mjs',
+  ])
     cpSync(name, path.join(folder, name), { recursive: true });
 }
 
@@ -33,7 +39,7 @@ function expectOneLine(result: ReturnType<typeof node>, words: RegExp): void {
   expect(result.stderr).toMatch(words);
   expect(result.status).toBe(1);
   expect(result.stdout).toBe('');
-  expect(readdirSync(clone)).toEqual(['lib', 'prisma']);
+  expect(readdirSync(clone)).toEqual(['lib', 'package.json', 'prisma']);
 }
 
 /** A port that no program listens on, at least a moment ago. */
@@ -50,7 +56,7 @@ describe('the version of Node', () => {
     node([
       '--input-type=module',
       '-e',
-      `import { checkNode } from './lib/node/command/settings.mjs'; checkNode(${JSON.stringify(version)})`,
+      `import { checkNode } from './lib/node/command/installation.mjs'; checkNode(${JSON.stringify(version)})`,
     ]);
 
   test.each(['18.0.0', '20.18.3', '16.20.2'])('%s is too old, and the line says which would do', (version) => {
@@ -63,16 +69,13 @@ describe('the version of Node', () => {
 });
 
 describe('the environment', () => {
-  test.each(['abc', '0', '65536', '-1', '3000x', '80.5', ''])('PORT is not “%s”', (PORT) => {
+  test.each(['abc', '0', '65536', '-1', '3000x', '80.5'])('PORT is not “%s”', (PORT) => {
     expectOneLine(node([script, 'start'], { PORT }), /PORT must be a number from 1 to 65535/);
   });
 
-  test.each(['postgres://localhost/fencepost', 'file:', 'fencepost.db', ''])(
-    'DATABASE_URL is not “%s”',
-    (DATABASE_URL) => {
-      expectOneLine(node([script, 'start'], { DATABASE_URL }), /DATABASE_URL must be a SQLite file/);
-    },
-  );
+  test.each(['postgres://localhost/fencepost', 'file:', 'fencepost.db'])('DATABASE_URL is not “%s”', (DATABASE_URL) => {
+    expectOneLine(node([script, 'start'], { DATABASE_URL }), /DATABASE_URL must be a SQLite file/);
+  });
 });
 
 describe('what next-auth needs', () => {
@@ -137,33 +140,34 @@ describe('the steps', () => {
 
   // Replaces each program that the setup runs by one that notes its name and its first argument.
   const note = (name: string) => `require('node:fs').appendFileSync('steps', '${name} ' + process.argv[2] + '\\n');`;
-  const server = `if (process.argv[2] === 'start') {
-    require('node:http').createServer((_, response) => response.end()).listen(Number(process.argv[4]));
-  }`;
 
   beforeAll(() => {
     copySetupTo(project);
     write('npm.js', note('npm'));
     write('node_modules/prisma/build/index.js', note('prisma'));
-    write('node_modules/next/dist/bin/next', note('next') + server);
-    write('prisma/migrate.mjs', "import { appendFileSync } from 'node:fs'; appendFileSync('steps', 'migrate\\n');");
+    write('node_modules/next/dist/bin/next', note('next'));
+    const step = (name: string, as: string) =>
+      `import { appendFileSync } from 'node:fs'; export const ${name} = () => appendFileSync('steps', '${as}\\n');`;
+    write('lib/node/command/open-database.mjs', step('openForServing', 'migrate'));
+    write('lib/node/command/serve.mjs', step('serve', 'next start'));
     for (const folder of ['app', 'components', 'content', 'lib']) write(`${folder}/file.ts`);
     for (const file of ['next.config.mjs', 'instrumentation.ts', 'tsconfig.json', 'package-lock.json']) write(file);
-    write('package.json', '{}');
+    write('.next/server/app/page.html');
+    write('node_modules/better-sqlite3/index.js', 'module.exports = class { close() {} };');
+    write('package.json', JSON.stringify({ imports: { '#prisma/*': './prisma/*' } }));
     write('prisma/schema.prisma');
   });
   afterAll(() => rmSync(project, { recursive: true, force: true }));
 
-  /** Starts the site, stops it when it is ready, and returns the steps that ran. */
+  /** Starts the site, and returns the steps that ran. */
   async function start(): Promise<readonly string[]> {
     write('steps');
     const child = spawn(process.execPath, ['prisma/setup.mjs', 'start'], {
       cwd: project,
       env: { PORT: String(await freePort()), npm_execpath: npm } as unknown as NodeJS.ProcessEnv,
-      stdio: ['ignore', 'pipe', 'inherit'],
+      stdio: ['ignore', 'ignore', 'inherit'],
       timeout: 50_000,
     });
-    child.stdout.on('data', (text) => String(text).includes('Fencepost is at http://localhost:') && child.kill());
     expect(await new Promise((resolve) => child.once('close', resolve))).toBe(0);
     return readFileSync(path.join(project, 'steps'), 'utf8').trim().split('\n');
   }
@@ -184,7 +188,7 @@ describe('the steps', () => {
     const env = { PORT: String(await freePort()) } as unknown as NodeJS.ProcessEnv;
     const failed = spawnSync(process.execPath, ['prisma/setup.mjs', 'start'], { cwd: project, env, encoding: 'utf8' });
     expect(failed).toMatchObject({ status: 1, stderr: 'fencepost: The build failed; see above.\n' });
-    write('node_modules/next/dist/bin/next', note('next') + server);
+    write('node_modules/next/dist/bin/next', note('next'));
     expect(await start()).toEqual(['migrate', 'next build', 'next start']);
   });
 });

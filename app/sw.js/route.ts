@@ -1,7 +1,6 @@
 // Bundles the service worker during the build. Next renders static routes after it has written its scripts, so they can be listed here.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { build as bundle } from 'esbuild';
 import type { Build } from '#components/offline/worker/build.ts';
 import { path as pathOfLessons } from '#content/path.ts';
 import { scenarios } from '#content/scenarios/index.ts';
@@ -33,6 +32,8 @@ function thisBuild(): Build {
 
 export async function GET(): Promise<Response> {
   if (process.env.NODE_ENV !== 'production') return new Response(null, { status: 404 });
+  // Imported here, because a server loads this file too, and a package has no bundler.
+  const { build: bundle } = await import('esbuild');
   const { outputFiles } = await bundle({
     entryPoints: ['./components/offline/worker/main.ts'],
     define: { FENCEPOST_BUILD: JSON.stringify(thisBuild()) },

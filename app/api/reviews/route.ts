@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { renewSession } from '#lib/node/server/account/session.ts';
 import { refuseOthers } from '#lib/node/server/action.ts';
-import { postedJson } from '#lib/node/server/posted-json.ts';
+import { type PlainRequest, postedJson } from '#lib/node/server/posted-json.ts';
 import { viewer } from '#lib/node/server/viewer.ts';
 import { largestBatch, longestOperation } from '#lib/study/operation.ts';
 import { saveOperation } from './save-operation.ts';
@@ -11,7 +11,7 @@ const batch = z.object({ viewerId: z.string().min(1).max(80), operations: z.arra
 const mostBytes = largestBatch * longestOperation * 4;
 
 /** Saves operations in order and answers each. A route, because the id of a server action changes with each build. */
-export async function POST(request: Request): Promise<Response> {
+export async function POST(request: PlainRequest): Promise<Response> {
   const posted = await postedJson(request, batch, mostBytes);
   if (posted instanceof Response) return posted;
   const who = await viewer();

@@ -1,10 +1,12 @@
-// Turns a bare clone into a site that can be served: installs the packages, generates the database client, applies the migrations and
-// builds. Steps whose input is unchanged since the last run are skipped.
+// Turns a bare clone into a site that can be served: installs the packages, generates the database client and builds. Steps whose input
+// is unchanged since the last run are skipped.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import fs from 'node:fs';
 import path from 'node:path';
-import { checkNode, openDataFolder, readSettings, root, sessionSecret, stop } from './settings.mjs';
+import { root } from './installation.mjs';
+import { joinScripts } from './join-scripts.mjs';
+import { stop } from './report.mjs';
 
 const inProject = (...parts) => path.join(root, ...parts);
 const lockFile = inProject('package-lock.json');
@@ -58,8 +60,11 @@ export function installPackages() {
   runIfChanged(inProject('node_modules', '.fencepost', 'install'), [lockFile], () => {
     console.log('Installing packages (a minute or two, once)…');
     // Install scripts could download binaries. Only the SQLite driver needs its script.
+    const options = ['--ignore-scripts', '--include=dev', '--prefer-offline', '--no-audit', '--no-fund'];
+    // When npm packs or installs Fencepost, its own options reach this npm through the environment.
+    const ownOptions = ['--global=false', '--location=project', '--dry-run=false'];
     runNpm(
-      ['ci', '--ignore-scripts', '--include=dev', '--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error'],
+      ['ci', ...options, ...ownOptions, '--loglevel=error'],
       'npm could not install the packages; its own message is above.',
     );
   });
@@ -90,44 +95,21 @@ export function generateClient() {
   });
 }
 
-function migrate(databaseFile) {
-  runNode(
-    ['prisma/migrate.mjs', databaseFile],
-    `The database ${databaseFile} could not be brought up to date; the reason is above. Nothing was deleted.`,
-  );
-}
-
-function build(env) {
+export function build() {
   const folders = ['app', 'components', 'content', 'lib', 'prisma'];
   const files = ['next.config.mjs', 'instrumentation.ts', 'package.json', 'package-lock.json', 'tsconfig.json'];
   const input = [...folders.flatMap((name) => productFiles(inProject(name))), ...files.map((name) => inProject(name))];
   runIfChanged(inProject('.next', 'fencepost-build'), input, () => {
     console.log('Building the site…');
+    const env = { NODE_ENV: 'production', NEXT_TELEMETRY_DISABLED: '1' };
     runNode(['node_modules/next/dist/bin/next', 'build'], 'The build failed; see above.', env);
+    joinScripts(inProject('.next'));
   });
 }
 
 /** Does what every command needs: installs the packages, and makes the driver and the client of the database. */
 export function prepare() {
-  checkNode();
   installPackages();
   buildDriver();
   generateClient();
-}
-
-/** Does everything but serving. Returns the environment that the server needs. */
-export function prepareSite({ production }) {
-  const { port, databaseFile } = readSettings();
-  openDataFolder(databaseFile);
-  prepare();
-  const env = {
-    DATABASE_URL: `file:${databaseFile}`,
-    NEXTAUTH_SECRET: sessionSecret(databaseFile),
-    NEXTAUTH_URL: process.env.NEXTAUTH_URL || `http://localhost:${port}`,
-    NODE_ENV: production ? 'production' : 'development',
-    NEXT_TELEMETRY_DISABLED: '1',
-  };
-  migrate(databaseFile);
-  if (production) build(env);
-  return env;
 }

@@ -1,74 +1,115 @@
-// The settings of the server, from the environment and `.env`, with a default for each. A wrong one ends the program with one line.
+// @ts-check
+// The settings, from the environment and `.env`, with a default for each. A wrong one ends the program with one line.
 // Only Node's built-ins are imported, because this runs before the packages are installed.
-import { randomBytes } from 'node:crypto';
 import fs from 'node:fs';
+import os from 'node:os';
 import path from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { parseEnvFile } from './env-file.mjs';
+import { isInstalled, root, userDataFolder } from './installation.mjs';
+import { codeOf, stop, warn } from './report.mjs';
+import { minSecretLength, variables } from './variables.mjs';
 
-export const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), '../../..');
+/**
+ * @typedef {object} Settings
+ * @property {number} port
+ * @property {string | undefined} listenAddress
+ * @property {string} siteUrl
+ * @property {string} databaseFile
+ * @property {readonly string[]} envFiles the files that were read
+ */
 
-const minSecretLength = 16;
+const mostBytes = 100_000;
 
-/** Prints the reason and ends the program. */
-export function stop(reason) {
-  console.error(`fencepost: ${reason}`);
-  process.exit(1);
-}
-
-export function checkNode(version = process.versions.node) {
-  const [major, minor] = version.split('.').map(Number);
-  if (major < 20 || (major === 20 && minor < 19)) {
-    stop(`Node ${version} is too old. Install Node 20.19 or later (https://nodejs.org) and run the command again.`);
+/** @type {(file: string) => Buffer | null} */
+function bytesOf(file) {
+  try {
+    if (fs.statSync(file).size > mostBytes) stop(`${file} is too large for settings: over ${mostBytes} bytes.`);
+    return fs.readFileSync(file);
+  } catch (error) {
+    if (codeOf(error) === 'EISDIR') stop(`${file} is a folder. It must be a text file with lines such as PORT=3000.`);
+    if (!['ENOENT', 'ENOTDIR'].includes(codeOf(error))) stop(`Cannot read ${file} (${codeOf(error)}).`);
+    if (fs.existsSync(`${file}.txt`)) warn(`${file}.txt is not read. Rename it to .env.`);
+    return null;
   }
 }
 
+/**
+ * Next expands `$NAME` in a value from a file, so existing sessions are signed with the expanded key.
+ *
+ * @type {(secret: string) => string}
+ */
+function expanded(secret) {
+  const text = secret
+    .replace(/(?<!\\)\$\{?(\w+)(?::-([^}\\]*))?\}?/g, (_, name, fallback) => process.env[name] || fallback || '')
+    .replaceAll('\\$', '$');
+  return text.length >= minSecretLength ? text : secret;
+}
+
+/** @type {(file: string, bytes: Buffer) => Map<string, string>} */
+function valuesIn(file, bytes) {
+  const values = new Map();
+  for (const { line, name, value } of parseEnvFile(bytes)) {
+    const [place, known] = [`${file}, line ${line}`, name.toUpperCase()];
+    const isKnown = Object.hasOwn(variables, known);
+    // Going on without a setting could open a new, empty database.
+    if (value === null && isKnown) stop(`${place}: write it as ${known}=value.`);
+    if (value === null) warn(`${place} is skipped: it is not NAME=value.`);
+    else if (!isKnown) warn(`${place}: ${name} is not a setting of Fencepost.`);
+    // An unknown name may be meant for Node, such as TZ.
+    if (value !== null) values.set(isKnown ? known : name, known === 'NEXTAUTH_SECRET' ? expanded(value) : value);
+  }
+  return values;
+}
+
+/** @type {(url: string, folder: string) => string} */
+function fileOf(url, folder) {
+  const given = url.slice('file:'.length);
+  const literal = path.resolve(folder, given);
+  // Earlier releases took `~` and `?` literally, and the database that they made must still open.
+  if (fs.existsSync(literal)) return literal;
+  const name = given.replace(/\?.*/s, '').replace(/^\/+(?=[a-z]:[\\/])/i, '');
+  return path.resolve(
+    folder,
+    name.replace(/^~(?=[\\/])/, () => os.homedir()),
+  );
+}
+
+/**
+ * Adds the values of `.env` to the environment, which goes first.
+ *
+ * @returns {Settings}
+ */
 export function readSettings() {
-  const envFile = path.join(root, '.env');
-  // Node 21.0 to 21.6 cannot do this.
-  if (fs.existsSync(envFile)) process.loadEnvFile?.(envFile);
-  const { PORT = '3000', NEXTAUTH_SECRET, NEXTAUTH_URL, DATABASE_URL = 'file:./data/fencepost.db' } = process.env;
-  if (!/^\d+$/.test(PORT) || Number(PORT) < 1 || Number(PORT) > 65535) {
-    stop(`PORT must be a number from 1 to 65535; it is "${PORT}".`);
+  const here = isInstalled ? process.cwd() : root;
+  const dataFolder = isInstalled ? userDataFolder() : path.join(root, 'data');
+  const envFiles = [];
+  /** @type {Map<string, string>} */
+  const sources = new Map();
+  for (const folder of new Set(isInstalled ? [here, dataFolder] : [here])) {
+    const file = path.join(folder, '.env');
+    const bytes = bytesOf(file);
+    if (bytes) envFiles.push(file);
+    for (const [name, value] of bytes ? valuesIn(file, bytes) : []) {
+      if (process.env[name] !== undefined) continue;
+      process.env[name] = value;
+      sources.set(name, file);
+    }
   }
-  if (NEXTAUTH_SECRET && NEXTAUTH_SECRET.length < minSecretLength) {
-    stop(`NEXTAUTH_SECRET must have at least ${minSecretLength} characters. Leave it out to have one made.`);
+  for (const [name, { must, accepts, isSecret }] of Object.entries(variables)) {
+    const value = process.env[name];
+    if (!value || !accepts || accepts(value)) continue;
+    const source = sources.has(name) ? `${sources.get(name)}: ` : '';
+    stop(`${source}${name} must ${must}${isSecret ? '' : `; it is "${value}"`}.`);
   }
-  if (NEXTAUTH_URL && !/^https?:\/\//.test(NEXTAUTH_URL)) {
-    stop(`NEXTAUTH_URL must be an address such as http://localhost:3000; it is "${NEXTAUTH_URL}".`);
-  }
-  if (!/^file:./.test(DATABASE_URL)) {
-    stop(`DATABASE_URL must be a SQLite file such as file:./data/fencepost.db; it is "${DATABASE_URL}".`);
-  }
-  return { port: Number(PORT), databaseFile: path.resolve(root, DATABASE_URL.slice('file:'.length)) };
-}
-
-/** Makes the folder of the database, and checks that both can be written. */
-export function openDataFolder(databaseFile) {
-  const folder = path.dirname(databaseFile);
-  const probe = path.join(folder, `.probe-${process.pid}`);
-  try {
-    fs.mkdirSync(folder, { recursive: true });
-    fs.writeFileSync(probe, '');
-    fs.rmSync(probe);
-    if (fs.existsSync(databaseFile)) fs.accessSync(databaseFile, fs.constants.R_OK | fs.constants.W_OK);
-  } catch (error) {
-    stop(`Cannot write to the data folder ${folder} (${error.code}). Make it writable or set DATABASE_URL.`);
-  }
-}
-
-/** The key that signs sessions: from the environment, or else made once and stored beside the database for its owner only. */
-export function sessionSecret(databaseFile) {
-  if (process.env.NEXTAUTH_SECRET) return process.env.NEXTAUTH_SECRET;
-  const file = path.join(path.dirname(databaseFile), 'nextauth-secret');
-  const stored = () => (fs.existsSync(file) ? fs.readFileSync(file, 'utf8').trim() : '');
-  if (stored().length >= minSecretLength) return stored();
-  const newFile = `${file}.${process.pid}`;
-  try {
-    fs.writeFileSync(newFile, randomBytes(32).toString('base64url'), { mode: 0o600 });
-    // Renaming is atomic: a second server that starts now never reads half a key.
-    fs.renameSync(newFile, file);
-  } catch (error) {
-    stop(`Cannot write ${file} (${error.code}).`);
-  }
-  return stored();
+  const { PORT, LISTEN_ADDRESS, NEXTAUTH_URL, DATABASE_URL, SMTP_URL, MAIL_FROM } = process.env;
+  if (SMTP_URL && !MAIL_FROM) stop('SMTP_URL needs MAIL_FROM, the address that sends the mails.');
+  const port = Number(PORT || 3000);
+  const folder = path.dirname(sources.get('DATABASE_URL') ?? path.join(here, '.env'));
+  return {
+    port,
+    listenAddress: LISTEN_ADDRESS || undefined,
+    siteUrl: NEXTAUTH_URL || `http://localhost:${port}`,
+    databaseFile: DATABASE_URL ? fileOf(DATABASE_URL, folder) : path.join(dataFolder, 'fencepost.db'),
+    envFiles,
+  };
 }

@@ -1,23 +1,16 @@
 // Reads a file in a process of its own, so that no file can block the server, use up its memory or crash it.
 import { type ExecFileException, execFile } from 'node:child_process';
+import { readFile } from 'node:fs/promises';
 import { promisify } from 'node:util';
-import { build } from 'esbuild';
 import { refused } from '#lib/study/import.ts';
+import { bundleReader, packedReader } from './bundle.mjs';
 import type { Job, ReadResult } from './job.ts';
 
 let program: string | undefined;
 
-/** Node 20 cannot run TypeScript, and Next bundles only the server itself. */
+/** A package has the program ready, since it has no bundler. */
 async function bundled(): Promise<string> {
-  const { outputFiles } = await build({
-    entryPoints: ['./lib/node/anki/read/main.ts'],
-    external: ['better-sqlite3'],
-    platform: 'node',
-    bundle: true,
-    minifyWhitespace: true,
-    write: false,
-  });
-  return outputFiles[0]?.text ?? '';
+  return readFile(/* turbopackIgnore: true */ packedReader, 'utf8').catch(bundleReader);
 }
 
 /** With a small heap, garbage is collected before it counts against the limit of memory. */

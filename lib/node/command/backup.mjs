@@ -1,0 +1,107 @@
+// @ts-check
+// A backup is one SQLite file: the database, and one more table with the key that signs sessions. Without that key, every guest would
+// lose their progress.
+import fs from 'node:fs';
+import Sqlite from 'better-sqlite3';
+import { checkWhole, readDatabase } from '#prisma/connections.mjs';
+import { existingSecret } from './data-folder.mjs';
+import { codeOf, stop, warn } from './report.mjs';
+
+export const keyTable = '_fencepost_backup';
+
+/** @type {(db: Sqlite.Database, table: string) => boolean} */
+export const hasTable = (db, table) =>
+  db.prepare('SELECT 1 FROM sqlite_master WHERE name = ?').get(table) !== undefined;
+
+/** @type {(file: string) => string} */
+export function contentsOf(file) {
+  /** @type {(db: Sqlite.Database, table: string, name: string) => string} */
+  function counted(db, table, name) {
+    const count = Number(db.prepare(`SELECT count(*) FROM ${table}`).pluck().get());
+    return `${count.toLocaleString('en')} ${name}${count === 1 ? '' : 's'}`;
+  }
+  return readDatabase(file, (db) => `${counted(db, 'User', 'user')} and ${counted(db, 'ReviewLog', 'review')}`);
+}
+
+/** @type {(file: string) => void} */
+export function syncToDisk(file) {
+  const descriptor = fs.openSync(file, 'r+');
+  fs.fsyncSync(descriptor);
+  fs.closeSync(descriptor);
+}
+
+/**
+ * Copies a database as it is at one moment, with what its write-ahead log holds and without deleted rows. Only its owner can read the copy.
+ *
+ * @type {(from: string, to: string) => void}
+ */
+export function copyDatabase(from, to) {
+  fs.rmSync(to, { force: true });
+  fs.writeFileSync(to, '', { mode: 0o600 });
+  const db = new Sqlite(from, { fileMustExist: true });
+  try {
+    db.prepare('VACUUM INTO ?').run(to);
+  } finally {
+    db.close();
+  }
+}
+
+/**
+ * The backup appears whole or not at all.
+ *
+ * @type {(databaseFile: string, file: string) => void}
+ */
+export function writeBackup(databaseFile, file) {
+  const unfinished = `${file}.${process.pid}.part`;
+  // A copy of a damaged database may lack rows, and would replace a good backup.
+  checkWhole(databaseFile);
+  try {
+    copyDatabase(databaseFile, unfinished);
+    const copy = new Sqlite(unfinished);
+    copy.exec(`DROP TABLE IF EXISTS ${keyTable}; CREATE TABLE ${keyTable} (secret TEXT)`);
+    copy.prepare(`INSERT INTO ${keyTable} VALUES (?)`).run(existingSecret(databaseFile));
+    copy.close();
+    syncToDisk(unfinished);
+    fs.renameSync(unfinished, file);
+  } finally {
+    if (fs.existsSync(unfinished)) fs.rmSync(unfinished);
+  }
+}
+
+/** @type {(file: string) => boolean} */
+function isBackup(file) {
+  try {
+    return readDatabase(file, (db) => hasTable(db, keyTable));
+  } catch {
+    return false;
+  }
+}
+
+/** @type {(databaseFile: string) => void} */
+export function checkExists(databaseFile) {
+  if (!fs.existsSync(databaseFile) || !readDatabase(databaseFile, (db) => hasTable(db, 'ReviewLog'))) {
+    stop(`There is no Fencepost database at ${databaseFile}. Use the same DATABASE_URL as the site.`);
+  }
+}
+
+/** @type {(settings: import('./settings.mjs').Settings, file: string) => void} */
+export function backup({ databaseFile }, file) {
+  checkExists(databaseFile);
+  const existing = fs.existsSync(file) ? fs.statSync(file) : null;
+  if (existing?.isDirectory()) stop(`${file} is a folder. Name a file in it.`);
+  const isOwn = file.startsWith(databaseFile) && /^(|-wal|-shm|-journal|\.lock)$/.test(file.slice(databaseFile.length));
+  if (isOwn) stop(`${file} belongs to the database itself. Choose another name.`);
+  if (existing && !(existing.isFile() && (existing.size === 0 || isBackup(file)))) {
+    stop(`${file} exists and is not a backup. Choose another name.`);
+  }
+  try {
+    writeBackup(databaseFile, file);
+  } catch (error) {
+    const code = codeOf(error);
+    if (code === 'ENOENT') stop(`Cannot write ${file}: its folder does not exist.`);
+    if (/^(E[A-Z]+|SQLITE_(FULL|IOERR.*))$/.test(code)) stop(`Cannot write ${file} (${code}). Check space and rights.`);
+    throw error;
+  }
+  if (!existingSecret(databaseFile)) warn('The backup has no session key. Set NEXTAUTH_SECRET as for the site.');
+  console.log(`Backed up ${contentsOf(file)} from ${databaseFile} to ${file}`);
+}

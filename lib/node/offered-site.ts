@@ -1,0 +1,8 @@
+// What the built site (server/http/site.ts) offers to the command that serves it (command/serve.mjs), as the global `fencepostSite`.
+import type { RequestListener } from 'node:http';
+
+export type OfferedSite = {
+  front(next: RequestListener): RequestListener;
+  /** `url` is where the front answers meanwhile. */
+  warmUp(url: string): Promise<void>;
+};

@@ -1,0 +1,56 @@
+// Runs a route handler without Next. Next's own work for a request costs more processor time than saving a grade does.
+import 'server-only';
+import type { IncomingMessage, ServerResponse } from 'node:http';
+import { gzipSync } from 'node:zlib';
+import { parse, serialize } from 'cookie';
+import { reportFailure } from '../health.ts';
+import type { PlainRequest } from '../posted-json.ts';
+import type { CookieJar, ThisRequest } from '../this-request.ts';
+
+export type DirectRoute = (request: PlainRequest) => Promise<Response>;
+/** By method and path, such as `POST /api/reviews`. */
+export type DirectRoutes = ReadonlyMap<string, DirectRoute>;
+
+const smallestCompressed = 1024;
+
+export const acceptsGzip = ({ headers }: IncomingMessage): boolean =>
+  /\bgzip\b(?!;\s*q=0(?!\.0*[1-9]))/.test(`${headers['accept-encoding']}`);
+
+function jarOf(request: IncomingMessage, response: ServerResponse): CookieJar {
+  const values = new Map(Object.entries(parse(request.headers.cookie ?? '')));
+  return {
+    get: (name) => (values.has(name) ? { value: values.get(name) ?? '' } : undefined),
+    set(name, value, options) {
+      values.set(name, value);
+      response.appendHeader('Set-Cookie', serialize(name, value, options));
+    },
+  };
+}
+
+function failure(error: unknown, { isLimited }: ThisRequest): Response {
+  if (!isLimited) reportFailure(error);
+  return Response.json({ kind: 'try-later' }, { status: isLimited ? 429 : 503 });
+}
+
+export async function answerDirectly(
+  route: DirectRoute,
+  request: IncomingMessage,
+  response: ServerResponse,
+  context: ThisRequest,
+): Promise<void> {
+  context.jar = jarOf(request, response);
+  const headers = { get: (name: string) => request.headers[name]?.toString() ?? null };
+  const answer = await route({ url: `http://localhost${request.url}`, headers, body: request }).catch((error) =>
+    failure(error, context),
+  );
+  let body = Buffer.from(await answer.arrayBuffer());
+  for (const [name, value] of answer.headers) response.setHeader(name, value);
+  if (body.length >= smallestCompressed && acceptsGzip(request)) {
+    body = gzipSync(body, { level: 3 });
+    response.setHeader('Content-Encoding', 'gzip').setHeader('Vary', 'Accept-Encoding');
+  }
+  // The rest of a body that was refused is still on its way.
+  if (!request.complete) response.setHeader('Connection', 'close');
+  response.statusCode = answer.status;
+  response.end(body);
+}

@@ -1,0 +1,96 @@
+// Every request passes here before Next sees it. This does what Next cannot: it knows the visitor's address, sets headers that depend on
+// the settings and on the built page, and keeps Next from answering a malformed request with a 500.
+import 'server-only';
+import { randomBytes } from 'node:crypto';
+import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
+import path from 'node:path';
+import { env } from '#lib/node/env.ts';
+import { securityHeaders } from '#lib/node/security-headers.mjs';
+import { type ThisRequest, withRequest } from '../this-request.ts';
+import { readBuiltPages, sendBuiltPage } from './built-pages.ts';
+import { addressFinder } from './client-address.ts';
+import { answerDirectly, type DirectRoutes } from './direct.ts';
+import { policyWith } from './policy.ts';
+
+const badAddressPage = '/bad-address';
+
+/** Null for a malformed address. */
+function pathOf({ url = '' }: IncomingMessage): string | null {
+  try {
+    const pathname = decodeURIComponent(url.replace(/^https?:\/\/[\w.:-]+(?=\/)|[?#].*/g, ''));
+    return /^\/\P{Cc}*$/u.test(pathname) ? pathname : null;
+  } catch {
+    return null;
+  }
+}
+
+/** Calls `change` at the last moment at which status and headers can change. */
+function beforeHead(response: ServerResponse, change: () => void): void {
+  const { writeHead } = response;
+  response.writeHead = (status: number, ...rest: unknown[]) => {
+    response.statusCode = status;
+    change();
+    return Reflect.apply(writeHead, response, [response.statusCode, ...(response.statusCode === status ? rest : [])]);
+  };
+}
+
+/** Next answers 500 to every error, also when the request itself is at fault. */
+function statusOfFailure({ method }: IncomingMessage, pathname: string, context: ThisRequest): number {
+  if (context.isLimited) return 429;
+  const isAction = method === 'POST' && !pathname.startsWith('/api/');
+  return isAction && !context.hasBegun ? 400 : 500;
+}
+
+export function front(next: RequestListener, routes: DirectRoutes): RequestListener {
+  const site = new URL(env().NEXTAUTH_URL);
+  const addressOf = addressFinder(env().TRUSTED_PROXIES);
+  const pages = readBuiltPages(path.join(/* turbopackIgnore: true */ process.cwd(), '.next', 'server', 'app'));
+  const always = Object.entries({
+    ...securityHeaders,
+    ...(site.protocol === 'https:' && { 'Strict-Transport-Security': 'max-age=31536000' }),
+  });
+
+  function throughNext(
+    request: IncomingMessage,
+    response: ServerResponse,
+    context: ThisRequest,
+    asked: string | null,
+  ): void {
+    const [pathname, nonce] = [asked ?? badAddressPage, `'nonce-${randomBytes(16).toString('base64')}'`];
+    if (asked === null) {
+      Object.assign(request, { method: request.method === 'HEAD' ? 'HEAD' : 'GET', url: badAddressPage, headers: {} });
+    }
+    // Next takes the nonce from the request.
+    request.headers['content-security-policy'] = `script-src ${nonce}`;
+    // This header rebuilds a page, with a key that everyone who installs the package has.
+    delete request.headers['x-prerender-revalidate'];
+    beforeHead(response, () => {
+      if (response.statusCode === 500) response.statusCode = statusOfFailure(request, pathname, context);
+      if (asked === null) response.statusCode = 400;
+      const mayBePage = !pathname.startsWith('/_next/static/') || response.statusCode >= 400;
+      // Any address may answer with the page for “not found”, which also has the scripts of the layout.
+      const possible = ['/_not-found', pathname, ...(response.statusCode >= 400 ? ['/_global-error'] : [])];
+      const scripts = mayBePage ? [nonce, ...new Set(possible.flatMap((page) => pages.get(page)?.hashes ?? []))] : [];
+      response.setHeader('Content-Security-Policy', policyWith(scripts));
+      // Next allows a proxy to keep a static page for a year, and so over an update.
+      if (`${response.getHeader('Cache-Control')}`.includes('s-maxage'))
+        response.setHeader('Cache-Control', 'no-cache');
+    });
+    next(request, response);
+  }
+
+  return (request, response) => {
+    const { headers, method, socket } = request;
+    const context = { address: addressOf(socket.remoteAddress ?? '', headers['x-forwarded-for']?.toString()) };
+    // A proxy may send its own idea of the host, and a save is refused unless that is the host of the page.
+    if (headers.origin === site.origin) headers['x-forwarded-host'] = site.host;
+    for (const [name, value] of always) response.setHeader(name, value);
+    const page = method === 'GET' && !headers.rsc && !request.url?.startsWith('/_') && pages.get(request.url ?? '');
+    if (page) return sendBuiltPage(page, request, response);
+    const pathname = pathOf(request);
+    const route = request.url?.startsWith('/') && routes.get(`${method} ${pathname}`);
+    withRequest(context, () =>
+      route ? answerDirectly(route, request, response, context) : throughNext(request, response, context, pathname),
+    );
+  };
+}
