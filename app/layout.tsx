@@ -5,6 +5,7 @@ import type { ReactNode } from 'react';
 import { AppStatus } from '#components/offline/app-status.tsx';
 import { installScript } from '#components/offline/install-offer.ts';
 import { depthScript, foldScript, themeScript, zoneScript } from '#components/shell/chosen.ts';
+import { RefusalNotice } from '#components/shell/refusal-notice.tsx';
 import { ReplayEarlyInput } from '#components/shell/replay-early-input.tsx';
 import { SiteHeader } from '#components/shell/site-header.tsx';
 import { ThemeButton } from '#components/shell/theme.tsx';
@@ -71,6 +72,7 @@ const foot = [
   { href: '/demos', name: 'Demos' },
   { href: '/quiz', name: 'Quiz' },
   { href: '/progress', name: 'Progress' },
+  { href: '/manual', name: 'Manual' },
 ] as const;
 
 export const metadata: Metadata = {
@@ -106,6 +108,7 @@ export default function RootLayout({ children }: { children: ReactNode }) {
         >
           Skip to the content
         </a>
+        <RefusalNotice />
         <SiteHeader />
         <SessionBar endStep={endStep} />
         <main id="main" tabIndex={-1} className="flex-1 outline-none">

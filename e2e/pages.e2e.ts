@@ -25,6 +25,7 @@ const routes = [
   '/review/export',
   ...['/review/cards/new', '/review/cards/pauses-gap'],
   '/review/import',
+  ...['/manual', '/manual/running', '/reset-password', '/account/delete'],
   ...['/progress', '/demos/break', '/demos/break/paused-holder', '/demos/fix', '/demos/fix/fix-paused-holder'],
 ];
 

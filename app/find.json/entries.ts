@@ -34,6 +34,8 @@ const pages: readonly (readonly [href: string, title: string, text: string])[] =
   ['/drills', 'Numeric drills', 'sums numbers arithmetic'],
   ['/sources', 'Sources', 'bibliography'],
   ['/progress', 'Progress', 'calibration predictions levels'],
+  ['/manual', 'Manual', 'help install self-host backup restore proxy settings'],
+  ['/account', 'Account', 'change password e-mail sign out delete'],
   ['/decisions', 'Decisions', 'how this site is built and why'],
 ];
 

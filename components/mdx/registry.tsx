@@ -1,17 +1,8 @@
 // The components that an author may use in a lesson. Each lesson gets its own set, since cards, quizzes and sources are looked
 // up in its data.
-import {
-  Children,
-  type ComponentType,
-  type HTMLAttributes,
-  type ReactNode,
-  type TableHTMLAttributes,
-  type ThHTMLAttributes,
-} from 'react';
+import { Children, type ComponentType, type ReactNode } from 'react';
 import { Demo } from '#components/demo/loading/demo-by-id.tsx';
 import type { SavePrediction } from '#components/demo/predict/prediction.ts';
-import { Anchor } from '#components/ui/anchor.tsx';
-import { Code } from '#components/ui/inline-code.tsx';
 import { sourceByKey } from '#content/sources.ts';
 import type { Depth } from '#lib/study/card.ts';
 import { Cite, CiteNotes } from './cite.tsx';
@@ -20,6 +11,7 @@ import { DepthPassage } from './depth-passage.tsx';
 import { type Exercises, LessonCard, LessonQuiz } from './exercises.tsx';
 import { type HeadingProps, SectionHead, Subheading } from './headings.tsx';
 import { Aside, DontSay, SayThis, SimpleLine, TakenApart } from './lines.tsx';
+import { textElements } from './text-elements.tsx';
 
 type LessonParts = Exercises & {
   readonly cites: readonly string[];
@@ -29,15 +21,6 @@ type LessonParts = Exercises & {
   readonly savePrediction: SavePrediction;
 };
 
-function Table(props: TableHTMLAttributes<HTMLTableElement>) {
-  return (
-    // Focusable, so that a table wider than a phone can be scrolled from the keyboard.
-    <div className="table-scroll" role="group" tabIndex={0} aria-label="Table">
-      <table {...props} />
-    </div>
-  );
-}
-
 /** The first child is the heading. */
 function DepthFold({ level, children }: { level: Depth; children: ReactNode }) {
   const [heading, ...rest] = Children.toArray(children);
@@ -46,16 +29,6 @@ function DepthFold({ level, children }: { level: Depth; children: ReactNode }) {
       {rest}
     </DepthPassage>
   );
-}
-
-/** Focusable, so that wide code can be scrolled from the keyboard. */
-function CodeBlock(props: HTMLAttributes<HTMLPreElement>) {
-  return <pre tabIndex={0} {...props} />;
-}
-
-/** An empty corner of a table is no heading. */
-function TableHead({ children, ...rest }: ThHTMLAttributes<HTMLTableCellElement>) {
-  return children ? <th {...rest}>{children}</th> : <td />;
 }
 
 const nothing = () => null;
@@ -74,13 +47,9 @@ export function registry(parts: LessonParts): Record<string, ComponentType<never
     return asked.length > 1 && at >= 0 ? at + 1 : undefined;
   };
   const components = {
-    a: Anchor,
+    ...textElements,
     h2: (props: HeadingProps) => <SectionHead {...props} moved={parts.moved} />,
     h3: (props: HeadingProps) => <Subheading {...props} moved={parts.moved} />,
-    table: Table,
-    pre: CodeBlock,
-    th: TableHead,
-    code: Code,
     Aside,
     SimpleLine,
     TakenApart,

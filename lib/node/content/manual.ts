@@ -1,0 +1,24 @@
+// Reads content/manual, which is plain Markdown so that it can be read in the repository too.
+import { readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+
+export type ManualPage = { readonly slug: string; readonly title: string; readonly body: string };
+
+const folder = path.join(process.cwd(), 'content', 'manual');
+
+/** On the site, a link to another page of the manual leads to its address, and one to another file of the project is plain text. */
+function withSiteLinks(text: string): string {
+  return text.replace(/\[([^\]]+)\]\((?!https?:|#|\/)([^)]+)\)/g, (_, label: string, target: string) =>
+    /^[\w-]+\.md/.test(target) ? `[${label}](/manual/${target.replace('.md', '')})` : label,
+  );
+}
+
+export function allManualPages(): readonly ManualPage[] {
+  return readdirSync(folder)
+    .filter((name) => name.endsWith('.md'))
+    .map((name) => {
+      const [, title, body = ''] = /^# (.+)\r?\n([\s\S]*)/.exec(readFileSync(path.join(folder, name), 'utf8')) ?? [];
+      if (!title) throw new Error(`${name}: a page of the manual starts with its title`);
+      return { slug: path.basename(name, '.md'), title, body: withSiteLinks(body) };
+    });
+}
