@@ -1,0 +1,115 @@
+// The tarball, installed outside the checkout: the site, a backup while it runs, and a restore in another home on another port.
+import { execFile } from 'node:child_process';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { promisify } from 'node:util';
+import { expect, test } from '@playwright/test';
+import { freshEmail, signIn, signUp } from '../account-forms.ts';
+import { allSent, gradeCard } from '../keys.ts';
+import { type Environment, freePort, type Running, root, startProgram } from '../own-site.ts';
+import { hearErrors } from '../scripts.ts';
+import { rowsIn } from './client.ts';
+
+const run = promisify(execFile);
+
+let base: string;
+const started: Running[] = [];
+test.afterAll(async () => {
+  await Promise.all(started.map((site) => site.stop()));
+  if (base) rmSync(base, { recursive: true, force: true });
+});
+
+/** A user with an empty home, who works in it. */
+async function newUser(name: string) {
+  const [home, port, command] = [path.join(base, name), await freePort(), path.join(base, 'bin', 'fencepost')];
+  mkdirSync(home);
+  const env: Environment = { HOME: home, XDG_DATA_HOME: path.join(home, 'share'), PORT: String(port) };
+  const data = process.platform === 'darwin' ? 'Library/Application Support/fencepost' : 'share/fencepost';
+  return {
+    address: `http://localhost:${port}`,
+    file: path.join(home, data, 'fencepost.db'),
+    fencepost: (...args: string[]) => run(command, args, { cwd: home, env: { ...process.env, ...env } }),
+    async start(): Promise<Running> {
+      started.push(await startProgram([command], env, 'Fencepost is at', home));
+      return started.at(-1)!;
+    },
+  };
+}
+
+test('the tarball installs, serves, backs up and restores', async ({ page, browser }) => {
+  test.setTimeout(400_000);
+  base = mkdtempSync(path.join(os.tmpdir(), 'fencepost-package-'));
+  const { stdout } = await run('npm', ['pack', '--silent', '--json', '--pack-destination', base], {
+    cwd: root,
+    maxBuffer: 1 << 26,
+  });
+  const [{ filename, files }] = JSON.parse(stdout) as [{ filename: string; files: { path: string }[] }];
+  expect(
+    files.map((file) => file.path).filter((name) => /(^|\/)\.env$|\.db$|secret$|\.node$|\.test\./.test(name)),
+  ).toEqual([]);
+  const options = ['--global', '--prefix', base, '--ignore-scripts', '--prefer-offline', '--no-audit', '--no-fund'];
+  await run('npm', ['install', ...options, path.join(base, filename)], { cwd: base });
+
+  const [first, second] = [await newUser('first'), await newUser('second')];
+  await expect(first.fencepost()).rejects.toMatchObject({
+    code: 1,
+    stderr: expect.stringMatching(/^[^\n]+npm rebuild better-sqlite3[^\n]+\n$/),
+  });
+  // Without a network, that would compile for a minute and a half. The checkout has the same binary.
+  const driver = 'node_modules/better-sqlite3/build/Release/better_sqlite3.node';
+  cpSync(path.join(root, driver), path.join(base, 'lib/node_modules/fencepost', driver));
+
+  const site = await first.start();
+  expect(site.log()).toContain(`Database: ${first.file} (new)`);
+  const errors = hearErrors(page);
+  await page.goto(`${first.address}/lessons/leases`);
+  await page.getByRole('button', { name: 'Mark as read' }).click();
+  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  await page.goto(`${first.address}/review`);
+  await gradeCard(page, 4);
+  await allSent(page);
+  const email = freshEmail();
+  await signUp(page, email, first.address);
+  // Each of these needs files or packages that the others do not.
+  const imported = await page.request.post(`${first.address}/api/import?write=true`, { data: 'front,back\nown,card' });
+  expect(await imported.json()).toMatchObject({ kind: 'report', added: 1 });
+  const pages = [
+    '',
+    'practice/booking',
+    'practice/booking/build',
+    'wizard',
+    'quiz',
+    'demos/seat-14a',
+    'progress',
+    'review/stats',
+    'manual/running',
+  ];
+  for (const address of [...pages, 'sw.js', 'icons/192.png', 'find.json', 'api/deck', 'api/export/deck.apkg']) {
+    await expect(await page.request.get(`${first.address}/${address}`), address).toBeOK();
+  }
+  expect(errors).toEqual([]);
+
+  const backup = path.join(base, 'backup.db');
+  await first.fencepost('health');
+  await first.fencepost('backup', backup);
+  await expect(first.fencepost('restore', backup)).rejects.toMatchObject({
+    stderr: expect.stringContaining('Stop the site'),
+  });
+  expect(await site.stop()).toBe(0);
+  expect(site.log()).not.toMatch(/error/i);
+  expect(readdirSync(path.dirname(first.file))).toEqual(['fencepost.db', 'fencepost.db.lock', 'nextauth-secret']);
+  await expect(first.fencepost('health')).rejects.toMatchObject({ code: 1 });
+
+  await second.fencepost('restore', backup);
+  expect(rowsIn(second.file)).toEqual(rowsIn(first.file));
+  expect(rowsIn(second.file).ReviewLog).toContainEqual(expect.objectContaining({ kind: 'grade', grade: 4 }));
+  await second.start();
+  // A browser sends its cookie to every port.
+  await page.goto(`${second.address}/account`);
+  await expect(page.getByText(email)).toBeVisible();
+  const device = await browser.newPage({ baseURL: second.address });
+  await signIn(device, email);
+  await expect(device).toHaveURL(`${second.address}/`);
+  expect(await (await device.request.get('/api/me')).json()).toMatchObject({ read: ['leases'] });
+});

@@ -1,0 +1,127 @@
+// The manual's examples for nginx and Caddy, and nginx with nothing but `proxy_pass`. Only ports and the certificate are changed.
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, type Page, test } from '@playwright/test';
+import { freshEmail, signUp } from '../account-forms.ts';
+import { findProgram } from '../conformance/servers/process.ts';
+import { allSent, gradeCard } from '../keys.ts';
+import { freePort, type OwnSite, type Running, root, startProgram, startSite } from '../own-site.ts';
+import { hearErrors } from '../scripts.ts';
+import { grade, newFolder } from './client.ts';
+
+/** Browsers find every name under localhost on this machine. */
+const host = 'study.localhost';
+const manual = readFileSync(path.join(root, 'content', 'manual', 'running.md'), 'utf8');
+
+let [folder, port] = ['', 0];
+let site: OwnSite;
+let proxy: Running | undefined;
+
+test.describe.configure({ mode: 'default' });
+test.beforeAll(async () => {
+  [folder, port] = [newFolder('proxy'), await freePort()];
+  const certificate = [
+    '-x509',
+    '-newkey',
+    'rsa:2048',
+    '-nodes',
+    '-subj',
+    `/CN=${host}`,
+    '-addext',
+    `subjectAltName=DNS:${host}`,
+  ];
+  execFileSync('openssl', ['req', ...certificate, '-keyout', `${host}.key`, '-out', `${host}.crt`], {
+    cwd: folder,
+    stdio: 'ignore',
+  });
+  const env = { NEXTAUTH_URL: `https://${host}:${port}`, LISTEN_ADDRESS: '127.0.0.1' };
+  site = await startSite(path.join(folder, 'site.db'), { env });
+});
+test.afterEach(() => proxy?.stop());
+test.afterAll(() => site.stop());
+
+function example(language: string): string {
+  const [, text = ''] = new RegExp(`\`\`\`${language}\\n([^\`]+)`).exec(manual) ?? [];
+  return text.replaceAll('study.example.org', host).replace(':3000', `:${site.port}`);
+}
+
+function programNamed(name: string): string {
+  const program = findProgram(name);
+  test.skip(!program && !process.env.CI, `${name} is not installed; on Debian: apt-get install ${name}`);
+  return program ?? name;
+}
+
+function startNginx(server: string): Promise<Running> {
+  const folders = ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi'].map(
+    (name) => `${name}_temp_path ${folder}/${name};`,
+  );
+  const local = server.replace('443', `127.0.0.1:${port}`).replaceAll('/etc/ssl', folder);
+  const user = process.getuid?.() === 0 ? 'user root;' : '';
+  const settings = `${user} daemon off; pid ${folder}/pid; error_log stderr notice; events {} http { access_log off; ${folders.join(' ')} ${local} }`;
+  writeFileSync(`${folder}/nginx.conf`, settings);
+  return startProgram(
+    [programNamed('nginx'), '-e', 'stderr', '-c', `${folder}/nginx.conf`],
+    {},
+    'start worker process',
+  );
+}
+
+function startCaddy(): Promise<Running> {
+  const local = example('caddyfile').replace(' {', `:${port} {\n bind 127.0.0.1\n tls ${host}.crt ${host}.key`);
+  writeFileSync(`${folder}/Caddyfile`, `{\n admin off\n auto_https off\n}\n${local}`);
+  return startProgram(
+    [programNamed('caddy'), 'run'],
+    { XDG_DATA_HOME: folder, XDG_CONFIG_HOME: folder },
+    'serving initial',
+    folder,
+  );
+}
+
+/** The status of an import of 2 MB. */
+const importStatus = (page: Page): Promise<number> =>
+  page.evaluate(
+    async () => (await fetch('/api/import', { method: 'POST', body: `a,${'long '.repeat(400_000)}` })).status,
+  );
+
+const proxies: readonly (readonly [string, () => Promise<Running>, boolean])[] = [
+  ['nginx as in the manual', () => startNginx(example('nginx')), true],
+  [
+    'nginx with its defaults',
+    () => startNginx(example('nginx').replace(/^ *(client_max_body_size|proxy_set_header).*/gm, '')),
+    false,
+  ],
+  ['Caddy as in the manual', startCaddy, true],
+];
+
+for (const [name, start, takesLargeFiles] of proxies) {
+  test(`behind ${name}, a learner saves, signs up and signs out`, async ({ browser }) => {
+    proxy = await start();
+    const baseURL = `https://${host}:${port}`;
+    const page = await browser.newPage({ baseURL, ignoreHTTPSErrors: true });
+    const errors = hearErrors(page);
+    const lesson = await page.goto('/lessons/fencing');
+    expect(lesson?.headers()['strict-transport-security']).toBe('max-age=31536000');
+    await page.getByRole('button', { name: 'Mark as read' }).click();
+    await expect(page.getByText('You have read this lesson.')).toBeVisible();
+    await page.goto('/review');
+    await gradeCard(page, 4);
+    await allSent(page);
+    await signUp(page, freshEmail());
+    const saved = await page.evaluate(async () => (await (await fetch('/api/export/data.json')).json()).tables);
+    expect(saved).toMatchObject({ LessonRead: [{ slug: 'fencing' }], ReviewLog: [{ grade: 4 }] });
+    expect(await page.context().cookies()).toContainEqual(
+      expect.objectContaining({ name: '__Secure-next-auth.session-token', secure: true }),
+    );
+    expect(errors).toEqual([]);
+    expect((await importStatus(page)) !== 413).toBe(takesLargeFiles);
+    await page.getByRole('button', { name: 'Sign out' }).click();
+    await expect(page).toHaveURL(`${baseURL}/`);
+    await page.close();
+  });
+}
+
+test('a request from another site is still refused', async () => {
+  expect((await grade(`http://127.0.0.1:${site.port}`, { origin: 'https://other.example' })).status).toBe(403);
+  expect((await grade(`http://127.0.0.1:${site.port}`, { origin: `https://${host}:${port}` })).status).toBe(200);
+});

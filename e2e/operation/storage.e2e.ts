@@ -1,0 +1,48 @@
+// A running site whose database is locked or whose disk is full.
+import { existsSync } from 'node:fs';
+import path from 'node:path';
+import { expect, test } from '@playwright/test';
+import Sqlite from 'better-sqlite3';
+import { type OwnSite, startSite } from '../own-site.ts';
+import { actionNamed, callAction } from '../server-actions.ts';
+import { cookiesOf, grade, newFolder, rowsIn } from './client.ts';
+
+let site: OwnSite;
+test.afterEach(() => site.stop());
+
+const health = async (): Promise<number> => (await fetch(`${site.address}/api/health`)).status;
+
+test('locked for seconds, saves wait, reading goes on, and the health check says no', async () => {
+  site = await startSite(path.join(newFolder('site'), 'site.db'));
+  expect(rowsIn(site.file).User, 'the warm-up leaves no user').toEqual([]);
+  const cookie = cookiesOf(await grade(site.address));
+  const other = new Sqlite(site.file).exec('BEGIN IMMEDIATE');
+  const saves = [
+    grade(site.address, { cookie }),
+    callAction(site.address, actionNamed('markRead'), '[{"slug":"leases"}]', { cookie }),
+  ];
+  // It waits for three seconds itself.
+  expect(await health()).toBe(503);
+  expect(await (await fetch(`${site.address}/api/me`, { headers: { cookie } })).json()).toMatchObject({ read: [] });
+  other.exec('COMMIT').close();
+  for (const answer of await Promise.all(saves)) expect(await answer.text()).toContain('"saved"');
+  expect(await health()).toBe(200);
+  expect(await site.stop('SIGINT')).toBe(0);
+  expect(existsSync(`${site.file}-wal`), 'the log is gone after a stop').toBe(false);
+  expect(rowsIn(site.file)).toMatchObject({ ReviewLog: { length: 2 }, LessonRead: { length: 1 } });
+});
+
+test('when the disk takes no more, a grade is refused, the health check says no, and the log says why', async () => {
+  // No file may grow past 2 MB, which the write-ahead log soon reaches.
+  const launcher = ['bash', '-c', 'ulimit -f 2048; exec "$0" "$@"', process.execPath];
+  site = await startSite(path.join(newFolder('site'), 'site.db'), { launcher });
+  let answer = await grade(site.address);
+  const cookie = cookiesOf(answer);
+  let saved = 0;
+  for (; answer.ok && saved < 500; saved += 1) answer = await grade(site.address, { cookie });
+  expect([answer.status, await health()]).toEqual([503, 503]);
+  expect(site.log()).toContain('fencepost: The disk refuses');
+  expect(site.log()).not.toContain('    at ');
+  await site.stop();
+  expect(rowsIn(site.file).ReviewLog).toHaveLength(saved);
+});
