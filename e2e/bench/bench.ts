@@ -6,6 +6,7 @@ import { cpus } from 'node:os';
 import { readArguments, USAGE } from './arguments.ts';
 import type { Sample } from './engines/engine.ts';
 import { engines } from './engines/index.ts';
+import type { Load } from './load/load.ts';
 import type { ReviewRow } from './review/review.ts';
 import { disagreements, type Row, rowOf } from './rows.ts';
 import { tableOf } from './table.ts';
@@ -52,7 +53,7 @@ const machine = `${cpus().length} × ${cpus()[0]?.model.trim() ?? 'unknown'}, No
 if (!json) console.log(`${machine}; median of ${runs} ${runs === 1 ? 'run' : 'runs'}`);
 
 const rows: Row[] = [];
-for (const question of what === 'review' ? [] : chosen.questions) {
+for (const question of what === 'review' || what === 'load' ? [] : chosen.questions) {
   const samples = new Map<string, Sample[]>(present.map(({ id }) => [id, []]));
   for (let run = 0; run < runs; run += 1) {
     const turn = run % Math.max(1, present.length);
@@ -81,10 +82,18 @@ async function reviewRows(): Promise<readonly ReviewRow[]> {
   if (!json) console.log(`\n${reviewTable(found)}`);
   return found;
 }
-const review = what === 'engines' ? undefined : await reviewRows();
+const review = what === 'all' || what === 'review' ? await reviewRows() : undefined;
+
+async function loadFigures(): Promise<Load> {
+  const { benchOfLoad, loadTable } = await import('./load/load.ts');
+  const found = await benchOfLoad(runs);
+  if (!json) console.log(`\n${loadTable(found)}`);
+  return found;
+}
+const load = what === 'all' || what === 'load' ? await loadFigures() : undefined;
 
 const rounded = (_: string, value: unknown) => (typeof value === 'number' ? Number(value.toPrecision(6)) : value);
-if (json) console.log(JSON.stringify({ machine, runs, rows, review }, rounded, 2));
+if (json) console.log(JSON.stringify({ machine, runs, rows, review, load }, rounded, 2));
 const split = disagreements(rows);
 for (const line of split) console.error(`bench: no agreement on ${line}`);
 process.exitCode = split.length > 0 ? 1 : 0;

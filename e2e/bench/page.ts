@@ -1,49 +1,15 @@
 // `npm run bench -- --page`: how responsive a demo's page is while it works, in a real Chromium with the production build. It measures how
 // long the next frame takes after a knob is turned, and whether the main thread is ever busy for long while the worker searches. All
 // figures come from the browser's own records (Event Timing, Long Tasks). There are no limits.
-import { spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import path from 'node:path';
 import { chromium, type Page } from '@playwright/test';
 import { flags } from '../playwright.config.ts';
-import { answers, freePort, root } from './site.ts';
+import { buildSite, withServer } from './server.ts';
 
 const DEMOS = ['pause-no-fence', 'pause-fence-seal', 'seat-14a'];
 /** Some 250,000 states: the search takes so long that a reader would go on working meanwhile. */
 const LONG_SEARCH = '/demos/experiment?lock=redis&clients=3&fence=writes&faults=pause:1&property=no-stale-write';
 
 type Spread = { readonly median: number; readonly worst: number; readonly count: number };
-
-/** Starts the site on a free port with a data folder of its own, as the journeys do, and stops it afterwards. */
-async function withSite<T>(use: (address: string) => Promise<T>): Promise<T> {
-  const folder = mkdtempSync(path.join(tmpdir(), 'fencepost-bench-'));
-  const port = await freePort();
-  const address = `http://localhost:${port}`;
-  const server = spawn(process.execPath, [path.join(root, 'e2e', 'serve.mjs')], {
-    cwd: root,
-    stdio: 'ignore',
-    env: {
-      ...process.env,
-      PORT: String(port),
-      NEXTAUTH_URL: address,
-      DATABASE_URL: `file:${path.join(folder, 'site.db')}`,
-      E2E_DATA: folder,
-    },
-  });
-  const gone = new Promise<never>((_, reject) => {
-    server.once('exit', () => reject(new Error('the site stopped; `npm start` says why')));
-  });
-  gone.catch(() => {});
-  try {
-    await Promise.race([answers(`${address}/api/health`), gone]);
-    return await use(address);
-  } finally {
-    server.kill('SIGTERM');
-    await gone.catch(() => {});
-    rmSync(folder, { recursive: true, force: true });
-  }
-}
 
 /** Collects every main-thread task of 50 ms or more, and every event with its next frame. It starts before the page's own script runs. */
 async function watched(page: Page): Promise<void> {
@@ -119,7 +85,8 @@ async function searching(page: Page, address: string): Promise<PageRow> {
 }
 
 export async function benchOfPages(): Promise<readonly PageRow[]> {
-  return withSite(async (address) => {
+  buildSite();
+  return withServer(async ({ address }) => {
     const browser = await chromium.launch({
       ...(process.env.CHROMIUM_PATH ? { executablePath: process.env.CHROMIUM_PATH } : {}),
       args: flags,

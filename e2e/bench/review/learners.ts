@@ -1,4 +1,4 @@
-// The learners whose review is measured. Each has read every lesson, and has 50,000 reviews in the log and 200 cards due.
+// The learners whose review is measured. Each has read every lesson, and has 200 cards due.
 import { allCards } from '#lib/node/content/cards.ts';
 import { allLessons } from '#lib/node/content/lessons.ts';
 import { chance } from '#lib/study/chance.ts';
@@ -7,7 +7,7 @@ import { type CardEvent, fold, standardRules } from '#lib/study/fold.ts';
 import { cardTables, type Tables } from '../../stored-learner.ts';
 
 export const zone = 'Europe/Berlin';
-const [reviews, dueCards, dayMs] = [50_000, 200, 86_400_000];
+const [dueCards, dayMs] = [200, 86_400_000];
 
 /** A review a day with a few lapses, moved in time so that the card is up to ten days late, or not due. */
 function logOf(cardId: string, place: number, length: number, now: number): readonly CardEvent[] {
@@ -21,7 +21,7 @@ function logOf(cardId: string, place: number, length: number, now: number): read
   return events.map((event) => ({ ...event, at: event.at + shift }));
 }
 
-export function learnersAt(now: number): Readonly<Record<string, Tables>> {
+export function learnersAt(now: number, reviews: number): Readonly<Record<string, Tables>> {
   const [ids, at, date] = [allCards().map(({ id }) => id), new Date(now), dateAt(now, zone)];
   const studied = {
     ...cardTables(ids.map((id, place) => [id, logOf(id, place, Math.ceil(reviews / ids.length), now)])),

@@ -4,8 +4,8 @@ import { randomUUID } from 'node:crypto';
 import { allCards } from '#lib/node/content/cards.ts';
 import { type StoredLearner, sessionCookie, storeLearner } from '../../stored-learner.ts';
 import { spread } from '../rows.ts';
+import { buildSite, type Server, withServer } from '../server.ts';
 import { learnersAt, zone } from './learners.ts';
-import { type Server, withServer } from './server.ts';
 
 const requestsPerRun = 40;
 /** Until then the compiler's own work is a large part of the time. */
@@ -53,7 +53,7 @@ async function storeCases(file: string): Promise<readonly Case[]> {
     { name: '/sign-up, for comparison', path: '/sign-up' },
     { name: '/review without its cards', path: '/review' },
   ];
-  for (const [name, tables] of Object.entries(learnersAt(Date.now()))) {
+  for (const [name, tables] of Object.entries(learnersAt(Date.now(), 50_000))) {
     cases.push({ name, path: '/review', learner: await storeLearner(file, tables) });
     cases.push({
       name: `${name}, after a grade`,
@@ -66,6 +66,7 @@ async function storeCases(file: string): Promise<readonly Case[]> {
 }
 
 export function benchOfReview(runs: number): Promise<readonly ReviewRow[]> {
+  buildSite();
   return withServer(async (server) => {
     const cases = (await storeCases(server.file)).map((one) => ({ ...one, samples: [] as Sample[] }));
     for (let run = 0; run < warmUpRuns + runs; run += 1) {

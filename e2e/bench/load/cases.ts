@@ -1,0 +1,112 @@
+// The kinds of work that the benchmark puts on the site and on its peers.
+import { randomUUID } from 'node:crypto';
+import http from 'node:http';
+import { buffer } from 'node:stream/consumers';
+import { allCards } from '#lib/node/content/cards.ts';
+import { type StoredLearner, sessionCookie, storeLearner } from '../../stored-learner.ts';
+import { learnersAt, zone } from '../review/learners.ts';
+import type { Server, SiteServer } from '../server.ts';
+import type { Peers } from './peers.ts';
+
+export const mostConnections = 20;
+export const gradesPerEvening = 60;
+const threeWeeks = 21 * gradesPerEvening;
+
+export type Case = {
+  readonly name: string;
+  readonly server: Server;
+  /** How often `work` is done in one run, and how many of the measured things it does each time. */
+  readonly times: number;
+  readonly each?: number;
+  work(turn: number): Promise<unknown>;
+};
+
+const agent = new http.Agent({ keepAlive: true });
+
+/** Lighter than fetch, which would take a core from the server. */
+function ask({ address }: Server, path: string, learner?: StoredLearner, body?: object): Promise<Buffer> {
+  const headers = { 'accept-encoding': 'gzip', cookie: `${sessionCookie}=${learner?.token}; fencepost-zone=${zone}` };
+  return new Promise((resolve, reject) => {
+    const request = http.request(address + path, { agent, headers, method: body ? 'POST' : 'GET' }, (response) => {
+      if (response.statusCode === 200) resolve(buffer(response));
+      else reject(new Error(`${path} answered ${response.statusCode}`));
+    });
+    request.on('error', reject).end(body && JSON.stringify(body));
+  });
+}
+
+/** Grades each learner's cards in turn, with the version that a browser would have seen. */
+function grader(site: Server, reviews: number): (learner: StoredLearner) => Promise<void> {
+  const cards = allCards();
+  const counts = new Map<StoredLearner, number>();
+  return async (learner) => {
+    const count = counts.get(learner) ?? 0;
+    counts.set(learner, count + 1);
+    const seenVersion = Math.ceil(reviews / cards.length) + Math.floor(count / cards.length);
+    const grade = {
+      kind: 'grade',
+      grade: count % 10 === 0 ? 1 : 3,
+      cardId: cards[count % cards.length]!.id,
+      seenVersion,
+    };
+    const body = { viewerId: learner.userId, operations: [{ ...grade, reviewId: randomUUID() }] };
+    const answer = String(await ask(site, '/api/reviews', learner, body));
+    if (!answer.includes('"saved"')) throw new Error(`a grade was refused: ${answer}`);
+  };
+}
+
+async function storeLearners(file: string, reviews: number, count: number): Promise<(turn: number) => StoredLearner> {
+  const tables = learnersAt(Date.now(), reviews)['plan with a date']!;
+  const learners: StoredLearner[] = [];
+  for (let at = 0; at < count; at += 1) learners.push(await storeLearner(file, tables));
+  return (turn) => learners[turn % count]!;
+}
+
+/** `runs` counts all runs, because each evening is the first of its learner. */
+export async function casesOf(site: SiteServer, { statement, framework }: Peers, runs: number) {
+  const grading = await storeLearners(site.file, threeWeeks, mostConnections);
+  const reviewing = await storeLearners(site.file, threeWeeks, mostConnections);
+  const veteran = await storeLearners(site.file, 50_000, 1);
+  const newcomer = await storeLearners(site.file, threeWeeks, runs * mostConnections);
+  const [grade, gradeVeteran] = [grader(site, threeWeeks), grader(site, 50_000)];
+  async function review(learner: StoredLearner): Promise<void> {
+    await ask(site, '/review', learner);
+    await ask(site, '/api/study', learner);
+  }
+  let evenings = 0;
+  async function evening(): Promise<void> {
+    const learner = newcomer(evenings++);
+    for (const path of ['/', '/lessons/fencing', '/api/me', '/api/tonight', '/api/deck'])
+      await ask(site, path, learner);
+    await review(learner);
+    for (let count = 0; count < gradesPerEvening; count += 1) await grade(learner);
+    for (const path of ['/api/me', '/api/deck', '/']) await ask(site, path, learner);
+  }
+  const note = { text: 'a small body' };
+  return {
+    statement: {
+      name: 'bare statement',
+      server: statement,
+      times: 20,
+      each: 100,
+      work: () => ask(statement, '/alone'),
+    },
+    served: {
+      name: 'bare statement over HTTP',
+      server: statement,
+      times: 1000,
+      work: () => ask(statement, '/', undefined, note),
+    },
+    route: {
+      name: 'bare route of Next',
+      server: framework,
+      times: 400,
+      work: () => ask(framework, '/save', undefined, note),
+    },
+    page: { name: 'bare page of Next', server: framework, times: 200, work: () => ask(framework, '/') },
+    grade: { name: 'a grade', server: site, times: 1000, work: (turn) => grade(grading(turn)) },
+    veteran: { name: 'a grade after 50,000', server: site, times: 400, work: () => gradeVeteran(veteran(0)) },
+    review: { name: '/review and its cards', server: site, times: 200, work: (turn) => review(reviewing(turn)) },
+    evening: { name: 'an evening', server: site, times: mostConnections, work: evening },
+  } satisfies Record<string, Case>;
+}
