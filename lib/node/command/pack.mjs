@@ -3,13 +3,12 @@
 import fs from 'node:fs';
 import path from 'node:path';
 import { bundleReader, packedReader } from '../anki/read/bundle.mjs';
+import { isGitInstall, undoGlobalLink } from './git-install.mjs';
 import { packedSite, root } from './installation.mjs';
 import { build, generateClient, installPackages } from './prepare.mjs';
 
 /** npm also runs `prepare` after a plain `npm install` in a checkout, where building would only take time. */
-export const isPacking = () =>
-  ['pack', 'publish'].includes(process.env.npm_command ?? '') ||
-  Boolean(process.env.npm_package_resolved || process.env._PACOTE_NO_PREPARE_);
+export const isPacking = () => ['pack', 'publish'].includes(process.env.npm_command ?? '') || isGitInstall();
 
 /** @type {(...parts: string[]) => string} */
 const inSite = (...parts) => path.join(packedSite, ...parts);
@@ -50,6 +49,7 @@ function replaceLinks() {
 
 /** @returns {Promise<void>} */
 export async function pack() {
+  undoGlobalLink();
   installPackages();
   generateClient();
   build();

@@ -55,18 +55,29 @@ function runNpm(args, failure) {
   else run('npm', args, failure, { shell: process.platform === 'win32' });
 }
 
+/**
+ * Runs no install scripts, since they could download binaries. Only the SQLite driver needs its script.
+ *
+ * @type {(folder: string, which: '--include=dev' | '--omit=dev') => void}
+ */
+export function installFromLockFile(folder, which) {
+  const options = ['--ignore-scripts', '--prefer-offline', '--no-audit', '--no-fund', '--loglevel=error'];
+  // When npm packs or installs Fencepost, its own options reach this npm through the environment.
+  const ownOptions = [
+    '--global=false',
+    '--location=project',
+    '--dry-run=false',
+    '--include=optional',
+    `--prefix=${folder}`,
+  ];
+  runNpm(['ci', ...options, ...ownOptions, which], 'npm could not install the packages; its own message is above.');
+}
+
 /** Installs all packages; the SQLite driver has yet to be built. */
 export function installPackages() {
   runIfChanged(inProject('node_modules', '.fencepost', 'install'), [lockFile], () => {
     console.log('Installing packages (a minute or two, once)…');
-    // Install scripts could download binaries. Only the SQLite driver needs its script.
-    const options = ['--ignore-scripts', '--include=dev', '--prefer-offline', '--no-audit', '--no-fund'];
-    // When npm packs or installs Fencepost, its own options reach this npm through the environment.
-    const ownOptions = ['--global=false', '--location=project', '--dry-run=false'];
-    runNpm(
-      ['ci', ...options, ...ownOptions, '--loglevel=error'],
-      'npm could not install the packages; its own message is above.',
-    );
+    installFromLockFile(root, '--include=dev');
   });
 }
 
