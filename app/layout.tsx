@@ -116,7 +116,7 @@ export default function RootLayout({ children }: { children: ReactNode }) {
         </main>
         <script dangerouslySetInnerHTML={{ __html: foldScript }} />
         <footer className="border-t border-line print:hidden">
-          <div className="mx-auto flex max-w-[72rem] flex-wrap gap-x-5 px-[1.125rem] py-2 text-sm text-muted">
+          <div className="mx-auto flex max-w-[72rem] flex-wrap gap-x-3 px-[1.125rem] py-2 text-sm text-muted sm:gap-x-5">
             {foot.map(({ href, name }) => (
               <AimedLink
                 key={href}
