@@ -47,7 +47,7 @@ function closeOnSignal(server) {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, close);
   // npx and npm start end without passing a signal on.
   const { ppid, env } = process;
-  if (env.npm_command === 'exec' || env.npm_lifecycle_script === 'node prisma/setup.mjs start') {
+  if (/^(['"]?fencepost['"]?|node prisma\/setup\.mjs start)$/.test(env.npm_lifecycle_script ?? '')) {
     setInterval(() => process.ppid === ppid || close(), 500).unref();
   }
 }
