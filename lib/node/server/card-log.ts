@@ -3,7 +3,6 @@ import 'server-only';
 import { withoutCopies } from '#lib/node/anki/read/merge.ts';
 import { type CardEvent, fold, isAside, type Rules } from '#lib/study/fold.ts';
 import type { Memory } from '#lib/study/schedule.ts';
-import { movedToPast } from '#lib/study/wrong-clock.ts';
 import { columnsOf, eventOf, rowOf } from './card-rows.ts';
 import { statementsIn, type Transaction } from './db.ts';
 import { rulesOf, weightsOf } from './rule-change.ts';
@@ -74,14 +73,6 @@ export function storeEvents(
   const events = [...log, ...added];
   const after = { version: events.length, memory: fold(key.cardId, events, rules) };
   return storeStep(sql, key, added, isAside(events) ? { ...after, aside: true } : after);
-}
-
-/** The log, after moving the events that a wrong clock dated in the future. The caller must store its fold. */
-export function correctedLogOf({ read, run }: Statements, key: CardKey, now: number): readonly CardEvent[] {
-  const log = logOf(read, key);
-  const moved = movedToPast(log, now);
-  for (const { id, at } of moved) run('UPDATE ReviewLog SET at = :at WHERE id = :id', { id, at: storedTime(at) });
-  return moved.length > 0 ? logOf(read, key) : log;
 }
 
 /** Folding an imported deck card by card would hold the database for a minute. */

@@ -1,6 +1,7 @@
 // Notices when the server's clock has leapt ahead by more than a year. That time does not count against a session: otherwise a wrong
 // clock would sign every user out, and a guest who then saved something would lose the cookie to their progress.
 import 'server-only';
+import { clockSlackMs } from '#lib/study/wrong-clock.ts';
 import { database } from './db.ts';
 
 const dayMs = 86_400_000;
@@ -16,6 +17,11 @@ export async function noteTime(now: number): Promise<Leap | null> {
   if (!known || Math.abs(now - +known.seenAt) > dayMs) {
     if (known && now - +known.seenAt > shortestLeapMs) [leapFrom, leapTo] = [known.seenAt, new Date(now)];
     else if (leapTo && now < +leapTo) [leapFrom, leapTo] = [null, null];
+    if (known && +known.seenAt - now > clockSlackMs) {
+      console.error(
+        `fencepost: The clock has gone back from ${known.seenAt.toISOString()}. Check it before anyone reviews.`,
+      );
+    }
     const row = { seenAt: new Date(now), leapFrom, leapTo };
     await db.clock.upsert({ where: { id: 'site' }, create: { id: 'site', ...row }, update: row });
   }

@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { allCards } from '#lib/node/content/cards.ts';
 import { dayAt } from '#lib/study/day.ts';
-import { fold, isAside, standardRules } from '#lib/study/fold.ts';
+import { fold, isAside, standardRules, standing } from '#lib/study/fold.ts';
 import { newCardsPerDay } from '#lib/study/queue.ts';
 import { type GradeNumber, graded, newMemory } from '#lib/study/schedule.ts';
 import { eventOf, memoryOf } from './card-rows.ts';
@@ -98,8 +98,13 @@ describe('a review that is saved', () => {
     expect(await site.everything()).toEqual(before);
     expect(await appendEvent(user, grade(3), now)).toMatchObject({ memory: { lastReview: now, reps: 4 } });
     const rows = await site.db.reviewLog.findMany({ where: { userId: user }, orderBy: { version: 'asc' } });
-    expect(rows.map((row) => (now - row.at.getTime()) / day)).toEqual([30, 7.5, 0.5, 0]);
+    expect(standing(rows.map(eventOf)).map(({ at }) => (now - at) / day)).toEqual([30, 7.5, 0.5, 0]);
+    expect(
+      rows.slice(0, 3).map((row) => (now - row.at.getTime()) / day),
+      'no row is changed',
+    ).toEqual([30, -390, -397]);
     expect(await dueCount(user, dayOf(now))).toBe(0);
+    expect(await appendEvent(user, grade(8), now + 9 * day)).toMatchObject({ memory: { lastReview: now + 9 * day } });
     await expectFolded(user);
   });
 

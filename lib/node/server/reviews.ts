@@ -4,7 +4,8 @@
 import 'server-only';
 import { applied, type CardEvent, eventToUndo } from '#lib/study/fold.ts';
 import type { GradeNumber } from '#lib/study/schedule.ts';
-import { type CardKey, type CardNow, correctedLogOf, logOf, storeEvents, storeStep } from './card-log.ts';
+import { corrections, newestOf } from '#lib/study/wrong-clock.ts';
+import { type CardKey, type CardNow, logOf, storeEvents, storeStep } from './card-log.ts';
 import { statesOf, unstarted } from './card-states.ts';
 import { database } from './db.ts';
 import { findCard } from './own/cards.ts';
@@ -51,8 +52,7 @@ const seenBy = ({ seenVersion }: NewEvent, length: number): number => (seenVersi
 
 /** Null for an undo that has nothing to take back. */
 function eventFor(wanted: NewEvent, log: readonly CardEvent[], now: number): CardEvent | null {
-  const newestAt = log.reduce((last, { at }) => Math.max(last, at), 0);
-  const base = { id: wanted.id, at: timeOf(wanted, newestAt, now), seen: seenBy(wanted, log.length) };
+  const base = { id: wanted.id, at: timeOf(wanted, newestOf(log), now), seen: seenBy(wanted, log.length) };
   if (wanted.kind === 'grade') return { ...base, kind: 'grade', grade: wanted.grade };
   if (wanted.kind !== 'undo') return { ...base, kind: wanted.kind };
   const undoes = wanted.undoes ?? eventToUndo(log);
@@ -82,9 +82,12 @@ function append(sql: Statements, userId: string, wanted: NewEvent, now: number):
     const after = { ...state, version: length + 1, memory: applied(cardId, state.memory, grade, rules) };
     return { kind: 'saved', ...storeStep(sql, key, [grade], after) };
   }
-  const log = wanted.kind === 'grade' ? correctedLogOf(sql, key, now) : logOf(sql.read, key);
-  const event = eventFor(wanted, log, now);
-  return event ? { kind: 'saved', ...storeEvents(sql, key, log, [event], rules) } : { kind: 'nothing-to-undo' };
+  const log = logOf(sql.read, key);
+  const corrected = wanted.kind === 'grade' ? corrections(log, now, id) : [];
+  const event = eventFor(wanted, [...log, ...corrected], now);
+  return event
+    ? { kind: 'saved', ...storeEvents(sql, key, log, [...corrected, event], rules) }
+    : { kind: 'nothing-to-undo' };
 }
 
 /** Appends one event. Safe to repeat with the same id; `stale` when the card has changed since the client saw it. */

@@ -136,6 +136,7 @@ describe('a session', () => {
       seen.push(await sessionUserId());
     }
     expect(seen).toEqual(['somebody', 'somebody', null, 'somebody', null]);
+    expect(vi.mocked(console.error).mock.calls.splice(0).join()).toContain('The clock has gone back');
   });
 
   test('without a user is not renewed', async () => {
