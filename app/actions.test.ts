@@ -200,8 +200,8 @@ describe('signing up', () => {
     expect(await named('createAccount')(state, typed('ada@example.org', 'correct horse'))).toMatchObject({
       errors: { email: expect.stringMatching(/already an account/) },
     });
-    const { id } = (await site.db.user.findUnique({ where: { email: 'ada@example.org' } }))!;
-    await startSession(id, 1);
+    const { id, sessionVersion } = (await site.db.user.findUnique({ where: { email: 'ada@example.org' } }))!;
+    await startSession(id, sessionVersion);
     expect(await named('createAccount')(state, typed('new@example.org', 'correct horse'))).toMatchObject({
       errors: { form: expect.stringMatching(/already signed in/) },
     });

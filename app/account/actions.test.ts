@@ -68,9 +68,35 @@ describe('old cookies end', () => {
     const signOut = () => events!.signOut!({ token: { sub: id } } as never);
     await signOut();
     expect([await opens(), await viewer(), await jwt!.decode!({ token, secret: '' })]).toEqual([undefined, null, null]);
-    await startSession(id, 1);
+    await startSession(id, (await site.db.user.findUniqueOrThrow({ where: { id } })).sessionVersion);
     await signOut();
     expect((await viewer())?.id).toBe(id);
+  });
+});
+
+describe('after a restore', () => {
+  /** Returns a function that puts the user's row back as it is now. */
+  async function backUp(id: string): Promise<() => Promise<unknown>> {
+    const data = await site.db.user.findUniqueOrThrow({ where: { id } });
+    return () => site.db.user.update({ where: { id }, data });
+  }
+
+  test('a user who was still a guest in the backup reaches that progress', async () => {
+    const guest = await site.newUser();
+    await startSession(guest);
+    const restore = await backUp(guest);
+    await submit(createAccount, { email: 'later@example.org', password });
+    await restore();
+    expect(await viewer()).toMatchObject({ id: guest, guest: true });
+  });
+
+  test('ending the sessions revives no cookie from after the backup', async () => {
+    const { id } = await newAccount(site);
+    const [restore, first] = [await backUp(id), new Map(site.cookies)];
+    await submit(savePassword, { current: password, password: newPassword });
+    await restore();
+    await inBrowser(first, () => submit(savePassword, { current: password, password: newPassword }));
+    expect(await viewer()).toBeNull();
   });
 });
 

@@ -15,8 +15,9 @@ export type Viewer = {
   readonly guest: boolean;
 };
 
-const selectUser = `SELECT email, name, (SELECT count(*) FROM OAuthAccount WHERE userId = :id) FROM User
-  WHERE id = :id AND sessionVersion = :version`;
+/** A restore can turn an account back into the guest that it was. The account's cookie is then the only way to that progress. */
+const selectUser = `SELECT email, name, (SELECT count(*) FROM OAuthAccount WHERE userId = :id) AS accounts FROM User
+  WHERE id = :id AND (sessionVersion = :version OR (sessionVersion = 0 AND email IS NULL AND accounts = 0))`;
 
 /** Null if the user is deleted, or has ended this session. */
 export async function userOf(of: Session | null): Promise<Viewer | null> {

@@ -17,6 +17,7 @@ import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../progress.ts';
 import { storeAnswer } from '../quiz-answers.ts';
 import { appendEvent, type NewEvent } from '../reviews.ts';
+import { userOf } from '../viewer.ts';
 import { carryOver, userOfOAuth as sessionOfOAuth, signUp } from './account.ts';
 import { authOptions, outsideProviders } from './auth.ts';
 import { emailSchema, passwordSchema } from './credentials.ts';
@@ -58,7 +59,7 @@ const grade = (userId: string, cardId: string, given: GradeNumber, at: number) =
 
 async function withAccount(): Promise<{ id: string; email: string }> {
   const [id, email] = [await site.newUser(), newEmail()];
-  expect(await signUp(id, email, password)).toEqual({ kind: 'saved', userId: id, version: 1 });
+  expect(await signUp(id, email, password)).toEqual({ kind: 'saved', userId: id, version: expect.any(Number) });
   return { id, email };
 }
 
@@ -121,9 +122,13 @@ describe('signing up', () => {
     await learn(id, first, now);
     const before = await kept(id);
     const email = newEmail();
-    expect(await signUp(id, email, password)).toEqual({ kind: 'saved', userId: id, version: 1 });
+    expect(await signUp(id, email, password)).toEqual({ kind: 'saved', userId: id, version: expect.any(Number) });
     expect(await kept(id)).toEqual(before);
-    expect(await checkPassword(email, password, now)).toEqual({ kind: 'signed-in', userId: id, version: 1 });
+    expect(await checkPassword(email, password, now)).toEqual({
+      kind: 'signed-in',
+      userId: id,
+      version: expect.any(Number),
+    });
   });
 
   test('with the e-mail of an existing account changes neither of the two', async () => {
@@ -354,7 +359,8 @@ describe('an identity from a provider', () => {
     const before = await kept(guest);
     expect(await userOfOAuth(identity(), guest)).toBe(guest);
     expect(await kept(guest)).toEqual(before);
-    expect(await site.db.user.findUnique({ where: { id: guest } })).toMatchObject({ name: 'Ada', sessionVersion: 1 });
+    expect(await site.db.user.findUnique({ where: { id: guest } })).toMatchObject({ name: 'Ada' });
+    expect(await userOf({ userId: guest, version: 0 }), 'the guest’s cookie has ended').toBeNull();
   });
 
   test('finds the same user on every device, and moves what a guest learned there', async () => {
@@ -390,7 +396,10 @@ describe('the settings of next-auth', () => {
     const { id, email } = await withAccount();
     const guest = await site.newUser();
     await learn(guest, first, now);
-    expect(await authorize(guest, { email: ` ${email.toUpperCase()} `, password })).toEqual({ id, version: 1 });
+    expect(await authorize(guest, { email: ` ${email.toUpperCase()} `, password })).toEqual({
+      id,
+      version: expect.any(Number),
+    });
     expect((await kept(id)).logs).toHaveLength(1);
   });
 

@@ -12,7 +12,7 @@ import { storeReading } from '../reading.ts';
 import { carryFit, carryWritings } from './carry.ts';
 import { isTakenError } from './changes.ts';
 import { hashPassword } from './password.ts';
-import type { Session } from './session.ts';
+import { newVersion, type Session } from './session.ts';
 
 type SignUpResult = ({ readonly kind: 'saved' } & Session) | { readonly kind: 'email-taken' | 'has-account' };
 
@@ -37,7 +37,7 @@ type NewAccount = Pick<Prisma.UserCreateInput, 'email' | 'passwordHash' | 'name'
 
 async function makeAccount(db: Transaction, guestId: string | null, data: NewAccount): Promise<Session> {
   const { id, sessionVersion } = await (guestId
-    ? db.user.update({ where: { id: guestId }, data: { ...data, sessionVersion: { increment: 1 } } })
+    ? db.user.update({ where: { id: guestId }, data: { ...data, sessionVersion: newVersion() } })
     : db.user.create({ data: { ...data, id: randomUUID() } }));
   return { userId: id, version: sessionVersion };
 }

@@ -2,7 +2,7 @@
 import 'server-only';
 import { database } from '../db.ts';
 import { hashPassword } from './password.ts';
-import type { Session } from './session.ts';
+import { newVersion, type Session } from './session.ts';
 
 export type ChangeResult = ({ readonly kind: 'saved' } & Session) | { readonly kind: 'signed-out' | 'email-taken' };
 
@@ -26,12 +26,14 @@ async function change({ userId, version }: Session, data: Change): Promise<Chang
 }
 
 export const changePassword = async (session: Session, password: string): Promise<ChangeResult> =>
-  change(session, { passwordHash: await hashPassword(password), sessionVersion: session.version + 1 });
+  change(session, { passwordHash: await hashPassword(password), sessionVersion: newVersion() });
 
 export const changeEmail = (session: Session, email: string): Promise<ChangeResult> => change(session, { email });
 
 /** A link for a new password stays valid, or a thief could cancel it. */
 export async function endSessions({ userId, version }: Session): Promise<void> {
   const db = await database();
-  await db.user.updateMany({ where: { id: userId, sessionVersion: version }, data: { sessionVersion: version + 1 } });
+  // For the 0, see `selectUser` in viewer.ts.
+  const where = { id: userId, sessionVersion: { in: [version, 0] } };
+  await db.user.updateMany({ where, data: { sessionVersion: newVersion() } });
 }

@@ -1,7 +1,7 @@
 // The session cookie is next-auth's own signed and encrypted token. Guests get the same kind of cookie as accounts, so signing up changes
-// only the user's row. A cookie names the user's session version, and raising that number ends all their cookies.
+// only the user's row. A cookie names the user's session version, and a new number ends all their cookies.
 import 'server-only';
-import { hkdfSync } from 'node:crypto';
+import { hkdfSync, randomInt } from 'node:crypto';
 import { jwtDecrypt } from 'jose';
 import { encode, type JWT } from 'next-auth/jwt';
 import { env } from '#lib/node/env.ts';
@@ -17,6 +17,9 @@ type StartedSession = Session & { readonly startedAtMs: number };
 
 const isSecure = (): boolean => env().NEXTAUTH_URL.startsWith('https://');
 const cookieName = (): string => `${isSecure() ? '__Secure-' : ''}next-auth.session-token`;
+
+/** Random, because a restore takes a count back, and counting on would make ended cookies valid again. */
+export const newVersion = (): number => randomInt(1, 2 ** 31);
 
 export const claimsOf = ({ userId, version }: Session): JWT => ({ sub: userId, version });
 
