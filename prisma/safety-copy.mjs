@@ -6,7 +6,7 @@ import { checkWhole, isDamage, openExclusive, readDatabase } from './connections
 export const copyOf = (file) => `${file}.before-migration`;
 
 /** @type {(db: Sqlite.Database) => boolean} */
-const hasUsers = (db) =>
+export const hasUsers = (db) =>
   db.pragma('table_info(User)').length > 0 && db.prepare('SELECT 1 FROM User').get() !== undefined;
 
 /**

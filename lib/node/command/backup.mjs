@@ -4,6 +4,7 @@
 import fs from 'node:fs';
 import Sqlite from 'better-sqlite3';
 import { checkWhole, readDatabase } from '#prisma/connections.mjs';
+import { hasUsers } from '#prisma/safety-copy.mjs';
 import { existingSecret } from './data-folder.mjs';
 import { codeOf, stop, warn } from './report.mjs';
 
@@ -93,6 +94,9 @@ export function backup({ databaseFile }, file) {
   if (isOwn) stop(`${file} belongs to the database itself. Choose another name.`);
   if (existing && !(existing.isFile() && (existing.size === 0 || isBackup(file)))) {
     stop(`${file} exists and is not a backup. Choose another name.`);
+  }
+  if (existing && !readDatabase(databaseFile, hasUsers) && readDatabase(file, hasUsers)) {
+    stop(`${databaseFile} has no users, so it does not replace ${file}. Is this the right database?`);
   }
   try {
     writeBackup(databaseFile, file);

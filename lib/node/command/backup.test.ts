@@ -1,5 +1,5 @@
 // A backup restores exactly what was there, and neither command destroys anything by mistake.
-import { copyFileSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { expect, onTestFinished, test } from 'vitest';
@@ -49,7 +49,7 @@ function usersIn(file: string): unknown[] {
 }
 
 const asideIn = (folder: string): string =>
-  `${folder}/${readdirSync(folder).find((name) => /before-restore-\d+$/.test(name))}`;
+  `${folder}/${readdirSync(folder).find((name) => /db\.before-restore-\d+$/.test(name))}`;
 
 /** Overwrites a page in the middle, which opening the file does not notice. */
 function damage(file: string): void {
@@ -147,4 +147,29 @@ test('a plain copy from 7b1ab2b is restored, with a word about its missing key',
     stderr: expect.stringContaining('has no session key'),
   });
   expect(usersIn(file)).toEqual(usersIn(`${folder}/old.db`));
+});
+
+test('an emptied database is refused, and a new one does not replace a backup that has users', async () => {
+  const [backup, { file, db, run }] = [await backupOfAda(), await runningPlace()];
+  db.exec('DELETE FROM User').close();
+  expectOneLine(run(['backup', backup]), 'has no users');
+  writeFileSync(file, '');
+  expectOneLine(run([], { PORT: await freePort() }), /is damaged.*restore FILE/);
+  expect(run(['restore', backup]).status).toBe(0);
+  expect(usersIn(file)).toEqual(['ada']);
+});
+
+test('a restore keeps the key that another database in the folder needs', async () => {
+  const { folder, run } = emptyPlace();
+  writeFileSync(`${folder}/nextauth-secret`, 'the key of a neighbour');
+  const [, kept = ''] = /The old one is in (.*)/.exec(run(['restore', await backupOfAda()]).stdout) ?? [];
+  expect(readFileSync(kept, 'utf8')).toBe('the key of a neighbour');
+});
+
+test('a database that is a link is restored where it really is', async () => {
+  const [real, { file, run }] = [await runningPlace('grace'), emptyPlace()];
+  real.db.close();
+  symlinkSync(real.file, file);
+  expect(run(['restore', await backupOfAda()]).status).toBe(0);
+  expect(usersIn(real.file)).toEqual(['ada']);
 });

@@ -18,6 +18,13 @@ function decode(bytes) {
   }
 }
 
+/**
+ * Whether it has both the zeros of UTF-16 and a setting in single bytes.
+ *
+ * @type {(bytes: Buffer) => boolean}
+ */
+export const mixesEncodings = (bytes) => bytes.includes(0) && /[A-Z]{3} ?=/i.test(bytes.toString('latin1'));
+
 const gap = String.raw`[^\S\n]*`;
 /** A quoted value may span lines, but only if its closing quote ends a line. Otherwise a forgotten quote would swallow a setting. */
 const quoted = String.raw`(["'\x60])((?:(?!\2).)*|(?:(?!\2)[^])*(?=\2${gap}(?:#|\n|$)))\2`;

@@ -1,13 +1,18 @@
 // @ts-check
 // Checks the database and brings it up to date before the site opens it.
-import { existsSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
+import Sqlite from 'better-sqlite3';
 import { migrate } from '#prisma/apply-migrations.mjs';
 import { checkWhole } from '#prisma/connections.mjs';
 import { lockFileOf, shareLockFile } from '#prisma/lock-file.mjs';
+import { secretFileOf } from './data-folder.mjs';
 
 /** @type {(file: string) => Promise<void>} */
 export async function openForServing(file) {
-  const isNew = !existsSync(file);
+  const size = statSync(file, { throwIfNoEntry: false })?.size;
+  // The key is made after the database, so this file once had tables.
+  if (size === 0 && existsSync(secretFileOf(file))) throw new Sqlite.SqliteError('emptied', 'SQLITE_CORRUPT');
+  const isNew = !size;
   console.log(`Database: ${file}${isNew ? ' (new)' : ''}`);
   const applied = await migrate(file);
   if (!isNew) for (const name of applied) console.log(`Applied migration ${name}`);

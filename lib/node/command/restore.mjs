@@ -37,48 +37,64 @@ function unpack(file, unpacked) {
   }
 }
 
+/** @type {(file: string) => string} */
+const asideOf = (file) => `${file}.before-restore-${new Date().toISOString().replace(/\D/g, '')}`;
+
 /**
- * Keeps the data that is about to be replaced: as a backup, or as it is if it is damaged. Returns that file.
+ * Keeps the data that is about to be replaced: as a backup, or as it is if it is damaged. Returns that file. `real` is where the database
+ * is, if its name is a link.
  *
- * @type {(databaseFile: string) => string}
+ * @type {(databaseFile: string, real: string) => string}
  */
-function setAside(databaseFile) {
-  const aside = `${databaseFile}.before-restore-${new Date().toISOString().replace(/\D/g, '')}`;
+function setAside(databaseFile, real) {
+  const aside = asideOf(real);
   try {
     // Fails while an older release or another program has the file open.
     openExclusive(databaseFile).close();
     writeBackup(databaseFile, aside);
   } catch (error) {
     if (!isDamage(error)) throw error;
-    for (const ending of ['', ...logs]) {
-      if (fs.existsSync(databaseFile + ending)) fs.renameSync(databaseFile + ending, aside + ending);
-    }
-    if (fs.existsSync(secretFileOf(databaseFile))) fs.copyFileSync(secretFileOf(databaseFile), `${aside}.secret`);
+    for (const ending of ['', ...logs]) if (fs.existsSync(real + ending)) fs.renameSync(real + ending, aside + ending);
   }
   // The next start would compare the restored file with this copy of the old one.
-  if (fs.existsSync(copyOf(databaseFile))) fs.renameSync(copyOf(databaseFile), copyOf(aside));
+  if (fs.existsSync(copyOf(databaseFile))) fs.renameSync(copyOf(databaseFile), asideOf(copyOf(databaseFile)));
   return aside;
+}
+
+/**
+ * Another database in the same folder may need the old key.
+ *
+ * @type {(databaseFile: string, secret: string) => void}
+ */
+function replaceSecret(databaseFile, secret) {
+  const file = secretFileOf(databaseFile);
+  if (fs.existsSync(file) && fs.readFileSync(file, 'utf8').trim() !== secret) {
+    const aside = asideOf(file);
+    fs.copyFileSync(file, aside);
+    console.log(`The session key of this folder is now the backup's. The old one is in ${aside}`);
+  }
+  storeSecret(databaseFile, secret);
+  const set = process.env.NEXTAUTH_SECRET;
+  if (set && set !== secret) warn("NEXTAUTH_SECRET is not the backup's key. Unset it, or all sessions end.");
 }
 
 /** @type {(databaseFile: string, file: string) => void} */
 function replace(databaseFile, file) {
-  const unpacked = `${databaseFile}.restoring`;
+  const exists = fs.existsSync(databaseFile);
+  const real = exists ? fs.realpathSync(databaseFile) : databaseFile;
+  const unpacked = `${real}.restoring`;
   const removeLogs = (/** @type {string} */ of) => logs.map((ending) => fs.rmSync(of + ending, { force: true }));
   try {
     removeLogs(unpacked);
     const secret = unpack(file, unpacked);
     syncToDisk(unpacked);
-    const aside = fs.existsSync(databaseFile) ? setAside(databaseFile) : null;
-    removeLogs(databaseFile);
-    fs.renameSync(unpacked, databaseFile);
-    if (secret) storeSecret(databaseFile, secret);
+    const aside = exists ? setAside(databaseFile, real) : null;
+    removeLogs(real);
+    fs.renameSync(unpacked, real);
     console.log(`Restored ${contentsOf(databaseFile)} to ${databaseFile}`);
     if (aside) console.log(`The replaced data is in ${aside}. Delete it when you no longer need it.`);
-    const set = process.env.NEXTAUTH_SECRET;
-    if (!secret && !set)
-      warn(`${file} has no session key. Put its key in ${secretFileOf(databaseFile)}, or all sessions end.`);
-    if (secret && set && set !== secret)
-      warn("NEXTAUTH_SECRET is not the backup's key. Unset it, or all sessions end.");
+    if (secret) replaceSecret(databaseFile, secret);
+    else warn(`${file} has no session key. Sessions go on only if this site has the key that it had then.`);
   } finally {
     fs.rmSync(unpacked, { force: true });
     removeLogs(unpacked);

@@ -4,7 +4,7 @@
 import fs from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { parseEnvFile } from './env-file.mjs';
+import { mixesEncodings, parseEnvFile } from './env-file.mjs';
 import { isInstalled, root, userDataFolder } from './installation.mjs';
 import { codeOf, stop, warn } from './report.mjs';
 import { minSecretLength, variables } from './variables.mjs';
@@ -47,6 +47,7 @@ function expanded(secret) {
 
 /** @type {(file: string, bytes: Buffer) => Map<string, string>} */
 function valuesIn(file, bytes) {
+  if (mixesEncodings(bytes)) stop(`${file} is partly UTF-16, as after PowerShell's >>. Save it as UTF-8.`);
   const values = new Map();
   for (const { line, name, value } of parseEnvFile(bytes)) {
     const [place, known] = [`${file}, line ${line}`, name.toUpperCase()];
@@ -103,6 +104,9 @@ export function readSettings() {
   }
   const { PORT, LISTEN_ADDRESS, NEXTAUTH_URL, DATABASE_URL, SMTP_URL, MAIL_FROM } = process.env;
   if (SMTP_URL && !MAIL_FROM) stop('SMTP_URL needs MAIL_FROM, the address that sends the mails.');
+  if (NEXTAUTH_URL && !/^\/(api\/auth\/?)?$/.test(new URL(NEXTAUTH_URL).pathname)) {
+    warn('NEXTAUTH_URL has a path, but Fencepost needs a host of its own. Signing in may fail.');
+  }
   const port = Number(PORT || 3000);
   const folder = path.dirname(sources.get('DATABASE_URL') ?? path.join(here, '.env'));
   return {

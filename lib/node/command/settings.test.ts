@@ -65,6 +65,10 @@ test('unknown names and unreadable lines are named, without their values', () =>
   expect(read.port).toBe(4556);
 });
 
+test('an address with a path is pointed out', () => {
+  expect(settingsIn(folderWith('NEXTAUTH_URL=https://example.org/study')).stderr).toContain('has a path');
+});
+
 test('a file that Notepad called .env.txt is named', () => {
   expect(settingsIn(folderWith('PORT=4555', '.env.txt')).stderr).toContain('.env.txt is not read');
 });
@@ -73,6 +77,7 @@ test.each([
   ['PORT: 4555\nSIGN_UP=closed', 'line 1: write it as PORT=value'],
   ['NEXTAUTH_URL=https://', '.env: NEXTAUTH_URL must be an address'],
   ['NEXTAUTH_SECRET=hunter2#and more than enough', 'quotes if it has a #'],
+  [`PORT=4555\n${[...'DATABASE_URL=file:x.db'].join('\0')}`, 'partly UTF-16'],
   ['SIGN_UP=no', 'SIGN_UP must be open or closed'],
   ['GUESTS_PER_HOUR=many', 'GUESTS_PER_HOUR must be a number'],
   ['TRUSTED_PROXIES=127.0.0.1/33', 'TRUSTED_PROXIES must be'],
