@@ -1,6 +1,7 @@
 // A deleted user leaves no row and no byte, and no other user is touched.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
+import Sqlite from 'better-sqlite3';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fillTables } from '#prisma/fill-tables.fixture.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
@@ -34,6 +35,15 @@ test('deleting a user leaves nothing in any table or file, not even a note that 
   await deleteUser(id);
   expect(await site.everything()).toEqual(before);
   expect([id, 'my secret'].flatMap(filesWith)).toEqual([]);
+});
+
+test('while another program reads, a deletion does not wait, and its traces go when that program has finished', async () => {
+  const { id } = await newAccount(site);
+  const other = new Sqlite(site.db.direct.file).exec('BEGIN; SELECT count(*) FROM User');
+  await deleteUser(id);
+  await site.db.direct.write(() => {}, 1_000);
+  other.close();
+  await expect.poll(() => filesWith(id), { timeout: 50_000 }).toEqual([]);
 });
 
 test('a guest is removed after a day if no table has a row of theirs; an account never is', async () => {

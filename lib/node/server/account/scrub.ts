@@ -5,25 +5,40 @@ import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { reportFailure } from '../health.ts';
 
+/** The log cannot be emptied while another program reads. Waiting for that would block saves, so the thread tries again every second. */
 const program = `
-  const db = new (require('better-sqlite3'))(require('node:worker_threads').workerData, { fileMustExist: true, timeout: 30000 });
-  try {
-    db.exec('VACUUM; PRAGMA wal_checkpoint(TRUNCATE)');
-  } finally {
-    db.close();
-  }`;
+  const { workerData: file, parentPort } = require('node:worker_threads');
+  function use(timeout, work) {
+    const db = new (require('better-sqlite3'))(file, { fileMustExist: true, timeout });
+    try {
+      return work(db);
+    } finally {
+      db.close();
+    }
+  }
+  function emptyLog() {
+    if (use(100, (db) => db.pragma('wal_checkpoint(TRUNCATE)', { simple: true }))) setTimeout(emptyLog, 1000);
+  }
+  use(30000, (db) => db.exec('VACUUM'));
+  emptyLog();
+  parentPort.postMessage('rewritten');`;
 
 /** A rewrite that takes longer than this is followed by a pause, so that deletions cannot keep a large database locked. */
 const quickMs = 500;
 const pausePerWork = 20;
 
 let last: Promise<void> = Promise.resolve();
+let worker: Worker | undefined;
 let pauseEndsAt = 0;
 let isPlanned = false;
 
 async function rewrite(file: string): Promise<void> {
   const start = performance.now();
-  await once(new Worker(program, { eval: true, execArgv: [], workerData: file }), 'exit').catch(reportFailure);
+  // An earlier thread may still be trying to empty the log.
+  await worker?.terminate();
+  worker = new Worker(program, { eval: true, execArgv: [], workerData: file }).on('error', reportFailure);
+  await once(worker, 'message').catch(() => {});
+  worker.unref();
   const workMs = performance.now() - start;
   if (workMs > quickMs) pauseEndsAt = performance.now() + pausePerWork * workMs;
 }
