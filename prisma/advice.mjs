@@ -19,7 +19,7 @@ export function adviceFor(error, file, command = 'fencepost') {
     SQLITE_IOERR: `The disk refuses to read or write ${file}. Is it full, or is there a limit on the size of files?`,
     SQLITE_NOTADB: `${file} is damaged, or is not a SQLite database. ${restore}`,
     SQLITE_CORRUPT: `${file} is damaged. ${restore}`,
-    DATABASE_GONE: `${file} was deleted or replaced while the site ran. Put it back, or stop the site and restore a backup.`,
+    DATABASE_GONE: `${file} or its log was deleted or replaced while the site ran. Stop the site and start it again; restore a backup if data is missing.`,
   };
   // SQLite's extended codes, such as SQLITE_READONLY_DIRECTORY, begin with a plain one.
   const code = String(/** @type {{ code?: unknown }} */ (error).code);

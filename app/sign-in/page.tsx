@@ -14,14 +14,17 @@ export const dynamic = 'force-dynamic';
 
 export default async function SignInPage({ searchParams }: { searchParams: Promise<Query> }) {
   const who = await viewer();
-  if (who && !who.guest) redirect('/account');
   const { error, changed } = await searchParams;
+  // The password may have been reset for another account than the one that is signed in.
+  if (who && !who.guest && !changed) redirect('/account');
   return (
     <article className="page">
       <PageHeader title="Sign in">
         {changed && <p role="status">Your password is changed.</p>}
         <p>
-          {who ? 'Your progress in this browser will be added to your account.' : 'Sign in to continue on this device.'}
+          {who?.guest
+            ? 'Your progress in this browser will be added to your account.'
+            : 'Sign in to continue on this device.'}
         </p>
       </PageHeader>
       <SignInForm providers={outsideProviders()} error={typeof error === 'string' ? error : null} />

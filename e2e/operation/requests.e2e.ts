@@ -27,6 +27,20 @@ test('a malformed address is a 400 with a page that works', async ({ page, reque
   expect(errors.filter((error) => !error.includes('400'))).toEqual([]);
 });
 
+test('an odd header, cookie or sign-in address is a 400', async ({ request }) => {
+  const [script = ''] = /\/_next\/static\/[^"]+\.js/.exec(await (await request.get('/review')).text()) ?? [];
+  const requests: readonly (readonly [string, Record<string, string>?])[] = [
+    ['/api/auth/error?error=%E2%82%AC'],
+    ['/api/auth/callback/credentials'],
+    ['/api/auth/session', { cookie: 'next-auth.callback-url=nonsense' }],
+    ['/account', { rsc: '1', 'next-router-state-tree': 'x' }],
+    [script, { range: 'bytes=99999999-' }],
+    [script, { 'if-match': '"x"' }],
+  ];
+  for (const [address, headers = {}] of requests)
+    expect((await request.get(address, { headers })).status(), address).toBe(400);
+});
+
 test('an address that is odd but well-formed is a 404', async ({ request }) => {
   for (const address of [
     '/demos/%25ZZ',

@@ -86,11 +86,11 @@ test('a full disk is 503 with advice in the log, until there is room again', asy
   expect(await db.user.count()).toBe(0);
 });
 
-test('a database that was deleted under the site is 503', async () => {
+test.each(['', '-wal'])('deleting test.db%s under the site is 503', async (ending) => {
   const file = migratedFile(mkdtempSync(`${folder}/`));
   const ask = await server(`file:${file}`);
   expect(await ask()).toEqual(well);
-  rmSync(file);
+  rmSync(file + ending);
   expect(await ask()).toEqual(cannotSave);
   expect(takeLog()).toContain('was deleted or replaced');
 });

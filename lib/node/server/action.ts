@@ -3,6 +3,7 @@
 import 'server-only';
 import type { z } from 'zod';
 import { visitorId } from '#lib/study/operation.ts';
+import { noteBegun } from './this-request.ts';
 import { type Viewer, viewer, viewerOrGuest } from './viewer.ts';
 
 type BadInput = { readonly kind: 'bad-input'; readonly message: string };
@@ -17,6 +18,7 @@ export function action<S extends z.ZodType, R, F = never>(
   refuse: (input: z.output<S>, who: Viewer | null) => F | null = () => null,
 ): (input: z.input<S>) => Promise<R | F | BadInput> {
   return async (input) => {
+    noteBegun();
     const parsed = schema.safeParse(input);
     if (!parsed.success) {
       const [issue] = parsed.error.issues;

@@ -1,6 +1,6 @@
 // The site's two connections. In WAL mode, the one that reads does not wait for the one that writes.
 import 'server-only';
-import { statSync } from 'node:fs';
+import { realpathSync, statSync } from 'node:fs';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import Sqlite from 'better-sqlite3';
 import { env } from '#lib/node/env.ts';
@@ -11,8 +11,8 @@ import { type Read, type Statements, statementsOn } from './statements.ts';
 /** The database without Prisma. */
 type Direct = {
   readonly file: string;
-  /** Tells the open file from another one of the same name. */
-  readonly inode: number;
+  /** False once the file or its log was deleted or replaced. Writes then succeed, but the next start would not find them. */
+  readonly isInPlace: () => boolean;
   readonly read: Read;
   /** Only for use inside a transaction. */
   readonly statements: Statements;
@@ -27,6 +27,9 @@ export type Transaction = Parameters<Parameters<PrismaClient['$transaction']>[0]
 export const statementsIn = (transaction: Transaction): Statements => (transaction as Database).direct.statements;
 
 const longestTransactionMs = 15_000;
+
+const inodesOf = (file: string): string =>
+  [file, `${file}-wal`].map((name) => statSync(name, { throwIfNoEntry: false })?.ino).join();
 
 function configure(writer: Sqlite.Database): void {
   if (writer.pragma('journal_mode = WAL', { simple: true }) !== 'wal') {
@@ -63,9 +66,13 @@ export async function openDatabase(url: string): Promise<Database> {
       transactionOptions: { maxWait: lockPatienceMs + longestTransactionMs, timeout: longestTransactionMs },
     });
     await client.$connect();
+    // The log is made at the first read.
+    writer.pragma('schema_version');
+    const file = realpathSync(writer.name);
+    const opened = inodesOf(file);
     const direct: Direct = {
-      file: writer.name,
-      inode: statSync(writer.name).ino,
+      file,
+      isInPlace: () => inodesOf(file) === opened,
       read: statementsOn(reader).read,
       statements,
       write: (work, patienceMs) => transact(() => work(statements), patienceMs),

@@ -1,6 +1,5 @@
 // Whether a review could be saved now, and advice in the log when it could not.
 import 'server-only';
-import { statSync } from 'node:fs';
 import { adviceFor } from '#prisma/advice.mjs';
 import { type Database, database } from './db.ts';
 
@@ -22,10 +21,8 @@ export function reportFailure(error: unknown): void {
 }
 
 /** A write that is rolled back never reaches the disk. This one is committed, and leaves no row. */
-async function trySaving({ direct: { file, inode, write } }: Database): Promise<void> {
-  // Writing to a file that was deleted or replaced succeeds, but the next start would not find it.
-  if (statSync(file, { throwIfNoEntry: false })?.ino !== inode)
-    throw Object.assign(new Error(), { code: 'DATABASE_GONE' });
+async function trySaving({ direct: { isInPlace, write } }: Database): Promise<void> {
+  if (!isInPlace()) throw Object.assign(new Error(), { code: 'DATABASE_GONE' });
   await write(({ run }) => {
     run("INSERT INTO User (id, name) VALUES ('health', hex(zeroblob(:half)))", { half: probeBytes / 2 });
     run("DELETE FROM User WHERE id = 'health'", {});

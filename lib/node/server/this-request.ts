@@ -19,7 +19,7 @@ export type ThisRequest = {
   readonly address: string;
   /** Set for a request that does not go through Next. */
   jar?: CookieJar;
-  /** Our code has asked who sends it. An error before that is Next's, about a request that it could not read. */
+  /** An action has begun, or a page has asked who sends it. An error before that is Next's, about a request that it could not read. */
   hasBegun?: true;
   /** It failed because its address has reached a limit. */
   isLimited?: true;
@@ -34,8 +34,12 @@ export const thisRequest = (): ThisRequest | undefined => storage.getStore();
 
 export const withRequest = <Result>(request: ThisRequest, work: () => Result): Result => storage.run(request, work);
 
-export async function cookieJar(): Promise<CookieJar> {
+export function noteBegun(): void {
   const request = thisRequest();
   if (request) request.hasBegun = true;
-  return request?.jar ?? cookies();
+}
+
+export async function cookieJar(): Promise<CookieJar> {
+  noteBegun();
+  return thisRequest()?.jar ?? cookies();
 }

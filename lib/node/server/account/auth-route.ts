@@ -11,6 +11,8 @@ type Context = { params: Promise<{ nextauth: string[] }> };
 
 const mostBytes = 10_000;
 
+const badInput = (): Response => Response.json({ kind: 'bad-input' }, { status: 400 });
+
 /** next-auth answers 500 to a body or a `callbackUrl` that it cannot read. Null for such a body. */
 async function readable(request: NextRequest): Promise<NextRequest | null> {
   const { method, headers } = request;
@@ -45,7 +47,7 @@ export async function answerAuth(request: NextRequest, context: Context): Promis
   // Here next-auth would write whatever a visitor sends into the log.
   if ((await context.params).nextauth[0] === '_log') return new Response(null, { status: 204 });
   const read = await readable(request);
-  if (!read) return Response.json({ kind: 'bad-input' }, { status: 400 });
+  if (!read) return badInput();
   let failure: Error | undefined;
   const logger = {
     error(code: string, details: Error | { readonly error: Error }): void {
@@ -55,8 +57,10 @@ export async function answerAuth(request: NextRequest, context: Context): Promis
       else if (code !== 'JWT_SESSION_ERROR') console.error(`fencepost: Signing in failed (${code}): ${error.message}`);
     },
   };
-  const response: Response = await NextAuth(read, context, { ...authOptions((await viewer())?.id ?? null), logger });
+  const options = { ...authOptions((await viewer())?.id ?? null), logger };
+  const response: Response | null = await NextAuth(read, context, options).catch(() => null);
   // next-auth would report success, although the user's other cookies still work.
   if (failure) throw failure;
-  return atVisitorsHost(response, request);
+  // Its settings are checked at the start, so what is left for it to fail on is an odd address or cookie.
+  return !response || response.status === 500 ? badInput() : atVisitorsHost(response, request);
 }

@@ -1,6 +1,7 @@
 // The wrapper of the forms about an account. They are plain form posts, so they work before any script runs, and they never make a guest.
 import 'server-only';
 import { z } from 'zod';
+import { noteBegun } from '../this-request.ts';
 import { type Viewer, viewer } from '../viewer.ts';
 
 /** A message for each field that is wrong, or for the `form` as a whole. */
@@ -22,6 +23,7 @@ export function formAction<Shape extends z.ZodRawShape>(
   work: (input: z.output<z.ZodObject<Shape>>, who: Viewer | null) => Promise<FormErrors>,
 ): FormAction {
   return async (_, form) => {
+    noteBegun();
     // An action is a public address, so the input may not be a form.
     const read = (name: string): unknown => (form instanceof FormData ? form.get(name) : null);
     const typed = read('email');

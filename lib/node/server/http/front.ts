@@ -13,6 +13,8 @@ import { answerDirectly, type DirectRoutes } from './direct.ts';
 import { policyWith } from './policy.ts';
 
 const badAddressPage = '/bad-address';
+/** Next fails on these if it cannot read or meet them. */
+const fragileHeaders = ['next-router-state-tree', 'range', 'if-match', 'if-unmodified-since'];
 
 /** Null for a malformed address. */
 function pathOf({ url = '' }: IncomingMessage): string | null {
@@ -35,10 +37,11 @@ function beforeHead(response: ServerResponse, change: () => void): void {
 }
 
 /** Next answers 500 to every error, also when the request itself is at fault. */
-function statusOfFailure({ method }: IncomingMessage, pathname: string, context: ThisRequest): number {
+function statusOfFailure({ method, headers }: IncomingMessage, pathname: string, context: ThisRequest): number {
   if (context.isLimited) return 429;
   const isAction = method === 'POST' && !pathname.startsWith('/api/');
-  return isAction && !context.hasBegun ? 400 : 500;
+  const hasOddHeader = fragileHeaders.some((name) => name in headers);
+  return (isAction || hasOddHeader) && !context.hasBegun ? 400 : 500;
 }
 
 export function front(next: RequestListener, routes: DirectRoutes): RequestListener {
