@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { copyFileSync } from 'node:fs';
 import Sqlite from 'better-sqlite3';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { root } from '../lib/node/command/settings.mjs';
+import { root } from '../lib/node/command/installation.mjs';
 import { migrate } from './apply-migrations.mjs';
 import { all, databaseAfter, expectWhole, query, rowsIn, run } from './databases.fixture.ts';
 import { copyOf } from './safety-copy.mjs';
