@@ -29,7 +29,9 @@ export const statementsIn = (transaction: Transaction): Statements => (transacti
 const longestTransactionMs = 15_000;
 
 const inodesOf = (file: string): string =>
-  [file, `${file}-wal`].map((name) => statSync(name, { throwIfNoEntry: false })?.ino).join();
+  [file, `${file}-wal`]
+    .map((name) => statSync(/* turbopackIgnore: true */ name, { throwIfNoEntry: false })?.ino)
+    .join();
 
 function configure(writer: Sqlite.Database): void {
   if (writer.pragma('journal_mode = WAL', { simple: true }) !== 'wal') {
