@@ -60,3 +60,11 @@ test('a hash with weaker parameters from an older version still works', async ()
   expect(await verifyPassword('old password', old)).toBe(true);
   expect(await verifyPassword('new password', old)).toBe(false);
 });
+
+test('passwords are hashed one at a time', async () => {
+  const before = scrypts.count;
+  const checks = [verifyPassword('one', stored), verifyPassword('two', stored)];
+  await new Promise(setImmediate);
+  expect(scrypts.count).toBe(before + 1);
+  expect(await Promise.all(checks)).toEqual([false, false]);
+});
