@@ -2,7 +2,9 @@
 // Everything between the settings and a site that answers.
 import { spawn } from 'node:child_process';
 import net from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { openDataFolder, sessionSecret } from './data-folder.mjs';
+import { localUrl } from './health.mjs';
 import { checkDriver, isInstalled, root } from './installation.mjs';
 import { build, prepare } from './prepare.mjs';
 import { codeOf, stop, warn } from './report.mjs';
@@ -67,5 +69,7 @@ export async function develop(settings) {
     process.on(signal, () => server.kill(signal));
   // A server that ends by itself has failed, even with code 0.
   server.once('exit', (code) => process.exit(server.killed ? 0 : code || 1));
+  const health = `${localUrl(settings.port, settings.listenAddress)}/api/health`;
+  while (!(await fetch(health).catch(() => null))) await sleep(100);
   console.log(`Fencepost is at ${settings.siteUrl}`);
 }
