@@ -4,12 +4,12 @@ import { checkNode } from '../lib/node/command/installation.mjs';
 import { isPacking, pack } from '../lib/node/command/pack.mjs';
 import { prepare } from '../lib/node/command/prepare.mjs';
 import { stop } from '../lib/node/command/report.mjs';
-import { run, withAdvice } from '../lib/node/command/run.mjs';
-import { develop } from '../lib/node/command/start.mjs';
+import { withAdvice } from '../lib/node/command/run.mjs';
+import { develop, start } from '../lib/node/command/start.mjs';
 
 checkNode();
 const command = process.argv[2];
-if (command === 'start') await run('start');
+if (command === 'start') await withAdvice(start);
 else if (command === 'dev') await withAdvice(develop);
 else if (command === 'prepare') prepare();
 else if (command !== 'pack') stop('usage: node prisma/setup.mjs start | dev | prepare | pack');

@@ -6,6 +6,7 @@ import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { freePort } from '../e2e/own-site.ts';
 
 const clone = mkdtempSync(path.join(os.tmpdir(), 'fencepost-setup-'));
 const script = path.join(clone, 'prisma', 'setup.mjs');
@@ -40,15 +41,6 @@ function expectOneLine(result: ReturnType<typeof node>, words: RegExp): void {
   expect(result.status).toBe(1);
   expect(result.stdout).toBe('');
   expect(readdirSync(clone)).toEqual(['lib', 'package.json', 'prisma']);
-}
-
-/** A port that no program listens on, at least a moment ago. */
-async function freePort(): Promise<number> {
-  const server = net.createServer();
-  await new Promise<void>((resolve) => server.listen(0, resolve));
-  const { port } = server.address() as net.AddressInfo;
-  await new Promise((resolve) => server.close(resolve));
-  return port;
 }
 
 describe('the version of Node', () => {

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { checkNode, root } from './installation.mjs';
 import { stop } from './report.mjs';
-import { commands, help, run } from './run.mjs';
+import { commands, help, withAdvice } from './run.mjs';
 
 checkNode();
 const words = process.argv.slice(2);
@@ -21,5 +21,5 @@ else if (name === '--version' || name === '-v') {
   if (operands.length !== (command.operand ? 1 : 0) || operands[0] === '') {
     stop(`usage: fencepost ${name} ${command.operand ?? ''}`);
   }
-  await run(name, operands[0]);
+  await withAdvice((settings) => command.run(settings, operands[0] ?? ''));
 }

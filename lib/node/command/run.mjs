@@ -92,7 +92,3 @@ export async function withAdvice(work) {
     stop(adviceFor(error, settings.databaseFile, commandName) ?? /** @type {Error} */ (error).message);
   }
 }
-
-/** @type {(name: string, operand?: string) => Promise<void>} */
-export const run = (name, operand = '') =>
-  withAdvice(async (settings) => commands.find((one) => one.name === name)?.run(settings, operand));

@@ -10,7 +10,7 @@ export const emailSchema = z
   .max(254, 'That e-mail address is too long.')
   .pipe(z.email('That is not an e-mail address.'));
 
-export const longestPassword = 200;
+const longestPassword = 200;
 
 /** A password that was chosen earlier, perhaps under other rules. */
 export const givenPasswordSchema = z
