@@ -24,7 +24,7 @@ export function assemble(scenario: Scenario): System {
   for (const [id, program] of Object.entries(scenario.clients)) {
     actors[id] = programActor(program, backend.client(options), id, dataInside);
   }
-  const observers = observersOf(scenario);
+  const observers = observersOf(scenario, options);
   const servers = backend.servers(options);
   Object.assign(actors, servers);
   if (!dataInside) actors[RESOURCE] = resourceActor(scenario.resource);

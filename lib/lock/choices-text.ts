@@ -8,7 +8,14 @@ import type { FencePolicy, Ms, Window } from './types.ts';
 /**
  * Limits for addresses, since a visitor can write one and the browser must soon finish its run and its search. The terminal has no limits.
  */
-export const LIMITS = { clients: 4, lengthMs: 60_000, networkMs: 2000, faults: 9, states: 2_000_000 } as const;
+export const LIMITS = {
+  clients: 4,
+  rounds: 3,
+  lengthMs: 60_000,
+  networkMs: 2000,
+  faults: 9,
+  states: 2_000_000,
+} as const;
 
 type Medium = 'address' | 'terminal';
 
@@ -62,6 +69,7 @@ export const settingTexts: { readonly [name in keyof Choices]-?: SettingText<Exc
     ...word('task', ['add', 'book']),
   },
   clients: { label: 'Clients', help: 'How many clients compete.', ...whole('clients', 1, LIMITS.clients) },
+  rounds: { help: 'How many times each client takes the lock.', ...whole('rounds', 1, LIMITS.rounds) },
   ttl: {
     label: 'Lease (TTL)',
     help: 'The lock expires after this time unless it is renewed.',
@@ -85,12 +93,7 @@ export const settingTexts: { readonly [name in keyof Choices]-?: SettingText<Exc
   },
   recheck: {
     help: 'Whether a client checks its lease just before the write.',
-    ...single(
-      'recheck',
-      (recheck) => (recheck ? 'yes' : 'no'),
-      (text) => (text === 'yes' ? true : text === 'no' ? false : undefined),
-      () => 'yes or no',
-    ),
+    ...yesOrNo('recheck'),
   },
   margin: {
     help: 'A client stops when its lease has this much time left, or less.',
@@ -131,6 +134,10 @@ export const settingTexts: { readonly [name in keyof Choices]-?: SettingText<Exc
         : `one of ${faultKinds.join(', ')}, written like pause:1 or pause:1@A,B=60 with each target once`,
   },
   within: { help: 'The longest wait that nobody-stuck allows.', ...whole('within', 0, MOST, { none: null }) },
+  latecomer: {
+    help: 'Whether nobody-stuck also counts a client that comes after the others have given up.',
+    ...yesOrNo('latecomer'),
+  },
   options: {
     help: 'Any other option of the lock.',
     flag: 'option',
@@ -176,6 +183,15 @@ function word<T extends string>(flag: string, words: readonly T[]): Format<T> {
     (value) => value,
     (text) => words.find((known) => known === text),
     () => listed(words),
+  );
+}
+
+function yesOrNo(flag: string): Format<boolean> {
+  return single<boolean>(
+    flag,
+    (value) => (value ? 'yes' : 'no'),
+    (text) => (text === 'yes' ? true : text === 'no' ? false : undefined),
+    () => 'yes or no',
   );
 }
 

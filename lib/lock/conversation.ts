@@ -1,7 +1,10 @@
 // The part of a lock client that is the same for every lock: send a request, wait for the answer, time out, back off, try again,
 // and renew the lease meanwhile. It handles answers that come too late, timeouts after which it is unclear whether the server did
 // the work, and renewals that are in flight while the lock is released. The rest is the backend's `Recipe` (recipe.ts).
-// Left out: more than one operation at a time. A client has one lock and one thread.
+// With the option `session`, the session and its heartbeats outlive a lock. So an acquire or release that got no answer can leave a
+// lock behind that never expires, unless the client cleans up (`guaranteedDelete`).
+// Left out: more than one operation at a time. Libraries clean up in the background; here the program waits for it.
+import { keepsSession } from './options.ts';
 import type { Ask, Context, Next, Recipe, Update } from './recipe.ts';
 import { deadline, FOREVER, isOver, later } from './time.ts';
 import type {
@@ -18,6 +21,7 @@ import type {
   LockResult,
   Ms,
   NodeId,
+  Reaction,
 } from './types.ts';
 
 export type * from './recipe.ts';
@@ -43,6 +47,8 @@ type Call = {
   readonly sentAt: Instant;
   readonly patientUntil: Deadline;
   readonly inDoubt: boolean;
+  /** Set while a release cleans up after an acquisition that has failed with this result. */
+  readonly failed?: LockResult;
 };
 type Talk<S> = {
   readonly own: S | null;
@@ -58,6 +64,8 @@ type Talk<S> = {
   readonly renewing: Ms | null;
   /** The last renewal and the servers that have not answered it. Answers to older renewals are ignored. */
   readonly renewal: { readonly tag: string; readonly sentAt: Instant; readonly from: readonly NodeId[] } | null;
+  /** A request of this session got no answer, so the server may have a lock that the client does not know of. */
+  readonly unsure?: true;
 };
 
 type Envelope = { readonly tag: string | null };
@@ -68,6 +76,8 @@ export function conversation<S extends Json, B extends Json>(
   options: BackendOptions,
 ): LockClient {
   const timed = options.timeout < FOREVER;
+  const kept = recipe.endSession !== undefined && keepsSession(options);
+  const cleansUp = recipe.endSession !== undefined && options.guaranteedDelete;
 
   const contextOf = (talk: Talk<S>, call: Call, clock: LocalClock): Context => {
     return { op: call.op, clock, unique: talk.unique, sentAt: call.sentAt, inDoubt: call.inDoubt };
@@ -100,30 +110,60 @@ export function conversation<S extends Json, B extends Json>(
         if (timed) commands.push({ do: 'cancelTimer', key: ANSWER });
         if (isOver(call.patientUntil, clock.monotonic)) {
           for (const ask of next.farewell ?? []) commands.push(send(ask, null));
-          return end(state, next.refused ?? HELD, call.op, commands);
+          return end(state, next.refused ?? HELD, call, clock, commands);
         }
         const after = next.after === undefined ? options.retry : ([next.after, next.after] as const);
         commands.push({ do: 'setTimer', key: AGAIN, after });
         return { state: { ...state, call }, commands };
       }
       case 'end':
-        return end(state, next.result, call.op, commands);
+        return end(state, next.result, call, clock, commands);
       case 'answer':
         if (timed) commands.push({ do: 'cancelTimer', key: ANSWER });
         return { state: { ...state, call: null }, commands, data: next.data };
     }
   };
 
-  const end = (talk: Talk<S>, result: LockResult, op: LockOp | DataOp, commands: Command[]): Reply => {
+  const end = (talk: Talk<S>, result: LockResult, call: Call, clock: LocalClock, commands: Command[]): Reply => {
+    const { op } = call;
     if (timed) commands.push({ do: 'cancelTimer', key: ANSWER });
     if (op.op === 'acquire' && recipe.onPatienceOver && op.patience < FOREVER) {
       // Patience may run out between two attempts.
       commands.push({ do: 'cancelTimer', key: PATIENCE }, { do: 'cancelTimer', key: AGAIN });
     }
-    let state: Talk<S> = { ...talk, call: null };
+    const isUnknown = !result.ok && !result.definite && op.op !== 'extend';
+    if (isUnknown && cleansUp) {
+      const release: Call = { ...call, op: { op: 'release' }, ...(op.op === 'acquire' ? { failed: result } : {}) };
+      return proceed(talk, release, recipe.begin(talk.own, contextOf(talk, release, clock)), clock, commands);
+    }
+    let state: Talk<S> = { ...(isUnknown ? unsure(talk) : talk), call: null };
     if (op.op === 'acquire' && result.ok) state = keepAlive(state, op, commands);
-    if (op.op === 'acquire' && !result.ok) state = stopRenewing(state, commands);
-    return { state, commands, result };
+    if (call.failed || (op.op === 'acquire' && !result.ok)) state = letGo(state, commands);
+    return { state, commands, result: call.failed ?? result };
+  };
+
+  const unsure = (talk: Talk<S>): Talk<S> => (kept ? { ...talk, unsure: true } : talk);
+
+  /** The client no longer wants the lock. A session that is kept goes on. */
+  const letGo = (talk: Talk<S>, commands: Command[]): Talk<S> => {
+    if (!kept) return stopRenewing(talk, commands);
+    if (recipe.onAlarm) commands.push({ do: 'cancelTimer', key: ALARM });
+    return talk;
+  };
+
+  /**
+   * The process lives on, and so does its session. That matters only if the session may still have a lock. Otherwise the session
+   * ends here, so that the run ends too.
+   */
+  const finish = (state: Json, holds: boolean): Reaction => {
+    const talk = state as Talk<S> | null;
+    if (talk === null || talk.own === null) return { state: null, commands: [] };
+    if (talk.unsure && !holds && talk.renewing !== null) return { state: talk, commands: [] };
+    // Other threads may still need a shared session, and a session without heartbeats expires.
+    const ends = options.session === 'per-client' && talk.renewing !== null;
+    const commands = (ends ? (recipe.endSession?.(talk.own) ?? []) : []).map((ask) => send(ask, null));
+    stopRenewing(talk, commands);
+    return { state: null, commands };
   };
 
   const keepAlive = (talk: Talk<S>, op: LockOp | DataOp, commands: Command[]): Talk<S> => {
@@ -164,6 +204,8 @@ export function conversation<S extends Json, B extends Json>(
   };
 
   return {
+    ...(kept ? { finish } : {}),
+
     call(state, op, clock, unique) {
       const before = state as Talk<S> | null;
       const now = clock.monotonic;
@@ -171,14 +213,16 @@ export function conversation<S extends Json, B extends Json>(
       const call: Call = { op, tag: '', sentAt: now, patientUntil, inDoubt: false };
       const commands: Command[] = [];
       if (op.op === 'acquire') {
-        const talk: Talk<S> = { own: null, unique, call, late: 0, ttl: op.ttl, renewing: null, renewal: null };
+        const fresh: Talk<S> = { own: null, unique, call, late: 0, ttl: op.ttl, renewing: null, renewal: null };
+        const own = kept && before?.own ? (recipe.carryOver?.(before.own, op) ?? null) : null;
+        const talk: Talk<S> = kept && before ? { ...before, own, unique, call } : fresh;
         if (recipe.onPatienceOver && op.patience < FOREVER) commands.push(timer(PATIENCE, op.patience));
-        return proceed(talk, call, recipe.begin(null, contextOf(talk, call, clock)), clock, commands);
+        return proceed(talk, call, recipe.begin(talk.own, contextOf(talk, call, clock)), clock, commands);
       }
       // With a solution that needs no lock, the client reads and writes without an acquisition.
       const known: Talk<S> = before ?? { own: null, unique, call, late: 0, ttl: 0, renewing: null, renewal: null };
       // Renewals stop before the release, so that no renewal takes the lock again.
-      const talk = op.op === 'release' ? stopRenewing(known, commands) : known;
+      const talk = op.op === 'release' ? letGo(known, commands) : known;
       const ready = op.op === 'extend' ? { ...talk, ttl: op.ttl } : talk;
       return proceed(ready, call, recipe.begin(talk.own, contextOf(ready, call, clock)), clock, commands);
     },
@@ -238,7 +282,7 @@ export function conversation<S extends Json, B extends Json>(
       if (input.key !== ANSWER || own === null) return unchanged;
       // The server may or may not have got the request, so the operation is in doubt.
       const doubtful: Call = { ...call, inDoubt: true };
-      const late: Talk<S> = { ...talk, late: (talk.late + 1) % TAGS, call: doubtful };
+      const late: Talk<S> = { ...unsure(talk), late: (talk.late + 1) % TAGS, call: doubtful };
       const next: Next<S> = recipe.onNoAnswer?.(own, contextOf(late, doubtful, clock)) ?? inDoubt(own, call.op);
       return proceed(late, doubtful, next, clock, []);
     },

@@ -66,16 +66,19 @@ function withKey(outline: Outline, key: string): Outline {
 }
 
 function programOf({ name, key = 'lock', steps, endsWhenExpired }: Outline, choices: Choices, begins: Ms): Program {
-  const { ttl, hold, patience, margin, bound, onLost } = choices;
+  const { ttl, hold, patience, margin, bound, onLost, rounds = 1 } = choices;
   const renew = renewsEvery(choices);
   const lease = renew === null ? `{ ttl: ${digits(ttl)} }` : `{ ttl: ${digits(ttl)}, renewEvery: ${renew} }`;
   const begun = begins > 0 ? 1 : 0;
-  const behindWrite = begun + steps.findIndex(({ op }) => op === 'write' || op === 'compareAndWrite') + 1;
-  const end = begun + steps.length;
-  const lineOf = (op: Line['op']): Line => {
+  const write = steps.findIndex(({ op }) => op === 'write' || op === 'compareAndWrite');
+  const end = begun + rounds * steps.length;
+  const lineOf = (op: Line['op'], round: number): Line => {
+    const behindWrite = begun + round * steps.length + write + 1;
+    // Giving up ends only this round.
+    const nextRound = round + 1 < rounds ? { else: begun + (round + 1) * steps.length } : {};
     switch (op) {
       case 'acquire':
-        return { op, key, ttl, patience, ...(renew === null ? {} : { renew }) };
+        return { op, key, ttl, patience, ...(renew === null ? {} : { renew }), ...nextRound };
       case 'work':
         return { op, takes: [hold, hold] };
       case 'ifFree':
@@ -92,7 +95,9 @@ function programOf({ name, key = 'lock', steps, endsWhenExpired }: Outline, choi
         throw new Error(`an outline has no step '${op}'`);
     }
   };
-  const lines = steps.map(({ op, text }) => ({ text: text.replace(/\{ ttl: [^}]*\}/, lease), run: lineOf(op) }));
+  const lines = Array.from({ length: rounds }).flatMap((_, round) =>
+    steps.map(({ op, text }) => ({ text: text.replace(/\{ ttl: [^}]*\}/, lease), run: lineOf(op, round) })),
+  );
   const sleep = { text: `await sleep(${begins});`, run: { op: 'work', takes: [begins, begins] } } as const;
   return {
     name,

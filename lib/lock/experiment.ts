@@ -4,6 +4,7 @@ import { backends } from './backends/registry.ts';
 import type { Choices } from './choices.ts';
 import { idleDetail, usualFault, withRestartTargets } from './experiment-faults.ts';
 import { type Outline, programsOf, standardOutline } from './experiment-program.ts';
+import { hasLatecomer, usualSession } from './experiment-sessions.ts';
 import { idleFault } from './idle-faults.ts';
 import { isCount, optionsOf } from './options.ts';
 import { problems } from './problems.ts';
@@ -17,6 +18,7 @@ export type Experiment =
   { readonly kind: 'scenario'; readonly scenario: Scenario } | { readonly kind: 'refused'; readonly why: string };
 
 const NAMES: readonly NodeId[] = ['A', 'B', 'C', 'D'];
+const MOST_ROUNDS = 9;
 
 /** Other clients than those of the standard experiment. */
 type Cast = { readonly outline?: Outline; readonly names?: readonly NodeId[] };
@@ -49,9 +51,10 @@ function refused(why: string): Experiment {
 }
 
 function firstRefusal(choices: Choices, backend: Backend, property: PropertyId): string | null {
-  const { clients, ttl, hold, renew, release, fence } = choices;
+  const { clients, ttl, hold, renew, release, fence, rounds = 1 } = choices;
   if (!(isCount(clients) && clients >= 1 && clients <= NAMES.length)) return `clients must be 1 to ${NAMES.length}`;
   if (!(isCount(ttl) && ttl > 0)) return 'ttl must be whole milliseconds above 0';
+  if (!(isCount(rounds) && rounds >= 1 && rounds <= MOST_ROUNDS)) return `rounds must be 1 to ${MOST_ROUNDS}`;
   if (!isCount(hold)) return 'hold must be whole milliseconds';
   if (typeof renew === 'number' && !(isCount(renew) && renew > 0 && renew < ttl)) {
     return 'renew must be none, third, or whole milliseconds above 0 and below the ttl';
@@ -123,6 +126,7 @@ const ABOUT_LOCKS: readonly PropertyId[] = [
 
 export function scenarioOf(choices: Choices, backend: Backend, property: PropertyId, cast: Cast = {}): Scenario {
   const { names = NAMES.slice(0, choices.clients), outline = standardOutline(choices, backend, property) } = cast;
+  const isStandard = cast.outline === undefined;
   const [, slowest] = choices.network;
   const doubtful = choices.faults.some(({ kind }) => SILENCING.includes(kind));
   const half = Math.max(1, Math.floor(choices.ttl / 2));
@@ -138,6 +142,8 @@ export function scenarioOf(choices: Choices, backend: Backend, property: Propert
       ...(choices.release === 'blind' ? { release: 'delete' as const } : {}),
       // Long enough for a slow answer.
       ...(doubtful ? { timeout: 2 * slowest + 2, onTimeout: 'ask-whose' as const } : {}),
+      // A demo says itself how its clients keep their sessions, since links to its runs depend on it.
+      ...(isStandard ? usualSession(choices, backend) : {}),
       ...choices.options,
     },
     clients: {},
@@ -155,6 +161,7 @@ export function scenarioOf(choices: Choices, backend: Backend, property: Propert
     ...base,
     clients: programsOf(outline, choices, names, keys),
     within: choices.within ?? maxWaitWithoutFaults(choices, options),
+    ...(property === 'nobody-stuck' && hasLatecomer(choices, backend, options, isStandard) ? { latecomer: true } : {}),
     faults: choices.faults.map((fault) => usualFault(fault, choices.ttl, backend, options, names)),
   };
 }

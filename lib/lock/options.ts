@@ -32,6 +32,9 @@ const OPTIONS: { readonly [name in Exclude<keyof BackendOptions, 'network'>]: Op
   beginsFirst: { kind: 'switch', usual: false },
   token: { kind: ['none', 'record-version', 'counter'], usual: 'none' },
   recheckOwnKey: { kind: 'switch', usual: true },
+  session: { kind: ['per-acquisition', 'per-client', 'shared'], usual: 'per-acquisition' },
+  guaranteedDelete: { kind: 'switch', usual: false },
+  reconnect: { kind: ['same-session', 'adopt-node', 'check-owner'], usual: 'same-session' },
 };
 type OptionRow<T> = {
   /** A window, a length in whole milliseconds, a count from 1 (`some`) or from 0, a switch, or one of some words. */
@@ -54,6 +57,14 @@ export function optionsOf(scenario: Pick<Scenario, 'network' | 'options'>, backe
 
 /** The options of every client, whether or not its lock ever makes it wait or ask again. */
 export const COMMON: readonly (keyof BackendOptions)[] = ['network', 'retry', 'timeout', 'onTimeout'];
+
+/** The name of the one session that all clients use with `session: 'shared'`. */
+export const SHARED_SESSION = 'shared';
+
+/** Does a session outlive the acquisition that opened it? */
+export function keepsSession({ session }: BackendOptions): boolean {
+  return session !== 'per-acquisition';
+}
 
 /** Does any part of this lock read this option? */
 export function understands({ knobs }: Backend, name: string): boolean {

@@ -46,8 +46,11 @@ type Running = {
   readonly outcome: Outcome;
   /** Set while the lock is in jeopardy; the client runs no line then. `due`: a line is ready to run afterwards. */
   readonly jeopardy?: { readonly due: boolean };
+  /** With a session that outlives its locks: the client has acquired a lock and not released it yet. */
+  readonly holds?: boolean;
 };
-type Over = { readonly over: true; readonly outcome: Outcome };
+/** `lock` is set while the process lives on with a session that still matters. */
+type Over = { readonly over: true; readonly outcome: Outcome; readonly lock?: Json };
 type ProgramMemory = Running | Over;
 type Disk = { readonly life: number; readonly tries: number };
 
@@ -80,7 +83,16 @@ export function programActor(
   const end = (state: Running, outcome: Outcome, commands: Command[]): Doing => {
     leave(state, commands);
     commands.push({ do: 'note', event: { kind: 'finished', who: self, outcome } });
-    return { state: { over: true, outcome }, commands };
+    const session = lock.finish?.(state.lock, state.holds === true);
+    commands.push(...(session?.commands ?? []));
+    return { state: session?.state ? { over: true, outcome, lock: session.state } : { over: true, outcome }, commands };
+  };
+
+  const liveOn = (state: Over, input: Input, clock: LocalClock): Doing => {
+    const isForLock = input.kind === 'message' ? input.from !== RESOURCE : input.kind !== 'line';
+    if (state.lock === undefined || !isForLock) return { state, commands: [] };
+    const { state: after, commands } = lock.on(state.lock, input, clock);
+    return { state: { ...state, lock: after }, commands: [...commands] };
   };
 
   const leave = (state: Running, commands: Command[]): Running => {
@@ -188,14 +200,26 @@ export function programActor(
     const next = state.line + 1;
     // If the release fails, the lock had been lost earlier, but the work is done. If the release is a commit, a failure means
     // that nothing was done.
-    if (op === 'release' && dataInside && !result.ok) return end(state, result.why, commands);
-    if (op === 'release') return proceed({ ...state, lock: null, fence: 0, validUntil: null }, next, commands);
-    if (!result.ok) return end(state, result.why, commands);
+    if (op === 'release' && dataInside && !result.ok) return end(withoutLock(state), result.why, commands);
+    if (op === 'release') return proceed(withoutLock(state), next, commands);
+    if (!result.ok) {
+      const line = lines[state.line]?.run;
+      const instead = line?.op === 'acquire' ? line.else : undefined;
+      if (instead === undefined) return end(state, result.why, commands);
+      return proceed({ ...withoutLock(state), outcome: result.why }, instead, commands);
+    }
     const fence = op === 'acquire' ? result.fence : state.fence;
     const validUntil = result.validUntil && deadline(result.validUntil);
     stopInTime(validUntil, clock, commands);
     const { jeopardy: _over, ...safe } = state;
-    return proceed({ ...safe, believes: true, fence, validUntil }, next, commands);
+    const outcome = state.outcome === 'held' || state.outcome === 'timeout' ? 'done' : state.outcome;
+    const holding: Running = { ...safe, believes: true, fence, validUntil, outcome };
+    return proceed(lock.finish ? { ...holding, holds: true } : holding, next, commands);
+  };
+
+  const withoutLock = (state: Running): Running => {
+    const session = lock.finish ? { holds: false } : { lock: null };
+    return { ...state, ...session, fence: 0, validUntil: null };
   };
 
   const stopInTime = (validUntil: Deadline | null, clock: LocalClock, commands: Command[]): void => {
@@ -260,8 +284,8 @@ export function programActor(
   return {
     on(state, input, clock): Reaction<ProgramMemory> {
       if (input.kind === 'start') return start(input.disk as Disk | null);
-      if (state === null || state.over) return { state: state ?? { over: true, outcome: 'lost' }, commands: [] };
-      return react(state, input, clock);
+      if (state === null) return { state: { over: true, outcome: 'lost' }, commands: [] };
+      return state.over ? liveOn(state, input, clock) : react(state, input, clock);
     },
   };
 }

@@ -25,6 +25,8 @@ export type Ask = {
   readonly anew?: true;
 };
 
+export type Acquire = Extract<LockOp, { readonly op: 'acquire' }>;
+
 /** The operation that is under way. */
 export type Context<Op = LockOp | DataOp> = {
   readonly op: Op;
@@ -37,7 +39,7 @@ export type Context<Op = LockOp | DataOp> = {
   readonly inDoubt: boolean;
 };
 
-/** What the client does next. `own` is the state that the recipe keeps; it is null when an acquisition begins. */
+/** What the client does next. `own` is the state that the recipe keeps. */
 export type Next<S> = {
   readonly own: S;
   /** Requests that need no answer. */
@@ -79,8 +81,12 @@ export type Next<S> = {
 export type Update<S> = { readonly own: S; readonly news?: News; readonly alarm?: Ms | null };
 
 export type Recipe<S extends Json, B extends Json = Json> = {
-  /** Begins an operation, or tries it again after a back-off. `own` is null at the first try of an acquisition. */
+  /** Begins an operation, or tries it again after a back-off. `own` is null at the first try without a session. */
   begin(own: S | null, context: Context): Next<S>;
+  /** The state with which an acquisition begins in the session of an earlier one; null if that session is gone. */
+  carryOver?(own: S, op: Acquire): S | null;
+  /** The requests that end a session that has outlived its locks (the option `session`). */
+  endSession?(own: S): readonly Ask[];
   /** Gets an answer to one of the last requests. */
   onAnswer(own: S, answer: B, from: NodeId, context: Context): Next<S>;
   /** Called on a timeout. Default: the operation ends with `timeout`. */

@@ -5,13 +5,14 @@
 // out, the session is in jeopardy: the client stops using the lock and looks for a master for `grace`. A new master gives
 // every session a whole lease again.
 // If a session is lost, its locks stay blocked for `lockDelay`, which the client chooses, a minute at most. A release frees a
-// lock at once, and here it also ends the session.
+// lock at once, and also ends the session unless the client keeps it (the option `session`).
 // Left out: a resource that checks a sequencer with Chubby (CheckSequencer), and so refuses an old holder before the next
 // one's token arrives; here the resource compares with the highest token that it has seen. Also left out, because no claim
 // depends on them: files, caches, shared locks, the order of waiting clients (they poll), KeepAlives that the master holds
 // back (it answers at once), master epochs (requests to the old master wait for the new one), and the quorum
 // (servers/replicated.ts).
 import { type Ask, type Context, conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../conversation.ts';
+import { keepsSession } from '../options.ts';
 import { replicated } from '../servers/replicated.ts';
 import { deadline, instantOf, isOver, later } from '../time.ts';
 import type {
@@ -59,7 +60,8 @@ type Cell = {
 
 const NEW: Lock = { session: null, generation: 0, lockDelay: 0, freeFrom: null };
 
-function cell({ sweep, election }: BackendOptions): Actor {
+function cell(options: BackendOptions): Actor {
+  const { sweep, election } = options;
   /** Gives a session and its locks a whole lease from now on. */
   const prolong = (state: Cell, id: string, session: Session, clock: LocalClock): Reaction<Cell> => {
     const { lease } = session;
@@ -111,10 +113,10 @@ function cell({ sweep, election }: BackendOptions): Actor {
         const { key } = request;
         const lock = state.locks[key];
         if (lock?.session !== id) return answer(unchanged, 'not yours', { says: 'not yours' });
-        const { [id]: _idle, ...sessions } = state.sessions;
-        const after: Cell = { sessions, locks: { ...state.locks, [key]: { ...lock, session: null } } };
-        const commands: Command[] = [freed(state, key, from), { do: 'cancelTimer', key: `session ${id}` }];
-        return answer({ state: after, commands }, 'released', { says: 'done' });
+        const after: Cell = { ...state, locks: { ...state.locks, [key]: { ...lock, session: null } } };
+        const ended = keepsSession(options) ? { state: after, commands: [] } : expire(after, id, from, clock);
+        const commands: Command[] = [freed(state, key, from), ...ended.commands];
+        return answer({ state: ended.state, commands }, 'released', { says: 'done' });
       }
     }
   };
@@ -186,7 +188,9 @@ type Own = {
   readonly jeopardy: boolean;
 };
 
-function recipe({ lockDelay, grace, driftAllowance, onTimeout }: BackendOptions): Recipe<Own, Answer> {
+function recipe(options: BackendOptions): Recipe<Own, Answer> {
+  const { lockDelay, grace, driftAllowance, onTimeout } = options;
+  const isKept = keepsSession(options);
   const create = (own: Own, { unique }: Context): Next<Own> => {
     const made = own.made + 1;
     const session = made === 1 ? unique : `${unique}:${made}`;
@@ -220,13 +224,19 @@ function recipe({ lockDelay, grace, driftAllowance, onTimeout }: BackendOptions)
         if (own === null) return create({ key, renews: renew !== undefined, lease, ...none }, context);
         if (own.session === null) return create(own, context);
         // Without KeepAlives the session may be almost over, so renew it before the next attempt.
-        return own.renews ? acquire(own) : { do: 'ask', own, step: 'keep alive', asks: [call('KeepAlive', own)] };
+        if (own.renews) return isKept ? { ...acquire(own), keepAlive: true } : acquire(own);
+        return { do: 'ask', own, step: 'keep alive', asks: [call('KeepAlive', own)] };
       }
       if (own === null) throw new Error(`Chubby cannot ${op.op} before it is asked for a lock`);
       if (op.op === 'extend') return { do: 'ask', own, asks: [call('KeepAlive', own)] };
       const body = { call: 'Release', key: own.key, session: own.session };
-      return { do: 'ask', own, asks: [{ to: CELL, name: `Release ${own.key} by ${own.session}`, body }] };
+      const asks = [{ to: CELL, name: `Release ${own.key} by ${own.session}`, body }];
+      return { do: 'ask', own: isKept ? { ...own, holds: false } : own, asks };
     },
+
+    carryOver: (own, { key, renew }) => ({ ...own, key, renews: renew !== undefined, holds: false, jeopardy: false }),
+
+    endSession: (own) => (own.session === null ? [] : [call('EndSession', own)]),
 
     onAnswer(own, answer, _from, context) {
       const { op, sentAt, clock } = context;
@@ -250,7 +260,7 @@ function recipe({ lockDelay, grace, driftAllowance, onTimeout }: BackendOptions)
           return { do: 'end', own: { ...own, holds: true }, result, ...doubtAt(own, clock) };
         }
         case 'held':
-          return { do: 'again', own, farewell: [call('EndSession', own)] };
+          return { do: 'again', own, farewell: isKept ? [] : [call('EndSession', own)] };
         default:
           return create(own, context);
       }
@@ -290,13 +300,18 @@ function call(name: 'KeepAlive' | 'EndSession', { session }: Own): Ask {
 export const chubby: Backend = {
   id: 'chubby',
   title: 'Chubby',
-  knobs: ['driftAllowance', 'election', 'grace', 'lockDelay', 'sweep'],
+  knobs: ['driftAllowance', 'election', 'grace', 'guaranteedDelete', 'lockDelay', 'session', 'sweep'],
   defaults: { lockDelay: 15, grace: 45, election: 6 },
   tokens: () => 'rising',
   expires: () => true,
   endsWith: () => 'session',
   failover: () => ({ [CELL]: CELL }),
-  problems: ({ release }) => (release === 'delete' ? ['Chubby releases a lock for the session that holds it'] : []),
+  problems: ({ release, session }) => [
+    ...(release === 'delete' ? ['Chubby releases a lock for the session that holds it'] : []),
+    ...(session === 'shared'
+      ? ['the simulated Chubby has no threads that share a session; use session=per-client']
+      : []),
+  ],
   servers: (options) => ({ [CELL]: cell(options) }),
   client: (options) => conversation(recipe(options), options),
 };

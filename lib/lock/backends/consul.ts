@@ -8,9 +8,11 @@
 // or it may read the next holder's. Deleting the key would reset the LockIndex.
 // The holder watches its key with a blocking query. Here that is one message: the key has changed. A holder that is cut off
 // hears nothing, so it keeps believing; in reality an error of the query may tell it.
+// A session that already has a key acquires it again. So two threads with one session (`session: 'shared'`) both get the lock.
 // Left out, because no claim depends on them: health checks, Behavior=delete, blocking queries of waiting clients (they
 // poll), and the quorum (servers/replicated.ts).
 import { type Ask, type Context, conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../conversation.ts';
+import { keepsSession, SHARED_SESSION } from '../options.ts';
 import { replicated } from '../servers/replicated.ts';
 import { deadline, instantOf, isOver, later } from '../time.ts';
 import type {
@@ -196,17 +198,21 @@ type Own = {
   readonly held: boolean;
 };
 
-function recipe({ lockDelay, onTimeout }: BackendOptions): Recipe<Own, Answer> {
+function recipe(options: BackendOptions): Recipe<Own, Answer> {
+  const { lockDelay, onTimeout } = options;
+  const kept = keepsSession(options);
+  const farewellOf = (own: Own): readonly Ask[] => (kept ? [] : [putSession('destroy', own)]);
   const create = (own: Own, unique: string): Next<Own> => {
     const made = own.made + 1;
-    const session = made === 1 ? unique : `${unique}:${made}`;
+    const first = options.session === 'shared' ? SHARED_SESSION : unique;
+    const session = made === 1 ? first : `${first}:${made}`;
     const body = { put: 'session/create', session, ttl: own.ttl, lockDelay };
     const name = `PUT session/create ttl ${own.ttl}`;
     return { do: 'ask', own: { ...own, session, made }, step: `create ${made}`, asks: [{ to: CONSUL, name, body }] };
   };
   const acquire = (own: Own, rest: Partial<Next<Own>> = {}): Next<Own> =>
     ({ ...rest, do: 'ask', own, step: 'acquire', asks: [putKey('acquire', own)] }) as Next<Own>;
-  const again = (own: Own): Next<Own> => ({ do: 'again', own, farewell: [putSession('destroy', own)] });
+  const again = (own: Own): Next<Own> => ({ do: 'again', own, farewell: farewellOf(own) });
   const aliveSince = (own: Own, { sentAt }: Pick<Context, 'sentAt'>): Own => ({
     ...own,
     until: deadline(later(sentAt, own.ttl)),
@@ -222,18 +228,26 @@ function recipe({ lockDelay, onTimeout }: BackendOptions): Recipe<Own, Answer> {
         }
         if (own.session === null) return create(own, unique);
         // Without renewals the session may be almost over, so renew it before the next attempt.
-        return own.renews ? acquire(own) : { do: 'ask', own, step: 'renew', asks: [putSession('renew', own)] };
+        return own.renews
+          ? acquire(own, kept ? { keepAlive: true } : {})
+          : { do: 'ask', own, step: 'renew', asks: [putSession('renew', own)] };
       }
       if (own === null) throw new Error(`Consul cannot ${op.op} before it is asked for a lock`);
-      if (op.op === 'release') return { do: 'ask', own, asks: [putKey('release', own)] };
+      if (op.op === 'release') {
+        return { do: 'ask', own: kept ? { ...own, held: false } : own, asks: [putKey('release', own)] };
+      }
       return { do: 'ask', own, asks: [putSession('renew', own)] };
     },
+
+    carryOver: (own, { key, renew }) => ({ ...own, key, renews: renew !== undefined, held: false }),
+
+    endSession: (own) => (own.session === null ? [] : [putSession('destroy', own)]),
 
     onAnswer(own, answer, _from, context) {
       const { op, unique } = context;
       if (op.op === 'release') {
         const result: LockResult = answer.says === 'released' ? { ok: true, fence: 0, validUntil: null } : LOST;
-        return { do: 'end', own, result, tell: [putSession('destroy', own)] };
+        return { do: 'end', own, result, tell: farewellOf(own) };
       }
       if (op.op === 'extend') {
         if (answer.says !== 'renewed') return { do: 'end', own, result: LOST };
@@ -260,7 +274,7 @@ function recipe({ lockDelay, onTimeout }: BackendOptions): Recipe<Own, Answer> {
 
     onNoAnswer(own, { op }) {
       if (op.op !== 'acquire') return { do: 'end', own, result: IN_DOUBT };
-      const farewell = [putSession('destroy', own)];
+      const farewell = farewellOf(own);
       if (onTimeout === 'give-up') return { do: 'end', own, result: IN_DOUBT, tell: farewell };
       return { do: 'again', after: 0, own, farewell, refused: IN_DOUBT };
     },
@@ -293,7 +307,7 @@ function putKey(what: 'acquire' | 'release', { key, session }: Own): Ask {
 export const consul: Backend = {
   id: 'consul',
   title: 'Consul session lock',
-  knobs: ['election', 'lockDelay', 'sweep'],
+  knobs: ['election', 'guaranteedDelete', 'lockDelay', 'session', 'sweep'],
   defaults: { lockDelay: 15 },
   tokens: () => 'rising',
   expires: () => true,

@@ -6,12 +6,13 @@
 // - A client whose lease ends in the queue keeps waiting and notices only when its turn comes (issue 19597).
 // - A release deletes the key by its name, which contains the id of the lease.
 // Unlike the Go client:
-// - Each acquisition has its own lease, and the client chooses its id.
+// - The client chooses the id of its lease.
 // - Without `renew`, a client keeps its lease alive only while it waits, and starts to hold with a full lease. The Go library
 //   always keeps a lease alive. `extend` renews the lease for its granted length, since etcd knows no other.
-// Left out: one session for several acquisitions, and two bugs that follow from it: a late unlock that deletes the next
-// acquisition of the same session (issue 22082), and two threads of one session that both succeed.
+// A key is named after its lease. So with `session: 'per-client'` a late unlock deletes the client's next acquisition (issue
+// 22082), unless it compares the revision. With 'shared' two threads have the same key, and both get the lock.
 import { type Ask, type Context, conversation, HELD, IN_DOUBT, LOST, type Next, type Recipe } from '../conversation.ts';
+import { keepsSession, SHARED_SESSION } from '../options.ts';
 import { accessName } from '../resource.ts';
 import {
   type Compare,
@@ -26,7 +27,7 @@ import {
   type TxnAnswer,
   type WatchEvent,
 } from '../servers/etcd.ts';
-import { deadline, FOREVER, instantOf, later } from '../time.ts';
+import { deadline, FOREVER, instantOf, isOver, later } from '../time.ts';
 import type { Backend, BackendOptions, DataOp, DataResult, Deadline, LocalClock, Ms } from '../types.ts';
 
 /** The key of the protected data, if it is in etcd. */
@@ -47,23 +48,39 @@ type Own = {
   readonly hurried: boolean;
   /** The revision of the data when the client read it. */
   readonly readAt: number;
+  /** Left out: the lease has the name of the acquisition. */
+  readonly lease?: string;
 };
 
-function recipe({ onTimeout, timeout, recheckOwnKey, release }: BackendOptions): Recipe<Own, EtcdAnswer> {
-  const keyOf = ({ folder }: Own, unique: string) => `${folder}/${unique}`;
+function recipe(options: BackendOptions): Recipe<Own, EtcdAnswer> {
+  const { onTimeout, timeout, recheckOwnKey, release, session } = options;
+  const kept = keepsSession(options);
+  const keyOf = (own: Own, unique: string) => `${own.folder}/${leaseOf(own, unique)}`;
 
   // ---- get a lease and create a key
 
   const grantLease = (own: Own, { op, unique }: Context): Next<Own> => {
     const ttl = op.op === 'acquire' ? op.ttl : 0;
-    return ask({ ...own, step: 'lease' }, `LeaseGrant ${unique} ${ttl}`, { rpc: 'LeaseGrant', id: unique, ttl });
+    const id = session === 'shared' ? SHARED_SESSION : unique;
+    const asking: Own = { ...own, step: 'lease', ...(kept ? { lease: id } : {}) };
+    return ask(asking, `LeaseGrant ${id} ${ttl}`, { rpc: 'LeaseGrant', id, ttl });
+  };
+
+  const renewLease = (own: Own, { unique }: Context): Next<Own> => {
+    return { do: 'ask', own, step: 'lease again', asks: [keepAlive(own, unique)] };
+  };
+
+  /** Without heartbeats, the lease of an earlier acquisition may be almost over. */
+  const withOldLease = (own: Own, context: Context): Next<Own> => {
+    const isAlive = renews(context) && own.until !== null && !isOver(own.until, context.clock.monotonic);
+    return isAlive ? { ...enter(own, context), keepAlive: true } : renewLease(own, context);
   };
 
   const enter = (own: Own, { unique }: Context): Next<Own> => {
     const key = keyOf(own, unique);
     const compare: Compare = { key, target: 'create', is: '=', revision: 0 };
     const first: Op = { op: 'first', prefix: `${own.folder}/` };
-    const success: readonly Op[] = [{ op: 'put', key, value: '', lease: unique }, first];
+    const success: readonly Op[] = [{ op: 'put', key, value: '', lease: leaseOf(own, unique) }, first];
     const failure: readonly Op[] = [{ op: 'get', key }, first];
     return txn({ ...own, step: 'enter' }, `Txn create(${key})=0 ? put`, [compare], success, failure);
   };
@@ -92,12 +109,12 @@ function recipe({ onTimeout, timeout, recheckOwnKey, release }: BackendOptions):
     return {
       do: 'await-message',
       own: queued,
-      tell: [watch({ key, seenAt }), ...(first ? [] : beat(context))],
+      tell: [watch({ key, seenAt }), ...(first ? [] : beat(own, context))],
       ...nextAlarm(context),
     };
   };
 
-  const beat = (context: Context) => (renews(context) ? [] : [keepAlive(context.unique)]);
+  const beat = (own: Own, context: Context) => (renews(context) ? [] : [keepAlive(own, context.unique)]);
 
   /** When to send a keep-alive, and to watch again if messages can get lost. The real library watches again when it reconnects. */
   const nextAlarm = (context: Context): { readonly alarm?: Ms } => {
@@ -108,7 +125,7 @@ function recipe({ onTimeout, timeout, recheckOwnKey, release }: BackendOptions):
 
   const goOnWaiting = (own: Own, context: Context): Next<Own> => {
     const again = own.before && timeout < FOREVER ? [watch(own.before)] : [];
-    return { do: 'await-message', own, tell: [...beat(context), ...again], ...nextAlarm(context) };
+    return { do: 'await-message', own, tell: [...beat(own, context), ...again], ...nextAlarm(context) };
   };
 
   const recheck = (own: Own, { unique }: Context): Next<Own> => {
@@ -119,7 +136,7 @@ function recipe({ onTimeout, timeout, recheckOwnKey, release }: BackendOptions):
   const served = (own: Own, context: Context): Next<Own> => {
     const { unique } = context;
     if (renews(context)) return hold(own, context);
-    return { do: 'ask', own: { ...own, step: 'refresh' }, step: 'refresh', asks: [keepAlive(unique)] };
+    return { do: 'ask', own: { ...own, step: 'refresh' }, step: 'refresh', asks: [keepAlive(own, unique)] };
   };
 
   const hold = (own: Own, context: Context): Next<Own> => {
@@ -133,17 +150,19 @@ function recipe({ onTimeout, timeout, recheckOwnKey, release }: BackendOptions):
 
   // ---- release the lock, or leave the queue
 
-  const unlock = (own: Own, { unique }: Context): Next<Own> => {
+  const unlock = (own: Own, { unique }: Context, why: Step = 'leave'): Next<Own> => {
     const key = keyOf(own, unique);
-    const step: Own = { ...own, step: 'leave' };
-    if (release === 'delete') return txn(step, `Delete ${key}`, [], [{ op: 'delete', key }], []);
+    const step: Own = { ...own, step: why };
+    // A client that cleans up may never have learned its revision.
+    if (release === 'delete' || own.create === 0) return txn(step, `Delete ${key}`, [], [{ op: 'delete', key }], []);
     const isMine: Compare = { key, target: 'create', is: '=', revision: own.create };
     const name = `Txn create(${key})=${own.create} ? delete`;
     return txn(step, name, [isMine], [{ op: 'delete', key }], []);
   };
 
-  const withdraw = (own: Own, { unique }: Context): Next<Own> => {
-    return ask({ ...own, step: 'withdraw' }, `LeaseRevoke ${unique}`, { rpc: 'LeaseRevoke', id: unique });
+  const withdraw = (own: Own, context: Context): Next<Own> => {
+    if (kept) return unlock(own, context, 'withdraw');
+    return { do: 'ask', own: { ...own, step: 'withdraw' }, step: 'withdraw', asks: [revoke(context.unique)] };
   };
 
   // ---- data in etcd itself: a write succeeds only if the client's key still exists
@@ -180,15 +199,19 @@ function recipe({ onTimeout, timeout, recheckOwnKey, release }: BackendOptions):
       const { op, unique } = context;
       switch (op.op) {
         case 'acquire':
-          return grantLease(own ?? ownOf(op.key), context);
+          return own === null ? grantLease(ownOf(op.key), context) : withOldLease(own, context);
         case 'extend':
-          return { do: 'ask', own: known(own), asks: [keepAlive(unique)] };
+          return { do: 'ask', own: known(own), asks: [keepAlive(known(own), unique)] };
         case 'release':
           return unlock(known(own), context);
         default:
           return access(known(own), op, context);
       }
     },
+
+    carryOver: ({ lease, until }, { key }) => (lease === undefined ? null : { ...ownOf(key), until, lease }),
+
+    endSession: ({ lease }) => (lease === undefined ? [] : [revoke(lease)]),
 
     onAnswer(own, answer, _from, context) {
       const { op, clock, unique, inDoubt } = context;
@@ -206,9 +229,7 @@ function recipe({ onTimeout, timeout, recheckOwnKey, release }: BackendOptions):
         case 'lease': {
           const { error } = answer as LeaseAnswer;
           // The answer to the first try was lost, and the client cannot know how much of the lease is left. So it renews it.
-          if (error === LEASE_EXISTS) {
-            return { do: 'ask', own, step: 'lease again', asks: [keepAlive(unique)] };
-          }
+          if (error === LEASE_EXISTS) return renewLease(own, context);
           const until = counted(answer as LeaseAnswer, clock);
           if (until === null) return grantLease(own, context);
           return { ...enter({ ...own, until }, context), keepAlive: true };
@@ -233,9 +254,13 @@ function recipe({ onTimeout, timeout, recheckOwnKey, release }: BackendOptions):
         case 'leave': {
           // An earlier try may have deleted the key already.
           const gone = (answer as TxnAnswer).results[0]?.deleted === 1 || inDoubt;
-          const close = { to: ETCD, name: `LeaseRevoke ${unique}`, body: { rpc: 'LeaseRevoke', id: unique } };
           if (!gone) return { do: 'end', own, result: LOST };
-          return { do: 'end', own, tell: [close], result: { ok: true, fence: own.create, validUntil: null } };
+          return {
+            do: 'end',
+            own,
+            tell: kept ? [] : [revoke(unique)],
+            result: { ok: true, fence: own.create, validUntil: null },
+          };
         }
         case 'withdraw':
           return { do: 'end', own, result: HELD };
@@ -246,7 +271,8 @@ function recipe({ onTimeout, timeout, recheckOwnKey, release }: BackendOptions):
 
     onNoAnswer(own, context) {
       const { op } = context;
-      if (own.step === 'withdraw') return { do: 'end', own, result: HELD };
+      // A lease that is not renewed takes its key along, but a kept one does not.
+      if (own.step === 'withdraw') return { do: 'end', own, result: { ...HELD, definite: !kept } };
       if (op.op === 'read' || op.op === 'write' || op.op === 'compareAndWrite') {
         return answerData(own, { ok: false, why: 'timeout' });
       }
@@ -284,16 +310,16 @@ function recipe({ onTimeout, timeout, recheckOwnKey, release }: BackendOptions):
       return own.step === 'queue' ? withdraw(own, context) : { do: 'await-answers', own: { ...own, hurried: true } };
     },
 
-    renewalRequests: (_own, _ttl, unique) => [keepAlive(unique)],
+    renewalRequests: (own, _ttl, unique) => [keepAlive(own, unique)],
 
-    onRenewalAnswer(own, answer, _from, { clock }) {
+    onRenewalAnswer(own, answer, _from, { clock }, context) {
       const until = counted(answer as LeaseAnswer, clock);
       // While it waits, the Go client ignores the end of its lease and checks its key when its turn comes.
-      if (until === null) return own.step === 'held' ? { own, news: { kind: 'lost' } } : { own };
-      const kept: Own = { ...own, until };
-      if (own.step !== 'held') return { own: kept };
+      if (until === null) return own.step === 'held' || context === null ? { own, news: { kind: 'lost' } } : { own };
+      const renewed: Own = { ...own, until };
+      if (own.step !== 'held') return { own: renewed };
       const { ttl } = answer as LeaseAnswer;
-      return { own: kept, news: { kind: 'renewed', validUntil: instantOf(until) }, alarm: ttl };
+      return { own: renewed, news: { kind: 'renewed', validUntil: instantOf(until) }, alarm: ttl };
     },
   };
 }
@@ -314,7 +340,16 @@ function counted({ ttl }: LeaseAnswer, clock: LocalClock): Deadline | null {
   return ttl > 0 ? deadline(later(clock.monotonic, ttl)) : null;
 }
 
-function keepAlive(id: string): Ask {
+function leaseOf({ lease }: Own, unique: string): string {
+  return lease ?? unique;
+}
+
+function revoke(id: string): Ask {
+  return { to: ETCD, name: `LeaseRevoke ${id}`, body: { rpc: 'LeaseRevoke', id } };
+}
+
+function keepAlive(own: Own, unique: string): Ask {
+  const id = leaseOf(own, unique);
   return { to: ETCD, name: `LeaseKeepAlive ${id}`, body: { rpc: 'LeaseKeepAlive', id } };
 }
 
@@ -322,11 +357,7 @@ function watch({ key, seenAt }: { readonly key: string; readonly seenAt: number 
   return { to: ETCD, name: `Watch ${key}`, body: { rpc: 'Watch', key, from: seenAt } };
 }
 
-type LeaseRequest =
-  | { readonly rpc: 'LeaseGrant'; readonly id: string; readonly ttl: Ms }
-  | { readonly rpc: 'LeaseRevoke'; readonly id: string };
-
-function ask(own: Own, name: string, body: LeaseRequest): Next<Own> {
+function ask(own: Own, name: string, body: Ask['body']): Next<Own> {
   return { do: 'ask', own, step: own.step, asks: [{ to: ETCD, name, body }] };
 }
 
@@ -350,7 +381,7 @@ function answerData(own: Own, data: DataResult): Next<Own> {
 export const etcd: Backend = {
   id: 'etcd',
   title: 'etcd',
-  knobs: ['data', 'durable', 'recheckOwnKey', 'release', 'sweep'],
+  knobs: ['data', 'durable', 'guaranteedDelete', 'recheckOwnKey', 'release', 'session', 'sweep'],
   defaults: { release: 'delete' },
   tokens: () => 'rising',
   expires: () => true,

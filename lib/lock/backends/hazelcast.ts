@@ -2,9 +2,12 @@
 // cp/internal/datastructures/lock and cp/internal/session. The group is servers/hazelcast.ts.
 // Each invocation has a uid, so a repeated one gets the same token. When a session ends (after 300 s; heartbeats every 5 s), its
 // locks are free. The library does not tell the holder, who learns it at the next call. CP persistence is off, as by default.
-// Left out, because no claim depends on them: re-entrant locks; unsafe mode, the default of a cluster without CP members (see
-// redis-replica.ts); one session for several locks (here each has its own); and the quorum (servers/replicated.ts).
+// The library sends heartbeats only while a session is in use. A kept session (the option `session`) stands for one that other
+// locks of the process keep in use.
+// Left out, because no claim depends on them: unsafe mode, the default of a cluster without CP members (see redis-replica.ts),
+// and the quorum (servers/replicated.ts).
 import { type Ask, type Context, conversation, HELD, IN_DOUBT, LOST, type Next, type Recipe } from '../conversation.ts';
+import { keepsSession } from '../options.ts';
 import { type Answer, GROUP, hazelcastGroup } from '../servers/hazelcast.ts';
 import { deadline, instantOf, later } from '../time.ts';
 import type { Backend, BackendOptions, Deadline, Fence, Instant, LockResult, Ms } from '../types.ts';
@@ -25,7 +28,9 @@ type Own = {
   readonly old: boolean;
 };
 
-function recipe({ onTimeout }: BackendOptions): Recipe<Own, Answer> {
+function recipe(options: BackendOptions): Recipe<Own, Answer> {
+  const { onTimeout } = options;
+  const kept = keepsSession(options);
   const create = (own: Own, { unique }: Pick<Context, 'unique'>): Next<Own> => {
     const made = own.made + 1;
     const body = {
@@ -62,7 +67,8 @@ function recipe({ onTimeout }: BackendOptions): Recipe<Own, Answer> {
     begin(own, context) {
       const { op, clock } = context;
       if (op.op === 'acquire') {
-        if (own !== null) return own.session === null ? create(own, context) : lock(own, context);
+        if (own?.session === null) return create(own, context);
+        if (own !== null) return kept ? { ...lock(own, context), keepAlive: true } : lock(own, context);
         const { key, ttl, renew: heartbeat = null } = op;
         const none = { session: null, made: 0, until: deadline(clock.monotonic), fence: 0, old: false };
         return create({ key, heartbeat, ttl, ...none }, context);
@@ -73,6 +79,18 @@ function recipe({ onTimeout }: BackendOptions): Recipe<Own, Answer> {
       const body = { call: 'unlock', key: own.key, session: own.session };
       return { do: 'ask', own, asks: [{ to: GROUP, name: `unlock ${own.key} session ${own.session}`, body }] };
     },
+
+    // Without heartbeats the session may be almost over.
+    carryOver: (own, { key, renew: heartbeat = null }) => ({
+      ...own,
+      key,
+      heartbeat,
+      fence: 0,
+      old: heartbeat === null,
+    }),
+
+    // The library only stops its heartbeats.
+    endSession: () => [],
 
     onAnswer(own, answer, _from, context) {
       const { op, unique, sentAt } = context;
@@ -133,14 +151,17 @@ function heartbeatOf({ session }: Own): Ask {
 export const hazelcast: Backend = {
   id: 'hazelcast',
   title: 'Hazelcast FencedLock',
-  knobs: ['durable', 'election', 'sweep'],
+  knobs: ['durable', 'election', 'guaranteedDelete', 'session', 'sweep'],
   defaults: { onTimeout: 'ask-again', durable: false },
   tokens: () => 'rising',
   expires: () => true,
   expiresByWallClock: () => true,
   endsWith: () => 'session',
   failover: () => ({ [GROUP]: GROUP }),
-  problems: ({ release }) => (release === 'delete' ? ['only the session that holds a FencedLock can unlock it'] : []),
+  problems: ({ release, session }) => [
+    ...(release === 'delete' ? ['only the session that holds a FencedLock can unlock it'] : []),
+    ...(session === 'shared' ? ['a FencedLock tells the threads of a session apart; use session=per-client'] : []),
+  ],
   servers: (options) => ({ [GROUP]: hazelcastGroup(options) }),
   client: (options) => conversation(recipe(options), options),
 };

@@ -7,9 +7,13 @@
 // then stops (SUSPENDED in Curator); ZooKeeper gives the lock away only after the whole timeout. As in the Java client, the
 // silence counts from when the last answer was read, so an answer that waited during a pause makes the client believe for too
 // long.
-// Left out: one session for several locks (here each acquisition has its own), and a holder that resumes after SUSPENDED
-// while its session still lives. `extend` is a ping.
+// With `session: 'per-client'` a client that gives up deletes its node and keeps its session. If that delete is lost, the node
+// blocks the lock for as long as the process runs (Kazoo 732). With `reconnect` a client opens a new session after a lost
+// connection, and finds the node of the old one by its name. That node disappears with the old session (CURATOR-498).
+// Left out: a holder that resumes after SUSPENDED while its session still lives, and the whole session timeout that a real
+// library waits before it opens a new session. `extend` is a ping.
 import { type Ask, type Context, conversation, HELD, IN_DOUBT, LOST, type Next, type Recipe } from '../conversation.ts';
+import { keepsSession } from '../options.ts';
 import {
   EXPIRED,
   NO_NODE,
@@ -22,7 +26,7 @@ import { deadline, FOREVER, isOver, later } from '../time.ts';
 import type { Backend, BackendOptions, Json, Ms } from '../types.ts';
 
 /** The last request of the client, or its state: waiting in the queue or holding the lock. */
-type Step = 'connect' | 'create' | 'list' | 'stat' | 'watch' | 'queue' | 'held' | 'delete' | 'withdraw';
+type Step = 'connect' | 'create' | 'list' | 'stat' | 'watch' | 'queue' | 'held' | 'delete' | 'withdraw' | 'discard';
 type Own = {
   readonly folder: string;
   /** Session timeout. */
@@ -36,16 +40,30 @@ type Own = {
   readonly before: string | null;
   /** The patience is over: take the lock at once or give up. */
   readonly hurried: boolean;
+  /** Left out: the session has the name of the acquisition. Null: it has expired. */
+  readonly session?: string | null;
+  /** How many new sessions this acquisition has opened after a lost connection. */
+  readonly reconnects?: number;
 };
 
-function recipe({ onTimeout, timeout }: BackendOptions): Recipe<Own, ZookeeperAnswer | WatchEvent> {
-  const looksForItsOwn = onTimeout === 'ask-whose';
+function recipe(options: BackendOptions): Recipe<Own, ZookeeperAnswer | WatchEvent> {
+  const { onTimeout, timeout, reconnect } = options;
+  const kept = keepsSession(options);
+  const looksForItsOwn = onTimeout === 'ask-whose' || reconnect !== 'same-session';
+  /** Closing a session cannot leave a node behind, but a lost delete can. */
+  const unconfirmed = kept ? { ...HELD, definite: false } : HELD;
+  const expired = (own: Own): Own => (kept ? { ...own, session: null } : own);
 
-  const connect = (own: Own, context: Context) => {
-    return ask({ ...own, step: 'connect' }, context, `connect ${context.unique} ${own.timeout}`, {
-      call: 'connect',
-      timeout: own.timeout,
-    });
+  const connect = (before: Own, context: Context) => {
+    const session = sessionOf(before, context.unique);
+    const own: Own = { ...before, step: 'connect', ...(kept ? { session } : {}) };
+    return ask(own, context, `connect ${session} ${own.timeout}`, { call: 'connect', timeout: own.timeout });
+  };
+
+  const connectAnew = (own: Own, context: Context) => {
+    const reconnects = (own.reconnects ?? 0) + 1;
+    const session = `${context.unique}:${reconnects + 1}`;
+    return connect({ ...own, mine: null, czxid: 0, session, reconnects }, context);
   };
 
   const create = (own: Own, context: Context) => {
@@ -60,8 +78,11 @@ function recipe({ onTimeout, timeout }: BackendOptions): Recipe<Own, ZookeeperAn
 
   const listed = (own: Own, children: readonly string[], context: Context): Next<Own> => {
     const queue = children.toSorted((a, b) => numberOf(a) - numberOf(b));
-    const found = looksForItsOwn ? queue.find((name) => name.startsWith(`${context.unique}-`)) : undefined;
+    const cleansUp = context.op.op === 'release';
+    const looks = looksForItsOwn || cleansUp;
+    const found = looks ? queue.find((name) => name.startsWith(`${context.unique}-`)) : undefined;
     const mine = found === undefined ? own.mine : `${own.folder}/${found}`;
+    if (cleansUp) return mine === null ? { do: 'end', own, result: LOST } : remove({ ...own, mine }, context);
     if (mine === null) return create(own, context);
     const known: Own = { ...own, mine, czxid: mine === own.mine ? own.czxid : 0 };
     const place = queue.findIndex((name) => `${own.folder}/${name}` === mine);
@@ -73,7 +94,8 @@ function recipe({ onTimeout, timeout }: BackendOptions): Recipe<Own, ZookeeperAn
 
   const stat = (own: Own, context: Context) => {
     const path = own.mine ?? '';
-    return ask({ ...own, step: 'stat' }, context, `exists ${path}`, { call: 'exists', path, watch: false });
+    const body = { call: 'exists', path, watch: false, ...(reconnect === 'check-owner' ? { owner: true } : {}) };
+    return ask({ ...own, step: 'stat' }, context, `exists ${path}`, body);
   };
 
   const watch = (own: Own, before: string, context: Context) => {
@@ -96,20 +118,24 @@ function recipe({ onTimeout, timeout }: BackendOptions): Recipe<Own, ZookeeperAn
     return { do: 'end', own: held, result: { ok: true, fence: own.czxid, validUntil }, ...alarm };
   };
 
-  const remove = (own: Own, context: Context) => {
+  const remove = (own: Own, context: Context, step: Step = 'delete') => {
     const path = own.mine ?? '';
-    return ask({ ...own, step: 'delete' }, context, `delete ${path}`, { call: 'delete', path });
+    return ask({ ...own, step }, context, `delete ${path}`, { call: 'delete', path });
   };
 
-  /** Closing the session deletes the node. */
+  /** Closing a session deletes its node. */
   const withdraw = (own: Own, context: Context) => {
-    return ask({ ...own, step: 'withdraw' }, context, `closeSession ${context.unique}`, { call: 'closeSession' });
+    if (kept) return remove(own, context, 'withdraw');
+    const { name } = close(sessionOf(own, context.unique));
+    return ask({ ...own, step: 'withdraw' }, context, name, { call: 'closeSession' });
   };
 
   /** The server may or may not have carried out the request. */
   const connectionLost = (own: Own, context: Context): Next<Own> => {
-    if (own.step === 'withdraw') return { do: 'end', own, result: HELD };
+    if (own.step === 'withdraw') return { do: 'end', own, result: unconfirmed };
     if (onTimeout === 'give-up' || context.op.op === 'extend') return { do: 'end', own, result: IN_DOUBT };
+    const mayHaveNode = context.op.op === 'acquire' && own.step !== 'connect';
+    if (reconnect !== 'same-session' && mayHaveNode) return connectAnew(own, context);
     switch (own.step) {
       case 'connect':
         return connect(own, context);
@@ -130,18 +156,27 @@ function recipe({ onTimeout, timeout }: BackendOptions): Recipe<Own, ZookeeperAn
   return {
     begin(own, context) {
       const { op } = context;
-      if (op.op === 'acquire') return connect(own ?? ownOf(op.key, op.ttl), context);
+      if (op.op === 'acquire') {
+        return own === null ? connect(ownOf(op.key, op.ttl), context) : { ...create(own, context), keepAlive: true };
+      }
       if (own === null || (op.op !== 'extend' && op.op !== 'release')) {
         throw new Error(`ZooKeeper cannot ${op.op} before it is asked for a lock`);
       }
-      if (op.op === 'release') return remove(own, context);
-      return { do: 'ask', own, asks: [ping(context.unique)] };
+      if (op.op === 'release') return own.mine === null ? list(own, context) : remove(own, context);
+      return { do: 'ask', own, asks: [ping(sessionOf(own, context.unique))] };
     },
+
+    carryOver({ session, step }, { key, ttl }) {
+      return session && step !== 'connect' ? { ...ownOf(key, ttl), session } : null;
+    },
+
+    endSession: ({ session }) => (session ? [close(session)] : []),
 
     onAnswer(own, said, _from, context) {
       const { op, clock, unique, inDoubt } = context;
       const answer = said as ZookeeperAnswer;
-      if (answer.error === EXPIRED) return { do: 'end', own, result: own.step === 'withdraw' ? HELD : LOST };
+      if (answer.error === EXPIRED)
+        return { do: 'end', own: expired(own), result: own.step === 'withdraw' ? HELD : LOST };
       if (op.op === 'extend') {
         const validUntil = later(clock.monotonic, silence(own));
         return { do: 'end', own, result: { ok: true, fence: own.czxid, validUntil } };
@@ -151,25 +186,26 @@ function recipe({ onTimeout, timeout }: BackendOptions): Recipe<Own, ZookeeperAn
       if (op.op === 'acquire' && tooLate) return connectionLost(own, context);
       switch (own.step) {
         case 'connect':
-          return { ...create(own, context), keepAlive: true };
+          return { ...(own.reconnects ? list(own, context) : create(own, context)), keepAlive: true };
         case 'create':
           return list({ ...own, mine: answer.path, czxid: answer.czxid }, context);
         case 'list':
           return listed(own, answer.children, context);
         case 'stat':
-          return answer.error === NO_NODE ? list(own, context) : hold({ ...own, czxid: answer.czxid }, context);
+          if (answer.error === NO_NODE) return list(own, context);
+          if (answer.owner !== undefined && answer.owner !== sessionOf(own, unique))
+            return remove(own, context, 'discard');
+          return hold({ ...own, czxid: answer.czxid }, context);
+        case 'discard':
+          return list({ ...own, mine: null }, context);
         case 'watch':
           if (answer.error === NO_NODE) return list(own, context);
           return own.hurried ? withdraw(own, context) : queueUp(own, context);
         case 'delete': {
           // An earlier try may have deleted the node already.
           if (answer.error === NO_NODE && !inDoubt) return { do: 'end', own, result: LOST };
-          const close = {
-            to: ZOOKEEPER,
-            name: `closeSession ${unique}`,
-            body: { session: unique, call: 'closeSession' },
-          };
-          return { do: 'end', own, tell: [close], result: { ok: true, fence: own.czxid, validUntil: null } };
+          const tell = kept ? [] : [close(sessionOf(own, unique))];
+          return { do: 'end', own, tell, result: { ok: true, fence: own.czxid, validUntil: null } };
         }
         case 'withdraw':
           return { do: 'end', own, result: HELD };
@@ -188,7 +224,7 @@ function recipe({ onTimeout, timeout }: BackendOptions): Recipe<Own, ZookeeperAn
     },
 
     onAlarm(own, context) {
-      if (own.step === 'held') return { own, news: { kind: 'lost' } };
+      if (own.step === 'held') return { own: expired(own), news: { kind: 'lost' } };
       return context && own.step === 'queue' ? list(own, context) : { own };
     },
 
@@ -196,12 +232,12 @@ function recipe({ onTimeout, timeout }: BackendOptions): Recipe<Own, ZookeeperAn
       return own.step === 'queue' ? withdraw(own, context) : { do: 'await-answers', own: { ...own, hurried: true } };
     },
 
-    renewalRequests: (_own, _ttl, unique) => [ping(unique)],
+    renewalRequests: (own, _ttl, unique) => [ping(sessionOf(own, unique))],
 
     onRenewalAnswer(own, said, _from, { clock }, context) {
       if ((said as ZookeeperAnswer).error === EXPIRED) {
-        if (context?.op.op === 'acquire') return { do: 'end', own, result: LOST };
-        return { own, news: { kind: 'lost' } };
+        if (context?.op.op === 'acquire') return { do: 'end', own: expired(own), result: LOST };
+        return { own: expired(own), news: { kind: 'lost' } };
       }
       if (own.step !== 'held') return { own };
       const validUntil = later(clock.monotonic, silence(own));
@@ -227,25 +263,40 @@ function numberOf(name: string): number {
 }
 
 function ask(own: Own, { unique }: Context, name: string, body: { readonly [key: string]: Json }): Next<Own> {
-  return { do: 'ask', own, step: own.step, asks: [{ to: ZOOKEEPER, name, body: { session: unique, ...body } }] };
+  return {
+    do: 'ask',
+    own,
+    step: own.step,
+    asks: [{ to: ZOOKEEPER, name, body: { session: sessionOf(own, unique), ...body } }],
+  };
 }
 
-function ping(unique: string): Ask {
-  return { to: ZOOKEEPER, name: `ping ${unique}`, body: { session: unique, call: 'ping' } };
+function sessionOf({ session }: Own, unique: string): string {
+  return session ?? unique;
+}
+
+function ping(session: string): Ask {
+  return { to: ZOOKEEPER, name: `ping ${session}`, body: { session, call: 'ping' } };
+}
+
+function close(session: string): Ask {
+  return { to: ZOOKEEPER, name: `closeSession ${session}`, body: { session, call: 'closeSession' } };
 }
 
 export const zookeeper: Backend = {
   id: 'zookeeper',
   title: 'ZooKeeper',
-  knobs: ['durable', 'sweep'],
+  knobs: ['durable', 'guaranteedDelete', 'reconnect', 'session', 'sweep'],
   defaults: { onTimeout: 'ask-whose' },
   tokens: () => 'rising',
   expires: () => true,
   endsWith: () => 'session',
   countsFromAnswer: true,
   failover: () => ({ [ZOOKEEPER]: ZOOKEEPER }),
-  problems({ release, data }) {
+  problems({ release, data, session }) {
     const found: string[] = [];
+    if (session === 'shared')
+      found.push('threads that share a ZooKeeper session still have a node each; use session=per-client');
     if (release === 'delete') found.push('a ZooKeeper node belongs to one acquisition, so a release cannot be blind');
     if (data === 'inside') found.push('the simulated ZooKeeper stores only locks; use etcd to store data too');
     return found;

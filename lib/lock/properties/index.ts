@@ -1,8 +1,9 @@
 // The registry of properties, which are claims about a lock. Each property folds the events of a run into a small state.
 // That state is part of the world, so that a search can check claims about the past ("after B had written …"). No property
 // reads the state of a node.
-import type { Ms, Property, PropertyId, Scenario } from '../types.ts';
+import type { BackendOptions, Property, PropertyId, Scenario } from '../types.ts';
 import { externalConsistency } from './external-consistency.ts';
+import { withLatecomer } from './latecomer.ts';
 import { noDoubleEffect } from './no-double-effect.ts';
 import { noLostUpdate } from './no-lost-update.ts';
 import { noStaleWrite } from './no-stale-write.ts';
@@ -13,7 +14,7 @@ import { onlyOwnerReleases } from './only-owner-releases.ts';
 import { risingTokens } from './rising-tokens.ts';
 import { somebodyFinishes } from './somebody-finishes.ts';
 
-const registry = (within: Ms) =>
+const registry = (stuck: Property) =>
   [
     oneBeliever,
     oneHolder,
@@ -23,20 +24,26 @@ const registry = (within: Ms) =>
     risingTokens,
     externalConsistency,
     onlyOwnerReleases,
-    nobodyStuck(within),
+    stuck,
     somebodyFinishes,
   ] as readonly Property[];
 
 /** The parts of a property that do not depend on the scenario. */
 type Claim = Pick<Property, 'id' | 'title' | 'kind'>;
 
-export const properties: readonly Claim[] = registry(0).map(({ id, title, kind }) => ({ id, title, kind }));
+export const properties: readonly Claim[] = registry(nobodyStuck(0)).map(({ id, title, kind }) => ({
+  id,
+  title,
+  kind,
+}));
 
 export function propertyById(id: PropertyId): Claim | undefined {
   return properties.find((property) => property.id === id);
 }
 
 /** All properties that can be checked for this scenario; 'nobody-stuck' needs `within`. */
-export function observersOf({ within }: Pick<Scenario, 'within'>): readonly Property[] {
-  return registry(within ?? 0).filter(({ id }) => within !== undefined || id !== 'nobody-stuck');
+export function observersOf({ within, latecomer }: Scenario, options: BackendOptions): readonly Property[] {
+  const waiting = nobodyStuck(within ?? 0);
+  const stuck = latecomer ? withLatecomer(waiting, options) : waiting;
+  return registry(stuck).filter(({ id }) => within !== undefined || id !== 'nobody-stuck');
 }

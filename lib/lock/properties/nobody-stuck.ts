@@ -11,7 +11,7 @@ import type { Cut, Deadline, Instant, LockEvent, Ms, NodeId, Property } from '..
 
 /** `due`: after this instant the client has waited too long. */
 type Wish = { readonly who: NodeId; readonly due: Deadline };
-type Waiting = {
+export type Waiting = {
   /** The clients that want the lock, in the order in which they asked. */
   readonly wishes: readonly Wish[];
   /** During a pause or a delay: the `due` that follows from its end. */

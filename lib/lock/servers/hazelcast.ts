@@ -2,7 +2,9 @@
 // The leader times the sessions by its wall clock. It looks for expired ones once a second, so it may notice an end up to `sweep`
 // late. A new leader adds one heartbeat period to each session.
 // `durable` is CP persistence. Without it, a restart of the whole group loses all locks and tokens.
-// Left out: re-entrant locks, and the Raft log. A real token is the index of the call in that log, so the numbers have gaps.
+// A session that its client keeps (the option `session`) may lock again what it holds, and must then unlock it as often.
+// Left out: the Raft log. A real token is the index of the call in that log, so the numbers have gaps.
+import { keepsSession } from '../options.ts';
 import { deadline, instantOf, isOver, later } from '../time.ts';
 import type {
   Actor,
@@ -36,7 +38,8 @@ type Caller = { readonly session: string; readonly uid: string };
 /** A waiting call to lock(), with the tag of its latest try. */
 type Waiting = Caller & { readonly tag: string | null };
 type Lock = {
-  readonly owner: (Caller & { readonly fence: Fence }) | null;
+  /** `again` counts the further times that the owner has locked it. */
+  readonly owner: (Caller & { readonly fence: Fence; readonly again?: number }) | null;
   readonly queue: readonly Waiting[];
   readonly fence: Fence;
 };
@@ -51,7 +54,12 @@ const FREE: Lock = { owner: null, queue: [], fence: 0 };
 /** The state and the commands while the group handles one request. */
 type Draft = { state: Group; readonly commands: Command[] };
 
-export function hazelcastGroup({ sweep, election, durable }: BackendOptions): Actor {
+export function hazelcastGroup(options: BackendOptions): Actor {
+  const { sweep, election, durable } = options;
+  const kept = keepsSession(options);
+  /** The session has no lock and waits for none. */
+  const idle = (draft: Draft, id: string) => kept || forget(draft, id);
+
   const look = (draft: Draft, id: string, { until }: Session, { wall }: LocalClock) => {
     const left = Math.max(0, instantOf(until).$at - wall.$at);
     draft.commands.push({ do: 'setTimer', key: `session ${id}`, after: [left, left + sweep] });
@@ -94,9 +102,14 @@ export function hazelcastGroup({ sweep, election, durable }: BackendOptions): Ac
         // The client repeats a call because the answer was lost; nothing changes (F7).
         if (lock.owner?.uid === uid)
           return answer(`fence ${lock.owner.fence}`, { says: 'fence', fence: lock.owner.fence });
+        if (lock.owner?.session === id) {
+          const { fence, again = 0 } = lock.owner;
+          setLock(draft, key, { ...lock, owner: { ...lock.owner, uid, again: again + 1 } });
+          return answer(`fence ${fence}`, { says: 'fence', fence });
+        }
         const waiting = lock.queue.some((one) => one.uid === uid);
         if (lock.owner !== null && wait === 0 && !waiting) {
-          forget(draft, id);
+          idle(draft, id);
           return answer('fence 0', { says: 'fence', fence: 0 });
         }
         const mine: Waiting = { session: id, uid, tag };
@@ -108,10 +121,16 @@ export function hazelcastGroup({ sweep, election, durable }: BackendOptions): Ac
       }
       case 'unlock': {
         const { key } = request;
-        if (draft.state.locks[key]?.owner?.session !== id) return answer('not owner', { says: 'not owner' });
+        const lock = draft.state.locks[key] ?? FREE;
+        if (lock.owner?.session !== id) {
+          // A new call of a thread cancels the one that still waits.
+          for (const { session, uid } of lock.queue) if (session === id) giveUp(draft, uid);
+          return answer('not owner', { says: 'not owner' });
+        }
         answer('unlocked', { says: 'done' });
-        free(draft, key, from);
-        forget(draft, id);
+        if (lock.owner.again) setLock(draft, key, { ...lock, owner: { ...lock.owner, again: lock.owner.again - 1 } });
+        else free(draft, key, from);
+        idle(draft, id);
         return draft;
       }
     }
@@ -124,8 +143,9 @@ export function hazelcastGroup({ sweep, election, durable }: BackendOptions): Ac
       timer(state, key, clock) {
         const draft: Draft = { state, commands: [] };
         const id = key.slice(key.indexOf(' ') + 1);
-        if (key.startsWith('wait')) giveUp(draft, id);
-        else {
+        if (key.startsWith('wait')) {
+          for (const session of giveUp(draft, id)) idle(draft, session);
+        } else {
           const session = state.sessions[id];
           // If the clock has been set back, the session lasts longer.
           if (session && !isOver(session.until, clock.wall)) look(draft, id, session, clock);
@@ -188,15 +208,17 @@ function close(draft: Draft, id: string): void {
   forget(draft, id);
 }
 
-/** Ends a tryLock() whose time is over. */
-function giveUp(draft: Draft, uid: string): void {
+/** Ends a call that waits. Returns its session, if there was such a call. */
+function giveUp(draft: Draft, uid: string): readonly string[] {
   for (const [key, lock] of Object.entries(draft.state.locks)) {
     const waiting = lock.queue.find((one) => one.uid === uid);
     if (!waiting) continue;
     reply(draft, waiting.session, waiting.tag, 'fence 0', { says: 'fence', fence: 0 });
     setLock(draft, key, { ...lock, queue: lock.queue.filter((one) => one !== waiting) });
-    forget(draft, waiting.session);
+    draft.commands.push({ do: 'cancelTimer', key: `wait ${uid}` });
+    return [waiting.session];
   }
+  return [];
 }
 
 function forget(draft: Draft, id: string): void {

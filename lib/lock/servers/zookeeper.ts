@@ -25,7 +25,7 @@ export type ZookeeperRequest = { readonly tag: string | null; readonly session: 
   | { readonly call: 'create'; readonly path: string }
   | { readonly call: 'getChildren'; readonly path: string }
   /** With `watch`, the client gets an event when the node is deleted, if it exists. */
-  | { readonly call: 'exists'; readonly path: string; readonly watch: boolean }
+  | { readonly call: 'exists'; readonly path: string; readonly watch: boolean; readonly owner?: true }
   | { readonly call: 'delete'; readonly path: string }
   | { readonly call: 'closeSession' }
 );
@@ -41,6 +41,8 @@ export type ZookeeperAnswer = {
   readonly czxid: number;
   /** The names in the folder; clients cannot rely on their order. */
   readonly children: readonly string[];
+  /** The session that created the node (`ephemeralOwner`), if `exists` asks for it. */
+  readonly owner?: string;
 };
 /** The event of a watch, which ends the watch. */
 export type WatchEvent = { readonly deleted: string };
@@ -92,8 +94,8 @@ export function zookeeperServer({ durable, sweep }: BackendOptions): Actor<Zooke
     const { tag, session: id } = request;
     const answer = (name: string, said: Partial<ZookeeperAnswer> = {}) => {
       if (tag === null) return;
-      const { error = null, path = null, czxid = 0, children = [] } = said;
-      commands.push({ do: 'send', to: from, name, body: { tag, error, path, czxid, children } });
+      const { error = null, path = null, czxid = 0, children = [], ...more } = said;
+      commands.push({ do: 'send', to: from, name, body: { tag, error, path, czxid, children, ...more } });
     };
 
     const known = before.sessions[id];
@@ -138,7 +140,9 @@ export function zookeeperServer({ durable, sweep }: BackendOptions): Actor<Zooke
       }
       case 'exists': {
         const node = data.nodes[request.path];
-        answer(node ? `czxid ${node.czxid}` : NO_NODE, node ? { czxid: node.czxid } : { error: NO_NODE });
+        if (!node) answer(NO_NODE, { error: NO_NODE });
+        else if (!request.owner) answer(`czxid ${node.czxid}`, { czxid: node.czxid });
+        else answer(`czxid ${node.czxid}, owner ${node.session}`, { czxid: node.czxid, owner: node.session });
         if (!node || !request.watch || node.watchers.includes(id)) return data;
         const watched: Node = { ...node, watchers: [...node.watchers, id] };
         return { ...data, nodes: withRow(data.nodes, request.path, watched) };

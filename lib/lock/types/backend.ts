@@ -23,6 +23,11 @@ export type LockClient<S extends Json = Json, M extends Json = Json> = {
    */
   call(state: S | null, op: LockOp | DataOp, clock: LocalClock, unique: string): LockReaction<S, M>;
   on(state: S, input: Input<M>, clock: LocalClock): LockReaction<S, M>;
+  /**
+   * Only for a client whose session outlives its locks. Called when the program ends; `holds` says whether it ends without a
+   * release. The state is null if nothing is left to do.
+   */
+  finish?(state: S, holds: boolean): Reaction<S | null, M>;
 };
 
 export type Backend = {

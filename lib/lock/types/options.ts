@@ -54,4 +54,10 @@ export type BackendOptions = {
   readonly recheckOwnKey: boolean;
   /** Where tokens come from, if the backend leaves the choice: nowhere, the version of the record, or a separate counter. */
   readonly token: 'none' | 'record-version' | 'counter';
+  /** How long a session lasts: for one acquisition, for all that a client does, or for all clients, as threads of one process. */
+  readonly session: 'per-acquisition' | 'per-client' | 'shared';
+  /** After an unanswered acquire or release, does the client release until it gets an answer? (Curator's guaranteed delete) */
+  readonly guaranteedDelete: boolean;
+  /** After a lost connection: go on in the old session, or open a new one and take the old node as it is, or check whose it is. */
+  readonly reconnect: 'same-session' | 'adopt-node' | 'check-owner';
 };

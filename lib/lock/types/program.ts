@@ -3,7 +3,8 @@ import type { LockOp } from './operation.ts';
 import type { Ms, Window } from './time.ts';
 
 export type Line =
-  | LockOp
+  /** A client that does not get the lock jumps to line `else`, or ends the program without one. */
+  | (LockOp & { readonly else?: number })
   /**
    * Jumps to line `else` if the client's own clock says that the lease is over, or that less than `atLeast` of it is left.
    * A jump past the last line ends the program.

@@ -18,6 +18,8 @@ export type Choices = {
   readonly clients: number;
   /** Add one to a number, or take a free seat. Left out: a seat for `no-double-effect`, else a number. */
   readonly task?: 'add' | 'book';
+  /** How often each client takes the lock. Left out: once. */
+  readonly rounds?: number;
   /** Length of the lease or session. */
   readonly ttl: Ms;
   /** How long the work between read and write takes. */
@@ -42,6 +44,8 @@ export type Choices = {
   readonly faults: readonly FaultChoice[];
   /** The longest wait that `nobody-stuck` allows. Null: as long as a working lock of this kind needs. */
   readonly within: Ms | null;
+  /** Does `nobody-stuck` think of a client that comes after the others have given up? Left out: yes. */
+  readonly latecomer?: boolean;
   /** Other options of the lock. */
   readonly options: Partial<BackendOptions>;
   readonly timing: Timing;

@@ -1,0 +1,71 @@
+// Adds a client to `nobody-stuck` that is not in the run: the next one to come. It waits for as long as a server keeps the lock for a
+// client that no longer wants it. Without it, clients that all give up in time would hide a lock that is blocked forever.
+import { keepsSession } from '../options.ts';
+import { FOREVER } from '../time.ts';
+import type { BackendOptions, LockEvent, NodeId, Property } from '../types.ts';
+import type { Waiting } from './nobody-stuck.ts';
+
+type Entry = { readonly server: NodeId; readonly key: string; readonly who: NodeId; readonly of: number };
+type Watched = {
+  readonly waiting: Waiting;
+  /** What the servers have granted and will not end by themselves. */
+  readonly entries: readonly Entry[];
+  /** The clients between their acquire and the end of their release. */
+  readonly users: readonly NodeId[];
+};
+
+const NEXT: NodeId = 'the next client';
+
+export function withLatecomer(stuck: Property<Waiting>, options: BackendOptions): Property<Watched> {
+  const endless = keepsSession(options);
+  return {
+    ...stuck,
+    start: { waiting: stuck.start, entries: [], users: [] },
+    observe(state, event, now) {
+      let waiting = stuck.observe(state.waiting, event, now);
+      if (waiting.stuck) return { ...state, waiting };
+      const after = { entries: entriesAfter(state.entries, event, endless), users: usersAfter(state.users, event) };
+      const [was, is] = [orphanOf(state) !== null, orphanOf(after) !== null];
+      if (is && !was) waiting = stuck.observe(waiting, { kind: 'asked', who: NEXT, op: 'acquire' }, now);
+      if (was && !is) waiting = stuck.observe(waiting, { kind: 'finished', who: NEXT, outcome: 'done' }, now);
+      return { waiting, ...after };
+    },
+    holds: ({ waiting }, world, ended) => stuck.holds(waiting, world, ended),
+    violation(state, world) {
+      const words = stuck.violation(state.waiting, world).replace(/^the/, 'The');
+      const orphan = orphanOf(state);
+      if (orphan === null || state.waiting.holder !== null) return words;
+      return `${words} ${orphan.server} still keeps it for ${orphan.who}, which no longer wants it.`;
+    },
+  };
+}
+
+function orphanOf({ entries, users }: Omit<Watched, 'waiting'>): Entry | null {
+  const unused = entries.filter(({ who }) => !users.includes(who));
+  return unused.find(({ key, of }) => unused.filter((other) => other.key === key).length >= of) ?? null;
+}
+
+/** `endless`: heartbeats renew every lease, also those with an end. */
+function entriesAfter(entries: readonly Entry[], event: LockEvent, endless: boolean): readonly Entry[] {
+  if (event.kind === 'crashed') return entries.filter(({ server }) => server !== event.who);
+  if (event.kind !== 'granted' && event.kind !== 'freed') return entries;
+  const { server, key } = event;
+  const who = event.kind === 'granted' ? event.who : event.whose;
+  const others = entries.filter((one) => !(one.server === server && one.key === key && one.who === who));
+  if (event.kind === 'freed' || !(endless || event.until.$at >= FOREVER)) return others;
+  // Sorted, so that equal worlds have equal states.
+  return [...others, { server, key, who, of: event.of ?? 1 }].sort((a, b) => (placeOf(a) < placeOf(b) ? -1 : 1));
+}
+
+function placeOf({ server, key, who }: Entry): string {
+  return `${server} ${key} ${who}`;
+}
+
+function usersAfter(users: readonly NodeId[], event: LockEvent): readonly NodeId[] {
+  if (event.kind === 'asked') return users.includes(event.who) ? users : [...users, event.who];
+  const isDone =
+    event.kind === 'finished' ||
+    event.kind === 'crashed' ||
+    (event.kind === 'answered' && (event.op === 'release' || (event.op === 'acquire' && !event.result.ok)));
+  return isDone ? users.filter((who) => who !== event.who) : users;
+}
