@@ -7,6 +7,7 @@ import { observersOf } from './properties/index.ts';
 import { RESOURCE, resourceActor } from './resource.ts';
 import { begin } from './step.ts';
 import { ZERO } from './time.ts';
+import { takesTwoLocks, twoLocks } from './two-locks.ts';
 import type { Actor, Backend, Bounds, Json, NodeId, NodeState, Scenario, System, World } from './types.ts';
 
 const DEFAULT_BOUNDS: Bounds = { states: 300_000, depth: 200, timing: 'corners' };
@@ -22,7 +23,8 @@ export function assemble(scenario: Scenario): System {
   const dataInside = backend.holdsData?.(options) ?? false;
   const actors: { [id: NodeId]: Actor } = {};
   for (const [id, program] of Object.entries(scenario.clients)) {
-    actors[id] = programActor(program, backend.client(options), id, dataInside);
+    const client = backend.client(options);
+    actors[id] = programActor(program, takesTwoLocks(program) ? twoLocks(client) : client, id, dataInside);
   }
   const observers = observersOf(scenario, options);
   const servers = backend.servers(options);

@@ -70,6 +70,10 @@ export const settingTexts: { readonly [name in keyof Choices]-?: SettingText<Exc
   },
   clients: { label: 'Clients', help: 'How many clients compete.', ...whole('clients', 1, LIMITS.clients) },
   rounds: { help: 'How many times each client takes the lock.', ...whole('rounds', 1, LIMITS.rounds) },
+  twoLocks: {
+    help: 'Each client needs two locks. In opposite order, B and D take the other one first.',
+    ...word('two-locks', ['same-order', 'opposite-order']),
+  },
   ttl: {
     label: 'Lease (TTL)',
     help: 'The lock expires after this time unless it is renewed.',

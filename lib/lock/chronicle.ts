@@ -11,6 +11,7 @@ import type {
   Json,
   LockEvent,
   LockOp,
+  LockResult,
   Ms,
   NodeId,
   NodeState,
@@ -95,7 +96,7 @@ export type Failure = {
   readonly at: Ms;
   readonly step: number;
   readonly op: LockOp['op'];
-  readonly why: 'held' | 'lost' | 'timeout';
+  readonly why: Extract<LockResult, { ok: false }>['why'];
 };
 /** `deaf` are the nodes that `who` cannot hear, `mute` those that it cannot reach. */
 export type Partition = {

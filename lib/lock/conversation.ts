@@ -3,9 +3,9 @@
 // the work, and renewals that are in flight while the lock is released. The rest is the backend's `Recipe` (recipe.ts).
 // With the option `session`, the session and its heartbeats outlive a lock. So an acquire or release that got no answer can leave a
 // lock behind that never expires, unless the client cleans up (`guaranteedDelete`).
-// Left out: more than one operation at a time. Libraries clean up in the background; here the program waits for it.
+// Left out: more than one operation at a time (two-locks.ts has two conversations). Libraries clean up in the background; here the program waits for it.
 import { keepsSession } from './options.ts';
-import type { Ask, Context, Next, Recipe, Update } from './recipe.ts';
+import type { Acquire, Ask, Context, Next, Recipe, Update } from './recipe.ts';
 import { deadline, FOREVER, isOver, later } from './time.ts';
 import type {
   BackendOptions,
@@ -117,7 +117,7 @@ export function conversation<S extends Json, B extends Json>(
         return { state: { ...state, call }, commands };
       }
       case 'end':
-        return end(state, next.result, call, clock, commands);
+        return { ...end(state, next.result, call, clock, commands), ...(next.endsBoth ? { endsBoth: true } : {}) };
       case 'answer':
         if (timed) commands.push({ do: 'cancelTimer', key: ANSWER });
         return { state: { ...state, call: null }, commands, data: next.data };
@@ -203,22 +203,33 @@ export function conversation<S extends Json, B extends Json>(
     return proceed(talk, talk.call, said, clock, []);
   };
 
+  /** `own` is what the acquisition knows of a session; `earlier` is the conversation that goes on with it. */
+  const acquire = (own: S | null, earlier: Talk<S> | null, op: Acquire, clock: LocalClock, unique: string): Reply => {
+    const call = callOf(op, clock);
+    const fresh: Talk<S> = { own, unique, call, late: 0, ttl: op.ttl, renewing: null, renewal: null };
+    const talk: Talk<S> = earlier ? { ...earlier, own, unique, call } : fresh;
+    const commands = recipe.onPatienceOver && op.patience < FOREVER ? [timer(PATIENCE, op.patience)] : [];
+    return proceed(talk, call, recipe.begin(own, contextOf(talk, call, clock)), clock, commands);
+  };
+
+  const carriedOver = (talk: Talk<S> | null, op: Acquire): S | null =>
+    talk?.own ? (recipe.carryOver?.(talk.own, op) ?? null) : null;
+
+  const callBeside = (first: Json, op: Acquire, clock: LocalClock, unique: string): Reply =>
+    acquire(carriedOver(first as Talk<S>, op), null, op, clock, unique);
+
   return {
     ...(kept ? { finish } : {}),
+    ...(kept || recipe.sharesConnection ? { callBeside } : {}),
 
     call(state, op, clock, unique) {
       const before = state as Talk<S> | null;
-      const now = clock.monotonic;
-      const patientUntil = deadline(op.op === 'acquire' ? later(now, op.patience) : now);
-      const call: Call = { op, tag: '', sentAt: now, patientUntil, inDoubt: false };
-      const commands: Command[] = [];
       if (op.op === 'acquire') {
-        const fresh: Talk<S> = { own: null, unique, call, late: 0, ttl: op.ttl, renewing: null, renewal: null };
-        const own = kept && before?.own ? (recipe.carryOver?.(before.own, op) ?? null) : null;
-        const talk: Talk<S> = kept && before ? { ...before, own, unique, call } : fresh;
-        if (recipe.onPatienceOver && op.patience < FOREVER) commands.push(timer(PATIENCE, op.patience));
-        return proceed(talk, call, recipe.begin(talk.own, contextOf(talk, call, clock)), clock, commands);
+        const earlier = kept ? before : null;
+        return acquire(carriedOver(earlier, op), earlier, op, clock, unique);
       }
+      const call = callOf(op, clock);
+      const commands: Command[] = [];
       // With a solution that needs no lock, the client reads and writes without an acquisition.
       const known: Talk<S> = before ?? { own: null, unique, call, late: 0, ttl: 0, renewing: null, renewal: null };
       // Renewals stop before the release, so that no renewal takes the lock again.
@@ -290,6 +301,11 @@ export function conversation<S extends Json, B extends Json>(
 }
 
 type Reply = LockReaction<Json>;
+
+function callOf(op: LockOp | DataOp, { monotonic: now }: LocalClock): Call {
+  const patientUntil = deadline(op.op === 'acquire' ? later(now, op.patience) : now);
+  return { op, tag: '', sentAt: now, patientUntil, inDoubt: false };
+}
 
 function inDoubt<S>(own: S, op: LockOp | DataOp): Next<S> {
   if (op.op === 'read' || op.op === 'write' || op.op === 'compareAndWrite') {

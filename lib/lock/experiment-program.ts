@@ -50,8 +50,10 @@ export function programsOf(
     names.map((id, index) => {
       const begins = index * choices.stagger;
       const key = keys[index % keys.length];
-      const same = `${key} at ${begins}`;
-      const program = made.get(same) ?? programOf(key === undefined ? outline : withKey(outline, key), choices, begins);
+      const reversed = choices.twoLocks === 'opposite-order' && index % 2 === 1;
+      const same = `${key} at ${begins}, ${reversed}`;
+      const own = key === undefined ? outline : withKey(outline, key);
+      const program = made.get(same) ?? programOf(own, choices, begins, reversed);
       made.set(same, program);
       return [id, program];
     }),
@@ -65,10 +67,17 @@ function withKey(outline: Outline, key: string): Outline {
   return { ...outline, key, steps };
 }
 
-function programOf({ name, key = 'lock', steps, endsWhenExpired }: Outline, choices: Choices, begins: Ms): Program {
+function programOf(outline: Outline, choices: Choices, begins: Ms, reversed: boolean): Program {
+  const { name, key = 'lock', otherKey = 'other', steps, endsWhenExpired } = outline;
   const { ttl, hold, patience, margin, bound, onLost, rounds = 1 } = choices;
   const renew = renewsEvery(choices);
   const lease = renew === null ? `{ ttl: ${digits(ttl)} }` : `{ ttl: ${digits(ttl)}, renewEvery: ${renew} }`;
+  const other = choices.twoLocks ? { other: { key: otherKey, first: reversed } } : {};
+  const both = reversed ? `'${otherKey}', '${key}'` : `'${key}', '${otherKey}'`;
+  const codeOf = (text: string) => {
+    const leased = text.replace(/\{ ttl: [^}]*\}/, lease);
+    return choices.twoLocks ? leased.replace(/\.acquire\(('[^']*', )?/, `.acquireInOrder([${both}], `) : leased;
+  };
   const begun = begins > 0 ? 1 : 0;
   const write = steps.findIndex(({ op }) => op === 'write' || op === 'compareAndWrite');
   const end = begun + rounds * steps.length;
@@ -78,7 +87,7 @@ function programOf({ name, key = 'lock', steps, endsWhenExpired }: Outline, choi
     const nextRound = round + 1 < rounds ? { else: begun + (round + 1) * steps.length } : {};
     switch (op) {
       case 'acquire':
-        return { op, key, ttl, patience, ...(renew === null ? {} : { renew }), ...nextRound };
+        return { op, key, ttl, patience, ...(renew === null ? {} : { renew }), ...other, ...nextRound };
       case 'work':
         return { op, takes: [hold, hold] };
       case 'ifFree':
@@ -96,7 +105,7 @@ function programOf({ name, key = 'lock', steps, endsWhenExpired }: Outline, choi
     }
   };
   const lines = Array.from({ length: rounds }).flatMap((_, round) =>
-    steps.map(({ op, text }) => ({ text: text.replace(/\{ ttl: [^}]*\}/, lease), run: lineOf(op, round) })),
+    steps.map(({ op, text }) => ({ text: codeOf(text), run: lineOf(op, round) })),
   );
   const sleep = { text: `await sleep(${begins});`, run: { op: 'work', takes: [begins, begins] } } as const;
   return {

@@ -6,7 +6,7 @@ import type { Backend, BackendOptions, Choices } from './types.ts';
 
 export function usualSession(choices: Choices, backend: Backend): Partial<BackendOptions> {
   if (!backend.knobs.includes('guaranteedDelete')) return {};
-  const takesSeveral = (choices.rounds ?? 1) > 1;
+  const takesSeveral = (choices.rounds ?? 1) > 1 || choices.twoLocks !== undefined;
   // Without heartbeats, a session that its client has left behind expires anyway.
   const outlivesLock = choices.renew !== 'none' && (mayGiveUp(choices) || choices.options.guaranteedDelete === true);
   return takesSeveral || outlivesLock ? { session: 'per-client' } : {};
@@ -20,6 +20,8 @@ export function hasLatecomer(
   isStandard: boolean,
 ): boolean {
   if (choices.latecomer !== undefined) return choices.latecomer;
+  // It also knows who has which lock, and so can name a deadlock.
+  if (choices.twoLocks) return true;
   return keepsSession(options) || (isStandard && mayGiveUp(choices) && !backend.expires(options));
 }
 

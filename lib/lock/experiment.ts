@@ -63,6 +63,7 @@ function firstRefusal(choices: Choices, backend: Backend, property: PropertyId):
     return 'bound must be whole milliseconds above 0';
   }
   if (choices.options.network !== undefined) return 'the network is a separate setting, not an option of the lock';
+  if (choices.twoLocks && backend.locks === false) return `'${backend.id}' takes no lock, so it cannot take two`;
   if (!propertyById(property)) return `there is no property '${property}'`;
   const detail = choices.faults.map(idleDetail).find((why) => why !== null);
   if (detail !== undefined) return detail;
@@ -192,9 +193,10 @@ export const SILENCING: readonly FaultKind[] = [
 ];
 
 /** The longest wait for a working lock of this kind: its holder dies, the service notices late, and the next client asks late. */
-function maxWaitWithoutFaults({ ttl, hold, network, clients }: Choices, options: BackendOptions): Ms {
+function maxWaitWithoutFaults({ ttl, hold, network, clients, twoLocks }: Choices, options: BackendOptions): Ms {
   const finite = (length: Ms) => (length >= FOREVER ? 0 : length);
   const service = options.lockDelay + options.grace + options.sweep + options.delayedRestart + options.election;
+  const detection = twoLocks ? finite(options.deadlockTimeout) : 0;
   const asking = 2 * options.retry[1] + 2 * finite(options.timeout) + 8 * network[1];
-  return 2 * ttl + finite(options.idleTimeout) + service + asking + clients * hold;
+  return 2 * ttl + finite(options.idleTimeout) + detection + service + asking + clients * hold;
 }

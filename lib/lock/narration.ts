@@ -5,6 +5,7 @@ import { optionsOf } from './options.ts';
 import { isMessage } from './pending.ts';
 import { answerOf } from './program-state.ts';
 import { FOREVER } from './time.ts';
+import { takesTwoLocks } from './two-locks.ts';
 import type {
   Cut,
   Fault,
@@ -171,9 +172,9 @@ function eventWords(event: LockEvent, context: StepContext): string | null {
     case 'left':
       return 'stops believing that it holds the lock';
     case 'granted':
-      if (event.until.$at >= FOREVER) return `gives the lock to ${event.who}`;
+      if (event.until.$at >= FOREVER) return `gives ${lockName(event.key, context)} to ${event.who}`;
       if (isTimedByClients(context.scenario)) return `records ${event.who} as the holder and does not time the lease`;
-      return `leases the lock to ${event.who} until ${event.until.$at} ms${isOff(context.world, event.server) ? ' on its own clock' : ''}`;
+      return `leases ${lockName(event.key, context)} to ${event.who} until ${event.until.$at} ms${isOff(context.world, event.server) ? ' on its own clock' : ''}`;
     case 'freed':
       if (event.by === null && isTimedByClients(context.scenario))
         return `lets ${event.whose}’s record be replaced, because it has not changed while the next client waited`;
@@ -216,6 +217,11 @@ function eventWords(event: LockEvent, context: StepContext): string | null {
   }
 }
 
+/** With two locks, the reader needs to know which one is meant. */
+function lockName(key: string, { scenario }: StepContext): string {
+  return Object.values(scenario.clients).some(takesTwoLocks) ? `the lock “${key}”` : 'the lock';
+}
+
 function isTimedByClients(scenario: Scenario): boolean {
   return backends[scenario.backend]?.timedByClients ?? false;
 }
@@ -243,6 +249,7 @@ function answeredWords({ op, result }: Extract<LockEvent, { kind: 'answered' }>)
     return op === 'extend' ? 'has its lease extended' : `believes that it holds the lock${token}`;
   }
   if (result.why === 'timeout') return 'times out and cannot tell whether the request succeeded';
+  if (result.why === 'deadlock') return 'learns that it was aborted to end a deadlock';
   return result.why === 'held' ? 'learns that the lock is already held' : 'learns that it has lost the lock';
 }
 

@@ -27,6 +27,7 @@ const OPTIONS: { readonly [name in Exclude<keyof BackendOptions, 'network'>]: Op
   rowLock: { kind: ['for-update', 'advisory-session', 'advisory-transaction'], usual: 'for-update' },
   whenLocked: { kind: ['wait', 'nowait', 'skip-locked'], usual: 'wait' },
   idleTimeout: { kind: 'length', usual: FOREVER },
+  deadlockTimeout: { kind: 'length', usual: FOREVER },
   clockUncertainty: { kind: 'length', usual: 0 },
   commitWait: { kind: 'switch', usual: true },
   beginsFirst: { kind: 'switch', usual: false },

@@ -6,6 +6,7 @@ import { isCount, isWindow, knobProblems, optionProblems, optionsOf } from './op
 import { properties, propertyById } from './properties/index.ts';
 import { RESOURCE } from './resource.ts';
 import { FOREVER } from './time.ts';
+import { takesTwoLocks } from './two-locks.ts';
 import type { Backend, BackendOptions, FaultRule, NodeId, Program, Scenario } from './types.ts';
 
 export function problems(scenario: Scenario): readonly string[] {
@@ -32,6 +33,7 @@ export function problems(scenario: Scenario): readonly string[] {
   if (backend.locks === false && acquires.length > 0) {
     found.push(`client '${acquires[0]}' has 'acquire', but '${backend.id}' needs no lock, so there is none to acquire`);
   }
+  if (backend.onlyOneLock && Object.values(scenario.clients).some(takesTwoLocks)) found.push(backend.onlyOneLock);
   if (!isWindow(scenario.linePace)) found.push('linePace must be whole milliseconds, earliest before latest');
   if (scenario.within !== undefined && !isCount(scenario.within)) found.push('within must be whole milliseconds');
 
@@ -71,7 +73,8 @@ function fencingProblems(
   return [];
 }
 
-function programProblems({ lines, stopBefore }: Program): string[] {
+function programProblems(program: Program): string[] {
+  const { lines, stopBefore } = program;
   const found: string[] = [];
   if (lines.length === 0) return ['has no line'];
   if (stopBefore !== undefined && !isCount(stopBefore))
@@ -84,6 +87,7 @@ function programProblems({ lines, stopBefore }: Program): string[] {
     }
     if (run.op === 'acquire') acquired = true;
     if ((run.op === 'release' || run.op === 'extend') && !acquired) found.push(`has '${run.op}' before any 'acquire'`);
+    if (run.op === 'extend' && takesTwoLocks(program)) found.push('cannot extend two locks; renew them instead');
     if (run.op === 'work' && index === lines.length - 1) found.push('ends in work that nothing waits for');
     if (run.op === 'work' && !isWindow(run.takes)) found.push('works for a time that is not in whole milliseconds');
     if ((run.op === 'acquire' || run.op === 'extend') && !(isCount(run.ttl) && run.ttl > 0)) {

@@ -59,6 +59,9 @@ type Doing = { readonly state: ProgramMemory; readonly commands: Command[] };
 /** The timer of a program with `stopBefore`. */
 const STOP = 'stop before the lease ends';
 
+/** These outcomes of a round no longer count when the next round gets the lock. */
+const GAVE_UP: readonly Outcome[] = ['held', 'timeout', 'deadlock'];
+
 export function programIsOver(memory: Json): boolean {
   return typeof memory === 'object' && memory !== null && (memory as { over?: Json }).over === true;
 }
@@ -212,7 +215,7 @@ export function programActor(
     const validUntil = result.validUntil && deadline(result.validUntil);
     stopInTime(validUntil, clock, commands);
     const { jeopardy: _over, ...safe } = state;
-    const outcome = state.outcome === 'held' || state.outcome === 'timeout' ? 'done' : state.outcome;
+    const outcome = GAVE_UP.includes(state.outcome) ? 'done' : state.outcome;
     const holding: Running = { ...safe, believes: true, fence, validUntil, outcome };
     return proceed(lock.finish ? { ...holding, holds: true } : holding, next, commands);
   };

@@ -73,7 +73,8 @@ export type Next<S> = {
       readonly farewell?: readonly Ask[];
       readonly refused?: LockResult;
     }
-  | { readonly do: 'end'; readonly result: LockResult }
+  /** `endsBoth` is for the second of two locks; see `LockReaction`. */
+  | { readonly do: 'end'; readonly result: LockResult; readonly endsBoth?: true }
   | { readonly do: 'answer'; readonly data: DataResult }
 );
 
@@ -85,6 +86,8 @@ export type Recipe<S extends Json, B extends Json = Json> = {
   begin(own: S | null, context: Context): Next<S>;
   /** The state with which an acquisition begins in the session of an earlier one; null if that session is gone. */
   carryOver?(own: S, op: Acquire): S | null;
+  /** A second lock always uses the connection of the first, through `carryOver`. */
+  readonly sharesConnection?: true;
   /** The requests that end a session that has outlived its locks (the option `session`). */
   endSession?(own: S): readonly Ask[];
   /** Gets an answer to one of the last requests. */

@@ -9,6 +9,7 @@ const OUTCOMES: Record<Outcome, string> = {
   timeout: 'gives up: no answer',
   refused: 'refused',
   conflict: 'conflict',
+  deadlock: 'aborted: deadlock',
 };
 
 export function outcomeWords(scenario: Scenario, outcome: Outcome): string {

@@ -213,6 +213,8 @@ function groupOf(key: string, options: BackendOptions): NodeId {
 
 export const spanner: Backend = {
   id: 'spanner',
+  onlyOneLock:
+    'a simulated Spanner transaction takes one lock; real ones avoid deadlocks by aborting the younger transaction',
   title: 'Spanner, two-phase locks',
   knobs: ['beginsFirst', 'clockUncertainty', 'commitWait', 'data', 'election', 'idleTimeout', 'replicas'],
   defaults: { data: 'inside', idleTimeout: 30, clockUncertainty: 2 },

@@ -10,11 +10,14 @@
 // A lost message stands for a connection that has died silently, for example because a firewall dropped it. A client that
 // gives up closes its connection and cancels a running statement (here in one message). If that message is lost too, the
 // server keeps the lock, or keeps waiting for it, for a client that is gone.
-// Left out: a transaction pooler, with which an advisory lock of a session stays on a connection that another client uses
-// next.
-import { type Context, conversation, LOST, type Next, type Recipe } from '../conversation.ts';
-import { servers } from '../servers/postgres.ts';
-import { type Answer, close, query, ROW, type Statement } from '../servers/postgres-statements.ts';
+// Locks belong to a connection, not to a thread. With `session: 'shared'` the clients are threads on one connection, as when a pool
+// hands it on while it still has a lock. Each of them then gets the lock.
+// Two locks of a client are in one transaction. The deadlock timeout is 1 s in PostgreSQL and 10 ms here.
+// Left out: a pool with several connections, where an unlock may go to another connection than the lock.
+import { type Acquire, type Context, conversation, LOST, type Next, type Recipe } from '../conversation.ts';
+import { SHARED_SESSION } from '../options.ts';
+import { postgresServer } from '../servers/postgres.ts';
+import { type Answer, close, POSTGRES, query, ROW, type Statement } from '../servers/postgres-statements.ts';
 import { FOREVER } from '../time.ts';
 import type { Backend, BackendOptions, DataResult, Fence, LockResult } from '../types.ts';
 
@@ -30,22 +33,27 @@ type Own = {
   /** The number of the last connection that the client gave up. */
   readonly left: number;
   readonly fence: Fence;
+  /** The connection already has another lock of this client. */
+  readonly second?: true;
 };
 
 function recipe(options: BackendOptions): Recipe<Own, Answer> {
   const { data, rowLock, whenLocked, token, onTimeout } = options;
   const givesUp = onTimeout === 'give-up';
+  const isPooled = options.session === 'shared';
 
-  const locking = (key: string, patient: boolean): readonly Statement[] => {
-    const row = data === 'inside' ? ROW : key;
+  const locking = ({ key, ofTwo }: Acquire, patient: boolean, { second }: Own): readonly Statement[] => {
+    const row = data === 'inside' && ofTwo !== 'other' ? ROW : key;
+    const begin: readonly Statement[] = second ? [] : [{ run: 'begin' }];
+    const named = ofTwo ? { named: true as const } : {};
     const how = whenLocked === 'wait' && !patient ? 'nowait' : whenLocked;
     const numbered: readonly Statement[] =
       token === 'counter' ? [{ run: 'nextval' }] : token === 'record-version' ? [{ run: 'raise version', row }] : [];
     switch (rowLock) {
       case 'for-update':
-        return [{ run: 'begin' }, { run: 'select for update', row, as: key, whenLocked: how }, ...numbered];
+        return [...begin, { run: 'select for update', row, as: key, whenLocked: how, ...named }, ...numbered];
       case 'advisory-transaction':
-        return [{ run: 'begin' }, { run: 'lock', key, scope: 'transaction', waits: how === 'wait' }, ...numbered];
+        return [...begin, { run: 'lock', key, scope: 'transaction', waits: how === 'wait' }, ...numbered];
       case 'advisory-session':
         return [{ run: 'lock', key, scope: 'session', waits: how === 'wait' }, ...numbered];
     }
@@ -70,6 +78,12 @@ function recipe(options: BackendOptions): Recipe<Own, Answer> {
     return { ...own, connection: `${unique}.${left}`, line: 'off', left };
   };
 
+  /** A second lock cannot be tried again alone, so the client closes the connection and loses the first too. */
+  const abandon = (own: Own, why: 'held' | 'lost' | 'timeout' | 'deadlock'): Next<Own> => {
+    const result = { ok: false, why, definite: why !== 'timeout' } as const;
+    return { do: 'end', own: { ...own, line: 'lost' }, tell: giveUp(own), result, endsBoth: true };
+  };
+
   /** The connection is broken. The client can repeat its request only if no transaction was open. */
   const broken = (own: Own, context: Context, why: 'timeout' | 'lost', definite: boolean): Next<Own> => {
     const { op, unique } = context;
@@ -77,6 +91,7 @@ function recipe(options: BackendOptions): Recipe<Own, Answer> {
     const lost: Own = { ...own, line: 'lost' };
     switch (op.op) {
       case 'acquire':
+        if (own.second) return abandon(own, why);
         if (givesUp) return { do: 'end', own: lost, tell, result: { ok: false, why, definite } };
         return { do: 'again', own: reconnect(own, unique), tell };
       case 'extend':
@@ -94,10 +109,11 @@ function recipe(options: BackendOptions): Recipe<Own, Answer> {
     begin(before, context) {
       const { op, unique } = context;
       if (op.op === 'acquire') {
-        const known: Own = before ?? { lock: op.key, connection: unique, line: 'off', left: 0, fence: 0 };
+        const connection = isPooled ? SHARED_SESSION : unique;
+        const known: Own = before ?? { lock: op.key, connection, line: 'off', left: 0, fence: 0 };
         const own: Own = known.line === 'off' ? { ...known, line: 'new' } : known;
         const patient = op.patience > 0;
-        const asks = [query(own.connection, locking(op.key, patient), true, own.line === 'new' && own.left > 0)];
+        const asks = [query(own.connection, locking(op, patient, own), true, own.line === 'new' && own.left > 0)];
         // A client in the queue cannot know whether it must wait or whether the answer was lost. If it may ask again, it uses a
         // timeout and then loses its place.
         return patient && whenLocked === 'wait' && givesUp
@@ -112,8 +128,11 @@ function recipe(options: BackendOptions): Recipe<Own, Answer> {
       const unlock: Statement =
         rowLock === 'advisory-session' ? { run: 'unlock', key: own.lock ?? '' } : { run: 'commit' };
       const statement = op.op === 'release' ? unlock : accessing(context);
-      return { do: 'ask', own, asks: [query(own.connection, [statement], own.lock === null)] };
+      return { do: 'ask', own, asks: [query(own.connection, [statement], own.lock === null || isPooled)] };
     },
+
+    sharesConnection: true,
+    carryOver: (own, { key }) => ({ ...own, lock: key, second: true }),
 
     onAnswer(before, { connection, code, results }, _from, { op, unique }) {
       // Ignore answers over a connection that the client has given up.
@@ -122,13 +141,16 @@ function recipe(options: BackendOptions): Recipe<Own, Answer> {
       const last = results.at(-1);
       switch (op.op) {
         case 'acquire': {
+          if (own.second && code !== null)
+            return abandon(own, code === '40P01' ? 'deadlock' : code === '55P03' ? 'held' : 'lost');
           if (code === '08003') return { do: 'again', own: reconnect(own, unique) };
           if (last?.value === 'ROLLBACK') return { do: 'again', own };
-          const locked = rowLock === 'advisory-session' ? results[0] : results[1];
+          const locked = rowLock === 'advisory-session' || own.second ? results[0] : results[1];
           if (code === null && locked?.rows === 1 && locked.value !== false) {
             const fence = token === 'none' ? 0 : Number(last?.value);
             return { do: 'end', own: { ...own, fence }, result: { ok: true, fence, validUntil: null } };
           }
+          if (own.second) return abandon(own, 'held');
           if (rowLock === 'advisory-session') return { do: 'again', own };
           // The lock is taken and the client does not wait, so end the transaction.
           return { do: 'ask', own, step: 'rollback', asks: [query(own.connection, [{ run: 'rollback' }], false)] };
@@ -139,7 +161,13 @@ function recipe(options: BackendOptions): Recipe<Own, Answer> {
         }
         case 'release': {
           const freed = code === null && (last?.value === 'COMMIT' || last?.value === true);
-          return { do: 'end', own, result: freed ? { ok: true, fence: own.fence, validUntil: null } : LOST };
+          const result: LockResult = freed ? { ok: true, fence: own.fence, validUntil: null } : LOST;
+          return {
+            do: 'end',
+            own,
+            result,
+            ...(own.second && rowLock !== 'advisory-session' ? { endsBoth: true } : {}),
+          };
         }
         case 'read': {
           const row = last?.value as { readonly n: number } | undefined;
@@ -174,6 +202,7 @@ function recipe(options: BackendOptions): Recipe<Own, Answer> {
     ...base,
     onPatienceOver(own, { op }) {
       if (op.op === 'acquire' && op.patience === 0) return { do: 'await-answers', own };
+      if (own.second) return abandon(own, 'held');
       const tell = own.line === 'off' ? [] : giveUp(own);
       return { do: 'end', own: { ...own, line: 'lost' }, tell, result: { ok: false, why: 'held', definite: true } };
     },
@@ -183,8 +212,8 @@ function recipe(options: BackendOptions): Recipe<Own, Answer> {
 export const sql: Backend = {
   id: 'sql',
   title: 'PostgreSQL, a lock in the database',
-  knobs: ['data', 'durable', 'idleTimeout', 'rowLock', 'token', 'whenLocked'],
-  defaults: { data: 'inside' },
+  knobs: ['data', 'deadlockTimeout', 'durable', 'idleTimeout', 'rowLock', 'session', 'token', 'whenLocked'],
+  defaults: { data: 'inside', deadlockTimeout: 10 },
   connections: true,
   tokens({ token, rowLock }) {
     if (token === 'none') return 'none';
@@ -197,8 +226,10 @@ export const sql: Backend = {
   holdsData: ({ data }) => data === 'inside',
   // With a sequence, so that the resource has tokens to check.
   dataOutside: { data: 'outside', token: 'counter' },
-  problems({ data, rowLock, whenLocked, token, idleTimeout }) {
+  problems({ data, rowLock, whenLocked, token, idleTimeout, session }) {
     const found: string[] = [];
+    if (session === 'per-client')
+      found.push('a connection of its own is the usual case; for threads on one connection use session=shared');
     const advisory = rowLock !== 'for-update';
     if (idleTimeout === 0) found.push('idleTimeout must be above 0; leave it out for a session that may idle forever');
     if (advisory && whenLocked === 'skip-locked')
@@ -213,6 +244,6 @@ export const sql: Backend = {
     }
     return found;
   },
-  servers,
+  servers: (options) => ({ [POSTGRES]: postgresServer(options, options.deadlockTimeout) }),
   client: (options) => conversation(recipe(options), options),
 };

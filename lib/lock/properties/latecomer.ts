@@ -5,10 +5,17 @@ import { FOREVER } from '../time.ts';
 import type { BackendOptions, LockEvent, NodeId, Property } from '../types.ts';
 import type { Waiting } from './nobody-stuck.ts';
 
-type Entry = { readonly server: NodeId; readonly key: string; readonly who: NodeId; readonly of: number };
+/** `lasts`: the grant does not end by itself. */
+type Entry = {
+  readonly server: NodeId;
+  readonly key: string;
+  readonly who: NodeId;
+  readonly of: number;
+  readonly lasts: boolean;
+};
 type Watched = {
   readonly waiting: Waiting;
-  /** What the servers have granted and will not end by themselves. */
+  /** What the servers have granted. */
   readonly entries: readonly Entry[];
   /** The clients between their acquire and the end of their release. */
   readonly users: readonly NodeId[];
@@ -33,6 +40,8 @@ export function withLatecomer(stuck: Property<Waiting>, options: BackendOptions)
     holds: ({ waiting }, world, ended) => stuck.holds(waiting, world, ended),
     violation(state, world) {
       const words = stuck.violation(state.waiting, world).replace(/^the/, 'The');
+      const deadlock = deadlockWords(state);
+      if (deadlock !== null) return deadlock;
       const orphan = orphanOf(state);
       if (orphan === null || state.waiting.holder !== null) return words;
       return `${words} ${orphan.server} still keeps it for ${orphan.who}, which no longer wants it.`;
@@ -40,8 +49,16 @@ export function withLatecomer(stuck: Property<Waiting>, options: BackendOptions)
   };
 }
 
+function deadlockWords({ entries, waiting }: Watched): string | null {
+  const ofWaiters = entries.filter(({ who }) => waiting.wishes.some((wish) => wish.who === who));
+  const [one] = ofWaiters;
+  const other = ofWaiters.find(({ who, key }) => who !== one?.who && key !== one?.key);
+  if (!one || !other) return null;
+  return `Deadlock: ${one.who} has “${one.key}” and ${other.who} has “${other.key}”, and each waits for the other’s lock.`;
+}
+
 function orphanOf({ entries, users }: Omit<Watched, 'waiting'>): Entry | null {
-  const unused = entries.filter(({ who }) => !users.includes(who));
+  const unused = entries.filter(({ who, lasts }) => lasts && !users.includes(who));
   return unused.find(({ key, of }) => unused.filter((other) => other.key === key).length >= of) ?? null;
 }
 
@@ -52,9 +69,10 @@ function entriesAfter(entries: readonly Entry[], event: LockEvent, endless: bool
   const { server, key } = event;
   const who = event.kind === 'granted' ? event.who : event.whose;
   const others = entries.filter((one) => !(one.server === server && one.key === key && one.who === who));
-  if (event.kind === 'freed' || !(endless || event.until.$at >= FOREVER)) return others;
+  if (event.kind === 'freed') return others;
+  const lasts = endless || event.until.$at >= FOREVER;
   // Sorted, so that equal worlds have equal states.
-  return [...others, { server, key, who, of: event.of ?? 1 }].sort((a, b) => (placeOf(a) < placeOf(b) ? -1 : 1));
+  return [...others, { server, key, who, of: event.of ?? 1, lasts }].sort((a, b) => (placeOf(a) < placeOf(b) ? -1 : 1));
 }
 
 function placeOf({ server, key, who }: Entry): string {

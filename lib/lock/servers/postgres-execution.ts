@@ -1,15 +1,16 @@
 // Executes PostgreSQL statements under READ COMMITTED, the default isolation level. Source: postgresql.org, "Transaction
 // Isolation". A statement sees the rows that were committed when it began. An UPDATE that had to wait for a row checks its
 // condition again. An error rolls the transaction back at once, so its locks are free before the client sends ROLLBACK.
-// Left out: deadlock detection, since a client here holds only one lock. In PostgreSQL, transactions that wait for a row
-// compete for its new version; here they keep their order.
+// Left out: in PostgreSQL, transactions that wait for a row compete for its new version; here they keep their order.
 import type { Fence, Json, NodeId } from '../types.ts';
+import { deadlockKey, isDeadlocked, startWaiting } from './postgres-deadlocks.ts';
 import {
   commit,
   countWrite,
   type Draft,
   fail,
   forget,
+  handedTo,
   heldByOther,
   IMPLICIT,
   inTransaction,
@@ -41,7 +42,8 @@ export function run(
   statements: readonly Statement[],
   tag: string | null,
 ): void {
-  const session = draft.database.sessions[connection] ?? { client, gone: false, transaction: null, locks: [] };
+  const known = draft.database.sessions[connection];
+  const session = known ? handedTo(client, known) : { client, gone: false, transaction: null, locks: [] };
   stopIdling(draft, connection);
   const running: Running = { tag, statements, results: [], waitsFor: null, token: 0 };
   keep(draft, connection, { ...session, running });
@@ -51,7 +53,18 @@ export function run(
 
 /** Rolls back the open transaction and runs the statements that waited for its locks. */
 export function endSession(draft: Draft, connection: string): void {
+  draft.commands.push({ do: 'cancelTimer', key: deadlockKey(connection) });
   forget(draft, connection);
+  serveQueue(draft);
+}
+
+/** Fails the waiting statement of a session that is part of a deadlock. */
+export function checkForDeadlock(draft: Draft, connection: string): void {
+  const { database } = draft;
+  if (!isDeadlocked(database, connection)) return;
+  draft.database = { ...database, queue: database.queue.filter((name) => name !== connection) };
+  fail(draft, connection);
+  finish(draft, connection, '40P01', 'ERROR 40P01 deadlock detected');
   serveQueue(draft);
 }
 
@@ -80,6 +93,7 @@ function proceed(draft: Draft, connection: string): void {
     if ('waitsFor' in outcome) {
       keep(draft, connection, { ...now, running: { ...running, waitsFor: outcome.waitsFor } });
       draft.database = { ...draft.database, queue: [...draft.database.queue, connection] };
+      startWaiting(draft, connection);
       return;
     }
     const { rows, value, token = running.token } = outcome;
@@ -111,6 +125,7 @@ function serveQueue(draft: Draft): void {
     const next = queue.find((name) => !heldByOther(draft, name, sessions[name]?.running?.waitsFor ?? ''));
     if (next === undefined) return;
     draft.database = { ...draft.database, queue: queue.filter((name) => name !== next) };
+    draft.commands.push({ do: 'cancelTimer', key: deadlockKey(next) });
     proceed(draft, next);
   }
 }

@@ -35,6 +35,8 @@ type Transaction = {
   readonly keys: Table<Json>;
   /** The numbers that the transaction has written, for events. */
   readonly written: readonly number[];
+  /** For events: the threads that made the first writes, if another has used the connection since. */
+  readonly writers?: readonly NodeId[];
   /** The transaction has used the sequence, so its commit must write to disk. */
   readonly drew: boolean;
 };
@@ -47,6 +49,8 @@ type Lock = {
   readonly byTransaction: boolean;
   /** Null until the lock has been reported in an event. */
   readonly fence: Fence | null;
+  /** For events: the thread that took the lock, if another has used the connection since. */
+  readonly taker?: NodeId;
 };
 export type Running = {
   readonly tag: string | null;
@@ -65,7 +69,13 @@ export const EMPTY: Database = {
 };
 
 /** The database while it handles one input. */
-export type Draft = { database: Database; readonly commands: Command[]; readonly durable: boolean; readonly idle: Ms };
+export type Draft = {
+  database: Database;
+  readonly commands: Command[];
+  readonly durable: boolean;
+  readonly idle: Ms;
+  readonly deadlockTimeout: Ms;
+};
 
 export const idleKey = (connection: string) => `idle ${connection}`;
 
@@ -93,14 +103,14 @@ export function countWrite(draft: Draft, connection: string, value: number): voi
 
 /** Makes all writes of the transaction visible at once, and saves them before the answer is sent. */
 export function commit(draft: Draft, connection: string): void {
-  const { rows, keys, written, drew } = openIn(draft, connection);
+  const { rows, keys, written, writers, drew } = openIn(draft, connection);
   let { data } = draft.database;
   for (const [id, row] of Object.entries(rows)) data = { ...data, rows: withRow(data.rows, id, row) };
   for (const [key, value] of Object.entries(keys)) data = { ...data, keys: withRow(data.keys, key, value) };
   const changed = data !== draft.database.data || drew;
   draft.database = { ...draft.database, data };
   if (changed && draft.durable) draft.commands.push({ do: 'save', disk: data });
-  for (const value of written) noteAccess(draft, connection, 'write', true, value);
+  for (const [index, value] of written.entries()) noteAccess(draft, connection, 'write', true, value, writers?.[index]);
   leaveTransaction(draft, connection, null);
 }
 
@@ -167,6 +177,19 @@ export function sessionIn({ database }: Draft, connection: string): Session {
   return session;
 }
 
+/** The server cannot tell the threads of one connection apart. It answers the one that asks, but events name the right one. */
+export function handedTo(client: NodeId, session: Session): Session {
+  if (session.client === client) return session;
+  const { transaction: open, client: last } = session;
+  const transaction = open && { ...open, writers: open.written.map((_, index) => open.writers?.[index] ?? last) };
+  return {
+    ...session,
+    client,
+    transaction,
+    locks: session.locks.map((lock) => ({ ...lock, taker: lock.taker ?? last })),
+  };
+}
+
 export function keep(draft: Draft, connection: string, session: Session): void {
   const { sessions } = draft.database;
   const { client, gone, transaction, locks, running } = session;
@@ -208,9 +231,14 @@ export function noteGranted({ commands }: Draft, who: NodeId, lock: Lock, fence:
   return { ...lock, fence };
 }
 
-export function noteFreed({ commands }: Draft, { client }: Session, { as: key, fence }: Lock, by: NodeId | null): void {
+export function noteFreed(
+  { commands }: Draft,
+  { client }: Session,
+  { as: key, fence, taker }: Lock,
+  by: NodeId | null,
+): void {
   if (key === null || fence === null) return;
-  const event = { kind: 'freed', server: POSTGRES, key, whose: client, fence, by, rightful: true } as const;
+  const event = { kind: 'freed', server: POSTGRES, key, whose: taker ?? client, fence, by, rightful: true } as const;
   commands.push({ do: 'note', event });
 }
 
@@ -220,8 +248,10 @@ export function noteAccess(
   what: 'read' | 'write',
   accepted: boolean,
   value: number,
+  writer?: NodeId,
 ): void {
-  const { client: who, locks } = sessionIn(draft, connection);
+  const { client, locks } = sessionIn(draft, connection);
+  const who = writer ?? client;
   const fence = locks.find((lock) => lock.fence !== null)?.fence ?? 0;
   draft.commands.push({ do: 'note', event: { kind: 'accessed', who, what, fence, seen: 0, accepted, value } });
 }

@@ -12,11 +12,17 @@ export const ROW = 'number';
 type WhenLocked = 'wait' | 'nowait' | 'skip-locked';
 export type Where = { readonly column: 'n' | 'version'; readonly is: number };
 
-/** `as` is the name of the lock in events; the database itself only locks rows. */
+/** `as` is the name of the lock in events; the database itself only locks rows. With `named`, the text shows it. */
 export type Statement =
   | { readonly run: 'begin' | 'commit' | 'rollback' | 'ping' }
   | { readonly run: 'select'; readonly row: string }
-  | { readonly run: 'select for update'; readonly row: string; readonly as: string; readonly whenLocked: WhenLocked }
+  | {
+      readonly run: 'select for update';
+      readonly row: string;
+      readonly as: string;
+      readonly whenLocked: WhenLocked;
+      readonly named?: true;
+    }
   | {
       readonly run: 'update';
       readonly row: string;
@@ -56,9 +62,9 @@ export type Request = { readonly tag: string | null; readonly connection: string
 
 /**
  * SQLSTATEs, in this order: unique violation, lock not available, transaction has failed, transaction was idle for too long,
- * session was idle for too long, no such connection.
+ * session was idle for too long, no such connection, deadlock detected.
  */
-export type Code = '23505' | '55P03' | '25P02' | '25P03' | '57P05' | '08003';
+export type Code = '23505' | '55P03' | '25P02' | '25P03' | '57P05' | '08003' | '40P01';
 
 export type Row = { readonly n: number; readonly version: number; readonly by: string | null };
 /** `rows` is the row count; `value` depends on the statement. */
@@ -98,7 +104,7 @@ function sqlOf(statement: Statement): string {
       return 'SELECT n FROM t';
     case 'select for update': {
       const how = { wait: '', nowait: ' NOWAIT', 'skip-locked': ' SKIP LOCKED' }[statement.whenLocked];
-      return `SELECT n FROM t FOR UPDATE${how}`;
+      return `SELECT n FROM t${statement.named ? ` WHERE id = '${statement.as}'` : ''} FOR UPDATE${how}`;
     }
     case 'update': {
       const { to, where } = statement;

@@ -6,21 +6,30 @@
 // that takes hours, and here it never happens.
 // A commit is on disk before it is answered, unless `durable` is off.
 // Left out: promoting a replica, which would forget every lock, and limits on connections.
-import type { Actor, BackendOptions, Command, NodeId } from '../types.ts';
-import { endSession, run } from './postgres-execution.ts';
+import { FOREVER } from '../time.ts';
+import type { Actor, BackendOptions, Command, Ms, NodeId } from '../types.ts';
+import { deadlockKey } from './postgres-deadlocks.ts';
+import { checkForDeadlock, endSession, run } from './postgres-execution.ts';
 import { type Data, type Database, type Draft, EMPTY, idleKey } from './postgres-sessions.ts';
 import { type Answer, type Code, POSTGRES, type Request, type Statement } from './postgres-statements.ts';
 import { mapRows } from './table.ts';
 
-export function postgresServer({ durable, idleTimeout }: BackendOptions): Actor<Database, Request> {
+export function postgresServer(
+  { durable, idleTimeout }: BackendOptions,
+  deadlockTimeout: Ms = FOREVER,
+): Actor<Database, Request> {
   return {
     on(state, input) {
       if (input.kind === 'start') {
         return { state: { ...EMPTY, data: (input.disk as Data | null) ?? EMPTY.data }, commands: [] };
       }
-      const draft: Draft = { database: state ?? EMPTY, commands: [], durable, idle: idleTimeout };
+      const draft: Draft = { database: state ?? EMPTY, commands: [], durable, idle: idleTimeout, deadlockTimeout };
       if (input.kind === 'message') receive(draft, input.from, input.body);
-      if (input.kind === 'timer') endIdle(draft, input.key);
+      if (input.kind === 'timer') {
+        const waiter = draft.database.queue.find((connection) => deadlockKey(connection) === input.key);
+        if (waiter === undefined) endIdle(draft, input.key);
+        else checkForDeadlock(draft, waiter);
+      }
       if (input.kind === 'closed') hangUp(draft, input.from);
       return { state: draft.database, commands: draft.commands };
     },

@@ -14,6 +14,8 @@ export type LockReaction<S extends Json = Json, M extends Json = Json> = Reactio
   /** Like `result`, for a data access. */
   readonly data?: DataResult;
   readonly news?: News;
+  /** With the result for the second of two locks: the first is gone too, as at the end of a transaction. */
+  readonly endsBoth?: true;
 };
 
 export type LockClient<S extends Json = Json, M extends Json = Json> = {
@@ -23,6 +25,8 @@ export type LockClient<S extends Json = Json, M extends Json = Json> = {
    */
   call(state: S | null, op: LockOp | DataOp, clock: LocalClock, unique: string): LockReaction<S, M>;
   on(state: S, input: Input<M>, clock: LocalClock): LockReaction<S, M>;
+  /** Like `call`, for a second lock in the session or transaction of the one in `first`. It has a state of its own. */
+  callBeside?(first: S, op: LockOp, clock: LocalClock, unique: string): LockReaction<S, M>;
   /**
    * Only for a client whose session outlives its locks. Called when the program ends; `holds` says whether it ends without a
    * release. The state is null if nothing is left to do.
@@ -59,6 +63,8 @@ export type Backend = {
   expiresByWallClock?(options: BackendOptions): boolean;
   /** What ends the lock if its holder does not release it. Default: 'lease'. */
   endsWith?(options: BackendOptions): 'lease' | 'session' | 'transaction';
+  /** Why a client cannot take two such locks in this model. */
+  readonly onlyOneLock?: string;
   /** Commits have timestamps. */
   readonly timestamps?: true;
   /** Independent keys, each on its own server; empty if there is only one server. */

@@ -12,6 +12,10 @@ export type LockOp =
       readonly patience: Ms;
       /** The period of renewals or keep-alives. Default: none. */
       readonly renew?: Ms;
+      /** Another lock that the client needs too, and whether it takes that one first (two-locks.ts). */
+      readonly other?: { readonly key: string; readonly first: boolean };
+      /** Set in the acquisition of each of two locks. The main one protects the data. */
+      readonly ofTwo?: 'main' | 'other';
     }
   | { readonly op: 'extend'; readonly ttl: Ms }
   | { readonly op: 'release' };
@@ -23,7 +27,7 @@ export type LockResult =
   /** `validUntil` is a time on the holder's monotonic clock; null means that the lock does not expire. */
   | { readonly ok: true; readonly fence: Fence; readonly validUntil: Instant | null }
   /** `definite: false` means that the client cannot know: after a timeout, the operation may have been carried out. */
-  | { readonly ok: false; readonly why: 'held' | 'lost' | 'timeout'; readonly definite: boolean };
+  | { readonly ok: false; readonly why: 'held' | 'lost' | 'timeout' | 'deadlock'; readonly definite: boolean };
 
 export type DataResult =
   | { readonly ok: true; readonly value: number }

@@ -44,6 +44,8 @@ export type BackendOptions = {
   readonly whenLocked: 'wait' | 'nowait' | 'skip-locked';
   /** The database ends a transaction that has sent no statement for this long. */
   readonly idleTimeout: Ms;
+  /** After waiting for this long, a statement looks for a deadlock. FOREVER: there is no detection. */
+  readonly deadlockTimeout: Ms;
   /** How far a clock may be off at most (TrueTime's epsilon). */
   readonly clockUncertainty: Ms;
   /** Does a commit wait until its timestamp has certainly passed before it answers? */

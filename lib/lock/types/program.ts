@@ -34,4 +34,4 @@ export type Program = {
 };
 
 /** How a program ended. `taken`: another client already has the seat. `refused`: the resource fenced the access off. */
-export type Outcome = 'done' | 'taken' | 'held' | 'lost' | 'timeout' | 'refused' | 'conflict';
+export type Outcome = 'done' | 'taken' | 'held' | 'lost' | 'timeout' | 'refused' | 'conflict' | 'deadlock';

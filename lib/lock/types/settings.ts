@@ -20,6 +20,8 @@ export type Choices = {
   readonly task?: 'add' | 'book';
   /** How often each client takes the lock. Left out: once. */
   readonly rounds?: number;
+  /** Each client needs a second lock. In opposite order, every other client takes that one first. Left out: one lock. */
+  readonly twoLocks?: 'same-order' | 'opposite-order';
   /** Length of the lease or session. */
   readonly ttl: Ms;
   /** How long the work between read and write takes. */
@@ -72,6 +74,8 @@ export type Outline = {
   readonly name: string;
   /** What the lock is called; 'lock' if left out. */
   readonly key?: string;
+  /** What the second lock is called, if there are two; 'other' if left out. */
+  readonly otherKey?: string;
   readonly steps: readonly Step[];
   /** Does a client that finds its lease expired end at once? Otherwise it skips the write and releases the lock. */
   readonly endsWhenExpired?: boolean;
