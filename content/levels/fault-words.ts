@@ -15,6 +15,8 @@ const NAMES: { readonly [kind in FaultKind]: readonly [one: string, many: string
   clockRate: ['clock at the wrong speed', 'clocks at the wrong speed'],
   failover: ['failover', 'failovers'],
   disconnect: ['lost connection', 'lost connections'],
+  evict: ['eviction', 'evictions'],
+  break: ['forced unlock', 'forced unlocks'],
 };
 
 /** '2 pauses', 'one crash'. */

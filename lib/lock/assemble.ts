@@ -35,6 +35,7 @@ export function assemble(scenario: Scenario): System {
     backend,
     servers: Object.keys(servers),
     failover: backend.failover?.(options) ?? {},
+    standbys: backend.standbys?.(options) ?? [],
     actors,
     // Check only what the scenario makes claims about: two increments of a counter are not a seat that was sold twice.
     properties: observers.filter(({ id }) => scenario.expect[id] !== undefined),

@@ -4,6 +4,7 @@ import type { FaultChoice } from './experiment-faults.ts';
 import { faultKinds } from './faults/index.ts';
 import { FOREVER } from './time.ts';
 import type { FencePolicy, Ms, Window } from './types.ts';
+import { listed } from './words.ts';
 
 /**
  * Limits for addresses, since a visitor can write one and the browser must soon finish its run and its search. The terminal has no limits.
@@ -65,8 +66,8 @@ export const settingTexts: { readonly [name in keyof Choices]-?: SettingText<Exc
     ),
   },
   task: {
-    help: 'What a client does under the lock: add one to a number, or book a seat if it is free.',
-    ...word('task', ['add', 'book']),
+    help: 'What a client does under the lock: add one to a number, book a seat if it is free, or charge for the same purchase without looking first.',
+    ...word('task', ['add', 'book', 'charge']),
   },
   clients: { label: 'Clients', help: 'How many clients compete.', ...whole('clients', 1, LIMITS.clients) },
   rounds: { help: 'How many times each client takes the lock.', ...whole('rounds', 1, LIMITS.rounds) },
@@ -77,9 +78,13 @@ export const settingTexts: { readonly [name in keyof Choices]-?: SettingText<Exc
   ttl: {
     label: 'Lease (TTL)',
     help: 'The lock expires after this time unless it is renewed.',
-    ...whole('ttl', 1, MOST),
+    ...whole('ttl', 1, MOST, { forever: FOREVER }),
   },
   hold: { label: 'Work', help: 'How long the work between read and write takes.', ...whole('hold', 0, MOST) },
+  minHold: {
+    help: 'The lock stays taken for at least this long, even if the work is done sooner.',
+    ...whole('min-hold', 0, MOST),
+  },
   renew: {
     label: 'Heartbeat',
     help: 'How often the holder renews its lease.',
@@ -97,7 +102,12 @@ export const settingTexts: { readonly [name in keyof Choices]-?: SettingText<Exc
   },
   recheck: {
     help: 'Whether a client checks its lease just before the write.',
-    ...yesOrNo('recheck'),
+    ...single(
+      'recheck',
+      (recheck) => (recheck ? 'yes' : 'no'),
+      (text) => (text === 'yes' ? true : text === 'no' ? false : undefined),
+      () => 'yes or no',
+    ),
   },
   margin: {
     help: 'A client stops when its lease has this much time left, or less.',
@@ -138,9 +148,9 @@ export const settingTexts: { readonly [name in keyof Choices]-?: SettingText<Exc
         : `one of ${faultKinds.join(', ')}, written like pause:1 or pause:1@A,B=60 with each target once`,
   },
   within: { help: 'The longest wait that nobody-stuck allows.', ...whole('within', 0, MOST, { none: null }) },
-  latecomer: {
-    help: 'Whether nobody-stuck also counts a client that comes after the others have given up.',
-    ...yesOrNo('latecomer'),
+  defaults: {
+    help: 'Assume only what that release did: a session for each lock, a key for each client, no client after the others.',
+    ...word('defaults', ['7b1ab2b']),
   },
   options: {
     help: 'Any other option of the lock.',
@@ -186,16 +196,7 @@ function word<T extends string>(flag: string, words: readonly T[]): Format<T> {
     flag,
     (value) => value,
     (text) => words.find((known) => known === text),
-    () => listed(words),
-  );
-}
-
-function yesOrNo(flag: string): Format<boolean> {
-  return single<boolean>(
-    flag,
-    (value) => (value ? 'yes' : 'no'),
-    (text) => (text === 'yes' ? true : text === 'no' ? false : undefined),
-    () => 'yes or no',
+    () => listed(words, 'or'),
   );
 }
 
@@ -210,7 +211,7 @@ function whole<T = never>(flag: string, least: number, most: number, words: Word
     },
     (place) => {
       const limits = place === 'address' ? ` from ${least} to ${most.toLocaleString('en-US')}` : '';
-      return listed([...Object.keys(words), `a whole number${limits}`]);
+      return listed([...Object.keys(words), `a whole number${limits}`], 'or');
     },
   );
 }
@@ -277,10 +278,6 @@ const OPTION_WORDS: Words<unknown> = { true: true, false: false, forever: FOREVE
 function all<T>(values: readonly (T | undefined)[]): readonly T[] | undefined {
   const found = values.filter((value) => value !== undefined);
   return found.length === values.length ? found : undefined;
-}
-
-function listed(words: readonly string[]): string {
-  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} or ${words.at(-1)}`;
 }
 
 const names = Object.keys(settingTexts) as readonly (keyof Choices)[];

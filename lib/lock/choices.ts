@@ -1,6 +1,6 @@
 // The usual settings of an experiment. choices-text.ts says how each is written.
 import { FOREVER } from './time.ts';
-import type { Choices } from './types.ts';
+import type { Choices, Ms } from './types.ts';
 
 export type { Choices } from './types.ts';
 
@@ -25,3 +25,8 @@ export const USUAL: Choices = {
   timing: 'every-ms',
   maxStates: 2_000_000,
 };
+
+/** The length that back-offs, faults and waits are measured by: the lease, if there is one. */
+export function scaleOf({ ttl }: Choices): Ms {
+  return ttl >= FOREVER ? USUAL.ttl : ttl;
+}

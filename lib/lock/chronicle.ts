@@ -18,6 +18,7 @@ import type {
   Outcome,
   Pending,
   Rate,
+  Removal,
   Scenario,
   Step,
   Trace,
@@ -120,6 +121,7 @@ type ClockFault = {
 /** `to` is the node that takes over. It equals `who` if a cluster elects a new leader. */
 export type Failover = { readonly who: NodeId; readonly to: NodeId; readonly at: Ms; readonly step: number };
 type Disconnection = { readonly who: NodeId; readonly at: Ms; readonly step: number };
+type Removed = { readonly who: NodeId; readonly how: Removal; readonly at: Ms; readonly step: number };
 export type Heal = { readonly at: Ms; readonly step: number };
 export type Commit = {
   readonly server: NodeId;
@@ -144,6 +146,7 @@ export type Chronicle = {
   readonly clocks: readonly ClockFault[];
   readonly failovers: readonly Failover[];
   readonly disconnections: readonly Disconnection[];
+  readonly removals: readonly Removed[];
   readonly commits: readonly Commit[];
 };
 
@@ -172,6 +175,7 @@ export function chronicle(trace: Trace, scenario?: Scenario): Chronicle {
   const clocks: ClockFault[] = [];
   const failovers: Failover[] = [];
   const disconnections: Disconnection[] = [];
+  const removals: Removed[] = [];
   const commits: Commit[] = [];
 
   const sent = (pending: Pending, at: Ms, step: number | null, copy: boolean) => {
@@ -321,6 +325,9 @@ export function chronicle(trace: Trace, scenario?: Scenario): Chronicle {
         }
         return;
       }
+      case 'removed':
+        removals.push({ who: event.who, how: event.how, at, step: index });
+        return;
       case 'disconnected':
         disconnections.push({ who: event.who, at, step: index });
         return;
@@ -399,7 +406,7 @@ export function chronicle(trace: Trace, scenario?: Scenario): Chronicle {
   const endsAt = before.now.$at;
   for (const lease of leases) if (lease.ended === null && lease.until <= endsAt) lease.ended = 'expired';
   const records = leases.map(({ ends: _ends, ...lease }) => lease);
-  const nodes = { crashes, pauses, clocks, failovers, disconnections, partitions, heals };
+  const nodes = { crashes, pauses, clocks, failovers, disconnections, removals, partitions, heals };
   return { endsAt, messages, beliefs, leases: records, accesses, endings, failures, commits, ...nodes };
 }
 

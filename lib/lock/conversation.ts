@@ -220,6 +220,7 @@ export function conversation<S extends Json, B extends Json>(
 
   return {
     ...(kept ? { finish } : {}),
+    ...(recipe.keeps ? { keeps: true } : {}),
     ...(kept || recipe.sharesConnection ? { callBeside } : {}),
 
     call(state, op, clock, unique) {

@@ -1,6 +1,7 @@
 // The usual details of each fault in an experiment: which nodes it hits, how hard and for how long. Details that would have no effect are
 // refused, since the answer would look like one to another question.
 import type { Backend, BackendOptions, FaultChoice, FaultKind, FaultRule, Ms, NodeId, Rate } from './types.ts';
+import { listed } from './words.ts';
 
 export type { FaultChoice } from './types.ts';
 
@@ -15,19 +16,21 @@ const LONG: readonly FaultKind[] = ['pause', 'delay', 'partition', 'clockJump'];
 
 /** Why a detail of this fault would have no effect; null if each has one. */
 export function idleDetail({ kind, atMost, target, lasts, rate, oneWay }: FaultChoice): string | null {
-  if (atMost === 0) return `a ${kind} with a count of 0 never happens; leave it out`;
+  if (atMost === 0) return `${aFault(kind)} with a count of 0 never happens; leave it out`;
   if (oneWay !== undefined && !ONE_WAY.includes(kind)) {
-    return `a ${kind} has no direction; only ${words(ONE_WAY)} can be one-way`;
+    return `${aFault(kind)} has no direction; only ${listed(ONE_WAY)} can be one-way`;
   }
   if (kind === 'clockRate' && lasts !== undefined) return 'a clockRate has a rate such as 3/2, and no length';
-  if (lasts !== undefined && !LONG.includes(kind)) return `a ${kind} has no length; only ${words(LONG)} have one`;
-  if (rate !== undefined && kind !== 'clockRate') return `a ${kind} has no rate; only clockRate has one`;
+  if (lasts !== undefined && !LONG.includes(kind))
+    return `${aFault(kind)} has no length; only ${listed(LONG)} have one`;
+  if (rate !== undefined && kind !== 'clockRate') return `${aFault(kind)} has no rate; only clockRate has one`;
   if (kind === 'heal' && target !== undefined) return 'a heal applies to the whole network, so it takes no target';
   return null;
 }
 
-function words(kinds: readonly FaultKind[]): string {
-  return `${kinds.slice(0, -1).join(', ')} and ${kinds.at(-1)}`;
+/** 'a pause', 'an evict'. */
+export function aFault(kind: FaultKind): string {
+  return `${/^[aeiou]/.test(kind) ? 'an' : 'a'} ${kind}`;
 }
 
 export function targetsOf({ target }: FaultChoice): readonly NodeId[] | null {
@@ -66,6 +69,9 @@ export function usualFault(
       return rule(clients);
     case 'wipe':
       return rule(servers);
+    case 'evict':
+    case 'break':
+      return rule(backend.removals?.includes(kind) ? servers : []);
     case 'failover':
       return rule(Object.keys(backend.failover?.(options) ?? {}));
     // The client still reaches the resource. That is why it is dangerous to lose the lock service.

@@ -1,5 +1,6 @@
 // The program of the clients in an experiment, as a list of steps. Settings decide how long they take and whether there is a lock.
 import type { Choices } from './choices.ts';
+import { FOREVER } from './time.ts';
 import type { Backend, Line, Ms, NodeId, Outline, Program, PropertyId, Scenario } from './types.ts';
 
 export type { Outline } from './types.ts';
@@ -11,14 +12,34 @@ export const ACQUIRE: Step = { op: 'acquire', text: 'const lease = await lock.ac
 export const RELEASE: Step = { op: 'release', text: 'await lock.release(lease);' };
 
 /**
- * By default each client adds one to a number, which shows every lost update. For an effect that may happen only once, the client books a
- * seat instead: it checks that the seat is free before it takes it. Two clients that each add one, one after the other, would not be a
- * mistake.
+ * By default each client adds one to a number, which shows every lost update. For an effect that may happen only once, all clients ask
+ * for the same thing: two that each add one, one after the other, would not be a mistake. They book a seat if it is free, unless the
+ * backend is itself meant to prevent a repeat. Then they charge for one purchase without looking first.
  */
+export function taskOf(
+  { task, minHold }: Choices,
+  backend: Backend,
+  property: PropertyId,
+): NonNullable<Choices['task']> {
+  if (task !== undefined || property !== 'no-double-effect') return task ?? 'add';
+  return backend.singleUse || minHold ? 'charge' : 'book';
+}
+
 export function standardOutline(choices: Choices, backend: Backend, property: PropertyId): Outline {
-  const { hold, recheck, task = property === 'no-double-effect' ? 'book' : 'add' } = choices;
+  const { hold, recheck } = choices;
+  const task = taskOf(choices, backend, property);
   const locks = backend.locks !== false;
   const books = task === 'book';
+  if (task === 'charge') {
+    const steps: readonly (Step | false)[] = [
+      locks && ACQUIRE,
+      hold > 0 && { op: 'work', text: 'await prepare(order);' },
+      locks && recheck && { op: 'stillMine', text: 'if (lease.stillMine())' },
+      { op: 'write', text: 'await payments.charge(order); // all clients have the same order' },
+      locks && RELEASE,
+    ];
+    return { name: 'charge for one purchase', steps: steps.filter((step) => step !== false) };
+  }
   const steps: readonly (Step | false)[] = [
     locks && ACQUIRE,
     { op: 'read', text: `const ${books ? 'seat' : 'n'} = await store.read(lease.token);` },
@@ -69,7 +90,7 @@ function withKey(outline: Outline, key: string): Outline {
 
 function programOf(outline: Outline, choices: Choices, begins: Ms, reversed: boolean): Program {
   const { name, key = 'lock', otherKey = 'other', steps, endsWhenExpired } = outline;
-  const { ttl, hold, patience, margin, bound, onLost, rounds = 1 } = choices;
+  const { ttl, hold, patience, margin, bound, onLost, minHold, rounds = 1 } = choices;
   const renew = renewsEvery(choices);
   const lease = renew === null ? `{ ttl: ${digits(ttl)} }` : `{ ttl: ${digits(ttl)}, renewEvery: ${renew} }`;
   const other = choices.twoLocks ? { other: { key: otherKey, first: reversed } } : {};
@@ -112,12 +133,14 @@ function programOf(outline: Outline, choices: Choices, begins: Ms, reversed: boo
     name,
     lines: begins > 0 ? [sleep, ...lines] : lines,
     ...(margin === null ? {} : { stopBefore: margin }),
+    ...(minHold ? { minHold } : {}),
     ...(onLost === 'stop' ? {} : { onLost }),
   };
 }
 
 /** `30_000`, as in code. */
 function digits(length: Ms): string {
+  if (length >= FOREVER) return 'null';
   return length.toLocaleString('en-US').replaceAll(',', '_');
 }
 

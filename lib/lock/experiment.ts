@@ -1,10 +1,10 @@
 // Makes a scenario from settings, or says in one line why they do not go together. In the standard experiment each client adds one to a
 // number, or books a seat, under a lock while something goes wrong. The terminal, the matrix, the demos and their knobs all use this file.
 import { backends } from './backends/registry.ts';
-import type { Choices } from './choices.ts';
-import { idleDetail, usualFault, withRestartTargets } from './experiment-faults.ts';
+import { type Choices, scaleOf } from './choices.ts';
+import { hasLatecomer, usualKey, withDefaults } from './experiment-defaults.ts';
+import { aFault, idleDetail, usualFault, withRestartTargets } from './experiment-faults.ts';
 import { type Outline, programsOf, standardOutline } from './experiment-program.ts';
-import { hasLatecomer, usualSession } from './experiment-sessions.ts';
 import { idleFault } from './idle-faults.ts';
 import { isCount, optionsOf } from './options.ts';
 import { problems } from './problems.ts';
@@ -41,7 +41,7 @@ export function experiment(choices: Choices, property: PropertyId, cast: Cast = 
 /** The scenario, or the first thing that is wrong with it. */
 export function checked(scenario: Scenario, backend: Backend): Experiment {
   const untargeted = scenario.faults.find(({ kind, targets }) => kind !== 'heal' && targets.length === 0);
-  if (untargeted) return refused(`'${backend.id}' has nothing that a ${untargeted.kind} could affect`);
+  if (untargeted) return refused(`'${backend.id}' has nothing that ${aFault(untargeted.kind)} could affect`);
   const [problem] = problems(scenario);
   return problem === undefined ? { kind: 'scenario', scenario } : refused(problem);
 }
@@ -56,6 +56,13 @@ function firstRefusal(choices: Choices, backend: Backend, property: PropertyId):
   if (!(isCount(ttl) && ttl > 0)) return 'ttl must be whole milliseconds above 0';
   if (!(isCount(rounds) && rounds >= 1 && rounds <= MOST_ROUNDS)) return `rounds must be 1 to ${MOST_ROUNDS}`;
   if (!isCount(hold)) return 'hold must be whole milliseconds';
+  if (ttl >= FOREVER && (renew !== 'none' || choices.margin !== null)) {
+    return 'a lock with a ttl of forever has no lease to renew and no end to stop before';
+  }
+  if (choices.minHold && backend.locks === false)
+    return `'${backend.id}' takes no lock, so it cannot hold one for a minimum time`;
+  if (choices.minHold && choices.minHold > ttl && renew === 'none')
+    return 'the minimum holding time must not be longer than the ttl';
   if (typeof renew === 'number' && !(isCount(renew) && renew > 0 && renew < ttl)) {
     return 'renew must be none, third, or whole milliseconds above 0 and below the ttl';
   }
@@ -125,12 +132,13 @@ const ABOUT_LOCKS: readonly PropertyId[] = [
   'no-stale-write',
 ];
 
-export function scenarioOf(choices: Choices, backend: Backend, property: PropertyId, cast: Cast = {}): Scenario {
-  const { names = NAMES.slice(0, choices.clients), outline = standardOutline(choices, backend, property) } = cast;
-  const isStandard = cast.outline === undefined;
+export function scenarioOf(asked: Choices, backend: Backend, property: PropertyId, cast: Cast = {}): Scenario {
+  const { names = NAMES.slice(0, asked.clients), outline = standardOutline(asked, backend, property) } = cast;
+  const isStandard = cast.outline === undefined && asked.defaults === undefined;
+  const choices = isStandard ? withDefaults(asked, backend, property, names) : asked;
   const [, slowest] = choices.network;
   const doubtful = choices.faults.some(({ kind }) => SILENCING.includes(kind));
-  const half = Math.max(1, Math.floor(choices.ttl / 2));
+  const half = Math.max(1, Math.floor(scaleOf(choices) / 2));
   const base: Scenario = {
     id: `${choices.lock} experiment`,
     title: backend.title,
@@ -143,8 +151,7 @@ export function scenarioOf(choices: Choices, backend: Backend, property: Propert
       ...(choices.release === 'blind' ? { release: 'delete' as const } : {}),
       // Long enough for a slow answer.
       ...(doubtful ? { timeout: 2 * slowest + 2, onTimeout: 'ask-whose' as const } : {}),
-      // A demo says itself how its clients keep their sessions, since links to its runs depend on it.
-      ...(isStandard ? usualSession(choices, backend) : {}),
+      ...usualKey(choices, backend, property),
       ...choices.options,
     },
     clients: {},
@@ -163,7 +170,7 @@ export function scenarioOf(choices: Choices, backend: Backend, property: Propert
     clients: programsOf(outline, choices, names, keys),
     within: choices.within ?? maxWaitWithoutFaults(choices, options),
     ...(property === 'nobody-stuck' && hasLatecomer(choices, backend, options, isStandard) ? { latecomer: true } : {}),
-    faults: choices.faults.map((fault) => usualFault(fault, choices.ttl, backend, options, names)),
+    faults: choices.faults.map((fault) => usualFault(fault, scaleOf(choices), backend, options, names)),
   };
 }
 
@@ -193,10 +200,11 @@ export const SILENCING: readonly FaultKind[] = [
 ];
 
 /** The longest wait for a working lock of this kind: its holder dies, the service notices late, and the next client asks late. */
-function maxWaitWithoutFaults({ ttl, hold, network, clients, twoLocks }: Choices, options: BackendOptions): Ms {
+function maxWaitWithoutFaults(choices: Choices, options: BackendOptions): Ms {
+  const { hold, network, clients, twoLocks, minHold = 0 } = choices;
   const finite = (length: Ms) => (length >= FOREVER ? 0 : length);
   const service = options.lockDelay + options.grace + options.sweep + options.delayedRestart + options.election;
   const detection = twoLocks ? finite(options.deadlockTimeout) : 0;
   const asking = 2 * options.retry[1] + 2 * finite(options.timeout) + 8 * network[1];
-  return 2 * ttl + finite(options.idleTimeout) + detection + service + asking + clients * hold;
+  return 2 * scaleOf(choices) + minHold + finite(options.idleTimeout) + detection + service + asking + clients * hold;
 }

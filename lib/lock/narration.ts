@@ -66,7 +66,7 @@ function tell(step: Step, before: World, scenario: Scenario): Pick<Row, 'who' | 
   const { move, world, events } = step;
   const taken = move.kind === 'take' ? before.pending.find(({ id }) => id === move.id) : undefined;
   const fault = move.kind === 'fault' ? move.fault : null;
-  const who = taken?.to ?? (fault && 'node' in fault ? fault.node : null);
+  const who = taken?.to ?? (fault && struckBy(fault));
   const clauses: Clause[] = taken ? [{ subject: who, words: takenWords(taken, before, world) }] : [];
   for (const event of events)
     clauses.push(...eventClauses(event, { scenario, taken, fault, label: move.label, world }));
@@ -82,6 +82,11 @@ function tell(step: Step, before: World, scenario: Scenario): Pick<Row, 'who' | 
     clauses.push({ subject: from, words: `${verb} “${message.name}” to ${message.to}` });
   }
   return { who, what: nameInWords(joined(who, clauses) || move.label), token: tokenOf(events) };
+}
+
+function struckBy(fault: Fault): NodeId | null {
+  if (fault.kind === 'break') return fault.nodes[0] ?? null;
+  return 'node' in fault ? fault.node : null;
 }
 
 /** Joins the clauses. `who` is already in the column beside the text, so only other nodes are named. */
@@ -108,6 +113,8 @@ function takenWords(taken: Pending, before: World, world: World): string {
       return 'takes over';
     case 'start':
       return 'starts';
+    case 'remove':
+      return 'loses its locks';
     case 'line':
       return taken.name.endsWith('?')
         ? `asks: ${taken.name} ${answerOf(before, world, taken.to)}`
@@ -151,7 +158,7 @@ function subjectOf(event: LockEvent, { taken, fault }: StepContext): NodeId | nu
     case 'committed':
       return event.server;
     case 'accessed':
-      return taken?.to ?? (fault && 'node' in fault ? fault.node : null);
+      return taken?.to ?? (fault && struckBy(fault));
     case 'healed':
     case 'delayed':
     case 'duplicated':
@@ -175,7 +182,11 @@ function eventWords(event: LockEvent, context: StepContext): string | null {
       if (event.until.$at >= FOREVER) return `gives ${lockName(event.key, context)} to ${event.who}`;
       if (isTimedByClients(context.scenario)) return `records ${event.who} as the holder and does not time the lease`;
       return `leases ${lockName(event.key, context)} to ${event.who} until ${event.until.$at} ms${isOff(context.world, event.server) ? ' on its own clock' : ''}`;
+    case 'removed':
+      return event.how === 'evict' ? 'runs out of memory' : 'gets an operator’s order to break the lock';
     case 'freed':
+      if (context.fault?.kind === 'evict') return `evicts ${event.whose}’s lock`;
+      if (context.fault?.kind === 'break') return `drops ${event.whose}’s lock`;
       if (event.by === null && isTimedByClients(context.scenario))
         return `lets ${event.whose}’s record be replaced, because it has not changed while the next client waited`;
       if (event.by === null) return `finds that ${event.whose}’s ${endedWords(context.scenario)}`;
@@ -249,6 +260,7 @@ function answeredWords({ op, result }: Extract<LockEvent, { kind: 'answered' }>)
     return op === 'extend' ? 'has its lease extended' : `believes that it holds the lock${token}`;
   }
   if (result.why === 'timeout') return 'times out and cannot tell whether the request succeeded';
+  if (result.why === 'taken') return 'learns that the job is done';
   if (result.why === 'deadlock') return 'learns that it was aborted to end a deadlock';
   return result.why === 'held' ? 'learns that the lock is already held' : 'learns that it has lost the lock';
 }

@@ -10,6 +10,8 @@ const OPTIONS: { readonly [name in Exclude<keyof BackendOptions, 'network'>]: Op
   retry: { kind: 'window', usual: [10, 10] },
   timeout: { kind: 'length', usual: FOREVER },
   onTimeout: { kind: ['give-up', 'ask-again', 'ask-whose'], usual: 'give-up' },
+  holders: { kind: 'some', usual: 1 },
+  key: { kind: ['per-client', 'shared', 'per-try'], usual: 'per-client' },
   replicas: { kind: 'some', usual: 1 },
   waitFor: { kind: 'count', usual: 0 },
   waitTimeout: { kind: 'length', usual: 10 },
@@ -47,10 +49,9 @@ const KINDS: { readonly [name: string]: Kind | undefined } = {
   network: 'window',
   ...Object.fromEntries(Object.entries(OPTIONS).map(([name, { kind }]) => [name, kind])),
 };
-const USUAL_OPTIONS = Object.fromEntries(Object.entries(OPTIONS).map(([name, { usual }]) => [name, usual])) as Omit<
-  BackendOptions,
-  'network'
->;
+export const USUAL_OPTIONS = Object.fromEntries(
+  Object.entries(OPTIONS).map(([name, { usual }]) => [name, usual]),
+) as Omit<BackendOptions, 'network'>;
 
 export function optionsOf(scenario: Pick<Scenario, 'network' | 'options'>, backend: Backend): BackendOptions {
   return { ...USUAL_OPTIONS, network: scenario.network, ...backend.defaults, ...scenario.options };

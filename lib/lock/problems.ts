@@ -3,11 +3,12 @@
 import { backends } from './backends/registry.ts';
 import { faultMakers } from './faults/index.ts';
 import { isCount, isWindow, knobProblems, optionProblems, optionsOf } from './options.ts';
+import { lastsForever } from './program.ts';
 import { properties, propertyById } from './properties/index.ts';
 import { RESOURCE } from './resource.ts';
 import { FOREVER } from './time.ts';
 import { takesTwoLocks } from './two-locks.ts';
-import type { Backend, BackendOptions, FaultRule, NodeId, Program, Scenario } from './types.ts';
+import type { Backend, BackendOptions, FaultRule, NodeId, Program, Removal, Scenario } from './types.ts';
 
 export function problems(scenario: Scenario): readonly string[] {
   const backend = Object.hasOwn(backends, scenario.backend) ? backends[scenario.backend] : undefined;
@@ -33,6 +34,12 @@ export function problems(scenario: Scenario): readonly string[] {
   if (backend.locks === false && acquires.length > 0) {
     found.push(`client '${acquires[0]}' has 'acquire', but '${backend.id}' needs no lock, so there is none to acquire`);
   }
+  if (Object.values(scenario.clients).some(lastsForever) && backend.expires(options) && !backend.mayLastForever) {
+    const others = Object.values(backends).filter(({ mayLastForever }) => mayLastForever);
+    found.push(
+      `a lock in '${backend.id}' always expires; a ttl of forever works with ${others.map(({ id }) => id).join(', ')}`,
+    );
+  }
   if (backend.onlyOneLock && Object.values(scenario.clients).some(takesTwoLocks)) found.push(backend.onlyOneLock);
   if (!isWindow(scenario.linePace)) found.push('linePace must be whole milliseconds, earliest before latest');
   if (scenario.within !== undefined && !isCount(scenario.within)) found.push('within must be whole milliseconds');
@@ -45,6 +52,7 @@ export function problems(scenario: Scenario): readonly string[] {
     waitsForever: options.timeout >= FOREVER,
     connections: backend.connections === true,
     threads: backend.home !== undefined,
+    removals: backend.removals ?? [],
     backend: backend.id,
   };
   for (const rule of scenario.faults) found.push(...faultProblems(rule, scenario.faults, world));
@@ -118,6 +126,7 @@ type Setting = {
   readonly waitsForever: boolean;
   readonly connections: boolean;
   readonly threads: boolean;
+  readonly removals: readonly Removal[];
   readonly backend: string;
 };
 
@@ -166,6 +175,11 @@ function targetProblem({ kind }: FaultRule, target: NodeId, world: Setting): str
   if (!world.nodes.includes(target)) return `a fault targets '${target}', which does not exist`;
   if (kind === 'failover' && world.failover[target] === undefined) {
     return `'${target}' of the backend '${world.backend}' cannot fail over`;
+  }
+  if ((kind === 'evict' || kind === 'break') && !(world.removals.includes(kind) && world.servers.includes(target))) {
+    return world.removals.includes(kind)
+      ? `only a server can lose a lock, and '${target}' is not one`
+      : `'${world.backend}' has nothing that the fault '${kind}' could affect`;
   }
   if (kind === 'disconnect' && !(world.connections && world.clients.includes(target))) {
     return world.connections

@@ -4,7 +4,7 @@
 // that gap, so never join two lines.
 
 import { RESOURCE, type StoreReply, storeRequest } from './resource.ts';
-import { deadline, instantOf, isOver, later } from './time.ts';
+import { deadline, FOREVER, instantOf, isOver, later } from './time.ts';
 import type {
   Actor,
   Command,
@@ -48,6 +48,8 @@ type Running = {
   readonly jeopardy?: { readonly due: boolean };
   /** With a session that outlives its locks: the client has acquired a lock and not released it yet. */
   readonly holds?: boolean;
+  /** With `minHold`: the lock stays taken until then. */
+  readonly keepUntil?: Deadline;
 };
 /** `lock` is set while the process lives on with a session that still matters. */
 type Over = { readonly over: true; readonly outcome: Outcome; readonly lock?: Json };
@@ -62,6 +64,10 @@ const STOP = 'stop before the lease ends';
 /** These outcomes of a round no longer count when the next round gets the lock. */
 const GAVE_UP: readonly Outcome[] = ['held', 'timeout', 'deadlock'];
 
+export function lastsForever({ lines }: Program): boolean {
+  return lines.some(({ run }) => run.op === 'acquire' && run.ttl >= FOREVER);
+}
+
 export function programIsOver(memory: Json): boolean {
   return typeof memory === 'object' && memory !== null && (memory as { over?: Json }).over === true;
 }
@@ -73,7 +79,7 @@ export function programActor(
   self: NodeId,
   dataInside = false,
 ): Actor<ProgramMemory> {
-  const { lines, onLost = 'stop', stopBefore } = program;
+  const { lines, onLost = 'stop', stopBefore, minHold } = program;
 
   const proceed = (state: Running, line: number, commands: Command[]): Doing => {
     const next = lines[line];
@@ -135,8 +141,7 @@ export function programActor(
       case 'extend':
         return ask(state, line, clock, commands);
       case 'release':
-        // The critical section ends here, before the message is sent.
-        return ask(leave(state, commands), line, clock, commands);
+        return release(state, line, clock, commands);
       case 'stillMine': {
         const needed = line.atLeast ? later(clock.monotonic, line.atLeast) : clock.monotonic;
         const lapsed = state.validUntil !== null && isOver(state.validUntil, needed);
@@ -167,6 +172,16 @@ export function programActor(
     }
   };
 
+  const release = (before: Running, line: LockOp, clock: LocalClock, commands: Command[]): Doing => {
+    // The critical section ends here, before the message is sent.
+    const { keepUntil, ...state } = leave(before, commands);
+    const keep = keepUntil === undefined ? 0 : instantOf(keepUntil).$at - clock.monotonic.$at;
+    if (keep <= 0) return ask(state, line, clock, commands);
+    if (lock.keeps) return ask(state, { op: 'release', keep }, clock, commands);
+    commands.push({ do: 'nextLine', name: lineName(line), after: [keep, keep] });
+    return { state, commands };
+  };
+
   // 'A1', but 'r1-1': without the dash, the 11th value of r1 would equal the first of r11.
   const uniqueValue = ({ tries }: Running) => (/\d$/.test(self) ? `${self}-${tries}` : `${self}${tries}`);
 
@@ -189,7 +204,7 @@ export function programActor(
     if (reaction.news) return learn(heard, reaction.news, clock, commands);
     if (op === 'data' && reaction.data) return accessed(heard, reaction.data, commands);
     if (!reaction.result || op === null || op === 'store' || op === 'data') return { state: heard, commands };
-    return settle(heard, op, reaction.result, clock, commands);
+    return settle(heard, op, withoutEndlessLease(reaction.result), clock, commands);
   };
 
   const settle = (
@@ -216,7 +231,8 @@ export function programActor(
     stopInTime(validUntil, clock, commands);
     const { jeopardy: _over, ...safe } = state;
     const outcome = GAVE_UP.includes(state.outcome) ? 'done' : state.outcome;
-    const holding: Running = { ...safe, believes: true, fence, validUntil, outcome };
+    const keeps = minHold && op === 'acquire' ? { keepUntil: deadline(later(clock.monotonic, minHold)) } : {};
+    const holding: Running = { ...safe, believes: true, fence, validUntil, outcome, ...keeps };
     return proceed(lock.finish ? { ...holding, holds: true } : holding, next, commands);
   };
 
@@ -291,6 +307,10 @@ export function programActor(
       return state.over ? liveOn(state, input, clock) : react(state, input, clock);
     },
   };
+}
+
+function withoutEndlessLease(result: LockResult): LockResult {
+  return result.ok && result.validUntil && result.validUntil.$at >= FOREVER ? { ...result, validUntil: null } : result;
 }
 
 function lineName(line: Line): string {

@@ -86,6 +86,8 @@ export type Recipe<S extends Json, B extends Json = Json> = {
   begin(own: S | null, context: Context): Next<S>;
   /** The state with which an acquisition begins in the session of an earlier one; null if that session is gone. */
   carryOver?(own: S, op: Acquire): S | null;
+  /** A release with `keep` leaves the lock to expire. */
+  readonly keeps?: true;
   /** A second lock always uses the connection of the first, through `carryOver`. */
   readonly sharesConnection?: true;
   /** The requests that end a session that has outlived its locks (the option `session`). */

@@ -17,6 +17,7 @@ import { type FaultChoice, isReturn, targetsOf } from './experiment-faults.ts';
 import { ABOUT_LOCKS, ACQUIRE, type Outline, RELEASE, renewsEvery } from './experiment-program.ts';
 import { faultKinds } from './faults/index.ts';
 import { COMMON, optionsOf } from './options.ts';
+import { lastsForever } from './program.ts';
 import { FOREVER } from './time.ts';
 import type { Backend, BackendOptions, FaultKind, FaultRule, NodeId, Program, PropertyId, Scenario } from './types.ts';
 
@@ -72,7 +73,8 @@ export function withChoices(scenario: Scenario, choices: Choices): Experiment {
     options: optionsWith(before, choices, backend),
     faults: choices.faults.map((fault) => withPresentTargets(fault, scenario, names, choices.lock === before.lock)),
   };
-  const made = scenarioOf(settings, backend, 'no-lost-update', { outline, names });
+  const once = scenario.expect['no-double-effect'] !== undefined;
+  const made = scenarioOf(settings, backend, once ? 'no-double-effect' : 'no-lost-update', { outline, names });
   const options = optionsOf(made, backend);
   const conflict = whyOptionsConflict({ ...choices, renew: choices.renew !== 'none' }, backend, options);
   if (conflict !== null) return { kind: 'refused', why: conflict };
@@ -209,7 +211,8 @@ export function takesLock({ clients }: Scenario): boolean {
 /** Whether its lock ends by itself if the holder is silent. */
 export function hasLease(scenario: Scenario): boolean {
   const backend = backends[scenario.backend];
-  return backend !== undefined && takesLock(scenario) && backend.expires(optionsOf(scenario, backend));
+  const endless = Object.values(scenario.clients).some(lastsForever);
+  return backend !== undefined && takesLock(scenario) && !endless && backend.expires(optionsOf(scenario, backend));
 }
 
 export function faultCount({ faults }: Choices, kind: FaultKind): number {

@@ -20,6 +20,11 @@ export function count(n: number, one: string, many = `${one}s`): string {
   return `${n.toLocaleString('en-US')} ${n === 1 ? one : many}`;
 }
 
+/** 'A, B and C'. */
+export function listed(words: readonly string[], last: 'and' | 'or' = 'and'): string {
+  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} ${last} ${words.at(-1)}`;
+}
+
 export function faultWords(n: number): string {
   return n === 0 ? 'no fault' : n === 1 ? 'one fault' : n === 2 ? 'two faults' : `${n} faults`;
 }

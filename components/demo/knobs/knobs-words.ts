@@ -6,6 +6,7 @@ import {
   count,
   type FaultKind,
   type FencePolicy,
+  FOREVER,
   faultCount,
   faultKinds,
   hasLease,
@@ -36,6 +37,8 @@ export const FAULTS: { readonly [kind in FaultKind]: readonly [name: string, wha
   clockRate: ['Clock rate', 'a server’s clock runs too fast or too slow'],
   failover: ['Failover', 'another server takes over'],
   disconnect: ['Disconnect', 'a connection breaks, and its server notices'],
+  evict: ['Eviction', 'a full server drops the lock’s key'],
+  break: ['Forced unlock', 'an operator breaks the lock by hand'],
 };
 
 export type Said = { readonly text: string; readonly turned: boolean };
@@ -77,7 +80,7 @@ const CHECKED: { readonly [policy in FencePolicy]: string } = {
 };
 
 export function lengthWords(length: Ms): string {
-  return `${length.toLocaleString('en-US')} ms`;
+  return length >= FOREVER ? 'forever' : `${length.toLocaleString('en-US')} ms`;
 }
 
 export function timesWords(n: number): string {

@@ -50,6 +50,10 @@ export function signsOf(context: PictureContext, lanesBottom: number): Sign[] {
   }
   for (const { who, step } of story.disconnections)
     signs.push(at('disconnect', who, step, 'connection breaks', 'broken'));
+  for (const { who, step, how } of story.removals) {
+    const forms = how === 'evict' ? ['lock evicted', 'evicted'] : ['broken by hand', 'broken'];
+    signs.push(at('lost-lock', who, step, ...forms));
+  }
   for (const { who, step, by, rate } of story.clocks) {
     const words = by !== null ? jumpWords(by) : rate ? `clock runs ${rate[0]} : ${rate[1]}` : '';
     signs.push(at('clock', who, step, words, words.replace('clock ', '')));

@@ -126,6 +126,15 @@ function cluster({ sweep, election }: BackendOptions): Actor {
       empty: EMPTY,
       serve,
       timer: (state, key, clock) => invalidate(state, key.replace('session ', ''), null, clock),
+      // The operator destroys the holder's session, so the lock-delay applies.
+      remove(state, clock) {
+        let done: Reaction<Cluster> = { state, commands: [] };
+        for (const { session } of Object.values(state.keys)) {
+          const next = invalidate(done.state, session ?? '', null, clock);
+          done = { state: next.state, commands: [...done.commands, ...next.commands] };
+        }
+        return done;
+      },
       timers: (state) => Object.keys(state.sessions).map((id) => `session ${id}`),
       lead(state, why, clock) {
         let done: Reaction<Cluster> = { state: why === 'restarted' ? { ...state, delays: {} } : state, commands: [] };
@@ -311,6 +320,7 @@ export const consul: Backend = {
   defaults: { lockDelay: 15 },
   tokens: () => 'rising',
   expires: () => true,
+  removals: ['break'],
   endsWith: () => 'session',
   failover: () => ({ [CONSUL]: CONSUL }),
   problems: ({ release }) =>

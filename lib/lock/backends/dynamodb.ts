@@ -125,7 +125,12 @@ function isMet(condition: Condition, item: Item | undefined): boolean {
 }
 
 /** Nothing expires in the table. An old lock ends when another client replaces the item. */
-function changeOfOwner(key: string, before: Item | undefined, after: Item | null, from: NodeId): readonly Command[] {
+function changeOfOwner(
+  key: string,
+  before: Item | undefined,
+  after: Item | null,
+  from: NodeId | null,
+): readonly Command[] {
   if (!before || before.released || (isSame(before, after) && !after?.released)) return [];
   const by = after === null || after.released ? from : null;
   const { client: whose, number: fence } = before;
@@ -296,6 +301,7 @@ export const dynamodb: Backend = {
   tokens: ({ token }) => (token === 'none' ? 'none' : token === 'counter' ? 'rising' : 'unordered'),
   ownCounter: ({ token }) => (token === 'counter' ? 'a counter' : null),
   expires: () => true,
+  removals: ['break'],
   timedByClients: true,
   problems: ({ release, token }) =>
     release === 'delete' && token === 'counter'
@@ -305,6 +311,10 @@ export const dynamodb: Backend = {
     [TABLE]: replicated<Table, Request>(
       {
         empty: { items: {}, guids: 0 },
+        remove: (table) => ({
+          state: { ...table, items: {} },
+          commands: Object.entries(table.items).flatMap(([key, item]) => changeOfOwner(key, item, null, null)),
+        }),
         serve: (table, from, request, clock) => serve(table, from, request, clock, token),
       },
       0,

@@ -385,6 +385,7 @@ export const etcd: Backend = {
   defaults: { release: 'delete' },
   tokens: () => 'rising',
   expires: () => true,
+  removals: ['break'],
   countsFromAnswer: true,
   holdsData: ({ data }) => data === 'inside',
   failover: () => ({ [ETCD]: ETCD }),

@@ -155,6 +155,7 @@ export const hazelcast: Backend = {
   defaults: { onTimeout: 'ask-again', durable: false },
   tokens: () => 'rising',
   expires: () => true,
+  removals: ['break'],
   expiresByWallClock: () => true,
   endsWith: () => 'session',
   failover: () => ({ [GROUP]: GROUP }),

@@ -3,44 +3,48 @@
 // One transaction adds one to the number and inserts a row with the key and the result. If the key exists, error 23505 rolls the
 // transaction back.
 // This makes retries safe, after a lost reply or a crash: a restarted client uses the same keys again. It does not put different
-// requests in order: two requests with two keys both take effect.
+// requests in order: two requests with two keys both take effect. With `key: 'shared'` all clients send the same purchase with the
+// same key, as after a double click. 'per-try' is the mistake of a new key for a retry.
 // Left out: comparing the parameters of a repeated request, and deleting old keys.
 import { servers } from '../servers/postgres.ts';
 import { type Access, autocommit, type Plan } from '../servers/postgres-autocommit.ts';
 import { ROW, type Row } from '../servers/postgres-statements.ts';
-import type { Backend } from '../types.ts';
+import type { Backend, BackendOptions } from '../types.ts';
 
 /** The number of different requests so far, without retries. */
 type Intents = { readonly intents: number };
 
-const keyOf = ({ intents }: Intents, { unique }: Access) => `${unique}-${intents}`;
+function keyOf(key: BackendOptions['key'], { intents }: Intents, { unique, inDoubt }: Access): string {
+  if (key === 'shared') return `purchase-${intents}`;
+  return `${unique}-${intents}${key === 'per-try' && inDoubt ? '-retry' : ''}`;
+}
 
-const plan: Plan<Intents> = {
+const planOf = ({ key }: BackendOptions): Plan<Intents> => ({
   nothing: { intents: 0 },
   begin: (own, { op }) => (op.op === 'read' ? own : { intents: own.intents + 1 }),
   statements(own, access) {
     if (access.op.op === 'read') return [{ run: 'select', row: ROW }];
     return [
       { run: 'update', row: ROW, to: 'n + 1', where: null, by: null },
-      { run: 'insert', key: keyOf(own, access), value: 'n', counts: false },
+      { run: 'insert', key: keyOf(key, own, access), value: 'n', counts: false },
     ];
   },
   onAnswer(own, { code, results }, access) {
-    if (code === '23505') return { own, ask: [{ run: 'find', key: keyOf(own, access) }] };
+    if (code === '23505') return { own, ask: [{ run: 'find', key: keyOf(key, own, access) }] };
     const value = results[0]?.value as Row | number;
     return { own, data: { ok: true, value: typeof value === 'number' ? value : value.n } };
   },
-};
+});
 
 export const idempotencyKey: Backend = {
   id: 'idempotency-key',
   title: 'Idempotency key, no lock',
-  knobs: ['durable', 'idleTimeout'],
+  knobs: ['durable', 'idleTimeout', 'key'],
   locks: false,
   connections: true,
   tokens: () => 'none',
   expires: () => false,
   holdsData: () => true,
   servers,
-  client: (options) => autocommit('idempotency-key', plan, options),
+  client: (options) => autocommit('idempotency-key', planOf(options), options),
 };

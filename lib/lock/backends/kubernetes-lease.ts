@@ -92,7 +92,12 @@ function serve(store: Store, from: NodeId, request: Request, clock: LocalClock):
 }
 
 /** Nothing expires at the server. An old lease ends when another client replaces it. */
-function changeOfHolder(key: string, before: Lease | undefined, after: Lease | null, from: NodeId): readonly Command[] {
+function changeOfHolder(
+  key: string,
+  before: Lease | undefined,
+  after: Lease | null,
+  from: NodeId | null,
+): readonly Command[] {
   if (!before || before.holder === '' || before.holder === after?.holder) return [];
   const { client: whose } = before;
   const by = after === null || after.holder === '' ? from : null;
@@ -256,6 +261,7 @@ export const kubernetesLease: Backend = {
   defaults: { renewDeadline: 20 },
   tokens: ({ release }) => (release === 'delete' ? 'unordered' : 'rising'),
   expires: () => true,
+  removals: ['break'],
   timedByClients: true,
   failover: () => ({ [API_SERVER]: API_SERVER }),
   problems: ({ renewDeadline }) =>
@@ -264,6 +270,11 @@ export const kubernetesLease: Backend = {
     [API_SERVER]: replicated<Store, Request>(
       {
         empty: { revision: 0, leases: {} },
+        // kubectl delete lease
+        remove: (store) => ({
+          state: { ...store, leases: {} },
+          commands: Object.entries(store.leases).flatMap(([key, lease]) => changeOfHolder(key, lease, null, null)),
+        }),
         serve,
       },
       0,

@@ -62,6 +62,7 @@ export const queue: Backend = {
   tokens: () => 'none',
   expires: () => false,
   holdsData: () => true,
+  workers: CONSUMERS,
   failover: () => ({ [CONSUMERS[0]]: CONSUMERS[1] }),
   problems({ token, idleTimeout }) {
     const found: string[] = [];

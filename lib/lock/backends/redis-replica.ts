@@ -5,9 +5,10 @@
 // it. That makes F4 less likely: redis-replica.test.ts searches all runs of two clients with one failover, even with a broken
 // link between the servers, and never finds two believers. It does not rule F4 out: no replica confirms a renewal, and one
 // that restarts without a disk forgets what it has confirmed. F14 remains, since an unconfirmed lock has a token too.
-// Left out: a second replica, which might be promoted although it has confirmed nothing, and an old primary that keeps
-// running.
-import { type Context, conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../conversation.ts';
+// With `replicas: 2`, `WAIT 1` may be confirmed by the replica that is not promoted. Any replica may take over here. Sentinel
+// prefers the one with the most data, but only among those that it can reach and that have the best priority.
+// Left out: an old primary that keeps running.
+import { type Ask, type Context, conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../conversation.ts';
 import { type Answer, counterOf, type Reply, requests } from '../servers/redis-commands.ts';
 import { replicatedRedis } from '../servers/redis-replication.ts';
 import { deadline, FOREVER, instantOf, isOver, later } from '../time.ts';
@@ -36,7 +37,16 @@ type Own = {
 /** The client got the lock, but the replica did not confirm it in time. */
 const UNCONFIRMED: LockResult = { ok: false, why: 'timeout', definite: true };
 
-function recipe({ waitFor, waitTimeout, release, onTimeout, elapsedCheck }: BackendOptions): Recipe<Own, Answer> {
+function serversOf({ replicas }: BackendOptions): readonly NodeId[] {
+  return Array.from({ length: 1 + replicas }, (_, index) => `redis${index + 1}`);
+}
+
+function recipe(options: BackendOptions): Recipe<Own, Answer> {
+  const { waitFor, waitTimeout, release, onTimeout, elapsedCheck } = options;
+  const servers = serversOf(options);
+  const serverAfter = (node: NodeId): NodeId => servers[servers.indexOf(node) + 1] ?? PRIMARY;
+  const copies: Ask['body'] = waitFor > 1 ? { copies: waitFor } : {};
+
   const ask = (own: Own, asking: NonNullable<Own['asking']>, { op }: Context): Next<Own> => {
     const { key, value, primary } = own;
     const ttl = 'ttl' in op ? op.ttl : 0;
@@ -44,7 +54,11 @@ function recipe({ waitFor, waitTimeout, release, onTimeout, elapsedCheck }: Back
     const asks = {
       set: () => requests.set(primary, key, value, ttl, counterOf(key)),
       whose: () => requests.whose(primary, key),
-      wait: () => ({ to: primary, name: `WAIT ${waitFor} ${wait}`, body: { command: 'wait', ms: waitTimeout } }),
+      wait: () => ({
+        to: primary,
+        name: `WAIT ${waitFor} ${wait}`,
+        body: { command: 'wait', ms: waitTimeout, ...copies },
+      }),
       'give back': () => requests.release(primary, key, value, release),
       extend: () => requests.extend(primary, key, value, ttl),
       release: () => requests.release(primary, key, value, release),
@@ -84,9 +98,9 @@ function recipe({ waitFor, waitTimeout, release, onTimeout, elapsedCheck }: Back
     return context.op.op === 'acquire' ? ask(own, 'give back', context) : end(own, LOST);
   };
 
-  /** No answer: the primary may have done what it was asked, or not. Ask the other server from now on. */
+  /** No answer: the primary may have done what it was asked, or not. Ask the next server from now on. */
   const inDoubt = (before: Own, context: Context): Next<Own> => {
-    const own: Own = { ...before, primary: otherThan(before.primary) };
+    const own: Own = { ...before, primary: serverAfter(before.primary) };
     const { op } = context;
     if (op.op === 'release' || op.op === 'extend') return ask(own, op.op, context);
     if (op.op !== 'acquire') return { do: 'await-answers', own };
@@ -147,32 +161,28 @@ function recipe({ waitFor, waitTimeout, release, onTimeout, elapsedCheck }: Back
         return { do: 'await-answers', own };
       if (!isError(reply)) return answered(own, reply, op, context);
       // This server is not the primary, so it has certainly not done what it was asked.
-      const there: Own = { ...own, primary: otherThan(from) };
+      const there: Own = { ...own, primary: serverAfter(from) };
       return op.op === 'acquire' ? again(there, own.validUntil ? IN_DOUBT : UNCONFIRMED) : ask(there, op.op, context);
     },
 
     onNoAnswer(own, context) {
       if (context.op.op === 'acquire') return inDoubt(own, context);
-      return end({ ...own, primary: otherThan(own.primary) }, IN_DOUBT);
+      return end({ ...own, primary: serverAfter(own.primary) }, IN_DOUBT);
     },
 
     /** A holder learns only that the connection has closed, not whether the new primary has its lock. */
     onClosed(own, from, context) {
       if (from !== own.primary) return { own };
       if (context !== null && own.asking !== null) return inDoubt(own, context);
-      return { own: { ...own, primary: otherThan(from) } };
+      return { own: { ...own, primary: serverAfter(from) } };
     },
 
     renewalRequests: ({ primary, key, value }, ttl) => [requests.extend(primary, key, value, ttl)],
     onRenewalAnswer(own, { reply }, from, { sentAt, ttl }) {
-      if (isError(reply)) return { own: own.primary === from ? { ...own, primary: otherThan(from) } : own };
+      if (isError(reply)) return { own: own.primary === from ? { ...own, primary: serverAfter(from) } : own };
       return { own, news: reply === 'OK' ? { kind: 'renewed', validUntil: later(sentAt, ttl) } : { kind: 'lost' } };
     },
   };
-}
-
-function otherThan(node: NodeId): NodeId {
-  return node === PRIMARY ? REPLICA : PRIMARY;
 }
 
 function isError(reply: Reply): boolean {
@@ -186,26 +196,33 @@ function isLockOp(op: Context['op']): op is LockOp {
 export const redisReplica: Backend = {
   id: 'redis-replica',
   title: 'Redis with a replica that takes over',
-  knobs: ['release', 'durable', 'elapsedCheck', 'replication', 'waitFor', 'waitTimeout'],
-  defaults: { durable: false, replicas: 2, timeout: 20, onTimeout: 'ask-whose' },
+  knobs: ['release', 'durable', 'elapsedCheck', 'replicas', 'replication', 'waitFor', 'waitTimeout'],
+  defaults: { durable: false, timeout: 20, onTimeout: 'ask-whose' },
   tokens: () => 'rising',
   ownCounter: () => 'an INCR',
   expires: () => true,
   expiresByWallClock: () => true,
+  mayLastForever: true,
+  removals: ['evict', 'break'],
   connections: true,
   failover: () => ({ [PRIMARY]: REPLICA }),
-  problems({ waitFor, timeout }) {
+  standbys: (options) => serversOf(options).slice(2),
+  problems({ waitFor, timeout, replicas }) {
     const found: string[] = [];
-    if (waitFor > 1) found.push('redis-replica has one replica, so waitFor can be 0 or 1');
+    if (waitFor > replicas) found.push(`WAIT ${waitFor} needs as many replicas; add replicas=${waitFor}`);
     if (timeout >= FOREVER) found.push('redis-replica needs a client timeout: it is how a client finds a new primary');
     return found;
   },
-  servers({ durable, replication }) {
-    const pair = { durable, replication };
-    return {
-      [PRIMARY]: replicatedRedis({ self: PRIMARY, peer: REPLICA, born: 'primary', ...pair }),
-      [REPLICA]: replicatedRedis({ self: REPLICA, peer: PRIMARY, born: 'replica', ...pair }),
-    };
+  servers(options) {
+    const { durable, replication } = options;
+    const all = serversOf(options);
+    return Object.fromEntries(
+      all.map((self) => {
+        const peers = all.filter((id) => id !== self);
+        const born = self === PRIMARY ? 'primary' : 'replica';
+        return [self, replicatedRedis({ self, peers, born, durable, replication, slowLink: [PRIMARY, REPLICA] })];
+      }),
+    );
   },
   client: (options) => conversation(recipe(options), options),
 };

@@ -7,12 +7,13 @@
 // and shown as `OK, INCR → 7` (words.ts).
 // If an answer arrives after its lease has ended, the client believes it until the program checks its clock, as most client
 // libraries do. With `elapsedCheck` the client releases the lock at once instead.
+// With a minimum holding time, an early release only shortens the lease, as in ShedLock.
 // Left out: replicas (see redis-replica.ts) and connection pools.
 import { conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../conversation.ts';
 import { redisServer } from '../servers/redis.ts';
 import { type Answer, counterOf, requests } from '../servers/redis-commands.ts';
 import { deadline, instantOf, isOver, later } from '../time.ts';
-import type { Backend, BackendOptions, Deadline, Fence, Instant, NodeId } from '../types.ts';
+import type { Backend, BackendOptions, Deadline, Fence, Instant, Ms, NodeId } from '../types.ts';
 
 const REDIS: NodeId = 'redis';
 
@@ -26,7 +27,12 @@ type Own = {
 function recipe({ release, onTimeout, elapsedCheck }: BackendOptions): Recipe<Own, Answer> {
   const extend = ({ key }: Own, unique: string, ttl: number) => requests.extend(REDIS, key, unique, ttl);
 
+  const releasing = (own: Own, unique: string, keep?: Ms) =>
+    keep === undefined ? requests.release(REDIS, own.key, unique, release) : extend(own, unique, keep);
+
   return {
+    keeps: true,
+
     begin(own, { op, unique }) {
       if (op.op === 'acquire') {
         const first: Own = own ?? { key: op.key, validUntil: null, fence: 0 };
@@ -35,7 +41,7 @@ function recipe({ release, onTimeout, elapsedCheck }: BackendOptions): Recipe<Ow
       }
       if (own === null || (op.op !== 'extend' && op.op !== 'release'))
         throw new Error(`Redis cannot ${op.op} before it is asked for a lock`);
-      const ask = op.op === 'extend' ? extend(own, unique, op.ttl) : requests.release(REDIS, own.key, unique, release);
+      const ask = op.op === 'extend' ? extend(own, unique, op.ttl) : releasing(own, unique, op.keep);
       return { do: 'ask', own, asks: [ask] };
     },
 
@@ -62,7 +68,11 @@ function recipe({ release, onTimeout, elapsedCheck }: BackendOptions): Recipe<Ow
         case 'extend':
           return reply === 'OK' ? granted(own.fence, later(sentAt, op.ttl)) : { do: 'end', own, result: LOST };
         case 'release':
-          return { do: 'end', own, result: reply === 1 ? { ok: true, fence: own.fence, validUntil: null } : LOST };
+          return {
+            do: 'end',
+            own,
+            result: reply === 1 || reply === 'OK' ? { ok: true, fence: own.fence, validUntil: null } : LOST,
+          };
         default:
           return { do: 'await-answers', own };
       }
@@ -72,7 +82,7 @@ function recipe({ release, onTimeout, elapsedCheck }: BackendOptions): Recipe<Ow
       if (onTimeout === 'give-up' || op.op === 'extend') return { do: 'end', own, result: IN_DOUBT };
       // Safe if the release compares the value. A second bare DEL may delete another client's lock (F8).
       if (op.op === 'release') {
-        return { do: 'ask', own, asks: [requests.release(REDIS, own.key, unique, release)] };
+        return { do: 'ask', own, asks: [releasing(own, unique, op.keep)] };
       }
       if (op.op !== 'acquire') return { do: 'await-answers', own };
       const validUntil = own.validUntil ?? deadline(later(sentAt, op.ttl));
@@ -96,6 +106,8 @@ export const redis: Backend = {
   ownCounter: () => 'an INCR',
   expires: () => true,
   expiresByWallClock: () => true,
+  mayLastForever: true,
+  removals: ['evict', 'break'],
   servers: (options) => ({ [REDIS]: redisServer({ server: REDIS }, options) }),
   client: (options) => conversation(recipe(options), options),
 };

@@ -11,7 +11,7 @@
 import { type Context, conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../conversation.ts';
 import { redisServer } from '../servers/redis.ts';
 import { type Answer, requests } from '../servers/redis-commands.ts';
-import { deadline, isOver, later } from '../time.ts';
+import { deadline, FOREVER, isOver, later } from '../time.ts';
 import type { Backend, BackendOptions, Instant, LockOp, LockResult, Ms, NodeId } from '../types.ts';
 
 /** Round numbers repeat after this many. No message is delayed for as many back-offs. */
@@ -62,7 +62,7 @@ function recipe(options: BackendOptions): Recipe<Own, Answer> {
 
   /** The end of the lease, minus the allowance for clock drift; null if it has passed. */
   const validity = (sentAt: Instant, ttl: Ms, now: Instant): Instant | null => {
-    const until = later(sentAt, ttl - driftAllowance);
+    const until = later(sentAt, ttl >= FOREVER ? ttl : ttl - driftAllowance);
     return elapsedCheck && isOver(deadline(until), now) ? null : until;
   };
 
@@ -133,6 +133,8 @@ export const redlock: Backend = {
   tokens: () => 'none',
   expires: () => true,
   expiresByWallClock: () => true,
+  mayLastForever: true,
+  removals: ['evict', 'break'],
   problems({ replicas, waitFor }) {
     const found: string[] = [];
     if (replicas < 3) found.push('redlock needs 3 servers or more: with 2, a majority needs both');

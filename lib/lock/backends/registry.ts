@@ -15,9 +15,11 @@ import { queue } from './queue.ts';
 import { redis } from './redis.ts';
 import { redisReplica } from './redis-replica.ts';
 import { redlock } from './redlock.ts';
+import { semaphore } from './semaphore.ts';
 import { spanner } from './spanner.ts';
 import { sql } from './sql.ts';
 import { uniqueConstraint } from './unique-constraint.ts';
+import { visibilityTimeout } from './visibility-timeout.ts';
 import { zookeeper } from './zookeeper.ts';
 
 const registered: readonly Backend[] = [
@@ -35,6 +37,8 @@ const registered: readonly Backend[] = [
   chubby,
   sql,
   spanner,
+  semaphore,
+  visibilityTimeout,
   conditionalUpdate,
   uniqueConstraint,
   idempotencyKey,

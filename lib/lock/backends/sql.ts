@@ -222,6 +222,7 @@ export const sql: Backend = {
   },
   ownCounter: ({ token }) => (token === 'counter' ? 'a sequence' : token === 'record-version' ? 'a column' : null),
   expires: ({ idleTimeout }) => idleTimeout < FOREVER,
+  removals: ['break'],
   endsWith: () => 'session',
   holdsData: ({ data }) => data === 'inside',
   // With a sequence, so that the resource has tokens to check.

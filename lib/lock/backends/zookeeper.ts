@@ -290,6 +290,7 @@ export const zookeeper: Backend = {
   defaults: { onTimeout: 'ask-whose' },
   tokens: () => 'rising',
   expires: () => true,
+  removals: ['break'],
   endsWith: () => 'session',
   countsFromAnswer: true,
   failover: () => ({ [ZOOKEEPER]: ZOOKEEPER }),

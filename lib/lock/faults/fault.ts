@@ -17,7 +17,7 @@ import type {
 } from '../types.ts';
 
 /** The parts of a system that a fault can use. */
-export type Struckable = Pick<System, 'scenario' | 'backend' | 'servers' | 'failover'>;
+export type Struckable = Pick<System, 'scenario' | 'backend' | 'servers' | 'failover' | 'standbys' | 'actors'>;
 
 export type Offer = { readonly fault: Fault; readonly label: string; readonly window: readonly [Instant, Instant] };
 export type Window = readonly [now: Instant, horizon: Instant];
@@ -107,6 +107,7 @@ export function isFault(event: LockEvent): boolean {
     case 'drifted':
     case 'delayed':
     case 'duplicated':
+    case 'removed':
       return true;
     default:
       return false;

@@ -4,6 +4,7 @@ import { clockJump, clockRate } from './clock.ts';
 import type { FaultMaker, Offer, Struckable } from './fault.ts';
 import { delay, disconnect, duplicate, heal, loss, partition } from './network.ts';
 import { crash, pause, restart, wipe } from './process.ts';
+import { breakLock, evict } from './removal.ts';
 import { failover } from './service.ts';
 
 export const faultMakers: { readonly [kind in FaultKind]: FaultMaker } = {
@@ -20,6 +21,8 @@ export const faultMakers: { readonly [kind in FaultKind]: FaultMaker } = {
   clockRate,
   failover,
   disconnect,
+  evict,
+  break: breakLock,
 };
 
 /** The faults that can strike now, in the order of the scenario's rules. */

@@ -8,30 +8,29 @@ import { noDoubleEffect } from './no-double-effect.ts';
 import { noLostUpdate } from './no-lost-update.ts';
 import { noStaleWrite } from './no-stale-write.ts';
 import { nobodyStuck } from './nobody-stuck.ts';
-import { oneBeliever } from './one-believer.ts';
-import { oneHolder } from './one-holder.ts';
+import { atMostBelievers, oneBeliever, withRemovals } from './one-believer.ts';
+import { atMostHolders, oneHolder } from './one-holder.ts';
 import { onlyOwnerReleases } from './only-owner-releases.ts';
 import { risingTokens } from './rising-tokens.ts';
 import { somebodyFinishes } from './somebody-finishes.ts';
 
-const registry = (stuck: Property) =>
-  [
-    oneBeliever,
-    oneHolder,
-    noStaleWrite,
-    noLostUpdate,
-    noDoubleEffect,
-    risingTokens,
-    externalConsistency,
-    onlyOwnerReleases,
-    stuck,
-    somebodyFinishes,
-  ] as readonly Property[];
+const registry = [
+  oneBeliever,
+  oneHolder,
+  noStaleWrite,
+  noLostUpdate,
+  noDoubleEffect,
+  risingTokens,
+  externalConsistency,
+  onlyOwnerReleases,
+  nobodyStuck(0),
+  somebodyFinishes,
+] as readonly Property[];
 
 /** The parts of a property that do not depend on the scenario. */
 type Claim = Pick<Property, 'id' | 'title' | 'kind'>;
 
-export const properties: readonly Claim[] = registry(nobodyStuck(0)).map(({ id, title, kind }) => ({
+export const properties: readonly Claim[] = registry.map(({ id, title, kind }) => ({
   id,
   title,
   kind,
@@ -42,8 +41,16 @@ export function propertyById(id: PropertyId): Claim | undefined {
 }
 
 /** All properties that can be checked for this scenario; 'nobody-stuck' needs `within`. */
-export function observersOf({ within, latecomer }: Scenario, options: BackendOptions): readonly Property[] {
+export function observersOf({ within, latecomer, faults }: Scenario, options: BackendOptions): readonly Property[] {
+  const { holders } = options;
+  const believers = holders > 1 ? atMostBelievers(holders) : oneBeliever;
   const waiting = nobodyStuck(within ?? 0);
-  const stuck = latecomer ? withLatecomer(waiting, options) : waiting;
-  return registry(stuck).filter(({ id }) => within !== undefined || id !== 'nobody-stuck');
+  const fitted = [
+    faults.some(({ kind }) => kind === 'evict' || kind === 'break') ? withRemovals(believers) : believers,
+    holders > 1 ? atMostHolders(holders) : oneHolder,
+    latecomer ? withLatecomer(waiting, options) : waiting,
+  ] as readonly Property[];
+  return registry
+    .filter(({ id }) => within !== undefined || id !== waiting.id)
+    .map((usual) => fitted.find(({ id }) => id === usual.id) ?? usual);
 }

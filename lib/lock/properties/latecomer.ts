@@ -24,6 +24,7 @@ type Watched = {
 const NEXT: NodeId = 'the next client';
 
 export function withLatecomer(stuck: Property<Waiting>, options: BackendOptions): Property<Watched> {
+  const { holders } = options;
   const endless = keepsSession(options);
   return {
     ...stuck,
@@ -32,7 +33,7 @@ export function withLatecomer(stuck: Property<Waiting>, options: BackendOptions)
       let waiting = stuck.observe(state.waiting, event, now);
       if (waiting.stuck) return { ...state, waiting };
       const after = { entries: entriesAfter(state.entries, event, endless), users: usersAfter(state.users, event) };
-      const [was, is] = [orphanOf(state) !== null, orphanOf(after) !== null];
+      const [was, is] = [orphanOf(state, holders) !== null, orphanOf(after, holders) !== null];
       if (is && !was) waiting = stuck.observe(waiting, { kind: 'asked', who: NEXT, op: 'acquire' }, now);
       if (was && !is) waiting = stuck.observe(waiting, { kind: 'finished', who: NEXT, outcome: 'done' }, now);
       return { waiting, ...after };
@@ -42,9 +43,10 @@ export function withLatecomer(stuck: Property<Waiting>, options: BackendOptions)
       const words = stuck.violation(state.waiting, world).replace(/^the/, 'The');
       const deadlock = deadlockWords(state);
       if (deadlock !== null) return deadlock;
-      const orphan = orphanOf(state);
+      const orphan = orphanOf(state, holders);
       if (orphan === null || state.waiting.holder !== null) return words;
-      return `${words} ${orphan.server} still keeps it for ${orphan.who}, which no longer wants it.`;
+      const why = world.nodes[orphan.who]?.up ? 'no longer wants it' : 'has crashed';
+      return `${words} The server still keeps it for ${orphan.who}, which ${why}.`;
     },
   };
 }
@@ -57,9 +59,9 @@ function deadlockWords({ entries, waiting }: Watched): string | null {
   return `Deadlock: ${one.who} has “${one.key}” and ${other.who} has “${other.key}”, and each waits for the other’s lock.`;
 }
 
-function orphanOf({ entries, users }: Omit<Watched, 'waiting'>): Entry | null {
+function orphanOf({ entries, users }: Omit<Watched, 'waiting'>, holders: number): Entry | null {
   const unused = entries.filter(({ who, lasts }) => lasts && !users.includes(who));
-  return unused.find(({ key, of }) => unused.filter((other) => other.key === key).length >= of) ?? null;
+  return unused.find(({ key, of }) => unused.filter((other) => other.key === key).length >= of * holders) ?? null;
 }
 
 /** `endless`: heartbeats renew every lease, also those with an end. */

@@ -1,4 +1,5 @@
-// For anything that may happen only once, such as the sale of a seat or a run of a job: each accepted write is one “yes”.
+// For anything that may happen only once, such as one purchase or one run of a job. All clients and all their retries ask for the
+// same thing, and each accepted write is one “yes”.
 import type { NodeId, Property } from '../types.ts';
 
 type Confirmed = { readonly count: number; readonly first: NodeId | null; readonly second: NodeId | null };
@@ -18,6 +19,7 @@ export const noDoubleEffect: Property<Confirmed> = {
   violation({ count, first, second }) {
     if (count > 2)
       return `${count} requests succeeded, but only one should. The first two were ${first} and ${second}.`;
+    if (first === second) return `${first}’s request took effect twice, but it should only once.`;
     return `${first} and ${second} both succeeded, but only one should.`;
   },
 };

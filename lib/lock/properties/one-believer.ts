@@ -2,7 +2,8 @@
 // A paused client still believes, since it cannot check its clock. No lock that expires can guarantee this property; the
 // course shows how it breaks.
 import { deadline, isOver } from '../time.ts';
-import type { Deadline, NodeId, Property } from '../types.ts';
+import type { Deadline, NodeId, Property, Removal } from '../types.ts';
+import { listed } from '../words.ts';
 
 type Believer = {
   readonly who: NodeId;
@@ -58,6 +59,41 @@ export const oneBeliever: Property<readonly Believer[]> = {
     return `${both}: ${second.who} got it before ${a}’s lease expired.`;
   },
 };
+
+/** The same claim for a semaphore. */
+export function atMostBelievers(holders: number): Property<readonly Believer[]> {
+  return {
+    ...oneBeliever,
+    title: `At most ${holders} clients believe that they hold a permit.`,
+    holds: (state) => state.length <= holders,
+    violation: (state) =>
+      `${listed(state.map(({ who }) => who))} all believe they hold a permit, but there are only ${holders}.`,
+  };
+}
+
+type WithCause = { readonly believers: readonly Believer[]; readonly removed: Removal | null };
+
+const REMOVALS = {
+  evict: 'a server evicted the lock to free memory',
+  break: 'the lock was broken by hand while its holder was alive',
+};
+
+/** Also remembers that a server lost the lock, which may happen before its holder has the answer. */
+export function withRemovals(claim: Property<readonly Believer[]>): Property<WithCause> {
+  return {
+    ...claim,
+    start: { believers: claim.start, removed: null },
+    observe: ({ believers, removed }, event, now) => ({
+      believers: claim.observe(believers, event, now),
+      removed: event.kind === 'removed' ? event.how : removed,
+    }),
+    holds: ({ believers }, world, ended) => claim.holds(believers, world, ended),
+    violation({ believers, removed }, world) {
+      const words = claim.violation(believers, world);
+      return removed === null ? words : words.replace(/(: .*|\.)$/, `: ${REMOVALS[removed]}.`);
+    },
+  };
+}
 
 function change(state: readonly Believer[], id: NodeId, how: (believer: Believer) => Believer): readonly Believer[] {
   return state.some(({ who }) => who === id) ? state.map((one) => (one.who === id ? how(one) : one)) : state;

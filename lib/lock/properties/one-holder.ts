@@ -51,6 +51,16 @@ export const oneHolder: Property<readonly Entry[]> = {
   },
 };
 
+/** The same claim for a semaphore. */
+export function atMostHolders(holders: number): Property<readonly Entry[]> {
+  return {
+    ...oneHolder,
+    title: `The lock service never records more than ${holders} holders at the same time.`,
+    holds: (state) => named(state).length <= holders,
+    violation: (state) => `The service records ${named(state).length} holders, but there are only ${holders} permits.`,
+  };
+}
+
 type Named = { readonly who: NodeId; readonly key: string; readonly servers: readonly NodeId[] };
 
 /** The holders of the first key that has more than one; empty if there is none. */

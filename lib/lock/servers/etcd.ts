@@ -177,6 +177,17 @@ export function etcdServer({ durable, sweep }: BackendOptions): Actor<EtcdData, 
       const id = Object.keys(data.leases).find((lease) => endOf(lease) === timer);
       return id === undefined ? data : revoke(data, id, commands);
     },
+    dropFirsts(data, commands) {
+      const fences = Object.values(firsts(data)).map(({ fence }) => fence);
+      const keys = Object.entries(data.keys).filter(([, { create }]) => fences.includes(create));
+      return transact(
+        data,
+        [],
+        keys.map(([key]) => ({ op: 'delete', key })),
+        [],
+        commands,
+      ).data;
+    },
     firsts,
   });
 }

@@ -153,6 +153,12 @@ export function hazelcastGroup(options: BackendOptions): Actor {
         }
         return draft;
       },
+      // forceCloseSession
+      remove(state) {
+        const draft: Draft = { state, commands: [] };
+        for (const { owner } of Object.values(state.locks)) if (owner) close(draft, owner.session);
+        return draft;
+      },
       timers: (state) => Object.keys(state.sessions).map((id) => `session ${id}`),
       lead(state, why, clock) {
         const draft: Draft = { state: why === 'restarted' && !durable ? EMPTY : state, commands: [] };

@@ -62,9 +62,9 @@ export type Request = { readonly tag: string | null; readonly connection: string
 
 /**
  * SQLSTATEs, in this order: unique violation, lock not available, transaction has failed, transaction was idle for too long,
- * session was idle for too long, no such connection, deadlock detected.
+ * session was idle for too long, no such connection, deadlock detected, terminated by an administrator.
  */
-export type Code = '23505' | '55P03' | '25P02' | '25P03' | '57P05' | '08003' | '40P01';
+export type Code = '23505' | '55P03' | '25P02' | '25P03' | '57P05' | '08003' | '40P01' | '57P01';
 
 export type Row = { readonly n: number; readonly version: number; readonly by: string | null };
 /** `rows` is the row count; `value` depends on the statement. */

@@ -30,6 +30,7 @@ export function postgresServer(
         if (waiter === undefined) endIdle(draft, input.key);
         else checkForDeadlock(draft, waiter);
       }
+      if (input.kind === 'remove') terminateHolders(draft);
       if (input.kind === 'closed') hangUp(draft, input.from);
       return { state: draft.database, commands: draft.commands };
     },
@@ -75,6 +76,17 @@ function endIdle(draft: Draft, key: string): void {
   endSession(draft, connection);
   const code = transaction === null ? '57P05' : '25P03';
   draft.commands.push(answer(client, { tag: null, connection, code, results: [] }, `FATAL ${code} idle timeout`));
+}
+
+/** An operator calls pg_terminate_backend for the sessions that have a lock. */
+function terminateHolders(draft: Draft): void {
+  for (const [connection, { client, locks }] of Object.entries(draft.database.sessions)) {
+    if (locks.length === 0) continue;
+    endSession(draft, connection);
+    draft.commands.push(
+      answer(client, { tag: null, connection, code: '57P01', results: [] }, 'FATAL 57P01 terminated'),
+    );
+  }
 }
 
 /** The connections of a client are closed: its process has died, or the network has cut them. */

@@ -25,6 +25,8 @@ type Service<S extends Json, M extends Json> = {
   serve(data: S, from: NodeId, request: M, clock: LocalClock, commands: Command[]): S;
   /** Ends the lease or session that this timer belongs to. */
   expire(data: S, timer: string, commands: Command[]): S;
+  /** An operator deletes the first key of each folder. Its client does not watch its own key, so it is not told. */
+  dropFirsts(data: S, commands: Command[]): S;
   firsts(data: S): Table<First>;
 };
 
@@ -60,12 +62,14 @@ function react<S extends Json, M extends Json>(
       return service.expire(data, input.key, commands);
     case 'message':
       return service.serve(data, input.from, input.body, clock, commands);
+    case 'remove':
+      return service.dropFirsts(data, commands);
     default:
       return data;
   }
 }
 
-/** `by` is the client whose request changed the data; null if a lease or session expired. */
+/** `by` is the client whose request changed the data; null if a lease or session expired, or an operator did. */
 function queueNotes(
   server: NodeId,
   before: Table<First>,

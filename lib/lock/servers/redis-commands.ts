@@ -3,10 +3,11 @@
 // fencing token, SET NX and the INCR of a counter run in one script. As two commands, clients could get their tokens in the
 // wrong order.
 import type { Ask } from '../conversation.ts';
+import { FOREVER } from '../time.ts';
 import type { Ms, NodeId } from '../types.ts';
 
 type RedisCommand =
-  /** SET key value NX PX ttl. With a counter, the answer is the result of INCR, or 0 if SET was refused. */
+  /** SET key value NX PX ttl, without PX for a ttl of FOREVER. With a counter, the answer is the result of INCR, or 0 if SET was refused. */
   | {
       readonly command: 'set';
       readonly key: string;
@@ -37,7 +38,13 @@ type HowReleased = 'compare-and-delete' | 'delete';
 /** The requests of a lock client. */
 export const requests = {
   set: (to: NodeId, key: string, value: string, ttl: Ms, counter: string | null): Ask => {
-    return ask(to, `SET ${key} ${value} NX PX ${ttl}`, { command: 'set', key, value, ttl, counter });
+    return ask(to, `SET ${key} ${value} NX${ttl >= FOREVER ? '' : ` PX ${ttl}`}`, {
+      command: 'set',
+      key,
+      value,
+      ttl,
+      counter,
+    });
   },
   extend: (to: NodeId, key: string, value: string, ttl: Ms): Ask => {
     return ask(to, `SET ${key} ${value} IFEQ ${value} PX ${ttl}`, { command: 'extend', key, value, ttl });

@@ -4,8 +4,9 @@
 // server notices an expired key at the next access and tells no client. After a restart it has all keys (`durable`, which
 // is `appendfsync always`) or none.
 // One difference: in the real server, a key still exists in the very millisecond in which it expires.
-// Left out: `appendfsync everysec`, eviction, values that are not strings, and a fence counter that is not a number.
-import { deadline, instantOf, isOver, later } from '../time.ts';
+// Eviction takes the lock and leaves the counter, as the `volatile` policies do. A lock without a TTL needs an `allkeys` policy.
+// Left out: `appendfsync everysec`, an evicted counter, values that are not strings, and a fence counter that is not a number.
+import { deadline, FOREVER, instantOf, isOver, later } from '../time.ts';
 import type { Actor, Command, Deadline, Fence, LocalClock, NodeId } from '../types.ts';
 import type { Reply, Request } from './redis-commands.ts';
 
@@ -86,7 +87,12 @@ export function execute(
     }
     case 'pttl': {
       const entry = keys[request.key];
-      const left = entry === undefined ? -2 : entry.until === null ? -1 : entry.until.$until - clock.wall.$at;
+      const left =
+        entry === undefined
+          ? -2
+          : entry.until === null || entry.until.$until >= FOREVER
+            ? -1
+            : entry.until.$until - clock.wall.$at;
       return answer(left, `${left}`);
     }
     case 'incr': {
@@ -96,6 +102,18 @@ export function execute(
       return answer(Number(count.value), count.value, { ...keys, [key]: count });
     }
   }
+}
+
+/** Drops the locks that have not expired: by eviction, or by an operator's DEL. */
+export function removeLocks(register: Register, before: Keyspace, clock: LocalClock): Pick<Executed, 'keys' | 'notes'> {
+  const notes: Command[] = [];
+  let keys = before;
+  for (const [key, entry] of Object.entries(before)) {
+    if (entry.lease === null || (entry.until !== null && isOver(entry.until, clock.wall))) continue;
+    note(notes, freed(register, key, entry, null));
+    keys = without(keys, key);
+  }
+  return { keys, notes };
 }
 
 function touched(request: Request): readonly string[] {
@@ -131,6 +149,10 @@ export function redisServer(register: Register, { durable, delayedRestart }: Set
       }
       const node = state ?? { serves: true, keys: EMPTY };
       if (input.kind === 'timer') return { state: { ...node, serves: true }, commands: [] };
+      if (input.kind === 'remove') {
+        const { keys, notes } = removeLocks(register, node.keys, clock);
+        return { state: { ...node, keys }, commands: durable ? [{ do: 'save', disk: keys }, ...notes] : notes };
+      }
       if (input.kind !== 'message' || !node.serves) return { state: node, commands: [] };
       const { from, body: request } = input;
       const done = execute(register, node.keys, from, request, clock);

@@ -13,6 +13,8 @@ export type Service<S extends Json, M extends Json> = {
   timer?(state: S, key: string, clock: LocalClock): Reaction<S>;
   /** A new leader starts and must set its timers. 'restarted': all servers were down, and only the logs are left. */
   lead?(state: S, why: 'elected' | 'restarted', clock: LocalClock): Reaction<S>;
+  /** An operator breaks the locks. */
+  remove?(state: S, clock: LocalClock): Reaction<S>;
   /** The timers that the leader may have set. */
   timers?(state: S): readonly string[];
 };
@@ -72,6 +74,10 @@ export function replicated<S extends Json, M extends Json = Json>(
           if (waiting) return { state: { state, waiting: [...waiting, { from, body }] }, commands: [] };
           return agreed(state, service.serve(state, from, body, clock));
         }
+        case 'remove':
+          return waiting === null && service.remove
+            ? agreed(state, service.remove(state, clock))
+            : { state: memory, commands: [] };
         default:
           return { state: memory, commands: [] };
       }

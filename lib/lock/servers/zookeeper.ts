@@ -165,6 +165,11 @@ export function zookeeperServer({ durable, sweep }: BackendOptions): Actor<Zooke
       const id = Object.keys(data.sessions).find((session) => endOf(session) === timer);
       return id === undefined ? data : close(data, id, commands);
     },
+    dropFirsts(data, commands) {
+      const fences = Object.values(firsts(data)).map(({ fence }) => fence);
+      const paths = Object.entries(data.nodes).filter(([, { czxid }]) => fences.includes(czxid));
+      return paths.reduce((left, [path]) => drop(left, path, commands), data);
+    },
     firsts,
   });
 }

@@ -1,6 +1,7 @@
 // Actors: lock servers, clients and the resource. An actor is a pure function from its state and one input to its next state
 // and a list of commands.
 import type { LockEvent } from './event.ts';
+import type { Removal } from './fault.ts';
 import type { LocalClock, Window } from './time.ts';
 import type { Json, NodeId } from './value.ts';
 
@@ -14,7 +15,9 @@ export type Input<M extends Json = Json> =
   /** The connection to `from` has closed: its process died, or a fault cut it. Only for backends with `connections`. */
   | { readonly kind: 'closed'; readonly from: NodeId }
   /** The service elects a new leader, or this replica is promoted because the primary died. */
-  | { readonly kind: 'failover' };
+  | { readonly kind: 'failover' }
+  /** The server loses its locks. Only for backends with `removals`. */
+  | { readonly kind: 'remove'; readonly how: Removal };
 
 export type Command<M extends Json = Json> =
   /**

@@ -1,9 +1,10 @@
 // A lock backend: its servers, and the client library that talks to them.
 import type { Actor, Input, Reaction } from './actor.ts';
+import type { Removal } from './fault.ts';
 import type { DataOp, DataResult, LockOp, LockResult, News } from './operation.ts';
 import type { BackendOptions } from './options.ts';
 import type { LocalClock } from './time.ts';
-import type { Json, NodeId } from './value.ts';
+import type { Json, NodeId, PropertyId } from './value.ts';
 
 /** For example 'redis' or 'etcd'. */
 export type BackendId = string;
@@ -25,6 +26,8 @@ export type LockClient<S extends Json = Json, M extends Json = Json> = {
    */
   call(state: S | null, op: LockOp | DataOp, clock: LocalClock, unique: string): LockReaction<S, M>;
   on(state: S, input: Input<M>, clock: LocalClock): LockReaction<S, M>;
+  /** A release can leave the lock to expire later. Without this, a program with `minHold` waits before it releases. */
+  readonly keeps?: true;
   /** Like `call`, for a second lock in the session or transaction of the one in `first`. It has a state of its own. */
   callBeside?(first: S, op: LockOp, clock: LocalClock, unique: string): LockReaction<S, M>;
   /**
@@ -63,6 +66,16 @@ export type Backend = {
   expiresByWallClock?(options: BackendOptions): boolean;
   /** What ends the lock if its holder does not release it. Default: 'lease'. */
   endsWith?(options: BackendOptions): 'lease' | 'session' | 'transaction';
+  /** The property that people ask about first. Default: 'no-lost-update'. */
+  readonly promise?: PropertyId;
+  /** A release ends the lock for good, as when a worker deletes its message. */
+  readonly singleUse?: true;
+  /** An acquisition may have a `ttl` of FOREVER, although the lock usually expires. */
+  readonly mayLastForever?: true;
+  /** The ways in which its servers can lose a lock. They handle the input 'remove'. */
+  readonly removals?: readonly Removal[];
+  /** The servers that work through the clients' requests. A pause that names no node may hit them too. */
+  readonly workers?: readonly NodeId[];
   /** Why a client cannot take two such locks in this model. */
   readonly onlyOneLock?: string;
   /** Commits have timestamps. */
@@ -76,6 +89,8 @@ export type Backend = {
   home?(client: NodeId, servers: readonly NodeId[]): NodeId;
   /** Which nodes can fail over, and to which node. A node that names itself is a cluster that elects a new leader. */
   failover?(options: BackendOptions): { readonly [node: NodeId]: NodeId };
+  /** The replicas that may be promoted instead of the successor in `failover`. */
+  standbys?(options: BackendOptions): readonly NodeId[];
   /** One message for each combination of options that makes no sense. */
   problems?(options: BackendOptions): readonly string[];
   servers(options: BackendOptions): { readonly [id: NodeId]: Actor };

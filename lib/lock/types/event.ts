@@ -1,5 +1,5 @@
 // Events: what an outside observer can see. Properties and pictures are computed from them.
-import type { Cut, Rate } from './fault.ts';
+import type { Cut, Rate, Removal } from './fault.ts';
 import type { LockOp, LockResult } from './operation.ts';
 import type { Outcome } from './program.ts';
 import type { Instant, Ms } from './time.ts';
@@ -51,6 +51,8 @@ export type LockEvent =
   | { readonly kind: 'crashed' | 'restarted' | 'failedOver' | 'disconnected'; readonly who: NodeId }
   | { readonly kind: 'cut'; readonly who: NodeId; readonly cuts: readonly Cut[] }
   | { readonly kind: 'healed' }
+  /** The server `who` loses its locks; a 'freed' event follows for each. */
+  | { readonly kind: 'removed'; readonly who: NodeId; readonly how: Removal }
   | { readonly kind: 'jumped'; readonly who: NodeId; readonly by: Ms }
   | { readonly kind: 'drifted'; readonly who: NodeId; readonly rate: Rate }
   /** A message that will never arrive: the receiver is down, the link is cut, or a fault dropped this message (`taken`). */

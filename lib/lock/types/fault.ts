@@ -22,7 +22,10 @@ export type FaultKind =
   | 'clockJump'
   | 'clockRate'
   | 'failover'
-  | 'disconnect';
+  | 'disconnect'
+  | Removal;
+/** How a server loses a lock that has neither expired nor been released: for lack of memory, or by an operator's hand. */
+export type Removal = 'evict' | 'break';
 /** A budget: this kind of fault may strike these nodes, at most `atMost` times in total. */
 export type FaultRule = {
   readonly kind: FaultKind;
@@ -41,7 +44,10 @@ export type FaultRule = {
 
 export type Fault =
   | { readonly kind: 'pause'; readonly node: NodeId; readonly lasts: Ms }
-  | { readonly kind: 'crash' | 'restart' | 'wipe' | 'failover' | 'disconnect'; readonly node: NodeId }
+  | { readonly kind: 'crash' | 'restart' | 'wipe' | 'disconnect' | 'evict'; readonly node: NodeId }
+  /** `to` is set if the successor is not the usual one. */
+  | { readonly kind: 'failover'; readonly node: NodeId; readonly to?: NodeId }
+  | { readonly kind: 'break'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'partition'; readonly node: NodeId; readonly cuts: readonly Cut[] }
   | { readonly kind: 'heal' }
   /** `id` is the id of the pending message. */

@@ -6,7 +6,7 @@ export type LockOp =
   | {
       readonly op: 'acquire';
       readonly key: string;
-      /** Length of the lease or session. */
+      /** Length of the lease or session; FOREVER for a lock that only a release ends. */
       readonly ttl: Ms;
       /** How long the client keeps trying while another client holds the lock; FOREVER is allowed. */
       readonly patience: Ms;
@@ -18,7 +18,8 @@ export type LockOp =
       readonly ofTwo?: 'main' | 'other';
     }
   | { readonly op: 'extend'; readonly ttl: Ms }
-  | { readonly op: 'release' };
+  /** With `keep`, the lock stays taken for so long, and then expires (`LockClient.keeps`). */
+  | { readonly op: 'release'; readonly keep?: Ms };
 
 /** An access to data that the lock server itself holds. `known` is the value that the client read last. */
 export type DataOp = { readonly op: 'read' | 'write' | 'compareAndWrite'; readonly known: number };
@@ -27,7 +28,11 @@ export type LockResult =
   /** `validUntil` is a time on the holder's monotonic clock; null means that the lock does not expire. */
   | { readonly ok: true; readonly fence: Fence; readonly validUntil: Instant | null }
   /** `definite: false` means that the client cannot know: after a timeout, the operation may have been carried out. */
-  | { readonly ok: false; readonly why: 'held' | 'lost' | 'timeout' | 'deadlock'; readonly definite: boolean };
+  | {
+      readonly ok: false;
+      readonly why: 'held' | 'lost' | 'timeout' | 'deadlock' | 'taken';
+      readonly definite: boolean;
+    };
 
 export type DataResult =
   | { readonly ok: true; readonly value: number }

@@ -12,6 +12,10 @@ export type BackendOptions = {
   readonly timeout: Ms;
   /** What the client does after a timeout: give up, ask again, or ask again and check whether it already holds the lock. */
   readonly onTimeout: 'give-up' | 'ask-again' | 'ask-whose';
+  /** How many clients may hold the lock at the same time. */
+  readonly holders: number;
+  /** The idempotency key of a request: one for each client, one that all clients share, or a new one for a retry, a mistake. */
+  readonly key: 'per-client' | 'shared' | 'per-try';
   /** The number of lock servers, or of replicas. */
   readonly replicas: number;
   /** The number of replicas that must have the lock before an acquisition succeeds (Redis `WAIT`). */

@@ -31,6 +31,8 @@ export type Program = {
   readonly onLost?: 'stop' | 'ignore';
   /** The program stops when no more than this is left of its lease, unless the lease has been renewed by then. */
   readonly stopBefore?: Ms;
+  /** A lock stays taken for at least this long, even if the work is done sooner (ShedLock's lockAtLeastFor). */
+  readonly minHold?: Ms;
 };
 
 /** How a program ended. `taken`: another client already has the seat. `refused`: the resource fenced the access off. */

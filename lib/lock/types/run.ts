@@ -61,6 +61,8 @@ export type System = {
   readonly servers: readonly NodeId[];
   /** Which nodes can fail over, and to which node. */
   readonly failover: { readonly [node: NodeId]: NodeId };
+  /** The other nodes that may take over. */
+  readonly standbys: readonly NodeId[];
   readonly actors: { readonly [id: NodeId]: Actor };
   /** The properties that the scenario makes a claim about. Every run checks them. */
   readonly properties: readonly Property[];

@@ -16,16 +16,18 @@ export type FencePolicy = 'none' | 'writes' | 'reads-and-writes' | 'compare';
 export type Choices = {
   readonly lock: BackendId;
   readonly clients: number;
-  /** Add one to a number, or take a free seat. Left out: a seat for `no-double-effect`, else a number. */
-  readonly task?: 'add' | 'book';
+  /** Add one to a number, take a free seat, or charge for one purchase without looking first. Left out: see `taskOf`. */
+  readonly task?: 'add' | 'book' | 'charge';
   /** How often each client takes the lock. Left out: once. */
   readonly rounds?: number;
   /** Each client needs a second lock. In opposite order, every other client takes that one first. Left out: one lock. */
   readonly twoLocks?: 'same-order' | 'opposite-order';
-  /** Length of the lease or session. */
+  /** Length of the lease or session; FOREVER for a lock that never expires. */
   readonly ttl: Ms;
   /** How long the work between read and write takes. */
   readonly hold: Ms;
+  /** The lock stays taken for at least this long. Left out: no minimum. */
+  readonly minHold?: Ms;
   /** Renew the lease never, after each third of it, or after so many milliseconds. */
   readonly renew: 'none' | 'third' | Ms;
   readonly release: 'safe' | 'blind';
@@ -46,8 +48,8 @@ export type Choices = {
   readonly faults: readonly FaultChoice[];
   /** The longest wait that `nobody-stuck` allows. Null: as long as a working lock of this kind needs. */
   readonly within: Ms | null;
-  /** Does `nobody-stuck` think of a client that comes after the others have given up? Left out: yes. */
-  readonly latecomer?: boolean;
+  /** Assume only what this release did (experiment-defaults.ts). Left out: the present defaults. */
+  readonly defaults?: '7b1ab2b';
   /** Other options of the lock. */
   readonly options: Partial<BackendOptions>;
   readonly timing: Timing;

@@ -1,0 +1,73 @@
+// What the standard experiment assumes where its settings are silent, so that the obvious question gets the answer of the real system.
+// A demo states these things itself. With `defaults: '7b1ab2b'` none is assumed, because links of that release contain a hash of their run.
+import { type Choices, scaleOf } from './choices.ts';
+import { taskOf } from './experiment-program.ts';
+import { keepsSession, USUAL_OPTIONS } from './options.ts';
+import { FOREVER } from './time.ts';
+import type { Backend, BackendOptions, Ms, NodeId, PropertyId } from './types.ts';
+
+export function withDefaults(
+  choices: Choices,
+  backend: Backend,
+  property: PropertyId,
+  clients: readonly NodeId[],
+): Choices {
+  const { workers } = backend;
+  const waits = backend.standbys !== undefined && (choices.options.waitFor ?? 0) > 0;
+  return {
+    ...choices,
+    patience: waits && property !== 'nobody-stuck' ? patienceWithWait(choices) : choices.patience,
+    faults: choices.faults.map((fault) =>
+      workers && fault.kind === 'pause' ? { target: [...clients, ...workers], ...fault } : fault,
+    ),
+    options: { ...usualSession(choices, backend), ...(waits ? usualWait(choices) : {}), ...choices.options },
+  };
+}
+
+/**
+ * Real libraries keep one session for a whole process. That matters only if a client does more than take one lock once, so the
+ * smaller model is searched otherwise.
+ */
+function usualSession(choices: Choices, backend: Backend): Partial<BackendOptions> {
+  if (!backend.knobs.includes('guaranteedDelete')) return {};
+  const takesSeveral = (choices.rounds ?? 1) > 1 || choices.twoLocks !== undefined;
+  // Without heartbeats, a session that its client has left behind expires anyway.
+  const outlivesLock = choices.renew !== 'none' && (mayGiveUp(choices) || choices.options.guaranteedDelete === true);
+  return takesSeveral || outlivesLock ? { session: 'per-client' } : {};
+}
+
+/** WAIT waits long enough for the slowest replica. With several, the next client asks again while the holder still works. */
+function usualWait({ options }: Choices): Partial<BackendOptions> {
+  const [, slowest] = options.replication ?? USUAL_OPTIONS.replication;
+  return { waitTimeout: 2 * slowest + 1, ...(options.waitFor === (options.replicas ?? 1) ? {} : { retry: [3, 3] }) };
+}
+
+/** After a failover there may be too few replicas for WAIT. Each new attempt then takes a new token, and a search would not end. */
+function patienceWithWait(choices: Choices): Ms {
+  if (choices.patience < FOREVER) return choices.patience;
+  const isOnlyFailover = choices.faults.every(({ kind }) => kind === 'failover');
+  // Other faults may leave a lease behind that the next client must outwait.
+  return isOnlyFailover ? choices.hold + 15 : 2 * scaleOf(choices);
+}
+
+/** Clients that ask for the same thing send the same idempotency key. One client has a key of its own anyway. */
+export function usualKey(choices: Choices, backend: Backend, property: PropertyId): Partial<BackendOptions> {
+  const isOnePurchase = choices.clients > 1 && taskOf(choices, backend, property) !== 'add';
+  return backend.knobs.includes('key') && isOnePurchase && choices.defaults === undefined ? { key: 'shared' } : {};
+}
+
+/** Clients that give up never wait for long. So `nobody-stuck` needs a later client wherever a lock can outlast its holder. */
+export function hasLatecomer(
+  choices: Choices,
+  backend: Backend,
+  options: BackendOptions,
+  isStandard: boolean,
+): boolean {
+  // The latecomer also knows who has which lock, and so can name a deadlock.
+  if (choices.twoLocks || choices.ttl >= FOREVER || keepsSession(options)) return true;
+  return isStandard && mayGiveUp(choices) && !backend.expires(options);
+}
+
+export function mayGiveUp({ patience, options }: Choices): boolean {
+  return patience < FOREVER || options.onTimeout === 'give-up';
+}
