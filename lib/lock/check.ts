@@ -15,7 +15,7 @@ export function countStates(scenario: Scenario): number | null {
   return verdict.kind === 'holds' ? verdict.states : null;
 }
 
-function toTheEnd(search: Generator<Progress, Verdict, 'stop' | undefined>): Verdict {
+export function toTheEnd(search: Generator<Progress, Verdict, 'stop' | undefined>): Verdict {
   for (;;) {
     const next = search.next();
     if (next.done) return next.value;

@@ -1,10 +1,9 @@
 // What the standard experiment assumes where its settings are silent, so that the obvious question gets the answer of the real system.
 // A demo states these things itself. With `defaults: '7b1ab2b'` none is assumed, because links of that release contain a hash of their run.
 import { type Choices, scaleOf } from './choices.ts';
-import { taskOf } from './experiment-program.ts';
 import { keepsSession, USUAL_OPTIONS } from './options.ts';
 import { FOREVER } from './time.ts';
-import type { Backend, BackendOptions, Ms, NodeId, PropertyId } from './types.ts';
+import type { Backend, BackendOptions, Ms, NodeId, Outline, PropertyId } from './types.ts';
 
 export function withDefaults(
   choices: Choices,
@@ -15,6 +14,7 @@ export function withDefaults(
   const { workers } = backend;
   const waits = backend.standbys !== undefined && (choices.options.waitFor ?? 0) > 0;
   return {
+    ...(backend.knobs.includes('key') && property === 'no-double-effect' ? { task: 'charge' } : {}),
     ...choices,
     patience: waits && property !== 'nobody-stuck' ? patienceWithWait(choices) : choices.patience,
     faults: choices.faults.map((fault) =>
@@ -50,10 +50,20 @@ function patienceWithWait(choices: Choices): Ms {
   return isOnlyFailover ? choices.hold + 15 : 2 * scaleOf(choices);
 }
 
-/** Clients that ask for the same thing send the same idempotency key. One client has a key of its own anyway. */
-export function usualKey(choices: Choices, backend: Backend, property: PropertyId): Partial<BackendOptions> {
-  const isOnePurchase = choices.clients > 1 && taskOf(choices, backend, property) !== 'add';
-  return backend.knobs.includes('key') && isOnePurchase && choices.defaults === undefined ? { key: 'shared' } : {};
+/**
+ * Clients that make the same purchase send the same idempotency key. Rivals for a free seat do not, and one client has a key of its
+ * own anyway.
+ */
+export function usualKey(
+  choices: Choices,
+  backend: Backend,
+  property: PropertyId,
+  outline: Outline,
+): Partial<BackendOptions> {
+  const areRivals = outline.steps.some(({ op }) => op === 'ifFree');
+  const isOnePurchase = (property === 'no-double-effect' || choices.task === 'charge') && !areRivals;
+  const shares = backend.knobs.includes('key') && choices.clients > 1 && choices.defaults === undefined;
+  return shares && isOnePurchase ? { key: 'shared' } : {};
 }
 
 /** Clients that give up never wait for long. So `nobody-stuck` needs a later client wherever a lock can outlast its holder. */
@@ -70,4 +80,10 @@ export function hasLatecomer(
 
 export function mayGiveUp({ patience, options }: Choices): boolean {
   return patience < FOREVER || options.onTimeout === 'give-up';
+}
+
+/** The same settings as 7b1ab2b read them. There, `replicas` of redis-replica counted the primary too and could only be 2. */
+export function asReleased(choices: Choices): Choices {
+  const { replicas: _, ...others } = choices.options;
+  return { ...choices, defaults: '7b1ab2b', options: choices.lock === 'redis-replica' ? others : choices.options };
 }

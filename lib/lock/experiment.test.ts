@@ -29,7 +29,7 @@ describe('a database that protects something outside', () => {
 });
 
 describe('no-double-effect is checked on a booking', () => {
-  test.each(Object.keys(backends).filter((lock) => lock !== 'none' && lock !== 'idempotency-key'))(
+  test.each(Object.keys(backends).filter((lock) => lock !== 'none' && lock !== 'semaphore'))(
     '%s sells the seat once when nothing goes wrong',
     (lock) => expect(verdictOn({ lock }, 'no-double-effect')).toBe('holds'),
   );
@@ -40,7 +40,7 @@ describe('no-double-effect is checked on a booking', () => {
     expect(verdictOn({ faults: pause, fence: 'reads-and-writes' }, 'no-double-effect')).toBe('holds');
   });
 
-  test('an idempotency key keeps one request from taking effect twice, but does not order rivals', () => {
+  test('an idempotency key keeps one purchase from taking effect twice, but does not order rivals for a seat', () => {
     const retried: Partial<Choices> = {
       lock: 'idempotency-key',
       clients: 1,
@@ -48,7 +48,8 @@ describe('no-double-effect is checked on a booking', () => {
       options: { onTimeout: 'ask-again' },
     };
     expect(verdictOn(retried, 'no-double-effect')).toBe('holds');
-    expect(verdictOn({ lock: 'idempotency-key' }, 'no-double-effect')).toBe('violated');
+    expect(verdictOn({ ...retried, clients: 2 }, 'no-double-effect')).toBe('holds');
+    expect(verdictOn({ lock: 'idempotency-key', task: 'book' }, 'no-double-effect')).toBe('violated');
   });
 
   test('a job that does not check whether it has run runs twice even under the best lock', () => {

@@ -133,9 +133,10 @@ const ABOUT_LOCKS: readonly PropertyId[] = [
 ];
 
 export function scenarioOf(asked: Choices, backend: Backend, property: PropertyId, cast: Cast = {}): Scenario {
-  const { names = NAMES.slice(0, asked.clients), outline = standardOutline(asked, backend, property) } = cast;
+  const { names = NAMES.slice(0, asked.clients) } = cast;
   const isStandard = cast.outline === undefined && asked.defaults === undefined;
   const choices = isStandard ? withDefaults(asked, backend, property, names) : asked;
+  const { outline = standardOutline(choices, backend, property) } = cast;
   const [, slowest] = choices.network;
   const doubtful = choices.faults.some(({ kind }) => SILENCING.includes(kind));
   const half = Math.max(1, Math.floor(scaleOf(choices) / 2));
@@ -151,7 +152,7 @@ export function scenarioOf(asked: Choices, backend: Backend, property: PropertyI
       ...(choices.release === 'blind' ? { release: 'delete' as const } : {}),
       // Long enough for a slow answer.
       ...(doubtful ? { timeout: 2 * slowest + 2, onTimeout: 'ask-whose' as const } : {}),
-      ...usualKey(choices, backend, property),
+      ...usualKey(choices, backend, property, outline),
       ...choices.options,
     },
     clients: {},

@@ -3,6 +3,11 @@
 // dependencies, reads no clock and draws no random numbers, so the same files run in Node, in a page and in a web worker.
 export { assemble, boundsOf, start } from './assemble.ts';
 export { backends, lockIds } from './backends/registry.ts';
+export { smallerQuestions } from './basis/limits.ts';
+export { nearbyBreak } from './basis/nearby.ts';
+export { omissions } from './basis/omissions.ts';
+export { type Note, questionOf } from './basis/question.ts';
+export { faultsWithoutRoom } from './basis/room.ts';
 export { check, countStates } from './check.ts';
 export { FENCES, LIMITS, RELEASES, readChoices, settingTexts, writeChoices } from './choices-text.ts';
 export {
@@ -17,6 +22,7 @@ export {
   type Pause,
 } from './chronicle.ts';
 export { type Choices, type Experiment, experiment, optionsFor, USUAL } from './experiment.ts';
+export { asReleased } from './experiment-defaults.ts';
 export type { FaultChoice } from './experiment-faults.ts';
 export { type Outline, renewsEvery, standardOutline } from './experiment-program.ts';
 export { explore } from './explore.ts';
@@ -34,6 +40,7 @@ export {
   type Trouble,
 } from './matrix.ts';
 export { type Row, rowsOf, sentence, tokenNote } from './narration.ts';
+export { optionTexts } from './options-text.ts';
 export { problems } from './problems.ts';
 export { programActor } from './program.ts';
 export { answerOf, programState } from './program-state.ts';
@@ -59,4 +66,4 @@ export {
   withSettings,
 } from './tuning.ts';
 export type * from './types.ts';
-export { count, faultWords, nameInWords, outcomeWords, verdictWords } from './words.ts';
+export { count, faultWords, listed, nameInWords, outcomeWords, verdictWords } from './words.ts';

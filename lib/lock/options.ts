@@ -94,6 +94,15 @@ export function optionProblems(options: { readonly [name: string]: unknown }): s
   });
 }
 
+/** The values of an option, in a few words. */
+export function valuesOf(name: keyof typeof OPTIONS): string {
+  const { kind } = OPTIONS[name];
+  if (typeof kind !== 'string') return kind.join(', ');
+  return { window: 'such as 10-20', length: 'ms or forever', some: '1 to 9', count: 'a number', switch: 'true, false' }[
+    kind
+  ];
+}
+
 function wrongFor(kind: Kind, value: unknown): string | null {
   switch (kind) {
     case 'window':

@@ -172,7 +172,8 @@ function faultProblems(rule: FaultRule, rules: readonly FaultRule[], world: Sett
 }
 
 function targetProblem({ kind }: FaultRule, target: NodeId, world: Setting): string | null {
-  if (!world.nodes.includes(target)) return `a fault targets '${target}', which does not exist`;
+  if (!world.nodes.includes(target))
+    return `a fault targets '${target}', which does not exist; the nodes are ${world.nodes.join(', ')}`;
   if (kind === 'failover' && world.failover[target] === undefined) {
     return `'${target}' of the backend '${world.backend}' cannot fail over`;
   }

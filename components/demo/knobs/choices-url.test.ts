@@ -141,8 +141,12 @@ test('the engine refuses option names that every object has', () => {
 describe('a bad address gives a message and no error', () => {
   test.each([
     ['too many clients', { clients: '5' }, 'The link’s “clients” must be a whole number from 1 to 4.'],
-    ['a lease of no length', { ttl: '0' }, 'The link’s “ttl” must be a whole number from 1 to 60,000.'],
-    ['a number in another form', { ttl: '1e3' }, 'The link’s “ttl” must be a whole number from 1 to 60,000.'],
+    ['a lease of no length', { ttl: '0' }, 'The link’s “ttl” must be forever or a whole number from 1 to 60,000.'],
+    [
+      'a number in another form',
+      { ttl: '1e3' },
+      'The link’s “ttl” must be forever or a whole number from 1 to 60,000.',
+    ],
     ['a fault that is none', { faults: 'flood:1' }, 'The link’s “faults” must be a list such as pause:1@A,crash:1.'],
     ['a fault without number', { faults: 'pause' }, 'The link’s “faults” must be a list such as pause:1@A,crash:1.'],
     ['an odd release', { release: 'gently' }, 'The link’s “release” must be safe or blind.'],

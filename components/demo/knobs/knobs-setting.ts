@@ -5,6 +5,7 @@ import { sameFaults, scheduleOf } from '#components/demo/compare/same-faults-els
 import { type DemoQuery, fromQuery } from '#components/demo/player/demo-url.ts';
 import { firstTrace, type RunPosition } from '#components/demo/player/trace-of.ts';
 import {
+  asReleased,
   type Choices,
   compile,
   type Experiment,
@@ -128,30 +129,24 @@ export function settingFromQuery(base: Setting | null, query: DemoQuery): FromSe
   } else {
     const read = choicesFromQuery(query);
     if (read.kind === 'bad') return read;
-    setting = asLinked({ kind: 'experiment', choices: read.choices, property: read.property }, query);
+    setting = { kind: 'experiment', choices: read.choices, property: read.property };
   }
   const result = scenarioOf(setting);
   return result.kind === 'refused'
     ? { kind: 'bad', why: `The link’s settings conflict: ${result.why}.` }
-    : { kind: 'setting', setting };
+    : { kind: 'setting', setting: asLinked(setting, query) };
 }
 
 /** The moves of an old link may fit only the defaults of its release. */
-function asLinked(setting: Setting & { readonly kind: 'experiment' }, query: DemoQuery): Setting {
+function asLinked(setting: Setting, query: DemoQuery): Setting {
   const fits = (tried: Setting) => {
     const made = systemOf(tried);
     return made.kind === 'system' && fromQuery(made.system, query).kind !== 'bad';
   };
   if (query.moves === undefined || fits(setting)) return setting;
-  // `replicas` then counted the primary too, and could have no other value.
-  const { lock, options } = setting.choices;
-  const { replicas: _, ...others } = options;
-  const choices: Choices = {
-    ...setting.choices,
-    defaults: '7b1ab2b',
-    options: lock === 'redis-replica' ? others : options,
-  };
-  return fits({ ...setting, choices }) ? { ...setting, choices } : setting;
+  const choices = asReleased(knobsOfSetting(setting));
+  const old: Setting = setting.kind === 'experiment' ? { ...setting, choices } : { ...setting, knobs: choices };
+  return fits(old) ? old : setting;
 }
 
 /** The run to show when a turned knob replaces the system: the same faults, at the step where something breaks. */

@@ -178,7 +178,6 @@ describe('every state of every demo is an address', () => {
     ['crash-holder?lock=redlock&network=1-10', '1u1lq8c1'],
     ['charge-with-key?lock=mutex&ttl=30', '0mx41mi0'],
     ['charge-with-key?faults=none&work=3', '0zm2o0d0'],
-    ['charge-under-a-lock?ttl=none&lock=idempotency-key', '0gxpv5h1'],
     ['dynamodb-own-clock?clients=4&ttl=20', '1jpv44i1'],
     ['redlock-restart?lock=etcd', '0zyfnwt0'],
     ['etcd-expired-waiter?clients=1&ttl=20', '0zod0810'],
@@ -190,6 +189,22 @@ describe('every state of every demo is an address', () => {
     const read = settingFromQuery(plain(scenarioById(id) as Scenario), queryOf([query]));
     if (read.kind === 'bad') throw new Error(read.why);
     expect(sumOf(firstTrace(made(read.setting)))).toBe(sum);
+  });
+
+  // Made by an earlier release, for settings whose defaults are different now.
+  test.each([
+    'experiment?lock=zookeeper&renew=third&patience=5&network=1-1&faults=loss:1&property=nobody-stuck&moves=1.1.6n.1.2.3n.1&sum=01mmnk30&at=14',
+    'experiment?lock=idempotency-key&network=1-1&faults=loss:1&property=no-double-effect&moves=1.1.12n&sum=0gdyjtj0&at=14',
+    'experiment?lock=queue&network=1-1&faults=pause:1,crash:1&property=no-lost-update&moves=1.2n.4.3n.1~1.6n&sum=0ji0udw1&at=14',
+    'experiment?lock=sql&patience=5&network=1-1&faults=loss:1&property=nobody-stuck&moves=1.1.12n&sum=0y1h2eg1&at=14',
+    'experiment?lock=redis-replica&network=1-1&faults=failover:1&options=replicas:2,waitFor:1&property=one-believer&moves=1.2n.1.1.4n.1.3n.1&sum=086s1nb1&at=14',
+    'charge-under-a-lock?ttl=none&lock=idempotency-key&moves=6n&sum=0gxpv5h1',
+  ])('a link with moves of an earlier release shows its run: %s', (address) => {
+    const [id = '', text = ''] = address.split('?');
+    const [demo, query] = [scenarioById(id), queryOf([text])];
+    const read = settingFromQuery(demo ? plain(demo) : null, query);
+    if (read.kind === 'bad') throw new Error(read.why);
+    expect(fromQuery(made(read.setting), query).kind).toBe('place');
   });
 
   test.each([

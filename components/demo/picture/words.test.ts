@@ -24,7 +24,7 @@ describe('suggestions after a search that did not finish', () => {
       { timing: 'corners' },
       { timing: 'every-ms', states: 10 * verdict.states },
     ]);
-    expect(instead?.smaller).toBe('The search may finish with fewer faults or shorter work.');
+    expect(instead?.smaller).toBe('The search may finish with a fixed network or fewer faults.');
   });
 
   test('a search with coarser moves finishes where one with every millisecond did not', () => {
@@ -58,7 +58,7 @@ describe('suggestions after a search that did not finish', () => {
     const scenario = asked({ ...pauses, timing: 'corners', clients: 3, renew: 'third' });
     expect(suggestSearches(scenario, stopped)).toEqual({
       searches: [],
-      smaller: 'The search may finish with fewer clients, fewer faults, no heartbeat or shorter work.',
+      smaller: 'The search may finish with a fixed network, fewer clients or fewer faults.',
     });
   });
 

@@ -1,6 +1,16 @@
 // Texts for the picture and the buttons around it. The engine has the texts for runs and verdicts (lib/lock/narration.ts,
 // words.ts).
-import { type Bounds, boundsOf, count, type Move, nameInWords, type Scenario, type Verdict } from '#lib/lock/index.ts';
+import {
+  type Bounds,
+  boundsOf,
+  count,
+  listed,
+  type Move,
+  nameInWords,
+  type Scenario,
+  smallerQuestions,
+  type Verdict,
+} from '#lib/lock/index.ts';
 
 /**
  * A short message name for an arrow, without the key, the unique value and the token, which the picture shows elsewhere.
@@ -37,8 +47,8 @@ export const MOST_STATES = 2_000_000;
 type SearchSuggestions = {
   /** Searches of the same scenario that are coarser or longer. Each is a button. */
   readonly searches: readonly { readonly text: string; readonly within: Partial<Bounds> }[];
-  /** A sentence that suggests a smaller scenario. */
-  readonly smaller: string;
+  /** A sentence that suggests a smaller scenario; null if there is none. */
+  readonly smaller: string | null;
 };
 
 /** Suggestions after a search that did not finish; null if it did. */
@@ -61,19 +71,6 @@ export function suggestSearches(scenario: Scenario, verdict: Verdict): SearchSug
       ? [{ text: `Search further, up to ${count(further, 'state')}`, within: { timing, states: further } }]
       : []),
   ];
-  const faults = scenario.faults.reduce((sum, { atMost }) => sum + atMost, 0);
-  const renews = Object.values(scenario.clients).some(({ lines }) =>
-    lines.some(({ run }) => run.op === 'acquire' && run.renew !== undefined),
-  );
-  const fewer = [
-    ...(Object.keys(scenario.clients).length > 2 ? ['fewer clients'] : []),
-    ...(faults > 1 ? ['fewer faults'] : []),
-    ...(renews ? ['no heartbeat'] : []),
-    'shorter work',
-  ];
-  return { searches, smaller: `The search may finish with ${listed(fewer)}.` };
-}
-
-function listed(words: readonly string[]): string {
-  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} or ${words.at(-1)}`;
+  const fewer = smallerQuestions(scenario).map(({ text }) => text);
+  return { searches, smaller: fewer.length === 0 ? null : `The search may finish with ${listed(fewer, 'or')}.` };
 }

@@ -8,4 +8,6 @@ export type SearchMessage =
   | { readonly kind: 'begun'; readonly hash: string }
   | { readonly kind: 'progress'; readonly progress: Progress }
   | { readonly kind: 'verdict'; readonly verdict: Verdict }
+  /** Follows the verdict. After “holds”: a sentence for each fault that had no room to strike. */
+  | { readonly kind: 'room'; readonly notes: readonly string[] }
   | { readonly kind: 'failed' };

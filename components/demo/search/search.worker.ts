@@ -2,7 +2,7 @@
 // terminates the worker.
 
 import { firstTrace } from '#components/demo/player/trace-of.ts';
-import { boundsOf, compile, explore, traceHash } from '#lib/lock/index.ts';
+import { boundsOf, compile, explore, faultsWithoutRoom, propertyById, traceHash } from '#lib/lock/index.ts';
 import type { SearchMessage, SearchRequest } from './search-protocol.ts';
 
 const REPORT_EVERY_MS = 80;
@@ -26,6 +26,8 @@ function search({ scenario, property }: SearchRequest): void {
     const next = search.next();
     if (next.done) {
       tell({ kind: 'verdict', verdict: next.value });
+      const isSafe = next.value.kind === 'holds' && propertyById(property)?.kind === 'always';
+      tell({ kind: 'room', notes: isSafe ? faultsWithoutRoom(scenario, property).map(({ text }) => text) : [] });
       return;
     }
     if (performance.now() - told < REPORT_EVERY_MS) continue;

@@ -17,9 +17,12 @@ import type { SearchMessage, SearchRequest } from './search-protocol.ts';
 
 export type Searching = { readonly property: PropertyId; readonly progress: Progress | null };
 export type Verdicts = { readonly [property: PropertyId]: Verdict };
+type Notes = { readonly [property: PropertyId]: readonly string[] };
 type SearchHook = {
   readonly searching: Searching | null;
   readonly found: Verdicts;
+  /** For each property that holds: the faults that had no room to strike. */
+  readonly withoutRoom: Notes;
   readonly failure: string | null;
   /** `within` replaces bounds of the scenario. */
   readonly search: (property: PropertyId, within?: Partial<Bounds>) => void;
@@ -40,6 +43,7 @@ export function useSearch(scenario: Scenario): SearchHook {
   const before = known?.scenario === scenario ? known.found : NOTHING;
   const [searching, setSearching] = useState<Searching | null>(null);
   const [since, setFound] = useState<Verdicts>(NOTHING);
+  const [withoutRoom, setWithoutRoom] = useState<Notes>({});
   const [failure, setFailure] = useState<string | null>(null);
   const worker = useRef<Worker | null>(null);
 
@@ -57,6 +61,7 @@ export function useSearch(scenario: Scenario): SearchHook {
       worker.current = null;
       setSearching(null);
       setFound(NOTHING);
+      setWithoutRoom({});
       setFailure(null);
     },
     [scenario],
@@ -80,7 +85,12 @@ export function useSearch(scenario: Scenario): SearchHook {
         return end();
       }
       if (data.kind === 'progress') return setSearching({ property, progress: data.progress });
-      if (data.kind === 'verdict') setFound((known) => ({ ...known, [property]: data.verdict }));
+      if (data.kind === 'verdict') {
+        // The worker goes on to find out what the verdict rests on.
+        setFound((known) => ({ ...known, [property]: data.verdict }));
+        return setSearching(null);
+      }
+      if (data.kind === 'room') setWithoutRoom((known) => ({ ...known, [property]: data.notes }));
       else setFailure(FAILURE);
       end();
     };
@@ -103,5 +113,5 @@ export function useSearch(scenario: Scenario): SearchHook {
     end();
   };
 
-  return { searching, found: { ...before, ...since }, failure, search, stop };
+  return { searching, found: { ...before, ...since }, withoutRoom, failure, search, stop };
 }

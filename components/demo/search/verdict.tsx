@@ -10,6 +10,7 @@ import {
   type Bounds,
   count,
   faultWords,
+  omissions,
   type PropertyId,
   propertyById,
   type Scenario,
@@ -42,7 +43,8 @@ export function VerdictPane({
   const [chosen, setAsked] = useState<PropertyId>(ids[0] ?? '');
   // A change of the settings may have removed the chosen guarantee.
   const asked = ids.includes(chosen) ? chosen : (ids[0] ?? '');
-  const { searching, found, failure, search, stop } = useSearch(model?.system.scenario ?? scenario);
+  const searched = model?.system.scenario ?? scenario;
+  const { searching, found, withoutRoom, failure, search, stop } = useSearch(searched);
   const name = useId();
   const row = useRef<HTMLDivElement>(null);
   const clients = Object.keys(model?.system.scenario.clients ?? {}).length;
@@ -66,16 +68,24 @@ export function VerdictPane({
                 )}
                 <span className="min-w-0">
                   <label htmlFor={ids.length > 1 ? `${name}${id}` : undefined} className="font-medium">
-                    {propertyById(id)?.title ?? id}
+                    {system.observers.find((property) => property.id === id)?.title ?? id}
                   </label>
                   <InThisRun trace={trace} property={id} cursor={cursor} />
                 </span>
               </div>
               <div aria-live="polite" className={ids.length > 1 ? 'ml-6.5' : ''}>
                 {found[id] && <Answer verdict={found[id]} property={id} model={model} show={show} />}
+                {found[id] && (
+                  <Basis
+                    notes={[
+                      ...(found[id].kind === 'holds' ? (withoutRoom[id] ?? []) : []),
+                      ...omissions(searched, id, found[id].kind).map(({ text }) => text),
+                    ]}
+                  />
+                )}
                 {found[id] && !searching && (
                   <Suggestions
-                    scenario={model?.system.scenario ?? scenario}
+                    scenario={searched}
                     verdict={found[id]}
                     search={(within) => {
                       setAsked(id);
@@ -171,6 +181,23 @@ function Answer({
   );
 }
 
+/** What a verdict rests on: faults that had no room to strike, and what the model leaves out. */
+function Basis({ notes }: { notes: readonly string[] }) {
+  if (notes.length === 0) return null;
+  return (
+    <ul
+      aria-label="What this result rests on"
+      className="mt-1.5 max-w-[42rem] list-none border-l-2 border-line pl-3 text-sm text-muted"
+    >
+      {notes.map((note) => (
+        <li key={note} className="mt-1! first:mt-0!">
+          {note}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
 /** Suggests other searches after one that did not finish. */
 function Suggestions({
   scenario,
@@ -190,7 +217,7 @@ function Suggestions({
           {text}
         </Button>
       ))}
-      <p className="text-muted">{suggestions.smaller}</p>
+      {suggestions.smaller && <p className="text-muted">{suggestions.smaller}</p>}
     </div>
   );
 }

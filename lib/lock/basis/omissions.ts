@@ -1,0 +1,238 @@
+// What a model assumes or leaves out, where that matters for a question. The header of each backend lists all that it leaves out; a
+// line here says when it could change the verdict.
+import { keepsSession } from '../options.ts';
+import { FOREVER } from '../time.ts';
+import type { BackendId, PropertyId, Scenario, Verdict } from '../types.ts';
+import { type Note, type Question, questionOf } from './question.ts';
+
+type Omission = {
+  /** Left out: every lock. */
+  readonly locks?: readonly BackendId[];
+  /** Left out: 'holds'. */
+  readonly beside?: 'violated';
+  note(question: Question): Note | false;
+};
+
+const SESSIONS: readonly BackendId[] = ['zookeeper', 'etcd', 'consul', 'hazelcast', 'chubby'];
+const CLUSTERS: readonly BackendId[] = [...SESSIONS, 'kubernetes-lease', 'spanner'];
+
+const OMISSIONS: readonly Omission[] = [
+  // ---- who takes part
+  {
+    note: ({ clients, options: { holders }, property, backend }) =>
+      clients <= holders &&
+      backend.locks !== false &&
+      (property === 'one-believer' || property === 'one-holder' || property === 'no-lost-update') && {
+        text: holders === 1 ? 'One client has no rival.' : `${clients} clients cannot exceed ${holders} permits.`,
+        change: { clients: holders + 1 },
+      },
+  },
+  {
+    note: ({ property, patience, scenario: { within = 0, latecomer } }) =>
+      property === 'nobody-stuck' &&
+      patience <= within &&
+      !latecomer && {
+        text: `Each client gives up after ${patience} ms, before it would count as stuck.`,
+        change: { patience: FOREVER },
+      },
+  },
+  {
+    beside: 'violated',
+    note: ({ property, has }) =>
+      property === 'nobody-stuck' &&
+      has('break') && {
+        text: 'Breaking the lock is allowed but not forced, so the search also tries an operator who never comes.',
+      },
+  },
+
+  // ---- sessions and connections
+  {
+    locks: SESSIONS,
+    note: ({ property, has, options, renews }) =>
+      property === 'nobody-stuck' &&
+      has('loss', 'partition', 'delay') &&
+      !(keepsSession(options) && renews) && {
+        text: 'Here a session ends with its lock. A real client keeps it alive, so one that gives up can leave its lock behind.',
+        change: { renew: 'third', patience: 5, options: { session: 'per-client' } },
+      },
+  },
+  {
+    locks: ['etcd', 'consul', 'sql'],
+    note: ({ property, options, backend, clients }) =>
+      property === 'one-believer' &&
+      clients > 1 &&
+      options.session !== 'shared' && {
+        text: `Each client has its own ${backend.connections ? 'connection' : 'session'}. Threads that share one all get the lock.`,
+        change: { options: { session: 'shared' } },
+      },
+  },
+  {
+    locks: ['sql'],
+    note: ({ options }) =>
+      options.session === 'shared' && {
+        text: 'The pool has one connection. With more, an unlock can go to the wrong one and leave the lock held.',
+      },
+  },
+  {
+    locks: ['zookeeper'],
+    note: ({ excludes, has, options }) =>
+      excludes &&
+      has('loss', 'partition') &&
+      options.reconnect === 'same-session' && {
+        text: 'Clients reconnect to their old session. One that opens a new session may take its old node for its own.',
+        change: { options: { reconnect: 'adopt-node' } },
+      },
+  },
+  {
+    locks: ['sql'],
+    beside: 'violated',
+    note: ({ property, has }) =>
+      property === 'nobody-stuck' &&
+      has('loss', 'partition') && {
+        text: 'TCP keepalive would end a dead connection after hours. Here it never does.',
+      },
+  },
+  {
+    note: ({ has, options, backend }) =>
+      has('delay') &&
+      options.timeout >= FOREVER &&
+      backend.home === undefined && {
+        text: 'Clients wait for a late answer. Real ones time out and ask again, and the late request still arrives.',
+        change: { options: { timeout: 6, onTimeout: 'ask-again' } },
+      },
+  },
+
+  // ---- servers
+  {
+    locks: CLUSTERS,
+    note: ({ has }) =>
+      has('failover') && {
+        text: 'One node stands for the whole cluster and forgets nothing. An old leader that keeps running is left out.',
+      },
+  },
+  {
+    locks: ['hazelcast'],
+    note: ({ has, excludes }) =>
+      excludes &&
+      has('failover', 'partition') && {
+        text: 'This assumes CP members. Without them, a FencedLock runs in unsafe mode.',
+      },
+  },
+  {
+    note: ({ has, lease, backend, options }) =>
+      has('clockJump') &&
+      lease !== null &&
+      !backend.expiresByWallClock?.(options) && {
+        text: 'This lock times its leases with monotonic clocks, so a jump cannot end one. A clock at the wrong speed can.',
+      },
+  },
+  {
+    locks: ['redis-replica'],
+    note: ({ has, options: { replicas, waitFor } }) =>
+      has('failover') &&
+      waitFor === replicas && {
+        text: 'Every replica must confirm a lock here. With one more replica, the promoted one may lack it.',
+        change: { options: { replicas: replicas + 1 } },
+      },
+  },
+  {
+    locks: ['redis-replica'],
+    note: ({ has }) =>
+      has('failover') && { text: 'A failover stops the old primary. One that keeps running is left out.' },
+  },
+  {
+    locks: ['redis-replica'],
+    beside: 'violated',
+    note: ({ has, options }) =>
+      has('failover') &&
+      options.replicas > 1 && {
+        text: 'Any replica may be promoted here. Sentinel prefers the one with the most data, if it can reach it.',
+      },
+  },
+  {
+    locks: ['redis', 'redis-replica'],
+    note: ({ has, scenario: { resource }, property }) =>
+      has('evict') &&
+      (resource === 'writes' || resource === 'reads-and-writes' || property === 'rising-tokens') && {
+        text: 'Only the lock is evicted. An allkeys policy can evict the token counter too.',
+      },
+  },
+  {
+    locks: ['semaphore'],
+    note: ({ property, options: { holders } }) =>
+      holders > 1 &&
+      (property === 'one-believer' || property === 'one-holder') && {
+        text: `For this semaphore it means: at most ${holders}.`,
+      },
+  },
+  {
+    locks: ['semaphore'],
+    beside: 'violated',
+    note: ({ property, options: { holders } }) =>
+      holders > 1 &&
+      (property === 'no-lost-update' || property === 'no-double-effect') && {
+        text: `A semaphore lets ${holders} clients in on purpose. It limits load and protects no data.`,
+      },
+  },
+
+  // ---- one purchase
+  {
+    locks: ['visibility-timeout'],
+    note: ({ excludes, scenario }) =>
+      excludes &&
+      scenario.resource !== 'compare' && {
+        text: 'A standard queue may also deliver a copy within the timeout. That is left out.',
+      },
+  },
+  {
+    locks: ['idempotency-key'],
+    note: ({ property }) =>
+      property === 'no-double-effect' && {
+        text: 'All requests are one purchase with one key. Key and effect are in one transaction, and keys never expire.',
+      },
+  },
+  {
+    locks: ['idempotency-key'],
+    beside: 'violated',
+    note: ({ property, options, clients }) =>
+      property === 'no-double-effect' &&
+      clients > 1 &&
+      options.key === 'per-client' && {
+        text: 'Each client has a key of its own, so the server sees different purchases.',
+        change: { options: { key: 'shared' } },
+      },
+  },
+  {
+    locks: ['queue'],
+    beside: 'violated',
+    note: ({ property, clients }) =>
+      property === 'no-double-effect' &&
+      clients > 1 && {
+        text: 'The queue recognises a repeat only from the same client. Two clients would need one idempotency key.',
+      },
+  },
+  {
+    note: ({ property, has, backend, options }) =>
+      property === 'no-double-effect' &&
+      has('loss') &&
+      !backend.holdsData?.(options) && {
+        text: 'Only messages of the lock service get lost. A write that is sent again is left out.',
+      },
+  },
+  {
+    note: ({ property, scenario }) => {
+      const minHold = Object.values(scenario.clients)[0]?.minHold;
+      const text = `The minimum holding time keeps out only clients that start less than ${minHold} ms later and do not wait.`;
+      return property === 'no-double-effect' && minHold !== undefined && { text };
+    },
+  },
+];
+
+export function omissions(scenario: Scenario, property: PropertyId, verdict: Verdict['kind']): readonly Note[] {
+  const question = questionOf(scenario, property);
+  // A 'sometimes' property only shows that something can happen.
+  if (property === 'somebody-finishes') return [];
+  return OMISSIONS.flatMap(({ locks, beside = 'holds', note }) =>
+    beside === verdict && (locks?.includes(scenario.backend) ?? true) ? note(question) || [] : [],
+  );
+}

@@ -1,0 +1,55 @@
+// What a search was asked, in the terms that the notes beside its verdict need.
+import { backends } from '../backends/registry.ts';
+import { optionsOf } from '../options.ts';
+import { FOREVER } from '../time.ts';
+import type { Backend, BackendOptions, Choices, FaultKind, Ms, PropertyId, Scenario } from '../types.ts';
+
+/** A sentence beside a verdict. `change` has the settings that ask the question that was left open. */
+export type Note = { readonly text: string; readonly change?: Partial<Choices> };
+
+export type Question = {
+  readonly scenario: Scenario;
+  readonly property: PropertyId;
+  readonly backend: Backend;
+  readonly options: BackendOptions;
+  readonly clients: number;
+  /** Null if no lock expires. */
+  readonly lease: Ms | null;
+  readonly renews: boolean;
+  readonly patience: Ms;
+  /** How long a holder works. */
+  readonly work: Ms;
+  /** Is the property about keeping a second client out? */
+  readonly excludes: boolean;
+  has(...kinds: readonly FaultKind[]): boolean;
+};
+
+const EXCLUDING: readonly PropertyId[] = ['one-believer', 'no-lost-update', 'no-stale-write', 'no-double-effect'];
+
+/** It looks at the first client. The others differ at most in when they start and in the order of their locks. */
+export function questionOf(scenario: Scenario, property: PropertyId): Question {
+  const backend = backends[scenario.backend] as Backend;
+  const options = optionsOf(scenario, backend);
+  const programs = Object.values(scenario.clients);
+  const lines = programs[0]?.lines.map(({ run }) => run) ?? [];
+  const acquire = lines.find((line) => line.op === 'acquire');
+  const expires = acquire !== undefined && acquire.ttl < FOREVER && backend.expires(options);
+  return {
+    scenario,
+    property,
+    backend,
+    options,
+    clients: programs.length,
+    lease: expires ? acquire.ttl : null,
+    renews: acquire?.renew !== undefined,
+    patience: acquire?.patience ?? FOREVER,
+    work: lines.findLast((line) => line.op === 'work')?.takes[1] ?? 0,
+    excludes: EXCLUDING.includes(property),
+    has: (...kinds) => scenario.faults.some(({ kind }) => kinds.includes(kind)),
+  };
+}
+
+/** Work that outlasts a lease, with time left for the next client to get the lock. */
+export function longWork(lease: Ms): Ms {
+  return Math.ceil((5 * lease) / 3);
+}

@@ -1,0 +1,94 @@
+// Finds the faults that had no room to strike, so that "holds" does not look like a test of them. A fault that works through time has
+// room if, in some run with it, a holder loses its lock while it still works. Any other has room if it can happen at all.
+// Each fault takes two small searches: of all runs on the slowest network, and of as many others as a limit allows.
+import { assemble } from '../assemble.ts';
+import { toTheEnd } from '../check.ts';
+import { explore } from '../explore.ts';
+import type { FaultKind, FaultRule, NodeId, Property, PropertyId, Scenario, Timing, Verdict } from '../types.ts';
+import { longWork, type Note, type Question, questionOf } from './question.ts';
+
+const MOST_STATES = 50_000;
+
+/** For each fault that works through time: what no run had. */
+const MISSED: { readonly [kind in FaultKind]?: string } = {
+  pause: 'paused',
+  partition: 'cut off',
+  delay: 'waiting for a late message',
+  clockJump: 'still working',
+  clockRate: 'still working',
+};
+
+export function faultsWithoutRoom(scenario: Scenario, property: PropertyId): readonly Note[] {
+  const question = questionOf(scenario, property);
+  return scenario.faults.flatMap((rule) => {
+    const isTimed = isAboutTime(question, rule);
+    const search = (timing: Timing, network = scenario.network): Verdict['kind'] => {
+      const goal = room(rule, isTimed);
+      const system = { ...assemble({ ...scenario, network }), observers: [goal] };
+      return toTheEnd(explore(system, goal.id, { states: MOST_STATES, depth: MOST_STATES, timing })).kind;
+    };
+    // The slowest network keeps a holder at work the longest, and has far fewer runs than a varying one.
+    const [, slowest] = scenario.network;
+    if (search('corners', [slowest, slowest]) !== 'violated' || search('corners') === 'holds') return [];
+    return [
+      isTimed
+        ? timedNote(question, rule)
+        : { text: `The ${rule.kind} had no room to strike: it could happen in no run.` },
+    ];
+  });
+}
+
+function isAboutTime({ lease, excludes, backend, options }: Question, { kind }: FaultRule): boolean {
+  if (lease === null || !excludes || MISSED[kind] === undefined) return false;
+  // A jump does not move a lease on a monotonic clock, however long the work is. omissions.ts says so.
+  return kind !== 'clockJump' || (backend.expiresByWallClock?.(options) ?? false);
+}
+
+function timedNote({ lease, work, renews }: Question, { kind, lasts, by }: FaultRule): Note {
+  const [ttl, length] = [lease ?? 0, (lasts ?? by)?.[0]];
+  const missed = `The ${kind} had no room to strike: no run had the holder ${MISSED[kind]} while its lease ran out.`;
+  if (length !== undefined && length < 2 * ttl) return { text: `${missed} Make it ${2 * ttl} ms, twice the lease.` };
+  if (work >= longWork(ttl)) return { text: missed };
+  return {
+    text: `${missed} Give the holder more work.`,
+    change: { hold: longWork(ttl), ...(renews ? {} : { renew: 'third' }) },
+  };
+}
+
+/** `working`: the holders that have not written yet. `began`: all that have had the lock. */
+type Holders = { readonly working: readonly NodeId[]; readonly began: readonly NodeId[]; readonly lost: boolean };
+
+const NOBODY: Holders = { working: [], began: [], lost: false };
+const LOST: Holders = { ...NOBODY, lost: true };
+
+function room({ kind, atMost }: FaultRule, isTimed: boolean): Property<Holders> {
+  const without = (ids: readonly NodeId[], id: NodeId) => ids.filter((other) => other !== id);
+  return {
+    id: 'room',
+    title: 'The fault has room to strike.',
+    kind: 'sometimes',
+    start: isTimed ? NOBODY : LOST,
+    observe(state, event) {
+      const { working, began, lost } = state;
+      if (lost) return state;
+      switch (event.kind) {
+        case 'answered':
+          if (event.op !== 'acquire' || !event.result.ok) return state;
+          return { working: [...working, event.who], began: [...without(began, event.who), event.who], lost };
+        case 'freed':
+          return event.by === null && working.includes(event.whose) ? LOST : state;
+        case 'finished':
+          return event.outcome === 'lost' && began.includes(event.who) ? LOST : state;
+        case 'accessed':
+          return event.what === 'write' ? { ...state, working: without(working, event.who) } : state;
+        case 'left':
+        case 'crashed':
+          return { ...state, working: without(working, event.who) };
+        default:
+          return state;
+      }
+    },
+    holds: ({ lost }, { faultsLeft }) => lost && (faultsLeft[kind] ?? 0) < atMost,
+    violation: () => 'The fault has no room to strike.',
+  };
+}
