@@ -1,5 +1,5 @@
 // The command that asks the same question again. It is part of every answer.
-import { type Choices, type PropertyId, writeChoices } from '#lib/lock/index.ts';
+import { type Choices, type PropertyId, settingTexts, writeChoices } from '#lib/lock/index.ts';
 
 const START = 'npm run lab -- check';
 
@@ -11,7 +11,17 @@ export function commandOf(choices: Choices, property: PropertyId): string {
   return [START, ...flags, `--property ${property}`].join(' ');
 }
 
-/** The same for a scenario of the course. */
+/** The flags that make this change. */
+export function flagsFor(change: Partial<Choices>): string {
+  return Object.entries(change)
+    .flatMap(([name, value]) => {
+      const { flag, write } = settingTexts[name as 'ttl'];
+      return write(value as number, 'terminal').map((text) => `--${flag} ${text}`);
+    })
+    .join(' ');
+}
+
+/** The same as `commandOf` for a scenario of the course. */
 export function commandOn(scenario: string, property: PropertyId, timing: string, states: number): string {
   return `${START} ${scenario} --property ${property} --timing ${timing} --max-states ${states}`;
 }

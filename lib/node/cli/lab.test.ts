@@ -1,10 +1,12 @@
 // Tests the lab as a user would run it.
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
+import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { answer, cells, choicesOf } from '#lib/lock/index.ts';
 import { commandOf } from './command.ts';
-import { readFlags } from './flags.ts';
+import { FLAGS, readFlags } from './flags.ts';
+import { EXAMPLES } from './lab/help.ts';
 import { lab as obey } from './lab/index.ts';
 import { Mistake } from './mistake.ts';
 import { teller } from './progress.ts';
@@ -97,8 +99,8 @@ describe('an answer includes its command', () => {
   test('the command of every cell of the matrix asks the same question as the cell', () => {
     const lockless = ['conditional-update', 'unique-constraint', 'idempotency-key', 'queue'];
     for (const cell of cells()) {
-      const { choices, property } = parsed(commandOf(choicesOf(cell), cell.property));
-      expect({ choices, property }).toEqual({ choices: choicesOf(cell), property: cell.property });
+      const { choices, properties } = parsed(commandOf(choicesOf(cell), cell.property));
+      expect({ choices, properties }).toEqual({ choices: choicesOf(cell), properties: [cell.property] });
     }
     expect(cells().some(({ lock }) => lockless.includes(lock))).toBe(true);
   });
@@ -149,7 +151,9 @@ describe('a weak verdict says so', () => {
 
   test('and if it stopped at a bound, with suggestions', async () => {
     const told = await lab('check', '--lock', 'redis', '--clients', '3', '--max-states', '50', '--fault', 'pause:1');
-    expect(told).toContain('The search may finish with --timing corners, or fewer clients, or --max-states 500.');
+    expect(told).toContain(
+      'The search may finish with a fixed network (--network 1-1), fewer clients (--clients 2), --timing corners or --max-states 500.',
+    );
   });
 });
 
@@ -196,26 +200,139 @@ describe('lab list and --help', () => {
     const help = await lab('check', '--help');
     for (const name of ['--fence', '--fault', 'nobody-stuck', 'redis']) expect(help).toContain(name);
   });
+
+  test('list names the nodes and the options of each lock', async () => {
+    expect(await lab('list')).toContain(
+      'nodes: A, B, broker, consumer1, consumer2, database; options: idleTimeout, token',
+    );
+  });
+
+  test('each command has a help of its own, with only its flags', async () => {
+    for (const command of Object.keys(EXAMPLES)) {
+      const help = await lab(command, '--help');
+      expect(help).toMatch(new RegExp(`^npm run lab -- ${command}.*Examples:`, 's'));
+      expect(help.includes('--seed')).toBe(command === 'run');
+      expect(help.includes('--max-states')).toBe(command === 'check');
+      expect(await lab('help', command)).toBe(help);
+    }
+  });
+
+  test.each(EXAMPLES.check ?? [])('the example of check runs and shows its point: %s', async (shows, words) => {
+    const reports = [await json('check', ...words.split(' '))].flat();
+    expect(reports[0].kind).toBe(/sent twice|minimum holding/.test(shows) ? 'holds' : 'violated');
+  });
+
+  test.each(EXAMPLES.run ?? [])('the example of run runs: %s', async (_, words) => {
+    const split = (words.match(/'[^']*'|\S+/g) ?? []).map((word) => word.replaceAll("'", ''));
+    expect(await lab('run', ...split)).toContain('runs: acquire');
+  });
+});
+
+describe('a flag with several values', () => {
+  const faults = [
+    { kind: 'pause', atMost: 1, target: ['A', 'B'], lasts: 45 },
+    { kind: 'crash', atMost: 1 },
+  ];
+
+  test.each([
+    [['--fault', 'pause:1@A,B=45', '--fault', 'crash:1']],
+    [['--fault', 'pause:1@A,B=45', 'crash:1']],
+    [['--fault', 'pause:1@A,B=45,crash:1']],
+    [['--fault', 'pause:1@A,B=45,', 'crash:1']],
+    [['--fault=pause:1@A,B=45 crash:1']],
+  ])('can be written as %j', (words) => {
+    expect(readFlags(words)).toMatchObject({ choices: { faults }, named: [] });
+  });
+
+  test('leaves the name of a scenario alone', () => {
+    const flags = readFlags(['--property', 'one-believer', 'one-holder,no-lost-update', 'pause-no-fence']);
+    expect(flags).toMatchObject({
+      properties: ['one-believer', 'one-holder', 'no-lost-update'],
+      named: ['pause-no-fence'],
+    });
+  });
+
+  test.each([
+    ['1.5', [3, 2]],
+    ['0.75', [3, 4]],
+    ['2', [2, 1]],
+    ['3/2', [3, 2]],
+  ])('a clock rate of %s is %j', (text, rate) => {
+    expect(readFlags(['--fault', `clockRate:1@redis=${text}`]).choices.faults[0]?.rate).toEqual(rate);
+  });
+
+  test('any words give flags or a refusal in one line', () => {
+    const pieces = [
+      'pause',
+      ':1',
+      '@A',
+      ',',
+      ' ',
+      '=',
+      '1.5',
+      '-in',
+      'clockRate',
+      'replicas',
+      '__proto__',
+      '--',
+      '-',
+      '/',
+      'é',
+    ];
+    const value = fc.array(fc.constantFrom(...pieces), { maxLength: 5 }).map((parts) => parts.join(''));
+    const word = fc.oneof(value, fc.constantFrom(...FLAGS.map((flag) => `--${flag}`)));
+    fc.assert(
+      fc.property(fc.array(word, { maxLength: 6 }), (words) => {
+        try {
+          readFlags(words);
+        } catch (error) {
+          expect(error).toBeInstanceOf(Mistake);
+          expect((error as Mistake).message).not.toContain('\n');
+        }
+      }),
+      { seed: 18, numRuns: 2000 },
+    );
+  });
 });
 
 test.each([
   [['dance'], /there is no command 'dance'; there are list, run, check, matrix/],
   [['check'], /name a scenario, or choose a lock/],
-  [['check', 'no-such-scenario'], /there is no scenario 'no-such-scenario'; there are seat-14a/],
+  [['check', 'no-such-scenario'], /there is no scenario 'no-such-scenario'; npm run lab -- list names them/],
   [['check', '--lock', 'paper'], /there is no lock 'paper'; there are none, /],
-  [['check', '--lock', 'redis', '--fault', 'earthquake:1'], /--fault must be one of pause, .* not 'earthquake:1'/],
-  [['check', '--lock', 'redis', '--fault', 'pause'], /written like pause:1 /],
-  [['check', '--lock', 'redis', '--fault', 'pause:1@Z'], /targets 'Z', which does not exist/],
+  [['check', '--lock', 'redis', '--fault', 'earthquake:1'], /there is no fault 'earthquake'; there are pause, /],
+  [['check', '--lock', 'redis', '--fault', 'pause'], /needs a count; did you mean 'pause:1'/],
+  [
+    ['check', '--lock', 'redis', '--fault', 'pause:1@Z'],
+    /targets 'Z', which does not exist; the nodes are A, B, redis, store/,
+  ],
   [['check', '--lock', 'redis', '--fault', 'failover:1'], /'redis' has nothing that a failover could affect/],
   [['check', '--lock', 'redis', '--property', 'luck'], /there is no property 'luck'/],
-  [['check', '--lock', 'redis', '--ttl', 'soon'], /--ttl must be a whole number/],
+  [['check', '--lock', 'redis', '--ttl', 'soon'], /--ttl must be forever or a whole number/],
   [['check', '--lock', 'redis', '--clients', '9'], /clients must be 1 to 4/],
   [['check', '--lock', 'redis', '--renew', '30'], /renew must be none, third/],
   [['check', '--lock', 'redis', '--option', 'replicas'], /--option must be like replicas=5/],
   [['check', '--lock', 'redis', '--option', 'luck=5'], /there is no option 'luck'/],
   [['check', '--lock', 'redis', '--option', 'timeout=soon'], /timeout must be whole milliseconds/],
   [['check', '--lock', 'none', '--fence', 'writes'], /the backend 'none' gives none/],
-  [['check', '--lock', 'redis', '--loud'], /Unknown option '--loud'/],
+  [['chek'], /did you mean 'check'/],
+  [['check', 'pause-no-fense'], /did you mean 'pause-no-fence'/],
+  [['check', 'redis'], /did you mean --lock redis/],
+  [['check', '--lock'], /--lock needs a value/],
+  [['check', '--lock', '--fault', 'pause:1'], /--lock needs a value/],
+  [['check', '--lock', 'postgres'], /did you mean 'sql'/],
+  [['check', '--lock', 'k8s'], /did you mean 'kubernetes-lease'/],
+  [['check', '--lock', 'ZooKeeper'], /did you mean 'zookeeper'/],
+  [['check', '--lock', 'constructor'], /there is no lock 'constructor'/],
+  [['check', '--lock', 'redis', '--propery', 'one-believer'], /did you mean --property\? .* check --help/],
+  [['check', '--lock', 'semaphore', '--holders=3'], /did you mean --option holders=3/],
+  [['check', '--lock', 'redis', '--option', 'ttl=5'], /did you mean the flag --ttl/],
+  [['check', '--lock', 'redis', '--fault', 'pause:1,crahs:1'], /no fault 'crahs'; did you mean 'crash'/],
+  [['check', '--lock', 'redis', '--property', 'one-believer,deadlock'], /did you mean 'nobody-stuck'/],
+  [['check', '--lock', 'dynamodb', '--fence', 'writes'], /gives none; it works with --option token=counter$/],
+  [['check', '--lock', 'sql', '--fence', 'writes'], /it works with --option data=outside --option token=counter$/],
+  [['check', '--lock', 'etcd', '--ttl', 'forever'], /always expires; a ttl of forever works with redis, /],
+  [['check', '--lock', 'redis', '--loud'], /there is no flag --loud; see npm run lab -- check --help/],
   [
     ['run', 'pause-no-fence', '--script', '["B: dance"]'],
     /move 1 of the script, 'B: dance', is not offered; possible moves: A: acquire/,
@@ -237,7 +354,7 @@ test.each([
   [['check', '--lock', 'redis', '--fault', 'crash:0'], /a count of 0/],
   [['check', '--lock', 'redis', '--fault', 'crash:1=5'], /a crash has no length/],
   [['check', '--lock', 'redis', '--fault', 'pause-in:1'], /a pause has no direction/],
-  [['check', '--lock', 'redis', '--fault', 'clockRate:1@redis=2'], /a rate such as 3\/2/],
+  [['check', '--lock', 'redis', '--fault', 'clockRate:1@redis=0'], /needs rates/],
   [['check', '--lock', 'redis', '--fault', 'pause:1', '--fault', 'pause:1@B'], /as in pause:1@A,B/],
   [['check', '--lock', 'redis', '--fault', 'pause:1@A,'], /each target once/],
   [['run', 'pause-no-fence', '--script', '["'], /--script must be a JSON list/],
@@ -261,6 +378,19 @@ describe('as a separate process', () => {
     const { status, stdout, stderr } = start('list', '--json');
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
     expect(JSON.parse(stdout).locks.length).toBeGreaterThan(1);
+  });
+
+  test.each([
+    ['check --lock redis --fault pause:1', 'npm has taken the flags, such as --fault'],
+    ['check --lock redis', 'choose a lock with --lock'],
+  ])('npm run lab %s says that the -- is missing', (words, cause) => {
+    const { status, stderr } = spawnSync('npm', ['run', '-s', 'lab', ...words.split(' ')], {
+      cwd: root,
+      encoding: 'utf8',
+    });
+    expect(status).toBe(2);
+    expect(stderr).toContain(cause);
+    expect(stderr).toContain('put -- after "npm run lab"');
   });
 
   test('the lab prints a mistake to stderr and ends with 2', () => {

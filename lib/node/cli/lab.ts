@@ -2,12 +2,15 @@
 
 import { lab } from './lab/index.ts';
 import { runCommand } from './mistake.ts';
+import { refuseFlagsForNpm } from './npm-flags.ts';
 import { teller } from './progress.ts';
 
-await runCommand(() =>
-  lab(
-    process.argv.slice(2),
+await runCommand(async () => {
+  const words = process.argv.slice(2);
+  refuseFlagsForNpm(process.env, words);
+  await lab(
+    words,
     console.log,
     teller(process.stderr, () => performance.now()),
-  ),
-);
+  );
+});

@@ -1,25 +1,53 @@
 // The scenario that the flags ask for: one of the course by name, or a standard experiment.
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
-import { compile, experiment, type PropertyId, properties, propertyById, type Scenario } from '#lib/lock/index.ts';
+import {
+  type BackendOptions,
+  backends,
+  type Choices,
+  compile,
+  experiment,
+  lockIds,
+  type PropertyId,
+  properties,
+  propertyById,
+  type Scenario,
+} from '#lib/lock/index.ts';
+import { flagsFor } from '#lib/node/cli/command.ts';
 import type { Flags } from '#lib/node/cli/flags.ts';
 import { Mistake } from '#lib/node/cli/mistake.ts';
+import { DASHES } from '#lib/node/cli/npm-flags.ts';
+import { noSuch } from '#lib/node/cli/suggest.ts';
 
 export function scenarioOf(flags: Flags, property: PropertyId): Scenario {
   const [name, ...more] = flags.named;
   if (more.length > 0) throw new Mistake(`name one scenario at a time; remove '${more[0]}'`);
-  if (!propertyById(property)) {
-    throw new Mistake(`there is no property '${property}'; there are ${properties.map(({ id }) => id).join(', ')}`);
-  }
-  if (name !== undefined && flags.adHoc) throw new Mistake(`name a scenario or give experiment settings, not both`);
+  if (!propertyById(property))
+    throw new Mistake(
+      noSuch(
+        'property',
+        property,
+        properties.map(({ id }) => id),
+      ),
+    );
+  if (name !== undefined && flags.adHoc)
+    throw new Mistake(`name a scenario or give experiment settings, not both; remove '${name}' or the settings`);
   if (name === undefined) {
-    if (!flags.given.has('lock')) throw new Mistake('name a scenario, or choose a lock with --lock');
-    const asked = experiment(flags.choices, property);
-    if (asked.kind === 'refused') throw new Mistake(asked.why);
-    return asked.scenario;
+    if (!flags.given.has('lock'))
+      throw new Mistake(`name a scenario, or choose a lock with --lock; if you did, ${DASHES}`);
+    return experimentOf(flags.choices, property);
   }
   const found = scenarioById(name);
+  if (!found && lockIds.includes(name))
+    throw new Mistake(`'${name}' is a lock, not a scenario; did you mean --lock ${name}?`);
   if (!found)
-    throw new Mistake(`there is no scenario '${name}'; there are ${scenarios.map(({ id }) => id).join(', ')}`);
+    throw new Mistake(
+      noSuch(
+        'scenario',
+        name,
+        scenarios.map(({ id }) => id),
+        'npm run lab -- list names them',
+      ),
+    );
   const available = compile(found).observers.map(({ id }) => id);
   if (!available.includes(property)) {
     throw new Mistake(
@@ -29,9 +57,25 @@ export function scenarioOf(flags: Flags, property: PropertyId): Scenario {
   return found;
 }
 
-/** The properties to check: the one that was asked for, or all that the scenario makes a claim about. */
+/** Options that give a lock tokens, or data outside it that tokens can protect. */
+const FOR_TOKENS: readonly Partial<BackendOptions>[] = [
+  { token: 'counter' },
+  { data: 'outside' },
+  { data: 'outside', token: 'counter' },
+];
+
+function experimentOf(choices: Choices, property: PropertyId): Scenario {
+  const asked = experiment(choices, property);
+  if (asked.kind === 'scenario') return asked.scenario;
+  const helps = (options: Partial<BackendOptions>) =>
+    experiment({ ...choices, options: { ...choices.options, ...options } }, property).kind === 'scenario';
+  const options = /token|to fence/.test(asked.why) ? FOR_TOKENS.find(helps) : undefined;
+  throw new Mistake(options ? `${asked.why}; it works with ${flagsFor({ options })}` : asked.why);
+}
+
+/** The properties to check: those that were asked for, all that the scenario makes a claim about, or the usual one of the lock. */
 export function propertiesOf(flags: Flags): readonly PropertyId[] {
-  if (flags.property !== null) return [flags.property];
+  if (flags.properties.length > 0) return flags.properties;
   const scenario = flags.named[0] === undefined ? undefined : scenarioById(flags.named[0]);
-  return scenario ? Object.keys(scenario.expect) : ['no-lost-update'];
+  return scenario ? Object.keys(scenario.expect) : [backends[flags.choices.lock]?.promise ?? 'no-lost-update'];
 }

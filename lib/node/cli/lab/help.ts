@@ -1,31 +1,136 @@
-// What `--help` says.
-import { backends, FOREVER, properties, settingTexts, USUAL } from '#lib/lock/index.ts';
+// What `--help` says, for the lab and for each command.
+import { FOREVER, faultKinds, lockIds, properties, settingTexts, USUAL } from '#lib/lock/index.ts';
+
+const LAB = 'npm run lab --';
+
+/** For each command: what an example shows, and its words. A test runs them all. */
+export const EXAMPLES: { readonly [command: string]: readonly (readonly [shows: string, words: string])[] } = {
+  check: [
+    ['All claims of a demo', 'pause-no-fence'],
+    ['A paused holder', '--lock redis --fault pause:1 --property one-believer,no-lost-update'],
+    ['Several faults', '--lock redis --network 1-1 --fault crash:1@redis,restart:1 --property rising-tokens'],
+    [
+      'A holder that is cut off',
+      '--lock etcd --network 1-1 --fault partition:1 --hold 50 --renew third --on-lost ignore --recheck no',
+    ],
+    [
+      'An orphan node; cure: --option guaranteedDelete=true',
+      '--lock zookeeper --network 1-1 --renew third --patience 5 --fault loss:1 --property nobody-stuck',
+    ],
+    [
+      'An old session’s node; cure: reconnect=check-owner',
+      '--lock zookeeper --network 1-1 --renew third --hold 50 --fault loss:1 --option reconnect=adopt-node --property one-believer',
+    ],
+    [
+      'Two threads on one pooled connection',
+      '--lock sql --option session=shared,rowLock=advisory-session --property one-believer',
+    ],
+    [
+      'Two locks, no deadlock detection',
+      '--lock sql --two-locks opposite-order --option deadlockTimeout=forever --property nobody-stuck',
+    ],
+    ['One purchase, sent twice', '--lock idempotency-key --fault loss:1 --property no-double-effect'],
+    ['No expiry, and a dead holder', '--lock redis --ttl forever --fault crash:1 --property nobody-stuck'],
+    ['A lock that is broken by hand', '--lock redis --ttl forever --fault break:1 --property one-believer'],
+    ['An evicted key', '--lock redis --fault evict:1 --property one-believer'],
+    ['WAIT 1 with two replicas', '--lock redis-replica --network 1-1 --option replicas=2,waitFor=1 --fault failover:1'],
+    ['Workers with a visibility timeout', '--lock visibility-timeout --fault crash:1'],
+    [
+      'A semaphore',
+      '--lock semaphore --network 1-1 --clients 3 --option holders=2 --hold 50 --renew third --fault pause:1',
+    ],
+    [
+      'A job on two clocks, with a minimum holding time',
+      '--lock redis --stagger 15 --patience 0 --min-hold 20 --property no-double-effect',
+    ],
+  ],
+  run: [
+    ['A demo without faults', 'pause-no-fence'],
+    ['A random run that can be repeated', '--lock etcd --clients 3 --fault crash:1 --seed 42'],
+    ['Chosen moves', 'pause-no-fence --script \'["B: acquire"]\''],
+  ],
+  list: [['Everything, for a program', '--json']],
+  matrix: [['Every cell with its command', '--json']],
+};
 
 /** The settings of an experiment, each with what it is, the values it takes and the usual one. */
-const settings = Object.entries(settingTexts).map(([name, { flag, help, expected }]) => {
-  const usual = USUAL[name as keyof typeof USUAL];
-  const isSaid = name !== 'lock' && ['string', 'number'].includes(typeof usual) && usual !== FOREVER;
-  const values = name === 'lock' ? Object.keys(backends).join(', ') : expected('terminal');
-  return `  ${`--${flag}`.padEnd(14)} ${help}\n${' '.repeat(17)}${values}${isSaid ? `; default: ${usual}` : ''}`;
-});
+function settings(without: readonly string[] = []): string {
+  return Object.entries(settingTexts)
+    .filter(([name]) => !without.includes(name))
+    .map(([name, { flag, help, expected }]) => {
+      const usual = USUAL[name as keyof typeof USUAL];
+      const isSaid = name !== 'lock' && ['string', 'number'].includes(typeof usual) && usual !== FOREVER;
+      const values =
+        name === 'lock' ? lockIds.join(', ') : name === 'faults' ? faultKinds.join(', ') : expected('terminal');
+      return `  ${`--${flag}`.padEnd(14)} ${help}\n${' '.repeat(17)}${values}${isSaid ? `; default: ${usual}` : ''}`;
+    })
+    .join('\n');
+}
 
-export const HELP = `npm run lab -- COMMAND
+const PROPERTY = `  --property     The guarantees to check.
+                 ${properties.map(({ id }) => id).join(', ')}`;
+const JSON_FLAG = '  --json         Print JSON.';
 
-  list                          scenarios, locks, faults and properties
+const FAULTS = `Faults are written kind:count@nodes=length, and only the count is needed:
+  pause:1                 one pause, of any client, for twice the lease
+  pause:1@A,B=45          of A or B, for 45 ms
+  loss-in:1               one way only; also -out, and for partition, delay and duplicate
+  clockRate:1@redis=1.5   a clock that runs fast; 3/2 is the same
+--fault, --option and --property may be repeated, or take a list: --fault pause:1,crash:1
+"${LAB} list" names the nodes and the options of each lock.
+With data=outside, sql ends a session that idles for one ttl, unless you set idleTimeout.`;
+
+const COMMANDS: { readonly [command: string]: string } = {
+  check: `${LAB} check SCENARIO [--property P] [--timing T] [--max-states N]
+${LAB} check --lock LOCK [settings]
+
+Searches every schedule for a run that breaks a guarantee. The answer is "violated" with that run, "holds" with what
+it rests on, or "unknown" with the limit that was reached. Times are in simulated milliseconds.
+
+${PROPERTY}
+${settings()}
+${JSON_FLAG}
+
+${FAULTS}`,
+  run: `${LAB} run SCENARIO [--seed N | --script MOVES]
+${LAB} run --lock LOCK [settings] [--seed N | --script MOVES]
+
+Prints one run, line by line. Without --seed or --script, no fault happens. Times are in simulated milliseconds.
+
+  --seed         A whole number. It chooses the moves and the faults.
+  --script       The moves: a JSON list, as "check --json" prints it, or one on each line.
+${PROPERTY}
+${settings(['timing', 'maxStates'])}
+${JSON_FLAG}
+
+${FAULTS}`,
+  list: `${LAB} list
+
+Names the scenarios, the locks with their nodes and options, the properties and the faults.
+
+${JSON_FLAG}`,
+  matrix: `${LAB} matrix
+
+Searches every lock with every fault, with fencing and without. It uses all cores and takes about half a minute.
+
+${JSON_FLAG}`,
+};
+
+const GENERAL = `${LAB} COMMAND
+
+  list                          scenarios, locks, nodes, options, faults and properties
   check SCENARIO [--property P] search a scenario for a run that breaks a property
   check --lock LOCK …           search the standard experiment, where each client adds one or books a seat
   run SCENARIO | --lock LOCK …  print one run: without faults, random (--seed) or scripted (--script)
   matrix                        every lock against every fault, with and without fencing
 
-  --json                        print JSON
-  --property P                  ${properties.map(({ id }) => id).join(', ')}
-  --seed N                      a repeatable random run
-  --script "…"                  a JSON list of moves, as check --json prints it, or one move per line
+Start with:  ${LAB} check --lock redis --fault pause:1
+Each command has its own help, with examples:  ${LAB} check --help
+The -- is needed. Without it, npm takes the flags for itself.`;
 
-Settings of the standard experiment (times are in simulated milliseconds):
-${settings.join('\n')}
-
-A fault with several targets, as in pause:1@A,B, can affect any of them. Write a clock rate as clockRate:1@redis=3/2.
-Partition, loss, delay and duplicate can be one-way, as in loss-in:1 or loss-out:1.
-Options include elapsedCheck=false, data=outside, lockDelay=30 and idleTimeout=forever.
-With data=outside, sql ends a session that idles for one ttl, unless you set idleTimeout.`;
+/** The general help, if there is no such command. */
+export function helpFor(command: string | undefined): string {
+  if (command === undefined || !Object.hasOwn(COMMANDS, command)) return GENERAL;
+  const examples = (EXAMPLES[command] ?? []).map(([shows, words]) => `  # ${shows}\n  ${LAB} ${command} ${words}`);
+  return `${COMMANDS[command]}\n\nExamples:\n${examples.join('\n')}`;
+}

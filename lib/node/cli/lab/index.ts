@@ -2,8 +2,9 @@
 import { type Print, readFlags } from '#lib/node/cli/flags.ts';
 import { Mistake } from '#lib/node/cli/mistake.ts';
 import { silent, type Teller } from '#lib/node/cli/progress.ts';
+import { noSuch } from '#lib/node/cli/suggest.ts';
 import { checkCommand } from './check.ts';
-import { HELP } from './help.ts';
+import { helpFor } from './help.ts';
 import { list } from './list.ts';
 import { matrix } from './matrix.ts';
 import { runCommand } from './run.ts';
@@ -19,12 +20,13 @@ const commands: {
 
 export async function lab(words: readonly string[], print: Print, teller: Teller = silent): Promise<void> {
   const [name = 'help', ...rest] = words;
-  if (name === 'help' || name === '--help' || rest.includes('--help')) {
-    print(HELP);
+  const asksForHelp = (word: string) => word === '--help' || word === '-h';
+  if (name === 'help' || asksForHelp(name) || rest.some(asksForHelp)) {
+    print(helpFor([name, ...rest].find((word) => Object.hasOwn(commands, word))));
     return;
   }
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
-  if (!command) throw new Mistake(`there is no command '${name}'; there are ${Object.keys(commands).join(', ')}`);
+  if (!command) throw new Mistake(noSuch('command', name, Object.keys(commands)));
   try {
     await command(readFlags(rest, name), print, teller);
   } finally {

@@ -1,0 +1,106 @@
+// What a verdict rests on, in sentences for the terminal. Where a setting would ask the question that is left open, its flags follow.
+import {
+  boundsOf,
+  type Choices,
+  compile,
+  count,
+  experiment,
+  type FaultRule,
+  FOREVER,
+  faultsWithoutRoom,
+  faultWords,
+  listed,
+  type Note,
+  nearbyBreak,
+  omissions,
+  type PropertyId,
+  propertyById,
+  questionOf,
+  type Scenario,
+  smallerQuestions,
+  USUAL,
+  type Verdict,
+} from '#lib/lock/index.ts';
+import { commandOf, flagsFor } from '#lib/node/cli/command.ts';
+import type { Found } from './search.ts';
+
+/** `choices` is null for a scenario of the course, which takes no settings. */
+export type Asked = { readonly scenario: Scenario; readonly property: PropertyId; readonly choices: Choices | null };
+
+const SHORT_CUT = 'The search grew large, so this run was found on a fixed network. A shorter one may exist.';
+
+export function basisOf(asked: Asked, verdict: Found): readonly string[] {
+  const { scenario, property, choices } = asked;
+  if (verdict.kind === 'unknown') return limitWords(asked, verdict);
+  const inWords = ({ text, change }: Note) =>
+    change && choices && isPossible(choices, change, property) ? `${text} Try ${flagsFor(change)}.` : text;
+  const leftOut = omissions(scenario, property, verdict.kind).map(inWords);
+  if (verdict.kind === 'violated') return verdict.shortCut ? [SHORT_CUT, ...leftOut] : leftOut;
+  if (propertyById(property)?.kind !== 'always') return [];
+  const broken = choices && nearbyBreak(choices, property);
+  return [
+    searchedWords(asked),
+    ...faultsWithoutRoom(scenario, property).map(inWords),
+    ...(broken
+      ? [
+          `A harder case breaks it: ${commandOf({ ...broken, timing: 'corners', maxStates: USUAL.maxStates }, property)}`,
+        ]
+      : []),
+    ...leftOut,
+  ];
+}
+
+function isPossible(choices: Choices, change: Partial<Choices>, property: PropertyId): boolean {
+  const options = { ...choices.options, ...change.options };
+  return experiment({ ...choices, ...change, options }, property).kind === 'scenario';
+}
+
+function searchedWords({ scenario, property }: Asked): string {
+  const { clients, lease, work, patience } = questionOf(scenario, property);
+  const settings = [
+    count(clients, 'client'),
+    ...(lease === null ? [] : [`a lease of ${lease} ms`]),
+    `${work} ms of work`,
+    ...(patience < FOREVER ? [`${patience} ms of patience`] : []),
+  ];
+  const nodes = Object.keys(compile(scenario).actors);
+  const faults = scenario.faults.map((rule) => ruleWords(rule, nodes));
+  return `Searched: ${settings.join(', ')}; ${faults.join('; ') || 'no fault'}.`;
+}
+
+function ruleWords({ kind, atMost, targets, lasts, by }: FaultRule, nodes: readonly string[]): string {
+  const length = (lasts ?? by)?.[0];
+  const spared = kind === 'pause' || kind === 'crash' ? nodes.filter((id) => !targets.includes(id)) : [];
+  return [
+    `${kind}:${atMost}`,
+    ...(length === undefined ? [] : [`of ${length} ms`]),
+    ...(targets.length > 0 ? [`at ${listed(targets, 'or')}`] : []),
+    ...(spared.length > 0 ? [`(not at ${listed(spared, 'or')})`] : []),
+  ].join(' ');
+}
+
+function limitWords({ scenario, property, choices }: Asked, verdict: Verdict & { kind: 'unknown' }): readonly string[] {
+  const { timing, states } = boundsOf(scenario);
+  const smaller = choices === null ? [] : smallerQuestions(scenario);
+  const ways = [
+    ...smaller.flatMap(({ text, change }) =>
+      change === undefined
+        ? [text]
+        : choices && isPossible(choices, change, property)
+          ? [`${text} (${flagsFor(change)})`]
+          : [],
+    ),
+    ...(timing === 'earliest' ? [] : [`--timing ${timing === 'every-ms' ? 'corners' : 'earliest'}`]),
+  ];
+  // The memory is full at about the usual limit.
+  const more = Math.min(10 * states, USUAL.maxStates);
+  const canGoOn = verdict.stoppedBy !== 'memory' && more > states;
+  const all = canGoOn ? [...ways, `--max-states ${more}`] : ways;
+  return [
+    ...(verdict.faults > 0
+      ? [`No run with ${verdict.faults > 1 ? 'up to ' : ''}${faultWords(verdict.faults - 1)} breaks it.`]
+      : []),
+    ...(canGoOn ? [] : ['A higher --max-states does not help, because the memory for states is limited.']),
+    ...(all.length > 0 ? [`The search may finish with ${listed(all, 'or')}.`] : []),
+  ];
+}
