@@ -7,7 +7,7 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { type Actor, type BackendOptions, backends, type Json, type redis } from '#lib/lock/index.ts';
-import { ACQUIRE, EXTEND, RELEASE } from './locks/redis.ts';
+import { askReal, millisecondsOf } from './redis-real.ts';
 import { type Client, clients, LONG_MS, type Sayable, type Step, scripts } from './redis-script.ts';
 import { connectRedis, type RedisServer, startRedis } from './servers/redis.ts';
 import { describeWith } from './servers/suite.ts';
@@ -37,42 +37,6 @@ function simulatedRedis(): Server {
       },
     };
   };
-}
-
-/**
- * Translates a request for Redis 7, and the answer back. Redis 7 needs a script for `SET … IFEQ` of Redis 8.4, and that script answers 1
- * for OK.
- */
-async function askReal(connection: Connection, request: Sayable) {
-  const pipeline = connection.pipeline().time();
-  switch (request.command) {
-    case 'set':
-      if (request.counter === null) pipeline.set(request.key, request.value, 'PX', request.ttl, 'NX');
-      else pipeline.eval(ACQUIRE, 2, request.key, request.counter, request.value, request.ttl);
-      break;
-    case 'extend':
-      pipeline.eval(EXTEND, 1, request.key, request.value, request.ttl);
-      break;
-    case 'delex':
-      pipeline.eval(RELEASE, 1, request.key, request.value);
-      break;
-    case 'mget':
-      pipeline.mget(...request.keys);
-      break;
-    default:
-      pipeline[request.command](request.key);
-  }
-  const [before, done, after] = (await pipeline.time().exec()) as unknown as [Answered, Answered, Answered];
-  const [error, value] = done;
-  const extended = value === 1 ? 'OK' : null;
-  const reply = error ? { error: error.message } : request.command === 'extend' ? extended : (value as redis.Reply);
-  return { reply, from: millisecondsOf(before), to: millisecondsOf(after) };
-}
-type Answered = readonly [error: Error | null, value: unknown];
-
-function millisecondsOf([, value]: Answered): number {
-  const [seconds, micros] = value as [string, string];
-  return Number(seconds) * 1000 + Math.floor(Number(micros) / 1000);
 }
 
 describeWith(['redis'], 'the simulated Redis and the real one', () => {

@@ -1,13 +1,21 @@
 // A single server of the engine, without a network or client programs: only its actor, its timers, and a clock that the test moves. Answers
 // to requests are kept apart from messages that the server sends on its own.
-import { type Actor, type BackendOptions, backends, type Input, type Json } from '#lib/lock/index.ts';
+import { type Actor, type BackendOptions, backends, type Input, type Json, type Removal } from '#lib/lock/index.ts';
 
 /** The engine's actors use `tag` to match answers to requests. */
 type Message = { readonly tag: string | null } & { readonly [key: string]: Json };
 const NOW = 'now';
 
-export function simulatedServer<Request, Answer>(backend: string) {
-  const servers = backends[backend]!.servers({ durable: true, sweep: 0 } as BackendOptions);
+/** A request as a test writes it. The helpers add the tag. */
+export type Untagged<Request> = DistributedOmit<Request, 'tag'>;
+export type DistributedOmit<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
+
+/** For `test.each`: the same steps and the same expectations, once for each server. */
+export const SIDES = ['simulated', 'real'] as const;
+export type Side = (typeof SIDES)[number];
+
+export function simulatedServer<Request, Answer>(backend: string, options: Partial<BackendOptions> = {}) {
+  const servers = backends[backend]!.servers({ durable: true, sweep: 0, ...options } as BackendOptions);
   const actor = Object.values(servers)[0] as Actor;
   let now = 0;
   let memory: Json = null;
@@ -46,6 +54,10 @@ export function simulatedServer<Request, Answer>(backend: string) {
         deliver({ kind: 'timer', key: next[0] });
       }
       now = end;
+    },
+    /** The faults `evict` and `break`. */
+    remove(how: Removal): void {
+      deliver({ kind: 'remove', how });
     },
     toldTo: (to: string): readonly Json[] => told.filter((message) => message.to === to).map(({ body }) => body),
   };

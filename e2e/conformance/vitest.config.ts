@@ -12,5 +12,7 @@ export default defineConfig({
     testTimeout: 60_000,
     hookTimeout: 90_000,
     maxWorkers: 2,
+    // Concurrent tests here mostly wait for a server's timeout.
+    maxConcurrency: 10,
   },
 });

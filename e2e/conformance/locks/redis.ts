@@ -8,6 +8,9 @@ import type { Lock, LockOptions } from './lock.ts';
 export const ACQUIRE = `
   if not redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2]) then return 0 end
   return redis.call('INCR', KEYS[2])`;
+export const ACQUIRE_FOREVER = `
+  if not redis.call('SET', KEYS[1], ARGV[1], 'NX') then return 0 end
+  return redis.call('INCR', KEYS[2])`;
 export const EXTEND = `
   if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end
   return redis.call('PEXPIRE', KEYS[1], ARGV[2])`;
