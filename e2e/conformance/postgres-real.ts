@@ -20,13 +20,20 @@ export async function openMonitor(port: number) {
   return { pid: await pidOf(client), query, end: () => client.end() };
 }
 
-export async function openConnection(port: number, monitor: Monitor) {
+export async function openConnection(port: number, monitor: Monitor, deadlockTimeoutMs?: number) {
   const client = await connectPostgres(port);
+  if (deadlockTimeoutMs !== undefined) await client.query(`SET deadlock_timeout = ${deadlockTimeoutMs}`);
   const pid = await pidOf(client);
   let said: readonly postgres.Statement[] = [];
   let answer: Answered | null = null;
   let asked = false;
   let lost = false;
+  // The server says why it ends a session, even if the client has asked nothing.
+  client.once('error', ({ code }: Error & { readonly code?: postgres.Code }) => {
+    if (asked || code === undefined) return;
+    asked = true;
+    answer = { code, results: [] };
+  });
 
   return {
     pid,
@@ -65,6 +72,10 @@ export async function openConnection(port: number, monitor: Monitor) {
     async terminate() {
       lost = true;
       await monitor.query('SELECT pg_terminate_backend($1)', [pid]);
+    },
+    async hasWaited(ms: number) {
+      const waiting = "SELECT 1 FROM pg_locks WHERE pid = $1 AND now() - waitstart > $2 * interval '1 ms'";
+      return (await monitor.query(waiting, [pid, ms])).rowCount !== 0;
     },
     async isGone() {
       return (await monitor.query('SELECT 1 FROM pg_stat_activity WHERE pid = $1', [pid])).rowCount === 0;

@@ -26,16 +26,20 @@ type Memory = {
 
 const clock = { monotonic: { $at: 0 }, wall: { $at: 0 } };
 
-export function simulatedPostgres() {
-  const options = { durable: true, idleTimeout: FOREVER } as BackendOptions;
+export function simulatedPostgres(deadlockTimeout: number = FOREVER) {
+  const options = { durable: true, idleTimeout: FOREVER, deadlockTimeout } as BackendOptions;
   const actor = backends.sql!.servers(options)[postgres.POSTGRES] as Actor;
   let memory = actor.on(null, { kind: 'start', disk: null }, clock).state;
   const answers = new Map<string, Answered>();
+  const due = new Map<string, number>();
+  let now = 0;
 
   const deliver = (input: Input) => {
     const reaction = actor.on(memory, input, clock);
     memory = reaction.state;
     for (const command of reaction.commands) {
+      if (command.do === 'setTimer') due.set(command.key, now + command.after[0]);
+      if (command.do === 'cancelTimer') due.delete(command.key);
       if (command.do !== 'send') continue;
       const { connection, code, results } = command.body as unknown as postgres.Answer;
       answers.set(connection, { code, results });
@@ -47,10 +51,23 @@ export function simulatedPostgres() {
     Object.entries(look().sessions).find(([, { locks }]) => locks.some((lock) => lock.item === item))?.[0];
 
   return {
-    say(connection: string, statements: readonly postgres.Statement[]) {
+    say(connection: string, statements: readonly postgres.Statement[], thread: string = connection) {
       const { body } = postgres.query(connection, statements, true);
-      deliver({ kind: 'message', from: connection, body: { ...body, tag: 'now' } });
+      deliver({ kind: 'message', from: thread, body: { ...body, tag: 'now' } });
     },
+    /** Lets this many milliseconds pass. Timers that are due run in their order. */
+    pass(ms: number) {
+      const end = now + ms;
+      for (;;) {
+        const next = [...due].filter(([, at]) => at <= end).sort(([, a], [, b]) => a - b)[0];
+        if (!next) break;
+        now = next[1];
+        due.delete(next[0]);
+        deliver({ kind: 'timer', key: next[0] });
+      }
+      now = end;
+    },
+    breakLocks: () => deliver({ kind: 'remove', how: 'break' }),
     idle: (connection: string) => deliver({ kind: 'timer', key: `idle ${connection}` }),
     vanish: (connection: string) => deliver({ kind: 'closed', from: connection }),
     terminate(connection: string) {

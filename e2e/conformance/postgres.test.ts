@@ -1,6 +1,6 @@
 // Compares the simulated PostgreSQL with a real one. Both run the same scripts on three connections, and must agree on every answer, on who
 // waits, and on who is next. First come the claims that lessons rely on, then random scripts.
-// Left out: deadlocks, which the simulated server does not resolve (a script ends before one), and races whose winner PostgreSQL does not
+// Left out: deadlocks (a script ends before one; see postgres-sessions.test.ts), and races whose winner PostgreSQL does not
 // define (`races` in postgres-simulated.ts).
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -16,7 +16,8 @@ import {
   sqlOf,
   tables,
 } from './postgres-script.ts';
-import { type Answered, simulatedPostgres } from './postgres-simulated.ts';
+import { simulatedPostgres } from './postgres-simulated.ts';
+import { inWords } from './postgres-words.ts';
 import { connectPostgres, type PostgresServer, startPostgres } from './servers/postgres.ts';
 import { describeWith } from './servers/suite.ts';
 
@@ -250,6 +251,22 @@ describeWith(['postgres'], 'the simulated PostgreSQL and the real one', () => {
   test('an effect and its key in one message happen together or not at all', () =>
     expectBoth([0, say(set(1), insert), '0 1, 1 row'], [1, say(set(2), insert), '1 23505'], [1, select, '1 n=1']));
 
+  test.each([
+    ['commits', commit, ['0 COMMIT', '1 23505']],
+    ['rolls back', rollback, ['0 ROLLBACK', '1 1, 1 row']],
+  ] as const)('one idempotency key from two connections at once has one effect if the first %s', (_, end, news) => {
+    const purchase = say({ run: 'update', row: 'a', to: 'n + 1', where: null, by: null }, insert);
+    return expectBoth(
+      // BEGIN keeps the first purchase open, so that the second one certainly overlaps it.
+      [0, begin, '0 BEGIN'],
+      [0, purchase, '0 1, 1 row'],
+      [1, purchase, '1 waits'],
+      [0, end, ...news],
+      [1, say({ run: 'find', key: 'k' }), '1 "x"'],
+      [2, select, '2 n=1'],
+    );
+  });
+
   test('an error releases all locks at once, and the COMMIT that follows answers ROLLBACK', () =>
     expectBoth(
       [0, say(insert), '0 1 row'],
@@ -305,16 +322,3 @@ describeWith(['postgres'], 'the simulated PostgreSQL and the real one', () => {
     expect(wanted.filter((what) => !seen.has(what))).toEqual([]);
   });
 });
-
-function inWords(state: 'idle' | 'waits' | Answered): string {
-  if (typeof state === 'string') return state;
-  return state.code ?? state.results.map(resultInWords).join(', ');
-}
-
-function resultInWords({ rows, value }: Answered['results'][number]): string {
-  if (typeof value === 'string' && value === value.toUpperCase()) return value;
-  if (typeof value !== 'object') return JSON.stringify(value);
-  const row = value as { readonly n: number; readonly version: number } | null;
-  if (row) return `n=${row.n}${row.version > 0 ? ` v${row.version}` : ''}`;
-  return rows === 1 ? '1 row' : '0 rows';
-}
