@@ -2,10 +2,13 @@
 // like a lost network: no connection closes, and nothing arrives.
 import { once } from 'node:events';
 import net from 'node:net';
+import { until } from './until.ts';
 
 export type Cable = {
   readonly port: number;
   cut(): void;
+  /** Resolves when the cut has lost a message that contains this text. */
+  swallowed(text: string): Promise<void>;
   /** Breaks the connections that existed at the cut, with everything that was on its way. New ones work. */
   mend(): void;
   close(): Promise<void>;
@@ -14,6 +17,7 @@ export type Cable = {
 export async function layCable(to: number): Promise<Cable> {
   const ends = new Set<net.Socket>();
   let whole = true;
+  let lost = '';
   const server = net.createServer((near) => {
     const far = net.connect(to, '127.0.0.1');
     for (const [end, other] of [
@@ -24,6 +28,7 @@ export async function layCable(to: number): Promise<Cable> {
       end.setNoDelay();
       end.on('data', (bytes) => {
         if (whole) other.write(bytes);
+        else lost += bytes.toString('latin1');
       });
       end.on('error', () => {});
       end.on('close', () => {
@@ -42,6 +47,9 @@ export async function layCable(to: number): Promise<Cable> {
     port: (server.address() as net.AddressInfo).port,
     cut() {
       whole = false;
+    },
+    async swallowed(text) {
+      await until(`the cable loses ${text}`, () => lost.includes(text));
     },
     mend() {
       breakAll();

@@ -7,26 +7,11 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { etcd } from '#lib/lock/index.ts';
 import { type RealEtcd, realEtcd, type Watch } from './etcd-real.ts';
 import { SHORTEST_LEASE_S, type Step, timed, timeless } from './etcd-script.ts';
+import { simulatedEtcd } from './etcd-simulated.ts';
 import { type EtcdServer, startEtcd } from './servers/etcd.ts';
 import { describeWith } from './servers/suite.ts';
-import { placesOf, simulatedServer } from './simulated.ts';
+import { placesOf } from './simulated.ts';
 import { until } from './until.ts';
-
-/** One simulated millisecond stands for a second. */
-function simulatedEtcd() {
-  const server = simulatedServer<DistributedOmit<etcd.EtcdRequest, 'tag'>, etcd.EtcdAnswer>('etcd');
-  const ask = <Answer>(request: DistributedOmit<etcd.EtcdRequest, 'tag'>) => server.ask('client', request) as Answer;
-  return {
-    grant: (id: string, ttl: number) => ask<etcd.LeaseAnswer>({ rpc: 'LeaseGrant', id, ttl }),
-    keepAlive: (id: string) => ask<etcd.LeaseAnswer>({ rpc: 'LeaseKeepAlive', id }),
-    revoke: (id: string) => ask<etcd.LeaseAnswer>({ rpc: 'LeaseRevoke', id }),
-    txn: (compare: readonly etcd.Compare[], [success, failure]: readonly [readonly etcd.Op[], readonly etcd.Op[]]) =>
-      ask<etcd.TxnAnswer>({ rpc: 'Txn', compare, success, failure, access: null }),
-    watch: (watcher: string, key: string, from: number) => server.ask(watcher, { rpc: 'Watch', key, from }),
-    hasTold: (watcher: string) => server.toldTo(watcher).length > 0,
-    passSecond: () => server.pass(1),
-  };
-}
 
 /** Counts what has happened in the scripts. If no lease ever ended, the comparison would prove nothing. */
 const seen = new Map<string, number>();
@@ -206,5 +191,3 @@ describeWith(['etcd'], 'the simulated etcd and the real one', () => {
     for (const what of ['ended', 'told', 'kept alive']) expect(seen.get(what) ?? 0, what).toBeGreaterThan(0);
   });
 });
-
-type DistributedOmit<T, K extends PropertyKey> = T extends unknown ? Omit<T, K> : never;
