@@ -80,7 +80,8 @@ export function conversation<S extends Json, B extends Json>(
   const cleansUp = recipe.endSession !== undefined && options.guaranteedDelete;
 
   const contextOf = (talk: Talk<S>, call: Call, clock: LocalClock): Context => {
-    return { op: call.op, clock, unique: talk.unique, sentAt: call.sentAt, inDoubt: call.inDoubt };
+    const { op, sentAt, patientUntil, inDoubt } = call;
+    return { op, clock, unique: talk.unique, sentAt, patientUntil, inDoubt };
   };
 
   const send = (ask: Ask, tag: string | null): Command => ({ ...ask, do: 'send', body: { ...ask.body, tag } });
@@ -88,6 +89,7 @@ export function conversation<S extends Json, B extends Json>(
   const proceed = (talk: Talk<S>, call: Call, next: Next<S>, clock: LocalClock, commands: Command[]): Reply => {
     for (const ask of next.tell ?? []) commands.push(send(ask, null));
     let state: Talk<S> = { ...talk, own: next.own };
+    if (next.newSession && talk.renewal) state = { ...state, renewal: null, late: (talk.late + 1) % TAGS };
     if (next.keepAlive) state = keepAlive(state, call.op, commands);
     if (next.alarm !== undefined) commands.push(alarmIn(next.alarm));
     switch (next.do) {

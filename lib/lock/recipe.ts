@@ -5,6 +5,7 @@
 import type {
   DataOp,
   DataResult,
+  Deadline,
   Instant,
   Json,
   LocalClock,
@@ -35,6 +36,8 @@ export type Context<Op = LockOp | DataOp> = {
   readonly unique: string;
   /** When the last requests were sent, by the client's monotonic clock. */
   readonly sentAt: Instant;
+  /** When an acquisition stops trying. */
+  readonly patientUntil: Deadline;
   /** An earlier request of this operation timed out, so the server may have carried it out. */
   readonly inDoubt: boolean;
 };
@@ -46,6 +49,8 @@ export type Next<S> = {
   readonly tell?: readonly Ask[];
   /** Start to renew now: the lease or session is running, although the operation is not over. */
   readonly keepAlive?: true;
+  /** The client opens another session, so the answer to a renewal of the old one no longer counts. */
+  readonly newSession?: true;
   /** Sets the recipe's one alarm, which calls `onAlarm` after this time. Null cancels it. */
   readonly alarm?: Ms | null;
 } & (

@@ -243,6 +243,8 @@ function recipe(options: BackendOptions): Recipe<Own, Answer> {
       }
       if (own === null) throw new Error(`Consul cannot ${op.op} before it is asked for a lock`);
       if (op.op === 'release') {
+        // A client that cleans up may have learned that its session has ended.
+        if (own.session === null) return { do: 'end', own, result: LOST };
         return { do: 'ask', own: kept ? { ...own, held: false } : own, asks: [putKey('release', own)] };
       }
       return { do: 'ask', own, asks: [putSession('renew', own)] };

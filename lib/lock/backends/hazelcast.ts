@@ -29,7 +29,7 @@ type Own = {
 };
 
 function recipe(options: BackendOptions): Recipe<Own, Answer> {
-  const { onTimeout } = options;
+  const { onTimeout, timeout } = options;
   const kept = keepsSession(options);
   const create = (own: Own, { unique }: Pick<Context, 'unique'>): Next<Own> => {
     const made = own.made + 1;
@@ -43,11 +43,15 @@ function recipe(options: BackendOptions): Recipe<Own, Answer> {
     return { do: 'ask', own: { ...own, session: null, made, old: false }, step: `session ${made}`, asks, alarm: null };
   };
 
-  const lock = (own: Own, { op, unique }: Context): Next<Own> => {
+  const lock = (own: Own, { op, unique, clock, patientUntil }: Context): Next<Own> => {
     const wait = op.op === 'acquire' ? op.patience : 0;
     const body = { call: 'lock', key: own.key, session: own.session, uid: unique, wait };
     const asks = [{ to: GROUP, name: `lock ${own.key} session ${own.session}`, body }];
-    return { do: 'ask', own, step: 'lock', asks, ...nextBeat(own) };
+    // The group ends a tryLock(), a little after the client's patience. A client that left earlier might still get the lock, and a
+    // kept session would never lose it. So the last try waits for that answer.
+    const left: Ms = Math.max(0, instantOf(patientUntil).$at - clock.monotonic.$at);
+    const longer = kept && left <= timeout ? { longer: left + timeout } : {};
+    return { do: 'ask', own, step: 'lock', asks, ...longer, ...nextBeat(own) };
   };
 
   /** While a client waits, the library always keeps its session alive. */

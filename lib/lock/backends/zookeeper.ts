@@ -11,7 +11,8 @@
 // blocks the lock for as long as the process runs (Kazoo 732). With `reconnect` a client opens a new session after a lost
 // connection, and finds the node of the old one by its name. That node disappears with the old session (CURATOR-498).
 // Left out: a holder that resumes after SUSPENDED while its session still lives, and the whole session timeout that a real
-// library waits before it opens a new session. `extend` is a ping.
+// library waits before it opens a new session. `extend` is a ping. A real session keeps its requests in order and runs each once;
+// here a `create` that is delayed past a timeout, or duplicated, leaves a second node that no client deletes.
 import { type Ask, type Context, conversation, HELD, IN_DOUBT, LOST, type Next, type Recipe } from '../conversation.ts';
 import { keepsSession } from '../options.ts';
 import {
@@ -40,8 +41,10 @@ type Own = {
   readonly before: string | null;
   /** The patience is over: take the lock at once or give up. */
   readonly hurried: boolean;
-  /** Left out: the session has the name of the acquisition. Null: it has expired. */
-  readonly session?: string | null;
+  /** Left out: the session has the name of the acquisition. */
+  readonly session?: string;
+  /** The client has given up a kept session, so the next acquisition opens a new one. */
+  readonly expired?: true;
   /** How many new sessions this acquisition has opened after a lost connection. */
   readonly reconnects?: number;
 };
@@ -52,12 +55,13 @@ function recipe(options: BackendOptions): Recipe<Own, ZookeeperAnswer | WatchEve
   const looksForItsOwn = onTimeout === 'ask-whose' || reconnect !== 'same-session';
   /** Closing a session cannot leave a node behind, but a lost delete can. */
   const unconfirmed = kept ? { ...HELD, definite: false } : HELD;
-  const expired = (own: Own): Own => (kept ? { ...own, session: null } : own);
+  const expired = (own: Own): Own => (kept ? { ...own, expired: true } : own);
 
-  const connect = (before: Own, context: Context) => {
+  const connect = (before: Own, context: Context): Next<Own> => {
     const session = sessionOf(before, context.unique);
     const own: Own = { ...before, step: 'connect', ...(kept ? { session } : {}) };
-    return ask(own, context, `connect ${session} ${own.timeout}`, { call: 'connect', timeout: own.timeout });
+    const body = { call: 'connect', timeout: own.timeout };
+    return { ...ask(own, context, `connect ${session} ${own.timeout}`, body), newSession: true };
   };
 
   const connectAnew = (own: Own, context: Context) => {
@@ -166,11 +170,11 @@ function recipe(options: BackendOptions): Recipe<Own, ZookeeperAnswer | WatchEve
       return { do: 'ask', own, asks: [ping(sessionOf(own, context.unique))] };
     },
 
-    carryOver({ session, step }, { key, ttl }) {
-      return session && step !== 'connect' ? { ...ownOf(key, ttl), session } : null;
+    carryOver({ session, step, expired }, { key, ttl }) {
+      return session && !expired && step !== 'connect' ? { ...ownOf(key, ttl), session } : null;
     },
 
-    endSession: ({ session }) => (session ? [close(session)] : []),
+    endSession: ({ session, expired }) => (session && !expired ? [close(session)] : []),
 
     onAnswer(own, said, _from, context) {
       const { op, clock, unique, inDoubt } = context;
@@ -232,7 +236,8 @@ function recipe(options: BackendOptions): Recipe<Own, ZookeeperAnswer | WatchEve
       return own.step === 'queue' ? withdraw(own, context) : { do: 'await-answers', own: { ...own, hurried: true } };
     },
 
-    renewalRequests: (own, _ttl, unique) => [ping(sessionOf(own, unique))],
+    // ZooKeeper would answer that a session has expired which it has not opened yet.
+    renewalRequests: (own, _ttl, unique) => (own.step === 'connect' ? [] : [ping(sessionOf(own, unique))]),
 
     onRenewalAnswer(own, said, _from, { clock }, context) {
       if ((said as ZookeeperAnswer).error === EXPIRED) {
