@@ -1,5 +1,7 @@
 // Small scenarios for the tests of this folder, which may not look into content/. Two clients that add one under a lock,
 // with numbers small enough for a search to finish in a few hundred milliseconds.
+import { redis } from './backends/redis.ts';
+import { optionsOf } from './options.ts';
 import { observersOf } from './properties/index.ts';
 import { run } from './run.ts';
 import { natural } from './schedulers.ts';
@@ -117,7 +119,7 @@ export function saidOf(
   world: World,
   within: Ms = 40,
 ): string {
-  const property = observersOf({ within }).find((one) => one.id === id);
+  const property = observersOf({ ...quiet, within }, optionsOf(quiet, redis)).find((one) => one.id === id);
   if (!property) throw new Error(`no property '${id}'`);
   let state = property.start;
   let now = 0;

@@ -69,7 +69,9 @@ const lockless = Object.values(backends).filter(({ locks }) => locks === false);
 describe.each(locks)('$title', (backend) => {
   // With three or more servers there are many orders of the messages, even if all take the same time.
   const crowded = Object.keys(backend.servers(optionsOf(quiet, backend))).length > 2;
-  const two: Scenario = { ...quiet, backend: backend.id, ...(crowded ? { network: [1, 1] } : {}) };
+  // A semaphore with one permit is a lock. semaphore.test.ts has more permits.
+  const permits = backend.knobs.includes('holders') ? { options: { ...quiet.options, holders: 1 } } : {};
+  const two: Scenario = { ...quiet, backend: backend.id, ...permits, ...(crowded ? { network: [1, 1] } : {}) };
   const bySurprise: Scenario = { ...two, faults: [pausing(['A'], 1, 25)] };
   const options = optionsOf(two, backend);
   const expires = backend.expires(options);
@@ -79,8 +81,8 @@ describe.each(locks)('$title', (backend) => {
     expect(check(two, 'no-lost-update').kind).toBe('holds');
   });
 
-  test('can be acquired again after a release', () => {
-    expect(outcomes(run(compile(two), natural(), 200))).toEqual({ A: 'done', B: 'done' });
+  test(backend.singleUse ? 'is gone after a release' : 'can be acquired again after a release', () => {
+    expect(outcomes(run(compile(two), natural(), 200))).toEqual({ A: 'done', B: backend.singleUse ? 'taken' : 'done' });
   });
 
   test('says "held" to a client that will not wait', () => {

@@ -317,7 +317,7 @@ describe('a primary that restarts before the replica is promoted', () => {
 
 describe('conflicting options are refused', () => {
   test.each([
-    ['waiting for more copies than there are replicas', having({ waitFor: 2 }), 'has one replica'],
+    ['waiting for more copies than there are replicas', having({ waitFor: 2 }), 'WAIT 2 needs as many replicas'],
     ['a client that never gives up on a server', having({ timeout: FOREVER }), 'needs a client timeout'],
     ['a failover of the replica', under(two, { ...failover, targets: ['redis2'] }), 'cannot fail over'],
   ])('%s', (_what, scenario, words) => {

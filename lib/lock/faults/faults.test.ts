@@ -341,6 +341,7 @@ describe('the end of a connection', () => {
 });
 
 test('the faults of the engine are these', () => {
-  expect([...faultKinds].sort()).toEqual([...everything.map(({ kind }) => kind), 'failover', 'disconnect'].sort());
+  const ofSomeLocks = ['failover', 'disconnect', 'evict', 'break'];
+  expect([...faultKinds].sort()).toEqual([...everything.map(({ kind }) => kind), ...ofSomeLocks].sort());
   expect(start(compile(quiet)).cuts).toEqual([]);
 });

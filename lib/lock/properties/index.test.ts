@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { quiet, saidOf } from '../examples.fixture.ts';
 import { compile, start } from '../system.ts';
 import type { LockEvent, World } from '../types.ts';
-import { observersOf, properties, propertyById } from './index.ts';
+import { properties, propertyById } from './index.ts';
 
 const world = start(compile(quiet));
 const verdict = (id: string, events: readonly LockEvent[], at: World = world) => saidOf(id, events, at);
@@ -37,7 +37,10 @@ const paused: LockEvent = { kind: 'paused', who: 'A', from: { $at: 5 }, until: {
 const at = (ms: number): World => ({ ...world, now: { $at: ms } });
 
 test('the registry and the folder are equal', () => {
-  const files = readdirSync(import.meta.dirname).filter((name) => !name.endsWith('.test.ts') && name !== 'index.ts');
+  const helpers = ['index.ts', 'latecomer.ts'];
+  const files = readdirSync(import.meta.dirname).filter(
+    (name) => !name.endsWith('.test.ts') && !helpers.includes(name),
+  );
   expect(properties.map(({ id }) => `${id}.ts`).sort()).toEqual(files.sort());
 });
 
@@ -166,7 +169,8 @@ describe('somebody-finishes', () => {
 });
 
 test('nobody-stuck needs a scenario with a time limit', () => {
-  const ids = (within?: number) => observersOf(within === undefined ? {} : { within }).map(({ id }) => id);
+  const ids = (within?: number) =>
+    compile(within === undefined ? quiet : { ...quiet, within }).observers.map(({ id }) => id);
   expect(ids()).not.toContain('nobody-stuck');
   expect(ids(5)).toEqual(properties.map(({ id }) => id));
   expect(propertyById('nobody-stuck')?.kind).toBe('always');
