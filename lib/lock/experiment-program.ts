@@ -30,6 +30,8 @@ export function standardOutline(choices: Choices, backend: Backend, property: Pr
   const task = taskOf(choices, backend, property);
   const locks = backend.locks !== false;
   const books = task === 'book';
+  // A release deletes the job, so a worker that has skipped the work must not release.
+  const keepsJob = backend.singleUse ? { endsWhenExpired: true } : {};
   if (task === 'charge') {
     const steps: readonly (Step | false)[] = [
       locks && ACQUIRE,
@@ -38,7 +40,7 @@ export function standardOutline(choices: Choices, backend: Backend, property: Pr
       { op: 'write', text: 'await payments.charge(order); // all clients have the same order' },
       locks && RELEASE,
     ];
-    return { name: 'charge for one purchase', steps: steps.filter((step) => step !== false) };
+    return { name: 'charge for one purchase', steps: steps.filter((step) => step !== false), ...keepsJob };
   }
   const steps: readonly (Step | false)[] = [
     locks && ACQUIRE,
@@ -53,7 +55,7 @@ export function standardOutline(choices: Choices, backend: Backend, property: Pr
     },
     locks && RELEASE,
   ];
-  return { name: books ? 'book a seat' : 'add one', steps: steps.filter((step) => step !== false) };
+  return { name: books ? 'book a seat' : 'add one', steps: steps.filter((step) => step !== false), ...keepsJob };
 }
 
 /**

@@ -15,7 +15,7 @@ import type { Backend, BackendOptions } from '../types.ts';
 type Intents = { readonly intents: number };
 
 function keyOf(key: BackendOptions['key'], { intents }: Intents, { unique, inDoubt }: Access): string {
-  if (key === 'shared') return `purchase-${intents}`;
+  if (key === 'shared') return 'purchase-1';
   return `${unique}-${intents}${key === 'per-try' && inDoubt ? '-retry' : ''}`;
 }
 
