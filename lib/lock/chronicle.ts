@@ -66,7 +66,7 @@ export type Lease = {
   /** The step that ended the lease; null if it expired. */
   readonly untilStep: number | null;
   readonly terms: readonly Term[];
-  readonly ended: 'expired' | 'released' | 'deleted by another' | 'forgotten' | null;
+  readonly ended: 'expired' | 'released' | 'deleted by another' | 'forgotten' | 'removed' | null;
 };
 export type Pause = { readonly who: NodeId; readonly from: Ms; readonly until: Ms; readonly step: number };
 export type Crash = {
@@ -264,6 +264,10 @@ export function chronicle(trace: Trace, scenario?: Scenario): Chronicle {
       case 'freed': {
         const open = openLease(event.server, event.key, event.whose, event.fence);
         if (!open) return;
+        if (move.kind === 'fault' && (move.fault.kind === 'evict' || move.fault.kind === 'break')) {
+          endLease(open, 'removed', at, index);
+          return;
+        }
         // A server may notice an expired lease only at the next access, but the lease ended when its time was up. If the
         // service ended it early, it ends now.
         if (event.by === null) endLease(open, 'expired', Math.min(open.until, at), open.until <= at ? null : index);
