@@ -3,6 +3,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { check } from '../check.ts';
 import { chronicle } from '../chronicle.ts';
 import { programOf, quiet } from '../examples.fixture.ts';
+import { verdictOf } from '../questions.fixture.ts';
 import { replay, run } from '../run.ts';
 import { natural } from '../schedulers.ts';
 import { POSTGRES } from '../servers/postgres-statements.ts';
@@ -105,5 +106,30 @@ describe('two different requests', () => {
 
   test('are both in the sum, since each adds to the current value and not to the one that was read', () => {
     expect(check(with_(rivals, again, strikes('loss', 'A', 'B')), 'no-lost-update').kind).toBe('holds');
+  });
+});
+
+describe('one purchase', () => {
+  const flags = '--lock idempotency-key --property no-double-effect';
+
+  test.each([
+    ['by two clients at once', '--task charge'],
+    ['after a lost reply', '--fault loss:1'],
+    ['after a restart', '--fault crash:1 --fault restart:1'],
+    ['again later', '--task charge --rounds 2'],
+  ])('takes effect once if it is sent %s', (_how, more) => {
+    expect(verdictOf(`${flags} ${more}`)).toBe('holds');
+  });
+
+  test('takes effect twice if each client has a key of its own', () => {
+    expect(verdictOf(`${flags} --option key=per-client`)).toBe(
+      'violated: A and B both succeeded, but only one should.',
+    );
+  });
+
+  test('takes effect twice if a retry has a new key', () => {
+    const retries = `${flags} --clients 1 --fault loss:1`;
+    expect(verdictOf(retries)).toBe('holds');
+    expect(verdictOf(`${retries} --option key=per-try`)).toMatch(/^violated: A’s request took effect twice/);
   });
 });

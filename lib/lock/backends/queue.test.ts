@@ -4,6 +4,7 @@ import { check } from '../check.ts';
 import { chronicle } from '../chronicle.ts';
 import { pausing, programOf, quiet } from '../examples.fixture.ts';
 import { problems } from '../problems.ts';
+import { verdictOf } from '../questions.fixture.ts';
 import { replay, run } from '../run.ts';
 import { natural } from '../schedulers.ts';
 import { compile } from '../system.ts';
@@ -147,4 +148,10 @@ test('conflicting options are refused', () => {
   expect(problems(two([{ kind: 'failover', targets: ['broker'], atMost: 1 }]))).toHaveLength(1);
   const locking = scenarioOf({ A: programOf({ op: 'acquire', key: 'lock', ttl: 9, patience: 0 }) });
   expect(() => quietly(locking)).toThrow("'queue' needs no lock, so there is none to acquire");
+});
+
+test('a pause that names no node also hits the consumers', () => {
+  const flags = '--lock queue --option token=none --property no-lost-update --timing corners';
+  expect(verdictOf(`${flags} --fault pause:1`)).toMatch(/^violated/);
+  expect(verdictOf(`${flags} --fault pause:1@A,B`)).toBe('holds');
 });

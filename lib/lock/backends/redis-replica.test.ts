@@ -5,7 +5,8 @@ import { check } from '../check.ts';
 import { chronicle } from '../chronicle.ts';
 import { programOf, quiet } from '../examples.fixture.ts';
 import { problems } from '../problems.ts';
-import { run } from '../run.ts';
+import { counterexampleOf, storyOf, verdictOf } from '../questions.fixture.ts';
+import { labelsOf, run } from '../run.ts';
 import { natural, scripted } from '../schedulers.ts';
 import { compile } from '../system.ts';
 import { FOREVER } from '../time.ts';
@@ -322,5 +323,28 @@ describe('conflicting options are refused', () => {
     ['a failover of the replica', under(two, { ...failover, targets: ['redis2'] }), 'cannot fail over'],
   ])('%s', (_what, scenario, words) => {
     expect(problems(scenario).join()).toContain(words);
+  });
+});
+
+describe('with two replicas', () => {
+  const flags = '--lock redis-replica --option replicas=2 --fault failover:1';
+
+  test('WAIT 1 may be confirmed by the replica that is not promoted', () => {
+    const story = ['deliver redis3→redis1: REPLCONF ACK', 'deliver redis1→A: 1 copy', 'redis1 fails over to redis2'];
+    const labels = labelsOf(counterexampleOf(`${flags} --option waitFor=1`));
+    expect(labels.filter((label) => story.includes(label))).toEqual(story);
+  });
+
+  test('WAIT 2 keeps the lock through a failover', () => {
+    expect(verdictOf(`${flags} --option waitFor=2`)).toBe('holds');
+  });
+
+  test.each(['redis2', 'redis3'])('after a failover to %s, WAIT 2 needs the old primary back', (promoted) => {
+    const late = `${flags} --option waitFor=2 --stagger 40 --fault restart:1`;
+    const failsOver = [20, `redis1 fails over to ${promoted}`] as const;
+    const holders = (...faults: readonly (readonly [Ms, string])[]) =>
+      storyOf(late, faults).beliefs.map(({ who }) => who);
+    expect(holders(failsOver)).toEqual(['A']);
+    expect(holders(failsOver, [25, 'restart redis1'])).toEqual(['A', 'B']);
   });
 });

@@ -3,6 +3,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { check } from '../check.ts';
 import { chronicle } from '../chronicle.ts';
 import { addOne, moveNamed, pausing, programOf, quiet } from '../examples.fixture.ts';
+import { refusalOf, sentBy, storyOf, verdictOf } from '../questions.fixture.ts';
 import { replay, run } from '../run.ts';
 import { natural, scripted } from '../schedulers.ts';
 import { apply } from '../step.ts';
@@ -229,4 +230,24 @@ test('a restarted client uses a new value, so it ignores answers to its earlier 
   expect(trace.stuck).toBeUndefined();
   expect(chronicle(trace).messages.map(({ name }) => name)).toContain('SET lock A2 NX PX 12');
   expect(chronicle(trace).beliefs).toEqual([]);
+});
+
+describe('a lock without expiry', () => {
+  const flags = '--lock redis --ttl forever';
+
+  test('is set without PX, and its holder believes without an end', () => {
+    const story = storyOf(`${flags} --clients 1`);
+    expect(sentBy('A', story)).toEqual(['SET lock A1 NX', 'DELEX lock IFEQ A1']);
+    expect(story.beliefs).toMatchObject([{ validUntil: null }]);
+  });
+
+  test('is safe through a pause, and stuck after a crash', () => {
+    expect(verdictOf(`${flags} --fault pause:1`)).toBe('holds');
+    expect(verdictOf(`${flags} --fault crash:1 --property nobody-stuck`)).toMatch(/^violated: .* which has crashed/);
+  });
+
+  test('cannot be renewed, and not every lock has one', () => {
+    expect(refusalOf(`${flags} --renew third`)).toContain('no lease to renew');
+    expect(refusalOf('--lock etcd --ttl forever')).toContain('always expires');
+  });
 });

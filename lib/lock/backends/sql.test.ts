@@ -7,6 +7,7 @@ import { addOne, pausing, programOf, quiet, struckRun } from '../examples.fixtur
 import { type Choices, experiment, USUAL } from '../experiment.ts';
 import { optionsOf } from '../options.ts';
 import { problems } from '../problems.ts';
+import { refusalOf, verdictOf } from '../questions.fixture.ts';
 import { replay, run } from '../run.ts';
 import { natural } from '../schedulers.ts';
 import { POSTGRES } from '../servers/postgres-statements.ts';
@@ -500,4 +501,16 @@ test('conflicting options are refused in one line', () => {
 
 test('the example of two clients works without changes', () => {
   expect(endings(quietly({ ...inside, clients: { A: addOne(), B: addOne() } }))).toEqual({ A: 'done', B: 'done' });
+});
+
+describe('threads on one pooled connection', () => {
+  test.each(['for-update', 'advisory-session'])('both get a lock of the kind %s, and lose an update', (rowLock) => {
+    const flags = `--lock sql --option rowLock=${rowLock} --option session=shared`;
+    expect(verdictOf(flags)).toBe('violated: A and B both believe they hold the lock: nothing kept B out.');
+    expect(verdictOf(`${flags} --property no-lost-update`)).toMatch(/^violated: 2 increments were accepted/);
+  });
+
+  test('are the only other kind of session', () => {
+    expect(refusalOf('--lock sql --option session=per-client')).toContain('use session=shared');
+  });
 });
