@@ -71,3 +71,15 @@ test('an experiment finds the lock of a crashed holder although no client waits'
   );
   expect(verdictOf(flags)).toBe('holds');
 });
+
+test.each([
+  ['a replica that has missed the release', '--lock redis-replica --fault failover:1'],
+  [
+    'a disk, if the release was lost in the crash',
+    '--lock redis --option durable=true --option onTimeout=give-up --fault crash:1@redis --fault restart:1',
+  ],
+])('an experiment finds a lock without expiry on %s', (_where, flags) => {
+  expect(verdictOf(`${flags} --ttl forever --clients 1 --patience 0 --property nobody-stuck`)).toMatch(
+    /^violated: .* keeps it for A, which no longer wants it/,
+  );
+});

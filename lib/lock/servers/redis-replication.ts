@@ -8,7 +8,7 @@
 // if the old one comes back and cannot reach the new one.
 import { FOREVER } from '../time.ts';
 import type { Actor, Command, LocalClock, Ms, NodeId, Reaction, Window } from '../types.ts';
-import { answering, EMPTY, execute, type Keyspace, removeLocks } from './redis.ts';
+import { answering, EMPTY, execute, inheritedLocks, type Keyspace, removeLocks } from './redis.ts';
 import type { Reply, Request } from './redis-commands.ts';
 
 /** Only a server with a replica gets this request. */
@@ -102,7 +102,8 @@ export function replicatedRedis({ self, peers, born, durable, replication, slowL
 
   const become = (role: Role, node: Memory): Reaction<Memory> => {
     const state: Memory = { ...node, role, joining: false, blocked: [] };
-    return { state, commands: [{ do: 'cancelTimer', key: SILENCE }, save(state)] };
+    const notes = role === 'primary' ? inheritedLocks({ server: self }, node.keys) : [];
+    return { state, commands: [{ do: 'cancelTimer', key: SILENCE }, save(state), ...notes] };
   };
 
   const serve = (node: Memory, client: NodeId, request: Request | Wait, clock: LocalClock): Reaction<Memory> => {

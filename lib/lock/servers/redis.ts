@@ -116,6 +116,12 @@ export function removeLocks(register: Register, before: Keyspace, clock: LocalCl
   return { keys, notes };
 }
 
+/** Reports the locks without expiry that a server has from its disk or its primary. They may have no holder any more. */
+export function inheritedLocks(register: Register, keys: Keyspace): readonly Command[] {
+  const endless = Object.entries(keys).filter(([, { until }]) => until !== null && until.$until >= FOREVER);
+  return endless.flatMap(([key, entry]) => granted(register, key, entry) ?? []);
+}
+
 function touched(request: Request): readonly string[] {
   if (request.command === 'mget') return request.keys;
   return request.command === 'set' && request.counter !== null ? [request.key, request.counter] : [request.key];
@@ -145,7 +151,10 @@ export function redisServer(register: Register, { durable, delayedRestart }: Set
         const keys = durable ? ((input.disk as Keyspace | null) ?? EMPTY) : EMPTY;
         const waits = input.again === true && delayedRestart > 0;
         const timer: Command = { do: 'setTimer', key: READY, after: [delayedRestart, delayedRestart] };
-        return { state: { serves: !waits, keys }, commands: waits ? [timer] : [] };
+        return {
+          state: { serves: !waits, keys },
+          commands: [...inheritedLocks(register, keys), ...(waits ? [timer] : [])],
+        };
       }
       const node = state ?? { serves: true, keys: EMPTY };
       if (input.kind === 'timer') return { state: { ...node, serves: true }, commands: [] };
