@@ -51,8 +51,8 @@ function patienceWithWait(choices: Choices): Ms {
 }
 
 /**
- * Clients that make the same purchase send the same idempotency key. Rivals for a free seat do not, and one client has a key of its
- * own anyway.
+ * Clients that make the same purchase send the same idempotency key. Rivals for a free seat do not, and a single request has a key
+ * of its own anyway.
  */
 export function usualKey(
   choices: Choices,
@@ -62,7 +62,8 @@ export function usualKey(
 ): Partial<BackendOptions> {
   const areRivals = outline.steps.some(({ op }) => op === 'ifFree');
   const isOnePurchase = (property === 'no-double-effect' || choices.task === 'charge') && !areRivals;
-  const shares = backend.knobs.includes('key') && choices.clients > 1 && choices.defaults === undefined;
+  const repeats = choices.clients > 1 || (choices.rounds ?? 1) > 1;
+  const shares = backend.knobs.includes('key') && repeats && choices.defaults === undefined;
   return shares && isOnePurchase ? { key: 'shared' } : {};
 }
 

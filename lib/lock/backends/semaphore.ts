@@ -3,6 +3,7 @@
 // permits that are over, counts the others, and adds one if there is room.
 // Each permit is a lease, so a paused holder becomes one holder too many. There are no tokens: holders are meant to work side by
 // side, so a semaphore limits load and protects no data.
+// The set itself has no TTL, so only an `allkeys` policy evicts it.
 // Left out: fairness (clients poll), and scores from the clients' clocks, as in the book's first version.
 import { type Ask, conversation, IN_DOUBT, LOST, type Recipe } from '../conversation.ts';
 import { type Table, withoutRow, withRow } from '../servers/table.ts';

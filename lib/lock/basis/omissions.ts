@@ -84,6 +84,15 @@ const OMISSIONS: readonly Omission[] = [
       },
   },
   {
+    locks: ['zookeeper'],
+    beside: 'violated',
+    note: ({ property, has }) =>
+      property === 'nobody-stuck' &&
+      has('delay', 'duplicate') && {
+        text: 'A real session runs its requests once and in order. If this run has a late or double create, ZooKeeper would refuse it.',
+      },
+  },
+  {
     locks: ['sql'],
     beside: 'violated',
     note: ({ property, has }) =>
