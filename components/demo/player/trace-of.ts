@@ -1,6 +1,8 @@
 // The runs of a demo: they follow a script, and may then continue naturally.
 import {
+  fingerprint,
   natural,
+  programState,
   replay,
   run,
   type Scheduler,
@@ -29,13 +31,36 @@ export function firstTrace(system: System): Trace {
   return trace;
 }
 
-/** Follows the script, then makes natural moves to the end. */
+/** Follows the script, then makes natural moves to the end, or until only heartbeats are left. */
 export function continueNaturally(system: System, script: readonly string[]): Trace {
   const [scheduled, quiet] = [scripted(script), natural()];
+  const worlds: World[] = [];
   const scheduler: Scheduler = {
-    pick: (moves, world) => scheduled.pick(moves, world) ?? quiet.pick(moves, world),
+    pick(moves, world) {
+      worlds.push(world);
+      return scheduled.pick(moves, world) ?? (onlyRepeats(worlds) ? null : quiet.pick(moves, world));
+    },
   };
   return run(system, scheduler, MAX_STEPS);
+}
+
+/** Have all programs ended, and has the last world occurred before? A session that outlives its program sends heartbeats forever. */
+export function onlyRepeats(worlds: readonly World[]): boolean {
+  const idle = worlds.slice(worlds.findLastIndex(hasRunningProgram) + 1);
+  const last = idle.at(-1);
+  return last !== undefined && idle.slice(0, -1).some((world) => fingerprintOf(world) === fingerprintOf(last));
+}
+
+function hasRunningProgram(world: World): boolean {
+  return Object.keys(world.nodes).some((id) => programState(world, id).line !== null);
+}
+
+const fingerprints = new WeakMap<World, string>();
+
+function fingerprintOf(world: World): string {
+  const known = fingerprints.get(world) ?? fingerprint(world);
+  fingerprints.set(world, known);
+  return known;
 }
 
 /** Follows the script and stops. Null if one of its moves is not on offer. */

@@ -15,7 +15,15 @@ import {
   traceOf,
 } from '#lib/lock/index.ts';
 import { SLOWER, useSpeed } from './playing-speed.ts';
-import { continueNaturally, firstTrace, MAX_STEPS, type RunPosition, replayScript, worldAt } from './trace-of.ts';
+import {
+  continueNaturally,
+  firstTrace,
+  MAX_STEPS,
+  onlyRepeats,
+  type RunPosition,
+  replayScript,
+  worldAt,
+} from './trace-of.ts';
 
 /** A system, and the setting of the knobs that made it, if any was turned. */
 type Tuned = { readonly system: System; readonly setting?: Setting | undefined };
@@ -102,10 +110,10 @@ export function demoReducer(system: System) {
   };
 }
 
-/** No natural move is left. */
+/** No natural move is left, except those that change nothing. */
 export function isOver(trace: Trace): boolean {
   const world = trace.steps.at(-1)?.world ?? trace.start;
-  return ended(world) || trace.steps.length >= MAX_STEPS;
+  return ended(world) || trace.steps.length >= MAX_STEPS || onlyRepeats(trace.steps.map((step) => step.world));
 }
 
 /** One step on. At the end of the learner's own run or of a counterexample, it adds natural moves to the end. */
