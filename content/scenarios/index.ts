@@ -3,17 +3,24 @@
 import { check, type PropertyId, type Scenario, type Verdict } from '#lib/lock/index.ts';
 import { bathroomKey } from './bathroom-key.ts';
 import { blindDelete } from './blind-delete.ts';
+import { brokenByHand } from './broken-by-hand.ts';
 import { chargeUnderALock } from './charge-under-a-lock.ts';
 import { chargeWithKey } from './charge-with-key.ts';
 import { chubbyGrace } from './chubby-grace.ts';
 import { consulLockDelay } from './consul-lock-delay.ts';
 import { crashHolder } from './crash-holder.ts';
+import { cronMinimumHold } from './cron-minimum-hold.ts';
 import { cronTwoClocks } from './cron-two-clocks.ts';
 import { cronUniqueRow } from './cron-unique-row.ts';
 import { databaseTransaction } from './database-transaction.ts';
 import { deadHolder } from './dead-holder.ts';
+import { deadlockDetected } from './deadlock-detected.ts';
+import { deadlockUndetected } from './deadlock-undetected.ts';
+import { doubleClick } from './double-click.ts';
 import { dynamodbOwnClock } from './dynamodb-own-clock.ts';
 import { etcdExpiredWaiter } from './etcd-expired-waiter.ts';
+import { etcdLateUnlock } from './etcd-late-unlock.ts';
+import { evictedLock } from './evicted-lock.ts';
 import { failoverForgets } from './failover-forgets.ts';
 import { fastServerClock } from './fast-server-clock.ts';
 import { fileIfMatch } from './file-if-match.ts';
@@ -21,9 +28,11 @@ import { hazelcastFence } from './hazelcast-fence.ts';
 import { leaderEpoch } from './leader-epoch.ts';
 import { longTtl } from './long-ttl.ts';
 import { mutexThread } from './mutex-thread.ts';
+import { noExpiry } from './no-expiry.ts';
 import { pauseFenceSeal } from './pause-fence-seal.ts';
 import { pauseFenceWrites } from './pause-fence-writes.ts';
 import { pauseNoFence } from './pause-no-fence.ts';
+import { pooledConnection } from './pooled-connection.ts';
 import { queueOneConsumer } from './queue-one-consumer.ts';
 import { rateLimitRace } from './rate-limit-race.ts';
 import { redlockClockJump } from './redlock-clock-jump.ts';
@@ -38,14 +47,21 @@ import { seat14aLockedTwo } from './seat-14a-locked-two.ts';
 import { seat14aPaused } from './seat-14a-paused.ts';
 import { seat14aTwo } from './seat-14a-two.ts';
 import { seat14aUnique } from './seat-14a-unique.ts';
+import { semaphoreOneTooMany } from './semaphore-one-too-many.ts';
 import { slowPacket } from './slow-packet.ts';
 import { slowUpload } from './slow-upload.ts';
+import { slowWorker } from './slow-worker.ts';
 import { spannerAborts } from './spanner-aborts.ts';
 import { tokenAgain } from './token-again.ts';
 import { twoLeaders } from './two-leaders.ts';
 import { twoPausesFenceWrites } from './two-pauses-fence-writes.ts';
+import { waitOneOfTwo } from './wait-one-of-two.ts';
 import { workerHangs } from './worker-hangs.ts';
+import { zookeeperCheckOwner } from './zookeeper-check-owner.ts';
 import { zookeeperCutOff } from './zookeeper-cut-off.ts';
+import { zookeeperGuaranteedDelete } from './zookeeper-guaranteed-delete.ts';
+import { zookeeperOldNode } from './zookeeper-old-node.ts';
+import { zookeeperOrphan } from './zookeeper-orphan.ts';
 
 export const scenarios: readonly Scenario[] = [
   seat14a,
@@ -61,20 +77,31 @@ export const scenarios: readonly Scenario[] = [
   cronUniqueRow,
   rateLimitRace,
   fileIfMatch,
+  noExpiry,
+  deadlockUndetected,
   blindDelete,
   safeDelete,
   refusedByOwnGrant,
   releaseSentTwice,
+  evictedLock,
   etcdExpiredWaiter,
+  etcdLateUnlock,
   databaseTransaction,
+  deadlockDetected,
+  pooledConnection,
   dynamodbOwnClock,
   chubbyGrace,
   slowPacket,
   zookeeperCutOff,
+  zookeeperOrphan,
+  zookeeperGuaranteedDelete,
+  zookeeperOldNode,
+  zookeeperCheckOwner,
   slowUpload,
   crashHolder,
   deadHolder,
   workerHangs,
+  slowWorker,
   fastServerClock,
   consulLockDelay,
   pauseNoFence,
@@ -90,9 +117,14 @@ export const scenarios: readonly Scenario[] = [
   spannerAborts,
   seat14aUnique,
   queueOneConsumer,
+  doubleClick,
   failoverForgets,
+  waitOneOfTwo,
   longTtl,
   chargeUnderALock,
+  cronMinimumHold,
+  brokenByHand,
+  semaphoreOneTooMany,
 ];
 
 export function scenarioById(id: string): Scenario | undefined {

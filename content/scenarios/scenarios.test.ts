@@ -18,8 +18,12 @@ import {
   type Trace,
 } from '#lib/lock/index.ts';
 import { lockDelay } from './consul-lock-delay.ts';
+import { minimumHold } from './cron-minimum-hold.ts';
+import { oppositeOrder } from './deadlock-undetected.ts';
 import { checkClaim, scenarioById, scenarios, searchedScenario } from './index.ts';
 import { longLease } from './long-ttl.ts';
+import { longJob } from './slow-worker.ts';
+import { twoReplicas } from './wait-one-of-two.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -250,6 +254,41 @@ describe('the scripts show what the lessons describe', () => {
     const { accesses, endings } = chronicle(scripted('charge-with-key'));
     expect(accesses.filter(({ what, accepted }) => what === 'write' && accepted)).toHaveLength(1);
     expect(endings).toMatchObject([{ who: 'A', outcome: 'done' }]);
+  });
+
+  test('an orphan turns C away, and a repeated delete lets C in', () => {
+    expect(outcomes(scripted('zookeeper-orphan'))).toEqual({ done: 1, held: 2 });
+    expect(outcomes(scripted('zookeeper-guaranteed-delete'))).toEqual({ done: 2, held: 1 });
+  });
+
+  test('a late unlock does no harm if it compares the revision', () => {
+    const scenario = scenarioById('etcd-late-unlock') as Scenario;
+    const careful: Scenario = { ...scenario, options: { ...scenario.options, release: 'compare-and-delete' } };
+    expect(check(careful, 'one-believer').kind).toBe('holds');
+  });
+
+  test('both clicks are confirmed, and one reservation is made', () => {
+    const trace = scripted('double-click');
+    expect(outcomes(trace)).toEqual({ done: 2 });
+    expect(chronicle(trace).accesses.filter(({ what, accepted }) => what === 'write' && accepted)).toHaveLength(1);
+  });
+
+  test('the database aborts one of the two transfers', () => {
+    expect(outcomes(scripted('deadlock-detected'))).toEqual({ deadlock: 1, done: 1 });
+  });
+
+  test.each([
+    ['locks in the same order', { ...oppositeOrder, twoLocks: 'same-order' }, 'nobody-stuck', 'holds'],
+    [
+      'WAIT for both replicas',
+      { ...twoReplicas, options: { ...twoReplicas.options, waitFor: 2 } },
+      'one-believer',
+      'holds',
+    ],
+    ['a worker that extends its timeout', { ...longJob, renew: 'third' }, 'no-double-effect', 'holds'],
+    ['a minimum below the difference of the clocks', { ...minimumHold, minHold: 12 }, 'no-double-effect', 'violated'],
+  ] as const)('the verdict changes with %s', (_, choices, property, is) => {
+    expect(verdictOf(choices, property)).toBe(is);
   });
 
   test('the old leader is refused because of its epoch, and the file because of its version', () => {

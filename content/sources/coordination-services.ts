@@ -254,7 +254,8 @@ export const coordinationServices: readonly Source[] = [
     title: 'Apache Curator source code',
     author: 'Apache Curator',
     url: 'https://github.com/apache/curator',
-    goodFor: 'The lock recipe in Java, and when Curator reports SUSPENDED and LOST.',
+    goodFor:
+      'The lock recipe in Java, its guaranteed delete and protected mode, and when Curator reports SUSPENDED and LOST.',
   },
   {
     key: 'kazoo-760',
@@ -262,6 +263,14 @@ export const coordinationServices: readonly Source[] = [
     author: 'Kazoo contributors',
     url: 'https://github.com/python-zk/kazoo/pull/760',
     goodFor: 'How a lost delete leaves an orphan node that blocks a ZooKeeper lock.',
+  },
+  {
+    key: 'curator-498',
+    title: 'CURATOR-498: Protected mode creation can mistake a closing session’s node',
+    author: 'Apache Curator',
+    year: 2019,
+    url: 'https://github.com/apache/curator/pull/303',
+    goodFor: 'A client that found the node of its old session after a reconnect, and became a second leader.',
   },
   {
     key: 'curator-696',

@@ -224,4 +224,11 @@ export const redisAndRedlock: readonly Source[] = [
     url: 'https://redis.io/commands/bless-set/',
     goodFor: 'Protecting an existing key from eviction.',
   },
+  {
+    key: 'redis-eviction',
+    title: 'Key eviction',
+    author: 'Redis docs',
+    url: 'https://redis.io/docs/latest/develop/reference/eviction/',
+    goodFor: 'Which keys each eviction policy may drop when memory is full.',
+  },
 ];

@@ -12,9 +12,9 @@ export const useCaseDemos: {
   };
 } = {
   seat: { fails: ['seat-14a', 'seat-14a-paused'], stands: ['seat-14a-unique', 'seat-14a-locked', 'seat-14a-fenced'] },
-  charge: { fails: ['charge-under-a-lock'], stands: ['charge-with-key'] },
+  charge: { fails: ['charge-under-a-lock'], stands: ['charge-with-key', 'double-click'] },
   leader: { fails: ['two-leaders'], stands: ['leader-epoch'] },
-  cron: { fails: ['cron-two-clocks'], stands: ['cron-unique-row'] },
+  cron: { fails: ['cron-two-clocks'], stands: ['cron-unique-row', 'cron-minimum-hold'] },
   'rate limit': { fails: ['rate-limit-race'], stands: ['queue-one-consumer'] },
   file: { fails: ['slow-upload'], stands: ['file-if-match'] },
 };

@@ -43,8 +43,9 @@ export function standard(choices: Choices, { does, says = {}, outline: own, name
   const made = experiment(choices, property, { outline, ...(names ? { names } : {}) });
   if (made.kind === 'refused') throw new Error(`${story.id} is no experiment: ${made.why}`);
   const { within: _, ...scenario } = made.scenario;
-  // The limits for waiting and searching are known only for the standard steps.
-  const known = own ? { ...scenario, bounds: { states: choices.maxStates, timing: choices.timing } } : made.scenario;
+  // The limits for waiting and searching are known only for the standard steps, unless the demo states how long a client may wait.
+  const limited = choices.within === null ? scenario : made.scenario;
+  const known = own ? { ...limited, bounds: { states: choices.maxStates, timing: choices.timing } } : made.scenario;
   return withSettings({ ...known, ...story }, choices, outline);
 }
 
