@@ -1,6 +1,5 @@
 // The table of locks on the cheat sheet: what tokens a lock gives out, when it ends, and what one client pause does to an update, without
 // and with a store that checks tokens. The engine answers with about forty small searches, during the build.
-import { titleOf } from '#components/matrix/answers.ts';
 import { answer, backends, cells, matrixRows, optionsFor, type Trouble, USUAL } from '#lib/lock/index.ts';
 
 type LockLine = {
@@ -16,8 +15,14 @@ const TROUBLE: Trouble = 'client pause';
 const TOKENS = { none: 'none', unordered: 'no order', rising: 'rises' } as const;
 const ENDS = { lease: 'its lease', session: 'its session', transaction: 'its transaction' } as const;
 
+/** The sheet must fit its printed pages. So it has no special setups, and nothing that is not used to protect an update. */
+const LEFT_OUT: readonly string[] = ['semaphore', 'visibility-timeout'];
+
 export function lockLines(): readonly LockLine[] {
-  return matrixRows().map((row) => {
+  const rows = matrixRows().filter(
+    ({ row, lock }) => [lock, `${lock}-outside`].includes(row) && !LEFT_OUT.includes(lock),
+  );
+  return rows.map((row) => {
     const backend = backends[row.lock];
     if (!backend) throw new Error(`the matrix has a row for '${row.lock}', and there is no such lock`);
     const updateAfterPause = (fenced: boolean) => {
@@ -29,10 +34,10 @@ export function lockLines(): readonly LockLine[] {
       if (!found || found.kind === 'refused') return '–';
       return found.verdict.kind === 'violated' ? 'lost' : found.verdict.kind === 'holds' ? 'kept' : 'not known';
     };
-    const options = optionsFor({ ...USUAL, lock: row.lock, options: row.options }, backend);
+    const options = optionsFor({ ...USUAL, lock: row.lock, ...row.differs }, backend);
     const counter = backend.ownCounter?.(options) ?? null;
     return {
-      title: titleOf(row),
+      title: row.title,
       token:
         backend.locks === false ? '–' : counter ? counter.replace(/^an? /, 'own ') : TOKENS[backend.tokens(options)],
       ends:

@@ -1,7 +1,7 @@
-// The rows of the matrix for one property: 320 searches, about ten seconds of processor time. They run when the site is built, and the
+// The rows of the matrix for one property: over 400 searches, about fifteen seconds of processor time. They run when the site is built, and the
 // process keeps their results for its other pages.
 import { experimentLink } from '#components/demo/knobs/choices-url.ts';
-import { type Answer, answer, backends, type Cell, cells, matrixRows, type PropertyId } from '#lib/lock/index.ts';
+import { type Answer, answer, cells, matrixRows, type PropertyId } from '#lib/lock/index.ts';
 import type { Mark, Row } from './cell.ts';
 
 const known = new Map<PropertyId, readonly Row[]>();
@@ -18,12 +18,11 @@ export function rowFor(name: string, property: PropertyId): Row {
     cells()
       .filter((cell) => cell.row === name && cell.property === property && cell.fenced === fenced)
       .map((cell) => markOf(answer(cell)));
-  const row = matrixRows().find((one) => one.row === name);
-  return { lock: name, title: row ? titleOf(row) : name, off: marks(false), on: oneReason(marks(true)) };
+  return { lock: name, title: titleOf(name), off: marks(false), on: oneReason(marks(true)) };
 }
 
-export function titleOf({ row, lock }: Pick<Cell, 'row' | 'lock'>): string {
-  return `${backends[lock]?.title}${lock === row ? '' : ', data outside'}`;
+export function titleOf(name: string): string {
+  return matrixRows().find(({ row }) => row === name)?.title ?? name;
 }
 
 /** If the question makes sense in no cell of a line, the reason why this lock cannot be fenced applies to all of them. */

@@ -1,6 +1,6 @@
 // Finds the cell of the matrix that an experiment belongs to, with its result. The address holds only the question, and the server
 // searches for the answer, so that a link made by hand cannot claim a result. A search takes 0.05 seconds on average and 0.5 at most. Each
-// process searches a cell once, which is at most 13 seconds for all of them.
+// process searches a cell once, which is about half a minute for all of them.
 import { choicesFromQuery, choicesToQuery } from '#components/demo/knobs/choices-url.ts';
 import type { DemoQuery } from '#components/demo/player/demo-url.ts';
 import { answer, type Cell, cells, choicesOf, type Verdict } from '#lib/lock/index.ts';
@@ -41,7 +41,7 @@ function foundIn(cell: Cell): FoundCell | null {
   const { row, trouble, fenced, property } = cell;
   return {
     ...cell,
-    title: titleOf(cell),
+    title: titleOf(row),
     under: `${trouble}, ${fenced ? 'with' : 'without'} fencing`,
     asks: QUESTIONS.find(({ id }) => id === property)?.asks ?? '',
     address: `${addressOf(property)}#${row}`,

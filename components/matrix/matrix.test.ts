@@ -12,6 +12,8 @@ import {
   cells,
   compile,
   experiment,
+  FOREVER,
+  matrixRows,
   optionsFor,
   TROUBLES,
   USUAL,
@@ -187,6 +189,30 @@ describe('repeated answers are merged', () => {
   });
 });
 
+test.each([
+  ['redis-no-expiry', 'redis', 'holder crash', 'nobody-stuck'],
+  ['zookeeper-orphan', 'zookeeper', 'lost reply', 'nobody-stuck'],
+  ['sql-pooled', 'sql', 'no fault', 'no-lost-update'],
+  ['sql-no-detection', 'sql-opposite-order', 'no fault', 'nobody-stuck'],
+  ['redis-wait-1-of-2', 'zookeeper', 'failover', 'one-believer'],
+  ['semaphore', 'redis-no-expiry', 'client pause', 'one-believer'],
+] as const)('%s breaks where %s holds: %s, %s', (broken, holding, trouble, property) => {
+  const [one, other] = [broken, holding].map((row) => {
+    const found = answer({
+      row,
+      lock: matrixRows().find((known) => known.row === row)?.lock ?? row,
+      trouble,
+      fenced: false,
+      property,
+    });
+    const mark = markOf(found);
+    if (mark.kind !== 'senseless')
+      expect(choicesFromQuery(queryOf(mark.href))).toMatchObject({ choices: found.choices });
+    return mark.kind;
+  });
+  expect([one, other]).toEqual(['broken', 'holds']);
+});
+
 describe('the guide agrees with the table', () => {
   /** The selected cells, each with its result. */
   const asked = (fits: (cell: Cell) => boolean) =>
@@ -197,17 +223,18 @@ describe('the guide agrees with the table', () => {
         return { ...cell, is: found.kind === 'refused' ? 'senseless' : found.verdict.kind };
       });
   const locksWhere = (found: ReturnType<typeof asked>, is: string) =>
-    found.filter((cell) => cell.is === is).map(({ lock }) => lock);
-  const endsByItself = (lock: string) => {
-    const backend = backends[lock] as Backend;
-    return backend.expires(optionsFor({ ...USUAL, lock }, backend));
+    found.filter((cell) => cell.is === is).map(({ row }) => row);
+  const endsByItself = (row: string) => {
+    const { lock, differs } = matrixRows().find((one) => one.row === row) ?? { lock: row };
+    const [backend, choices] = [backends[lock] as Backend, { ...USUAL, lock, ...differs }];
+    return choices.ttl < FOREVER && backend.expires(optionsFor(choices, backend));
   };
 
   test('with a pause, every lock that ends by itself has two believers, and fencing does not change that', () => {
     const paused = asked((cell) => cell.property === 'one-believer' && cell.trouble === 'client pause');
     const [off, on] = [paused.filter(({ fenced }) => !fenced), paused.filter(({ fenced }) => fenced)];
     expect(locksWhere(off, 'holds').filter(endsByItself)).toEqual([]);
-    expect(locksWhere(on, 'holds')).toEqual([]);
+    expect(locksWhere(on, 'holds').filter(endsByItself)).toEqual([]);
     expect(locksWhere(off, 'violated')).toEqual(expect.arrayContaining(locksWhere(on, 'violated')));
     expect(locksWhere(on, 'violated').length).toBeGreaterThan(6);
   });
@@ -229,11 +256,11 @@ describe('the guide agrees with the table', () => {
     expect(new Set(found.map(({ is }) => is))).toEqual(new Set(['holds', 'senseless']));
   });
 
-  test('a mutex waits for a dead holder forever, and no lease does', () => {
+  test('a lock without expiry waits for a dead holder forever, and no lease does', () => {
     const found = asked(
       ({ property, trouble, fenced }) => property === 'nobody-stuck' && trouble === 'holder crash' && !fenced,
     );
-    expect(locksWhere(found, 'violated')).toContain('mutex');
+    expect(locksWhere(found, 'violated')).toEqual(expect.arrayContaining(['mutex', 'redis-no-expiry']));
     expect(locksWhere(found, 'violated').filter(endsByItself)).toEqual([]);
   });
 });

@@ -4,7 +4,8 @@ import { backends } from './backends/registry.ts';
 import { check } from './check.ts';
 import { type Choices, experiment, optionsFor, USUAL } from './experiment.ts';
 import type { FaultChoice } from './experiment-faults.ts';
-import type { Backend, BackendId, BackendOptions, Ms, PropertyId, Verdict } from './types.ts';
+import { FOREVER } from './time.ts';
+import type { Backend, BackendId, Ms, PropertyId, Verdict } from './types.ts';
 
 /** What can go wrong, in the order of the columns. */
 export const TROUBLES = [
@@ -21,21 +22,88 @@ export type Trouble = (typeof TROUBLES)[number];
 
 export const ASKED = ['one-believer', 'no-lost-update', 'nobody-stuck'] as const satisfies readonly PropertyId[];
 
-/**
- * A lock with its defaults, or a database lock with the data outside the database. That has a row of its own, because the
- * transaction then no longer protects the data and fencing matters.
- */
+/** A lock with its defaults, or with other settings that change the answers. */
 type MatrixRow = {
   readonly row: string;
   readonly lock: BackendId;
-  readonly options: Partial<BackendOptions>;
+  readonly title: string;
+  /** Where its experiment differs from the usual one. */
+  readonly differs: Partial<Choices>;
+  /** The same in one sentence, for a legend; null for a lock with its defaults. */
+  readonly legend: string | null;
 };
 
-export function matrixRows(): readonly MatrixRow[] {
-  return Object.entries(backends).flatMap(([lock, { dataOutside: outside }]) => {
-    const plain = { row: lock, lock, options: {} };
-    return outside ? [plain, { row: `${lock}-outside`, lock, options: outside }] : [plain];
+/** Setups that bug reports and interviewers bring up. Each follows the row of its lock. */
+const SETUPS: readonly MatrixRow[] = [
+  {
+    row: 'redis-no-expiry',
+    lock: 'redis',
+    title: 'Redis without expiry',
+    differs: { ttl: FOREVER },
+    legend: 'The key has no TTL, so only its holder frees the lock.',
+  },
+  {
+    row: 'redis-wait-1-of-2',
+    lock: 'redis-replica',
+    title: 'Redis with two replicas and WAIT 1',
+    differs: { options: { replicas: 2, waitFor: 1 } },
+    legend: 'A lock counts once one of two replicas has it. A failover may promote the other.',
+  },
+  {
+    row: 'zookeeper-orphan',
+    lock: 'zookeeper',
+    title: 'ZooKeeper, one session per process, clients give up',
+    differs: { renew: 'third', patience: 50, options: { session: 'per-client', onTimeout: 'give-up' } },
+    legend:
+      'A client gives up after 50 ms or a missing reply. Heartbeats keep its session alive, and with it any node left behind.',
+  },
+  {
+    row: 'sql-pooled',
+    lock: 'sql',
+    title: 'PostgreSQL, threads on one pooled connection',
+    differs: { options: { rowLock: 'advisory-session', session: 'shared' } },
+    legend: 'Both clients take a session-level advisory lock through the same connection.',
+  },
+  {
+    row: 'sql-opposite-order',
+    lock: 'sql',
+    title: 'Two row locks in opposite order, with deadlock detection',
+    differs: { twoLocks: 'opposite-order' },
+    legend: 'Each client locks a different row first. PostgreSQL finds the deadlock and aborts one transaction.',
+  },
+  {
+    row: 'sql-no-detection',
+    lock: 'sql',
+    title: 'Two row locks in opposite order, without deadlock detection',
+    differs: { twoLocks: 'opposite-order', options: { deadlockTimeout: FOREVER, timeout: FOREVER } },
+    legend: 'Each client locks a different row first, and no timeout or detection ends the wait.',
+  },
+];
+
+/** Two clients can never exceed two permits. The three overlap for long enough that a permit which ends early makes a difference. */
+const SEMAPHORE: Pick<MatrixRow, 'differs' | 'legend'> = {
+  differs: { clients: 3, stagger: 12, hold: 20, options: { retry: [5, 5] } },
+  legend:
+    'Three clients with 20 ms of work share two permits, so “one believer” means at most two. A semaphore protects no data.',
+};
+
+/**
+ * Each lock, and each database once more with the data outside it. That has a row of its own, because the transaction then no longer
+ * protects the data and fencing matters.
+ */
+function lockRows(): readonly MatrixRow[] {
+  return Object.entries(backends).flatMap(([lock, { title, dataOutside }]) => {
+    const plain = { row: lock, lock, title, ...(lock === 'semaphore' ? SEMAPHORE : { differs: {}, legend: null }) };
+    if (!dataOutside) return [plain];
+    const legend = 'The database only provides the lock, and the data is stored elsewhere.';
+    const differs = { options: dataOutside };
+    return [plain, { row: `${lock}-outside`, lock, title: `${title}, data outside`, differs, legend }];
   });
+}
+
+export function matrixRows(): readonly MatrixRow[] {
+  const rows = [...lockRows(), ...SETUPS];
+  return Object.keys(backends).flatMap((lock) => rows.filter((row) => row.lock === lock));
 }
 
 export type Cell = {
@@ -76,9 +144,9 @@ export function choicesOf({ row, lock, trouble, fenced }: Cell): Choices {
     network: [1, 1],
     fence: fenced ? 'reads-and-writes' : 'none',
     faults: fault === null ? [] : [fault],
-    options: matrixRows().find((one) => one.row === row)?.options ?? {},
     timing: 'corners',
     maxStates: 300_000,
+    ...matrixRows().find((one) => one.row === row)?.differs,
   };
   return trouble === 'partition' ? { ...choices, ...whileCutOff(choices) } : choices;
 }
@@ -92,7 +160,7 @@ const CUT_OFF: Ms = 2 * USUAL.ttl;
  */
 function whileCutOff(choices: Choices): Partial<Choices> {
   const backend = backends[choices.lock] as Backend;
-  const leased = backend.locks !== false && backend.expires(optionsFor(choices, backend));
+  const leased = backend.locks !== false && choices.ttl < FOREVER && backend.expires(optionsFor(choices, backend));
   return leased ? { hold: CUT_OFF, renew: 'third', onLost: 'ignore', recheck: false } : { hold: CUT_OFF };
 }
 
