@@ -1,6 +1,6 @@
 // The bars of the picture: leases, beliefs, pauses, partitions and lifelines. They begin and end at steps, since several
 // steps can happen in one millisecond. Colours and strokes are in drawing.ts.
-import { type Chronicle, FOREVER, type Ms, type NodeId, type Scenario, type Trace } from '#lib/lock/index.ts';
+import { backends, type Chronicle, FOREVER, type Ms, type NodeId, type Scenario, type Trace } from '#lib/lock/index.ts';
 import type { Spot } from './lanes.ts';
 import { gapPx, type Scale, xAt } from './scale.ts';
 
@@ -71,16 +71,37 @@ function leaseSpan(context: PictureContext, lease: Lease): Span {
   return { x1, x2: Math.max(x1 + 2, end) };
 }
 
+/** How many clients may hold the lock at once: more than one for a semaphore. */
+export function permitsOf({ backend, options }: Scenario): number {
+  return options?.holders ?? backends[backend]?.defaults?.holders ?? 1;
+}
+
+/** The height that the rows of one server share. */
+const ROWS_H = 38;
+
+/** A server has a row for each lock and each permit, so that leases which run side by side do not hide each other. */
 export function leaseBars(context: PictureContext): LeaseBar[] {
-  return context.story.leases.map((lease) => {
-    const { server, who, fence, ended, of } = lease;
-    const spot = context.spotOf(server);
+  const { leases } = context.story;
+  const permits = permitsOf(context.scenario);
+  /** For each lock on each server: where the last bar of each permit ends. */
+  const ends = new Map<string, readonly number[]>();
+  return leases.map((lease) => {
+    const { server, key, who, fence, ended, of } = lease;
+    const { y, bar, folded } = context.spotOf(server);
     const span = leaseSpan(context, lease);
-    const text = fence === 0 ? who : `${who} · token ${fence}`;
-    const { y, bar, folded } = spot;
+    const keys = [...new Set(leases.filter((other) => other.server === server).map((other) => other.key))];
+    const taken = ends.get(`${server} ${key}`) ?? Array<number>(permits).fill(0);
+    const permit = taken.indexOf(Math.min(...taken));
+    ends.set(`${server} ${key}`, taken.with(permit, span.x2));
+    const rows = keys.length * permits;
+    const row = keys.indexOf(key) * permits + permit;
+    const place =
+      folded || rows === 1
+        ? { y, h: folded ? bar : bar + 4 }
+        : { y: y + (ROWS_H / rows) * (row + 0.5) - ROWS_H / 2, h: (0.85 * ROWS_H) / rows };
+    const text = keys.length > 1 ? `${who} · ${key}` : fence === 0 ? who : `${who} · token ${fence}`;
     const level = levelOf(context, lease, span);
-    const h = folded ? bar : bar + 4;
-    return { ...span, y, h, hue: context.spotOf(who).hue, text, who, level, ended, folded, server, of };
+    return { ...span, ...place, hue: context.spotOf(who).hue, text, who, level, ended, folded, server, of };
   });
 }
 

@@ -141,3 +141,21 @@ test('bars overlap only if there is more than one', () => {
     ]),
   ).toEqual([{ x1: 3, x2: 8 }]);
 });
+
+describe('leases that run side by side', () => {
+  test('of two locks have a row each, with the name of the lock', () => {
+    const { leases } = picture('deadlock-detected');
+    expect(leases.map(({ text }) => text)).toEqual(['A · alice', 'B · bob', 'B · alice']);
+    const [alice, bob, aliceAgain] = leases.map(({ y }) => y);
+    expect(aliceAgain).toBe(alice);
+    expect(bob).not.toBe(alice);
+  });
+
+  test('of a semaphore have a row for each permit, and only the third believer is marked', () => {
+    const { leases, beliefs, bands } = picture('semaphore-one-too-many');
+    for (const row of new Set(leases.map(({ y }) => y))) {
+      expect(overlaps(leases.filter(({ y }) => y === row))).toEqual([]);
+    }
+    expect(bands.map(({ x1 }) => x1)).toEqual([beliefs.find(({ who }) => who === 'C')?.x1]);
+  });
+});

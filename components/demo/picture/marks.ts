@@ -1,6 +1,6 @@
 // Marks at single moments: accesses to the data, steps without a message, the ends of programs, and broken guarantees.
 import { answerOf, outcomeWords } from '#lib/lock/index.ts';
-import { type BeliefBar, type PictureContext, type Span, xOf } from './bars.ts';
+import { type BeliefBar, type PictureContext, permitsOf, type Span, xOf } from './bars.ts';
 import type { Lane, Spot } from './lanes.ts';
 
 export type AccessMark = {
@@ -70,9 +70,9 @@ export function dotsOf({ trace, spotOf, scale, scenario }: PictureContext): Dot[
   });
 }
 
-/** Two believers are shown as a period, any other broken guarantee as a moment. */
+/** Too many believers are shown as a period, any other broken guarantee as a moment. */
 export function bandsOf(
-  { trace, scale }: PictureContext,
+  { trace, scale, scenario }: PictureContext,
   lanes: readonly Lane[],
   beliefs: readonly BeliefBar[],
 ): Band[] {
@@ -81,7 +81,7 @@ export function bandsOf(
   const bands: (Span & { y1: number; y2: number; numbers: number[] })[] = [];
   trace.violations.forEach(({ property, step }, index) => {
     const number = index + 1;
-    const both = property === 'one-believer' ? overlaps(beliefs) : [];
+    const both = property === 'one-believer' ? overlaps(beliefs, permitsOf(scenario)) : [];
     for (const { x1, x2 } of both) {
       bands.push({ x1, x2, y1: (clients[0] as Lane).top, y2: (clients.at(-1) as Lane).bottom, numbers: [number] });
     }
@@ -117,8 +117,8 @@ export function badgeBox({ x, y, numbers }: Badge): { x: number; y: number; w: n
   return { x: x - w / 2, y: y - 9, w, h: 18 };
 }
 
-/** The periods that are covered by more than one bar. */
-export function overlaps(bars: readonly Span[]): readonly Span[] {
+/** The periods that are covered by more bars than allowed. */
+export function overlaps(bars: readonly Span[], allowed = 1): readonly Span[] {
   const edges = [
     ...bars.flatMap(({ x1, x2 }) => [
       { x: x1, by: 1 },
@@ -130,8 +130,8 @@ export function overlaps(bars: readonly Span[]): readonly Span[] {
   let from: number | null = null;
   for (const { x, by } of edges) {
     depth += by;
-    if (depth >= 2 && from === null) from = x;
-    if (depth < 2 && from !== null) {
+    if (depth > allowed && from === null) from = x;
+    if (depth <= allowed && from !== null) {
       if (x > from) found.push({ x1: from, x2: x });
       from = null;
     }
