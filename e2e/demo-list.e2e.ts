@@ -47,7 +47,7 @@ test.describe('the list of demos', () => {
     await page.getByRole('combobox', { name: 'Use case' }).selectOption('cron');
     await page.getByRole('button', { name: 'Show' }).click();
     await expect(page).toHaveURL(/\/demos\?.*use=cron/);
-    await expect(list.getByRole('listitem')).toHaveCount(2);
+    await expect(list.getByRole('listitem')).toHaveCount(3);
     await page.context().close();
   });
 });

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
-import { compile, moves, scriptOf, traceHash } from '#lib/lock/index.ts';
-import { firstTrace, replayScript, worldAt } from './trace-of.ts';
+import { compile, moves, type Scenario, scriptOf, traceHash } from '#lib/lock/index.ts';
+import { continueNaturally, firstTrace, replayScript, worldAt } from './trace-of.ts';
 import {
   type Change,
   type DemoAction,
@@ -116,6 +116,15 @@ test.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
     expect(again && traceHash(again)).toBe(traceHash(trace));
   },
 );
+
+test('a run with an orphan ends when only heartbeats are left, after the guarantee has broken', () => {
+  const system = compile(scenarioById('zookeeper-orphan') as Scenario);
+  const script = system.scenario.script ?? [];
+  const trace = continueNaturally(system, script.slice(0, script.findIndex((line) => line.startsWith('lose')) + 1));
+  expect(trace.broken).toEqual(['nobody-stuck']);
+  expect(trace.steps.length).toBeLessThan(100);
+  expect(isOver(trace)).toBe(true);
+});
 
 test('for any actions, the place is inside the run and the run replays', () => {
   const press = fc.oneof(
