@@ -8,7 +8,8 @@ export const transfer: Outline = {
   otherKey: 'bob',
   steps: [
     { op: 'acquire', text: 'const both = await lock.acquire({ ttl: 30 });' },
-    { op: 'work', text: 'await moveMoney();' },
+    { op: 'work', text: 'await checkLimits();' },
+    { op: 'write', text: 'await db.moveMoney();' },
     { op: 'release', text: 'await lock.release(both);' },
   ],
 };
@@ -24,7 +25,7 @@ export const deadlockDetected: Scenario = standard(
     says: { acquire: "const tx = await rows.acquire({ for: 'update' });", release: 'await tx.commit();' },
     outcomes: { done: 'money moved' },
     expect: { 'nobody-stuck': 'holds', 'somebody-finishes': 'holds' },
-    states: 34,
+    states: 40,
     script: [
       'A: acquire',
       'B: acquire',
@@ -39,6 +40,9 @@ export const deadlockDetected: Scenario = standard(
       'deliver postgres→B: n = 0',
       'B: work',
       'deliver A→postgres: cancel, close',
+      'B: write',
+      'deliver B→postgres: UPDATE t SET n = 1',
+      'deliver postgres→B: UPDATE 1',
       'B: release',
       'deliver B→postgres: COMMIT',
       'deliver postgres→B: COMMIT',

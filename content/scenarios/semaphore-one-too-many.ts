@@ -7,7 +7,8 @@ const call: Outline = {
   key: 'legacy',
   steps: [
     { op: 'acquire', text: 'const permit = await semaphore.acquire({ ttl: 30 });' },
-    { op: 'work', text: 'await legacy.query();' },
+    { op: 'work', text: 'const report = await legacy.query();' },
+    { op: 'write', text: 'await store.append(report);' },
     { op: 'release', text: 'await semaphore.release(permit);' },
   ],
 };
@@ -29,7 +30,7 @@ export const semaphoreOneTooMany: Scenario = standard(
     lesson: 'lock-service',
     point: 'A pauses until its permit expires, so three clients use a system that allows two.',
     expect: { 'one-believer': 'violated', 'one-holder': 'holds' },
-    states: 475,
+    states: 780,
     script: [
       'A: acquire',
       'B: work',
