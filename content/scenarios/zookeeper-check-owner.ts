@@ -11,7 +11,7 @@ export const zookeeperCheckOwner: Scenario = standard(
     lesson: 'zookeeper',
     point: 'A sees that the node belongs to its old session, so it deletes the node and queues again behind B.',
     expect: { 'one-believer': 'holds' },
-    states: 1782,
+    states: 1809,
     script: [
       'A: acquire',
       'B: acquire',

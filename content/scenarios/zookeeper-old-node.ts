@@ -18,7 +18,7 @@ export const zookeeperOldNode: Scenario = standard(newSession, {
   lesson: 'zookeeper',
   point: 'A opens a new session and trusts its old node, which disappears with the old session and lets B in.',
   expect: { 'one-believer': 'violated', 'one-holder': 'holds' },
-  states: 1696,
+  states: 1712,
   script: [
     'A: acquire',
     'B: acquire',

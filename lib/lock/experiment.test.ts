@@ -135,7 +135,7 @@ describe('the matrix', () => {
 
   test('has a row for each lock, and a second one for each database, with the data elsewhere, so that it can be fenced', () => {
     const rows = matrixRows().map(({ row }) => row);
-    expect(rows.filter((row) => backends[row] === undefined)).toEqual(['sql-outside', 'spanner-outside']);
+    expect(rows).toEqual(expect.arrayContaining([...Object.keys(backends), 'sql-outside', 'spanner-outside']));
     const paused = { trouble: 'client pause', property: 'no-lost-update' } as const;
     expect(found('sql', { ...paused, fenced: false })).toBe('holds');
     expect(found('sql-outside', { ...paused, fenced: false })).toBe('violated');

@@ -3,7 +3,7 @@
 // them.
 // Left out: options that belong to one lock only (BackendOptions). Only the author can set those.
 import { backends, lockIds } from './backends/registry.ts';
-import type { Choices } from './choices.ts';
+import { type Choices, USUAL } from './choices.ts';
 import { settingTexts, writeChoices } from './choices-text.ts';
 import {
   checked,
@@ -69,7 +69,7 @@ export function withChoices(scenario: Scenario, choices: Choices): Experiment {
   const names = namesOf(scenario, choices.clients);
   const outline = outlineWith(madeFrom.outline, before, choices, backend);
   const settings: Choices = {
-    ...choices,
+    ...withPossibleLocks(choices),
     options: optionsWith(before, choices, backend),
     faults: choices.faults.map((fault) => withPresentTargets(fault, scenario, names, choices.lock === before.lock)),
   };
@@ -111,6 +111,13 @@ function whyBeyondLimits(before: Choices, choices: Choices): string | null {
     if (!asBefore && read(texts, 'address') === undefined) return `${name} must be ${expected('address')}`;
   }
   return null;
+}
+
+/** The second lock has no knob, so it is dropped where a client cannot take one. */
+function withPossibleLocks(choices: Choices): Choices {
+  const { twoLocks, ...oneLock } = choices;
+  const { locks, onlyOneLock } = backends[choices.lock] ?? {};
+  return twoLocks && (locks === false || onlyOneLock) ? oneLock : choices;
 }
 
 /** A, B, C; or r1, r2, r3. */
@@ -245,6 +252,14 @@ export function nearestPossible(
   };
   const faultless = (change: Partial<Choices>) => make({ ...choices, faults: [], ...change });
   const fits = (change: Partial<Choices>) => faultless(change).kind === 'scenario';
+  const simplest = { release: 'safe', fence: 'none', renew: 'none' } as const;
+  if (choices.ttl >= FOREVER && !fits(simplest) && fits({ ...simplest, ttl: USUAL.ttl })) {
+    adjust({ ttl: USUAL.ttl }, 'This lock always expires, so it has a lease again.');
+  }
+  if (withPossibleLocks(choices) !== choices) {
+    choices = withPossibleLocks(choices);
+    notes.push('A client cannot take two locks here.');
+  }
   if (choices.release === 'blind' && !fits({ fence: 'none', renew: 'none' })) {
     adjust({ release: 'safe' }, 'This lock checks the owner on release, so a release cannot be blind.');
   }

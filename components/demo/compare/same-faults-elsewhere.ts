@@ -3,7 +3,7 @@
 // pause between the check and the write stays there on any lock, and a late message stays late. Faults that are impossible there are
 // left out.
 
-import { MAX_STEPS } from '#components/demo/player/trace-of.ts';
+import { MAX_STEPS, onlyRepeats } from '#components/demo/player/trace-of.ts';
 import {
   type Fault,
   type FaultKind,
@@ -49,8 +49,10 @@ export function sameFaults(
   let followed = 0;
   // Computed on first use.
   const troubles: Troubles[] = [];
+  const worlds: World[] = [];
   const scheduler: Scheduler = {
     pick(offered, world) {
+      worlds.push(world);
       const next = troubles.length === 0 ? schedule[followed] : undefined;
       const move = next && alike(offered, next.label);
       if (next && move) {
@@ -59,7 +61,7 @@ export function sameFaults(
       }
       const [known = troublesOf(from, schedule.slice(followed), to)] = troubles;
       troubles[0] = known;
-      return known.pick(offered, world);
+      return onlyRepeats(worlds) ? null : known.pick(offered, world);
     },
   };
   const trace = run(to, scheduler, MAX_STEPS);

@@ -40,7 +40,9 @@ export function withLatecomer(stuck: Property<Waiting>, options: BackendOptions)
     },
     holds: ({ waiting }, world, ended) => stuck.holds(waiting, world, ended),
     violation(state, world) {
-      const words = stuck.violation(state.waiting, world).replace(/^the/, 'The');
+      // It is named only if no client of the run waits.
+      const all = stuck.violation(state.waiting, world);
+      const words = all.replace(` and ${NEXT}`, '').replace(`${NEXT} and `, '').replace(/^the/, 'The');
       const deadlock = deadlockWords(state);
       if (deadlock !== null) return deadlock;
       const orphan = orphanOf(state, holders);
