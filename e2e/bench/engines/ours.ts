@@ -1,7 +1,6 @@
-// Our search in Node, in a new process for each question. So the time includes starting Node, loading the engine, and running code that V8
+// Our search in Node, in a new process for each question. So the time includes starting Node, loading the engine (build.ts), and running code that V8
 // has not optimised yet, as for a reader's first question.
 import { execFile } from 'node:child_process';
-import path from 'node:path';
 import { promisify } from 'node:util';
 import type { Question } from '../questions.ts';
 import { buildOnce } from './build.ts';
@@ -13,10 +12,9 @@ const execute = promisify(execFile);
 export type Answered = Pick<Sample, 'kind' | 'states' | 'searchMs' | 'peakMb'>;
 
 async function answer(question: Question, warmUps: number): Promise<Sample> {
-  const folder = buildOnce();
-  const file = path.join(folder, 'e2e/bench/engines/ours-process.js');
+  const file = buildOnce();
   const asked = performance.now();
-  const run = () => execute(process.execPath, [file, question.id, String(warmUps)], { cwd: folder });
+  const run = () => execute(process.execPath, [file, question.id, String(warmUps)]);
   const { result, cpuMs } = await withCpu(run);
   const totalMs = performance.now() - asked;
   const answered = JSON.parse(result.stdout) as Answered;
@@ -27,7 +25,7 @@ async function answer(question: Question, warmUps: number): Promise<Sample> {
 export const ours: Engine = {
   id: 'ours',
   title: 'ours',
-  about: 'lib/lock in a fresh Node process: breadth-first, fewest faults first',
+  about: 'lib/lock as one bundle, as in the site’s worker, in a fresh Node process: breadth-first, fewest faults first',
   missing: () => null,
   ask: (question) => answer(question, 0),
 };
