@@ -8,14 +8,16 @@
 // 10 of 140,359 states, and some counterexamples became one move longer.
 
 import { start } from './assemble.ts';
-import { type Frontier, frontierOf } from './search/frontier.ts';
 import { judgeOf } from './search/judge.ts';
+import { bytesOfLocals } from './search/locals.ts';
 import { pack } from './search/pack.ts';
-import { bytesOf, equal, newRows, note, put, type Row, type Rows, read, setNote } from './search/rows.ts';
-import { goesOn, newSuccessors, successors } from './search/successors.ts';
-import { mirrorsOf, newSpare, toLeastImage } from './search/symmetry.ts';
+import { advance, firstRound, nextRound, progressOf, type Round } from './search/round.ts';
+import { equal, newRow, type Row } from './search/rows.ts';
+import { bytesOfStates, readState, wayTo } from './search/states.ts';
+import { newSuccessors, type Successors } from './search/successors.ts';
+import { mirrorsOf, toLeastImage } from './search/symmetry.ts';
 import { type Witness, witness } from './search/witness.ts';
-import type { Bounds, Progress, Property, PropertyId, System, Timing, Verdict } from './types.ts';
+import type { Bounds, Progress, Property, PropertyId, System, Timing, Verdict, World } from './types.ts';
 
 const REPORT_EVERY = 1000;
 /** The limit for the states alone. The whole process then stays below 512 MB, which a browser tab can bear. */
@@ -37,123 +39,56 @@ export function exploreAll(system: System, bounds: Bounds): Search {
   return search(system, null, bounds, false);
 }
 
-/** The two notes of a state: the state before it on the shortest way, and the number of moves to it. */
-const FROM = 0;
-const DEPTH = 1;
-
 /** With `folds`, mirror images count as one state (search/symmetry.ts). */
 export function* search(system: System, property: Property | null, bounds: Bounds, folds: boolean): Search {
   // Attach only the property in question; others would multiply the states.
   const searched: System = { ...system, properties: property ? [property] : [] };
   const { timing } = bounds;
-  const steps = newSuccessors(searched, timing);
-  const { parts, here, next } = steps;
-  const holds = property && judgeOf(parts, property);
-  const mirrors = folds ? mirrorsOf(system, parts.nodes) : [];
-  const spare = newSpare();
-  const seen = newRows();
-  const depthOf = (place: number) => note(seen, place, DEPTH);
-  const reach = (place: number, from: number, moves: number) => {
-    setNote(seen, place, FROM, from);
-    setNote(seen, place, DEPTH, moves);
-  };
-
-  const root = start(searched);
-  pack(parts, root, next);
-  toLeastImage(parts, mirrors, next, spare);
-  let frontier: Frontier = frontierOf([put(seen, next)], depthOf);
-  let later: number[] = [];
-  let depth = 0;
-  let faults = 0;
-  let expanded = 0;
-  let truncated = false;
-  let place = 0;
-  let moves = 0;
-  let found = 0;
-  let full = false;
-
-  const progress = (): Progress => ({
-    states: Math.min(seen.size, bounds.states),
-    depth,
-    queued: frontier.size() + later.length,
-    faults,
-  });
+  const steps = newSuccessors(searched, timing, folds ? mirrorsOf(system, Object.keys(system.actors)) : []);
+  const holds = property && judgeOf(steps.locals, property);
   // An 'always' property ends the search where it fails, a 'sometimes' property where it holds.
-  const endsAt = (row: Row) => holds !== null && holds(row) !== (property?.kind === 'always');
-  const visit = (byFault: boolean): boolean => {
-    toLeastImage(parts, mirrors, next, spare);
-    const reached = put(seen, next);
-    if (reached < 0) {
-      // The state was reached by a fault in the round before, and now there is a shorter way.
-      if (depthOf(-reached) <= moves + 1) return false;
-      reach(-reached, place, moves + 1);
-      frontier.hurry(-reached);
-    } else {
-      full = seen.size > bounds.states;
-      if (full) return true;
-      reach(reached, place, moves + 1);
-      if (byFault) {
-        // Check it in the next round. Otherwise a run with two faults could be found before all runs with one.
-        later.push(reached);
-        return false;
-      }
-      frontier.put(reached);
-    }
-    depth = Math.max(depth, moves + 1);
-    if (endsAt(next)) found = Math.abs(reached);
-    return found !== 0;
-  };
-  /** The run that leads to the state that was found. */
-  const run = (): Witness | null => {
-    const chain = chainTo(seen, found);
-    return witness(searched, timing, chain.length - 1, (world, index) => {
-      pack(parts, world, next);
-      toLeastImage(parts, mirrors, next, spare);
-      read(seen, chain[index] as number, here);
-      return equal(next, here);
-    });
-  };
+  const wanted = property?.kind !== 'always';
+  const endsAt = (row: Row) => holds !== null && holds(row) === wanted;
+  const root = start(searched);
+  const round = firstRound(steps, stateOf(steps, root), bounds, endsAt);
+  const progress = (): Progress => progressOf(round);
 
-  for (;;) {
-    for (place = frontier.take(); place !== 0; place = frontier.take()) {
-      read(seen, place, here);
-      moves = depthOf(place);
-      depth = Math.max(depth, moves);
-      if (endsAt(here)) found = place;
-      else if (moves < bounds.depth) successors(steps, visit);
-      else truncated ||= goesOn(steps);
-      if (found !== 0) {
-        const shown = run();
+  do {
+    while (advance(round, REPORT_EVERY - (round.visited % REPORT_EVERY))) {
+      if (round.found !== 0) {
+        const shown = runTo(round);
         if (shown) return verdictOf(property, shown, timing, progress());
         // If a property keeps names in order, no run leads to some mirror images. So search again without them.
         if (folds) return yield* search(system, property, bounds, false);
         throw new Error('the search has made a move that step.ts does not offer');
       }
-      if (full) return { kind: 'unknown', timing, stoppedBy: 'states', ...progress() };
-
-      expanded += 1;
-      if (expanded % REPORT_EVERY === 0) {
-        if (bytesOf(seen) > (bounds.bytes ?? MOST_BYTES))
-          return { kind: 'unknown', timing, stoppedBy: 'memory', ...progress() };
-        if ((yield progress()) === 'stop') return { kind: 'unknown', timing, stoppedBy: 'cancel', ...progress() };
-      }
+      if (round.full) return { kind: 'unknown', timing, stoppedBy: 'states', ...progress() };
+      if (round.visited % REPORT_EVERY !== 0) continue;
+      if (bytesOfStates(round.seen) + bytesOfLocals(steps.locals) > (bounds.bytes ?? MOST_BYTES))
+        return { kind: 'unknown', timing, stoppedBy: 'memory', ...progress() };
+      if ((yield progress()) === 'stop') return { kind: 'unknown', timing, stoppedBy: 'cancel', ...progress() };
     }
     // Stop here: after an incomplete round, the fewest faults can no longer be known.
-    if (truncated) return { kind: 'unknown', timing, stoppedBy: 'depth', ...progress() };
-    if (later.length === 0) break;
-    frontier = frontierOf(later, depthOf);
-    later = [];
-    faults += 1;
-  }
+    if (round.truncated) return { kind: 'unknown', timing, stoppedBy: 'depth', ...progress() };
+  } while (nextRound(round));
   if (property?.kind !== 'sometimes') return { kind: 'holds', timing, ...progress() };
   return { kind: 'violated', timing, script: [], words: property.violation(property.start, root), ...progress() };
 }
 
-/** The states on the way to this one, from the first. */
-function chainTo(seen: Rows, place: number): readonly number[] {
-  const chain: number[] = [];
-  for (let here = place; here !== 0; here = note(seen, here, FROM)) chain.push(here);
-  return chain.reverse();
+function stateOf({ locals, mirrors, spare }: Successors, world: World): Row {
+  const row = newRow();
+  pack(locals, world, row);
+  toLeastImage(locals, mirrors, row, spare);
+  return row;
+}
+
+/** The run that leads to the state that was found. */
+function runTo({ steps, seen, found }: Round): Witness | null {
+  const way = wayTo(seen, found);
+  return witness(steps.system, steps.timing, way.length - 1, (world, index) => {
+    readState(seen, way[index] as number, steps.here);
+    return equal(stateOf(steps, world), steps.here);
+  });
 }
 
 function verdictOf(property: Property | null, { script, world }: Witness, timing: Timing, progress: Progress): Verdict {

@@ -4,24 +4,42 @@
 // - the actor's timers, since it may stop them;
 // - cuts and nodes that are down, since messages to them are lost;
 // - connections that are about to close, since they delay messages that are sent afterwards.
-// If a receiver is paused, its messages wait; the caller does that (`hold`). Other pending things have no influence;
-// successors.ts checks that now and then.
+// The last two are the `surroundings`. If a receiver is paused, its messages wait; locals.ts does that. Other pending things
+// have no influence; successors.ts checks that now and then.
+
 import { apply } from '../step.ts';
 import { ZERO } from '../time.ts';
 import type { Move, NodeId, NodeState, Pending, System, World } from '../types.ts';
-import { idAt, NODES, PENDING, pendingAt, pendingFrom, REST, thingPart } from './pack.ts';
-import { NONE, type PartId, type Parts, partAt, shapeOf, valueAs } from './parts.ts';
-import { newRow, newRows, note, put, type Row, type Rows, setNote, stretch } from './rows.ts';
-import { cellOf } from './sameness.ts';
+import { type Cache, newCache, recall } from './cache.ts';
+import {
+  AWAITED,
+  DISTURBS,
+  EFFECT,
+  EVENTS,
+  FACTS,
+  LOCAL,
+  MISSING,
+  NODES,
+  NONE,
+  OBSERVED,
+  REST,
+  SENDS,
+  SENDS_END,
+  UNDISTURBED,
+} from './layout.ts';
+import { type Awaited, held, type Locals, localOf, withSent } from './locals.ts';
+import { packPending, unpackPending } from './pack.ts';
+import { type PartId, partAt, shapeOf, valueAs } from './parts.ts';
+import { copy, type Row, withRoom } from './rows.ts';
 
-type Effect = {
-  /** The index of the receiver among the nodes, and its state afterwards. */
-  readonly node: number;
+/** What an actor does with a pending thing. Many local states share it, since it does not depend on most of their times. */
+type Reaction = {
   readonly state: PartId;
   /** The timers that the actor has stopped. */
   readonly stops: readonly PartId[];
-  /** The new pending things, as cells of a row, if no receiver is paused. */
-  readonly sends: Int32Array;
+  /** The new pending things for the actor itself and for other nodes, if no receiver is paused. */
+  readonly keeps: readonly Awaited[];
+  readonly sends: readonly Awaited[];
   /** NONE if there are no events. */
   readonly events: PartId;
 };
@@ -30,111 +48,176 @@ export type Effects = {
   readonly system: System;
   /** The same system without properties. */
   readonly bare: System;
-  readonly parts: Parts;
-  readonly known: Effect[];
-  readonly byCase: Rows;
-  readonly folded: Rows;
-  readonly key: Row;
+  readonly locals: Locals;
+  /** The state in which things are taken. */
+  readonly row: Row;
+  /** Gives a number to each list of numbers; see `longer`. */
+  readonly keys: Cache<Effects>;
+  /** From the state of an actor and a key to an index in `reactions`, plus 1. */
+  readonly reactionAt: Cache<Taking>;
+  readonly reactions: Reaction[];
+  /** From an item (locals.ts) and its surroundings to a place in `table`. For UNDISTURBED, the item has the place too. */
+  readonly effectAt: Cache<Effects>;
+  /** The effects. An effect is a reaction in one local state (layout.ts). */
+  table: Int32Array;
+  tableEnd: number;
+  readonly folded: Cache<Effects>;
 };
 
-export function newEffects(system: System, parts: Parts): Effects {
-  const bare: System = { ...system, properties: [] };
-  return { system, bare, parts, known: [], byCase: newRows(), folded: newRows(), key: newRow() };
+type Taking = { readonly effects: Effects; readonly taken: Awaited };
+
+export function newEffects(system: System, locals: Locals, row: Row): Effects {
+  return {
+    system,
+    bare: { ...system, properties: [] },
+    locals,
+    row,
+    keys: newCache(({ keys }) => keys.size + 1),
+    reactionAt: newCache(({ effects, taken }) => effects.reactions.push(reacting(effects, taken))),
+    reactions: [],
+    effectAt: newCache(computeEffect),
+    table: new Int32Array(1),
+    tableEnd: 1,
+    folded: newCache(observing),
+  };
 }
 
-/** The effect of taking the pending thing at index `at` now. */
-export function effectOfTaking(effects: Effects, row: Row, at: number): Effect {
-  const { parts, key, byCase, known } = effects;
-  const { cells, length } = row;
-  const first = pendingFrom(parts);
-  const what = cells[at]!;
-  const node = shapeOf(parts, what).receiver;
-  const rest = cells[REST]!;
-  const name = stretch(key, 3 + length);
-  name[0] = cells[NODES + node]!;
-  name[1] = what;
-  name[2] = shapeOf(parts, rest).calm ? NONE : rest;
-  let end = 3;
-  for (let from = first; from < length; from += PENDING) {
-    const { role, receiver } = shapeOf(parts, cells[from]!);
-    if (role === 'plain' || (role === 'timer' && receiver !== node) || from === at) continue;
-    name[end++] = cells[from]!;
-    if (role === 'timer') continue;
-    name[end++] = cells[from + 1]!;
-    name[end++] = cells[from + 2]!;
+/** A number for all that a move depends on outside its own node. */
+export function surroundingsOf(effects: Effects): number {
+  const { cells, length } = effects.row;
+  const { parts, all, facts } = effects.locals;
+  let key = shapeOf(parts, cells[REST]!).calm ? UNDISTURBED : longer(effects, UNDISTURBED, cells[REST]!);
+  for (let slot = NODES; slot < length; slot += 1) {
+    if (facts[FACTS * cells[slot]! + DISTURBS] === 0) continue;
+    const { state, pending } = all[cells[slot]!]!;
+    key = longer(effects, key, -slot);
+    if (!shapeOf(parts, state).up) key = longer(effects, key, 0);
+    for (const { id, what } of pending) if (shapeOf(parts, what).role === 'end') key = longer(effects, key, id);
   }
-  for (let slot = NODES; slot < first; slot += 1) if (!shapeOf(parts, cells[slot]!).up) name[end++] = -slot;
-  key.length = end;
-  const place = put(byCase, key);
-  if (place < 0) return known[note(byCase, -place, 0)]!;
-  setNote(byCase, place, 0, known.length);
-  const effect = taking(effects, row, at);
-  known.push(effect);
-  return effect;
+  return key;
+}
+
+/** Takes a pending thing now, the `item` of the local state in `slot`, and puts the state afterwards into `next`. */
+export function take(effects: Effects, slot: number, item: number, surroundings: number, next: Row): void {
+  const { locals } = effects;
+  let at = surroundings === UNDISTURBED ? locals.items[item + EFFECT]! : MISSING;
+  if (at === MISSING) at = recall(effects.effectAt, effects, item, surroundings);
+  const { table } = effects;
+  copy(effects.row, next);
+  const { cells } = next;
+  cells[OBSERVED] = fold(effects, cells[OBSERVED]!, table[at + EVENTS]!);
+  cells[slot] = table[at + LOCAL]!;
+  for (let send = at + SENDS; send < table[at + SENDS_END]!; send += 2) {
+    const to = table[send]!;
+    cells[to] = withSent(locals, cells[to]!, table[send + 1]!);
+  }
 }
 
 /** The state of the properties after some events. */
-export function fold({ system, parts, folded, key }: Effects, observed: PartId, events: PartId): PartId {
-  if (events === NONE || system.properties.length === 0) return observed;
-  const name = stretch(key, 2);
-  name[0] = observed;
-  name[1] = events;
-  const place = put(folded, key);
-  if (place < 0) return note(folded, -place, 0);
+export function fold(effects: Effects, observed: PartId, events: PartId): PartId {
+  return events === NONE ? observed : recall(effects.folded, effects, observed, events);
+}
+
+// ---- inside -------------------------------------------------------------------------------------------------------
+
+/** The number of a list with one more element. The empty list has the number 0. */
+function longer(effects: Effects, list: number, element: number): number {
+  return recall(effects.keys, effects, list, element);
+}
+
+/** Adds an effect to the table and returns its place. */
+function computeEffect(effects: Effects, item: number, surroundings: number): number {
+  const { locals, row, reactionAt, reactions } = effects;
+  const taken = locals.awaited[locals.items[item + AWAITED]!]!;
+  const local = locals.all[row.cells[NODES + taken.node]!]!;
+  const others = local.pending.slice();
+  others.splice(others.indexOf(taken), 1);
+  let key = longer(effects, surroundings, taken.what);
+  for (let index = 0; index < others.length; index += 1) {
+    const { id, what } = others[index]!;
+    const { role } = shapeOf(locals.parts, what);
+    if (role !== 'plain') key = longer(effects, key, role === 'timer' ? what : -id);
+  }
+  const at = recall(reactionAt, { effects, taken }, local.state, key);
+  const { state, stops, keeps, sends, events } = reactions[at - 1]!;
+  const pending = stops.length === 0 ? others : others.filter(({ what }) => !stops.includes(what));
+  for (let index = 0; index < keeps.length; index += 1) pending.push(held(locals, keeps[index]!, local.state));
+
+  const place = effects.tableEnd;
+  effects.tableEnd += SENDS + 2 * sends.length;
+  effects.table = withRoom(effects.table, effects.tableEnd);
+  const { table } = effects;
+  table[place + LOCAL] = localOf(locals, local.node, state, pending);
+  table[place + EVENTS] = events;
+  table[place + SENDS_END] = effects.tableEnd;
+  for (let index = 0; index < sends.length; index += 1) {
+    table[place + SENDS + 2 * index] = NODES + sends[index]!.node;
+    table[place + SENDS + 2 * index + 1] = sends[index]!.id;
+  }
+  if (surroundings === UNDISTURBED) locals.items[item + EFFECT] = place;
+  return place;
+}
+
+function reacting(effects: Effects, taken: Awaited): Reaction {
+  const { locals } = effects;
+  const { parts } = locals;
+  const name = parts.nodes[taken.node] as NodeId;
+  const { steady } = shapeOf(parts, effects.row.cells[REST]!);
+  const before = smallWorld(effects, taken);
+  const { world, events } = apply(effects.bare, before, TAKE_FIRST, ZERO);
+  const stopped = before.pending.slice(1).filter((one) => !world.pending.some(({ id }) => id === one.id));
+  const other = parts.nodes.find(
+    (id) => id !== name && (world.nodes[id] !== before.nodes[id] || stopped.some(({ to }) => to === id)),
+  );
+  if (other !== undefined) throw new Error(`a move of '${name}' has changed '${other}'`);
+  const state = partAt(parts, 'node', world.nodes[name] as NodeState, 0, steady);
+  const stops = stopped.map((one) => packPending(locals, one, 0, steady).what);
+  const sent = world.pending.filter(({ id }) => id >= before.nextId).map((one) => packPending(locals, one, 0, steady));
+  return {
+    state,
+    stops,
+    keeps: sent.filter(({ node }) => node === taken.node),
+    sends: sent.filter(({ node }) => node !== taken.node),
+    events: events.length === 0 ? NONE : partAt(parts, 'events', events, 0, true),
+  };
+}
+
+/** A world with only what a reaction depends on, and with `taken` first. The other nodes can only receive messages. */
+function smallWorld({ locals: { parts, all }, row: { cells } }: Effects, taken: Awaited): World {
+  const nodes: { [id: NodeId]: NodeState } = {};
+  const pending: Pending[] = [unpackPending(parts, taken, TAKE_FIRST.id)];
+  parts.nodes.forEach((id, node) => {
+    const local = all[cells[NODES + node]!]!;
+    const acts = node === taken.node;
+    nodes[id] = acts ? valueAs(parts, local.state, 'node') : shapeOf(parts, local.state).up ? IDLE : DOWN;
+    const skipped = local.pending.indexOf(taken);
+    for (let index = 0; index < local.pending.length; index += 1) {
+      const one = local.pending[index]!;
+      const { role } = shapeOf(parts, one.what);
+      if (index !== skipped && (role === 'end' || (role === 'timer' && acts)))
+        pending.push(unpackPending(parts, one, pending.length + 1));
+    }
+  });
+  return {
+    now: ZERO,
+    nextId: pending.length + 1,
+    nodes,
+    pending,
+    observed: {},
+    ...valueAs(parts, cells[REST]!, 'rest'),
+  };
+}
+
+const TAKE_FIRST = { kind: 'take', id: 1, label: '', window: [ZERO, ZERO] } as const satisfies Move;
+const IDLE: NodeState = { up: true, resumesAt: ZERO, wallOffset: 0, drift: null, memory: null, disk: null };
+const DOWN: NodeState = { ...IDLE, up: false };
+
+function observing({ system, locals: { parts } }: Effects, observed: PartId, events: PartId): PartId {
   let known = valueAs(parts, observed, 'observed');
   for (const { id, observe } of system.properties) {
     let state = known[id] ?? null;
     for (const event of valueAs(parts, events, 'events')) state = observe(state, event, ZERO);
     known = { ...known, [id]: state };
   }
-  const after = partAt(parts, 'observed', known, 0, shapeOf(parts, observed).steady);
-  setNote(folded, place, 0, after);
-  return after;
+  return partAt(parts, 'observed', known, 0, shapeOf(parts, observed).steady);
 }
-
-// ---- inside -------------------------------------------------------------------------------------------------------
-
-function taking({ bare, parts }: Effects, row: Row, at: number): Effect {
-  const { cells, length } = row;
-  const node = shapeOf(parts, cells[at]!).receiver;
-  const name = parts.nodes[node] as NodeId;
-  const { steady } = shapeOf(parts, cells[REST]!);
-  // A world with only what the result depends on. The other nodes can only receive messages.
-  const nodes: { [id: NodeId]: NodeState } = {};
-  parts.nodes.forEach((other, slot) => {
-    const state = cells[NODES + slot]!;
-    nodes[other] = slot === node ? valueAs(parts, state, 'node') : shapeOf(parts, state).up ? IDLE : DOWN;
-  });
-  const pending: Pending[] = [];
-  for (let from = pendingFrom(parts); from < length; from += PENDING) {
-    const { role, receiver } = shapeOf(parts, cells[from]!);
-    if (from === at || role === 'end' || (role === 'timer' && receiver === node)) {
-      pending.push(pendingAt(parts, row, from));
-    }
-  }
-  const id = idAt(parts, at);
-  const rest = valueAs(parts, cells[REST]!, 'rest');
-  const before: World = { ...rest, now: ZERO, nextId: idAt(parts, length), nodes, pending, observed: {} };
-  const move: Move = { kind: 'take', id, label: '', window: [ZERO, ZERO] };
-
-  const { world, events } = apply(bare, before, move, ZERO);
-  for (const other of parts.nodes) {
-    if (other !== name && world.nodes[other] !== nodes[other])
-      throw new Error(`a move of '${name}' has changed '${other}'`);
-  }
-  const left = new Set(world.pending.map((one) => one.id));
-  const stopped = pending.filter((one) => one.id !== id && !left.has(one.id));
-  const sent = world.pending.filter((one) => one.id >= before.nextId);
-  return {
-    node,
-    state: partAt(parts, 'node', world.nodes[name] as NodeState, 0, steady),
-    stops: stopped.map((one) => thingPart(parts, one, 0, steady)),
-    sends: Int32Array.from(
-      sent.flatMap((one) => [thingPart(parts, one, 0, steady), cellOf(one.earliest.$at), cellOf(one.latest.$at)]),
-    ),
-    events: events.length === 0 ? NONE : partAt(parts, 'events', events, 0, true),
-  };
-}
-
-const IDLE: NodeState = { up: true, resumesAt: ZERO, wallOffset: 0, drift: null, memory: null, disk: null };
-const DOWN: NodeState = { ...IDLE, up: false };

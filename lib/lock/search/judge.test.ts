@@ -1,11 +1,11 @@
-// The judge asks a property only once about the same input, unless the property also reads other parts of the world.
+// The judge asks a property only once about the same input, unless the property also reads other locals of the world.
 import { expect, test } from 'vitest';
 import { quiet } from '../examples.fixture.ts';
 import { compile, start } from '../system.ts';
 import type { Property, World } from '../types.ts';
 import { judgeOf } from './judge.ts';
+import { newLocals } from './locals.ts';
 import { pack } from './pack.ts';
-import { newParts } from './parts.ts';
 import { newRow } from './rows.ts';
 
 function asked(holds: (world: World) => boolean, worlds: readonly World[]) {
@@ -22,11 +22,11 @@ function asked(holds: (world: World) => boolean, worlds: readonly World[]) {
     },
     violation: () => '',
   };
-  const parts = newParts(Object.keys(compile(quiet).actors));
-  const judge = judgeOf(parts, property);
+  const locals = newLocals(Object.keys(compile(quiet).actors));
+  const judge = judgeOf(locals, property);
   const answers = worlds.map((world) => {
     const row = newRow();
-    pack(parts, world, row);
+    pack(locals, world, row);
     return judge(row);
   });
   return { times, answers };

@@ -8,8 +8,10 @@ import { seeded } from '../schedulers.ts';
 import { compile, start } from '../system.ts';
 import { at, FOREVER, shift } from '../time.ts';
 import type { Scenario, World } from '../types.ts';
-import { pack, pendingFrom, unpack } from './pack.ts';
-import { newParts, type Parts, partAfter } from './parts.ts';
+import { NODES } from './layout.ts';
+import { awaitedAfter, type Locals, localAfter, newLocals } from './locals.ts';
+import { pack, unpack } from './pack.ts';
+import { partAfter } from './parts.ts';
 import { newRow, type Row } from './rows.ts';
 
 const seeds = fc.integer({ min: 0, max: 2 ** 31 });
@@ -22,9 +24,9 @@ const torn: Scenario = {
   ],
 };
 
-function rowOf(parts: Parts, world: World): readonly number[] {
+function rowOf(locals: Locals, world: World): readonly number[] {
   const row = newRow();
-  pack(parts, world, row);
+  pack(locals, world, row);
   return [...row.cells.subarray(0, row.length)];
 }
 
@@ -32,12 +34,12 @@ function toRow(cells: readonly number[]): Row {
   return { cells: Int32Array.from(cells), length: cells.length };
 }
 
-function onRuns(check: (parts: Parts, world: World) => void): void {
+function onRuns(check: (locals: Locals, world: World) => void): void {
   const system = compile(torn);
   fc.assert(
     fc.property(seeds, (seed) => {
-      const parts = newParts(Object.keys(system.actors));
-      for (const { world } of run(system, seeded(seed, 0.15), 80).steps) check(parts, world);
+      const locals = newLocals(Object.keys(system.actors));
+      for (const { world } of run(system, seeded(seed, 0.15), 80).steps) check(locals, world);
     }),
     { numRuns: 25 },
   );
@@ -48,10 +50,10 @@ describe('a row', () => {
     const byRow = new Map<string, string>();
     const byPrint = new Map<string, string>();
     const system = compile(torn);
-    const parts = newParts(Object.keys(system.actors));
+    const locals = newLocals(Object.keys(system.actors));
     for (let seed = 0; seed < 40; seed += 1) {
       for (const { world } of run(system, seeded(seed, 0.1), 60).steps) {
-        const [row, print] = [rowOf(parts, world).join(), fingerprint(world)];
+        const [row, print] = [rowOf(locals, world).join(), fingerprint(world)];
         expect(byRow.get(row) ?? print).toBe(print);
         expect(byPrint.get(print) ?? row).toBe(row);
         byRow.set(row, print);
@@ -62,58 +64,73 @@ describe('a row', () => {
   });
 
   test('unpacks to a world that gives the same row', () => {
-    onRuns((parts, world) => {
-      const row = rowOf(parts, world);
-      const back = unpack(parts, toRow(row));
-      expect(rowOf(parts, back)).toEqual(row);
+    onRuns((locals, world) => {
+      const row = rowOf(locals, world);
+      const back = unpack(locals, toRow(row));
+      expect(rowOf(locals, back)).toEqual(row);
       expect(fingerprint(back)).toBe(fingerprint(world));
     });
   });
 
   test('does not depend on the current time', () => {
-    onRuns((parts, world) => expect(rowOf(parts, shift(world, 12_345))).toEqual(rowOf(parts, world)));
+    onRuns((locals, world) => expect(rowOf(locals, shift(world, 12_345))).toEqual(rowOf(locals, world)));
   });
 
   test('does not depend on the order in which pending things were created', () => {
-    onRuns((parts, world) => {
+    onRuns((locals, world) => {
       const pending = world.pending.map((one, index) => ({ ...one, id: 900 - index })).reverse();
-      expect(rowOf(parts, { ...world, pending })).toEqual(rowOf(parts, world));
+      expect(rowOf(locals, { ...world, pending })).toEqual(rowOf(locals, world));
     });
   });
 
   test('refuses a length of time that is too long for a cell, but can hold FOREVER', () => {
     const system = compile(torn);
     const world = start(system);
-    const parts = newParts(Object.keys(system.actors));
+    const locals = newLocals(Object.keys(system.actors));
     const late = (ms: number): World => ({
       ...world,
       pending: world.pending.map((one) => ({ ...one, latest: at(ms) })),
     });
-    expect(() => rowOf(parts, late(2 ** 40))).toThrow('too long to be searched');
-    const back = unpack(parts, toRow(rowOf(parts, late(FOREVER))));
+    expect(() => rowOf(locals, late(2 ** 40))).toThrow('too long to be searched');
+    const back = unpack(locals, toRow(rowOf(locals, late(FOREVER))));
     expect(back.pending[0]?.latest).toEqual(at(FOREVER));
   });
 });
 
 describe('time', () => {
-  test('passes in the parts of a row as it does in the world', () => {
-    onRuns((parts, world) => {
-      const horizon = Math.min(...world.pending.map(({ latest }) => latest.$at), world.now.$at + 30);
-      for (const ms of [1, 5, horizon - world.now.$at]) {
-        if (world.now.$at + ms > horizon) continue;
-        const row = rowOf(parts, world);
-        const later = rowOf(parts, { ...world, now: at(world.now.$at + ms) });
-        for (let index = 0; index < pendingFrom(parts); index += 1) {
-          expect(partAfter(parts, row[index] as number, ms)).toBe(later[index]);
-        }
+  const after = (locals: Locals, row: readonly number[], ms: number) =>
+    row.map((cell, slot) => (slot < NODES ? partAfter(locals.parts, cell, ms) : localAfter(locals, cell, ms)));
+  /** Some lengths of time that can pass before something must happen. */
+  const waits = (world: World) => {
+    const most = Math.min(...world.pending.map(({ latest }) => latest.$at - world.now.$at), 30);
+    return [1, 5, most].filter((ms) => ms > 0 && ms <= most);
+  };
+
+  test('passes in a row as it does in the world', () => {
+    onRuns((locals, world) => {
+      for (const ms of waits(world)) {
+        const row = rowOf(locals, world);
+        const later = rowOf(locals, { ...world, now: at(world.now.$at + ms) });
+        expect(after(locals, row, ms)).toEqual(later);
+        expect(rowOf(locals, unpack(locals, toRow(row), ms))).toEqual(later);
       }
     });
   });
 
   test('can pass in two steps with the same result as in one', () => {
-    onRuns((parts, world) => {
-      for (const part of rowOf(parts, world).slice(0, pendingFrom(parts))) {
-        expect(partAfter(parts, partAfter(parts, part, 4), 7)).toBe(partAfter(parts, part, 11));
+    onRuns((locals, world) => {
+      const row = rowOf(locals, world);
+      expect(after(locals, after(locals, row, 4), 7)).toEqual(after(locals, row, 11));
+    });
+  });
+
+  test('leaves each pending thing in its place within its local state', () => {
+    onRuns((locals, world) => {
+      for (const id of rowOf(locals, world).slice(NODES)) {
+        for (const ms of waits(world)) {
+          const later = locals.all[id]?.pending.map((one) => awaitedAfter(locals, one, ms));
+          expect(locals.all[localAfter(locals, id, ms)]?.pending).toEqual(later);
+        }
       }
     });
   });

@@ -1,72 +1,82 @@
 // Converts a world to a short row of integers and back. Two worlds are the same if and only if their rows are equal.
-// A row has the numbers of its parts (parts.ts): the rest, the state of the property, and each node. Then come three
-// numbers for each pending thing: its part, and how soon and how late it can happen from now. They are sorted, since their
-// ids and order do not matter. A row has no `now`; an unpacked world starts at 0.
+// A row has the numbers of two parts (parts.ts), the rest and the state of the property, and then the number of each node's
+// local state (locals.ts). The ids and the order of pending things do not matter. A row has no `now`; an unpacked world
+// starts at 0.
+
 import { ZERO } from '../time.ts';
-import type { NodeId, NodeState, Pending, World } from '../types.ts';
-import { type PartId, type Parts, partAt, shapeOf, valueAs } from './parts.ts';
+import type { Ms, NodeId, NodeState, Pending, World } from '../types.ts';
+import { END, FACTS, FIRST, NODES, OBSERVED, REST } from './layout.ts';
+import { type Awaited, awaitedAfter, awaitedOf, compare, type Locals, localOf } from './locals.ts';
+import { type PartId, type Parts, partAfter, partAt, shapeOf, valueAs } from './parts.ts';
 import { type Row, stretch } from './rows.ts';
 import { isSteady, msOf, restOf, windowFromNow } from './sameness.ts';
 
-export const REST = 0;
-export const OBSERVED = 1;
-export const NODES = 2;
-/** The number of cells for one pending thing. */
-export const PENDING = 3;
-
-/** The index of the first pending thing in a row. */
-export function pendingFrom({ nodes }: Parts): number {
-  return NODES + nodes.length;
-}
-
-export function pack(parts: Parts, world: World, into: Row): void {
+export function pack(locals: Locals, world: World, into: Row): void {
+  const { parts } = locals;
   const now = world.now.$at;
   const rest = restOf(world);
   const steady = isSteady(rest);
-  const first = pendingFrom(parts);
-  const cells = stretch(into, first + PENDING * world.pending.length);
+  const cells = stretch(into, NODES + parts.nodes.length);
   cells[REST] = partAt(parts, 'rest', rest, now, steady);
   cells[OBSERVED] = partAt(parts, 'observed', world.observed, now, steady);
-  parts.nodes.forEach((id, index) => {
-    cells[NODES + index] = partAt(parts, 'node', world.nodes[id] as NodeState, now, steady);
+  const pending = world.pending.map((one) => packPending(locals, one, now, steady));
+  parts.nodes.forEach((id, node) => {
+    const state = partAt(parts, 'node', world.nodes[id] as NodeState, now, steady);
+    const own = pending.filter((one) => one.node === node);
+    cells[NODES + node] = localOf(locals, node, state, own);
   });
-  world.pending.forEach((pending, index) => {
-    const [earliest, latest] = windowFromNow(pending, now);
-    cells[first + PENDING * index] = thingPart(parts, pending, now, steady);
-    cells[first + PENDING * index + 1] = earliest;
-    cells[first + PENDING * index + 2] = latest;
-  });
-  sortPending(cells, first, into.length);
 }
 
-/** The world of a row, with `now` at 0. */
-export function unpack(parts: Parts, row: Row): World {
-  const { cells, length } = row;
+/** The world of a row after `waited` ms, with `now` at 0. The ids of its pending things do not depend on `waited`. */
+export function unpack(locals: Locals, row: Row, waited: Ms = 0): World {
+  const { parts, all } = locals;
+  const { cells } = row;
   const nodes: { [id: NodeId]: NodeState } = {};
-  parts.nodes.forEach((id, slot) => {
-    nodes[id] = valueAs(parts, cells[NODES + slot] as PartId, 'node');
+  parts.nodes.forEach((id, node) => {
+    nodes[id] = valueAs(parts, partAfter(parts, all[cells[NODES + node]!]!.state, waited), 'node');
   });
-  const pending: Pending[] = [];
-  for (let at = pendingFrom(parts); at < length; at += PENDING) pending.push(pendingAt(parts, row, at));
-  const rest = valueAs(parts, cells[REST] as PartId, 'rest');
-  const observed = valueAs(parts, cells[OBSERVED] as PartId, 'observed');
-  return { ...rest, now: ZERO, nextId: idAt(parts, length), nodes, pending, observed };
+  const pending = pendingIn(locals, row).map((one, index) =>
+    unpackPending(parts, awaitedAfter(locals, one, waited), 1 + index),
+  );
+  const rest = valueAs(parts, partAfter(parts, cells[REST]!, waited), 'rest');
+  const observed = valueAs(parts, partAfter(parts, cells[OBSERVED]!, waited), 'observed');
+  return { now: ZERO, nextId: 1 + pending.length, nodes, pending, observed, ...rest };
 }
 
-/** The pending thing at index `at`. */
-export function pendingAt(parts: Parts, { cells }: Row, at: number): Pending {
-  const { to, name, input } = valueAs(parts, cells[at] as PartId, 'thing');
-  const earliest = { $at: msOf(cells[at + 1] as number) };
-  const latest = { $at: msOf(cells[at + 2] as number) };
-  return { id: idAt(parts, at), to, name, input, earliest, latest };
+/** The pending things of all nodes, sorted. In an unpacked world they have this order, and ids from 1. */
+export function pendingIn({ all }: Locals, { cells, length }: Row): readonly Awaited[] {
+  const found: Awaited[] = [];
+  for (let slot = NODES; slot < length; slot += 1) {
+    const { pending } = all[cells[slot]!]!;
+    for (let index = 0; index < pending.length; index += 1) {
+      // Insertion sort, because there are few.
+      const one = pending[index]!;
+      let to = found.push(one) - 1;
+      for (; to > 0 && compare(found[to - 1]!, one) > 0; to -= 1) found[to] = found[to - 1]!;
+      found[to] = one;
+    }
+  }
+  return found;
 }
 
-/** Pending things get their ids from their place in the row, starting at 1. */
-export function idAt(parts: Parts, at: number): number {
-  return 1 + (at - pendingFrom(parts)) / PENDING;
+/** Is nothing pending? */
+export function hasEnded({ facts }: Locals, { cells, length }: Row): boolean {
+  let slot = NODES;
+  while (slot < length && facts[FACTS * cells[slot]! + FIRST] === facts[FACTS * cells[slot]! + END]) slot += 1;
+  return slot === length;
 }
 
-export function thingPart(parts: Parts, { to, name, input }: Pending, now: number, steady: boolean): PartId {
+export function packPending(locals: Locals, pending: Pending, now: Ms, steady: boolean): Awaited {
+  const window = windowFromNow(pending, now);
+  return awaitedOf(locals, thingPart(locals.parts, pending, now, steady), window[0], window[1]);
+}
+
+export function unpackPending(parts: Parts, { what, earliest, latest }: Awaited, id: number): Pending {
+  const { to, name, input } = valueAs(parts, what, 'thing');
+  return { id, to, name, input, earliest: { $at: msOf(earliest) }, latest: { $at: msOf(latest) } };
+}
+
+function thingPart(parts: Parts, { to, name, input }: Pending, now: Ms, steady: boolean): PartId {
   if (now === 0) {
     const known = parts.byValue.get(input);
     if (known !== undefined && shapeOf(parts, known).steady === steady) {
@@ -75,29 +85,4 @@ export function thingPart(parts: Parts, { to, name, input }: Pending, now: numbe
     }
   }
   return partAt(parts, 'thing', { to, name, input }, now, steady);
-}
-
-/** Insertion sort, because there are few things and they are almost in order. */
-export function sortPending(cells: Int32Array, first: number, end: number): void {
-  for (let from = first + PENDING; from < end; from += PENDING) {
-    const what = cells[from]!;
-    const earliest = cells[from + 1]!;
-    const latest = cells[from + 2]!;
-    let to = from;
-    while (to > first && isAfter(cells, to - PENDING, what, earliest, latest)) {
-      cells[to] = cells[to - 3]!;
-      cells[to + 1] = cells[to - 2]!;
-      cells[to + 2] = cells[to - 1]!;
-      to -= PENDING;
-    }
-    cells[to] = what;
-    cells[to + 1] = earliest;
-    cells[to + 2] = latest;
-  }
-}
-
-function isAfter(cells: Int32Array, at: number, what: number, earliest: number, latest: number): boolean {
-  if (cells[at] !== what) return cells[at]! > what;
-  if (cells[at + 1] !== earliest) return cells[at + 1]! > earliest;
-  return cells[at + 2]! > latest;
 }

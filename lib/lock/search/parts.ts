@@ -4,8 +4,11 @@
 // (sameness.ts).
 // A part is stored as a shape and its times, relative to `now`. So the search lets time pass by subtraction. It needs the
 // part as a value only when it calls an actor.
+
 import type { Json, Ms, NodeId } from '../types.ts';
-import { newRow, newRows, note, put, type Row, type Rows, read, setNote, stretch } from './rows.ts';
+import { type Cache, newCache, recall } from './cache.ts';
+import { NONE } from './layout.ts';
+import { compareAt, newRow, newRows, note, put, type Row, type Rows, read, setNote, stretch } from './rows.ts';
 import {
   cellOf,
   type Kind,
@@ -19,8 +22,6 @@ import {
 } from './sameness.ts';
 
 export type PartId = number;
-/** Means "no part". */
-export const NONE: PartId = 0;
 
 /** The index of the end of a pause in the row of a node: its first time (`node` in sameness.ts). */
 const PAUSE = 1;
@@ -61,6 +62,8 @@ export type Parts = {
   readonly byValue: Map<object, PartId>;
   /** Parts that do not change when time passes. */
   readonly lasting: boolean[];
+  /** The results of `partAfter`. */
+  readonly later: Cache<Parts>;
   /** For a node: how long it is still paused. */
   readonly pausedFor: number[];
   readonly row: Row;
@@ -77,6 +80,7 @@ export function newParts(nodes: readonly NodeId[]): Parts {
     values: [],
     byValue: new Map(),
     lasting: [],
+    later: newCache(computeAfter),
     pausedFor: [],
     row: newRow(),
   };
@@ -118,18 +122,7 @@ export function shapeOf(parts: Parts, id: PartId): KnownShape {
 /** The same part `ms` later, if nothing else changes it. */
 export function partAfter(parts: Parts, id: PartId, ms: Ms): PartId {
   if (ms === 0 || parts.lasting[id]) return id;
-  const { row } = parts;
-  const shape = shapeOf(parts, id);
-  read(parts.rows, parts.places[id]!, row);
-  pass(shape.rules, row.cells, 1, ms);
-  // When a cut ends, the shape changes.
-  if (shape.kind === 'rest' && row.cells.subarray(1, row.length).some((left) => left <= 0)) {
-    return partAt(parts, 'rest', valueAs(parts, id, 'rest'), ms, shape.steady);
-  }
-  const later = partInRow(parts);
-  // If time has changed nothing, it never will: the part has no time in the future except FOREVER.
-  if (later === id) parts.lasting[id] = true;
-  return later;
+  return recall(parts.later, parts, id, ms);
 }
 
 /** The same node, paused for `ms` from now. */
@@ -139,6 +132,11 @@ export function paused(parts: Parts, id: PartId, ms: Ms): PartId {
   row.cells[PAUSE] = cellOf(ms);
   pass(shapeOf(parts, id).rules, row.cells, 1, 0);
   return partInRow(parts);
+}
+
+/** An order of the parts of pending things that stays the same when time passes: by shape, then by times. */
+export function compareParts({ rows, places }: Parts, a: PartId, b: PartId): number {
+  return a === b ? 0 : compareAt(rows, places[a]!, places[b]!);
 }
 
 /** An exchange of names, with a cache of the shapes that it has renamed. */
@@ -159,6 +157,21 @@ export function renamed(parts: Parts, id: PartId, { rename, shapes }: Renaming):
 }
 
 // ---- inside -------------------------------------------------------------------------------------------------------
+
+function computeAfter(parts: Parts, id: PartId, ms: Ms): PartId {
+  const { row } = parts;
+  const shape = shapeOf(parts, id);
+  read(parts.rows, parts.places[id]!, row);
+  pass(shape.rules, row.cells, 1, ms);
+  // When a cut ends, the shape changes.
+  if (shape.kind === 'rest' && row.cells.subarray(1, row.length).some((left) => left <= 0)) {
+    return partAt(parts, 'rest', valueAs(parts, id, 'rest'), ms, shape.steady);
+  }
+  const later = partInRow(parts);
+  // If time has changed nothing, it never will: the part has no time in the future except FOREVER.
+  if (later === id) parts.lasting[id] = true;
+  return later;
+}
 
 function partInRow(parts: Parts): PartId {
   const { row, rows } = parts;

@@ -1,13 +1,17 @@
 // Applies pauses directly to rows. Most searches have pauses, and one can begin at each instant of each state, so it would
 // take too long to call step.ts each time. This file asks step.ts only once, for each shape of a node and each budget,
-// which pauses are possible and which events they cause. It restates one rule of the engine: everything that is pending for
-// a paused node waits until the pause ends.
+// which pauses are possible and which events they cause. `pausedLocal` restates one rule of the engine: everything that is
+// pending for a paused node waits until the pause ends.
+
 import { apply, moves } from '../step.ts';
 import { ZERO } from '../time.ts';
 import type { Move, Ms, System } from '../types.ts';
-import { NODES, PENDING, pack, pendingFrom, REST, sortPending, unpack } from './pack.ts';
-import { type PartId, type Parts, partAfter, partAt, paused, shapeOf } from './parts.ts';
-import { copy, equal, newRow, newRows, note, put, type Row, type Rows, setNote, stretch } from './rows.ts';
+import { type Cache, newCache, recall } from './cache.ts';
+import { FACTS, NODES, REST, STATE } from './layout.ts';
+import { type Locals, pausedLocal } from './locals.ts';
+import { hasEnded, pack, unpack } from './pack.ts';
+import { type PartId, partAfter, partAt, shapeOf } from './parts.ts';
+import { copy, equal, newRow, type Row } from './rows.ts';
 
 /** A possible fault. `wide`: it can strike at any instant until something else must happen, not only now. */
 export type Strike = { readonly move: Move; readonly wide: boolean };
@@ -22,82 +26,65 @@ export type Pause = Strike & {
 
 export type Pauses = {
   readonly system: System;
-  readonly parts: Parts;
-  readonly cases: Rows;
+  readonly locals: Locals;
+  /** The state in which pauses are looked for. */
+  readonly row: Row;
+  /** From a kind of node and a rest to an index in `known`, plus 1. */
+  readonly knownAt: Cache<Pauses>;
   readonly known: (readonly Strike[])[];
-  readonly key: Row;
   readonly after: Row;
   readonly tried: Row;
 };
 
-export function newPauses(system: System, parts: Parts): Pauses {
+export function newPauses(system: System, locals: Locals, row: Row): Pauses {
   return {
     system: { ...system, properties: [] },
-    parts,
-    cases: newRows(),
+    locals,
+    row,
+    knownAt: newCache((pauses, kind) => pauses.known.push(pausesOf(pauses, (Math.abs(kind) % row.length) - NODES))),
     known: [],
-    key: newRow(),
     after: newRow(),
     tried: newRow(),
   };
 }
 
 /** All pauses that can begin in a state. They depend only on the single nodes and the budget. */
-export function pausesIn(pauses: Pauses, row: Row): readonly Strike[] {
-  const { parts, cases, known, key } = pauses;
-  const first = pendingFrom(parts);
+export function pausesIn(pauses: Pauses): Strike[] {
+  const { locals, row, knownAt, known } = pauses;
+  const { parts } = locals;
+  const { cells, length } = row;
   const found: Strike[] = [];
   // There are no pauses after the end of a run.
-  if (row.length === first) return found;
-  for (let slot = NODES; slot < first; slot += 1) {
-    const state = row.cells[slot]!;
-    const cells = stretch(key, 4);
-    cells[0] = slot;
-    cells[1] = shapeOf(parts, state).number;
-    cells[2] = parts.pausedFor[state] === 0 ? 0 : 1;
-    cells[3] = row.cells[REST]!;
-    const place = put(cases, key);
-    if (place > 0) {
-      setNote(cases, place, 0, known.length);
-      known.push(pausesOf(pauses, row, slot - NODES));
-    }
-    for (const pause of known[note(cases, Math.abs(place), 0)]!) found.push(pause);
+  if (hasEnded(locals, row)) return found;
+  for (let slot = NODES; slot < length; slot += 1) {
+    const state = locals.facts[FACTS * cells[slot]! + STATE]!;
+    // The node and its shape in one number, negative if the node is paused.
+    const kind = (shapeOf(parts, state).number * length + slot) * (parts.pausedFor[state] === 0 ? 1 : -1);
+    const own = known[recall(knownAt, pauses, kind, cells[REST]!) - 1]!;
+    for (let index = 0; index < own.length; index += 1) found.push(own[index]!);
   }
   return found;
 }
 
-/** Applies a pause, `waited` ms after `before`. It does not update the properties. */
-export function applyPause(parts: Parts, before: Row, { node, lasts, rest }: Pause, waited: Ms, into: Row): void {
+/** Applies a pause, `waited` ms after the state in which it was found. It does not update the properties. */
+export function applyPause(locals: Locals, before: Row, { node, lasts, rest }: Pause, waited: Ms, into: Row): void {
   copy(before, into);
-  const { cells, length } = into;
-  const first = pendingFrom(parts);
-  const state = paused(parts, cells[NODES + node]!, lasts);
-  const until = parts.pausedFor[state]!;
-  cells[REST] = partAfter(parts, rest, waited);
-  cells[NODES + node] = state;
-  for (let at = first; at < length; at += PENDING) {
-    if (shapeOf(parts, cells[at]!).receiver === node) hold(cells, at, until);
-  }
-  sortPending(cells, first, length);
+  const { cells } = into;
+  cells[NODES + node] = pausedLocal(locals, cells[NODES + node]!, lasts);
+  cells[REST] = partAfter(locals.parts, rest, waited);
 }
 
-/** Delays a pending thing until the end of a pause: `postpone` for rows. */
-export function hold(cells: Int32Array, at: number, until: number): void {
-  if (cells[at + 1]! >= until) return;
-  cells[at + 1] = until;
-  if (cells[at + 2]! < until) cells[at + 2] = until;
-}
-
-function pausesOf(pauses: Pauses, row: Row, node: number): readonly Strike[] {
-  const { system, parts } = pauses;
-  const world = unpack(parts, row);
+function pausesOf(pauses: Pauses, node: number): readonly Strike[] {
+  const { system, locals, row } = pauses;
+  const { parts } = locals;
+  const world = unpack(locals, row);
   // Leave some time, to tell a wide window from a narrow one.
   const pending = world.pending.map((one) => ({ ...one, earliest: SOON, latest: SOON }));
   return moves(system, { ...world, pending }).flatMap((move) => {
     if (move.kind !== 'fault' || move.fault.kind !== 'pause' || move.fault.node !== parts.nodes[node]) return [];
     const wide = move.window[1].$at > 0;
     const { events, world: then } = apply(system, world, { ...move, window: [ZERO, ZERO] }, ZERO);
-    pack(parts, then, pauses.after);
+    pack(locals, then, pauses.after);
     const rest = pauses.after.cells[REST]!;
     const pause: Pause = {
       move,
@@ -108,7 +95,7 @@ function pausesOf(pauses: Pauses, row: Row, node: number): readonly Strike[] {
       events: partAt(parts, 'events', events, 0, true),
     };
     // If a pause also affects threads, apply it with step.ts instead.
-    applyPause(parts, row, pause, 0, pauses.tried);
+    applyPause(locals, row, pause, 0, pauses.tried);
     return [equal(pauses.after, pauses.tried) ? pause : { move, wide }];
   });
 }

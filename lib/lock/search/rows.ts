@@ -27,7 +27,7 @@ export function newRow(): Row {
 }
 
 export function newRows(): Rows {
-  return { chunks: [new Int32Array(CHUNK)], end: 1, size: 0, slots: new Int32Array(2 * 1024) };
+  return { chunks: [new Int32Array(CHUNK)], end: 1, size: 0, slots: new Int32Array(2 * 16) };
 }
 
 /** The memory for the rows and their table, in bytes. */
@@ -37,33 +37,45 @@ export function bytesOf({ chunks, slots }: Rows): number {
 
 /** Sets the length of a row and keeps its cells. */
 export function stretch(row: Row, length: number): Int32Array {
-  if (row.cells.length < length) {
-    const wider = new Int32Array(Math.max(length, 2 * row.cells.length));
-    wider.set(row.cells);
-    row.cells = wider;
-  }
+  if (row.cells.length < length) row.cells = withRoom(row.cells, length);
   row.length = length;
   return row.cells;
 }
 
 export function copy(from: Row, into: Row): void {
   const cells = stretch(into, from.length);
-  for (let index = 0; index < from.length; index += 1) cells[index] = from.cells[index]!;
+  const { cells: source, length } = from;
+  for (let index = 0; index < length; index += 1) cells[index] = source[index]!;
 }
 
 /** Adds a row and returns its place; negative if the row was already there. */
 export function put(rows: Rows, { cells, length }: Row): number {
-  const hash = hashOf(cells, length);
-  const { slots } = rows;
+  const hash = hashOf(cells, 0, length);
+  const { chunks, slots } = rows;
   const mask = (slots.length >> 1) - 1;
   let slot = hash & mask;
-  for (let found = slots[2 * slot + 1]!; found !== 0; found = slots[2 * slot + 1]!) {
-    if (slots[2 * slot] === hash && isAt(rows, found, cells, length)) return -found;
-    slot = (slot + 1) & mask;
+  for (; slots[2 * slot + 1] !== 0; slot = (slot + 1) & mask) {
+    if (slots[2 * slot] !== hash) continue;
+    const found = slots[2 * slot + 1]!;
+    const chunk = chunks[found >>> CHUNK_BITS]!;
+    const head = found & WITHIN;
+    let same = 0;
+    while (same < length && chunk[head + HEAD + same] === cells[same]) same += 1;
+    if (same === length && chunk[head + LENGTH] === length) return -found;
   }
-  const place = store(rows, cells, length);
+
+  const needed = HEAD + length;
+  if (needed > CHUNK) throw new Error(`a row of ${length} numbers is too long`);
+  // A row must be within one chunk.
+  const place = (rows.end & WITHIN) + needed > CHUNK ? (rows.end | WITHIN) + 1 : rows.end;
+  if (place >>> CHUNK_BITS === chunks.length) chunks.push(new Int32Array(CHUNK));
+  const chunk = chunks[place >>> CHUNK_BITS]!;
+  const head = place & WITHIN;
+  chunk[head + LENGTH] = length;
+  for (let cell = 0; cell < length; cell += 1) chunk[head + HEAD + cell] = cells[cell]!;
   slots[2 * slot] = hash;
   slots[2 * slot + 1] = place;
+  rows.end = place + needed;
   rows.size += 1;
   if (rows.size > slots.length >> 2) widen(rows);
   return place;
@@ -91,31 +103,37 @@ export function equal(a: Row, b: Row): boolean {
   return true;
 }
 
+/** Compares two stored rows by their first different cell. Neither may be the beginning of the other. */
+export function compareAt({ chunks }: Rows, place: number, other: number): number {
+  const chunk = chunks[place >>> CHUNK_BITS]!;
+  const otherChunk = chunks[other >>> CHUNK_BITS]!;
+  for (let index = HEAD; ; index += 1) {
+    const cell = chunk[(place & WITHIN) + index]!;
+    const otherCell = otherChunk[(other & WITHIN) + index]!;
+    if (cell !== otherCell) return cell < otherCell ? -1 : 1;
+  }
+}
+
+/** The same array if it has `length` cells; otherwise a longer copy. */
+export function withRoom(cells: Int32Array, length: number): Int32Array {
+  if (length <= cells.length) return cells;
+  const longer = new Int32Array(2 * length);
+  longer.set(cells);
+  return longer;
+}
+
+/** One multiplication for each cell, and one more so that every cell affects the low bits. */
+export function hashOf(cells: Int32Array, from: number, length: number): number {
+  let hash = length;
+  for (let index = 0; index < length; index += 1) {
+    hash = Math.imul(((hash << 13) | (hash >>> 19)) ^ cells[from + index]!, 0x2c1b3c6d);
+  }
+  hash = Math.imul(hash ^ (hash >>> 16), 0x297a2d39);
+  // 30 bits, since a browser allocates memory for larger integers.
+  return (hash ^ (hash >>> 15)) & 0x3fffffff;
+}
+
 // ---- inside -------------------------------------------------------------------------------------------------------
-
-function isAt(rows: Rows, place: number, cells: Int32Array, length: number): boolean {
-  const chunk = rows.chunks[place >>> CHUNK_BITS]!;
-  const head = place & WITHIN;
-  if (chunk[head + LENGTH] !== length) return false;
-  for (let index = 0; index < length; index += 1) if (chunk[head + HEAD + index] !== cells[index]) return false;
-  return true;
-}
-
-function store(rows: Rows, cells: Int32Array, length: number): number {
-  const needed = HEAD + length;
-  if (needed > CHUNK) throw new Error(`a row of ${length} numbers is too long`);
-  // A row must be within one chunk.
-  if ((rows.end & WITHIN) + needed > CHUNK) rows.end = (rows.end | WITHIN) + 1;
-  const place = rows.end;
-  const index = place >>> CHUNK_BITS;
-  if (index === rows.chunks.length) rows.chunks.push(new Int32Array(CHUNK));
-  const chunk = rows.chunks[index]!;
-  const head = place & WITHIN;
-  chunk[head + LENGTH] = length;
-  for (let cell = 0; cell < length; cell += 1) chunk[head + HEAD + cell] = cells[cell]!;
-  rows.end = place + needed;
-  return place;
-}
 
 /** Doubles the slots when half of them are taken. The slots have the hashes, so the rows are not read. */
 function widen(rows: Rows): void {
@@ -130,17 +148,4 @@ function widen(rows: Rows): void {
     slots[2 * slot + 1] = old[from + 1]!;
   }
   rows.slots = slots;
-}
-
-/** MurmurHash3. */
-function hashOf(cells: Int32Array, length: number): number {
-  let hash = length;
-  for (let index = 0; index < length; index += 1) {
-    const mixed = Math.imul(cells[index]!, 0xcc9e2d51);
-    hash ^= Math.imul((mixed << 15) | (mixed >>> 17), 0x1b873593);
-    hash = (Math.imul((hash << 13) | (hash >>> 19), 5) + 0xe6546b64) | 0;
-  }
-  hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
-  hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
-  return hash ^ (hash >>> 16);
 }

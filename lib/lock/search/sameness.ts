@@ -4,8 +4,10 @@
 // the times say how far each instant is from now. When time passes, only the times change (`pass`). Two parts are the same
 // if their shapes and times are equal. If an actor keeps an instant as a bare number, it stays in the shape, and equal
 // worlds look different. fingerprint.test.ts finds that.
+
 import { FOREVER, isDeadline, isInstant } from '../time.ts';
 import type { Cut, Json, LockEvent, Ms, NodeState, Pending, World } from '../types.ts';
+import { NEVER } from './layout.ts';
 
 /** A pending thing without its id and its window. */
 export type Thing = Pick<Pending, 'to' | 'name' | 'input'>;
@@ -29,9 +31,6 @@ export type Shape = {
   readonly rules: readonly Rule[];
 };
 export type Apart = { readonly shape: Shape; readonly times: number[] };
-
-/** FOREVER among the times. */
-export const NEVER = 0x7fffffff;
 
 /**
  * 'plain': the time counts down, also below 0. 'resumes', for the end of a pause, and 'shared', for a deadline: it stops at

@@ -1,96 +1,187 @@
 // Finds all states that follow from a state by one move, at each instant that the search tries. Taking a pending thing and
 // pausing a node work directly on rows. For all other faults, the row is unpacked, moved by step.ts and packed again.
 // plain-search.test.ts compares the results with those of a simple search that uses only step.ts.
+
 import { apply, moves } from '../step.ts';
 import { ZERO } from '../time.ts';
 import type { Move, System, Timing } from '../types.ts';
-import { type Effects, effectOfTaking, fold, newEffects } from './effects.ts';
-import { idAt, NODES, OBSERVED, PENDING, pack, pendingFrom, REST, sortPending, unpack } from './pack.ts';
-import { newParts, type Parts, partAfter, shapeOf } from './parts.ts';
-import { applyPause, hold, newPauses, type Pause, type Pauses, pausesIn, type Strike } from './pauses.ts';
-import { copy, equal, newRow, type Row, stretch } from './rows.ts';
-import { cellOf, NEVER } from './sameness.ts';
+import { type Effects, fold, newEffects, surroundingsOf, take } from './effects.ts';
+import {
+  AWAITED,
+  DISTURBS,
+  EARLIEST,
+  END,
+  FACTS,
+  FIRST,
+  HORIZON,
+  ITEM,
+  NEVER,
+  NODES,
+  OBSERVED,
+  REST,
+  UNDISTURBED,
+  WHAT,
+} from './layout.ts';
+import { type Awaited, type Locals, localAfter, newLocals } from './locals.ts';
+import { pack, pendingIn, unpack } from './pack.ts';
+import { partAfter, shapeOf } from './parts.ts';
+import { applyPause, newPauses, type Pause, type Pauses, pausesIn, type Strike } from './pauses.ts';
+import { equal, newRow, type Row, stretch } from './rows.ts';
+import { cellOf } from './sameness.ts';
+import { append, type Batch, newBatch } from './states.ts';
+import { type Mirror, newSpare, toLeastImage } from './symmetry.ts';
 
-/** One in 1000 takes is also done by step.ts, to notice a rule there that effects.ts does not know. */
-const TRY_EVERY = 1000;
+/**
+ * Some takes are also done by step.ts, to notice a rule there that effects.ts does not know. One check costs as much as
+ * hundreds of takes, so the gap between checks grows with the search.
+ */
+const FIRST_GAP = 50;
+const LAST_GAP = 10_000;
 
-type Successors = {
+export type Successors = {
   readonly system: System;
   readonly timing: Timing;
-  readonly parts: Parts;
+  readonly locals: Locals;
   readonly effects: Effects;
   readonly pauses: Pauses;
+  readonly mirrors: readonly Mirror[];
+  readonly spare: [Row, Row];
+  readonly batch: Batch;
   /** The state whose successors are wanted. */
   readonly here: Row;
-  /** The same state some milliseconds later, with its pending things in the same places. */
+  /** The same state some milliseconds later. */
   readonly soon: Row;
-  /** The successor that is being visited. */
-  readonly next: Row;
   readonly tried: Row;
-  takes: number;
+  /** The first `dueCount` are the items (locals.ts) of `here` that can happen by its horizon, and their slots. */
+  readonly due: number[];
+  readonly dueSlots: number[];
+  dueCount: number;
+  /** The faults that can strike in `here`, if `findFaults` has found any. */
+  faults: readonly Strike[];
+  /** Is `here` free of cuts, nodes that are down and connections that are about to close? */
+  undisturbed: boolean;
+  /** The number of takes until step.ts checks one, and the gap after that. */
+  untilCheck: number;
+  gap: number;
 };
 
-export function newSuccessors(system: System, timing: Timing): Successors {
-  const parts = newParts(Object.keys(system.actors));
-  const rows = { here: newRow(), soon: newRow(), next: newRow(), tried: newRow() };
+export function newSuccessors(system: System, timing: Timing, mirrors: readonly Mirror[]): Successors {
+  const locals = newLocals(Object.keys(system.actors));
+  const here = newRow();
+  const soon = newRow();
   return {
     system,
     timing,
-    parts,
-    effects: newEffects(system, parts),
-    pauses: newPauses(system, parts),
-    ...rows,
-    takes: 0,
+    locals,
+    effects: newEffects(system, locals, soon),
+    pauses: newPauses(system, locals, here),
+    mirrors,
+    spare: newSpare(),
+    batch: newBatch(NODES + locals.parts.nodes.length),
+    here,
+    soon,
+    tried: newRow(),
+    due: [0],
+    dueSlots: [0],
+    dueCount: 0,
+    faults: [],
+    undisturbed: true,
+    untilCheck: 1,
+    gap: FIRST_GAP,
   };
 }
 
-/** Puts each successor of `here` into `next` and calls `visit`, which can return true to stop. */
-export function successors(search: Successors, visit: (byFault: boolean) => boolean): boolean {
-  const { parts, here, soon } = search;
-  const { cells, length } = here;
-  const first = pendingFrom(parts);
-  const horizon = horizonOf(here, first);
+/** Appends each successor of `here` to the batch, with the tag `tag`, or with `-tag` if a fault has led to it. */
+export function successors(search: Successors, tag: number): void {
+  const { locals, effects, here, soon, due, dueSlots, batch } = search;
+  const horizon = survey(search);
   // If nothing ever must happen, there is no last instant; see `instants` in witness.ts.
   const timing = horizon === NEVER ? 'earliest' : search.timing;
-  const faults = faultsIn(search, horizon);
-  copy(here, soon);
+  const anyTime = findFaults(search, horizon);
+  let surroundings = search.undisturbed ? UNDISTURBED : surroundingsOf(effects);
   let waited = 0;
-  const from = faults.length > 0 ? 0 : nextInstant(here, first, timing, -1, horizon, false);
-  for (let ms = from; ms <= horizon; ms = nextInstant(here, first, timing, ms, horizon, faults.length > 0)) {
-    if (ms === NEVER) break;
-    wait(search, ms - waited);
-    waited = ms;
-    for (let at = first; at < length; at += PENDING) {
-      if (!isLookedAt(timing, ms, cells[at + 1]!, horizon) || isDouble(cells, at, first)) continue;
-      take(search, at);
-      if (visit(false)) return true;
+  for (let ms = -1; ; waited = ms) {
+    ms = anyTime && ms < 0 ? 0 : nextInstant(search, timing, ms, horizon, anyTime);
+    if (ms > horizon || ms === NEVER) return;
+    if (ms > waited) {
+      wait(locals, soon, ms - waited);
+      // Time can end a disturbance, but cannot start one.
+      if (surroundings !== UNDISTURBED) surroundings = surroundingsOf(effects);
     }
-    for (let index = 0; index < faults.length; index += 1) {
-      const fault = faults[index]!;
-      if (!isLookedAt(timing, ms, 0, fault.wide ? horizon : 0)) continue;
-      if (isPause(fault)) pause(search, fault, ms);
-      else applyWithStep(search, fault.move);
-      if (visit(true)) return true;
+    for (let index = 0; index < search.dueCount; index += 1) {
+      const item = due[index]!;
+      if (!isLookedAt(timing, ms, locals.items[item + EARLIEST]!, horizon)) continue;
+      const slot = dueSlots[index]!;
+      // A pending thing keeps its place in its local state when time passes.
+      const moved = locals.facts[FACTS * soon.cells[slot]! + FIRST]! - locals.facts[FACTS * here.cells[slot]! + FIRST]!;
+      const next = append(batch, tag);
+      take(effects, slot, item + moved, surroundings, next);
+      search.untilCheck -= 1;
+      if (search.untilCheck === 0) checkTake(search, awaitedAt(locals, item), ms, next);
+      toLeastImage(locals, search.mirrors, next, search.spare);
     }
+    if (anyTime) strike(search, timing, ms, horizon, -tag);
   }
-  return false;
 }
 
 /** Is any move possible in `here`? */
 export function goesOn(search: Successors): boolean {
-  const { parts, here } = search;
-  const first = pendingFrom(parts);
-  for (let at = first; at < here.length; at += PENDING) if (here.cells[at + 1]! < NEVER) return true;
-  return faultsIn(search, horizonOf(here, first)).length > 0;
+  const { locals, here } = search;
+  if (pendingIn(locals, here).some(({ earliest }) => earliest < NEVER)) return true;
+  return findFaults(search, survey(search));
 }
 
 // ---- when -----------------------------------------------------------------------------------------------------------
 
-/** How many milliseconds can pass before something must happen. */
-function horizonOf({ cells, length }: Row, first: number): number {
-  let horizon = length > first ? NEVER : 0;
-  for (let at = first; at < length; at += PENDING) if (cells[at + 2]! < horizon) horizon = cells[at + 2]!;
-  return horizon;
+/**
+ * Copies `here` to `soon`, and sets `undisturbed` and `due`. Returns the horizon: how many milliseconds can pass before
+ * something must happen.
+ */
+function survey(search: Successors): number {
+  const { locals, due, dueSlots } = search;
+  const { cells, length } = search.here;
+  const { facts, items } = locals;
+  const soon = stretch(search.soon, length);
+  soon[REST] = cells[REST]!;
+  soon[OBSERVED] = cells[OBSERVED]!;
+  let horizon = NEVER;
+  let disturbs = 0;
+  for (let slot = NODES; slot < length; slot += 1) {
+    const id = cells[slot]!;
+    soon[slot] = id;
+    horizon = Math.min(horizon, facts[FACTS * id + HORIZON]!);
+    disturbs |= facts[FACTS * id + DISTURBS]!;
+  }
+  search.undisturbed = disturbs === 0 && shapeOf(locals.parts, cells[REST]!).calm;
+  let count = 0;
+  for (let slot = NODES; slot < length; slot += 1) {
+    const first = facts[FACTS * cells[slot]! + FIRST]!;
+    const end = facts[FACTS * cells[slot]! + END]!;
+    for (let item = first; item < end; item += ITEM) {
+      if (items[item + EARLIEST]! > horizon) continue;
+      // Taking either of two equal things leads to the same state.
+      if (item > first && items[item + AWAITED] === items[item - ITEM + AWAITED]) continue;
+      // Insertion sort in the order of `compare`. The items of a local state are already in order of `latest`.
+      let to = count;
+      for (; to > 0; to -= 1) {
+        const before = due[to - 1]!;
+        const order = items[before + WHAT]! - items[item + WHAT]!;
+        if ((order || items[before + EARLIEST]! - items[item + EARLIEST]!) <= 0) break;
+        due[to] = before;
+        dueSlots[to] = dueSlots[to - 1]!;
+      }
+      due[to] = item;
+      dueSlots[to] = slot;
+      count += 1;
+    }
+  }
+  search.dueCount = count;
+  // No time passes after the end of a run.
+  return count === 0 ? 0 : horizon;
+}
+
+function awaitedAt({ awaited, items }: Locals, item: number): Awaited {
+  return awaited[items[item + AWAITED]!]!;
 }
 
 /** Does the search try a move with this window at this instant? */
@@ -102,115 +193,85 @@ function isLookedAt(timing: Timing, ms: number, from: number, to: number): boole
 
 /** The next instant after `ms` at which the search tries a move; beyond the horizon if there is none. */
 function nextInstant(
-  { cells, length }: Row,
-  first: number,
+  { locals, due, dueCount }: Successors,
   timing: Timing,
   ms: number,
   horizon: number,
   anyTime: boolean,
 ): number {
-  if (anyTime && timing === 'every-ms') return ms + 1;
+  let open = anyTime;
   let next = timing === 'corners' && ms < horizon ? horizon : NEVER;
-  for (let at = first; at < length; at += PENDING) {
-    const earliest = cells[at + 1]!;
-    if (earliest > ms && earliest < next) next = earliest;
-    else if (earliest <= ms && timing === 'every-ms') return ms + 1;
+  for (let index = 0; index < dueCount; index += 1) {
+    const earliest = locals.items[due[index]! + EARLIEST]!;
+    if (earliest <= ms) open = true;
+    else if (earliest < next) next = earliest;
   }
-  return next;
+  return open && timing === 'every-ms' ? ms + 1 : next;
 }
 
-/** Lets `ms` pass in `soon`. */
-function wait({ parts, soon: { cells, length } }: Successors, ms: number): void {
-  if (ms === 0) return;
-  const first = pendingFrom(parts);
-  for (let index = 0; index < first; index += 1) cells[index] = partAfter(parts, cells[index]!, ms);
-  for (let at = first; at < length; at += PENDING) {
-    const earliest = cells[at + 1]!;
-    const latest = cells[at + 2]!;
-    cells[at] = partAfter(parts, cells[at]!, ms);
-    if (earliest !== NEVER) cells[at + 1] = Math.max(0, earliest - ms);
-    if (latest !== NEVER) cells[at + 2] = latest - ms;
-  }
+/** Lets `ms` pass in a row. */
+function wait(locals: Locals, { cells, length }: Row, ms: number): void {
+  for (let slot = 0; slot < NODES; slot += 1) cells[slot] = partAfter(locals.parts, cells[slot]!, ms);
+  for (let slot = NODES; slot < length; slot += 1) cells[slot] = localAfter(locals, cells[slot]!, ms);
 }
 
 // ---- taking ---------------------------------------------------------------------------------------------------------
 
-/** Is this thing equal to the one before? Then taking either leads to the same state. */
-function isDouble(cells: Int32Array, at: number, first: number): boolean {
-  if (at === first) return false;
-  const before = at - PENDING;
-  return cells[at] === cells[before] && cells[at + 1] === cells[before + 1] && cells[at + 2] === cells[before + 2];
-}
-
-function take(search: Successors, at: number): void {
-  takeOnRow(search, at);
-  search.takes += 1;
-  if (search.takes % TRY_EVERY !== 1) return;
-  const { parts, next, tried } = search;
-  copy(next, tried);
-  applyWithStep(search, { kind: 'take', id: idAt(parts, at), label: '', window: [ZERO, ZERO] });
+/** Throws unless step.ts also gets `next` when it takes this pending thing of `here` after `ms`. */
+function checkTake(search: Successors, taken: Awaited, ms: number, next: Row): void {
+  const { locals, here, tried, gap } = search;
+  search.untilCheck = gap;
+  search.gap = Math.min(gap + (gap >> 3), LAST_GAP);
+  const id = 1 + pendingIn(locals, here).indexOf(taken);
+  applyWithStep(search, { kind: 'take', id, label: '', window: [ZERO, ZERO] }, ms, tried);
   if (!equal(next, tried))
     throw new Error('step.ts makes something else of a take: effects.ts misses what it depends on');
 }
 
-function takeOnRow({ parts, effects, soon, next }: Successors, at: number): void {
-  const effect = effectOfTaking(effects, soon, at);
-  const { stops, sends } = effect;
-  const { cells, length } = soon;
-  const first = pendingFrom(parts);
-  const out = stretch(next, length + sends.length);
-  for (let index = 0; index < first; index += 1) out[index] = cells[index]!;
-  out[OBSERVED] = fold(effects, cells[OBSERVED]!, effect.events);
-  out[NODES + effect.node] = effect.state;
-  let end = first;
-  for (let from = first; from < length; from += PENDING) {
-    if (from === at || (stops.length > 0 && stops.includes(cells[from]!))) continue;
-    out[end] = cells[from]!;
-    out[end + 1] = cells[from + 1]!;
-    out[end + 2] = cells[from + 2]!;
-    end += PENDING;
-  }
-  for (let from = 0; from < sends.length; from += PENDING) {
-    const what = sends[from]!;
-    out[end] = what;
-    out[end + 1] = sends[from + 1]!;
-    out[end + 2] = sends[from + 2]!;
-    hold(out, end, parts.pausedFor[cells[NODES + shapeOf(parts, what).receiver]!]!);
-    end += PENDING;
-  }
-  next.length = end;
-  sortPending(out, first, end);
-}
-
 // ---- faults ---------------------------------------------------------------------------------------------------------
 
-function faultsIn({ effects, parts, pauses, here }: Successors, horizon: number): readonly Strike[] {
-  const { budget } = shapeOf(parts, here.cells[REST]!);
-  if (budget === 'spent') return NO_FAULTS;
-  const found = pausesIn(pauses, here);
-  if (budget === 'pauses') return found;
-  const strikes = moves(effects.bare, unpack(parts, here)).flatMap((move): Strike[] => {
+/** Can a fault strike in `here`? */
+function findFaults(search: Successors, horizon: number): boolean {
+  const { budget } = shapeOf(search.locals.parts, search.here.cells[REST]!);
+  if (budget === 'spent') return false;
+  const pauses = pausesIn(search.pauses);
+  search.faults = budget === 'pauses' ? pauses : pauses.concat(otherFaults(search, horizon));
+  return search.faults.length > 0;
+}
+
+function otherFaults({ effects, locals, here }: Successors, horizon: number): readonly Strike[] {
+  return moves(effects.bare, unpack(locals, here)).flatMap((move): Strike[] => {
     if (move.kind !== 'fault' || move.fault.kind === 'pause') return [];
     const [from, to] = [move.window[0].$at, cellOf(move.window[1].$at)];
     if (from !== 0 || (to !== 0 && to !== horizon))
       throw new Error(`'${move.label}' has a window that is not looked at`);
     return [{ move, wide: to > 0 }];
   });
-  return [...found, ...strikes];
+}
+
+/** Appends the successors by each fault that is tried at `ms`. */
+function strike(search: Successors, timing: Timing, ms: number, horizon: number, tag: number): void {
+  const { faults } = search;
+  for (let index = 0; index < faults.length; index += 1) {
+    const fault = faults[index]!;
+    if (!isLookedAt(timing, ms, 0, fault.wide ? horizon : 0)) continue;
+    const next = append(search.batch, tag);
+    if (isPause(fault)) pause(search, fault, ms, next);
+    else applyWithStep(search, fault.move, ms, next);
+    toLeastImage(search.locals, search.mirrors, next, search.spare);
+  }
 }
 
 function isPause(strike: Strike): strike is Pause {
   return 'lasts' in strike;
 }
 
-const NO_FAULTS: readonly Strike[] = [];
-
-function pause({ parts, effects, soon, next }: Successors, fault: Pause, ms: number): void {
-  applyPause(parts, soon, fault, ms, next);
+function pause({ locals, effects, soon }: Successors, fault: Pause, ms: number, next: Row): void {
+  applyPause(locals, soon, fault, ms, next);
   next.cells[OBSERVED] = fold(effects, next.cells[OBSERVED]!, fault.events);
 }
 
-/** Applies a move to `soon` with step.ts. */
-function applyWithStep({ system, parts, soon, next }: Successors, move: Move): void {
-  pack(parts, apply(system, unpack(parts, soon), { ...move, window: [ZERO, ZERO] }, ZERO).world, next);
+/** Applies a move of `here` with step.ts, after `ms`. */
+function applyWithStep({ system, locals, here }: Successors, move: Move, ms: number, next: Row): void {
+  pack(locals, apply(system, unpack(locals, here, ms), { ...move, window: [ZERO, ZERO] }, ZERO).world, next);
 }

@@ -4,8 +4,8 @@ import { addOne, pausing, quiet } from '../examples.fixture.ts';
 import { replay } from '../run.ts';
 import { compile } from '../system.ts';
 import type { NodeId, Program, Scenario } from '../types.ts';
+import { newLocals } from './locals.ts';
 import { pack } from './pack.ts';
-import { newParts } from './parts.ts';
 import { newRow } from './rows.ts';
 import { mirrorsOf, newSpare, toLeastImage } from './symmetry.ts';
 
@@ -13,12 +13,12 @@ const all = (ids: readonly NodeId[], program: Program = addOne()) => Object.from
 const mirrors = (scenario: Scenario) => mirrorsOf(compile(scenario), Object.keys(compile(scenario).actors));
 
 /** The row of the world after a script, folded. */
-function foldedAfter(scenario: Scenario, parts: ReturnType<typeof newParts>, script: readonly string[]): string {
+function foldedAfter(scenario: Scenario, locals: ReturnType<typeof newLocals>, script: readonly string[]): string {
   const trace = replay(compile(scenario), script);
   expect(trace.stuck).toBeUndefined();
   const row = newRow();
-  pack(parts, trace.steps.at(-1)?.world ?? trace.start, row);
-  toLeastImage(parts, mirrors(scenario), row, newSpare());
+  pack(locals, trace.steps.at(-1)?.world ?? trace.start, row);
+  toLeastImage(locals, mirrors(scenario), row, newSpare());
   return row.cells.subarray(0, row.length).join();
 }
 
@@ -61,7 +61,7 @@ describe('clients can be exchanged', () => {
 });
 
 describe('a mirror', () => {
-  const parts = () => newParts(['A', 'B', 'redis', 'store']);
+  const locals = () => newLocals(['A', 'B', 'redis', 'store']);
 
   test('turns the run of one client into that of the other, with its lock values and messages', () => {
     const run = (me: string, other: string) => [
@@ -71,19 +71,19 @@ describe('a mirror', () => {
       `deliver redis→${me}: OK token 1`,
       `deliver ${other}→redis: SET lock ${other}1 NX PX 16`,
     ];
-    const known = parts();
+    const known = locals();
     expect(foldedAfter(quiet, known, run('A', 'B'))).toBe(foldedAfter(quiet, known, run('B', 'A')));
   });
 
   test('does not confuse names that end in a number with values', () => {
     const scenario = { ...quiet, clients: all(['r1', 'r2']) };
-    const known = newParts(['r1', 'r2', 'redis', 'store']);
+    const known = newLocals(['r1', 'r2', 'redis', 'store']);
     const run = (me: string) => ['r1: acquire', 'r2: acquire', `deliver ${me}→redis: SET lock ${me}-1 NX PX 16`];
     expect(foldedAfter(scenario, known, run('r1'))).toBe(foldedAfter(scenario, known, run('r2')));
   });
 
   test('keeps different runs apart', () => {
-    const known = parts();
+    const known = locals();
     const one = foldedAfter(quiet, known, ['A: acquire']);
     const both = foldedAfter(quiet, known, ['A: acquire', 'B: acquire']);
     expect(one).not.toBe(both);

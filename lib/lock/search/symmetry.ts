@@ -4,15 +4,27 @@
 // plain-search.test.ts checks that for each backend. Scripts are still real runs, since witness.ts rebuilds them from real
 // worlds.
 // With more than four clients there are too many orders, so they are not exchanged.
+
 import type { NodeId, Scenario, System } from '../types.ts';
-import { NODES, PENDING, pendingFrom, sortPending } from './pack.ts';
-import { type PartId, type Parts, type Renaming, renamed } from './parts.ts';
-import { copy, newRow, type Row, stretch } from './rows.ts';
+import { FACTS, MISSING, NODES, STATE } from './layout.ts';
+import { awaitedOf, compare, type LocalId, type Locals, localOf } from './locals.ts';
+import { pendingIn } from './pack.ts';
+import { type Renaming, renamed } from './parts.ts';
+import { copy, newRow, type Row, stretch, withRoom } from './rows.ts';
 
 const MOST = 4;
 
-/** One way to exchange clients: for each node, the one whose state it gets; and the renamed parts. */
-export type Mirror = Renaming & { readonly from: readonly number[]; readonly images: PartId[] };
+/** One way to exchange clients. */
+export type Mirror = {
+  /** For each node, the one whose state it gets. */
+  readonly from: readonly number[];
+  /** The images of parts and of local states. */
+  readonly ofParts: Images;
+  readonly ofLocals: Images;
+};
+
+/** A cache by one number; MISSING until an image is needed. */
+type Images = { known: Int32Array; readonly compute: (locals: Locals, id: number) => number };
 
 /** All exchanges of clients that leave the scenario the same. */
 export function mirrorsOf({ scenario, backend, servers }: System, nodes: readonly NodeId[]): readonly Mirror[] {
@@ -27,17 +39,37 @@ export function mirrorsOf({ scenario, backend, servers }: System, nodes: readonl
     if (clients.some((id, index) => homeOf(id) !== homeOf(order[index] as NodeId))) return [];
     if (!isUnchanged(scenario, rename)) return [];
     const from = nodes.map((id) => nodes.findIndex((other) => (to.get(other) ?? other) === id));
-    return [{ from, rename, shapes: [], images: [] }];
+    return [newMirror(from, { rename, shapes: [] })];
   });
 }
 
-/** Replaces a row by the smallest of its mirror images. */
-export function toLeastImage(parts: Parts, mirrors: readonly Mirror[], row: Row, spare: [Row, Row]): void {
-  if (mirrors.length === 0) return;
+/**
+ * Replaces a row by the smallest of its mirror images. Rows are ordered by the numbers of their parts, and last by their
+ * pending things.
+ */
+export function toLeastImage(locals: Locals, mirrors: readonly Mirror[], row: Row, spare: [Row, Row]): void {
+  const { cells, length } = row;
   let least = row;
-  for (const mirror of mirrors) {
+  for (let index = 0; index < mirrors.length; index += 1) {
+    const { from, ofParts, ofLocals } = mirrors[index]!;
+    const { facts } = locals;
+    const other = least.cells;
+    // Most images lose at one of the first parts, so compare before making the image.
+    let order = 0;
+    for (let slot = 0; slot < length && order === 0; slot += 1) {
+      const part = slot < NODES ? cells[slot]! : facts[FACTS * cells[NODES + from[slot - NODES]!]! + STATE]!;
+      order = imageOf(locals, ofParts, part) - (slot < NODES ? other[slot]! : facts[FACTS * other[slot]! + STATE]!);
+    }
+    if (order > 0) continue;
     const image = least === spare[0] ? spare[1] : spare[0];
-    if (isLess(parts, mirror, row, image, least)) least = image;
+    const out = stretch(image, length);
+    let differs = false;
+    for (let slot = 0; slot < length; slot += 1) {
+      const id = cells[slot < NODES ? slot : NODES + from[slot - NODES]!]!;
+      out[slot] = imageOf(locals, slot < NODES ? ofParts : ofLocals, id);
+      differs ||= out[slot] !== other[slot];
+    }
+    if (order < 0 || (differs && hasLessPending(locals, image, least))) least = image;
   }
   if (least !== row) copy(least, row);
 }
@@ -48,39 +80,35 @@ export function newSpare(): [Row, Row] {
 
 // ---- inside -------------------------------------------------------------------------------------------------------
 
-/** Puts the mirror image of a row into `image`. Stops early if it is not smaller than `least`. */
-function isLess(parts: Parts, mirror: Mirror, row: Row, image: Row, least: Row): boolean {
-  const { cells, length } = row;
-  const first = pendingFrom(parts);
-  const out = stretch(image, length);
-  let less = false;
-  for (let index = 0; index < first; index += 1) {
-    const source = index < NODES ? index : NODES + mirror.from[index - NODES]!;
-    const part = imageOf(parts, mirror, cells[source]!);
-    out[index] = part;
-    if (less) continue;
-    if (part > least.cells[index]!) return false;
-    if (part < least.cells[index]!) less = true;
-  }
-  for (let at = first; at < length; at += PENDING) {
-    out[at] = imageOf(parts, mirror, cells[at]!);
-    out[at + 1] = cells[at + 1]!;
-    out[at + 2] = cells[at + 2]!;
-  }
-  sortPending(out, first, length);
-  if (less) return true;
-  for (let index = first; index < length; index += 1) {
-    if (out[index] !== least.cells[index]) return out[index]! < least.cells[index]!;
-  }
-  return false;
+function newMirror(from: readonly number[], renaming: Renaming): Mirror {
+  const ofParts: Images = { known: new Int32Array(1), compute: ({ parts }, id) => renamed(parts, id, renaming) };
+  const renamedLocal = (locals: Locals, id: LocalId): LocalId => {
+    const { node, state, pending } = locals.all[id]!;
+    const images = pending.slice();
+    for (let index = 0; index < pending.length; index += 1) {
+      const { what, earliest, latest } = pending[index]!;
+      images[index] = awaitedOf(locals, imageOf(locals, ofParts, what), earliest, latest);
+    }
+    return localOf(locals, from.indexOf(node), imageOf(locals, ofParts, state), images);
+  };
+  return { from, ofParts, ofLocals: { known: new Int32Array(1), compute: renamedLocal } };
 }
 
-function imageOf(parts: Parts, mirror: Mirror, part: PartId): PartId {
-  const known = mirror.images[part];
-  if (known !== undefined) return known;
-  const image = renamed(parts, part, mirror);
-  mirror.images[part] = image;
-  return image;
+function imageOf(locals: Locals, images: Images, id: number): number {
+  const known = id < images.known.length ? images.known[id]! : MISSING;
+  if (known !== MISSING) return known;
+  images.known = withRoom(images.known, id + 1);
+  images.known[id] = images.compute(locals, id);
+  return images.known[id]!;
+}
+
+/** For two rows that differ, but only in their pending things. */
+function hasLessPending(locals: Locals, row: Row, other: Row): boolean {
+  const pending = pendingIn(locals, row);
+  const others = pendingIn(locals, other);
+  let index = 0;
+  while (pending[index] === others[index]) index += 1;
+  return compare(pending[index]!, others[index]!) < 0;
 }
 
 /**
