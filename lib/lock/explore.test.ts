@@ -138,6 +138,11 @@ describe('a bound', () => {
     expect(byDepth).toMatchObject({ kind: 'unknown', stoppedBy: 'depth', faults: 0, depth: 9 });
   });
 
+  test('on states also stops within one state that has millions of successors', () => {
+    const slow: Scenario = { ...fenced, network: [1, 50_000_000], bounds: { timing: 'every-ms', states: 5000 } };
+    expect(check(slow, 'no-stale-write')).toMatchObject({ kind: 'unknown', stoppedBy: 'states', states: 5000 });
+  });
+
   test('that is just large enough does not', () => {
     const { states } = check(fenced, 'no-stale-write');
     const exact = check({ ...fenced, bounds: { timing: 'every-ms', states } }, 'no-stale-write');

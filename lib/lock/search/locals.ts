@@ -64,7 +64,7 @@ export type Locals = {
 };
 
 /** About the size of a Local or an Awaited as an object. */
-const OBJECT_BYTES = 200;
+const OBJECT_BYTES = 120;
 
 export function newLocals(nodes: readonly NodeId[]): Locals {
   const locals: Locals = {
@@ -114,7 +114,7 @@ export function awaitedOf(locals: Locals, what: PartId, earliest: number, latest
   return made;
 }
 
-/** The number of a local state. It sorts `pending` and may keep it. */
+/** The number of a local state. It sorts `pending`. */
 export function localOf(locals: Locals, node: number, state: PartId, pending: Awaited[]): LocalId {
   const { parts, rows, row } = locals;
   for (let from = 1; from < pending.length; from += 1) {
@@ -130,7 +130,7 @@ export function localOf(locals: Locals, node: number, state: PartId, pending: Aw
   const place = put(rows, row);
   if (place < 0) return note(rows, -place, 0);
 
-  const id = locals.all.push({ node, state, pending }) - 1;
+  const id = locals.all.push({ node, state, pending: pending.slice() }) - 1;
   setNote(rows, place, 0, id);
   const first = locals.itemsEnd;
   locals.itemsEnd += ITEM * pending.length;

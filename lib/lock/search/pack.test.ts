@@ -98,7 +98,7 @@ describe('a row', () => {
 });
 
 describe('time', () => {
-  const after = (locals: Locals, row: readonly number[], ms: number) =>
+  const rowAfter = (locals: Locals, row: readonly number[], ms: number) =>
     row.map((cell, slot) => (slot < NODES ? partAfter(locals.parts, cell, ms) : localAfter(locals, cell, ms)));
   /** Some lengths of time that can pass before something must happen. */
   const waits = (world: World) => {
@@ -111,7 +111,7 @@ describe('time', () => {
       for (const ms of waits(world)) {
         const row = rowOf(locals, world);
         const later = rowOf(locals, { ...world, now: at(world.now.$at + ms) });
-        expect(after(locals, row, ms)).toEqual(later);
+        expect(rowAfter(locals, row, ms)).toEqual(later);
         expect(rowOf(locals, unpack(locals, toRow(row), ms))).toEqual(later);
       }
     });
@@ -120,7 +120,7 @@ describe('time', () => {
   test('can pass in two steps with the same result as in one', () => {
     onRuns((locals, world) => {
       const row = rowOf(locals, world);
-      expect(after(locals, after(locals, row, 4), 7)).toEqual(after(locals, row, 11));
+      expect(rowAfter(locals, rowAfter(locals, row, 4), 7)).toEqual(rowAfter(locals, row, 11));
     });
   });
 

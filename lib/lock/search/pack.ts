@@ -7,7 +7,7 @@ import { ZERO } from '../time.ts';
 import type { Ms, NodeId, NodeState, Pending, World } from '../types.ts';
 import { END, FACTS, FIRST, NODES, OBSERVED, REST } from './layout.ts';
 import { type Awaited, awaitedAfter, awaitedOf, compare, type Locals, localOf } from './locals.ts';
-import { type PartId, type Parts, partAfter, partAt, shapeOf, valueAs } from './parts.ts';
+import { type PartId, type Parts, partAfter, partAt, restAt, shapeOf, valueAs } from './parts.ts';
 import { type Row, stretch } from './rows.ts';
 import { isSteady, msOf, restOf, windowFromNow } from './sameness.ts';
 
@@ -17,7 +17,7 @@ export function pack(locals: Locals, world: World, into: Row): void {
   const rest = restOf(world);
   const steady = isSteady(rest);
   const cells = stretch(into, NODES + parts.nodes.length);
-  cells[REST] = partAt(parts, 'rest', rest, now, steady);
+  cells[REST] = restAt(parts, rest, now, steady);
   cells[OBSERVED] = partAt(parts, 'observed', world.observed, now, steady);
   const pending = world.pending.map((one) => packPending(locals, one, now, steady));
   parts.nodes.forEach((id, node) => {

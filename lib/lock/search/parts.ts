@@ -60,6 +60,8 @@ export type Parts = {
   /** Filled when needed. */
   readonly values: (object | null)[];
   readonly byValue: Map<object, PartId>;
+  /** Rests by their JSON; see `restAt`. */
+  readonly restByText: Map<string, PartId>;
   /** Parts that do not change when time passes. */
   readonly lasting: boolean[];
   /** The results of `partAfter`. */
@@ -79,6 +81,7 @@ export function newParts(nodes: readonly NodeId[]): Parts {
     shapeOf: [],
     values: [],
     byValue: new Map(),
+    restByText: new Map(),
     lasting: [],
     later: newCache(computeAfter),
     pausedFor: [],
@@ -101,6 +104,17 @@ export function partAt<K extends Kind>(parts: Parts, kind: K, value: PartOf[K], 
   cells[0] = knownShape(parts, shape, steady);
   for (let index = 0; index < times.length; index += 1) cells[1 + index] = times[index]!;
   return partInRow(parts);
+}
+
+/** `partAt` for a rest. Each fault makes a new rest, but few are different, and sorting their cuts takes long. */
+export function restAt(parts: Parts, rest: Rest, now: Ms, steady: boolean): PartId {
+  if (now !== 0) return partAt(parts, 'rest', rest, now, steady);
+  const text = JSON.stringify(rest);
+  const known = parts.restByText.get(text);
+  if (known !== undefined) return known;
+  const id = partAt(parts, 'rest', rest, now, steady);
+  parts.restByText.set(text, id);
+  return id;
 }
 
 export function valueAs<K extends Kind>(parts: Parts, id: PartId, _kind: K): PartOf[K] {

@@ -6,8 +6,8 @@ import { copy, type Row } from './rows.ts';
 import { add, append, depthOf, newStates, preload, readState, type StateId, type States, setWay } from './states.ts';
 import { goesOn, type Successors, successors } from './successors.ts';
 
-/** How many states are expanded before their successors are added to the set (states.ts). */
-const BATCH = 50;
+/** About how many successors are added to the set at a time (states.ts). */
+const BATCH = 100;
 
 export type Round = {
   readonly steps: Successors;
@@ -42,13 +42,15 @@ export function firstRound(steps: Successors, first: Row, bounds: Bounds, endsAt
   const seen = newStates(first.length);
   copy(first, append(batch, 0));
   preload(seen, batch);
+  const root = add(seen, batch.rows[0]!);
+  batch.size = 0;
   return {
     steps,
     bounds,
     endsAt,
     seen,
     faults: 0,
-    entries: [[add(seen, batch.rows[0]!)]],
+    entries: [[root]],
     later: [],
     moves: -1,
     level: [],
@@ -83,14 +85,8 @@ export function advance(round: Round, most: number): boolean {
   while (round.done === round.level.length) if (!descend(round)) return false;
   const { level, done, end } = round;
   round.depth = Math.max(round.depth, round.moves);
-  let count = 1;
   if (done === end) round.found = level[done]!;
-  else {
-    count = Math.min(end - done, most, BATCH);
-    expand(round, count);
-    preload(round.seen, round.steps.batch);
-    count = addSuccessors(round) ?? count;
-  }
+  const count = done === end ? 1 : expand(round, Math.min(end - done, most));
   round.done += count;
   round.visited += count;
   return true;
@@ -117,20 +113,34 @@ function descend(round: Round): boolean {
   return true;
 }
 
-/** Puts the successors of the next `count` states into the batch. Their tag is the place of the state among these, from 1. */
-function expand(round: Round, count: number): void {
+/**
+ * Visits at most `most` states and returns how many. In the batch, the tag of a successor is the place of its state among
+ * these, from 1.
+ */
+function expand(round: Round, most: number): number {
   const { steps, seen, level, done } = round;
+  const { batch } = steps;
   const mayMove = round.moves < round.bounds.depth;
-  steps.batch.size = 0;
-  for (let index = 0; index < count; index += 1) {
-    readState(seen, level[done + index]!, steps.here);
-    if (mayMove) successors(steps, index + 1);
+  let endedAt = 0;
+  const flush = (): boolean => {
+    preload(seen, batch);
+    endedAt = addSuccessors(round);
+    batch.size = 0;
+    return endedAt !== 0;
+  };
+  let count = 0;
+  while (count < most && batch.size < BATCH) {
+    readState(seen, level[done + count]!, steps.here);
+    count += 1;
+    if (mayMove) successors(steps, count, flush);
     else round.truncated ||= goesOn(steps);
+    if (endedAt !== 0) return endedAt;
   }
+  return flush() ? endedAt : count;
 }
 
-/** Adds the batch to the states. If the search ends at one of its rows, returns the tag of that row; otherwise null. */
-function addSuccessors(round: Round): number | null {
+/** Adds the batch to the states. If the search ends at one of its rows, returns the place in its tag; otherwise 0. */
+function addSuccessors(round: Round): number {
   const { seen, level, done, deeper, later, endsAt } = round;
   const { batch } = round.steps;
   const depth = round.moves + 1;
@@ -159,5 +169,5 @@ function addSuccessors(round: Round): number | null {
       return place;
     }
   }
-  return null;
+  return 0;
 }

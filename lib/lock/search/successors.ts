@@ -4,7 +4,7 @@
 
 import { apply, moves } from '../step.ts';
 import { ZERO } from '../time.ts';
-import type { Move, System, Timing } from '../types.ts';
+import type { Move, System, Timing, World } from '../types.ts';
 import { type Effects, fold, newEffects, surroundingsOf, take } from './effects.ts';
 import {
   AWAITED,
@@ -37,6 +37,8 @@ import { type Mirror, newSpare, toLeastImage } from './symmetry.ts';
  */
 const FIRST_GAP = 50;
 const LAST_GAP = 10_000;
+/** With a long horizon, one state can have millions of successors. No more than about this many wait in the batch. */
+const FULL_BATCH = 1000;
 
 export type Successors = {
   readonly system: System;
@@ -91,8 +93,11 @@ export function newSuccessors(system: System, timing: Timing, mirrors: readonly 
   };
 }
 
-/** Appends each successor of `here` to the batch, with the tag `tag`, or with `-tag` if a fault has led to it. */
-export function successors(search: Successors, tag: number): void {
+/**
+ * Appends each successor of `here` to the batch, with the tag `tag`, or with `-tag` if a fault has led to it. If the batch is
+ * full, it calls `flush`, which empties the batch and can return true to stop.
+ */
+export function successors(search: Successors, tag: number, flush: () => boolean): void {
   const { locals, effects, here, soon, due, dueSlots, batch } = search;
   const horizon = survey(search);
   // If nothing ever must happen, there is no last instant; see `instants` in witness.ts.
@@ -121,6 +126,7 @@ export function successors(search: Successors, tag: number): void {
       toLeastImage(locals, search.mirrors, next, search.spare);
     }
     if (anyTime) strike(search, timing, ms, horizon, -tag);
+    if (batch.size >= FULL_BATCH && flush()) return;
   }
 }
 
@@ -223,7 +229,7 @@ function checkTake(search: Successors, taken: Awaited, ms: number, next: Row): v
   search.untilCheck = gap;
   search.gap = Math.min(gap + (gap >> 3), LAST_GAP);
   const id = 1 + pendingIn(locals, here).indexOf(taken);
-  applyWithStep(search, { kind: 'take', id, label: '', window: [ZERO, ZERO] }, ms, tried);
+  applyWithStep(search, unpack(locals, here, ms), { kind: 'take', id, label: '', window: NOW }, tried);
   if (!equal(next, tried))
     throw new Error('step.ts makes something else of a take: effects.ts misses what it depends on');
 }
@@ -251,14 +257,18 @@ function otherFaults({ effects, locals, here }: Successors, horizon: number): re
 
 /** Appends the successors by each fault that is tried at `ms`. */
 function strike(search: Successors, timing: Timing, ms: number, horizon: number, tag: number): void {
-  const { faults } = search;
+  const { locals, faults } = search;
+  let world: World | null = null;
   for (let index = 0; index < faults.length; index += 1) {
     const fault = faults[index]!;
     if (!isLookedAt(timing, ms, 0, fault.wide ? horizon : 0)) continue;
     const next = append(search.batch, tag);
     if (isPause(fault)) pause(search, fault, ms, next);
-    else applyWithStep(search, fault.move, ms, next);
-    toLeastImage(search.locals, search.mirrors, next, search.spare);
+    else {
+      world ??= unpack(locals, search.here, ms);
+      applyWithStep(search, world, fault.move, next);
+    }
+    toLeastImage(locals, search.mirrors, next, search.spare);
   }
 }
 
@@ -271,7 +281,9 @@ function pause({ locals, effects, soon }: Successors, fault: Pause, ms: number, 
   next.cells[OBSERVED] = fold(effects, next.cells[OBSERVED]!, fault.events);
 }
 
-/** Applies a move of `here` with step.ts, after `ms`. */
-function applyWithStep({ system, locals, here }: Successors, move: Move, ms: number, next: Row): void {
-  pack(locals, apply(system, unpack(locals, here, ms), { ...move, window: [ZERO, ZERO] }, ZERO).world, next);
+/** Applies a move with step.ts, at the `now` of an unpacked world. */
+function applyWithStep({ system, locals }: Successors, world: World, move: Move, next: Row): void {
+  pack(locals, apply(system, world, { ...move, window: NOW }, ZERO).world, next);
 }
+
+const NOW: Move['window'] = [ZERO, ZERO];
