@@ -20,7 +20,7 @@ import { type Witness, witness } from './search/witness.ts';
 import type { Bounds, Progress, Property, PropertyId, System, Timing, Verdict, World } from './types.ts';
 
 const REPORT_EVERY = 1000;
-/** The limit for the states alone. The whole process then stays below 512 MB, which a browser tab can bear. */
+/** The limit for the states and their local states. The whole process then stays below 512 MB, which a browser tab can bear. */
 const MOST_BYTES = 192 * 2 ** 20;
 
 export type Search = Generator<Progress, Verdict, 'stop' | undefined>;

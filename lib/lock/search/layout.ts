@@ -20,8 +20,8 @@ export const NODES = 2;
 // ---- a state in the set of states (states.ts) -----------------------------------------------------------------------
 
 /** A chunk has 2 to the power of this many states. */
-export const CHUNK_BITS = 12;
-export const IN_CHUNK = 4095;
+export const CHUNK_BITS = 10;
+export const IN_CHUNK = 1023;
 /** After its row, a state has two notes: the state before it on the shortest way, and the number of moves to it. */
 export const NOTES = 2;
 export const FROM = 0;

@@ -60,6 +60,8 @@ export type Locals = {
   readonly awaitedLater: Cache<Locals>;
   readonly sent: Cache<Locals>;
   readonly asleep: Cache<Locals>;
+  /** The results of `leastDifference`. */
+  readonly differences: Cache<Locals>;
   readonly row: Row;
 };
 
@@ -80,6 +82,7 @@ export function newLocals(nodes: readonly NodeId[]): Locals {
     awaitedLater: newCache(computeAwaitedAfter),
     sent: newCache(computeWithSent),
     asleep: newCache(computePaused),
+    differences: newCache(computeDifference),
     row: newRow(),
   };
   // The number 0 is never used; it means MISSING.
@@ -88,8 +91,8 @@ export function newLocals(nodes: readonly NodeId[]): Locals {
 }
 
 export function bytesOfLocals(locals: Locals): number {
-  const { all, facts, items, rows, awaited, awaitedRows, later, awaitedLater, sent, asleep } = locals;
-  const caches = [later, awaitedLater, sent, asleep].reduce((sum, { slots }) => sum + slots.byteLength, 0);
+  const { all, facts, items, rows, awaited, awaitedRows, later, awaitedLater, sent, asleep, differences } = locals;
+  const caches = [later, awaitedLater, sent, asleep, differences].reduce((sum, { slots }) => sum + slots.byteLength, 0);
   const tables = facts.byteLength + items.byteLength + bytesOf(rows) + bytesOf(awaitedRows);
   return caches + tables + OBJECT_BYTES * (all.length + awaited.length);
 }
@@ -190,6 +193,14 @@ export function compare(a: Awaited, b: Awaited): number {
   return a.what - b.what || a.earliest - b.earliest || a.latest - b.latest;
 }
 
+/**
+ * The id of the first pending thing, by `compare`, that only one of two local states has; negative if `other` has it. Their
+ * pending things must differ.
+ */
+export function leastDifference(locals: Locals, id: LocalId, other: LocalId): number {
+  return recall(locals.differences, locals, id, other);
+}
+
 // ---- inside -------------------------------------------------------------------------------------------------------
 
 /** The order within a local state. `earliest` comes last, because it stops at 0. */
@@ -225,4 +236,14 @@ function computePaused(locals: Locals, id: LocalId, lasts: number): LocalId {
   const pending = local.pending.slice();
   for (let index = 0; index < pending.length; index += 1) pending[index] = held(locals, pending[index]!, state);
   return localOf(locals, local.node, state, pending);
+}
+
+function computeDifference({ all }: Locals, id: LocalId, other: LocalId): number {
+  const own = all[id]!.pending.toSorted(compare);
+  const others = all[other]!.pending.toSorted(compare);
+  let index = 0;
+  while (index < own.length && own[index] === others[index]) index += 1;
+  const mine = own[index];
+  const theirs = others[index];
+  return mine && (!theirs || compare(mine, theirs) < 0) ? mine.id : -theirs!.id;
 }

@@ -5,7 +5,7 @@
 // A part is stored as a shape and its times, relative to `now`. So the search lets time pass by subtraction. It needs the
 // part as a value only when it calls an actor.
 
-import type { Json, Ms, NodeId } from '../types.ts';
+import type { Ms, NodeId } from '../types.ts';
 import { type Cache, newCache, recall } from './cache.ts';
 import { NONE } from './layout.ts';
 import { compareAt, newRow, newRows, note, put, type Row, type Rows, read, setNote, stretch } from './rows.ts';
@@ -14,6 +14,7 @@ import {
   type Kind,
   type PartOf,
   pass,
+  piecesOf,
   putTogether,
   type Rest,
   type Shape,
@@ -36,8 +37,7 @@ type Budget = 'spent' | 'pauses' | 'others';
 /** A shape with the facts that the search needs most often. */
 type KnownShape = Shape & {
   readonly number: number;
-  /** The parsed text, with 0 for each time. */
-  readonly hollow: Json;
+  readonly pieces: readonly string[];
   readonly steady: boolean;
   /** For a node. */
   readonly up: boolean;
@@ -122,7 +122,7 @@ export function valueAs<K extends Kind>(parts: Parts, id: PartId, _kind: K): Par
   if (known) return known as PartOf[K];
   read(parts.rows, parts.places[id]!, parts.row);
   const shape = shapeOf(parts, id);
-  const value = putTogether(shape.hollow, parts.row.cells, 1);
+  const value = putTogether(shape.pieces, parts.row.cells, 1);
   parts.values[id] = value;
   // Pending things are found by their input; see `thingPart` in pack.ts.
   parts.byValue.set(shape.kind === 'thing' ? (value as Thing).input : value, id);
@@ -212,7 +212,7 @@ function knownShape(parts: Parts, shape: Shape, steady: boolean): number {
   parts.shapeByText.set(name, number);
   parts.shapes.push({
     number,
-    hollow: value,
+    pieces: piecesOf(shape),
     kind,
     text,
     rules,

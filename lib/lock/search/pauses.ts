@@ -29,6 +29,8 @@ export type Pauses = {
   readonly locals: Locals;
   /** The state in which pauses are looked for. */
   readonly row: Row;
+  /** The slots of the nodes that the scenario may pause. */
+  readonly slots: readonly number[];
   /** From a kind of node and a rest to an index in `known`, plus 1. */
   readonly knownAt: Cache<Pauses>;
   readonly known: (readonly Strike[])[];
@@ -37,10 +39,12 @@ export type Pauses = {
 };
 
 export function newPauses(system: System, locals: Locals, row: Row): Pauses {
+  const targets = system.scenario.faults.flatMap(({ kind, targets }) => (kind === 'pause' ? targets : []));
   return {
     system: { ...system, properties: [] },
     locals,
     row,
+    slots: locals.parts.nodes.flatMap((id, node) => (targets.includes(id) ? [NODES + node] : [])),
     knownAt: newCache((pauses, kind) => pauses.known.push(pausesOf(pauses, (Math.abs(kind) % row.length) - NODES))),
     known: [],
     after: newRow(),
@@ -50,13 +54,14 @@ export function newPauses(system: System, locals: Locals, row: Row): Pauses {
 
 /** All pauses that can begin in a state. They depend only on the single nodes and the budget. */
 export function pausesIn(pauses: Pauses): Strike[] {
-  const { locals, row, knownAt, known } = pauses;
+  const { locals, row, slots, knownAt, known } = pauses;
   const { parts } = locals;
   const { cells, length } = row;
   const found: Strike[] = [];
   // There are no pauses after the end of a run.
   if (hasEnded(locals, row)) return found;
-  for (let slot = NODES; slot < length; slot += 1) {
+  for (let target = 0; target < slots.length; target += 1) {
+    const slot = slots[target]!;
     const state = locals.facts[FACTS * cells[slot]! + STATE]!;
     // The node and its shape in one number, negative if the node is paused.
     const kind = (shapeOf(parts, state).number * length + slot) * (parts.pausedFor[state] === 0 ? 1 : -1);

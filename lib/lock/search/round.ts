@@ -7,7 +7,7 @@ import { add, append, depthOf, newStates, preload, readState, type StateId, type
 import { goesOn, type Successors, successors } from './successors.ts';
 
 /** About how many successors are added to the set at a time (states.ts). */
-const BATCH = 100;
+const BATCH = 400;
 
 export type Round = {
   readonly steps: Successors;
@@ -18,7 +18,7 @@ export type Round = {
   faults: number;
   /** The entries of this round and of the next, by depth. */
   entries: StateId[][];
-  later: StateId[][];
+  readonly later: StateId[][];
   /** The states at the depth `moves`, how many of them are visited, and the states found so far for the next depth. */
   moves: number;
   level: StateId[];
@@ -68,8 +68,7 @@ export function firstRound(steps: Successors, first: Row, bounds: Bounds, endsAt
 /** Goes on to one more fault. Returns false if no fault has led to a state. */
 export function nextRound(round: Round): boolean {
   if (round.later.length === 0) return false;
-  round.entries = round.later;
-  round.later = [];
+  round.entries = round.later.splice(0);
   round.moves = -1;
   round.faults += 1;
   return true;

@@ -1,7 +1,6 @@
-// A set of short rows of integers, for the states that a search has seen and for its caches. The rows are in chunks of
+// A set of short rows of integers, of any length, for the parts of worlds and for local states. The rows are in chunks of
 // memory that never move, with an open-addressing hash table. Rows are compared by all their cells, so a hash collision
-// costs time but loses no state. There are no objects for rows: a million states are a few dozen typed arrays, which the
-// garbage collector does not scan.
+// costs time but loses nothing.
 
 /** A reusable buffer for one row. */
 export type Row = { cells: Int32Array; length: number };

@@ -5,7 +5,7 @@
 // if their shapes and times are equal. If an actor keeps an instant as a bare number, it stays in the shape, and equal
 // worlds look different. fingerprint.test.ts finds that.
 
-import { FOREVER, isDeadline, isInstant } from '../time.ts';
+import { FOREVER } from '../time.ts';
 import type { Cut, Json, LockEvent, Ms, NodeState, Pending, World } from '../types.ts';
 import { NEVER } from './layout.ts';
 
@@ -105,20 +105,16 @@ export function pass(rules: readonly Rule[], cells: number[] | Int32Array, first
   }
 }
 
-/** Fills the times, which begin at `first`, into a shape. The result is a part of a world at 0. */
-export function putTogether(hollow: Json, times: readonly number[] | Int32Array, first: number): object {
-  let next = first;
-  const fill = (json: Json): Json => {
-    if (typeof json !== 'object' || json === null) return json;
-    if (isInstant(json)) return { $at: msOf(times[next++] as number) };
-    if (isDeadline(json)) return { $until: msOf(times[next++] as number) };
-    if (Array.isArray(json)) return json.map(fill);
-    const filled: { [key: string]: Json } = {};
-    const object = json as { readonly [key: string]: Json };
-    for (const key in object) filled[key] = fill(object[key] as Json);
-    return filled;
-  };
-  return fill(hollow) as object;
+/** The text of a shape before, between and after its times. */
+export function piecesOf({ text }: Shape): readonly string[] {
+  return text.split(/(?<=\{"\$(?:at|until)":)0/);
+}
+
+/** Fills the times, which begin at `first`, into the pieces of a shape. The result is a part of a world at 0. */
+export function putTogether(pieces: readonly string[], times: Int32Array, first: number): object {
+  let text = pieces[0] as string;
+  for (let index = 1; index < pieces.length; index += 1) text += `${msOf(times[first + index - 1]!)}${pieces[index]}`;
+  return JSON.parse(text);
 }
 
 /**

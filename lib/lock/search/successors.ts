@@ -167,7 +167,7 @@ function survey(search: Successors): number {
       if (items[item + EARLIEST]! > horizon) continue;
       // Taking either of two equal things leads to the same state.
       if (item > first && items[item + AWAITED] === items[item - ITEM + AWAITED]) continue;
-      // Insertion sort in the order of `compare`. The items of a local state are already in order of `latest`.
+      // Insertion sort in the order of `compare` (locals.ts). Items with the same part come in order of `latest` already.
       let to = count;
       for (; to > 0; to -= 1) {
         const before = due[to - 1]!;
@@ -221,7 +221,7 @@ function wait(locals: Locals, { cells, length }: Row, ms: number): void {
   for (let slot = NODES; slot < length; slot += 1) cells[slot] = localAfter(locals, cells[slot]!, ms);
 }
 
-// ---- taking ---------------------------------------------------------------------------------------------------------
+// ---- checking -------------------------------------------------------------------------------------------------------
 
 /** Throws unless step.ts also gets `next` when it takes this pending thing of `here` after `ms`. */
 function checkTake(search: Successors, taken: Awaited, ms: number, next: Row): void {

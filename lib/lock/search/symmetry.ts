@@ -7,8 +7,7 @@
 
 import type { NodeId, Scenario, System } from '../types.ts';
 import { FACTS, MISSING, NODES, STATE } from './layout.ts';
-import { awaitedOf, compare, type LocalId, type Locals, localOf } from './locals.ts';
-import { pendingIn } from './pack.ts';
+import { awaitedOf, type LocalId, type Locals, leastDifference, localOf } from './locals.ts';
 import { type Renaming, renamed } from './parts.ts';
 import { copy, newRow, type Row, stretch, withRoom } from './rows.ts';
 
@@ -23,7 +22,7 @@ export type Mirror = {
   readonly ofLocals: Images;
 };
 
-/** A cache by one number; MISSING until an image is needed. */
+/** A cache by one number. An image is MISSING until `compute` has stored it. */
 type Images = { known: Int32Array; readonly compute: (locals: Locals, id: number) => number };
 
 /** All exchanges of clients that leave the scenario the same. */
@@ -31,10 +30,11 @@ export function mirrorsOf({ scenario, backend, servers }: System, nodes: readonl
   const clients = Object.keys(scenario.clients);
   const homeOf = (id: NodeId) => backend.home?.(id, servers);
   if (clients.length > MOST || !areClear(clients)) return [];
+  const names = patternOf(clients);
   return orders(clients).flatMap((order) => {
     if (order.every((id, index) => id === clients[index])) return [];
     const to = new Map(clients.map((id, index) => [id, order[index] as NodeId]));
-    const rename = (text: string) => renameIn(text, clients, to);
+    const rename = (text: string) => text.replaceAll(names, (id) => to.get(id) ?? id);
     // Threads can be exchanged only within their process.
     if (clients.some((id, index) => homeOf(id) !== homeOf(order[index] as NodeId))) return [];
     if (!isUnchanged(scenario, rename)) return [];
@@ -63,13 +63,11 @@ export function toLeastImage(locals: Locals, mirrors: readonly Mirror[], row: Ro
     if (order > 0) continue;
     const image = least === spare[0] ? spare[1] : spare[0];
     const out = stretch(image, length);
-    let differs = false;
     for (let slot = 0; slot < length; slot += 1) {
       const id = cells[slot < NODES ? slot : NODES + from[slot - NODES]!]!;
       out[slot] = imageOf(locals, slot < NODES ? ofParts : ofLocals, id);
-      differs ||= out[slot] !== other[slot];
     }
-    if (order < 0 || (differs && hasLessPending(locals, image, least))) least = image;
+    if (order < 0 || hasLessPending(locals, image, least)) least = image;
   }
   if (least !== row) copy(least, row);
 }
@@ -81,7 +79,7 @@ export function newSpare(): [Row, Row] {
 // ---- inside -------------------------------------------------------------------------------------------------------
 
 function newMirror(from: readonly number[], renaming: Renaming): Mirror {
-  const ofParts: Images = { known: new Int32Array(1), compute: ({ parts }, id) => renamed(parts, id, renaming) };
+  const ofParts: Images = newImages(({ parts }, id) => renamed(parts, id, renaming));
   const renamedLocal = (locals: Locals, id: LocalId): LocalId => {
     const { node, state, pending } = locals.all[id]!;
     const images = pending.slice();
@@ -91,24 +89,37 @@ function newMirror(from: readonly number[], renaming: Renaming): Mirror {
     }
     return localOf(locals, from.indexOf(node), imageOf(locals, ofParts, state), images);
   };
-  return { from, ofParts, ofLocals: { known: new Int32Array(1), compute: renamedLocal } };
+  return { from, ofParts, ofLocals: newImages(renamedLocal) };
+}
+
+function newImages(rename: Images['compute']): Images {
+  const images: Images = {
+    known: new Int32Array(1),
+    compute(locals, id) {
+      const image = rename(locals, id);
+      images.known = withRoom(images.known, id + 1);
+      images.known[id] = image;
+      return image;
+    },
+  };
+  return images;
 }
 
 function imageOf(locals: Locals, images: Images, id: number): number {
   const known = id < images.known.length ? images.known[id]! : MISSING;
-  if (known !== MISSING) return known;
-  images.known = withRoom(images.known, id + 1);
-  images.known[id] = images.compute(locals, id);
-  return images.known[id]!;
+  return known !== MISSING ? known : images.compute(locals, id);
 }
 
-/** For two rows that differ, but only in their pending things. */
-function hasLessPending(locals: Locals, row: Row, other: Row): boolean {
-  const pending = pendingIn(locals, row);
-  const others = pendingIn(locals, other);
-  let index = 0;
-  while (pending[index] === others[index]) index += 1;
-  return compare(pending[index]!, others[index]!) < 0;
+/** For two rows with the same parts: does the first have the least of the pending things in which they differ? */
+function hasLessPending(locals: Locals, { cells, length }: Row, { cells: other }: Row): boolean {
+  const { awaited } = locals;
+  let least = 0;
+  for (let slot = NODES; slot < length; slot += 1) {
+    if (cells[slot] === other[slot]) continue;
+    const found = leastDifference(locals, cells[slot]!, other[slot]!);
+    if (least === 0 || awaited[Math.abs(found)]!.what < awaited[Math.abs(least)]!.what) least = found;
+  }
+  return least > 0;
 }
 
 /**
@@ -124,9 +135,9 @@ function areClear(clients: readonly NodeId[]): boolean {
 }
 
 /** 'A' can be followed by a number, as in the lock value 'A1'. 'r1' cannot; its lock values are like 'r1-1'. */
-function renameIn(text: string, clients: readonly NodeId[], to: ReadonlyMap<NodeId, NodeId>): string {
+function patternOf(clients: readonly NodeId[]): RegExp {
   const names = clients.map((id) => (/\d$/.test(id) ? id : `${id}(?=\\d*(?![A-Za-z0-9]))`)).join('|');
-  return text.replaceAll(new RegExp(`(?<![A-Za-z0-9])(?:${names})(?![A-Za-z])`, 'g'), (id) => to.get(id) ?? id);
+  return new RegExp(`(?<![A-Za-z0-9])(?:${names})(?![A-Za-z])`, 'g');
 }
 
 /** Is the scenario the same after the exchange? Titles, scripts and other texts do not count. */
