@@ -1,4 +1,4 @@
-// Builds our engine as the site ships it to its search worker: one minified bundle, made once for the whole session. That time does not
+// Builds our engine as the site ships it to its search worker: one minified script, made once for the whole session. That time does not
 // count, as the time to build Spin does not. Work for a single question still counts. The bundle is in a temporary folder, which is deleted
 // when the session ends.
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -13,9 +13,9 @@ export function buildOnce(): string {
   if (built !== null) return built;
   const folder = mkdtempSync(path.join(tmpdir(), 'fencepost-bench-'));
   process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
-  const outfile = path.join(folder, 'ours-process.mjs');
+  const outfile = path.join(folder, 'ours-process.cjs');
   const entryPoints = [path.join(import.meta.dirname, 'ours-process.ts')];
-  buildSync({ entryPoints, outfile, bundle: true, minify: true, format: 'esm', platform: 'node' });
+  buildSync({ entryPoints, outfile, bundle: true, minify: true, format: 'iife', platform: 'node' });
   built = outfile;
   return outfile;
 }
