@@ -120,7 +120,7 @@ export function fold(effects: Effects, observed: PartId, events: PartId): PartId
 
 // ---- inside -------------------------------------------------------------------------------------------------------
 
-/** The number of a list with one more element. The empty list has the number 0. */
+/** The number of a list with one more element. 0 and each negative number begin a family of lists. */
 function longer(effects: Effects, list: number, element: number): number {
   return recall(effects.keys, effects, list, element);
 }
@@ -132,7 +132,8 @@ function computeEffect(effects: Effects, item: number, surroundings: number): nu
   const local = locals.all[row.cells[NODES + taken.node]!]!;
   const others = local.pending.slice();
   others.splice(others.indexOf(taken), 1);
-  let key = longer(effects, surroundings, taken.what);
+  // Not a list that goes on from the surroundings, since it could equal other surroundings.
+  let key = longer(effects, -taken.what, surroundings);
   for (let index = 0; index < others.length; index += 1) {
     const { id, what } = others[index]!;
     const { role } = shapeOf(locals.parts, what);
