@@ -1,5 +1,5 @@
 // A simple search to test the fast one against. It uses whole worlds, step.ts and fingerprints, without rows, caches or
-// symmetry, and is twenty times slower.
+// symmetry, and is many times slower.
 
 import { start } from '../assemble.ts';
 import { fingerprint } from '../fingerprint.ts';

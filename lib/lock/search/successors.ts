@@ -102,7 +102,7 @@ export function successors(search: Successors, tag: number, flush: () => boolean
   const horizon = survey(search);
   // If nothing ever must happen, there is no last instant; see `instants` in witness.ts.
   const timing = horizon === NEVER ? 'earliest' : search.timing;
-  const anyTime = findFaults(search, horizon);
+  const anyTime = hasBudget(search) && findFaults(search, horizon);
   let surroundings = search.undisturbed ? UNDISTURBED : surroundingsOf(effects);
   let waited = 0;
   for (let ms = -1; ; waited = ms) {
@@ -134,7 +134,7 @@ export function successors(search: Successors, tag: number, flush: () => boolean
 export function goesOn(search: Successors): boolean {
   const { locals, here } = search;
   if (pendingIn(locals, here).some(({ earliest }) => earliest < NEVER)) return true;
-  return findFaults(search, survey(search));
+  return hasBudget(search) && findFaults(search, survey(search));
 }
 
 // ---- when -----------------------------------------------------------------------------------------------------------
@@ -236,10 +236,13 @@ function checkTake(search: Successors, taken: Awaited, ms: number, next: Row): v
 
 // ---- faults ---------------------------------------------------------------------------------------------------------
 
+function hasBudget({ locals, here }: Successors): boolean {
+  return shapeOf(locals.parts, here.cells[REST]!).budget !== 'spent';
+}
+
 /** Can a fault strike in `here`? */
 function findFaults(search: Successors, horizon: number): boolean {
   const { budget } = shapeOf(search.locals.parts, search.here.cells[REST]!);
-  if (budget === 'spent') return false;
   const pauses = pausesIn(search.pauses);
   search.faults = budget === 'pauses' ? pauses : pauses.concat(otherFaults(search, horizon));
   return search.faults.length > 0;
