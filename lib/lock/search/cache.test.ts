@@ -20,3 +20,14 @@ test('the function can use its own cache', () => {
   const sums: Cache<null> = newCache((_, n) => (n === 1 ? 1 : n + recall(sums, null, n - 1, 0)));
   expect([recall(sums, null, 100, 0), recall(sums, null, 10, 0), sums.size]).toEqual([5050, 55, 100]);
 });
+
+test('a result that would look like a free slot is refused', () => {
+  expect(() =>
+    recall(
+      newCache(() => 0),
+      null,
+      1,
+      2,
+    ),
+  ).toThrow('cannot store');
+});

@@ -5,6 +5,8 @@
 export const NEVER = 0x7fffffff;
 /** In a cache: not computed yet. So it cannot be a result. */
 export const MISSING = 0;
+/** The cells in a slot of a cache: two keys and a result. */
+export const SLOT = 3;
 /** As the number of a part: no part. */
 export const NONE = 0;
 /** As surroundings (effects.ts): no cut, no node that is down, no connection that is about to close. */
