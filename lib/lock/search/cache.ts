@@ -1,6 +1,6 @@
 // Caches a function from two integers to one. The search reads such caches at every move, so the keys and the result lie
 // side by side in one typed array. The function is a field of the cache, so that V8 does not inline it into every caller:
-// in a search of half a second, compiling costs about as much as running.
+// a short search spends about as long on compiling as on running.
 import { MISSING, SLOT } from './layout.ts';
 
 /** `Context` is what the function needs besides its keys. It must not change the result. */
