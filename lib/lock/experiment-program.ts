@@ -143,7 +143,7 @@ function programOf(outline: Outline, choices: Choices, begins: Ms, reversed: boo
 /** `30_000`, as in code. */
 function digits(length: Ms): string {
   if (length >= FOREVER) return 'null';
-  return length.toLocaleString('en-US').replaceAll(',', '_');
+  return `${length}`.replace(/\B(?=(\d{3})+$)/g, '_');
 }
 
 /** How often the lease is renewed; null means never. */

@@ -1,5 +1,5 @@
 // The rules of the engine: which moves are possible in a world (`moves`), and the world after one of them (`apply`).
-// If you change a rule here, also change search/effects.ts and search/pauses.ts: the fast search restates some of the rules.
+// If you change a rule here, also change effects.ts, locals.ts and pauses.ts in search/: they restate some of the rules.
 // A move has a window of instants. Something that must happen by its latest instant holds back everything that can only
 // happen later. So leases and delays are searched exactly, and no clock runs anywhere.
 import { isPaused, postpone } from './faults/fault.ts';
@@ -48,7 +48,7 @@ export function apply(system: System, world: World, move: Move, at: Instant): St
   if (at.$at < move.window[0].$at || at.$at > move.window[1].$at) {
     throw new Error(`'${move.label}' cannot happen at ${at.$at}`);
   }
-  const draft: Draft = { ...world, now: at, events: [] };
+  const draft = draftOf(world, at);
   if (move.kind === 'fault') {
     const { kind } = move.fault;
     const struck = faultMakers[kind].strike(world, move.fault, at, system);
@@ -73,7 +73,7 @@ export function apply(system: System, world: World, move: Move, at: Instant): St
 
 /** The world before the first move: every actor has started, at time zero and in a fixed order. */
 export function begin(system: System, world: World): World {
-  const draft: Draft = { ...world, events: [] };
+  const draft = draftOf(world, world.now);
   for (const id of Object.keys(world.nodes)) react(system, draft, id, { kind: 'start', disk: nodeIn(draft, id).disk });
   return finish(system, world, draft);
 }
@@ -89,6 +89,11 @@ type Draft = {
   faultsLeft: World['faultsLeft'];
   readonly events: LockEvent[];
 };
+
+/** Field by field, because V8 is much slower with an object that was spread and then changed. */
+function draftOf({ nextId, nodes, pending, cuts, faultsLeft }: World, now: Instant): Draft {
+  return { now, nextId, nodes, pending, cuts, faultsLeft, events: [] };
+}
 
 function horizonOf(world: World): Instant {
   let horizon: Instant | null = null;
