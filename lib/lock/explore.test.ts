@@ -20,6 +20,35 @@ const fenced: Scenario = { ...oneLongPause, resource: 'writes' };
 
 const acquire: Line = { op: 'acquire', key: 'lock', ttl: 12, patience: 40 };
 
+describe('a large search that may answer early', () => {
+  const crowd: Scenario = { ...oneLongPause, clients: { ...quiet.clients, C: quiet.clients.A! }, network: [1, 3] };
+  const ask = (scenario: Scenario, states: number) => {
+    const bounds = { states, depth: 200, timing: 'every-ms', early: true } as const;
+    const search = explore(compile(scenario), 'no-lost-update', bounds);
+    let early: Verdict | undefined;
+    for (;;) {
+      const next = search.next();
+      if (next.done) return { early, last: next.value };
+      early ??= next.value.early;
+    }
+  };
+
+  test('reports a real run with the fewest faults, and then the shortest', () => {
+    const { early, last } = ask(crowd, 2_000_000);
+    const [first, best] = [violated(early as Verdict), violated(last)];
+    expect(first).toMatchObject({ faults: best.faults, mayBeLonger: true });
+    expect(replay(compile(crowd), first.script).broken).toContain('no-lost-update');
+    expect(best.mayBeLonger).toBeUndefined();
+    expect(best.script.length).toBeLessThanOrEqual(first.script.length);
+    // A limit between the two no longer makes the answer unknown.
+    expect(ask(crowd, first.states + 1).last).toEqual(first);
+  });
+
+  test('reports nothing if the property holds', () => {
+    expect(ask({ ...crowd, resource: 'reads-and-writes' }, 50_000).early).toBeUndefined();
+  });
+});
+
 function violated(verdict: Verdict): Extract<Verdict, { kind: 'violated' }> {
   if (verdict.kind !== 'violated') throw new Error(`the verdict is '${verdict.kind}'`);
   return verdict;

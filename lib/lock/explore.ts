@@ -3,6 +3,7 @@
 // broken by two".
 // The search is a synchronous generator that yields every 1000 states, so that a worker can report progress. To stop it,
 // leave the loop or send 'stop'. The verdict says what was not searched: see `timing` and 'unknown'.
+// With `bounds.early`, a large search may report a counterexample in its progress before it has the shortest (search/probe.ts).
 // The folder search/ has the compact form of the states and the moves between them.
 // Left out: partial-order reduction, which skips different orders of independent moves. In a test with two pauses it saved
 // 10 of 140,359 states, and some counterexamples became one move longer.
@@ -11,9 +12,10 @@ import { start } from './assemble.ts';
 import { judgeOf } from './search/judge.ts';
 import { bytesOfLocals } from './search/locals.ts';
 import { pack } from './search/pack.ts';
+import { probe } from './search/probe.ts';
 import { advance, firstRound, nextRound, progressOf, type Round } from './search/round.ts';
 import { equal, newRow, type Row } from './search/rows.ts';
-import { bytesOfStates, readState, wayTo } from './search/states.ts';
+import { bytesOfStates, readState, type StateId, wayTo } from './search/states.ts';
 import { newSuccessors, type Successors } from './search/successors.ts';
 import { mirrorsOf, toLeastImage } from './search/symmetry.ts';
 import { type Witness, witness } from './search/witness.ts';
@@ -23,7 +25,11 @@ const REPORT_EVERY = 1000;
 /** The limit for the states and their local states. The whole process then stays below 512 MB, which a browser tab can bear. */
 const MOST_BYTES = 192 * 2 ** 20;
 
-export type Search = Generator<Progress, Verdict, 'stop' | undefined>;
+/** `early` is the verdict, if it is known before the shortest run is. */
+type Report = Progress & { readonly early?: Verdict };
+type Violated = Extract<Verdict, { kind: 'violated' }>;
+type Limit = Extract<Verdict, { kind: 'unknown' }>['stoppedBy'];
+export type Search = Generator<Report, Verdict, 'stop' | undefined>;
 
 export function explore(system: System, property: PropertyId, bounds: Bounds): Search {
   const found = system.observers.find(({ id }) => id === property);
@@ -52,24 +58,33 @@ export function* search(system: System, property: Property | null, bounds: Bound
   const root = start(searched);
   const round = firstRound(steps, stateOf(steps, root), bounds, endsAt);
   const progress = (): Progress => progressOf(round);
+  let early: Verdict | undefined;
+  const stopped = (stoppedBy: Limit): Verdict => early ?? { kind: 'unknown', timing, stoppedBy, ...progress() };
+  const report = (): Report => (early ? { ...progress(), early } : progress());
 
   do {
+    const probed = bounds.early && property?.kind === 'always' ? probe(round) : null;
+    const run = probed && runTo(round, probed.entry, probed.rows);
+    if (run && property) {
+      early = { ...violation(property, run, timing, progress()), mayBeLonger: true };
+      if ((yield report()) === 'stop') return early;
+    }
     while (advance(round, REPORT_EVERY - (round.visited % REPORT_EVERY))) {
       if (round.found !== 0) {
-        const shown = runTo(round);
+        const shown = runTo(round, round.found);
         if (shown) return verdictOf(property, shown, timing, progress());
         // If a property keeps names in order, no run leads to some mirror images. So search again without them.
         if (folds) return yield* search(system, property, bounds, false);
         throw new Error('the search has made a move that step.ts does not offer');
       }
-      if (round.full) return { kind: 'unknown', timing, stoppedBy: 'states', ...progress() };
+      if (round.full) return stopped('states');
       if (round.visited % REPORT_EVERY !== 0) continue;
       if (bytesOfStates(round.seen) + bytesOfLocals(steps.locals) > (bounds.bytes ?? MOST_BYTES))
-        return { kind: 'unknown', timing, stoppedBy: 'memory', ...progress() };
-      if ((yield progress()) === 'stop') return { kind: 'unknown', timing, stoppedBy: 'cancel', ...progress() };
+        return stopped('memory');
+      if ((yield report()) === 'stop') return stopped('cancel');
     }
     // Stop here: after an incomplete round, the fewest faults can no longer be known.
-    if (round.truncated) return { kind: 'unknown', timing, stoppedBy: 'depth', ...progress() };
+    if (round.truncated) return stopped('depth');
   } while (nextRound(round));
   if (property?.kind !== 'sometimes') return { kind: 'holds', timing, ...progress() };
   return { kind: 'violated', timing, script: [], words: property.violation(property.start, root), ...progress() };
@@ -82,17 +97,21 @@ function stateOf({ locals, mirrors, spare }: Successors, world: World): Row {
   return row;
 }
 
-/** The run that leads to the state that was found. */
-function runTo({ steps, seen, found }: Round): Witness | null {
-  const way = wayTo(seen, found);
-  return witness(steps.system, steps.timing, way.length - 1, (world, index) => {
-    readState(seen, way[index] as number, steps.here);
-    return equal(stateOf(steps, world), steps.here);
+/** The run that leads to this state, and then through `rows`. */
+function runTo({ steps, seen }: Round, state: StateId, rows: readonly Row[] = []): Witness | null {
+  const way = wayTo(seen, state);
+  return witness(steps.system, steps.timing, way.length - 1 + rows.length, (world, index) => {
+    if (index < way.length) readState(seen, way[index] as number, steps.here);
+    return equal(stateOf(steps, world), rows[index - way.length] ?? steps.here);
   });
 }
 
-function verdictOf(property: Property | null, { script, world }: Witness, timing: Timing, progress: Progress): Verdict {
-  if (property?.kind !== 'always') return { kind: 'holds', timing, script, ...progress };
+function verdictOf(property: Property | null, shown: Witness, timing: Timing, progress: Progress): Verdict {
+  if (property?.kind !== 'always') return { kind: 'holds', timing, script: shown.script, ...progress };
+  return violation(property, shown, timing, progress);
+}
+
+function violation(property: Property, { script, world }: Witness, timing: Timing, progress: Progress): Violated {
   const words = property.violation(world.observed[property.id] ?? null, world);
   return { kind: 'violated', timing, script, words, ...progress };
 }

@@ -7,6 +7,8 @@ export type SearchMessage =
   /** The hash of the demo's first run. The page uses it to check that both have the same version of the engine. */
   | { readonly kind: 'begun'; readonly hash: string }
   | { readonly kind: 'progress'; readonly progress: Progress }
+  /** The guarantee is broken, and the search goes on to find the shortest run. */
+  | { readonly kind: 'early'; readonly verdict: Verdict }
   | { readonly kind: 'verdict'; readonly verdict: Verdict }
   /** Follows the verdict. After “holds”: a sentence for each fault that had no room to strike. */
   | { readonly kind: 'room'; readonly notes: readonly string[] }

@@ -20,8 +20,9 @@ addEventListener('message', ({ data }: MessageEvent<SearchRequest>) => {
 function search({ scenario, property }: SearchRequest): void {
   const system = compile(scenario);
   tell({ kind: 'begun', hash: traceHash(firstTrace(system)) });
-  const search = explore(system, property, boundsOf(scenario));
+  const search = explore(system, property, { ...boundsOf(scenario), early: true });
   let told = performance.now();
+  let isBroken = false;
   for (;;) {
     const next = search.next();
     if (next.done) {
@@ -30,8 +31,11 @@ function search({ scenario, property }: SearchRequest): void {
       tell({ kind: 'room', notes: isSafe ? faultsWithoutRoom(scenario, property).map(({ text }) => text) : [] });
       return;
     }
+    const { early, ...progress } = next.value;
+    if (early && !isBroken) tell({ kind: 'early', verdict: early });
+    isBroken = early !== undefined;
     if (performance.now() - told < REPORT_EVERY_MS) continue;
     told = performance.now();
-    tell({ kind: 'progress', progress: next.value });
+    tell({ kind: 'progress', progress });
   }
 }

@@ -85,6 +85,7 @@ export function useSearch(scenario: Scenario): SearchHook {
         return end();
       }
       if (data.kind === 'progress') return setSearching({ property, progress: data.progress });
+      if (data.kind === 'early') return setFound((known) => ({ ...known, [property]: data.verdict }));
       if (data.kind === 'verdict') {
         // The worker goes on to find out what the verdict rests on.
         setFound((known) => ({ ...known, [property]: data.verdict }));
@@ -106,10 +107,12 @@ export function useSearch(scenario: Scenario): SearchHook {
   const stop = () => {
     if (!searching) return;
     const progress = searching.progress ?? { states: 0, depth: 0, queued: 0, faults: 0 };
-    setFound((known) => ({
-      ...known,
-      [searching.property]: { kind: 'unknown', timing: timing.current, stoppedBy: 'cancel', ...progress },
-    }));
+    const stopped: Verdict = { kind: 'unknown', timing: timing.current, stoppedBy: 'cancel', ...progress };
+    // A counterexample stays one, even if a shorter one was not found in time.
+    setFound((known) => {
+      const sofar = known[searching.property];
+      return sofar?.kind === 'violated' && sofar.mayBeLonger ? known : { ...known, [searching.property]: stopped };
+    });
     end();
   };
 

@@ -226,7 +226,10 @@ function Suggestions({
 function answerWords(verdict: Verdict, kind: 'always' | 'sometimes'): string {
   if (verdict.kind !== 'violated' || verdict.script.length === 0) return verdictWords(verdict, kind);
   const way = count(verdict.script.length, 'move');
-  return `Broken with ${faultWords(verdict.faults)}. This is the shortest failing run: ${way}.`;
+  const broken = `Broken with ${faultWords(verdict.faults)}`;
+  return verdict.mayBeLonger
+    ? `${broken} in ${way}. A shorter run may exist.`
+    : `${broken}. This is the shortest failing run: ${way}.`;
 }
 
 /** The address of a counterexample in the smaller scenario. */

@@ -11,10 +11,10 @@ const execute = promisify(execFile);
 
 export type Answered = Pick<Sample, 'kind' | 'states' | 'searchMs' | 'peakMb'>;
 
-async function answer(question: Question, warmUps: number): Promise<Sample> {
+async function answer(question: Question, warmUps: number, until: 'verdict' | 'shortest' = 'verdict'): Promise<Sample> {
   const file = buildOnce();
   const asked = performance.now();
-  const run = () => execute(process.execPath, [file, question.id, String(warmUps)]);
+  const run = () => execute(process.execPath, [file, question.id, String(warmUps), until]);
   const { result, cpuMs } = await withCpu(run);
   const totalMs = performance.now() - asked;
   const answered = JSON.parse(result.stdout) as Answered;
@@ -25,9 +25,19 @@ async function answer(question: Question, warmUps: number): Promise<Sample> {
 export const ours: Engine = {
   id: 'ours',
   title: 'ours',
-  about: 'lib/lock as one bundle, as in the site’s worker, in a fresh Node process: breadth-first, fewest faults first',
+  about:
+    'lib/lock as one bundle, as in the site’s worker, in a fresh Node process: to the verdict, with the fewest faults',
   missing: () => null,
   ask: (question) => answer(question, 0),
+};
+
+export const oursShortest: Engine = {
+  id: 'ours-shortest',
+  title: 'ours, shortest run',
+  about:
+    'the same until it also has the counterexample with the fewest moves, which a large search finds after the verdict',
+  missing: () => null,
+  ask: (question) => answer(question, 0, 'shortest'),
 };
 
 export const oursWarm: Engine = {

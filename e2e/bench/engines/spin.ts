@@ -1,6 +1,6 @@
 // Spin on the Promela model of e2e/conformance, with the numbers of the same scenario. It runs in three ways, because the options that make
 // its search fast make its C compiler slow: compiled for the soonest answer, compiled for the fastest search, and breadth-first. Only
-// breadth-first gives a shortest counterexample, as our search does.
+// breadth-first gives a shortest counterexample, as 'ours-shortest' does.
 import { askSpin, type How, settingsOf, whySpinIsMissing } from '../../conformance/spin.ts';
 import type { Engine } from './engine.ts';
 import { withCpu } from './processor.ts';
@@ -27,7 +27,12 @@ export const spinFast = spin('spin', 'Spin, gcc -O2', 'depth-first, compiled to 
   order: 'depth-first',
   optimise: 2,
 });
-export const spinShortest = spin('spin-bfs', 'Spin, -O2 -DBFS', 'breadth-first: the shortest counterexample, as ours', {
-  order: 'breadth-first',
-  optimise: 2,
-});
+export const spinShortest = spin(
+  'spin-bfs',
+  'Spin, -O2 -DBFS',
+  'breadth-first: the shortest counterexample, as ours-shortest',
+  {
+    order: 'breadth-first',
+    optimise: 2,
+  },
+);

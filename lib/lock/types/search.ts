@@ -8,6 +8,8 @@ export type Bounds = {
   /** The memory for the states, checked every 1000 states. The default keeps the whole process below 512 MB. */
   readonly bytes?: number;
   readonly timing: Timing;
+  /** Report a counterexample as soon as one with the fewest faults is known. At a bound, it is then the verdict. */
+  readonly early?: true;
 };
 export type Progress = {
   readonly states: number;
@@ -29,6 +31,8 @@ export type Verdict =
       readonly timing: Timing;
       readonly script: readonly string[];
       readonly words: string;
+      /** A run with fewer moves may exist. */
+      readonly mayBeLonger?: true;
     } & Progress)
   /** The search reached a bound. All runs with fewer than `faults` faults have been searched. */
   | ({

@@ -22,20 +22,19 @@ import {
   type Verdict,
 } from '#lib/lock/index.ts';
 import { commandOf, flagsFor } from '#lib/node/cli/command.ts';
-import type { Found } from './search.ts';
 
 /** `choices` is null for a scenario of the course, which takes no settings. */
 export type Asked = { readonly scenario: Scenario; readonly property: PropertyId; readonly choices: Choices | null };
 
-const SHORT_CUT = 'The search grew large, so this run was found on a fixed network. A shorter one may exist.';
+const SHORT_CUT = 'The search grew large, so it stopped at this run. A shorter one may exist.';
 
-export function basisOf(asked: Asked, verdict: Found): readonly string[] {
+export function basisOf(asked: Asked, verdict: Verdict): readonly string[] {
   const { scenario, property, choices } = asked;
   if (verdict.kind === 'unknown') return limitWords(asked, verdict);
   const inWords = ({ text, change }: Note) =>
     change && choices && isPossible(choices, change, property) ? `${text} Try ${flagsFor(change)}.` : text;
   const leftOut = omissions(scenario, property, verdict.kind).map(inWords);
-  if (verdict.kind === 'violated') return verdict.shortCut ? [SHORT_CUT, ...leftOut] : leftOut;
+  if (verdict.kind === 'violated') return verdict.mayBeLonger ? [SHORT_CUT, ...leftOut] : leftOut;
   if (propertyById(property)?.kind !== 'always') return [];
   const broken = choices && nearbyBreak(choices, property);
   return [

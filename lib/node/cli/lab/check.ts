@@ -25,11 +25,18 @@ export function checkCommand(flags: Flags, print: Print, teller: Teller): void {
       teller.done();
       for (const line of flags.json ? [] : lines) print(line);
     };
+    let isHeaded = false;
+    const head = (answer: Verdict['kind']) => {
+      if (!isHeaded) say(`${property}: ${answer}`);
+      isHeaded = true;
+    };
+    const mayShortCut = !flags.given.has('timing') && !flags.given.has('max-states');
     const began = performance.now();
-    const verdict = searchOf(scenario, property, teller, !flags.given.has('timing') && !flags.given.has('max-states'));
+    const verdict = searchOf(scenario, property, teller, { mayShortCut, broken: () => head('violated') });
     const ms = Math.round(performance.now() - began);
     // The verdict comes first, since its basis takes more searches.
-    say(`${property}: ${verdict.kind}`, `  ${verdictWords(verdict, kind)} ${ms} ms.`);
+    head(verdict.kind);
+    say(`  ${verdictWords(verdict, kind)} ${ms} ms.`);
     if (name && scenario.id !== name) say(`  Searched on ${scenario.id}.`);
     if (verdict.kind === 'violated') say(`  ${verdict.words}`);
     const note = verdict.kind === 'holds' && kind === 'always' && nobodyFinishes(scenario, teller) ? NOTHING : null;

@@ -14,35 +14,40 @@ import { progressWords, type Teller } from '#lib/node/cli/progress.ts';
 /** A search of this size takes seconds. */
 const LARGE = 300_000;
 
-/** `shortCut`: the run was found on a fixed network, so it may not be the shortest. */
-export type Found = Verdict & { readonly shortCut?: true };
-
 /**
- * With `mayShortCut`, a large search also tries a fixed network. If a run there breaks the property, that is the answer as soon as all
- * runs with fewer faults are known to be safe, or when the search reaches a limit.
+ * Calls `broken` as soon as the property is known to be violated, and goes on to find the shortest run. With `mayShortCut`, a large
+ * search also tries a fixed network. If a run there breaks the property, that is the answer as soon as all runs with fewer faults are
+ * known to be safe, or when the search reaches a limit.
  */
-export function searchOf(scenario: Scenario, property: PropertyId, teller: Teller, mayShortCut = false): Found {
-  const search = explore(compile(scenario), property, boundsOf(scenario));
-  let quick: Found | null | undefined;
+export function searchOf(
+  scenario: Scenario,
+  property: PropertyId,
+  teller: Teller,
+  { mayShortCut = false, broken = () => {} } = {},
+): Verdict {
+  const search = explore(compile(scenario), property, { ...boundsOf(scenario), early: true });
+  let quick: Verdict | null | undefined;
   for (;;) {
     const next = search.next();
     if (next.done) return (next.value.kind === 'unknown' && quick) || next.value;
+    const { states, faults, early } = next.value;
+    if (early) broken();
     teller.tell(`${property}: ${progressWords(next.value)}`);
-    if (!mayShortCut || next.value.states < LARGE) continue;
-    if (quick === undefined) quick = onFixedNetwork(scenario, property, teller);
-    if (quick && quick.faults <= next.value.faults) return quick;
+    if (!mayShortCut || states < LARGE) continue;
+    if (quick === undefined) quick = early ?? onFixedNetwork(scenario, property, teller);
+    if (quick && quick.faults <= faults) return quick;
   }
 }
 
 /** A violation whose script also breaks the scenario itself; null if none is found. */
-function onFixedNetwork(scenario: Scenario, property: PropertyId, teller: Teller): Found | null {
+function onFixedNetwork(scenario: Scenario, property: PropertyId, teller: Teller): Verdict | null {
   const [fastest, slowest] = scenario.network;
   if (fastest === slowest || propertyById(property)?.kind !== 'always') return null;
   const bounds = { ...boundsOf(scenario), timing: 'corners', states: LARGE } as const;
   const verdict = searchOf({ ...scenario, network: [fastest, fastest], bounds }, property, teller);
   if (verdict.kind !== 'violated') return null;
   const { broken } = replay(compile({ ...scenario, expect: { [property]: 'holds' } }), verdict.script);
-  return broken.length > 0 ? { ...verdict, shortCut: true } : null;
+  return broken.length > 0 ? { ...verdict, mayBeLonger: true } : null;
 }
 
 /** The earliest times nearly always suffice to find a client that finishes. Only if not, it searches all of them. */
