@@ -63,8 +63,20 @@ inSharedPage('a search that finds nothing names its bounds', async ({ page }) =>
   await expect(page.getByText(/No failure found .*states/).first()).toBeVisible({ timeout: 45_000 });
 });
 
+inSharedPage('“holds” names a fault without room, and what the model leaves out', async ({ page }) => {
+  await page.goto('/demos/experiment?lock=etcd&network=1-1&faults=partition:1&property=one-believer', {
+    waitUntil: 'networkidle',
+  });
+  await page.getByRole('button', { name: 'Search for a counterexample' }).click();
+  await expect(page.getByRole('list', { name: 'What this result rests on' }).getByRole('listitem')).toHaveText([
+    /^The partition had no room to strike/,
+    /Threads that share one all get the lock/,
+  ]);
+});
+
 inSharedPage('a search can be stopped', async ({ page }) => {
-  await page.goto('/demos/pause-fence-seal');
+  // Large enough that it is still running.
+  await page.goto('/demos/pause-fence-seal?clients=4');
   await page.getByRole('radio', { name: /accepted update/ }).check();
   await page.getByRole('button', { name: 'Search for a counterexample' }).click();
   await page.getByRole('button', { name: 'Stop' }).click();

@@ -66,7 +66,6 @@ export function signsOf(context: PictureContext, lanesBottom: number): Sign[] {
   }
   for (const { who, step, why } of story.failures) {
     if (why === 'timeout') signs.push(at('unanswered', who, step, 'no answer in time', 'no answer'));
-    if (why === 'deadlock') signs.push(at('lost-lock', who, step, 'aborted: deadlock', 'aborted'));
     if (why === 'lost') signs.push(at('lost-lock', who, step, 'lock was lost', 'lost'));
   }
   for (const { step } of story.heals) {

@@ -26,6 +26,8 @@ import { commandOf, flagsFor } from '#lib/node/cli/command.ts';
 /** `choices` is null for a scenario of the course, which takes no settings. */
 export type Asked = { readonly scenario: Scenario; readonly property: PropertyId; readonly choices: Choices | null };
 
+/** The memory for states holds at most about this many. */
+const MOST_STATES = 4_000_000;
 const SHORT_CUT = 'The search grew large, so it stopped at this run. A shorter one may exist.';
 
 export function basisOf(asked: Asked, verdict: Verdict): readonly string[] {
@@ -91,8 +93,7 @@ function limitWords({ scenario, property, choices }: Asked, verdict: Verdict & {
     ),
     ...(timing === 'earliest' ? [] : [`--timing ${timing === 'every-ms' ? 'corners' : 'earliest'}`]),
   ];
-  // The memory is full at about the usual limit.
-  const more = Math.min(10 * states, USUAL.maxStates);
+  const more = Math.min(10 * states, MOST_STATES);
   const canGoOn = verdict.stoppedBy !== 'memory' && more > states;
   const all = canGoOn ? [...ways, `--max-states ${more}`] : ways;
   return [
