@@ -66,7 +66,7 @@ export const settingTexts: { readonly [name in keyof Choices]-?: SettingText<Exc
     ),
   },
   task: {
-    help: 'What a client does under the lock: add one to a number, book a seat if it is free, or charge for the same purchase without looking first.',
+    help: 'What a client does under the lock: add one to a number, book a seat if it is free, or charge for the same purchase without looking first. The default depends on the property and the lock.',
     ...word('task', ['add', 'book', 'charge']),
   },
   clients: { label: 'Clients', help: 'How many clients compete.', ...whole('clients', 1, LIMITS.clients) },

@@ -3,7 +3,7 @@
 import { type Choices, scaleOf } from './choices.ts';
 import { keepsSession, USUAL_OPTIONS } from './options.ts';
 import { FOREVER } from './time.ts';
-import type { Backend, BackendOptions, Ms, NodeId, Outline, PropertyId } from './types.ts';
+import type { Backend, BackendOptions, FaultChoice, Ms, NodeId, Outline, PropertyId } from './types.ts';
 
 export function withDefaults(
   choices: Choices,
@@ -12,14 +12,18 @@ export function withDefaults(
   clients: readonly NodeId[],
 ): Choices {
   const { workers } = backend;
+  const isBlind = choices.release === 'blind' || choices.options.release === 'delete';
+  const pause: Partial<FaultChoice> = {
+    ...(workers ? { target: [...clients, ...workers] } : {}),
+    // To delete the next holder's lock, the old holder must wake up during that holder's turn.
+    ...(isBlind && property === 'only-owner-releases' ? { lasts: Math.ceil((3 * scaleOf(choices)) / 2) } : {}),
+  };
   const waits = backend.standbys !== undefined && (choices.options.waitFor ?? 0) > 0;
   return {
     ...(backend.knobs.includes('key') && property === 'no-double-effect' ? { task: 'charge' } : {}),
     ...choices,
     patience: waits && property !== 'nobody-stuck' ? patienceWithWait(choices) : choices.patience,
-    faults: choices.faults.map((fault) =>
-      workers && fault.kind === 'pause' ? { target: [...clients, ...workers], ...fault } : fault,
-    ),
+    faults: choices.faults.map((fault) => (fault.kind === 'pause' ? { ...pause, ...fault } : fault)),
     options: { ...usualSession(choices, backend), ...(waits ? usualWait(choices) : {}), ...choices.options },
   };
 }

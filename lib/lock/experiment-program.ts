@@ -16,22 +16,18 @@ export const RELEASE: Step = { op: 'release', text: 'await lock.release(lease);'
  * for the same thing: two that each add one, one after the other, would not be a mistake. They book a seat if it is free, unless the
  * backend is itself meant to prevent a repeat. Then they charge for one purchase without looking first.
  */
-export function taskOf(
-  { task, minHold }: Choices,
-  backend: Backend,
-  property: PropertyId,
-): NonNullable<Choices['task']> {
+export function taskOf({ task }: Choices, backend: Backend, property: PropertyId): NonNullable<Choices['task']> {
   if (task !== undefined || property !== 'no-double-effect') return task ?? 'add';
-  return backend.singleUse || minHold ? 'charge' : 'book';
+  return backend.singleUse ? 'charge' : 'book';
 }
 
 export function standardOutline(choices: Choices, backend: Backend, property: PropertyId): Outline {
-  const { hold, recheck } = choices;
+  const { hold } = choices;
+  // A worker does not look at its clock before it does the job.
+  const recheck = choices.recheck && !backend.singleUse;
   const task = taskOf(choices, backend, property);
   const locks = backend.locks !== false;
   const books = task === 'book';
-  // A release deletes the job, so a worker that has skipped the work must not release.
-  const keepsJob = backend.singleUse ? { endsWhenExpired: true } : {};
   if (task === 'charge') {
     const steps: readonly (Step | false)[] = [
       locks && ACQUIRE,
@@ -40,7 +36,7 @@ export function standardOutline(choices: Choices, backend: Backend, property: Pr
       { op: 'write', text: 'await payments.charge(order); // all clients have the same order' },
       locks && RELEASE,
     ];
-    return { name: 'charge for one purchase', steps: steps.filter((step) => step !== false), ...keepsJob };
+    return { name: 'charge for one purchase', steps: steps.filter((step) => step !== false) };
   }
   const steps: readonly (Step | false)[] = [
     locks && ACQUIRE,
@@ -55,7 +51,7 @@ export function standardOutline(choices: Choices, backend: Backend, property: Pr
     },
     locks && RELEASE,
   ];
-  return { name: books ? 'book a seat' : 'add one', steps: steps.filter((step) => step !== false), ...keepsJob };
+  return { name: books ? 'book a seat' : 'add one', steps: steps.filter((step) => step !== false) };
 }
 
 /**

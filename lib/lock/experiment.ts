@@ -55,6 +55,7 @@ function firstRefusal(choices: Choices, backend: Backend, property: PropertyId):
   if (!(isCount(clients) && clients >= 1 && clients <= NAMES.length)) return `clients must be 1 to ${NAMES.length}`;
   if (!(isCount(ttl) && ttl > 0)) return 'ttl must be whole milliseconds above 0';
   if (!(isCount(rounds) && rounds >= 1 && rounds <= MOST_ROUNDS)) return `rounds must be 1 to ${MOST_ROUNDS}`;
+  if (rounds > 1 && backend.singleUse) return `'${backend.id}' has one job, so there is no second round`;
   if (!isCount(hold)) return 'hold must be whole milliseconds';
   if (ttl >= FOREVER && (renew !== 'none' || choices.margin !== null)) {
     return 'a lock with a ttl of forever has no lease to renew and no end to stop before';

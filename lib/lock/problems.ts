@@ -37,7 +37,7 @@ export function problems(scenario: Scenario): readonly string[] {
   if (Object.values(scenario.clients).some(lastsForever) && backend.expires(options) && !backend.mayLastForever) {
     const others = Object.values(backends).filter(({ mayLastForever }) => mayLastForever);
     found.push(
-      `a lock in '${backend.id}' always expires; a ttl of forever works with ${others.map(({ id }) => id).join(', ')}`,
+      `the simulated '${backend.id}' always expires; a lock without expiry is alike in every store, so use ${others.map(({ id }) => id).join(', ')}`,
     );
   }
   if (backend.onlyOneLock && Object.values(scenario.clients).some(takesTwoLocks)) found.push(backend.onlyOneLock);

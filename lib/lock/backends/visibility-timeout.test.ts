@@ -28,8 +28,8 @@ test('a delete with an old receipt succeeds and deletes nothing', () => {
   expect(story.beliefs.map(({ who }) => who)).toEqual(['A', 'B', 'C']);
 });
 
-test('a worker that skips the job because it is late leaves it in the queue', () => {
+test('a late worker still does the job, and its delete counts if no other has received the message', () => {
   const story = storyOf(`${WORKERS} --hold 50 --stagger 60`);
-  expect(sentBy('A', story)).toEqual(['ReceiveMessage, hide for 30']);
-  expect(story.beliefs.map(({ who }) => who)).toEqual(['A', 'B']);
+  expect(sentBy('A', story)).toEqual(['ReceiveMessage, hide for 30', 'DeleteMessage A1']);
+  expect(story.beliefs.map(({ who }) => who)).toEqual(['A']);
 });

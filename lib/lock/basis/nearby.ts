@@ -1,45 +1,78 @@
-// After "holds", searches a few harder forms of the same experiment: longer work, longer faults, and a holder that ignores bad news.
-// So the answer can name settings that do break the guarantee. These searches are small, and finding nothing proves nothing.
+// After "holds", searches a few neighbours of the same experiment: other lengths of its faults, longer work, and clients that are less
+// careful or less patient. So the answer can name settings that do break the guarantee. These searches are small, and finding nothing
+// proves nothing.
 import { check } from '../check.ts';
 import { scaleOf } from '../choices.ts';
-import { experiment } from '../experiment.ts';
-import type { Choices, FaultChoice, PropertyId } from '../types.ts';
+import { experiment, SILENCING } from '../experiment.ts';
+import type { Choices, FaultKind, Ms, PropertyId } from '../types.ts';
 import { longWork, type Question, questionOf } from './question.ts';
 
-const MOST_STATES = 20_000;
+const MOST_STATES = 10_000;
+const TIMED: readonly FaultKind[] = ['pause', 'partition', 'delay'];
 
-/** The first harder experiment in which the faults break the property; null if there is none. */
+type Change = Partial<Choices> | false;
+
+/** The first neighbour that breaks the property; null if there is none. */
 export function nearbyBreak(choices: Choices, property: PropertyId): Choices | null {
   const asked = experiment(choices, property);
   if (asked.kind === 'refused') return null;
+  const question = questionOf(asked.scenario, property);
   const [fastest] = choices.network;
-  for (const change of harder(choices, questionOf(asked.scenario, property))) {
-    const tried: Choices = { ...choices, ...change, network: [fastest, fastest] };
+  const changes = property === 'nobody-stuck' ? waysToGetStuck(choices, question) : waysToGetIn(choices, question);
+  for (const change of changes.filter((one) => one !== false)) {
+    const options = { ...choices.options, ...change.options };
+    const tried: Choices = { ...choices, ...change, options, network: [fastest, fastest] };
     const made = experiment({ ...tried, timing: 'corners', maxStates: MOST_STATES }, property);
     const verdict = made.kind === 'scenario' ? check(made.scenario, property) : null;
-    if (verdict?.kind === 'violated' && (verdict.faults > 0 || choices.twoLocks)) return tried;
+    // If the question has faults, a break without them would answer another one.
+    if (verdict?.kind === 'violated' && (verdict.faults > 0 || choices.faults.length === 0)) return tried;
   }
   return null;
 }
 
-function harder(
-  choices: Choices,
-  { property, lease, renews, excludes, backend }: Question,
-): readonly Partial<Choices>[] {
-  if (choices.faults.length === 0 && !choices.twoLocks) return [];
-  const renewing: Partial<Choices> = lease === null || renews ? {} : { renew: 'third' };
-  if (property === 'nobody-stuck') return renewing.renew ? [renewing] : [];
-  if (!excludes || backend.locks === false) return [];
+/** The smallest changes come first. */
+function waysToGetIn(choices: Choices, { lease, renews, work, backend, has }: Question): readonly Change[] {
+  if (backend.locks === false) return [];
+  const outlasts = lease !== null && !renews && work >= lease && choices.recheck && { recheck: false };
+  if (choices.faults.length === 0) return [outlasts];
   const scale = scaleOf(choices);
-  const atFullLength = (fault: FaultChoice): FaultChoice => {
-    const { lasts, ...usual } = fault;
-    return lasts !== undefined && lasts > 0 && lasts < 2 * scale ? usual : fault;
-  };
-  const faults = choices.faults.map(atFullLength);
-  const longer: Partial<Choices> = { ...renewing, faults, hold: Math.max(choices.hold, longWork(scale)) };
+  const longer = { ...renewing(lease, renews), hold: Math.max(work, longWork(scale)) };
+  const isOffTime = has('clockRate', 'clockJump') && lease !== null;
   return [
-    ...(faults.some((fault, index) => fault !== choices.faults[index]) ? [{ faults }] : []),
+    outlasts,
+    ...[2, 3 / 2, 5 / 6].map((share) => lasting(choices, Math.ceil(share * scale))),
     longer,
-    ...(lease === null ? [] : [{ ...longer, onLost: 'ignore', recheck: false } as const]),
+    lease !== null && { ...longer, onLost: 'ignore', recheck: false },
+    // The next client must ask between the early end of the lease and its end by the holder's clock.
+    isOffTime && { hold: Math.max(work, Math.floor((5 * scale) / 6)), options: { retry: [1, 1] } },
+    givingUp(choices),
   ];
+}
+
+function waysToGetStuck(choices: Choices, { lease, renews, work, patience }: Question): readonly Change[] {
+  const alive = renewing(lease, renews);
+  if (choices.faults.length === 0) return [choices.twoLocks !== undefined && alive];
+  // A client gives up only if another one works for longer than it waits.
+  const hasty = { ...alive, patience: Math.min(patience, Math.max(1, work)) };
+  const brief = lasting(choices, Math.ceil(scaleOf(choices) / 3));
+  const silent = givingUp(choices);
+  return [hasty, brief && { ...hasty, ...brief }, silent && { ...alive, ...silent }];
+}
+
+function renewing(lease: Ms | null, renews: boolean): Partial<Choices> {
+  return lease === null || renews ? {} : { renew: 'third' };
+}
+
+/** False if no fault would get another length. */
+function lasting(choices: Choices, length: Ms): Change {
+  const usual = 2 * scaleOf(choices);
+  const faults = choices.faults.map((fault) =>
+    TIMED.includes(fault.kind) && (fault.lasts ?? usual) !== length ? { ...fault, lasts: length } : fault,
+  );
+  return faults.some((fault, index) => fault !== choices.faults[index]) && { faults };
+}
+
+function givingUp({ faults, options }: Choices): Change {
+  const mayTimeOut = faults.some(({ kind }) => kind !== 'crash' && SILENCING.includes(kind));
+  return mayTimeOut && options.onTimeout !== 'give-up' && { options: { onTimeout: 'give-up' } };
 }

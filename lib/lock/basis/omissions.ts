@@ -2,7 +2,7 @@
 // line here says when it could change the verdict.
 import { keepsSession } from '../options.ts';
 import { FOREVER } from '../time.ts';
-import type { BackendId, PropertyId, Scenario, Verdict } from '../types.ts';
+import type { BackendId, Program, PropertyId, Scenario, Verdict } from '../types.ts';
 import { type Note, type Question, questionOf } from './question.ts';
 
 type Omission = {
@@ -54,6 +54,53 @@ const OMISSIONS: readonly Omission[] = [
       !(keepsSession(options) && renews) && {
         text: 'Here a session ends with its lock. A real client keeps it alive, so one that gives up can leave its lock behind.',
         change: { renew: 'third', patience: 5, options: { session: 'per-client' } },
+      },
+  },
+  {
+    locks: SESSIONS,
+    note: ({ property, scenario, lease, options, renews }) =>
+      property === 'nobody-stuck' &&
+      keepsSession(options) &&
+      renews &&
+      !options.guaranteedDelete &&
+      scenario.faults.some(
+        ({ kind, lasts = [FOREVER] }) => kind === 'partition' && Math.min(...lasts) >= (lease ?? 0),
+      ) && {
+        text: 'This partition outlasts the session, which takes its locks along. A shorter one can leave a lock behind.',
+      },
+  },
+  {
+    note: ({ property, has, lease, options, renews, backend }) => {
+      const outlasts = lease === null || (keepsSession(options) && renews && !options.guaranteedDelete);
+      const matters =
+        property === 'nobody-stuck' ? outlasts : property === 'no-double-effect' && backend.singleUse === true;
+      return (
+        matters &&
+        has('loss', 'partition') &&
+        options.onTimeout !== 'give-up' && {
+          text: 'After a timeout, clients ask again until they get an answer. Many real ones give up.',
+          change: { options: { onTimeout: 'give-up' } },
+        }
+      );
+    },
+  },
+  {
+    note: ({ property, scenario }) =>
+      property !== 'nobody-stuck' &&
+      new Set(Object.values(scenario.clients).map(firstLockOf)).size > 1 && {
+        text: 'Clients take their locks in opposite order. Only nobody-stuck looks for a deadlock.',
+      },
+  },
+  {
+    locks: ['etcd'],
+    beside: 'violated',
+    note: ({ options, has }) =>
+      has('delay') &&
+      keepsSession(options) &&
+      options.release === 'compare-and-delete' &&
+      options.onTimeout === 'give-up' && {
+        text: 'A client that gives up on its unlock finds its old key again, so a late delete still matches the revision.',
+        change: { options: { onTimeout: 'ask-again' } },
       },
   },
   {
@@ -197,7 +244,7 @@ const OMISSIONS: readonly Omission[] = [
     locks: ['idempotency-key'],
     note: ({ property }) =>
       property === 'no-double-effect' && {
-        text: 'All requests are one purchase with one key. Key and effect are in one transaction, and keys never expire.',
+        text: 'All requests are one purchase. Key and effect are in one transaction, and keys never expire.',
       },
   },
   {
@@ -210,6 +257,19 @@ const OMISSIONS: readonly Omission[] = [
         text: 'Each client has a key of its own, so the server sees different purchases.',
         change: { options: { key: 'shared' } },
       },
+  },
+  {
+    locks: ['idempotency-key'],
+    note: ({ property, has }) =>
+      property === 'no-lost-update'
+        ? {
+            text: 'Each client sends a request of its own here. no-double-effect asks about one purchase that is sent twice.',
+          }
+        : property === 'no-double-effect' &&
+          !has('loss', 'partition', 'crash', 'disconnect') && {
+            text: 'No reply gets lost, so no client retries.',
+            change: { faults: [{ kind: 'loss', atMost: 1 }] },
+          },
   },
   {
     locks: ['queue'],
@@ -236,6 +296,11 @@ const OMISSIONS: readonly Omission[] = [
     },
   },
 ];
+
+function firstLockOf({ lines }: Program): string {
+  const acquire = lines.map(({ run }) => run).find((line) => line.op === 'acquire');
+  return acquire?.other?.first ? 'other' : 'main';
+}
 
 export function omissions(scenario: Scenario, property: PropertyId, verdict: Verdict['kind']): readonly Note[] {
   const question = questionOf(scenario, property);

@@ -48,11 +48,17 @@ function timedNote({ lease, work, renews }: Question, { kind, lasts, by }: Fault
   const [ttl, length] = [lease ?? 0, (lasts ?? by)?.[0]];
   const missed = `The ${kind} had no room to strike: no run had the holder ${MISSED[kind]} while its lease ran out.`;
   if (length !== undefined && length < 2 * ttl) return { text: `${missed} Make it ${2 * ttl} ms, twice the lease.` };
-  if (work >= longWork(ttl)) return { text: missed };
+  if (work >= longWork(ttl)) return { text: renews ? `${missed} Its heartbeats always came in time.` : missed };
+  // Heartbeats would make up for a wrong clock.
+  const renew = renews || isClock(kind) ? {} : ({ renew: 'third' } as const);
   return {
     text: `${missed} Give the holder more work.`,
-    change: { hold: longWork(ttl), ...(renews ? {} : { renew: 'third' }) },
+    change: { hold: longWork(ttl), ...renew },
   };
+}
+
+function isClock(kind: FaultKind): boolean {
+  return kind === 'clockJump' || kind === 'clockRate';
 }
 
 /** `working`: the holders that have not written yet. `began`: all that have had the lock. */
@@ -73,6 +79,8 @@ function room({ kind, atMost }: FaultRule, isTimed: boolean): Property<Holders> 
       if (lost) return state;
       switch (event.kind) {
         case 'answered':
+          // A server may notice the early end of a lease only at the release.
+          if (isClock(kind) && event.op === 'release' && !event.result.ok) return LOST;
           if (event.op !== 'acquire' || !event.result.ok) return state;
           return { working: [...working, event.who], began: [...without(began, event.who), event.who], lost };
         case 'freed':

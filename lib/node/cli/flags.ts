@@ -161,6 +161,7 @@ function refuseWithoutEffect(given: Given, choices: Choices): void {
     const found = flags.find((flag) => given[flag] !== undefined);
     if (found !== undefined) throw new Mistake(`${why}, so --${found} would change nothing`);
   };
+  if (backend.singleUse && choices.recheck) refuse(['recheck'], 'a worker does not check its visibility timeout');
   if (backend.locks === false) {
     refuse(['margin', 'recheck', 'on-lost', 'patience', 'release'], `'${lock}' takes no lock`);
   } else if (!backend.expires(optionsFor(choices, backend))) {

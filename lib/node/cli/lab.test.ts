@@ -219,7 +219,11 @@ describe('lab list and --help', () => {
 
   test.each(EXAMPLES.check ?? [])('the example of check runs and shows its point: %s', async (shows, words) => {
     const reports = [await json('check', ...words.split(' '))].flat();
-    expect(reports[0].kind).toBe(/sent twice|minimum holding/.test(shows) ? 'holds' : 'violated');
+    expect(reports[0].kind).toBe(/sent twice/.test(shows) ? 'holds' : 'violated');
+    const cure = shows.split('cure: ')[1];
+    if (cure === undefined) return;
+    const cured = `${words.replace(' --option reconnect=adopt-node', '')} ${cure}`;
+    expect((await json('check', ...cured.split(' '))).kind).toBe('holds');
   });
 
   test.each(EXAMPLES.run ?? [])('the example of run runs: %s', async (_, words) => {
@@ -331,7 +335,7 @@ test.each([
   [['check', '--lock', 'redis', '--property', 'one-believer,deadlock'], /did you mean 'nobody-stuck'/],
   [['check', '--lock', 'dynamodb', '--fence', 'writes'], /gives none; it works with --option token=counter$/],
   [['check', '--lock', 'sql', '--fence', 'writes'], /it works with --option data=outside --option token=counter$/],
-  [['check', '--lock', 'etcd', '--ttl', 'forever'], /always expires; a ttl of forever works with redis, /],
+  [['check', '--lock', 'etcd', '--ttl', 'forever'], /the simulated 'etcd' always expires; .* use redis, /],
   [['check', '--lock', 'redis', '--loud'], /there is no flag --loud; see npm run lab -- check --help/],
   [
     ['run', 'pause-no-fence', '--script', '["B: dance"]'],

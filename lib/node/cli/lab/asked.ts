@@ -77,5 +77,10 @@ function experimentOf(choices: Choices, property: PropertyId): Scenario {
 export function propertiesOf(flags: Flags): readonly PropertyId[] {
   if (flags.properties.length > 0) return flags.properties;
   const scenario = flags.named[0] === undefined ? undefined : scenarioById(flags.named[0]);
-  return scenario ? Object.keys(scenario.expect) : [backends[flags.choices.lock]?.promise ?? 'no-lost-update'];
+  return scenario ? Object.keys(scenario.expect) : [usualProperty(flags.choices)];
+}
+
+function usualProperty({ lock, task, options }: Choices): PropertyId {
+  if (task === 'charge' || options.key !== undefined) return 'no-double-effect';
+  return backends[lock]?.promise ?? 'no-lost-update';
 }

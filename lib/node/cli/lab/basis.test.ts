@@ -16,7 +16,7 @@ async function check(flags: string): Promise<Report> {
 
 const FIXED = '--network 1-1';
 
-describe('“holds” names a fault without room, and a harder case that breaks', () => {
+describe('“holds” names a fault without room, and a similar case that breaks', () => {
   test.each([
     ...['zookeeper', 'etcd', 'consul', 'redis'].map(
       (lock) => [`--lock ${lock} --fault partition:1`, /cut off .* Try --hold 50/] as const,
@@ -27,17 +27,42 @@ describe('“holds” names a fault without room, and a harder case that breaks'
     const { kind, basis } = await check(`${flags} ${FIXED} --property one-believer`);
     expect(kind).toBe('holds');
     expect(basis.find((line) => line.includes('had no room to strike'))).toMatch(words);
-    const harder = basis.find((line) => line.startsWith('A harder case breaks it'))?.split(' -- check ')[1];
-    if (!flags.includes('clockRate')) expect((await check(harder ?? '')).kind).toBe('violated');
+    const similar = basis.find((line) => line.startsWith('A similar case breaks it'))?.split(' -- check ')[1];
+    expect((await check(similar ?? '')).kind).toBe('violated');
   });
 
   test('but not a fault that struck and was survived', async () => {
     const { kind, basis } = await check(`--lock redis --fault pause:1 --fence reads-and-writes ${FIXED}`);
     expect(kind).toBe('holds');
     expect(basis).toEqual([
-      'Searched: 2 clients, a lease of 30 ms, 5 ms of work; pause:1 of 60 ms at A or B (not at redis or store).',
+      'Searched: 2 clients that run “add one”, a lease of 30 ms, 5 ms of work; pause:1 of 60 ms at A or B (not at redis or store).',
     ]);
   });
+});
+
+describe('“holds” names a similar case that breaks, if one setting decides', () => {
+  test.each([
+    ['--lock redis --hold 50', '--recheck no'],
+    ['--lock redis --hold 25 --fault clockRate:1@redis=1.5 --property one-believer', 'retry=1-1'],
+    ['--lock zookeeper --renew third --patience 20 --fault loss:1 --property nobody-stuck', '--patience 5'],
+    ['--lock zookeeper --renew third --patience 5 --fault partition:1 --property nobody-stuck', 'partition:1=10'],
+    ['--lock redis --ttl forever --fault loss:1 --property nobody-stuck', '--patience 5'],
+    ['--lock visibility-timeout --fault loss:1', 'onTimeout=give-up'],
+    ['--lock redis --two-locks opposite-order --property nobody-stuck', '--renew third'],
+  ])('%s', async (flags, setting) => {
+    const { kind, basis } = await check(`${flags} ${FIXED}`);
+    expect(kind).toBe('holds');
+    expect(basis.find((line) => line.startsWith('A similar case'))).toContain(setting);
+    expect(basis.join()).not.toContain('had no room');
+  });
+});
+
+test.each([
+  '--lock redis --fault pause:1 --release blind --property only-owner-releases',
+  '--lock visibility-timeout --hold 50',
+  '--lock idempotency-key --option key=per-try --fault loss:1',
+])('the obvious command finds the known bug: %s', async (flags) => {
+  expect((await check(flags)).kind).toBe('violated');
 });
 
 describe('a verdict names what the model leaves out, and its flags ask that question', () => {

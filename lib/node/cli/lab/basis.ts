@@ -44,7 +44,7 @@ export function basisOf(asked: Asked, verdict: Verdict): readonly string[] {
     ...faultsWithoutRoom(scenario, property).map(inWords),
     ...(broken
       ? [
-          `A harder case breaks it: ${commandOf({ ...broken, timing: 'corners', maxStates: USUAL.maxStates }, property)}`,
+          `A similar case breaks it: ${commandOf({ ...broken, timing: 'corners', maxStates: USUAL.maxStates }, property)}`,
         ]
       : []),
     ...leftOut,
@@ -59,7 +59,7 @@ function isPossible(choices: Choices, change: Partial<Choices>, property: Proper
 function searchedWords({ scenario, property }: Asked): string {
   const { clients, lease, work, patience } = questionOf(scenario, property);
   const settings = [
-    count(clients, 'client'),
+    `${count(clients, 'client')} that ${clients === 1 ? 'runs' : 'run'} “${Object.values(scenario.clients)[0]?.name}”`,
     ...(lease === null ? [] : [`a lease of ${lease} ms`]),
     `${work} ms of work`,
     ...(patience < FOREVER ? [`${patience} ms of patience`] : []),
@@ -69,12 +69,20 @@ function searchedWords({ scenario, property }: Asked): string {
   return `Searched: ${settings.join(', ')}; ${faults.join('; ') || 'no fault'}.`;
 }
 
-function ruleWords({ kind, atMost, targets, lasts, by }: FaultRule, nodes: readonly string[]): string {
+function ruleWords({ kind, atMost, targets, lasts, by, rates }: FaultRule, nodes: readonly string[]): string {
   const length = (lasts ?? by)?.[0];
   const spared = kind === 'pause' || kind === 'crash' ? nodes.filter((id) => !targets.includes(id)) : [];
   return [
     `${kind}:${atMost}`,
     ...(length === undefined ? [] : [`of ${length} ms`]),
+    ...(rates === undefined
+      ? []
+      : [
+          `of ${listed(
+            rates.map((rate) => rate.join('/')),
+            'or',
+          )}`,
+        ]),
     ...(targets.length > 0 ? [`at ${listed(targets, 'or')}`] : []),
     ...(spared.length > 0 ? [`(not at ${listed(spared, 'or')})`] : []),
   ].join(' ');

@@ -9,7 +9,9 @@ import { propertiesOf, scenarioOf } from './asked.ts';
 import { type Asked, basisOf } from './basis.ts';
 import { nobodyFinishes, searchOf } from './search.ts';
 
-const NOTHING = 'But no client finishes after all of these faults, so this result says little.';
+function nothingHappens({ faults }: Scenario): string {
+  return `But no client finishes ${faults.length > 0 ? 'after all of these faults' : 'its work'}, so this result says little.`;
+}
 
 export function checkCommand(flags: Flags, print: Print, teller: Teller): void {
   const [name] = flags.named;
@@ -39,7 +41,10 @@ export function checkCommand(flags: Flags, print: Print, teller: Teller): void {
     say(`  ${verdictWords(verdict, kind)} ${ms} ms.`);
     if (name && scenario.id !== name) say(`  Searched on ${scenario.id}.`);
     if (verdict.kind === 'violated') say(`  ${verdict.words}`);
-    const note = verdict.kind === 'holds' && kind === 'always' && nobodyFinishes(scenario, teller) ? NOTHING : null;
+    const note =
+      verdict.kind === 'holds' && kind === 'always' && nobodyFinishes(scenario, teller)
+        ? nothingHappens(scenario)
+        : null;
     const basis = basisOf(asked, verdict);
     say(...[...(note ? [note] : []), ...basis].map((line) => `  ${line}`));
     if (verdict.kind === 'violated') say(...verdict.script.map((line) => `    ${line}`));

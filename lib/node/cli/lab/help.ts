@@ -18,7 +18,7 @@ export const EXAMPLES: { readonly [command: string]: readonly (readonly [shows: 
       '--lock zookeeper --network 1-1 --renew third --patience 5 --fault loss:1 --property nobody-stuck',
     ],
     [
-      'An old session’s node; cure: reconnect=check-owner',
+      'An old session’s node; cure: --option reconnect=check-owner',
       '--lock zookeeper --network 1-1 --renew third --hold 50 --fault loss:1 --option reconnect=adopt-node --property one-believer',
     ],
     [
@@ -29,8 +29,15 @@ export const EXAMPLES: { readonly [command: string]: readonly (readonly [shows: 
       'Two locks, no deadlock detection',
       '--lock sql --two-locks opposite-order --option deadlockTimeout=forever --property nobody-stuck',
     ],
+    [
+      'A late unlock in one session; cure: --option release=compare-and-delete',
+      '--lock etcd --network 1-1 --rounds 2 --renew third --fault delay:1=25 --option timeout=4,onTimeout=ask-again --property one-believer',
+    ],
     ['One purchase, sent twice', '--lock idempotency-key --fault loss:1 --property no-double-effect'],
-    ['No expiry, and a dead holder', '--lock redis --ttl forever --fault crash:1 --property nobody-stuck'],
+    [
+      'No expiry, as in Terraform’s state lock, and a dead holder',
+      '--lock redis --ttl forever --fault crash:1 --property nobody-stuck',
+    ],
     ['A lock that is broken by hand', '--lock redis --ttl forever --fault break:1 --property one-believer'],
     ['An evicted key', '--lock redis --fault evict:1 --property one-believer'],
     ['WAIT 1 with two replicas', '--lock redis-replica --network 1-1 --option replicas=2,waitFor=1 --fault failover:1'],
@@ -39,10 +46,7 @@ export const EXAMPLES: { readonly [command: string]: readonly (readonly [shows: 
       'A semaphore',
       '--lock semaphore --network 1-1 --clients 3 --option holders=2 --hold 50 --renew third --fault pause:1',
     ],
-    [
-      'A job on two clocks, with a minimum holding time',
-      '--lock redis --stagger 15 --patience 0 --min-hold 20 --property no-double-effect',
-    ],
+    ['A job on two clocks; cure: --min-hold 20', '--lock redis --task charge --stagger 15 --patience 0'],
   ],
   run: [
     ['A demo without faults', 'pause-no-fence'],
