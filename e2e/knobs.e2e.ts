@@ -175,7 +175,7 @@ inSharedPage('a search that does not finish offers a coarser one, which does', a
   await ready(page);
   await page.getByRole('button', { name: 'Search for a counterexample' }).press('Enter');
   await expect(page.getByText(/Stopped after .* at the state limit: unknown/)).toBeVisible({ timeout: 30_000 });
-  await expect(page.getByText('The search may finish with shorter work.')).toBeVisible();
+  await expect(page.getByText('The search may finish with clients that give up or shorter work.')).toBeVisible();
   await page.getByRole('button', { name: /^Search faster/ }).press('Enter');
   await expect(page.getByText(/No failure found .*trying each move at its earliest and latest time/)).toBeVisible({
     timeout: 30_000,

@@ -129,6 +129,7 @@ const GENERAL = `${LAB} COMMAND
   matrix                        every lock against every fault, with and without fencing
 
 Start with:  ${LAB} check --lock redis --fault pause:1
+And then:    ${LAB} check --lock redis --fault pause:1 --fence reads-and-writes
 Each command has its own help, with examples:  ${LAB} check --help
 The -- is needed. Without it, npm takes the flags for itself.`;
 
