@@ -165,6 +165,8 @@ describe('imports', () => {
         ? []
         : importsOf(file)
             .filter((target) => target.startsWith('lib/lock/') && target !== 'lib/lock/index.ts')
+            // A lesson fetches single backends.
+            .filter((target) => !(file.endsWith('/load-backend.ts') && target.startsWith('lib/lock/backends/')))
             .map((target) => `${file} → ${target}`),
     );
     expect(inside).toEqual([]);

@@ -1,6 +1,6 @@
 // Creates the actors of a scenario. This file does not check the scenario (system.ts does). Tests check the scenarios of
 // the course, so a browser does not have to load the checks for them.
-import { backends } from './backends/registry.ts';
+import { backendOf } from './loaded.ts';
 import { optionsOf } from './options.ts';
 import { programActor } from './program.ts';
 import { observersOf } from './properties/index.ts';
@@ -8,7 +8,7 @@ import { RESOURCE, resourceActor } from './resource.ts';
 import { begin } from './step.ts';
 import { ZERO } from './time.ts';
 import { takesTwoLocks, twoLocks } from './two-locks.ts';
-import type { Actor, Backend, Bounds, Json, NodeId, NodeState, Scenario, System, World } from './types.ts';
+import type { Actor, Bounds, Json, NodeId, NodeState, Scenario, System, World } from './types.ts';
 
 const DEFAULT_BOUNDS: Bounds = { states: 300_000, depth: 200, timing: 'corners' };
 
@@ -16,9 +16,9 @@ export function boundsOf(scenario: Scenario): Bounds {
   return { ...DEFAULT_BOUNDS, ...scenario.bounds };
 }
 
-/** Use this only for scenarios of the course. For any other, `compile` finds its mistakes first. */
+/** Use this only for scenarios of the course whose backend is loaded (loaded.ts). For any other, `compile` finds its mistakes first. */
 export function assemble(scenario: Scenario): System {
-  const backend = backends[scenario.backend] as Backend;
+  const backend = backendOf(scenario);
   const options = optionsOf(scenario, backend);
   const dataInside = backend.holdsData?.(options) ?? false;
   const actors: { [id: NodeId]: Actor } = {};

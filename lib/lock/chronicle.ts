@@ -1,7 +1,7 @@
 // Turns a run into what a picture shows: messages, leases, beliefs, pauses, accesses and faults. So no picture has to read
 // the state of a world. Times are in milliseconds since the start. Everything also has its step, since several steps can
 // happen in one millisecond.
-import { backends } from './backends/registry.ts';
+import { backendOf } from './loaded.ts';
 import { optionsOf } from './options.ts';
 import { isMessage } from './pending.ts';
 import { drifted, FOREVER } from './time.ts';
@@ -155,8 +155,8 @@ type Draft<T> = { -readonly [K in keyof T]: T[K] };
 type OpenLease = Draft<Lease> & { terms: Term[]; ends: Ms };
 
 function expiresByWallClock(scenario: Scenario): boolean {
-  const backend = backends[scenario.backend];
-  return backend?.expiresByWallClock?.(optionsOf(scenario, backend)) ?? false;
+  const backend = backendOf(scenario);
+  return backend.expiresByWallClock?.(optionsOf(scenario, backend)) ?? false;
 }
 
 /** Pass the scenario, so that a clock jump moves the end of a lease if the lock uses wall clocks. */

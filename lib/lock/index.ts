@@ -28,6 +28,7 @@ export { type Outline, renewsEvery, standardOutline } from './experiment-program
 export { explore } from './explore.ts';
 export { faultKinds } from './faults/index.ts';
 export { fingerprint, traceHash } from './fingerprint.ts';
+export { addBackend, backendOf, hasBackend } from './loaded.ts';
 export {
   type Answer,
   ASKED,

@@ -1,6 +1,6 @@
 // Describes a run in words, with one row for each step: as text instead of the picture, for screen readers, and under the
 // timeline. It uses only moves and events, never the state of a node.
-import { backends } from './backends/registry.ts';
+import { backendOf } from './loaded.ts';
 import { optionsOf } from './options.ts';
 import { isMessage } from './pending.ts';
 import { answerOf } from './program-state.ts';
@@ -48,8 +48,8 @@ export function rowsOf(trace: Trace, scenario: Scenario): readonly Row[] {
 
 /** Says where the tokens come from if the lock has none of its own, so that readers do not think that Redis has fencing tokens. */
 export function tokenNote(rows: readonly Row[], scenario: Scenario): string | null {
-  const backend = backends[scenario.backend];
-  const counter = backend?.ownCounter?.(optionsOf(scenario, backend)) ?? null;
+  const backend = backendOf(scenario);
+  const counter = backend.ownCounter?.(optionsOf(scenario, backend)) ?? null;
   if (counter === null || rows.every(({ token }) => token === null)) return null;
   return `This lock has no token of its own. The demo adds one with ${counter}.`;
 }
@@ -234,12 +234,12 @@ function lockName(key: string, { scenario }: StepContext): string {
 }
 
 function isTimedByClients(scenario: Scenario): boolean {
-  return backends[scenario.backend]?.timedByClients ?? false;
+  return backendOf(scenario).timedByClients ?? false;
 }
 
 function endedWords(scenario: Scenario): string {
-  const backend = backends[scenario.backend];
-  const what = backend?.endsWith?.(optionsOf(scenario, backend)) ?? 'lease';
+  const backend = backendOf(scenario);
+  const what = backend.endsWith?.(optionsOf(scenario, backend)) ?? 'lease';
   return what === 'lease' ? 'lease has expired' : `${what} has ended`;
 }
 

@@ -1,7 +1,9 @@
 // Checks a scenario and creates its actors, so that a mistake shows here (problems.ts) and not in the middle of a run.
 import { assemble } from './assemble.ts';
+import { backends } from './backends/registry.ts';
+import { addBackend } from './loaded.ts';
 import { problems } from './problems.ts';
-import type { Scenario, System } from './types.ts';
+import type { Backend, Scenario, System } from './types.ts';
 
 export { boundsOf, start } from './assemble.ts';
 
@@ -9,5 +11,6 @@ export { boundsOf, start } from './assemble.ts';
 export function compile(scenario: Scenario): System {
   const [problem] = problems(scenario);
   if (problem) throw new Error(`scenario '${scenario.id}': ${problem}`);
+  addBackend(backends[scenario.backend] as Backend);
   return assemble(scenario);
 }

@@ -16,7 +16,9 @@ import {
 import type { TunedProps } from '#components/demo/knobs/tuned-demo.tsx';
 import type { DemoProps } from '#components/demo/player/demo-view.tsx';
 import type { Predicting } from '#components/demo/predict/prediction-demo.tsx';
+import { hasBackend } from '#lib/lock/index.ts';
 import { controls, Handover } from './handover.tsx';
+import { loadAllBackends, loadBackend } from './load-backend.ts';
 
 type BodyProps = DemoProps & TunedProps & { readonly predicting?: Predicting | undefined };
 type Body = ComponentType<BodyProps>;
@@ -30,7 +32,7 @@ const fetchBody: { readonly [kind in Kind]: () => Promise<Body> } = {
 const fetched: { [kind in Kind]?: Body } = {};
 /** Only the server renders these. It sends nothing before they are loaded. */
 const serverBodies = {
-  plain: lazy(() => fetchBody.plain().then((body) => ({ default: body }))),
+  plain: lazy(() => Promise.all([fetchBody.plain(), loadAllBackends()]).then(([body]) => ({ default: body }))),
   tuned: lazy(() => fetchBody.tuned().then((body) => ({ default: body }))),
 };
 
@@ -50,9 +52,12 @@ type LazyDemoProps = BodyProps & {
 
 export function LazyDemo({ eager = false, ...props }: LazyDemoProps) {
   const kind: Kind = props.query === undefined ? 'plain' : 'tuned';
+  const { backend } = props.scenario;
   const hydrating = useSyncExternalStore(subscribeToNothing, inBrowser, onServer);
   const [fromServer] = useState(hydrating);
-  const [LiveDemo, setLiveDemo] = useState<Body | null>(() => (hydrating ? null : (fetched[kind] ?? null)));
+  const [LiveDemo, setLiveDemo] = useState<Body | null>(() =>
+    hydrating || !hasBackend(backend) ? null : (fetched[kind] ?? null),
+  );
   const [failed, setFailed] = useState(false);
   const box = useRef<HTMLDivElement>(null);
   const pressed = useRef<number | null>(null);
@@ -63,7 +68,8 @@ export function LazyDemo({ eager = false, ...props }: LazyDemoProps) {
     loading.current = true;
     setFailed(false);
     try {
-      const body = await fetchBody[kind]();
+      // A demo with knobs has all backends anyway.
+      const [body] = await Promise.all([fetchBody[kind](), kind === 'plain' && loadBackend(backend)]);
       fetched[kind] = body;
       const show = () => setLiveDemo(() => body);
       // A transition draws a long run without blocking the scrolling.
@@ -73,7 +79,7 @@ export function LazyDemo({ eager = false, ...props }: LazyDemoProps) {
       loading.current = false;
       setFailed(true);
     }
-  }, [kind, eager]);
+  }, [kind, eager, backend]);
 
   const live = LiveDemo !== null;
   useEffect(() => {

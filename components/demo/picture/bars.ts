@@ -1,6 +1,14 @@
 // The bars of the picture: leases, beliefs, pauses, partitions and lifelines. They begin and end at steps, since several
 // steps can happen in one millisecond. Colours and strokes are in drawing.ts.
-import { backends, type Chronicle, FOREVER, type Ms, type NodeId, type Scenario, type Trace } from '#lib/lock/index.ts';
+import {
+  backendOf,
+  type Chronicle,
+  FOREVER,
+  type Ms,
+  type NodeId,
+  type Scenario,
+  type Trace,
+} from '#lib/lock/index.ts';
 import type { Spot } from './lanes.ts';
 import { gapPx, type Scale, xAt } from './scale.ts';
 
@@ -72,8 +80,8 @@ function leaseSpan(context: PictureContext, lease: Lease): Span {
 }
 
 /** How many clients may hold the lock at once: more than one for a semaphore. */
-export function permitsOf({ backend, options }: Scenario): number {
-  return options?.holders ?? backends[backend]?.defaults?.holders ?? 1;
+export function permitsOf(scenario: Scenario): number {
+  return scenario.options?.holders ?? backendOf(scenario).defaults?.holders ?? 1;
 }
 
 /** The height that the rows of one server share. */

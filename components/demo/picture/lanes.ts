@@ -2,7 +2,7 @@
 // one that goes down is about the data. If the lock server has the data, its lane has a second line for it. Without a lock,
 // the servers are below the clients. The servers of a cluster share one lane, with a thin row each, until the reader
 // unfolds them.
-import { backends, type NodeId, type Scenario } from '#lib/lock/index.ts';
+import { backendOf, type NodeId, type Scenario } from '#lib/lock/index.ts';
 
 type LaneKind = 'server' | 'client' | 'store';
 export type Lane = {
@@ -57,7 +57,7 @@ export function lanesOf(
 ): Lanes {
   const clients = Object.keys(scenario.clients);
   const servers = nodes.filter((id) => !clients.includes(id) && id !== 'store');
-  const locks = backends[scenario.backend]?.locks !== false;
+  const locks = backendOf(scenario).locks !== false;
   const quorum = locks ? quorumOf(servers) : null;
   const groups = groupsOf({ nodes, clients, servers, locks, folded: unfolded ? null : quorum });
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { check, experiment, LIMITS, type Scenario, USUAL, type Verdict } from '#lib/lock/index.ts';
-import { MOST_STATES, suggestSearches } from './words.ts';
+import { MOST_STATES, suggestSearches } from './suggestions.ts';
 
 function asked(choices: Partial<typeof USUAL>): Scenario {
   const made = experiment({ ...USUAL, ...choices }, 'no-lost-update');

@@ -1,7 +1,6 @@
 // Shows the guarantees of a scenario, whether this run breaks them, and the result of a search of all schedules. One run
 // proves nothing, so the two are shown separately. The bounds of a search are beside its result.
 import { useId, useRef, useState } from 'react';
-import { suggestSearches } from '#components/demo/picture/words.ts';
 import { toQuery } from '#components/demo/player/demo-url.ts';
 import { replayScript } from '#components/demo/player/trace-of.ts';
 import { isOver } from '#components/demo/player/use-demo.ts';
@@ -19,6 +18,7 @@ import {
   type Verdict,
   verdictWords,
 } from '#lib/lock/index.ts';
+import { suggestSearches } from './suggestions.ts';
 import { type Searching, useSearch } from './use-search.ts';
 
 /** A smaller scenario that is searched instead of one with many clients, and the address of its demo. */

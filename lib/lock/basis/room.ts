@@ -1,9 +1,10 @@
 // Finds the faults that had no room to strike, so that "holds" does not look like a test of them. A fault that works through time has
 // room if, in some run with it, a holder loses its lock while it still works. Any other has room if it can happen at all.
 // Each fault takes two small searches: of all runs on the slowest network, and of as many others as a limit allows.
-import { assemble } from '../assemble.ts';
+
 import { toTheEnd } from '../check.ts';
 import { explore } from '../explore.ts';
+import { compile } from '../system.ts';
 import type { FaultKind, FaultRule, NodeId, Property, PropertyId, Scenario, Timing, Verdict } from '../types.ts';
 import { longWork, type Note, type Question, questionOf } from './question.ts';
 
@@ -24,7 +25,7 @@ export function faultsWithoutRoom(scenario: Scenario, property: PropertyId): rea
     const isTimed = isAboutTime(question, rule);
     const search = (timing: Timing, network = scenario.network): Verdict['kind'] => {
       const goal = room(rule, isTimed);
-      const system = { ...assemble({ ...scenario, network }), observers: [goal] };
+      const system = { ...compile({ ...scenario, network }), observers: [goal] };
       return toTheEnd(explore(system, goal.id, { states: MOST_STATES, depth: MOST_STATES, timing })).kind;
     };
     // The slowest network keeps a holder at work the longest, and has far fewer runs than a varying one.
