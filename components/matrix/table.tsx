@@ -3,6 +3,7 @@
 // shown in the order of the course. With it, the reader chooses fencing and order, and the address changes with them.
 import Link from 'next/link';
 import { type CSSProperties, useCallback, useEffect, useId, useState } from 'react';
+import { listed } from '#lib/lock/index.ts';
 import { addressOf, type Mark, QUESTIONS, type Row } from './cell.ts';
 import {
   type Drawn,
@@ -257,7 +258,7 @@ function Lock({
               key={cell.column}
               cell={cell}
               line={line}
-              label={`${row.title}, ${listed(troubles.slice(cell.column, cell.column + cell.across))}, ${fencing[line] === 'on' ? 'with' : 'without'} fencing, ${property}`}
+              label={`${row.title}, ${listed(troubles.slice(cell.column, cell.column + cell.across), 'or')}, ${fencing[line] === 'on' ? 'with' : 'without'} fencing, ${property}`}
             />
           ))}
         </tr>
@@ -343,8 +344,4 @@ function detailOf(mark: Asked, across: number): string {
   if (mark.kind !== 'broken') return `${mark.states.toLocaleString('en-US')} states`;
   if (mark.faults > 0) return `in ${mark.moves} moves`;
   return across > 1 ? `in ${mark.moves} moves, whatever else goes wrong` : `in ${mark.moves} moves, no fault`;
-}
-
-function listed(words: readonly string[]): string {
-  return words.length < 2 ? words.join('') : `${words.slice(0, -1).join(', ')} or ${words.at(-1)}`;
 }

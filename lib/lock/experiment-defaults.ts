@@ -83,7 +83,7 @@ export function hasLatecomer(
   return isStandard && mayGiveUp(choices) && !backend.expires(options);
 }
 
-export function mayGiveUp({ patience, options }: Choices): boolean {
+function mayGiveUp({ patience, options }: Choices): boolean {
   return patience < FOREVER || options.onTimeout === 'give-up';
 }
 

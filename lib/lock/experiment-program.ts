@@ -16,7 +16,7 @@ export const RELEASE: Step = { op: 'release', text: 'await lock.release(lease);'
  * for the same thing: two that each add one, one after the other, would not be a mistake. They book a seat if it is free, unless the
  * backend is itself meant to prevent a repeat. Then they charge for one purchase without looking first.
  */
-export function taskOf({ task }: Choices, backend: Backend, property: PropertyId): NonNullable<Choices['task']> {
+function taskOf({ task }: Choices, backend: Backend, property: PropertyId): NonNullable<Choices['task']> {
   if (task !== undefined || property !== 'no-double-effect') return task ?? 'add';
   return backend.singleUse ? 'charge' : 'book';
 }

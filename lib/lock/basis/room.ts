@@ -1,11 +1,12 @@
 // Finds the faults that had no room to strike, so that "holds" does not look like a test of them. A fault that works through time has
 // room if, in some run with it, a holder loses its lock while it still works. Any other has room if it can happen at all.
-// Each fault takes two small searches: of all runs on the slowest network, and of as many others as a limit allows.
+// Each fault takes a small search of all runs on the slowest network. If the network varies, a second one tries as many other runs
+// as a limit allows.
 
 import { toTheEnd } from '../check.ts';
 import { explore } from '../explore.ts';
 import { compile } from '../system.ts';
-import type { FaultKind, FaultRule, NodeId, Property, PropertyId, Scenario, Timing, Verdict } from '../types.ts';
+import type { FaultKind, FaultRule, NodeId, Property, PropertyId, Scenario, Verdict, Window } from '../types.ts';
 import { longWork, type Note, type Question, questionOf } from './question.ts';
 
 const MOST_STATES = 50_000;
@@ -23,14 +24,15 @@ export function faultsWithoutRoom(scenario: Scenario, property: PropertyId): rea
   const question = questionOf(scenario, property);
   return scenario.faults.flatMap((rule) => {
     const isTimed = isAboutTime(question, rule);
-    const search = (timing: Timing, network = scenario.network): Verdict['kind'] => {
-      const goal = room(rule, isTimed);
+    const goal = room(rule, isTimed);
+    const search = (network: Window): Verdict['kind'] => {
       const system = { ...compile({ ...scenario, network }), observers: [goal] };
-      return toTheEnd(explore(system, goal.id, { states: MOST_STATES, depth: MOST_STATES, timing })).kind;
+      return toTheEnd(explore(system, goal.id, { states: MOST_STATES, depth: MOST_STATES, timing: 'corners' })).kind;
     };
     // The slowest network keeps a holder at work the longest, and has far fewer runs than a varying one.
-    const [, slowest] = scenario.network;
-    if (search('corners', [slowest, slowest]) !== 'violated' || search('corners') === 'holds') return [];
+    const [fastest, slowest] = scenario.network;
+    if (search([slowest, slowest]) !== 'violated') return [];
+    if (fastest < slowest && search(scenario.network) === 'holds') return [];
     return [
       isTimed
         ? timedNote(question, rule)
