@@ -1,10 +1,13 @@
 // Evenings until the interview, with a moved clock: the first visit, the next evening half an hour earlier, and the first one after five
-// missed evenings. Once by keyboard alone in Berlin, once by touch on a phone in Los Angeles.
+// missed evenings. Once by keyboard alone in Berlin, once by touch on a phone in Los Angeles, over plain HTTP.
+
 import { expect, type Page, test } from '@playwright/test';
 import { rubricOf } from '#lib/node/content/rubrics.ts';
 import { type EveningSite, evening, learnerAt, openEveningSite } from './evening-site.ts';
 import { stepsOfStory } from './first-minute.ts';
 import { byKeyboard, byThumb, type Hand } from './hands.ts';
+import { insecureHost } from './playwright.config.ts';
+import { hearErrors } from './scripts.ts';
 
 const port = Number(process.env.E2E_PORT ?? 3210) + 2;
 /** How much longer than asked the plan may take: less than one step. */
@@ -118,9 +121,10 @@ const learners = [
     look: { timezoneId: 'Europe/Berlin', viewport: { width: 1280, height: 900 } },
   },
   {
-    title: 'with one thumb on a phone, in Los Angeles',
+    title: 'with one thumb on a phone, in Los Angeles, on an origin that is not secure',
     press: byThumb,
     look: {
+      baseURL: `http://${insecureHost}:${port}`,
       timezoneId: 'America/Los_Angeles',
       viewport: { width: 390, height: 844 },
       hasTouch: true,
@@ -135,7 +139,9 @@ for (const { title, press, look } of learners) {
     const at = (days: number, hour: number, minute = 0) => evening(days, hour, minute, look.timezoneId);
     await site.moveTo(at(1, 21));
     const page = await learnerAt(browser, site, at(1, 21), look);
+    const errors = hearErrors(page);
     await firstVisit(page, press);
+    expect(await page.evaluate(() => isSecureContext)).toBe(press === byKeyboard);
     await readTonight(page, 21);
     await doTonight(page, press);
 
@@ -147,6 +153,7 @@ for (const { title, press, look } of learners) {
     // After five missed evenings, the work has not piled up.
     await comeBack(page, at(8, 21));
     await readTonight(page, 14);
+    expect(errors).toEqual([]);
     await page.context().close();
   });
 }

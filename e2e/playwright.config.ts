@@ -13,6 +13,9 @@ export const data = existsSync(memory)
   ? path.join(memory, `fencepost-${port}`)
   : path.join(root, 'test-results', 'data');
 
+/** A name for this machine that the browser does not count as secure, like the address of a laptop on a phone. */
+export const insecureHost = 'laptop.test';
+
 export const flags = [
   '--disable-gpu',
   '--disable-quic',
@@ -20,6 +23,7 @@ export const flags = [
   '--disable-component-update',
   '--disable-sync',
   '--no-first-run',
+  `--host-resolver-rules=MAP ${insecureHost} 127.0.0.1`,
 ];
 
 export default defineConfig({

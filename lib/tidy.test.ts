@@ -24,6 +24,7 @@ const isTest = (file: string) => /\.(test|e2e|fixture)\.tsx?$/.test(file);
 const zones: readonly { readonly zone: string; readonly may: readonly string[] }[] = [
   { zone: 'lib/lock', may: [] },
   { zone: 'lib/study', may: [] },
+  { zone: 'lib/browser', may: [] },
   { zone: 'lib/wizard', may: [] },
   { zone: 'lib/practice', may: [] },
   { zone: 'lib/grader', may: ['lib/practice'] },
@@ -65,7 +66,16 @@ const zones: readonly { readonly zone: string; readonly may: readonly string[] }
   },
   {
     zone: 'components',
-    may: ['lib/lock', 'lib/study', 'lib/wizard', 'lib/practice', 'lib/attack', 'lib/interview', 'content'],
+    may: [
+      'lib/browser',
+      'lib/lock',
+      'lib/study',
+      'lib/wizard',
+      'lib/practice',
+      'lib/attack',
+      'lib/interview',
+      'content',
+    ],
   },
   {
     zone: 'app',

@@ -7,6 +7,7 @@ import { SaveFailed, type SaveResult, useSave } from '#components/shell/use-save
 import { saveOrQueue } from '#components/sync/save-or-queue.ts';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
+import { newId } from '#lib/browser/id.ts';
 import type { Card } from '#lib/study/card.ts';
 
 export type AddCard = (input: { id: string; cardId: string }) => Promise<SaveResult>;
@@ -27,7 +28,7 @@ export function CardInline({
   const saving = useSave();
   const inDeck = saving.state === 'saved' || me?.kept.includes(card.id);
   function press() {
-    const id = crypto.randomUUID();
+    const id = newId();
     saving.save(() => saveOrQueue({ kind: 'keep', input: { cardId: card.id, id } }, addCard));
   }
   return (

@@ -1,7 +1,9 @@
 // Saves what is typed into the editor, and says why that failed.
+
 import { useRouter } from 'next/navigation';
 import { useRef, useState, useTransition } from 'react';
 import { refreshMe } from '#components/shell/use-me.ts';
+import { newId } from '#lib/browser/id.ts';
 import { deckIsFull, type EditedText, problemWith, type TextResult, tagsIn } from '#lib/study/own-card.ts';
 import { cardAddress } from './card-address.ts';
 import { type CardDraft, useCardDraft } from './use-card-draft.ts';
@@ -59,7 +61,7 @@ export function useCardEditor({ viewerId, cardId, draftName, text, save }: Edito
   function submit(): void {
     // The second half of a double click finds the fields empty.
     if (isSaving || made.length > 0) return;
-    guid.current ||= crypto.randomUUID();
+    guid.current ||= newId();
     const input = { viewerId, guid: guid.current, front, back, tags: tagsIn(tags), lesson: text.lesson, changedAt };
     const problem = problemWith(input);
     setTrouble(problem);

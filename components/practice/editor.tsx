@@ -5,6 +5,7 @@ import Link from 'next/link';
 import { useRouter } from 'next/navigation';
 import { type FormEvent, useActionState, useEffect, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
+import { newId } from '#lib/browser/id.ts';
 import { parseBlanks, type TypedAnswer, typedOf } from '#lib/practice/blanks-url.ts';
 import { assemble, type Blanks, lockKind, speakingSeconds, type Words } from '#lib/practice/template.ts';
 import { aboutSeconds, clock } from './clock.ts';
@@ -44,8 +45,6 @@ type EditorProps = {
 const sameWords = (a: TypedAnswer, b: TypedAnswer) =>
   (Object.keys(a) as (keyof TypedAnswer)[]).every((name) => a[name] === b[name]);
 
-const newId = (otherwise: string): string => globalThis.crypto.randomUUID?.() ?? otherwise;
-
 export function Editor({ question, fromAddress, isFromAddress, serverId, save, post }: EditorProps) {
   const router = useRouter();
   const [posted, postAction] = useActionState(post, null);
@@ -74,7 +73,7 @@ export function Editor({ question, fromAddress, isFromAddress, serverId, save, p
   // biome-ignore lint/correctness/useExhaustiveDependencies: the draft is read once, and later changes come from this form
   useEffect(() => {
     setHydrated(true);
-    setId(newId(serverId));
+    setId(newId());
     const draft = readDraft(question.id);
     if (draft === null || sameWords(draft.typed, first.current)) return;
     if (isFromAddress || touched.current) setEarlierDraft(draft);
@@ -96,7 +95,7 @@ export function Editor({ question, fromAddress, isFromAddress, serverId, save, p
     touched.current = false;
     dropDraft(question.id);
     setTyped({ ...typedOf(parseBlanks({})), useCase: question.useCase });
-    setId(newId(serverId));
+    setId(newId());
     setMessage(null);
     reset();
     form.current?.querySelector<HTMLElement>('#blank-cost')?.focus();
@@ -117,7 +116,7 @@ export function Editor({ question, fromAddress, isFromAddress, serverId, save, p
       }
       if (result.kind === 'id-taken') {
         // Saved in another tab and then changed here, so this becomes a new attempt.
-        setId(newId(serverId));
+        setId(newId());
         setMessage('This draft was already saved in another tab. Save again to keep this version as a new attempt.');
       } else {
         setMessage(

@@ -8,6 +8,7 @@ import { saveOrQueue } from '#components/sync/save-or-queue.ts';
 import { Button } from '#components/ui/button.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { keyOf } from '#components/ui/shortcut.ts';
+import { newId } from '#lib/browser/id.ts';
 import { fitsQuestion, type Given, isCorrect, type Quiz } from '#lib/study/quiz.ts';
 import { AnswerFields } from './answer-fields.tsx';
 import { startingOrder } from './order-answer.tsx';
@@ -40,7 +41,7 @@ export function QuizInline({ quiz, lesson, saveAnswer }: { quiz: Quiz; lesson: s
     // The field shows why it cannot be checked.
     if (!isReady || given === null) return void fields.current?.querySelector('input')?.reportValidity();
     setChecked(given);
-    const input = { id: crypto.randomUUID(), quizId: quiz.id, given: typeof given === 'number' ? given : [...given] };
+    const input = { id: newId(), quizId: quiz.id, given: typeof given === 'number' ? given : [...given] };
     saving.save(() => saveOrQueue({ kind: 'answer', input }, saveAnswer));
   }
 

@@ -5,6 +5,7 @@ import Link from 'next/link';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
+import { newId } from '#lib/browser/id.ts';
 import type { Sureness } from '#lib/study/calibration.ts';
 import type { Depth } from '#lib/study/card.ts';
 import { fitsQuestion, type Given } from '#lib/study/quiz.ts';
@@ -143,7 +144,7 @@ function AskedQuestion({ question, place, of, answer, focus, stopClock, check, n
   function submit() {
     if (!ready || given === null || sureness === null || answered) return;
     const correct = isRight(question, given);
-    check({ id: crypto.randomUUID(), given, sureness, correct, late: late.current, kept: false });
+    check({ id: newId(), given, sureness, correct, late: late.current, kept: false });
   }
 
   return (

@@ -7,6 +7,7 @@ import { useMe } from '#components/shell/use-me.ts';
 import { SaveFailed, useSave } from '#components/shell/use-save.tsx';
 import { saveOrQueue } from '#components/sync/save-or-queue.ts';
 import { Button } from '#components/ui/button.tsx';
+import { newId } from '#lib/browser/id.ts';
 import type { Scenario } from '#lib/lock/index.ts';
 import type { Quiz } from '#lib/study/quiz.ts';
 import { HistoryAnswer } from './history-answer.tsx';
@@ -96,7 +97,7 @@ export function TraceInline({ quiz, first, scenario, lesson, saveAnswer }: Props
           if (chosen === null) return;
           touched.current = true;
           setAnswered(true);
-          const input = { id: crypto.randomUUID(), quizId: quiz.id, given: [history.seed, chosen] };
+          const input = { id: newId(), quizId: quiz.id, given: [history.seed, chosen] };
           saving.save(() => saveOrQueue({ kind: 'answer', input }, saveAnswer));
         }}
       >

@@ -4,6 +4,7 @@ import { useEffect, useState, useSyncExternalStore } from 'react';
 import { serverTime } from '#components/shell/server-time.ts';
 import type { OutboxState } from '#components/sync/outbox.ts';
 import { useOutbox, withWaiting } from '#components/sync/use-outbox.ts';
+import { newId } from '#lib/browser/id.ts';
 import type { CardOperation } from '#lib/study/operation.ts';
 import { remaining } from '#lib/study/queue.ts';
 import type { GradeNumber } from '#lib/study/schedule.ts';
@@ -61,7 +62,7 @@ type Stamp = Pick<CardOperation, 'reviewId' | 'cardId' | 'seenVersion'> & { read
 function stampFor({ id, version, memory }: SessionCard, madeAt: number): Stamp {
   // The log is folded in order of time, so a slow clock must not put a grade before the last one.
   const at = Math.max(serverTime(madeAt), memory.lastReview ?? 0);
-  return { reviewId: crypto.randomUUID(), cardId: id, seenVersion: version, at };
+  return { reviewId: newId(), cardId: id, seenVersion: version, at };
 }
 
 export function useSession(page: SessionProps): Review {

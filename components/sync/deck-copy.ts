@@ -1,8 +1,10 @@
 // The copy of the deck in IndexedDB, from which the review works without a network.
+
 import { delMany, get, setMany } from 'idb-keyval';
 import type { Backing } from '#components/cards/backing.ts';
 import { keepMedia } from '#components/offline/media.ts';
 import { READY_EVENT } from '#components/offline/register.ts';
+import { newId } from '#lib/browser/id.ts';
 import type { Faces } from '#lib/study/card-face.ts';
 import type { Notes } from '#lib/study/note.ts';
 import type { StoredDeck } from '#lib/study/stored-deck.ts';
@@ -67,7 +69,7 @@ async function download(): Promise<void> {
   });
   if (!response.ok && response.status !== 304) return;
   const copy = response.ok
-    ? { ...((await response.json()) as DeckCopy), tag: response.headers.get('ETag') ?? crypto.randomUUID() }
+    ? { ...((await response.json()) as DeckCopy), tag: response.headers.get('ETag') ?? newId() }
     : old;
   // The learner may have signed out meanwhile.
   if (copy?.viewerId !== browserUser().id) return;

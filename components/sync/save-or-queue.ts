@@ -1,5 +1,7 @@
 // Saves work in a lesson through its server action, or leaves it in the outbox if the server does not answer.
+
 import { serverTime } from '#components/shell/server-time.ts';
+import { newId } from '#lib/browser/id.ts';
 import type { Answer, LessonWork } from '#lib/study/operation.ts';
 import { browserUser, visitor } from './browser-user.ts';
 import { answeredOf, unsentOf } from './operation-store.ts';
@@ -15,7 +17,7 @@ export async function saveOrQueue<Work extends LessonWork, Result extends { read
   action: (input: Work['input']) => Promise<Result>,
 ): Promise<Result | { readonly kind: 'saved' }> {
   const { id } = browserUser();
-  const operation = { ...work, reviewId: crypto.randomUUID(), at: serverTime() };
+  const operation = { ...work, reviewId: newId(), at: serverTime() };
   const waiting = new AbortController();
   const givenUp = new Promise<null>((resolve) =>
     setTimeout(resolve, id === visitor.id ? VISITOR_PATIENCE_MS : PATIENCE_MS, null),

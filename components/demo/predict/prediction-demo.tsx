@@ -15,6 +15,7 @@ import { SaveFailed, useSave } from '#components/shell/use-save.tsx';
 import { saveOrQueue } from '#components/sync/save-or-queue.ts';
 import { Button } from '#components/ui/button.tsx';
 import { Verdict } from '#components/ui/verdict.tsx';
+import { newId } from '#lib/browser/id.ts';
 import { assemble, rowsOf, scriptOf } from '#lib/lock/index.ts';
 import { SURENESS_THEN, SURENESS_WORDS, type Sureness } from '#lib/study/calibration.ts';
 import type { Posed, Prediction, SavePrediction } from './prediction.ts';
@@ -34,7 +35,7 @@ function PredictedDemo({ predicting, ...demo }: DemoProps & { predicting: Predic
   const [seen, setSeen] = useState(false);
   if (prediction === null) {
     const predict = (given: string, sureness: Sureness) =>
-      setPrediction({ id: crypto.randomUUID(), demo: posed.demo, question: posed.question, given, sureness });
+      setPrediction({ id: newId(), demo: posed.demo, question: posed.question, given, sureness });
     return <PredictionForm {...demo} posed={posed} predict={predict} skip={() => setPrediction('skipped')} />;
   }
   if (prediction === 'skipped') return <DemoFigure {...demo} from={posed.until} />;
