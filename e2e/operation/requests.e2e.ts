@@ -1,4 +1,5 @@
 // What the site answers to odd addresses and requests, and the headers that it sends.
+import http from 'node:http';
 import { expect, test } from '@playwright/test';
 import { freshEmail, password, signUp } from '../account-forms.ts';
 import { objectionsInBothThemes } from '../axe.ts';
@@ -40,6 +41,33 @@ test('an odd header, cookie or sign-in address is a 400', async ({ request }) =>
   for (const [address, headers = {}] of requests)
     expect((await request.get(address, { headers })).status(), address).toBe(400);
 });
+
+for (const path of [
+  '/api/reviews',
+  '/api/notes',
+  '/api/misses',
+  '/api/auth/callback/credentials',
+  '/api/import?x',
+  '/api/me',
+  '/',
+]) {
+  test(`after a long body to ${path} is refused, the next request on that connection is answered`, async ({
+    baseURL,
+  }) => {
+    const agent = new http.Agent({ keepAlive: true, maxSockets: 1 });
+    const send = (to: string, body?: Buffer) =>
+      new Promise<number | undefined>((resolve) => {
+        const request = http.request(`${baseURL}${to}`, { agent, method: body ? 'POST' : 'GET' }, (response) => {
+          response.resume().on('close', () => resolve(response.statusCode));
+        });
+        // The server may close the connection while the body is still being sent.
+        request.on('error', () => resolve(undefined)).end(body);
+      });
+    await send(path, Buffer.alloc(3_000_000, ' '));
+    expect(await send('/api/me')).toBe(200);
+    agent.destroy();
+  });
+}
 
 test('an address that is odd but well-formed is a 404', async ({ request }) => {
   for (const address of [

@@ -49,8 +49,6 @@ export async function answerDirectly(
     body = gzipSync(body, { level: 3 });
     response.setHeader('Content-Encoding', 'gzip').setHeader('Vary', 'Accept-Encoding');
   }
-  // The rest of a body that was refused is still on its way.
-  if (!request.complete) response.setHeader('Connection', 'close');
   response.statusCode = answer.status;
   response.end(body);
 }

@@ -36,6 +36,12 @@ function beforeHead(response: ServerResponse, change: () => void): void {
   };
 }
 
+/** The rest of a refused body would stand before the next request on this connection. */
+function closeIfUnread(request: IncomingMessage, response: ServerResponse): void {
+  const hasBody = Number(request.headers['content-length']) > 0 || 'transfer-encoding' in request.headers;
+  if (hasBody) beforeHead(response, () => request.complete || response.setHeader('Connection', 'close'));
+}
+
 /** Next answers 500 to every error, also when the request itself is at fault. */
 function statusOfFailure({ method, headers }: IncomingMessage, pathname: string, context: ThisRequest): number {
   if (context.isLimited) return 429;
@@ -88,6 +94,7 @@ export function front(next: RequestListener, routes: DirectRoutes): RequestListe
     // A proxy may send its own idea of the host, and a save is refused unless that is the host of the page.
     if (headers.origin === site.origin) headers['x-forwarded-host'] = site.host;
     for (const [name, value] of always) response.setHeader(name, value);
+    closeIfUnread(request, response);
     const page = method === 'GET' && !headers.rsc && !request.url?.startsWith('/_') && pages.get(request.url ?? '');
     if (page) return sendBuiltPage(page, request, response);
     const pathname = pathOf(request);
