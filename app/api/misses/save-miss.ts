@@ -16,18 +16,19 @@ const named = z.discriminatedUnion('kind', [
 type Result = { readonly kind: string; readonly ids?: readonly string[] };
 const unknown: Result = { kind: 'no-such-miss' };
 
-async function bringCard(cardId: string | undefined, now: number): Promise<Result> {
+async function bringCard(cardId: string | undefined, id: string, now: number): Promise<Result> {
   if (!cardId) return unknown;
-  const event = { id: crypto.randomUUID(), cardId, kind: 'bring', seenVersion: 'any' } as const;
+  const event = { id, cardId, kind: 'bring', seenVersion: 'any' } as const;
   const { kind } = await appendEvent((await viewerOrGuest()).id, event, now);
   return { kind, ids: [cardId] };
 }
 
-export async function saveMiss(sent: unknown, now: number): Promise<Result> {
+/** Repeating it with the same `eventId` changes nothing. */
+export async function saveMiss(sent: unknown, eventId: string, now: number): Promise<Result> {
   const { data: miss } = named.safeParse(sent);
   if (!miss) return unknown;
-  if (miss.kind === 'point') return bringCard(cardOfPoint(miss.of, miss.id), now);
-  if (miss.kind === 'rule') return bringCard(cardOfRule(miss.of, miss.id), now);
+  if (miss.kind === 'point') return bringCard(cardOfPoint(miss.of, miss.id), eventId, now);
+  if (miss.kind === 'rule') return bringCard(cardOfRule(miss.of, miss.id), eventId, now);
   const text = missText(miss);
-  return text ? bringText((await viewerOrGuest()).id, text, now) : unknown;
+  return text ? bringText((await viewerOrGuest()).id, text, eventId, now) : unknown;
 }

@@ -88,3 +88,27 @@ test('a visitor’s work makes one guest, and a card kept before its grade is no
   const state = await site.db.cardState.findFirstOrThrow({ where: { userId: read.userId, version: 2 } });
   expect(state.due.getTime()).toBeGreaterThan(Date.now());
 });
+
+test('every kind of work that is sent twice is stored once', async () => {
+  const work = (kind: string, input: object) => ({ kind, input, reviewId: randomUUID(), waited: true });
+  const batch = [
+    grade(),
+    work('read', { slug: 'clocks' }),
+    work('keep', { id: randomUUID(), cardId: 'clocks-wall' }),
+    work('answer', { id: randomUUID(), quizId: 'fencing-quiz-source', given: [0] }),
+    work('prediction', {
+      id: randomUUID(),
+      demo: 'crash-holder',
+      question: 'after-crash',
+      given: 'after-lease',
+      sureness: 3,
+    }),
+    work('miss', { kind: 'quiz', id: 'fencing-quiz-source' }),
+    work('miss', { kind: 'quiz', id: 'fencing-quiz-source' }),
+    work('miss', { kind: 'point', id: 'conditional-update', of: 'booking' }),
+  ];
+  expect(await send(batch)).toEqual(batch.map(() => 'saved'));
+  const stored = await site.everything();
+  expect(await send(batch)).toEqual(batch.map(() => 'saved'));
+  expect(await site.everything()).toEqual(stored);
+});

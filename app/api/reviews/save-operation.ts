@@ -30,7 +30,8 @@ export async function saveOperation(
   const at = believable(operation.at, now);
   if ('input' in operation) {
     // Both load the lock engine, which grades do not need.
-    if (operation.kind === 'miss') return (await import('../misses/save-miss.ts')).saveMiss(operation.input, now);
+    if (operation.kind === 'miss')
+      return (await import('../misses/save-miss.ts')).saveMiss(operation.input, operation.reviewId, at);
     const { lessonWorkAt } = await import('../../lessons/work.ts');
     // Each action parses its own input.
     return lessonWorkAt(at, true)[operation.kind](operation.input as never);

@@ -30,13 +30,15 @@ export async function textOfCard(userId: string, id: string): Promise<StoredText
   return { text, ids: rows.map((one) => one.id) };
 }
 
-function bring(db: Transaction, userId: string, ids: readonly string[], now: number): void {
+function bring(db: Transaction, userId: string, ids: readonly string[], eventId: string, now: number): void {
   const sql = statementsIn(db);
   const rules = rulesOf(sql.read, userId);
   for (const cardId of ids) {
     const key = { userId, cardId };
     const log = logOf(sql.read, key);
-    storeEvents(sql, key, log, [{ id: randomUUID(), kind: 'bring', at: now, seen: log.length }], rules);
+    const id = `${eventId} ${cardId}`;
+    if (log.some((event) => event.id === id)) continue;
+    storeEvents(sql, key, log, [{ id, kind: 'bring', at: now, seen: log.length }], rules);
   }
 }
 
@@ -51,7 +53,13 @@ async function rename(db: Transaction, userId: string, guid: string, from: numbe
   storeEvents(sql, { userId, cardId }, [], log, rulesOf(sql.read, userId));
 }
 
-async function write(db: Transaction, userId: string, text: EditedText, now: number): Promise<TextResult> {
+async function write(
+  db: Transaction,
+  userId: string,
+  text: EditedText,
+  eventId: string,
+  now: number,
+): Promise<TextResult> {
   const { guid, front, back, lesson } = text;
   const before = (await rowsOf(db, userId, guid)).map(({ gap }) => gap);
   const { added, removed, renamed } = gapChanges(before, cardGaps(front));
@@ -65,7 +73,7 @@ async function write(db: Transaction, userId: string, text: EditedText, now: num
   await db.ownCard.createMany({
     data: added.map((gap) => ({ ...data, userId, guid, gap, id: idOf(gap), createdAt: data.changedAt })),
   });
-  bring(db, userId, added.map(idOf), now);
+  bring(db, userId, added.map(idOf), eventId, now);
   return saved(await rowsOf(db, userId, guid));
 }
 
@@ -79,16 +87,16 @@ export async function storeText(userId: string, text: EditedText, now: number): 
     if (twin) return saved(await rowsOf(db, userId, twin.guid));
     const changedAt = lastChange(rows);
     const isStale = rows.length > 0 && text.changedAt !== null && text.changedAt !== changedAt;
-    return isStale ? { kind: 'stale', changedAt } : write(db, userId, text, now);
+    return isStale ? { kind: 'stale', changedAt } : write(db, userId, text, randomUUID(), now);
   });
 }
 
 /** Brings a text into today's review. Creates it only once, so the learner's edits stay. */
-export async function bringText(userId: string, text: EditedText, now: number): Promise<TextResult> {
+export async function bringText(userId: string, text: EditedText, eventId: string, now: number): Promise<TextResult> {
   return (await database()).$transaction(async (db): Promise<TextResult> => {
     const ids = (await rowsOf(db, userId, text.guid)).map(({ id }) => id);
-    if (ids.length === 0) return write(db, userId, text, now);
-    bring(db, userId, ids, now);
+    if (ids.length === 0) return write(db, userId, text, eventId, now);
+    bring(db, userId, ids, eventId, now);
     return { kind: 'saved', ids };
   });
 }
