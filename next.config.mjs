@@ -41,7 +41,7 @@ export default {
   compiler: { runAfterProductionCompile: async ({ distDir }) => compileAhead(distDir) },
   turbopack: { root: import.meta.dirname },
   async rewrites() {
-    // The keys that choose cards, as in app/review/choice-address.ts.
+    // The keys that choose cards, as in lib/cards/deck/choice-address.ts.
     const keys = ['q', 'lesson', 'kind', 'depth', 'tag', 'state', 'of'];
     return {
       beforeFiles: keys.map((key) => ({

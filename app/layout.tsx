@@ -3,18 +3,18 @@ import type { Metadata, Viewport } from 'next';
 import localFont from 'next/font/local';
 import type { ReactNode } from 'react';
 import { AppStatus } from '#components/offline/app-status.tsx';
-import { installScript } from '#components/offline/install-offer.ts';
-import { depthScript, foldScript, themeScript, zoneScript } from '#components/shell/chosen.ts';
-import { RefusalNotice } from '#components/shell/refusal-notice.tsx';
+import { SessionBar } from '#components/plan/evening-bar.tsx';
 import { ReplayEarlyInput } from '#components/shell/replay-early-input.tsx';
 import { SiteHeader } from '#components/shell/site-header.tsx';
 import { ThemeButton } from '#components/shell/theme.tsx';
+import { RefusalNotice } from '#components/sync/refusal-notice.tsx';
 import { Sync } from '#components/sync/sync.tsx';
-import { SessionBar } from '#components/tonight/session-bar.tsx';
-import { tonightScript } from '#components/tonight/session-script.ts';
 import { AimedLink } from '#components/ui/aimed-link.tsx';
+import { reviewScript } from '#lib/browser/early-request.ts';
+import { installScript } from '#lib/browser/offline/install-offer.ts';
+import { tonightScript } from '#lib/browser/storage/evening-script.ts';
+import { depthScript, foldScript, themeScript, zoneScript } from '#lib/browser/storage/head-scripts.ts';
 import { endStep } from './plan/step-actions.ts';
-import { reviewScript } from './review/early-request.ts';
 
 // Until a font arrives, text is shown in a fallback font that globals.css scales to the same size, so few lines move. The fallbacks that
 // Next makes do not know the fonts of Linux. Latin only: arrows and ticks come from the reader's own fonts. Two weights are smaller than a

@@ -2,11 +2,11 @@
 // user's data, and none of that user's rows change.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { allLessons } from '#lib/node/content/lessons.ts';
+import { dayAt } from '#lib/day.ts';
+import { allLessons } from '#lib/node/course/lessons.ts';
 import { formOf, newAccount, newPassword, password } from '#lib/node/server/account/account.fixture.ts';
+import { ownCardId } from '#lib/node/server/cards/cards.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
-import { ownCardId } from '#lib/node/server/own/cards.ts';
-import { dayAt } from '#lib/study/day.ts';
 import { allActions } from './actions.fixture.ts';
 
 const secret = 'zebra crossing';

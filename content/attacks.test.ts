@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
-import { attacked } from '#lib/attack/attack.fixture.ts';
+import { attacked } from '#lib/practice/attack/attack.fixture.ts';
 import type { Rubric } from '#lib/practice/rubric.ts';
 import { hearDesign, targetOf } from './attacks.ts';
 

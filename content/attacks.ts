@@ -1,7 +1,7 @@
 // How the answer to each practice question is attacked. The ids in `means` and `cancels` are those of content/rubrics.
-import type { Design } from '#lib/attack/design.ts';
-import { designIn, type HeardIds } from '#lib/attack/hear.ts';
-import type { Target, ThreatId } from '#lib/attack/target.ts';
+import type { Design } from '#lib/practice/attack/design.ts';
+import { designIn, type HeardIds } from '#lib/practice/attack/hear.ts';
+import type { Target, ThreatId } from '#lib/practice/attack/target.ts';
 
 /** The threats to a read that is followed by a write. */
 const WRITES: readonly ThreatId[] = ['race', 'pause', 'overrun', 'crash', 'failover'];

@@ -1,7 +1,7 @@
 // Numeric drills: calculations that an interviewer may ask for, with the working. Each can be repeated with other numbers, so that the
 // answer cannot be learnt by heart. Without a seed it is the course's own example.
+import { type Drill, ms, type Sum, s } from '#lib/quiz/drill.ts';
 import { CONSTANTS } from './constants.ts';
-import { type Drill, ms, type Sum, s } from './drill.ts';
 import { formulaDrills } from './drills-by-formula.ts';
 
 const mainDrills: readonly Drill[] = [

@@ -1,8 +1,8 @@
 // Topics name lessons, sections, cards and questions that exist, and cover every card of the path.
 import { describe, expect, test } from 'vitest';
-import { cardById, quizById, recallTable } from '#lib/node/content/cards.ts';
-import { allLessons, lessonBySlug } from '#lib/node/content/lessons.ts';
-import { allQuestions, questionById } from '#lib/node/content/questions.ts';
+import { cardById, quizById, recallTable } from '#lib/node/course/cards.ts';
+import { allLessons, lessonBySlug } from '#lib/node/course/lessons.ts';
+import { allQuestions, questionById } from '#lib/node/course/practice/questions.ts';
 import { path, pathQuestions } from './path.ts';
 import { topicOf, topicOfQuiz, topics } from './topics.ts';
 

@@ -1,8 +1,8 @@
 // Stores a simulated learner's reviews, and the states that follow from them, in two statements.
 import { randomUUID } from 'node:crypto';
-import { allCards } from '#lib/node/content/cards.ts';
-import { fold, standardRules } from '#lib/study/fold.ts';
-import type { Series } from '#lib/study/stats/series.ts';
+import { fold, standardRules } from '#lib/cards/schedule/fold.ts';
+import type { Series } from '#lib/cards/stats/series.ts';
+import { allCards } from '#lib/node/course/cards.ts';
 import type { PrismaClient } from './generated/client.ts';
 
 /** The cards that get the reviews, in this order. */

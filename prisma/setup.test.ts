@@ -6,7 +6,7 @@ import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { freePort } from '../e2e/own-site.ts';
+import { freePort } from '../e2e/support/site/own-site.ts';
 
 const clone = mkdtempSync(path.join(os.tmpdir(), 'fencepost-setup-'));
 const script = path.join(clone, 'prisma', 'setup.mjs');
@@ -17,7 +17,7 @@ function copySetupTo(folder: string): void {
     'prisma/setup.mjs',
     'prisma/advice.mjs',
     'lib/node/command',
-    'lib/node/anki/read/bundle.mjs',
+    'lib/node/anki/reader/bundle.mjs',
   ])
     cpSync(name, path.join(folder, name), { recursive: true });
 }

@@ -11,15 +11,15 @@ import {
   submit,
 } from '#lib/node/server/account/account.fixture.ts';
 import { authOptions } from '#lib/node/server/account/auth.ts';
-import { startSession } from '#lib/node/server/account/session.ts';
 import { checkPassword } from '#lib/node/server/account/sign-in.ts';
 import { openSite, type Site, sessionCookie } from '#lib/node/server/fresh-site.fixture.ts';
-import { viewer } from '#lib/node/server/viewer.ts';
+import { startSession } from '#lib/node/server/session/session.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
 import { askForLink, resetPassword } from '../reset-password/actions.ts';
 import { createAccount } from '../sign-up/actions.ts';
 import { deleteAccount, saveEmail, savePassword } from './actions.ts';
 
-vi.mock('next/headers', () => import('#lib/node/server/next-headers.fixture.ts'));
+vi.mock('next/headers', () => import('#lib/node/server/request/next-headers.fixture.ts'));
 
 let site: Site;
 beforeAll(async () => {

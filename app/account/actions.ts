@@ -7,10 +7,10 @@ import { emailSchema, givenPasswordSchema, isGuessable, passwordSchema } from '#
 import { deleteUser } from '#lib/node/server/account/deletion.ts';
 import { type FormErrors, formAction, messages } from '#lib/node/server/account/form.ts';
 import { forgetBrowser } from '#lib/node/server/account/known-browser.ts';
-import { maySignUp } from '#lib/node/server/account/limits.ts';
-import { dropSession, type Session, startSession } from '#lib/node/server/account/session.ts';
 import { checkPassword } from '#lib/node/server/account/sign-in.ts';
-import type { Viewer } from '#lib/node/server/viewer.ts';
+import { maySignUp } from '#lib/node/server/session/limits.ts';
+import { dropSession, type Session, startSession } from '#lib/node/server/session/session.ts';
+import type { Viewer } from '#lib/node/server/session/viewer.ts';
 
 const signedOut = { form: messages.signedOut };
 

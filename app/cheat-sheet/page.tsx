@@ -1,14 +1,14 @@
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
-import { lockLines } from '#components/cheat-sheet/locks.ts';
-import { PrintButton } from '#components/cheat-sheet/print-button.tsx';
+import { lockLines } from '#components/lessons/cheat-sheet-locks.ts';
+import { PrintButton } from '#components/lessons/print-button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { CONSTANTS } from '#content/constants.ts';
 import { wizard } from '#content/wizard.ts';
-import { recallTable } from '#lib/node/content/cards.ts';
-import { debateInShort, decisionQuestions, threeMistakes } from '#lib/node/content/cheat-sheet.ts';
-import { emptyBlanks, pieces } from '#lib/practice/template.ts';
+import { recallTable } from '#lib/node/course/cards.ts';
+import { debateInShort, decisionQuestions, threeMistakes } from '#lib/node/course/cheat-sheet.ts';
+import { emptyBlanks, pieces } from '#lib/practice/template/template.ts';
 
 export const metadata: Metadata = {
   title: 'Cheat sheet',

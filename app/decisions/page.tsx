@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { allDecisions } from '#lib/node/content/decisions.ts';
+import { allDecisions } from '#lib/node/course/decisions.ts';
 
 export const metadata: Metadata = { title: 'Decisions', description: 'How Fencepost itself is built, and why.' };
 

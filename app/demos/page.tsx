@@ -3,11 +3,11 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { DemoFilter } from '#components/demo/demo-filter.tsx';
-import { FAULTS, LOCK_TITLES } from '#components/demo/knobs/knobs-words.ts';
-import type { DemoQuery } from '#components/demo/player/demo-url.ts';
 import { Thumbnail, ThumbnailHatch } from '#components/demo/thumbnail.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { firstDemos } from '#content/scenarios/catalogue/catalogue.ts';
+import { scenarioById, scenarios } from '#content/scenarios/index.ts';
+import type { DemoQuery } from '#lib/demo/demo-url.ts';
 import {
   BREAKS,
   type Chosen,
@@ -19,10 +19,10 @@ import {
   NOTHING,
   USES,
   valuesOf,
-} from '#content/scenarios/catalogue/facets.ts';
-import { scenarioById, scenarios } from '#content/scenarios/index.ts';
+} from '#lib/demo/facets.ts';
+import { FAULTS, LOCK_TITLES } from '#lib/demo/knobs-words.ts';
 import { count, type FaultKind, type Scenario } from '#lib/lock/index.ts';
-import { allLessons } from '#lib/node/content/lessons.ts';
+import { allLessons } from '#lib/node/course/lessons.ts';
 
 export const metadata: Metadata = {
   title: 'Demos',

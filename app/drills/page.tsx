@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
-import { Drills } from '#components/drills/drills.tsx';
+import { Drills } from '#components/quiz/drills/drills.tsx';
 import { PlaceLinks } from '#components/shell/place-links.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { allLessons } from '#lib/node/content/lessons.ts';
+import { allLessons } from '#lib/node/course/lessons.ts';
 
 export const metadata: Metadata = {
   title: 'Numeric drills',

@@ -1,5 +1,5 @@
 // The entries that the palette searches, as a file made in the build.
-import { allEntries } from './entries.ts';
+import { allEntries } from '#lib/node/course/find/entries.ts';
 
 export const dynamic = 'force-static';
 

@@ -1,6 +1,6 @@
 'use server';
 // The server actions of a lesson. Without a network, the same work arrives later through /api/reviews.
-import { type LessonActions, lessonWorkAt } from './work.ts';
+import { type LessonActions, lessonWorkAt } from '#lib/node/server/sync/work.ts';
 
 export const markRead: LessonActions['read'] = async (input) => lessonWorkAt(Date.now()).read(input);
 

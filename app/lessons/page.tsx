@@ -1,14 +1,14 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
-import { AtLevel } from '#components/lesson/at-level.tsx';
-import { ReadTick } from '#components/lesson/read-tick.tsx';
+import { AtLevel } from '#components/lessons/at-level.tsx';
+import { ReadTick } from '#components/lessons/read-tick.tsx';
 import { PlaceLinks } from '#components/shell/place-links.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import type { Lesson } from '#lib/node/content/lessons.ts';
-import { minutesAt } from '#lib/node/content/minutes.ts';
-import { parts } from '#lib/node/content/parts.ts';
-import { lessonsInDepth, pathLessons } from '#lib/node/content/path.ts';
-import type { Depth } from '#lib/study/card.ts';
+import type { Depth } from '#lib/cards/card.ts';
+import type { Lesson } from '#lib/node/course/lessons.ts';
+import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
+import { parts } from '#lib/node/course/parts.ts';
+import { lessonsInDepth, pathLessons } from '#lib/node/course/path.ts';
 
 export const metadata: Metadata = {
   title: 'Lessons',

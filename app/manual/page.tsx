@@ -2,7 +2,7 @@ import type { Metadata } from 'next';
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { allManualPages } from '#lib/node/content/manual.ts';
+import { allManualPages } from '#lib/node/course/manual.ts';
 
 export const metadata: Metadata = { title: 'Manual', description: 'How to use Fencepost, and how to run it yourself.' };
 

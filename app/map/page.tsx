@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
-import { ConceptMap } from '#components/map/concept-map.tsx';
+import { ConceptMap } from '#components/lessons/concept-map.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { allLessons } from '#lib/node/content/lessons.ts';
-import { parts } from '#lib/node/content/parts.ts';
+import { allLessons } from '#lib/node/course/lessons.ts';
+import { parts } from '#lib/node/course/parts.ts';
 
 export const metadata: Metadata = {
   title: 'Concept map',

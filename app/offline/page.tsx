@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
 import { OfflineHome } from '#components/offline/offline-home.tsx';
-import { pathLessons } from '#lib/node/content/path.ts';
+import { pathLessons } from '#lib/node/course/path.ts';
 
 export const metadata: Metadata = { title: 'Offline', robots: { index: false } };
 

@@ -3,15 +3,15 @@
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import type { PlanFault } from '#components/plan/setup-form.tsx';
-import { namedLevels } from '#lib/node/content/path.ts';
-import { action } from '#lib/node/server/action.ts';
-import { settingsOf, storeSettings } from '#lib/node/server/plan.ts';
-import { replanTonight, startTonight } from '#lib/node/server/tonight.ts';
-import { learnerDay, learnerZone } from '#lib/node/server/zone.ts';
-import { depths } from '#lib/study/card.ts';
-import { dateFault, defaultSettings } from '#lib/study/plan/settings.ts';
-import { currentStep } from '#lib/study/plan/shown.ts';
-import type { Settings } from '#lib/study/plan/types.ts';
+import { depths } from '#lib/cards/card.ts';
+import { namedLevels } from '#lib/node/course/path.ts';
+import { settingsOf, storeSettings } from '#lib/node/server/plan/plan.ts';
+import { replanTonight, startTonight } from '#lib/node/server/plan/tonight.ts';
+import { action } from '#lib/node/server/session/action.ts';
+import { learnerDay, learnerZone } from '#lib/node/server/session/zone.ts';
+import { dateFault, defaultSettings } from '#lib/plan/settings.ts';
+import { currentStep } from '#lib/plan/shown.ts';
+import type { Settings } from '#lib/plan/types.ts';
 
 const settings = z.strictObject({
   interview: z.string().max(10).nullable(),

@@ -1,8 +1,8 @@
 // What the plan leaves out because there are too few evenings. A ticked box keeps an item, and the plan drops another rarely asked one
 // instead.
-import { type Progress, planFor } from '#lib/study/plan/progress.ts';
-import type { Settings } from '#lib/study/plan/types.ts';
-import { namesOfCourse } from './names.ts';
+import { namesOfCourse } from '#lib/node/course/plan-names.ts';
+import { type Progress, planFor } from '#lib/plan/progress.ts';
+import type { Settings } from '#lib/plan/types.ts';
 
 export function KeepChoice({
   progress,

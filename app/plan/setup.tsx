@@ -1,17 +1,17 @@
 // The three questions, with the data that the browser needs to preview the plan. Used by /plan and by the home page of a visitor without a
 // plan.
+import { NewDay } from '#components/plan/new-day.tsx';
 import { SetupForm } from '#components/plan/setup-form.tsx';
-import { NewDay } from '#components/shell/new-day.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { namedLevels } from '#lib/node/content/path.ts';
-import { progressOf, settingsOf } from '#lib/node/server/plan.ts';
-import { eveningToPlan } from '#lib/node/server/tonight.ts';
-import { viewer } from '#lib/node/server/viewer.ts';
-import { learnerDay } from '#lib/node/server/zone.ts';
-import { defaultSettings } from '#lib/study/plan/settings.ts';
+import { namedLevels } from '#lib/node/course/path.ts';
+import { namesOfCourse } from '#lib/node/course/plan-names.ts';
+import { progressOf, settingsOf } from '#lib/node/server/plan/plan.ts';
+import { eveningToPlan } from '#lib/node/server/plan/tonight.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
+import { learnerDay } from '#lib/node/server/session/zone.ts';
+import { defaultSettings } from '#lib/plan/settings.ts';
 import { savePlan } from './actions.ts';
 import { KeepChoice } from './keep-choice.tsx';
-import { namesOfCourse } from './names.ts';
 
 /** Not the id of any user: a visitor who has saved nothing has no progress. */
 const noUser = '';

@@ -1,10 +1,10 @@
 'use server';
 // Ends a step of an evening. In a separate file, since every page includes it.
 import { z } from 'zod';
-import { action } from '#lib/node/server/action.ts';
-import { endStep as keepEnd } from '#lib/node/server/evenings.ts';
-import { bringOwedCards } from '#lib/node/server/interviews.ts';
-import { isDate } from '#lib/study/day.ts';
+import { isDate } from '#lib/day.ts';
+import { endStep as keepEnd } from '#lib/node/server/plan/evenings.ts';
+import { bringOwedCards } from '#lib/node/server/practice/interviews.ts';
+import { action } from '#lib/node/server/session/action.ts';
 
 const ended = z.strictObject({
   date: z.string().refine(isDate),

@@ -3,12 +3,18 @@
 // posted by a plain form, which redirects to the attempt's page.
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
-import { questionById } from '#lib/node/content/questions.ts';
-import { action } from '#lib/node/server/action.ts';
-import { attemptOf, storeAttempt, storeTicks } from '#lib/node/server/attempts.ts';
-import { bringPointCards } from '#lib/node/server/point-cards.ts';
-import { longestNotes, longestReason, longestUseCase, parseBlanks, parseSeconds } from '#lib/practice/blanks-url.ts';
-import { type Blanks, blankNames, costIds, fencingIds, lockIds, outageIds } from '#lib/practice/template.ts';
+import { questionById } from '#lib/node/course/practice/questions.ts';
+import { attemptOf, storeAttempt, storeTicks } from '#lib/node/server/practice/attempts.ts';
+import { bringPointCards } from '#lib/node/server/practice/point-cards.ts';
+import { action } from '#lib/node/server/session/action.ts';
+import {
+  longestNotes,
+  longestReason,
+  longestUseCase,
+  parseBlanks,
+  parseSeconds,
+} from '#lib/practice/template/blanks-url.ts';
+import { type Blanks, blankNames, costIds, fencingIds, lockIds, outageIds } from '#lib/practice/template/template.ts';
 
 // Every message is a whole sentence for the learner. Input that our forms cannot send gets one message for all cases.
 const odd = 'The server could not read the form. Reload the page and try again.';

@@ -1,13 +1,13 @@
 // The interview's actions, with the real grader and a real database.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import type { Move } from '#lib/interview/moves.ts';
-import { storeAttempt } from '#lib/node/server/attempts.ts';
-import { beginEvening, eveningNow } from '#lib/node/server/evenings.ts';
+import { dayAt } from '#lib/day.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
-import { viewerOrGuest } from '#lib/node/server/viewer.ts';
-import { emptyBlanks } from '#lib/practice/template.ts';
-import { dayAt } from '#lib/study/day.ts';
+import { beginEvening, eveningNow } from '#lib/node/server/plan/evenings.ts';
+import { storeAttempt } from '#lib/node/server/practice/attempts.ts';
+import { viewerOrGuest } from '#lib/node/server/session/viewer.ts';
+import type { Move } from '#lib/practice/interview/moves.ts';
+import { emptyBlanks } from '#lib/practice/template/template.ts';
 import { endStep } from '../plan/step-actions.ts';
 import { postAnswer, saveAnswer, saveMove } from './interview-actions.ts';
 

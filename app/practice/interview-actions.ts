@@ -2,15 +2,15 @@
 // Saves the first answer, from script or from a plain form, and each later move of the interview.
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
-import { subjectOf } from '#components/interview/subject.ts';
-import { designSchema } from '#lib/attack/design-schema.ts';
-import type { MoveResult } from '#lib/interview/moves.ts';
-import { refusalOf, refusals } from '#lib/interview/wording.ts';
-import { hearAnswer } from '#lib/node/content/grader.ts';
-import { questionById } from '#lib/node/content/questions.ts';
-import { rubricOf } from '#lib/node/content/rubrics.ts';
-import { action } from '#lib/node/server/action.ts';
-import { type AddressedMove, storeAnswer, storeMove } from '#lib/node/server/interviews.ts';
+import { subjectOf } from '#components/practice/interview/subject.ts';
+import { hearAnswer } from '#lib/node/course/practice/grader.ts';
+import { questionById } from '#lib/node/course/practice/questions.ts';
+import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { type AddressedMove, storeAnswer, storeMove } from '#lib/node/server/practice/interviews.ts';
+import { action } from '#lib/node/server/session/action.ts';
+import { designSchema } from '#lib/practice/attack/design-schema.ts';
+import type { MoveResult } from '#lib/practice/interview/moves.ts';
+import { refusalOf, refusals } from '#lib/practice/interview/wording.ts';
 import { longestAnswer } from '#lib/practice/rubric.ts';
 
 const name = z.string().min(1).max(80);

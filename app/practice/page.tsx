@@ -3,9 +3,9 @@ import type { Metadata } from 'next';
 import Link from 'next/link';
 import { PlaceLinks } from '#components/shell/place-links.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { allQuestions } from '#lib/node/content/questions.ts';
-import { type QuestionResult, resultsByQuestion } from '#lib/node/server/attempts.ts';
-import { viewer } from '#lib/node/server/viewer.ts';
+import { allQuestions } from '#lib/node/course/practice/questions.ts';
+import { type QuestionResult, resultsByQuestion } from '#lib/node/server/practice/attempts.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
 
 export const metadata: Metadata = {
   title: 'Practice',

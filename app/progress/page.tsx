@@ -1,36 +1,36 @@
 // How ready a learner is, topic by topic, and what to do next. Below: how often they are right when they are certain, and the levels.
 import type { Metadata } from 'next';
 import Link from 'next/link';
-import { pose } from '#components/demo/predict/prediction.ts';
-import { AtLevel } from '#components/lesson/at-level.tsx';
+import { AtLevel } from '#components/lessons/at-level.tsx';
+import { NewDay } from '#components/plan/new-day.tsx';
 import { Calibration } from '#components/progress/calibration.tsx';
 import { type CampaignPart, Levels } from '#components/progress/levels.tsx';
 import { NextStep } from '#components/progress/next-step.tsx';
 import { type Surprise, Surprises } from '#components/progress/surprises.tsx';
 import { TopicTable } from '#components/progress/topic-table.tsx';
-import { NewDay } from '#components/shell/new-day.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { breakLevels, repairLevels } from '#content/levels/index.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
-import { lessonAsking } from '#lib/node/content/lessons.ts';
-import { minutesAt } from '#lib/node/content/minutes.ts';
-import { pathLessons } from '#lib/node/content/path.ts';
-import { depthOf } from '#lib/node/server/depth.ts';
-import { deckOf } from '#lib/node/server/due-cards.ts';
-import { levelsWon } from '#lib/node/server/levels.ts';
-import { planOf } from '#lib/node/server/plan.ts';
-import { type KeptPrediction, predictionsOf } from '#lib/node/server/predictions.ts';
-import { answersWithSureness } from '#lib/node/server/quiz-answers.ts';
-import { type ReadinessNow, readinessOf } from '#lib/node/server/readiness.ts';
-import { eveningToPlan } from '#lib/node/server/tonight.ts';
-import { viewer } from '#lib/node/server/viewer.ts';
-import { learnerDay } from '#lib/node/server/zone.ts';
-import { calibrationOf, firstOfEach } from '#lib/study/calibration.ts';
-import { dayName } from '#lib/study/day.ts';
-import type { Plan, Step } from '#lib/study/plan/types.ts';
-import type { Course } from '#lib/study/readiness.ts';
-import { interviewCourse } from './course.ts';
+import { dayName } from '#lib/day.ts';
+import { pose } from '#lib/demo/prediction.ts';
+import { lessonAsking } from '#lib/node/course/lessons.ts';
+import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
+import { pathLessons } from '#lib/node/course/path.ts';
+import { interviewCourse } from '#lib/node/course/topics.ts';
+import { levelsWon } from '#lib/node/server/levels/levels.ts';
+import { depthOf } from '#lib/node/server/plan/depth.ts';
+import { deckOf } from '#lib/node/server/plan/due-cards.ts';
+import { planOf } from '#lib/node/server/plan/plan.ts';
+import { eveningToPlan } from '#lib/node/server/plan/tonight.ts';
+import { type ReadinessNow, readinessOf } from '#lib/node/server/progress/readiness.ts';
+import { type KeptPrediction, predictionsOf } from '#lib/node/server/quiz/predictions.ts';
+import { answersWithSureness } from '#lib/node/server/quiz/quiz-answers.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
+import { learnerDay } from '#lib/node/server/session/zone.ts';
+import type { Course } from '#lib/plan/readiness.ts';
+import type { Plan, Step } from '#lib/plan/types.ts';
+import { calibrationOf, firstOfEach } from '#lib/quiz/calibration.ts';
 
 export const metadata: Metadata = {
   title: 'Progress',

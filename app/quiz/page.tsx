@@ -1,6 +1,5 @@
 // The mixed quiz. Without a round in the address it asks how many questions and how deep. The address of a round has all its settings, so a
 // reload, another day or another reader gets the same questions.
-
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { redirect } from 'next/navigation';
@@ -8,14 +7,14 @@ import { QuizStart } from '#components/quiz/quiz-start.tsx';
 import { Round } from '#components/quiz/round.tsx';
 import { PlaceLinks } from '#components/shell/place-links.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { allLessons } from '#lib/node/content/lessons.ts';
-import { depthOf } from '#lib/node/server/depth.ts';
-import { readSlugs } from '#lib/node/server/progress.ts';
-import { viewer } from '#lib/node/server/viewer.ts';
+import { allLessons } from '#lib/node/course/lessons.ts';
+import { firstLessons, questionsOf, roundOf } from '#lib/node/course/quiz/round.ts';
+import { depthOf } from '#lib/node/server/plan/depth.ts';
+import { readSlugs } from '#lib/node/server/progress/progress.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
+import type { Query } from '#lib/query.ts';
+import { COUNTS, fromAddress, MAX_ROUND_SEED, type RoundAddress, toAddress } from '#lib/quiz/address.ts';
 import { saveAnswer } from '../lessons/actions.ts';
-import type { Query } from '../query.ts';
-import { COUNTS, fromAddress, MAX_ROUND_SEED, type RoundAddress, toAddress } from './address.ts';
-import { firstLessons, questionsOf, roundOf } from './round.ts';
 
 export const metadata: Metadata = {
   title: 'Quiz',

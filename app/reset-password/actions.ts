@@ -6,8 +6,8 @@ import { changePassword } from '#lib/node/server/account/changes.ts';
 import { emailSchema, isGuessable, passwordSchema } from '#lib/node/server/account/credentials.ts';
 import { formAction, messages } from '#lib/node/server/account/form.ts';
 import { rememberBrowser } from '#lib/node/server/account/known-browser.ts';
-import { mayAskForMail } from '#lib/node/server/account/limits.ts';
 import { accountOfToken, mailResetLink, sendsMail } from '#lib/node/server/account/reset.ts';
+import { mayAskForMail } from '#lib/node/server/session/limits.ts';
 
 export const askForLink = formAction({ email: emailSchema }, async ({ email }) => {
   if (!sendsMail()) return { form: 'This site sends no mail. Ask its operator for a link.' };

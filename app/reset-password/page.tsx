@@ -5,7 +5,7 @@ import { AccountForm } from '#components/account/account-form.tsx';
 import { emailField, newPasswordField } from '#components/account/form-fields.ts';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { accountOfToken, sendsMail } from '#lib/node/server/account/reset.ts';
-import type { Query } from '../query.ts';
+import type { Query } from '#lib/query.ts';
 import { askForLink, resetPassword } from './actions.ts';
 
 export const metadata: Metadata = { title: 'New password' };

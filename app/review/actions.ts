@@ -1,9 +1,9 @@
 'use server';
 // Starts a newcomer's deck.
 import { z } from 'zod';
-import { cardById } from '#lib/node/content/cards.ts';
-import { action } from '#lib/node/server/action.ts';
-import { appendEvent } from '#lib/node/server/reviews.ts';
+import { cardById } from '#lib/node/course/cards.ts';
+import { appendEvent } from '#lib/node/server/cards/reviews.ts';
+import { action } from '#lib/node/server/session/action.ts';
 
 const cardId = z.string().min(1).max(80);
 

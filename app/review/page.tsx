@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
+import { FetchedReview } from '#components/cards/review/fetched-review.tsx';
 import { PlaceLinks } from '#components/shell/place-links.tsx';
-import { FetchedReview } from './fetched-review.tsx';
 
 export const metadata: Metadata = { title: 'Review', description: 'The recall cards that are due, one at a time.' };
 

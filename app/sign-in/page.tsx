@@ -5,9 +5,9 @@ import { SignInForm } from '#components/account/sign-in-form.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { isSignUpOpen } from '#lib/node/server/account/account.ts';
 import { outsideProviders } from '#lib/node/server/account/auth.ts';
-import { settingsOf } from '#lib/node/server/plan.ts';
-import { viewer } from '#lib/node/server/viewer.ts';
-import type { Query } from '../query.ts';
+import { settingsOf } from '#lib/node/server/plan/plan.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
+import type { Query } from '#lib/query.ts';
 
 export const metadata: Metadata = { title: 'Sign in' };
 export const dynamic = 'force-dynamic';

@@ -5,8 +5,8 @@ import { isSignUpOpen, signUp } from '#lib/node/server/account/account.ts';
 import { emailSchema, isGuessable, passwordSchema } from '#lib/node/server/account/credentials.ts';
 import { formAction, messages } from '#lib/node/server/account/form.ts';
 import { rememberBrowser } from '#lib/node/server/account/known-browser.ts';
-import { maySignUp } from '#lib/node/server/account/limits.ts';
-import { startSession } from '#lib/node/server/account/session.ts';
+import { maySignUp } from '#lib/node/server/session/limits.ts';
+import { startSession } from '#lib/node/server/session/session.ts';
 
 export const createAccount = formAction(
   { email: emailSchema, password: passwordSchema },

@@ -6,7 +6,7 @@ import { AccountForm } from '#components/account/account-form.tsx';
 import { emailField, newPasswordField } from '#components/account/form-fields.ts';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { isSignUpOpen } from '#lib/node/server/account/account.ts';
-import { viewer } from '#lib/node/server/viewer.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
 import { createAccount } from './actions.ts';
 
 export const metadata: Metadata = { title: 'Create an account' };

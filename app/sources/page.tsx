@@ -1,8 +1,8 @@
 import type { Metadata } from 'next';
-import { SourceList } from '#components/mdx/cite.tsx';
+import { SourceList } from '#components/sources/cite.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { formerKeys, sourceGroups } from '#content/sources.ts';
-import { allLessons } from '#lib/node/content/lessons.ts';
+import { allLessons } from '#lib/node/course/lessons.ts';
 
 export const metadata: Metadata = {
   title: 'Sources',

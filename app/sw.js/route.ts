@@ -1,9 +1,9 @@
 // Bundles the service worker during the build. Next renders static routes after it has written its scripts, so they can be listed here.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Build } from '#components/offline/worker/build.ts';
 import { path as pathOfLessons } from '#content/path.ts';
 import { scenarios } from '#content/scenarios/index.ts';
+import type { Build } from '#lib/browser/worker/build.ts';
 
 export const dynamic = 'force-static';
 
@@ -35,7 +35,7 @@ export async function GET(): Promise<Response> {
   // Imported here, because a server loads this file too, and a package has no bundler.
   const { build: bundle } = await import('esbuild');
   const { outputFiles } = await bundle({
-    entryPoints: ['./components/offline/worker/main.ts'],
+    entryPoints: ['./lib/browser/worker/main.ts'],
     define: { FENCEPOST_BUILD: JSON.stringify(thisBuild()) },
     target: 'es2022',
     bundle: true,

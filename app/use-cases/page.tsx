@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { allUseCases } from '#lib/node/content/use-cases.ts';
+import { allUseCases } from '#lib/node/course/use-cases.ts';
 
 export const metadata: Metadata = {
   title: 'Use cases',

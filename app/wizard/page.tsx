@@ -5,11 +5,11 @@ import { Notices } from '#components/wizard/notices.tsx';
 import { WizardOutcome } from '#components/wizard/outcome.tsx';
 import { WizardQuestion } from '#components/wizard/question.tsx';
 import { wizard } from '#content/wizard.ts';
-import { lessonBySlug } from '#lib/node/content/lessons.ts';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import type { Query } from '#lib/query.ts';
 import { type Address, parseAddress, wizardHref } from '#lib/wizard/address.ts';
 import { flips } from '#lib/wizard/flips.ts';
 import { pageOf } from '#lib/wizard/page.ts';
-import type { Query } from '../query.ts';
 
 type Props = { searchParams: Promise<Query> };
 

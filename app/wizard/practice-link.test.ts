@@ -1,18 +1,17 @@
 // Checks the wizard's advice with answer practice. The filled-in blanks must arrive in the form, and pass the rules, the grader and
 // the attack. The test is in this folder because wizard and practice do not import each other.
-
 import { describe, expect, it } from 'vitest';
 import { hearDesign } from '#content/attacks.ts';
 import { wizard } from '#content/wizard.ts';
-import { attacked } from '#lib/attack/attack.fixture.ts';
-import { designOfBlanks } from '#lib/attack/blanks.ts';
-import { hearAnswer } from '#lib/node/content/grader.ts';
-import { judgeTemplate } from '#lib/node/content/judge-template.ts';
-import { lessonBySlug } from '#lib/node/content/lessons.ts';
-import { allQuestions } from '#lib/node/content/questions.ts';
-import { parseBlanks, serialiseBlanks } from '#lib/practice/blanks-url.ts';
-import { isFault } from '#lib/practice/rules.ts';
-import { assemble, gap, type LockId, lockKind, lockWords, writtenText } from '#lib/practice/template.ts';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { hearAnswer } from '#lib/node/course/practice/grader.ts';
+import { judgeTemplate } from '#lib/node/course/practice/judge-template.ts';
+import { allQuestions } from '#lib/node/course/practice/questions.ts';
+import { attacked } from '#lib/practice/attack/attack.fixture.ts';
+import { designOfBlanks } from '#lib/practice/attack/blanks.ts';
+import { parseBlanks, serialiseBlanks } from '#lib/practice/template/blanks-url.ts';
+import { isFault } from '#lib/practice/template/rules.ts';
+import { assemble, gap, type LockId, lockKind, lockWords, writtenText } from '#lib/practice/template/template.ts';
 import { practiceHref } from '#lib/wizard/address.ts';
 import type { Answers } from '#lib/wizard/tree.ts';
 import { type Outcome, walk } from '#lib/wizard/walk.ts';

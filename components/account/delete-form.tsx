@@ -1,10 +1,10 @@
 'use client';
 // Deletes the user on the server, and then everything that this browser has stored about them.
 import type { ReactNode } from 'react';
-import { forgetMedia } from '#components/offline/media.ts';
-import { THEME_KEY } from '#components/shell/chosen.ts';
-import { forgetCopy } from '#components/sync/deck-copy.ts';
-import { localKeys, writeLocal } from '#components/sync/local-store.ts';
+import { forgetCopy } from '#lib/browser/deck-copy.ts';
+import { forgetMedia } from '#lib/browser/offline/media.ts';
+import { THEME_KEY } from '#lib/browser/storage/head-scripts.ts';
+import { localKeys, writeLocal } from '#lib/browser/storage/local-store.ts';
 import { AccountForm, type FormField, type Submit } from './account-form.tsx';
 import { currentPasswordField } from './form-fields.ts';
 

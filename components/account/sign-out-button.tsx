@@ -2,12 +2,12 @@
 // Signing out ends the learner's sessions on all devices. It also deletes the learner's drafts, cards and media from the browser.
 import { signOut } from 'next-auth/react';
 import { type ReactNode, useState } from 'react';
-import { sendNotes } from '#components/notes/note-store.ts';
-import { dropAllDrafts } from '#components/practice/draft.ts';
-import { browserUser, visitor } from '#components/sync/browser-user.ts';
-import { outboxOf } from '#components/sync/page-outbox.ts';
-import { switchUser } from '#components/sync/switch-user.ts';
 import { Button } from '#components/ui/button.tsx';
+import { sendNotes } from '#lib/browser/outbox/note-store.ts';
+import { outboxOf } from '#lib/browser/outbox/page-outbox.ts';
+import { browserUser, visitor } from '#lib/browser/storage/browser-user.ts';
+import { dropAllDrafts } from '#lib/browser/storage/draft.ts';
+import { switchUser } from '#lib/browser/switch-user.ts';
 
 async function leave(): Promise<void> {
   await Promise.all([outboxOf(browserUser().id).flush(), sendNotes()]);

@@ -5,8 +5,8 @@ import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { numberField } from '#components/ui/number-field.ts';
-import type { Card } from '#lib/study/card.ts';
-import { typedNumber } from '#lib/study/typed-number.ts';
+import type { Card } from '#lib/cards/card.ts';
+import { typedNumber } from '#lib/cards/typed-number.ts';
 
 type Props = {
   readonly card: Card;

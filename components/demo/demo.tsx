@@ -7,7 +7,7 @@ import type { TunedProps } from './knobs/tuned-demo.tsx';
 import { type DemoProps, DemoView, type Model, openingOf } from './player/demo-view.tsx';
 import { Fetching } from './player/panels.tsx';
 import { type DemoState, firstState, useRun } from './player/use-demo.ts';
-import type { VerdictPane } from './search/verdict.tsx';
+import type { VerdictPane } from './player/verdict.tsx';
 
 function openAt(system: System, from: number | undefined): DemoState {
   const state = firstState(system, openingOf(system.scenario));
@@ -67,6 +67,6 @@ function PlainDemo({ scenario, model, from, tune, ...view }: DemoProps & { tune:
 function Verdict(props: ComponentProps<VerdictType>) {
   const [Pane, setPane] = useState<VerdictType | null>(null);
   if (Pane) return <Pane {...props} />;
-  const fetch = () => import('./search/verdict.tsx').then(({ VerdictPane }) => setPane(() => VerdictPane));
+  const fetch = () => import('./player/verdict.tsx').then(({ VerdictPane }) => setPane(() => VerdictPane));
   return <Fetching what="search" fetch={fetch} />;
 }

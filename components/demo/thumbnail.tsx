@@ -1,10 +1,10 @@
 // A small picture of a run, drawn on the server: a row for each client with its leases, pauses and writes, and a line where
 // something breaks. For a crowd, a square for each client, filled if it got the ticket. The text beside it says the same.
+import { firstTrace } from '#lib/demo/trace-of.ts';
 import { compile, type Scenario } from '#lib/lock/index.ts';
-import { CROWD } from './crowd/crowd.ts';
-import { ink, soft } from './picture/hues.ts';
-import { type Strip, stripOf } from './picture/run-strip.ts';
-import { firstTrace } from './player/trace-of.ts';
+import { CROWD } from '#lib/timeline/crowd.ts';
+import { ink, soft } from '#lib/timeline/hues.ts';
+import { type Strip, stripOf } from '#lib/timeline/run-strip.ts';
 
 const WIDE = 112;
 const HIGH = 40;

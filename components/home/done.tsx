@@ -2,12 +2,12 @@
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { EveningPosts } from '#components/plan/evening-posts.tsx';
-import { capitalised, type Names, type Post, postsOf, purposeOf } from '#components/plan/posts.ts';
-import { StartButton } from '#components/tonight/start-button.tsx';
+import { StartButton } from '#components/plan/start-button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { addDays, dayName } from '#lib/study/day.ts';
-import { minutesLeft, type ShownEvening } from '#lib/study/plan/shown.ts';
-import type { Plan, Settings } from '#lib/study/plan/types.ts';
+import { addDays, dayName } from '#lib/day.ts';
+import { capitalised, type Names, type Post, postsOf, purposeOf } from '#lib/plan/posts.ts';
+import { minutesLeft, type ShownEvening } from '#lib/plan/shown.ts';
+import type { Plan, Settings } from '#lib/plan/types.ts';
 
 /** The questions behind tonight's lessons and answers; if there were none, the other finished steps. */
 function Answers({ evening }: { evening: ShownEvening }) {

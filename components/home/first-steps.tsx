@@ -2,12 +2,12 @@
 // The steps of the first minute. Each opens before its run begins, so that it gives nothing away.
 import Link from 'next/link';
 import { useEffect, useRef, useState } from 'react';
-import { Crowd } from '#components/demo/crowd/crowd-picture.tsx';
+import { Crowd } from '#components/demo/picture/crowd-picture.tsx';
 import { AimedLink } from '#components/ui/aimed-link.tsx';
 import { Button, buttonClass } from '#components/ui/button.tsx';
+import type { Story } from '#lib/demo/story.ts';
 import { KeepThree } from './keep-three.tsx';
 import { Lanes } from './lanes.tsx';
-import type { Story } from './story.ts';
 import { useStoryPlayer } from './use-player.ts';
 
 type Step = { readonly title: string; readonly text?: string; readonly end: string; readonly next: string };

@@ -2,12 +2,12 @@
 // Three cards on what the runs have shown. Each hides its answer until the reader asks for it. Keeping them leads to the interview date.
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
-import { SaveFailed, type SaveResult, useSave } from '#components/shell/use-save.tsx';
+import { SaveFailed, type SaveResult, useSave } from '#components/sync/use-save.tsx';
 import { AimedLink } from '#components/ui/aimed-link.tsx';
 import { Button, buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
-import type { Card } from '#lib/study/card.ts';
+import type { Card } from '#lib/cards/card.ts';
 
 export function KeepThree({
   cards,

@@ -1,7 +1,7 @@
 // Draws a run of the home page: a lock, two clients and a seat, up to the moment `at`.
-import { ink, soft } from '#components/demo/picture/hues.ts';
 import { ClientSign } from '#components/demo/picture/shapes.tsx';
-import type { LanePicture } from './story.ts';
+import type { LanePicture } from '#lib/demo/story.ts';
+import { ink, soft } from '#lib/timeline/hues.ts';
 
 const LANE = 56;
 const BAR = 26;

@@ -3,11 +3,11 @@ import Link from 'next/link';
 import { EveningPosts } from '#components/plan/evening-posts.tsx';
 import { EveningSteps } from '#components/plan/evening-steps.tsx';
 import { LeftOut } from '#components/plan/left-out.tsx';
-import { daysLeft, type Names, postsOf } from '#components/plan/posts.ts';
-import { StartButton } from '#components/tonight/start-button.tsx';
+import { StartButton } from '#components/plan/start-button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { minutesLeft, type ShownEvening } from '#lib/study/plan/shown.ts';
-import type { Plan, Settings } from '#lib/study/plan/types.ts';
+import { daysLeft, type Names, postsOf } from '#lib/plan/posts.ts';
+import { minutesLeft, type ShownEvening } from '#lib/plan/shown.ts';
+import type { Plan, Settings } from '#lib/plan/types.ts';
 
 type TonightProps = {
   readonly settings: Settings & { readonly kept: readonly string[] };

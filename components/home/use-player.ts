@@ -1,6 +1,6 @@
 // Plays a run of the home page. A crowd is an animation of many short frames. With two clients, each frame has a caption to read.
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import type { Story } from './story.ts';
+import type { Story } from '#lib/demo/story.ts';
 
 /** `cursor` is how far the picture is drawn: a number of steps for a crowd, a share of the width for lanes. */
 type Frame = { readonly cursor: number; readonly words: string };

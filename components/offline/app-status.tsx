@@ -2,8 +2,8 @@
 // The end of the footer: starts the service worker, says when the site works offline, and offers to install it.
 import { usePathname } from 'next/navigation';
 import { type ReactNode, useEffect, useState } from 'react';
-import { earlyOffer, type InstallOffer } from './install-offer.ts';
-import { keepPage, keepWorkerCurrent, READY_EVENT } from './register.ts';
+import { earlyOffer, type InstallOffer } from '#lib/browser/offline/install-offer.ts';
+import { keepPage, keepWorkerCurrent, READY_EVENT } from '#lib/browser/offline/register.ts';
 
 export function AppStatus(): ReactNode {
   const here = usePathname();

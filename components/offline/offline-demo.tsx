@@ -1,7 +1,7 @@
 'use client';
 // Any demo with any query, rendered in the browser from the address.
 import { type ReactNode, useMemo } from 'react';
-import { DemoArticle } from '#components/demo/loading/demo-article.tsx';
+import { DemoArticle } from '#components/demo/demo-article.tsx';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { useAskedPath } from './use-asked-path.ts';
 

@@ -1,14 +1,14 @@
 'use client';
 // Stands in for the home page and for any page that needs the server. It offers what works, until the server answers again.
 import { type ReactNode, useEffect } from 'react';
-import { useMe } from '#components/shell/use-me.ts';
-import { useSession } from '#components/tonight/session-store.ts';
-import { SkipStep } from '#components/tonight/skip-step.tsx';
+import { SkipStep } from '#components/plan/skip-step.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { cardsOf } from '#lib/study/card.ts';
-import { currentStep } from '#lib/study/plan/shown.ts';
-import { canReachServer } from './reach-server.ts';
+import { useSession } from '#lib/browser/evening.ts';
+import { useMe } from '#lib/browser/me.ts';
+import { canReachServer } from '#lib/browser/offline/reach-server.ts';
+import { cardsOf } from '#lib/cards/card.ts';
+import { currentStep } from '#lib/plan/shown.ts';
 import { useAskedPath } from './use-asked-path.ts';
 
 type Lessons = readonly { readonly slug: string; readonly title: string }[];

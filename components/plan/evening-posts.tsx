@@ -3,7 +3,7 @@
 // keys select an evening and show what it is for.
 import Link from 'next/link';
 import { useState } from 'react';
-import { drawnPosts, eveningsOf, type Post, postsInWords, purposeOf, shortDate } from './posts.ts';
+import { drawnPosts, eveningsOf, type Post, postsInWords, purposeOf, shortDate } from '#lib/plan/posts.ts';
 
 /** From top to bottom, as in a post. */
 const legend = [

@@ -1,5 +1,5 @@
 // Tonight's steps as a table of contents. The height of each step is its minutes.
-import type { ShownStep } from '#lib/study/plan/shown.ts';
+import type { ShownStep } from '#lib/plan/shown.ts';
 
 const posts: Readonly<Record<ShownStep['kind'], string>> = {
   cards: 'border-[1.5px] border-read',

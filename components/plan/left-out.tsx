@@ -1,7 +1,7 @@
 // Says in one sentence what there is no time for, with a link that changes the plan.
 import Link from 'next/link';
-import type { Plan } from '#lib/study/plan/types.ts';
-import { capitalised, type Names } from './posts.ts';
+import { capitalised, type Names } from '#lib/plan/posts.ts';
+import type { Plan } from '#lib/plan/types.ts';
 
 /** Longer lists of lessons are only counted. */
 const MOST_NAMED = 3;

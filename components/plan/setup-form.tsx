@@ -1,19 +1,19 @@
 'use client';
 // Asks for the date of the interview, the minutes per evening and the level. Each change plans the evenings below again.
 import { type FormEvent, type ReactNode, useActionState, useEffect, useMemo, useRef, useState } from 'react';
-import { takeLevel, useDepth } from '#components/shell/depth.tsx';
-import { refreshMe } from '#components/shell/use-me.ts';
-import { EnterClicksMainButton } from '#components/tonight/enter-clicks-main-button.tsx';
 import { Button } from '#components/ui/button.tsx';
+import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
-import { type Depth, depths } from '#lib/study/card.ts';
-import { addDays } from '#lib/study/day.ts';
-import { depthNames } from '#lib/study/depth.ts';
-import { type Progress, planFor } from '#lib/study/plan/progress.ts';
-import { dateFault, longestDays, minutesOffered } from '#lib/study/plan/settings.ts';
-import type { Settings } from '#lib/study/plan/types.ts';
+import { refreshMe } from '#lib/browser/me.ts';
+import { type Depth, depths } from '#lib/cards/card.ts';
+import { depthNames } from '#lib/cards/depth.ts';
+import { addDays } from '#lib/day.ts';
+import { type Names, postsOf } from '#lib/plan/posts.ts';
+import { type Progress, planFor } from '#lib/plan/progress.ts';
+import { dateFault, longestDays, minutesOffered } from '#lib/plan/settings.ts';
+import type { Settings } from '#lib/plan/types.ts';
+import { takeLevel, useDepth } from './depth.tsx';
 import { EveningPosts } from './evening-posts.tsx';
-import { type Names, postsOf } from './posts.ts';
 
 export type PlanFault = { readonly field: 'interview' | 'form'; readonly message: string };
 type SavePlan = (before: PlanFault | null, form: FormData) => Promise<PlanFault | null>;

@@ -1,6 +1,6 @@
 // How often the learner was right, by how sure they were. Each prediction or quiz answer is a mark, oldest first: a filled square was right,
 // a crossed one was wrong.
-import { advice, type Calibrated, rowWords, SURENESS_WORDS } from '#lib/study/calibration.ts';
+import { advice, type Calibrated, rowWords, SURENESS_WORDS } from '#lib/quiz/calibration.ts';
 
 export function Calibration({ rows }: { rows: readonly Calibrated[] }) {
   return (

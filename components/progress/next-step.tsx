@@ -1,7 +1,7 @@
 // The one thing to do next, with its reason and its button.
 import Link from 'next/link';
 import { buttonClass } from '#components/ui/button.tsx';
-import type { Suggestion } from '#lib/study/readiness.ts';
+import type { Suggestion } from '#lib/plan/readiness.ts';
 
 export function NextStep({ next: { what, why, action, minutes, href } }: { next: Suggestion }) {
   return (

@@ -3,7 +3,7 @@
 // right or wrong.
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { verdictTint } from '#components/ui/verdict.tsx';
-import { type Given, type Quiz, shownOrder } from '#lib/study/quiz.ts';
+import { type Given, type Quiz, shownOrder } from '#lib/quiz/quiz.ts';
 import { OptionVerdict } from './option-verdict.tsx';
 
 export type AnswerProps = {

@@ -3,8 +3,8 @@
 // it marks the line that breaks the property and links to the run.
 import Link from 'next/link';
 import { verdictTint } from '#components/ui/verdict.tsx';
+import type { TraceQuestion } from '#lib/quiz/trace-question.ts';
 import { OptionVerdict } from './option-verdict.tsx';
-import type { TraceQuestion } from './trace-question.ts';
 
 type Props = {
   readonly history: TraceQuestion;

@@ -5,8 +5,8 @@ import { useEffect, useId, useRef, useState } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { numberField } from '#components/ui/number-field.ts';
 import { Verdict } from '#components/ui/verdict.tsx';
-import { isCorrect } from '#lib/study/quiz.ts';
-import { numberIn, typedNumber } from '#lib/study/typed-number.ts';
+import { numberIn, typedNumber } from '#lib/cards/typed-number.ts';
+import { isCorrect } from '#lib/quiz/quiz.ts';
 import type { AnswerProps } from './choice-answer.tsx';
 
 export function NumberAnswer({ quiz, given, answered, choose, titleId }: AnswerProps) {

@@ -3,7 +3,7 @@
 import { useState } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Verdict, verdictTint } from '#components/ui/verdict.tsx';
-import { type Quiz, shownOrder } from '#lib/study/quiz.ts';
+import { type Quiz, shownOrder } from '#lib/quiz/quiz.ts';
 import type { AnswerProps } from './choice-answer.tsx';
 
 /** The order before the reader moves anything. */

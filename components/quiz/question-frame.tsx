@@ -2,11 +2,11 @@
 // What every quiz question has in common: its kind, its text, and under it the verdict with what to do next. The answers are its children.
 // The room of the verdict is always there, so nothing moves when it comes.
 import type { ReactNode, Ref } from 'react';
-import { MissButton } from '#components/own/miss-button.tsx';
+import { MissButton } from '#components/sync/miss-button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Verdict, verdictTint } from '#components/ui/verdict.tsx';
-import type { Quiz } from '#lib/study/quiz.ts';
-import { QUIZ_KINDS, quizKindWords } from './quiz-kind.ts';
+import type { Quiz } from '#lib/quiz/quiz.ts';
+import { QUIZ_KINDS, quizKindWords } from '#lib/quiz/quiz-kind.ts';
 
 const small = {
   section: 'scroll-mt-4 border-t border-line pt-5 font-sans text-base leading-normal',

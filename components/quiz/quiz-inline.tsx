@@ -2,14 +2,14 @@
 // One question of a lesson. The page judges the answer at once and explains every option; the answer is saved in the background.
 import Link from 'next/link';
 import { useEffect, useId, useRef, useState } from 'react';
-import { useMe } from '#components/shell/use-me.ts';
-import { SaveFailed, useSave } from '#components/shell/use-save.tsx';
-import { saveOrQueue } from '#components/sync/save-or-queue.ts';
+import { SaveFailed, useSave } from '#components/sync/use-save.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { keyOf } from '#components/ui/shortcut.ts';
-import { newId } from '#lib/browser/id.ts';
-import { fitsQuestion, type Given, isCorrect, type Quiz } from '#lib/study/quiz.ts';
+import { useMe } from '#lib/browser/me.ts';
+import { saveOrQueue } from '#lib/browser/outbox/save-or-queue.ts';
+import { newId } from '#lib/browser/storage/id.ts';
+import { fitsQuestion, type Given, isCorrect, type Quiz } from '#lib/quiz/quiz.ts';
 import { AnswerFields } from './answer-fields.tsx';
 import { startingOrder } from './order-answer.tsx';
 import { QuestionFrame } from './question-frame.tsx';

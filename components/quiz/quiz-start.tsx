@@ -1,7 +1,7 @@
 // Settings of a quiz round: number of questions, depth, and clock. A plain form that leads to the address of the round, so it
 // needs no script.
 import Link from 'next/link';
-import { DepthChoice } from '#components/shell/depth.tsx';
+import { DepthChoice } from '#components/plan/depth.tsx';
 import { Button } from '#components/ui/button.tsx';
 
 type Props = {

@@ -2,13 +2,13 @@
 // The result of a round: the questions missed, the most certain first, then the score by lesson and by certainty.
 import Link from 'next/link';
 import { type ReactNode, useEffect, useRef } from 'react';
-import { MissButton } from '#components/own/miss-button.tsx';
-import type { Saving } from '#components/shell/use-save.tsx';
+import { MissButton } from '#components/sync/miss-button.tsx';
+import type { Saving } from '#components/sync/use-save.tsx';
 import { Button, buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Verdict } from '#components/ui/verdict.tsx';
-import { SURENESS_THEN, SURENESS_WORDS } from '#lib/study/calibration.ts';
-import type { Depth } from '#lib/study/card.ts';
+import type { Depth } from '#lib/cards/card.ts';
+import { SURENESS_THEN, SURENESS_WORDS } from '#lib/quiz/calibration.ts';
 import {
   byLesson,
   calibrationOfRound,
@@ -19,7 +19,7 @@ import {
   type RoundQuestion,
   type RoundState,
   rightWords,
-} from './round-state.ts';
+} from '#lib/quiz/round-state.ts';
 
 type Props = {
   readonly questions: readonly RoundQuestion[];

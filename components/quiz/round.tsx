@@ -5,16 +5,10 @@ import Link from 'next/link';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
-import { newId } from '#lib/browser/id.ts';
-import type { Sureness } from '#lib/study/calibration.ts';
-import type { Depth } from '#lib/study/card.ts';
-import { fitsQuestion, type Given } from '#lib/study/quiz.ts';
-import { AnswerFields } from './answer-fields.tsx';
-import { HistoryAnswer } from './history-answer.tsx';
-import { startingOrder } from './order-answer.tsx';
-import { QuestionFrame } from './question-frame.tsx';
-import { limitOf, RoundClock } from './round-clock.tsx';
-import { RoundEnd } from './round-end.tsx';
+import { newId } from '#lib/browser/storage/id.ts';
+import type { Depth } from '#lib/cards/card.ts';
+import type { Sureness } from '#lib/quiz/calibration.ts';
+import { fitsQuestion, type Given } from '#lib/quiz/quiz.ts';
 import {
   emptyRound,
   fromStore,
@@ -24,7 +18,13 @@ import {
   type RoundQuestion,
   type RoundState,
   toStore,
-} from './round-state.ts';
+} from '#lib/quiz/round-state.ts';
+import { AnswerFields } from './answer-fields.tsx';
+import { HistoryAnswer } from './history-answer.tsx';
+import { startingOrder } from './order-answer.tsx';
+import { QuestionFrame } from './question-frame.tsx';
+import { limitOf, RoundClock } from './round-clock.tsx';
+import { RoundEnd } from './round-end.tsx';
 import { SurenessChoice } from './sureness-choice.tsx';
 import { type SaveQuizAnswer, useSaveAnswers } from './use-save-answers.ts';
 

@@ -1,6 +1,6 @@
 'use client';
 // Asks how sure the reader is before showing the verdict, because afterwards people remember having known.
-import { SURENESS_WORDS, type Sureness } from '#lib/study/calibration.ts';
+import { SURENESS_WORDS, type Sureness } from '#lib/quiz/calibration.ts';
 
 const levels: readonly Sureness[] = [1, 2, 3];
 

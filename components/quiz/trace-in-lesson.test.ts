@@ -2,8 +2,8 @@
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
-import type { Quiz } from '#lib/study/quiz.ts';
-import { traceQuestionOf } from './judge.ts';
+import { traceQuestionOf } from '#lib/node/course/quiz/judge.ts';
+import type { Quiz } from '#lib/quiz/quiz.ts';
 import { seedOf, TraceInLesson } from './trace-in-lesson.tsx';
 
 const quiz: Quiz = {

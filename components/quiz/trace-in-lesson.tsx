@@ -1,9 +1,9 @@
 // A question about a generated run in a lesson. The server draws the first run, the same for everyone, so that the page can be
 // static.
 import { scenarioById } from '#content/scenarios/index.ts';
-import type { Quiz } from '#lib/study/quiz.ts';
-import { MAX_SEED } from './history.ts';
-import { traceQuestionOf } from './judge.ts';
+import { traceQuestionOf } from '#lib/node/course/quiz/judge.ts';
+import { MAX_SEED } from '#lib/quiz/history.ts';
+import type { Quiz } from '#lib/quiz/quiz.ts';
 import { TraceInline } from './trace-inline.tsx';
 import type { SaveQuizAnswer } from './use-save-answers.ts';
 

@@ -3,16 +3,16 @@
 // seed that its link repeats. A run that the reader answered on an earlier visit is replaced.
 import Link from 'next/link';
 import { useEffect, useId, useRef, useState } from 'react';
-import { useMe } from '#components/shell/use-me.ts';
-import { SaveFailed, useSave } from '#components/shell/use-save.tsx';
-import { saveOrQueue } from '#components/sync/save-or-queue.ts';
+import { SaveFailed, useSave } from '#components/sync/use-save.tsx';
 import { Button } from '#components/ui/button.tsx';
-import { newId } from '#lib/browser/id.ts';
+import { useMe } from '#lib/browser/me.ts';
+import { saveOrQueue } from '#lib/browser/outbox/save-or-queue.ts';
+import { newId } from '#lib/browser/storage/id.ts';
 import type { Scenario } from '#lib/lock/index.ts';
-import type { Quiz } from '#lib/study/quiz.ts';
+import type { Quiz } from '#lib/quiz/quiz.ts';
+import type { TraceQuestion } from '#lib/quiz/trace-question.ts';
 import { HistoryAnswer } from './history-answer.tsx';
 import { QuestionFrame } from './question-frame.tsx';
-import type { TraceQuestion } from './trace-question.ts';
 import type { SaveQuizAnswer } from './use-save-answers.ts';
 
 type Props = {
@@ -54,7 +54,7 @@ export function TraceInline({ quiz, first, scenario, lesson, saveAnswer }: Props
     setMaking('busy');
     try {
       // This includes the engine, so it is fetched only when the reader wants another history.
-      const { traceQuestion } = await import('./trace-question.ts');
+      const { traceQuestion } = await import('#lib/quiz/trace-question.ts');
       const [seed] = crypto.getRandomValues(new Uint32Array(1));
       const made = traceQuestion(scenario, history, (seed ?? 0) % 1_000_000);
       if (!made) throw new Error('no history');

@@ -2,9 +2,9 @@
 // Saves the answers of a round in the background. An answer that could not be saved is sent again with the next one, when the network
 // is back, or when the reader asks for it. Each has its own id, so sending it twice changes nothing.
 import { useEffect, useEffectEvent, useRef } from 'react';
-import { type SaveResult, type Saving, useSave } from '#components/shell/use-save.tsx';
-import type { Sureness } from '#lib/study/calibration.ts';
-import type { RoundAnswer, RoundQuestion } from './round-state.ts';
+import { type SaveResult, type Saving, useSave } from '#components/sync/use-save.tsx';
+import type { Sureness } from '#lib/quiz/calibration.ts';
+import type { RoundAnswer, RoundQuestion } from '#lib/quiz/round-state.ts';
 
 export type SaveQuizAnswer = (input: {
   id: string;

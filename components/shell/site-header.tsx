@@ -1,10 +1,10 @@
 'use client';
 // The header of every page: the four sections, then Find and the account. One row, on a phone too, where the logo replaces the name.
 import { usePathname } from 'next/navigation';
-import { FindButton } from '#components/find/find-button.tsx';
 import { AimedLink } from '#components/ui/aimed-link.tsx';
+import { useMe } from '#lib/browser/me.ts';
+import { FindButton } from './find/find-button.tsx';
 import { placeOf, places } from './places.ts';
-import { useMe } from './use-me.ts';
 
 const link =
   'inline-flex min-h-11 items-center text-[0.8125rem] text-muted no-underline hover:text-ink max-[22rem]:text-xs sm:text-[0.9375rem] ' +

@@ -1,7 +1,7 @@
 'use client';
 // The button for the light or dark theme. The browser keeps the choice, and a script in the head (chosen.ts) applies it.
 import { useSyncExternalStore } from 'react';
-import { THEME_KEY } from './chosen.ts';
+import { THEME_KEY } from '#lib/browser/storage/head-scripts.ts';
 
 const listeners = new Set<() => void>();
 

@@ -2,8 +2,8 @@
 // Starts background.ts on every page. Renders nothing.
 import { usePathname, useRouter } from 'next/navigation';
 import { useEffect, useRef } from 'react';
-import { useMe } from '#components/shell/use-me.ts';
-import { visitorId } from '#lib/study/operation.ts';
+import { useMe } from '#lib/browser/me.ts';
+import { visitorId } from '#lib/sync/operation.ts';
 
 export function Sync(): null {
   const [me, path, router] = [useMe(), usePathname(), useRouter()];
@@ -16,7 +16,7 @@ export function Sync(): null {
     const stop = new AbortController();
     async function start(): Promise<void> {
       // If the script cannot be loaded, the next page sends what waits.
-      const background = await import('./background.ts').catch(() => null);
+      const background = await import('#lib/browser/background.ts').catch(() => null);
       if (!background || stop.signal.aborted) return;
       const isNews = id !== null && reported.current !== `${id} ${guest}`;
       reported.current = `${id} ${guest}`;

@@ -1,6 +1,6 @@
 // Renders plain text with code in `backticks`, as cards and quizzes have it.
 import type { ReactNode } from 'react';
-import { withUnits } from '#lib/study/units.ts';
+import { withUnits } from '#lib/units.ts';
 
 /** Code up to this length fits into a line of a phone, so it is not broken. */
 const SHORT = 24;

@@ -1,7 +1,7 @@
 // The recommendation: the sentence to say, the reasons from the learner's answers, and links to the answers that would change it.
 import Link from 'next/link';
 import type { ReactNode } from 'react';
-import { SourceList } from '#components/mdx/cite.tsx';
+import { SourceList } from '#components/sources/cite.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';

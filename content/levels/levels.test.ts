@@ -2,9 +2,9 @@
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
+import { movesToBreak, parOf, verdictOn } from '#lib/levels/judgement.ts';
 import { compile, moves, natural, propertyById, replay, run } from '#lib/lock/index.ts';
 import { breakLevels, repairLevels } from './index.ts';
-import { movesToBreak, parOf, verdictOn } from './judgement.ts';
 import { levelsOfLesson } from './of-lesson.ts';
 
 vi.setConfig({ testTimeout: 240_000 });

@@ -1,9 +1,9 @@
 // Every system to repair breaks with its opening settings and can be repaired. The cost of the best repair comes from trying all settings.
 import { describe, expect, test, vi } from 'vitest';
+import { allPicks, arePicks, choicesWith } from '#lib/levels/repair.ts';
+import { bestRepair, costOf, judge } from '#lib/levels/repair-judgement.ts';
 import { propertyById } from '#lib/lock/index.ts';
 import { breakLevels, repairLevels } from './index.ts';
-import { allPicks, arePicks, choicesWith } from './repair.ts';
-import { bestRepair, costOf, judge } from './repair-judgement.ts';
 
 vi.setConfig({ testTimeout: 240_000 });
 

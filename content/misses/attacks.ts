@@ -1,5 +1,5 @@
 // What the card of a lost attack says went wrong. The attack itself points at a picture, which a card does not have.
-import type { Target, ThreatId } from '#lib/attack/target.ts';
+import type { Target, ThreatId } from '#lib/practice/attack/target.ts';
 
 export function attackQuestions({ actor, write }: Target): Readonly<Record<ThreatId, string>> {
   const second = `What stops the second ${write}?`;

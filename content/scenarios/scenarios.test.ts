@@ -17,13 +17,13 @@ import {
   type Scenario,
   type Trace,
 } from '#lib/lock/index.ts';
-import { lockDelay } from './consul-lock-delay.ts';
-import { minimumHold } from './cron-minimum-hold.ts';
-import { oppositeOrder } from './deadlock-undetected.ts';
+import { oppositeOrder } from './databases/deadlock-undetected.ts';
 import { checkClaim, scenarioById, scenarios, searchedScenario } from './index.ts';
-import { longLease } from './long-ttl.ts';
-import { longJob } from './slow-worker.ts';
-import { twoReplicas } from './wait-one-of-two.ts';
+import { longLease } from './leases/long-ttl.ts';
+import { twoReplicas } from './redis/wait-one-of-two.ts';
+import { lockDelay } from './services/consul-lock-delay.ts';
+import { minimumHold } from './use-cases/cron-minimum-hold.ts';
+import { longJob } from './use-cases/slow-worker.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -48,9 +48,9 @@ const claims = scenarios.flatMap(({ id, expect: expected }) =>
 );
 
 test('the registry and the folder are equal', () => {
-  const files = readdirSync(import.meta.dirname)
-    .filter((name) => name.endsWith('.ts') && !name.endsWith('.test.ts') && name !== 'index.ts')
-    .map((name) => name.replace('.ts', ''));
+  const files = readdirSync(import.meta.dirname, { recursive: true, encoding: 'utf8' }).flatMap(
+    (name) => /^(?!catalogue|programs)[\w-]+\/([\w-]+)\.ts$/.exec(name)?.[1] ?? [],
+  );
   expect(scenarios.map(({ id }) => id).sort()).toEqual(files.sort());
 });
 

@@ -2,7 +2,7 @@
 import { parseArgs } from 'node:util';
 import type { Engine } from './engines/engine.ts';
 import { engines } from './engines/index.ts';
-import { type Question, questions } from './questions.ts';
+import { type Question, questions } from './engines/questions.ts';
 
 export const USAGE = `usage: npm run bench -- [--runs N] [--question ID]… [--engine ID]… [--json] [--page] [--recall] [--grader] [--review] [--load] [--help]
 

@@ -1,14 +1,13 @@
 // `npm run bench`: compares our search with its peers on the same questions in the same session. The engines take turns, and their order
 // changes with each run, so that a machine that warms up or is busy for a while gives none of them an advantage. The bench only measures
 // and prints, without a limit for any result. It fails if engines disagree about a verdict.
-
 import { cpus } from 'node:os';
 import { readArguments, USAGE } from './arguments.ts';
 import type { Sample } from './engines/engine.ts';
 import { engines } from './engines/index.ts';
 import type { Load } from './load/load.ts';
+import { disagreements, type Row, rowOf } from './measure/rows.ts';
 import type { ReviewRow } from './review/review.ts';
-import { disagreements, type Row, rowOf } from './rows.ts';
 import { tableOf } from './table.ts';
 
 function asked(): ReturnType<typeof readArguments> {

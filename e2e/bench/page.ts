@@ -3,7 +3,7 @@
 // figures come from the browser's own records (Event Timing, Long Tasks). There are no limits.
 import { chromium, type Page } from '@playwright/test';
 import { flags } from '../playwright.config.ts';
-import { buildSite, withServer } from './server.ts';
+import { buildSite, withServer } from './measure/server.ts';
 
 const DEMOS = ['pause-no-fence', 'pause-fence-seal', 'seat-14a'];
 /** Some 250,000 states: the search takes so long that a reader would go on working meanwhile. */

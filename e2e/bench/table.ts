@@ -1,7 +1,7 @@
 // The rows as a table for a terminal: medians, the spread of the waiting times, and the ratios to our engine.
 import type { Engine } from './engines/engine.ts';
-import type { Question } from './questions.ts';
-import type { Row, Spread } from './rows.ts';
+import type { Question } from './engines/questions.ts';
+import type { Row, Spread } from './measure/rows.ts';
 
 type Column = { readonly head: string; readonly left?: boolean; cell(row: Row): string };
 

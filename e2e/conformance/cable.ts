@@ -2,7 +2,7 @@
 // like a lost network: no connection closes, and nothing arrives.
 import { once } from 'node:events';
 import net from 'node:net';
-import { until } from './until.ts';
+import { until } from './servers/until.ts';
 
 export type Cable = {
   readonly port: number;

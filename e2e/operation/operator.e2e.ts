@@ -6,9 +6,9 @@ import { text } from 'node:stream/consumers';
 import { expect, type Page, test } from '@playwright/test';
 import Sqlite from 'better-sqlite3';
 import { SMTPServer } from 'smtp-server';
-import { password, signIn } from '../account-forms.ts';
-import { commandFile, freePort, type OwnSite, startSite } from '../own-site.ts';
-import { actionNamed, callAction } from '../server-actions.ts';
+import { password, signIn } from '../support/account-forms.ts';
+import { commandFile, freePort, type OwnSite, startSite } from '../support/site/own-site.ts';
+import { actionNamed, callAction } from '../support/site/server-actions.ts';
 import { grade, newFolder, rowsIn } from './client.ts';
 
 const mails: string[] = [];

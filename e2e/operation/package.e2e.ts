@@ -5,10 +5,10 @@ import os from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
-import { freshEmail, signIn, signUp } from '../account-forms.ts';
-import { allSent, gradeCard } from '../keys.ts';
-import { type Environment, freePort, type Running, root, startProgram } from '../own-site.ts';
-import { hearErrors } from '../scripts.ts';
+import { freshEmail, signIn, signUp } from '../support/account-forms.ts';
+import { allSent, gradeCard } from '../support/keys.ts';
+import { hearErrors } from '../support/scripts.ts';
+import { type Environment, freePort, type Running, root, startProgram } from '../support/site/own-site.ts';
 import { rowsIn } from './client.ts';
 
 const run = promisify(execFile);

@@ -3,11 +3,11 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
-import { freshEmail, signUp } from '../account-forms.ts';
 import { findProgram } from '../conformance/servers/process.ts';
-import { allSent, gradeCard } from '../keys.ts';
-import { freePort, type OwnSite, type Running, root, startProgram, startSite } from '../own-site.ts';
-import { hearErrors } from '../scripts.ts';
+import { freshEmail, signUp } from '../support/account-forms.ts';
+import { allSent, gradeCard } from '../support/keys.ts';
+import { hearErrors } from '../support/scripts.ts';
+import { freePort, type OwnSite, type Running, root, startProgram, startSite } from '../support/site/own-site.ts';
 import { grade, newFolder } from './client.ts';
 
 /** Browsers find every name under localhost on this machine. */

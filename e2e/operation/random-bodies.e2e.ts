@@ -3,9 +3,9 @@
 import path from 'node:path';
 import { expect, test } from '@playwright/test';
 import fc from 'fast-check';
-import { startSite } from '../own-site.ts';
-import { callAction, serverActions } from '../server-actions.ts';
-import { sessionCookie, storeLearner } from '../stored-learner.ts';
+import { startSite } from '../support/site/own-site.ts';
+import { callAction, serverActions } from '../support/site/server-actions.ts';
+import { sessionCookie, storeLearner } from '../support/site/stored-learner.ts';
 import { newFolder, rowsIn } from './client.ts';
 
 const secret = 'zebra crossing';

@@ -1,9 +1,9 @@
 // What the site answers to odd addresses and requests, and the headers that it sends.
 import http from 'node:http';
 import { expect, test } from '@playwright/test';
-import { freshEmail, password, signUp } from '../account-forms.ts';
-import { objectionsInBothThemes } from '../axe.ts';
-import { hearErrors, hydrated } from '../scripts.ts';
+import { freshEmail, password, signUp } from '../support/account-forms.ts';
+import { objectionsInBothThemes } from '../support/axe.ts';
+import { hearErrors, hydrated } from '../support/scripts.ts';
 
 test('a malformed address is a 400 with a page that works', async ({ page, request }) => {
   for (const address of [

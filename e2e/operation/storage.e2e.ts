@@ -3,8 +3,8 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from '@playwright/test';
 import Sqlite from 'better-sqlite3';
-import { type OwnSite, startSite } from '../own-site.ts';
-import { actionNamed, callAction } from '../server-actions.ts';
+import { type OwnSite, startSite } from '../support/site/own-site.ts';
+import { actionNamed, callAction } from '../support/site/server-actions.ts';
 import { cookiesOf, grade, newFolder, rowsIn } from './client.ts';
 
 let site: OwnSite;

@@ -63,7 +63,7 @@ async function startSite(release: string, port: number, time: number): Promise<s
   writeFileSync(clock, String(time - Date.now()));
   const address = `http://localhost:${port}`;
   runScript(['start'], {
-    NODE_OPTIONS: `--import=${path.join(root, 'e2e', 'moved-clock.mjs')}`,
+    NODE_OPTIONS: `--import=${path.join(root, 'e2e/support/site/moved-clock.mjs')}`,
     MOVED_CLOCK: clock,
     PORT: String(port),
     DATABASE_URL: `file:${database}`,

@@ -1,13 +1,13 @@
 // Small scenarios for the tests of this folder, which may not look into content/. Two clients that add one under a lock,
 // with numbers small enough for a search to finish in a few hundred milliseconds.
 import { redis } from './backends/redis.ts';
-import { optionsOf } from './options.ts';
+import { compile } from './experiment/system.ts';
+import { optionsOf } from './model/options.ts';
+import { at, FOREVER } from './model/time.ts';
 import { observersOf } from './properties/index.ts';
-import { run } from './run.ts';
-import { natural } from './schedulers.ts';
-import { ended, moves } from './step.ts';
-import { compile } from './system.ts';
-import { at, FOREVER } from './time.ts';
+import { run } from './run/run.ts';
+import { natural } from './run/schedulers.ts';
+import { ended, moves } from './run/step.ts';
 import type {
   FaultRule,
   Line,
@@ -21,7 +21,7 @@ import type {
   System,
   Trace,
   World,
-} from './types.ts';
+} from './types/index.ts';
 
 export function programOf(...lines: readonly Line[]): Program {
   return { name: 'example', lines: lines.map((run) => ({ text: run.op, run })) };

@@ -1,13 +1,13 @@
 // Puts questions to the standard experiment in the flags of the terminal, so that a row of a test can be tried with `npm run lab`.
 // Every message takes 1 ms unless the flags say otherwise, which keeps the searches small.
-import { check } from './check.ts';
-import { readChoices } from './choices-text.ts';
-import { type Chronicle, chronicle } from './chronicle.ts';
 import { struckRun } from './examples.fixture.ts';
-import { type Choices, type Experiment, experiment, USUAL } from './experiment.ts';
-import { replay } from './run.ts';
-import { compile } from './system.ts';
-import type { Ms, PropertyId, Scenario, Trace } from './types.ts';
+import { check } from './experiment/check.ts';
+import { readChoices } from './experiment/choices-text.ts';
+import { type Choices, type Experiment, experiment, USUAL } from './experiment/experiment.ts';
+import { compile } from './experiment/system.ts';
+import { type Chronicle, chronicle } from './report/chronicle.ts';
+import { replay } from './run/run.ts';
+import type { Ms, PropertyId, Scenario, Trace } from './types/index.ts';
 
 const SMALL: Choices = { ...USUAL, network: [1, 1], maxStates: 30_000 };
 

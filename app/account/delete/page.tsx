@@ -1,12 +1,12 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import type { ReactNode } from 'react';
+import { BackToAccount } from '#components/account/back-to-account.tsx';
 import { DeleteForm } from '#components/account/delete-form.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { viewer } from '#lib/node/server/viewer.ts';
-import type { Query } from '../../query.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
+import type { Query } from '#lib/query.ts';
 import { deleteAccount } from '../actions.ts';
-import { BackToAccount } from '../back-to-account.tsx';
 
 export const metadata: Metadata = { title: 'Delete your data' };
 export const dynamic = 'force-dynamic';

@@ -2,11 +2,11 @@ import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
 import type { ReactNode } from 'react';
 import { AccountForm } from '#components/account/account-form.tsx';
+import { BackToAccount } from '#components/account/back-to-account.tsx';
 import { currentPasswordField, emailField } from '#components/account/form-fields.ts';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { viewer } from '#lib/node/server/viewer.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
 import { saveEmail } from '../actions.ts';
-import { BackToAccount } from '../back-to-account.tsx';
 
 export const metadata: Metadata = { title: 'Change your e-mail' };
 export const dynamic = 'force-dynamic';

@@ -1,16 +1,16 @@
 import { createHash, randomUUID } from 'node:crypto';
-import type { DeckCopy } from '#components/sync/deck-copy.ts';
-import { allCards } from '#lib/node/content/cards.ts';
-import { deckStamp } from '#lib/node/server/deck-stamp.ts';
-import { todayOf } from '#lib/node/server/due-cards.ts';
-import { notesOf } from '#lib/node/server/own/notes.ts';
-import { readSlugs } from '#lib/node/server/progress.ts';
-import { viewer } from '#lib/node/server/viewer.ts';
-import { wholeDeck } from '#lib/node/server/whole-deck.ts';
-import { learnerDay } from '#lib/node/server/zone.ts';
-import type { LocalDay } from '#lib/study/day.ts';
-import { visitorId } from '#lib/study/operation.ts';
-import { extrasOf } from '../../review/card-extras.ts';
+import type { DeckCopy } from '#lib/browser/deck-copy.ts';
+import type { LocalDay } from '#lib/day.ts';
+import { allCards } from '#lib/node/course/cards.ts';
+import { deckStamp } from '#lib/node/server/cards/deck-stamp.ts';
+import { notesOf } from '#lib/node/server/cards/notes.ts';
+import { extrasOf } from '#lib/node/server/cards/review/card-extras.ts';
+import { wholeDeck } from '#lib/node/server/cards/whole-deck.ts';
+import { todayOf } from '#lib/node/server/plan/due-cards.ts';
+import { readSlugs } from '#lib/node/server/progress/progress.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
+import { learnerDay } from '#lib/node/server/session/zone.ts';
+import { visitorId } from '#lib/sync/operation.ts';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,4 +1,4 @@
-import { allLessons } from '#lib/node/content/lessons.ts';
+import { allLessons } from '#lib/node/course/lessons.ts';
 import { health } from '#lib/node/server/health.ts';
 
 export const dynamic = 'force-dynamic';

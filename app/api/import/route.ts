@@ -1,9 +1,9 @@
 // Takes a file of cards as the body. With `?write=true` it is imported, else only previewed.
 import { z } from 'zod';
-import { importUpload, type Upload } from '#lib/node/server/import/import.ts';
-import { isFromThisSite } from '#lib/node/server/posted-json.ts';
-import { viewer, viewerOrGuest } from '#lib/node/server/viewer.ts';
-import { encodings, fileTooLarge, firstRows, largest, megabyte, refused, separators } from '#lib/study/import.ts';
+import { encodings, fileTooLarge, firstRows, largest, megabyte, refused, separators } from '#lib/cards/import.ts';
+import { importUpload, type Upload } from '#lib/node/server/cards/import/import.ts';
+import { isFromThisSite } from '#lib/node/server/request/posted-json.ts';
+import { viewer, viewerOrGuest } from '#lib/node/server/session/viewer.ts';
 
 const keyOf = <Key extends string>(options: Record<Key, string>): z.ZodType<Key> =>
   z.enum(Object.keys(options) as Key[]);

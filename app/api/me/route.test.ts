@@ -1,13 +1,13 @@
 // What static pages learn about the viewer. A request never creates a guest, and returns only the viewer's own data.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { allLessons } from '#lib/node/content/lessons.ts';
-import { startSession } from '#lib/node/server/account/session.ts';
+import { allLessons } from '#lib/node/course/lessons.ts';
+import { appendEvent } from '#lib/node/server/cards/reviews.ts';
 import { openSite, type Site, sessionCookie } from '#lib/node/server/fresh-site.fixture.ts';
-import { storeLevel } from '#lib/node/server/levels.ts';
-import { storeLessonRead } from '#lib/node/server/progress.ts';
-import { storeAnswer } from '#lib/node/server/quiz-answers.ts';
-import { appendEvent } from '#lib/node/server/reviews.ts';
+import { storeLevel } from '#lib/node/server/levels/levels.ts';
+import { storeLessonRead } from '#lib/node/server/progress/progress.ts';
+import { storeAnswer } from '#lib/node/server/quiz/quiz-answers.ts';
+import { startSession } from '#lib/node/server/session/session.ts';
 import { GET } from './route.ts';
 
 let site: Site;

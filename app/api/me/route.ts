@@ -1,13 +1,13 @@
 import { z } from 'zod';
-import { lessonBySlug } from '#lib/node/content/lessons.ts';
-import { dueCount } from '#lib/node/server/due-cards.ts';
-import { levelsWon } from '#lib/node/server/levels.ts';
-import { settingsOf } from '#lib/node/server/plan.ts';
-import { keptCards, readSlugs } from '#lib/node/server/progress.ts';
-import { newestAnswers } from '#lib/node/server/quiz-answers.ts';
-import { changedLessons } from '#lib/node/server/reading.ts';
-import { viewer } from '#lib/node/server/viewer.ts';
-import { learnerDay } from '#lib/node/server/zone.ts';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { changedLessons } from '#lib/node/server/lessons/reading.ts';
+import { levelsWon } from '#lib/node/server/levels/levels.ts';
+import { dueCount } from '#lib/node/server/plan/due-cards.ts';
+import { settingsOf } from '#lib/node/server/plan/plan.ts';
+import { keptCards, readSlugs } from '#lib/node/server/progress/progress.ts';
+import { newestAnswers } from '#lib/node/server/quiz/quiz-answers.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
+import { learnerDay } from '#lib/node/server/session/zone.ts';
 
 export const dynamic = 'force-dynamic';
 

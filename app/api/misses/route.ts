@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { postedJson } from '#lib/node/server/posted-json.ts';
-import { saveMiss } from './save-miss.ts';
+import { saveMiss } from '#lib/node/server/cards/save-miss.ts';
+import { postedJson } from '#lib/node/server/request/posted-json.ts';
 
 const mostBytes = 1000;
 

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { startSession } from '#lib/node/server/account/session.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
-import { visitorId } from '#lib/study/operation.ts';
+import { startSession } from '#lib/node/server/session/session.ts';
+import { visitorId } from '#lib/sync/operation.ts';
 import { GET, POST } from './route.ts';
 
 let site: Site;

@@ -1,10 +1,10 @@
 // Reads and saves one note. A route and not an action, because a note written offline may be sent to a later version of the site.
 import { z } from 'zod';
-import { refuseOthers } from '#lib/node/server/action.ts';
-import { canHaveNote, notesOf, storeNote } from '#lib/node/server/own/notes.ts';
-import { postedJson } from '#lib/node/server/posted-json.ts';
-import { viewer, viewerOrGuest } from '#lib/node/server/viewer.ts';
-import { visitorId } from '#lib/study/operation.ts';
+import { canHaveNote, notesOf, storeNote } from '#lib/node/server/cards/notes.ts';
+import { postedJson } from '#lib/node/server/request/posted-json.ts';
+import { refuseOthers } from '#lib/node/server/session/action.ts';
+import { viewer, viewerOrGuest } from '#lib/node/server/session/viewer.ts';
+import { visitorId } from '#lib/sync/operation.ts';
 
 export const dynamic = 'force-dynamic';
 

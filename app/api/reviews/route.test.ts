@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { lessonBySlug } from '#lib/node/content/lessons.ts';
-import { startSession } from '#lib/node/server/account/session.ts';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
+import { startSession } from '#lib/node/server/session/session.ts';
 import { POST } from './route.ts';
 
 let site: Site;

@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import { renewSession } from '#lib/node/server/account/session.ts';
-import { refuseOthers } from '#lib/node/server/action.ts';
-import { type PlainRequest, postedJson } from '#lib/node/server/posted-json.ts';
-import { viewer } from '#lib/node/server/viewer.ts';
-import { largestBatch, longestOperation } from '#lib/study/operation.ts';
-import { saveOperation } from './save-operation.ts';
+import { type PlainRequest, postedJson } from '#lib/node/server/request/posted-json.ts';
+import { refuseOthers } from '#lib/node/server/session/action.ts';
+import { renewSession } from '#lib/node/server/session/session.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
+import { saveOperation } from '#lib/node/server/sync/save-operation.ts';
+import { largestBatch, longestOperation } from '#lib/sync/operation.ts';
 
 // Operations are parsed one by one, so that a damaged one does not block the rest.
 const batch = z.object({ viewerId: z.string().min(1).max(80), operations: z.array(z.unknown()).max(largestBatch) });

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { startSession } from '#lib/node/server/account/session.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
-import { storeLessonRead } from '#lib/node/server/progress.ts';
+import { storeLessonRead } from '#lib/node/server/progress/progress.ts';
+import { startSession } from '#lib/node/server/session/session.ts';
 import { GET } from './route.ts';
 
 let site: Site;

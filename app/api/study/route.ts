@@ -1,6 +1,6 @@
 import { parse } from 'node:querystring';
-import type { PlainRequest } from '#lib/node/server/posted-json.ts';
-import { reviewData } from '../../review/review-data.ts';
+import { reviewData } from '#lib/node/server/cards/review/review-data.ts';
+import type { PlainRequest } from '#lib/node/server/request/posted-json.ts';
 
 export const dynamic = 'force-dynamic';
 

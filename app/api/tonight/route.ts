@@ -1,7 +1,7 @@
-import { namedLevels } from '#lib/node/content/path.ts';
-import { runningEvening } from '#lib/node/server/tonight.ts';
-import { viewer } from '#lib/node/server/viewer.ts';
-import { learnerDay } from '#lib/node/server/zone.ts';
+import { namedLevels } from '#lib/node/course/path.ts';
+import { runningEvening } from '#lib/node/server/plan/tonight.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
+import { learnerDay } from '#lib/node/server/session/zone.ts';
 
 export const dynamic = 'force-dynamic';
 

@@ -2,8 +2,8 @@ import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { allDecisions } from '#lib/node/content/decisions.ts';
-import { render } from '#lib/node/content/mdx.ts';
+import { allDecisions } from '#lib/node/course/decisions.ts';
+import { render } from '#lib/node/course/mdx/mdx.ts';
 
 type Props = { params: Promise<{ slug: string }> };
 

@@ -1,10 +1,10 @@
 // One demo at full width. The address contains the run and the moment, so the server renders exactly what the sender of the link saw.
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { DemoArticle } from '#components/demo/loading/demo-article.tsx';
-import type { DemoQuery } from '#components/demo/player/demo-url.ts';
+import { DemoArticle } from '#components/demo/demo-article.tsx';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
-import { lessonBySlug } from '#lib/node/content/lessons.ts';
+import type { DemoQuery } from '#lib/demo/demo-url.ts';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
 
 type Props = { params: Promise<{ id: string }>; searchParams: Promise<DemoQuery> };
 

@@ -2,9 +2,9 @@
 // Saves a won level. The server does not trust the page: it replays a break and checks a claim.
 import { z } from 'zod';
 import { breakLevelById } from '#content/levels/index.ts';
-import { LONGEST, movesToBreak, verdictOn } from '#content/levels/judgement.ts';
-import { action } from '#lib/node/server/action.ts';
-import { storeLevel } from '#lib/node/server/levels.ts';
+import { LONGEST, movesToBreak, verdictOn } from '#lib/levels/judgement.ts';
+import { storeLevel } from '#lib/node/server/levels/levels.ts';
+import { action } from '#lib/node/server/session/action.ts';
 
 const name = z.string().min(1).max(80);
 const script = z.array(z.string().min(1).max(200)).max(LONGEST);

@@ -1,10 +1,10 @@
 // All levels of the campaign, in order. Static; the browser adds the viewer's results.
 import type { Metadata } from 'next';
 import Link from 'next/link';
-import { LevelMark, LevelTally } from '#components/campaign/level-mark.tsx';
+import { LevelMark, LevelTally } from '#components/levels/level-mark.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { breakLevels, chapters } from '#content/levels/index.ts';
-import { parOf } from '#content/levels/judgement.ts';
+import { parOf } from '#lib/levels/judgement.ts';
 
 export const metadata: Metadata = {
   title: 'Break it',

@@ -2,11 +2,11 @@
 // matrix shows the result there and a link back to its row.
 import type { Metadata } from 'next';
 import Link from 'next/link';
-import { ExperimentAtFullWidth } from '#components/demo/loading/demo-by-id.tsx';
-import type { DemoQuery } from '#components/demo/player/demo-url.ts';
-import { cellOf } from '#components/matrix/found.ts';
+import { ExperimentAtFullWidth } from '#components/demo/demo-by-id.tsx';
 import { AimedLink } from '#components/ui/aimed-link.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
+import type { DemoQuery } from '#lib/demo/demo-url.ts';
+import { cellOf } from '#lib/demo/matrix/found.ts';
 
 type Props = { searchParams: Promise<DemoQuery> };
 

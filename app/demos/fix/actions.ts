@@ -2,10 +2,10 @@
 // Saves a repair. The server runs its own search before it accepts that nothing breaks.
 import { z } from 'zod';
 import { repairLevelById } from '#content/levels/index.ts';
-import { arePicks } from '#content/levels/repair.ts';
-import { costOf, judge } from '#content/levels/repair-judgement.ts';
-import { action } from '#lib/node/server/action.ts';
-import { storeLevel } from '#lib/node/server/levels.ts';
+import { arePicks } from '#lib/levels/repair.ts';
+import { costOf, judge } from '#lib/levels/repair-judgement.ts';
+import { storeLevel } from '#lib/node/server/levels/levels.ts';
+import { action } from '#lib/node/server/session/action.ts';
 
 const input = z.strictObject({
   level: z.string().min(1).max(80),

@@ -1,10 +1,10 @@
 // All systems to repair. Static; the browser adds the viewer's results.
 import type { Metadata } from 'next';
 import Link from 'next/link';
-import { LevelMark, LevelTally } from '#components/campaign/level-mark.tsx';
+import { LevelMark, LevelTally } from '#components/levels/level-mark.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { repairLevels } from '#content/levels/index.ts';
-import { bestRepair } from '#content/levels/repair-judgement.ts';
+import { bestRepair } from '#lib/levels/repair-judgement.ts';
 
 export const metadata: Metadata = {
   title: 'Fix it',

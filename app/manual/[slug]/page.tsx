@@ -2,10 +2,10 @@ import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';
 import type { ReactNode } from 'react';
-import { textElements } from '#components/mdx/text-elements.tsx';
+import { textElements } from '#components/lessons/mdx/text-elements.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { allManualPages, type ManualPage } from '#lib/node/content/manual.ts';
-import { render } from '#lib/node/content/mdx.ts';
+import { allManualPages, type ManualPage } from '#lib/node/course/manual.ts';
+import { render } from '#lib/node/course/mdx/mdx.ts';
 
 type Props = { params: Promise<{ slug: string }> };
 

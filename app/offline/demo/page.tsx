@@ -2,7 +2,7 @@
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
 import { OfflineDemo } from '#components/offline/offline-demo.tsx';
-import { allLessons } from '#lib/node/content/lessons.ts';
+import { allLessons } from '#lib/node/course/lessons.ts';
 
 export const metadata: Metadata = { title: 'Demo', robots: { index: false } };
 

@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
-import { StoredReview } from '../../review/stored-review.tsx';
+import { StoredReview } from '#components/cards/review/stored-review.tsx';
 
 export const metadata: Metadata = { title: 'Review', robots: { index: false } };
 

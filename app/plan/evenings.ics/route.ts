@@ -1,13 +1,13 @@
 // The viewer's evenings as a calendar file. `?at=19:30` sets the time at which they begin.
-import { postsOf, purposeOf } from '#components/plan/posts.ts';
-import { namedLevels } from '#lib/node/content/path.ts';
+import { addDays } from '#lib/day.ts';
+import { namedLevels } from '#lib/node/course/path.ts';
+import { namesOfCourse } from '#lib/node/course/plan-names.ts';
 import { env } from '#lib/node/env.ts';
-import { calendarFile, isTimeOfDay, startsAt, usualTime } from '#lib/node/server/calendar.ts';
-import { tonightOf } from '#lib/node/server/tonight.ts';
-import { viewer } from '#lib/node/server/viewer.ts';
-import { learnerDay } from '#lib/node/server/zone.ts';
-import { addDays } from '#lib/study/day.ts';
-import { namesOfCourse } from '../names.ts';
+import { calendarFile, isTimeOfDay, startsAt, usualTime } from '#lib/node/server/plan/calendar.ts';
+import { tonightOf } from '#lib/node/server/plan/tonight.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
+import { learnerDay } from '#lib/node/server/session/zone.ts';
+import { postsOf, purposeOf } from '#lib/plan/posts.ts';
 
 export const dynamic = 'force-dynamic';
 

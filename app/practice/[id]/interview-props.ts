@@ -1,11 +1,11 @@
 // Turns stored attempts into what the interview's screens need.
-import type { ListedAttempt } from '#components/interview/attempt-list.tsx';
-import { subjectOf } from '#components/interview/subject.ts';
-import type { SavedInterview } from '#components/interview/use-interview.ts';
-import { rubricOf } from '#lib/node/content/rubrics.ts';
-import type { Attempt } from '#lib/node/server/attempts.ts';
-import { interviewOf } from '#lib/node/server/interviews.ts';
-import { learnerZone } from '#lib/node/server/zone.ts';
+import type { ListedAttempt } from '#components/practice/interview/attempt-list.tsx';
+import { subjectOf } from '#components/practice/interview/subject.ts';
+import type { SavedInterview } from '#components/practice/interview/use-interview.ts';
+import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import type { Attempt } from '#lib/node/server/practice/attempts.ts';
+import { interviewOf } from '#lib/node/server/practice/interviews.ts';
+import { learnerZone } from '#lib/node/server/session/zone.ts';
 import { saveMove } from '../interview-actions.ts';
 
 export const addressOf = ({ questionId, id }: Attempt): string => `/practice/${questionId}/${id}`;

@@ -1,20 +1,20 @@
 // An attempt that was built with the template, beside the model answer.
 import Link from 'next/link';
-import { SourcesSection } from '#components/mdx/sources-section.tsx';
-import { aboutSeconds, clock } from '#components/practice/clock.ts';
-import { BlankTable } from '#components/practice/compare.tsx';
-import { FindingList } from '#components/practice/findings.tsx';
-import { Paragraph } from '#components/practice/paragraph.tsx';
-import { Rubric } from '#components/practice/rubric.tsx';
-import { StepEnd } from '#components/tonight/step-end.tsx';
+import { StepEnd } from '#components/plan/step-end.tsx';
+import { BlankTable } from '#components/practice/template/compare.tsx';
+import { FindingList } from '#components/practice/template/findings.tsx';
+import { Paragraph } from '#components/practice/template/paragraph.tsx';
+import { Rubric } from '#components/practice/template/rubric.tsx';
+import { SourcesSection } from '#components/sources/sources-section.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { judgeTemplate } from '#lib/node/content/judge-template.ts';
-import { allLessons } from '#lib/node/content/lessons.ts';
-import { allQuestions, modelAnswer, type Question } from '#lib/node/content/questions.ts';
-import type { attemptOf } from '#lib/node/server/attempts.ts';
-import { serialiseBlanks } from '#lib/practice/blanks-url.ts';
-import { assemble, blanksAddedSince, speakingSeconds } from '#lib/practice/template.ts';
+import { allLessons } from '#lib/node/course/lessons.ts';
+import { judgeTemplate } from '#lib/node/course/practice/judge-template.ts';
+import { allQuestions, modelAnswer, type Question } from '#lib/node/course/practice/questions.ts';
+import type { attemptOf } from '#lib/node/server/practice/attempts.ts';
+import { aboutSeconds, clock } from '#lib/practice/clock.ts';
+import { serialiseBlanks } from '#lib/practice/template/blanks-url.ts';
+import { assemble, blanksAddedSince, speakingSeconds } from '#lib/practice/template/template.ts';
 import { postTicks, tickPoints } from '../actions.ts';
 
 type Props = { question: Question; attempt: NonNullable<Awaited<ReturnType<typeof attemptOf>>> };

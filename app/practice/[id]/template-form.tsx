@@ -1,11 +1,11 @@
 // The template's form for one question, filled from the address.
 import { randomUUID } from 'node:crypto';
 import { after } from 'next/server';
-import { Editor } from '#components/practice/editor.tsx';
-import { prepareGrader } from '#lib/node/content/grader.ts';
-import { publicPart, type Question } from '#lib/node/content/questions.ts';
-import { isEmpty, parseBlanks } from '#lib/practice/blanks-url.ts';
-import type { Query } from '../../query.ts';
+import { Editor } from '#components/practice/template/editor.tsx';
+import { prepareGrader } from '#lib/node/course/practice/grader.ts';
+import { publicPart, type Question } from '#lib/node/course/practice/questions.ts';
+import { isEmpty, parseBlanks } from '#lib/practice/template/blanks-url.ts';
+import type { Query } from '#lib/query.ts';
 import { postAttempt, saveAttempt } from '../actions.ts';
 
 export function TemplateForm({ question, query }: { question: Question; query: Query }) {

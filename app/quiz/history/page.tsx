@@ -3,16 +3,16 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { redirect } from 'next/navigation';
-import { MAX_SEED } from '#components/quiz/history.ts';
-import { traceQuestionOf } from '#components/quiz/judge.ts';
 import { TraceInline } from '#components/quiz/trace-inline.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { scenarioById } from '#content/scenarios/index.ts';
+import { allQuestions, type Question } from '#lib/node/course/quiz/bank.ts';
+import { traceQuestionOf } from '#lib/node/course/quiz/judge.ts';
+import type { Query } from '#lib/query.ts';
+import { numberIn } from '#lib/quiz/address.ts';
+import { MAX_SEED } from '#lib/quiz/history.ts';
 import { saveAnswer } from '../../lessons/actions.ts';
-import type { Query } from '../../query.ts';
-import { numberIn } from '../address.ts';
-import { allQuestions, type Question } from '../bank.ts';
 
 type Props = { searchParams: Promise<Query> };
 

@@ -1,13 +1,13 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { startSession } from '#lib/node/server/account/session.ts';
+import { aboutCard } from '#lib/cards/note.ts';
+import { type EditedText, mostOwnCards } from '#lib/cards/own-card.ts';
+import { ownCardId } from '#lib/node/server/cards/cards.ts';
+import { notesOf, storeNote } from '#lib/node/server/cards/notes.ts';
+import { appendEvent } from '#lib/node/server/cards/reviews.ts';
+import { textOfCard } from '#lib/node/server/cards/texts.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
-import { ownCardId } from '#lib/node/server/own/cards.ts';
-import { notesOf, storeNote } from '#lib/node/server/own/notes.ts';
-import { textOfCard } from '#lib/node/server/own/texts.ts';
-import { appendEvent } from '#lib/node/server/reviews.ts';
-import { aboutCard } from '#lib/study/note.ts';
-import { type EditedText, mostOwnCards } from '#lib/study/own-card.ts';
+import { startSession } from '#lib/node/server/session/session.ts';
 import { deleteCard, deleteListed, saveCard } from './actions.ts';
 
 let site: Site;

@@ -1,15 +1,15 @@
 'use server';
 // Saves and deletes a learner's own cards.
 import { z } from 'zod';
-import { lessonBySlug } from '#lib/node/content/lessons.ts';
-import { action, refuseOthers } from '#lib/node/server/action.ts';
-import { deckCards } from '#lib/node/server/deck.ts';
-import { deleteOwnCards } from '#lib/node/server/own/card-deletion.ts';
-import { storeText, textOfCard } from '#lib/node/server/own/texts.ts';
-import { learnerDay } from '#lib/node/server/zone.ts';
-import { matches } from '#lib/study/choice.ts';
-import { problemWith } from '#lib/study/own-card.ts';
-import { fromAddress } from '../address.ts';
+import { matches } from '#lib/cards/deck/choice.ts';
+import { problemWith } from '#lib/cards/own-card.ts';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { deleteOwnCards } from '#lib/node/server/cards/card-deletion.ts';
+import { deckCards } from '#lib/node/server/cards/deck.ts';
+import { fromAddress } from '#lib/node/server/cards/review/address.ts';
+import { storeText, textOfCard } from '#lib/node/server/cards/texts.ts';
+import { action, refuseOthers } from '#lib/node/server/session/action.ts';
+import { learnerDay } from '#lib/node/server/session/zone.ts';
 
 const name = z.string().min(1).max(80);
 

@@ -1,9 +1,9 @@
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
+import { ReviewScreen } from '#components/cards/review/review-screen.tsx';
 import { PlaceLinks } from '#components/shell/place-links.tsx';
-import type { Query } from '../../query.ts';
-import { reviewData } from '../review-data.ts';
-import { ReviewScreen } from '../review-screen.tsx';
+import { reviewData } from '#lib/node/server/cards/review/review-data.ts';
+import type { Query } from '#lib/query.ts';
 
 export const metadata: Metadata = { title: 'Review', description: 'The recall cards that you chose, one at a time.' };
 export const dynamic = 'force-dynamic';

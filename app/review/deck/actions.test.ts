@@ -1,8 +1,8 @@
 // A click in the list of the deck. It is saved once, only from an up-to-date page, and only for the user of that page.
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { allCards } from '#lib/node/content/cards.ts';
-import { startSession } from '#lib/node/server/account/session.ts';
+import { allCards } from '#lib/node/course/cards.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
+import { startSession } from '#lib/node/server/session/session.ts';
 import { postAside } from './actions.ts';
 
 const { id: card, question } = allCards()[0]!;

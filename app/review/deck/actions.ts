@@ -2,13 +2,13 @@
 // Sets a card aside or takes it back from the list of the deck. The button sends the version that its page saw, and the event's id is
 // derived from it. So sending a click twice gives one event, and an outdated page is refused.
 import { z } from 'zod';
-import type { AsideResult } from '#components/deck/aside-form.tsx';
-import { shortQuestion } from '#components/deck/listing.ts';
-import { action } from '#lib/node/server/action.ts';
-import { findCard } from '#lib/node/server/own/cards.ts';
+import type { AsideResult } from '#components/cards/deck/aside-form.tsx';
+import { shortQuestion } from '#lib/cards/deck/listing.ts';
+import { findCard } from '#lib/node/server/cards/cards.ts';
+import { appendEvent } from '#lib/node/server/cards/reviews.ts';
 import { reader } from '#lib/node/server/reader.ts';
-import { appendEvent } from '#lib/node/server/reviews.ts';
-import { viewer } from '#lib/node/server/viewer.ts';
+import { action } from '#lib/node/server/session/action.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
 
 const input = z.strictObject({
   viewerId: z.string().min(1).max(80),

@@ -1,13 +1,13 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import type { ReactNode } from 'react';
-import { BackToDeck } from '#components/deck/deck-links.tsx';
+import { BackToDeck } from '#components/cards/deck/deck-links.tsx';
+import { DownloadLink } from '#components/cards/import/download-link.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { deckCards } from '#lib/node/server/deck.ts';
-import { viewer } from '#lib/node/server/viewer.ts';
-import { learnerDay } from '#lib/node/server/zone.ts';
-import { cardsOf } from '#lib/study/card.ts';
-import { DownloadLink } from './download-link.tsx';
+import { cardsOf } from '#lib/cards/card.ts';
+import { deckCards } from '#lib/node/server/cards/deck.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
+import { learnerDay } from '#lib/node/server/session/zone.ts';
 
 export const metadata: Metadata = { title: 'Export', description: 'Your deck for Anki, and all your data as JSON.' };
 export const dynamic = 'force-dynamic';

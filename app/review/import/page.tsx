@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
-import { BackToDeck } from '#components/deck/deck-links.tsx';
-import { Importer } from '#components/import/importer.tsx';
+import { BackToDeck } from '#components/cards/deck/deck-links.tsx';
+import { Importer } from '#components/cards/import/importer.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 
 export const metadata: Metadata = { title: 'Import cards', description: 'Import cards from Anki or a spreadsheet.' };

@@ -1,7 +1,7 @@
 'use server';
 import { z } from 'zod';
-import { action } from '#lib/node/server/action.ts';
-import { fitParameters, resetParameters } from '#lib/node/server/fit/fit.ts';
+import { fitParameters, resetParameters } from '#lib/node/server/cards/stats/fit.ts';
+import { action } from '#lib/node/server/session/action.ts';
 
 export const changeParameters = action(
   z.strictObject({ to: z.enum(['personal', 'standard']) }),

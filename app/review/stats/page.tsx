@@ -2,17 +2,17 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import type { ReactNode } from 'react';
-import { NewDay } from '#components/shell/new-day.tsx';
-import { Calendar } from '#components/stats/calendar.tsx';
-import { Forecast } from '#components/stats/forecast.tsx';
-import { Hardest } from '#components/stats/hardest.tsx';
-import { Parameters } from '#components/stats/parameters.tsx';
-import { Retention } from '#components/stats/retention.tsx';
+import { Calendar } from '#components/cards/stats/calendar.tsx';
+import { Forecast } from '#components/cards/stats/forecast.tsx';
+import { Hardest } from '#components/cards/stats/hardest.tsx';
+import { Parameters } from '#components/cards/stats/parameters.tsx';
+import { Retention } from '#components/cards/stats/retention.tsx';
+import { NewDay } from '#components/plan/new-day.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { statisticsOf } from '#lib/node/server/stats/stats.ts';
-import { viewer } from '#lib/node/server/viewer.ts';
-import { learnerDay } from '#lib/node/server/zone.ts';
+import { statisticsOf } from '#lib/node/server/cards/stats/stats.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
+import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { changeParameters } from './actions.ts';
 
 const title = 'Card statistics';

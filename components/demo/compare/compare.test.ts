@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { baseOf, type Setting, turn } from '#components/demo/knobs/knobs-setting.ts';
-import { comparedOf, endOf, stripOf } from '#components/demo/picture/run-strip.ts';
-import { continueNaturally, firstTrace, replayScript } from '#components/demo/player/trace-of.ts';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
+import { baseOf, type Setting, turn } from '#lib/demo/knobs-setting.ts';
+import { sameFaults, scheduleOf } from '#lib/demo/same-faults-elsewhere.ts';
+import { continueNaturally, firstTrace, replayScript } from '#lib/demo/trace-of.ts';
 import {
   compile,
   experiment,
@@ -17,7 +17,7 @@ import {
   traceHash,
   USUAL,
 } from '#lib/lock/index.ts';
-import { sameFaults, scheduleOf } from './same-faults-elsewhere.ts';
+import { comparedOf, endOf, stripOf } from '#lib/timeline/run-strip.ts';
 
 const paused = scenarioById('pause-no-fence') as Scenario;
 

@@ -2,15 +2,15 @@
 // Compares up to four locks under the same faults. Each gets the faults of the run above, at the same lines of its clients' programs, and
 // is drawn as a small strip with its outcome. A table says the same in words.
 import { useId, useMemo } from 'react';
-import { MOST_COMPARED } from '#components/demo/knobs/choices-url.ts';
-import { knobsOfSetting, pairsOf, pathOf, type Setting, turn } from '#components/demo/knobs/knobs-setting.ts';
-import { FAULTS, LOCK_TITLES } from '#components/demo/knobs/knobs-words.ts';
-import { type Compared, comparedOf, endOf, stripOf } from '#components/demo/picture/run-strip.ts';
 import { StripView } from '#components/demo/picture/run-strip-picture.tsx';
-import { continueNaturally } from '#components/demo/player/trace-of.ts';
 import { Button } from '#components/ui/button.tsx';
+import { MOST_COMPARED } from '#lib/demo/choices-url.ts';
+import { knobsOfSetting, pairsOf, pathOf, type Setting, turn } from '#lib/demo/knobs-setting.ts';
+import { FAULTS, LOCK_TITLES } from '#lib/demo/knobs-words.ts';
+import { sameFaults, scheduleOf } from '#lib/demo/same-faults-elsewhere.ts';
+import { continueNaturally } from '#lib/demo/trace-of.ts';
 import { backends, type FaultKind, LIMITS, lockIds, type System, scriptOf, type Trace } from '#lib/lock/index.ts';
-import { sameFaults, scheduleOf } from './same-faults-elsewhere.ts';
+import { type Compared, comparedOf, endOf, stripOf } from '#lib/timeline/run-strip.ts';
 
 type Other = { readonly lock: string } & (
   | { readonly kind: 'run'; readonly run: Run }

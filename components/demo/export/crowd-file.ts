@@ -1,9 +1,8 @@
 // An SVG file of a run with many clients, like svg-file.ts for others. On the page, the picture adapts to the width
 // (crowd-picture.tsx); a file has a fixed width.
-
-import { type CrowdPicture, type CrowdRow, soldAt } from '#components/demo/crowd/crowd.ts';
-import { type El, el } from '#components/demo/picture/svg-tree.ts';
 import type { Row } from '#lib/lock/index.ts';
+import { type CrowdPicture, type CrowdRow, soldAt } from '#lib/timeline/crowd.ts';
+import { type El, el } from '#lib/timeline/svg-tree.ts';
 import { framed, MARGIN } from './svg-file.ts';
 
 const WIDTH = 960;

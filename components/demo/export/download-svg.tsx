@@ -2,13 +2,13 @@
 // A button that saves the picture of a run as a file, at its normal size and with the lanes as on the screen. The code that
 // writes the file is loaded only when the reader presses the button.
 import { useState } from 'react';
-import { CROWD, crowdOf } from '#components/demo/crowd/crowd.ts';
-import { pictureOf } from '#components/demo/picture/layout.ts';
-import { stretchFor } from '#components/demo/picture/scale.ts';
 import { isUnfolded } from '#components/demo/picture/unfolded.ts';
-import { firstTrace } from '#components/demo/player/trace-of.ts';
 import { Button } from '#components/ui/button.tsx';
+import { firstTrace } from '#lib/demo/trace-of.ts';
 import { rowsOf, type System, type Trace } from '#lib/lock/index.ts';
+import { CROWD, crowdOf } from '#lib/timeline/crowd.ts';
+import { pictureOf } from '#lib/timeline/layout.ts';
+import { stretchFor } from '#lib/timeline/scale.ts';
 
 export function DownloadSvg({ system, trace }: { system: System; trace: Trace }) {
   const [failed, setFailed] = useState(false);

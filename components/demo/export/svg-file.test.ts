@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { CROWD, crowdOf } from '#components/demo/crowd/crowd.ts';
-import { pictureOf } from '#components/demo/picture/layout.ts';
-import { el, svgText } from '#components/demo/picture/svg-tree.ts';
-import { firstTrace } from '#components/demo/player/trace-of.ts';
 import { scenarios } from '#content/scenarios/index.ts';
+import { firstTrace } from '#lib/demo/trace-of.ts';
 import { compile, rowsOf } from '#lib/lock/index.ts';
+import { CROWD, crowdOf } from '#lib/timeline/crowd.ts';
+import { pictureOf } from '#lib/timeline/layout.ts';
+import { el, svgText } from '#lib/timeline/svg-tree.ts';
 import { crowdFile } from './crowd-file.ts';
 import { LIGHT, svgFile } from './svg-file.ts';
 

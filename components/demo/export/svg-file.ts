@@ -1,12 +1,11 @@
 // An SVG file of a run, for slides, notes and print. It contains the colours of the light theme and the names of the fonts,
 // so it looks the same everywhere. It also has a title and the whole run as text.
-
-import { badgeEl, drawingOf, labelEl } from '#components/demo/picture/drawing.ts';
-import { ink, shapeOf } from '#components/demo/picture/hues.ts';
-import { textWidth } from '#components/demo/picture/labels.ts';
-import type { Picture } from '#components/demo/picture/layout.ts';
-import { type El, el, svgText } from '#components/demo/picture/svg-tree.ts';
 import { type Row, sentence } from '#lib/lock/index.ts';
+import { badgeEl, drawingOf, labelEl } from '#lib/timeline/drawing.ts';
+import { ink, shapeOf } from '#lib/timeline/hues.ts';
+import { textWidth } from '#lib/timeline/labels.ts';
+import type { Picture } from '#lib/timeline/layout.ts';
+import { type El, el, svgText } from '#lib/timeline/svg-tree.ts';
 
 /** The light theme of app/globals.css. */
 export const LIGHT: { readonly [variable: string]: string } = {

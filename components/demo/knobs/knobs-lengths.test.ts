@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { choicesFromQuery, choicesToQuery } from '#lib/demo/choices-url.ts';
+import { knobsOfSetting, type Setting, turn } from '#lib/demo/knobs-setting.ts';
+import { stops } from '#lib/demo/knobs-words.ts';
 import { type Choices, experiment, type FaultKind, faultKinds, LIMITS, USUAL } from '#lib/lock/index.ts';
-import { choicesFromQuery, choicesToQuery } from './choices-url.ts';
 import { LENGTHS, lengthsOf, withLength } from './knobs-lengths.tsx';
-import { knobsOfSetting, type Setting, turn } from './knobs-setting.ts';
-import { stops } from './knobs-words.ts';
 
 const withFault = (kind: FaultKind): Choices => ({ ...USUAL, faults: [{ kind, atMost: 1 }] });
 

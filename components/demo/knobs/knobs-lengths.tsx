@@ -1,9 +1,9 @@
 // How long each fault of an experiment lasts. The length matters: a pause shorter than the lease breaks nothing. In the demos of the
 // course, the author has set it.
 import { useId } from 'react';
+import type { Setting } from '#lib/demo/knobs-setting.ts';
+import { FAULTS, lengthWords, stops } from '#lib/demo/knobs-words.ts';
 import { backends, type Choices, type FaultKind, LIMITS, type Ms } from '#lib/lock/index.ts';
-import type { Setting } from './knobs-setting.ts';
-import { FAULTS, lengthWords, stops } from './knobs-words.ts';
 
 type Experiment = Extract<Setting, { kind: 'experiment' }>;
 

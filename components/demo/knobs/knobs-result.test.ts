@@ -1,7 +1,7 @@
 // The result line beside the knobs must agree with the run itself.
 import { expect, test } from 'vitest';
-import { firstTrace } from '#components/demo/player/trace-of.ts';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
+import { firstTrace } from '#lib/demo/trace-of.ts';
 import { compile, type Scenario } from '#lib/lock/index.ts';
 import { resultOf } from './knobs-result.tsx';
 

@@ -1,12 +1,12 @@
 // The result of the run in one line and one strip. They stay in sight while the reader turns knobs, since the picture is far above,
 // on a phone by several screens. They show the whole run, whatever moment the reader looks at.
 import { useMemo, useRef } from 'react';
-import { comparedOf, endOf, stripOf } from '#components/demo/picture/run-strip.ts';
 import { StripView } from '#components/demo/picture/run-strip-picture.tsx';
-import { continueNaturally } from '#components/demo/player/trace-of.ts';
 import { isOver } from '#components/demo/player/use-demo.ts';
 import { Button } from '#components/ui/button.tsx';
+import { continueNaturally } from '#lib/demo/trace-of.ts';
 import { count, type System, scriptOf, type Trace } from '#lib/lock/index.ts';
+import { comparedOf, endOf, stripOf } from '#lib/timeline/run-strip.ts';
 
 export function KnobsResult({ system, trace }: { system: System; trace: Trace }) {
   const whole = useMemo(() => (isOver(trace) ? trace : continueNaturally(system, scriptOf(trace))), [system, trace]);

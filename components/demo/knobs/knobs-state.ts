@@ -1,8 +1,8 @@
 'use client';
 // The knobs of one demo: their setting, what the last turn moved along, and why a turn was not possible.
 import { useCallback, useRef, useState } from 'react';
+import { knobsOfSetting, type Setting, turn } from '#lib/demo/knobs-setting.ts';
 import type { Choices, System } from '#lib/lock/index.ts';
-import { knobsOfSetting, type Setting, turn } from './knobs-setting.ts';
 
 export type KnobsHook = {
   readonly setting: Setting;

@@ -1,8 +1,22 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type DemoQuery, fromQuery, sumOf, toQuery } from '#components/demo/player/demo-url.ts';
-import { firstTrace, replayScript } from '#components/demo/player/trace-of.ts';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
+import { comparedFromQuery, knobsFromQuery, knobsToPairs } from '#lib/demo/choices-url.ts';
+import { type DemoQuery, fromQuery, sumOf, toQuery } from '#lib/demo/demo-url.ts';
+import {
+  baseOf,
+  carriedOver,
+  knobsOfSetting,
+  modelOf,
+  pairsOf,
+  type Setting,
+  scenarioOf,
+  settingFromQuery,
+  systemOf,
+  turn,
+} from '#lib/demo/knobs-setting.ts';
+import { FAULTS, networks, networkText, stops } from '#lib/demo/knobs-words.ts';
+import { firstTrace, replayScript } from '#lib/demo/trace-of.ts';
 import {
   boundsOf,
   type Choices,
@@ -18,20 +32,6 @@ import {
   traceHash,
   USUAL,
 } from '#lib/lock/index.ts';
-import { comparedFromQuery, knobsFromQuery, knobsToPairs } from './choices-url.ts';
-import {
-  baseOf,
-  carriedOver,
-  knobsOfSetting,
-  modelOf,
-  pairsOf,
-  type Setting,
-  scenarioOf,
-  settingFromQuery,
-  systemOf,
-  turn,
-} from './knobs-setting.ts';
-import { FAULTS, networks, networkText, stops } from './knobs-words.ts';
 
 const plain = (base: Scenario): Setting => ({ kind: 'scenario', base, model: null, knobs: null });
 const queryOf = (pairs: readonly string[]): DemoQuery => Object.fromEntries(new URLSearchParams(pairs.join('&')));

@@ -4,6 +4,19 @@
 import { Fragment, type ReactNode, useId } from 'react';
 import { slider } from '#components/demo/player/controls.tsx';
 import { Button } from '#components/ui/button.tsx';
+import { knobsToPairs } from '#lib/demo/choices-url.ts';
+import { baseOf, type Setting, scenarioOf } from '#lib/demo/knobs-setting.ts';
+import {
+  FAULTS,
+  LOCK_TITLES,
+  lengthWords,
+  MOST_WORK,
+  networks,
+  networkText,
+  stops,
+  summaryOf,
+  timesWords,
+} from '#lib/demo/knobs-words.ts';
 import {
   type Choices,
   type FaultKind,
@@ -21,21 +34,8 @@ import {
   takesLock,
   withFaultCount,
 } from '#lib/lock/index.ts';
-import { knobsToPairs } from './choices-url.ts';
 import { FaultLengths } from './knobs-lengths.tsx';
-import { baseOf, type Setting, scenarioOf } from './knobs-setting.ts';
 import type { KnobsHook } from './knobs-state.ts';
-import {
-  FAULTS,
-  LOCK_TITLES,
-  lengthWords,
-  MOST_WORK,
-  networks,
-  networkText,
-  stops,
-  summaryOf,
-  timesWords,
-} from './knobs-words.ts';
 
 export function KnobsPane({ setting, knobs, notes, set, replace }: KnobsHook) {
   const made = scenarioOf(setting);

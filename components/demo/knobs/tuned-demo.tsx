@@ -3,10 +3,7 @@
 // knob changes the run at once and keeps as much of it as possible.
 import { lazy, Suspense, useDeferredValue, useMemo, useState } from 'react';
 import { CopyLink } from '#components/demo/export/copy-link.tsx';
-import { traceText } from '#components/demo/export/copy-text.ts';
 import { DownloadSvg } from '#components/demo/export/download-svg.tsx';
-import { troubleWords } from '#components/demo/picture/fault-summary.ts';
-import { type DemoQuery, fromQuery, toQuery } from '#components/demo/player/demo-url.ts';
 import {
   type DemoProps,
   DemoView,
@@ -15,8 +12,10 @@ import {
   openingOf,
 } from '#components/demo/player/demo-view.tsx';
 import { type DemoState, firstState, useRun } from '#components/demo/player/use-demo.ts';
-import { KnownVerdicts } from '#components/demo/search/use-search.ts';
-import { VerdictPane } from '#components/demo/search/verdict.tsx';
+import { traceText } from '#lib/demo/copy-text.ts';
+import { type DemoQuery, fromQuery, toQuery } from '#lib/demo/demo-url.ts';
+import { troubleWords } from '#lib/demo/fault-summary.ts';
+import { carriedOver, modelOf, pairsOf, pathOf, type Setting, systemOf } from '#lib/demo/knobs-setting.ts';
 import {
   type BackendId,
   compile,
@@ -29,9 +28,10 @@ import {
   type Verdict,
   verdictWords,
 } from '#lib/lock/index.ts';
+import { KnownVerdicts } from '../player/use-search.ts';
+import { VerdictPane } from '../player/verdict.tsx';
 import { KnobsPane, KnobsSummary } from './knobs.tsx';
 import { KnobsResult } from './knobs-result.tsx';
-import { carriedOver, modelOf, pairsOf, pathOf, type Setting, systemOf } from './knobs-setting.ts';
 import { useKnobs } from './knobs-state.ts';
 
 const Compare = lazy(() => import('#components/demo/compare/compare.tsx').then((file) => ({ default: file.Compare })));

@@ -1,10 +1,10 @@
 // The width of a timeline. If it is only a little wider than the available space, its gaps shrink to make it fit. If it is
 // much wider, it scrolls.
 import { type RefObject, useEffect, useState } from 'react';
-import { firstTrace } from '#components/demo/player/trace-of.ts';
+import { firstTrace } from '#lib/demo/trace-of.ts';
 import type { System } from '#lib/lock/index.ts';
-import { pictureOf } from './layout.ts';
-import { stretchFor } from './scale.ts';
+import { pictureOf } from '#lib/timeline/layout.ts';
+import { stretchFor } from '#lib/timeline/scale.ts';
 
 const A_LITTLE = 1.12;
 

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { backends, chronicle, compile, faultKinds, type LockEvent, natural, rowsOf, run } from '#lib/lock/index.ts';
-import { type Box, boxOf, crosses, overlap } from './labels.ts';
-import { type Picture, pictureOf } from './layout.ts';
-import { badgeBox } from './marks.ts';
-import { scenarioOf, type TestRun, testRuns } from './runs.fixture.ts';
+import { type Box, boxOf, crosses, overlap } from '#lib/timeline/labels.ts';
+import { type Picture, pictureOf } from '#lib/timeline/layout.ts';
+import { badgeBox } from '#lib/timeline/marks.ts';
+import { scenarioOf, type TestRun, testRuns } from '#lib/timeline/runs.fixture.ts';
 
 const all = testRuns();
 const drawn: readonly { readonly storm: TestRun; readonly picture: Picture }[] = all.flatMap((storm) => {

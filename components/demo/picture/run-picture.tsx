@@ -4,8 +4,8 @@
 import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import type { System, Trace } from '#lib/lock/index.ts';
+import { pictureOf } from '#lib/timeline/layout.ts';
 import { stretchToFit, useAvailableWidth } from './available-width.ts';
-import { pictureOf } from './layout.ts';
 import { Timeline } from './timeline.tsx';
 import { isUnfolded, setUnfolded } from './unfolded.ts';
 import { clamped, FARTHEST, NEAREST, ZOOM_STEP, type ZoomBy } from './zoom.ts';

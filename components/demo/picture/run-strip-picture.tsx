@@ -1,6 +1,6 @@
 // Draws the strip of a run (run-strip.ts), to compare runs with each other or before and after a change of the settings.
 import { LIMITS } from '#lib/lock/index.ts';
-import type { Strip } from './run-strip.ts';
+import type { Strip } from '#lib/timeline/run-strip.ts';
 import { ClientSign, ink, soft } from './shapes.tsx';
 
 const percent = (share: number) => `${(share * 100).toFixed(2)}%`;

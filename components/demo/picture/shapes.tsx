@@ -1,8 +1,8 @@
 // The sign of a client: its shape and its letter, in its colour.
-import { ink, shapeOf } from './hues.ts';
+import { ink, shapeOf } from '#lib/timeline/hues.ts';
 import { Svg } from './svg.tsx';
 
-export { ink, soft } from './hues.ts';
+export { ink, soft } from '#lib/timeline/hues.ts';
 
 /** The shape with the client's letter, for headings and lane names. */
 export function ClientSign({ hue, id }: { hue: number; id: string }) {

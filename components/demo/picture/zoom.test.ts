@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { firstTrace } from '#components/demo/player/trace-of.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
+import { firstTrace } from '#lib/demo/trace-of.ts';
 import { compile } from '#lib/lock/index.ts';
-import { pictureOf } from './layout.ts';
+import { pictureOf } from '#lib/timeline/layout.ts';
 import { zoomToFit } from './run-picture.tsx';
 import { clamped, FARTHEST, NEAREST, placeAt, xOfPlace, zoomOfKey } from './zoom.ts';
 

@@ -2,7 +2,7 @@
 // zoom is replaced only over the picture, and the wheel alone scrolls the page. The point under the pointer stays in place.
 import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
 import { keyOf } from '#components/ui/shortcut.ts';
-import type { Picture } from './layout.ts';
+import type { Picture } from '#lib/timeline/layout.ts';
 
 /** Zooms by a factor, or so that the whole run fits. */
 export type ZoomBy = (by: number | 'fit') => void;

@@ -1,22 +1,22 @@
 'use client';
 // How a demo looks: title, picture, broken guarantees, player, and panels. demo.tsx and tuned-demo.tsx give it a run.
 import { type ReactNode, useDeferredValue, useId, useMemo, useRef } from 'react';
-import { CROWD, crowdOf } from '#components/demo/crowd/crowd.ts';
-import { Crowd } from '#components/demo/crowd/crowd-picture.tsx';
 import { RunPicture } from '#components/demo/picture/run-picture.tsx';
-import type { Model, VerdictPane } from '#components/demo/search/verdict.tsx';
 import { Button } from '#components/ui/button.tsx';
+import { worldAt } from '#lib/demo/trace-of.ts';
 import { moves, type Row, rowsOf, type Scenario, type System, sentence, tokenNote } from '#lib/lock/index.ts';
+import { CROWD, crowdOf } from '#lib/timeline/crowd.ts';
+import { Crowd } from '../picture/crowd-picture.tsx';
 import { AsText } from './as-text.tsx';
 import { Controls } from './controls.tsx';
 import { playerKeys } from './keyboard.ts';
 import { Moves } from './moves.tsx';
 import { Fold, Panels, WidePanels } from './panels.tsx';
 import { ProgramPane } from './program-pane.tsx';
-import { worldAt } from './trace-of.ts';
 import { type DemoAction, type DemoState, isOver } from './use-demo.ts';
+import type { Model, VerdictPane } from './verdict.tsx';
 
-export type { Model } from '#components/demo/search/verdict.tsx';
+export type { Model } from './verdict.tsx';
 
 /** Shown above the picture. A function gets the current place in the run. */
 export type Lead = ReactNode | ((at: RunProgress) => ReactNode);

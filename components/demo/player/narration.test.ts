@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { moveWords, shortName } from '#components/demo/picture/words.ts';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
+import { firstTrace } from '#lib/demo/trace-of.ts';
 import {
   compile,
   moves,
@@ -12,7 +12,7 @@ import {
   type Verdict,
   verdictWords,
 } from '#lib/lock/index.ts';
-import { firstTrace } from './trace-of.ts';
+import { moveWords, shortName } from '#lib/timeline/words.ts';
 
 function rows(id: string) {
   const scenario = scenarioById(id);

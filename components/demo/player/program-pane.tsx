@@ -1,8 +1,8 @@
 // The program of each client as code. It marks the line that runs next, and says why a client waits.
 import { memo } from 'react';
 import { ClientSign, ink, soft } from '#components/demo/picture/shapes.tsx';
+import { codeOf } from '#lib/demo/program-code.ts';
 import { type NodeId, programState, type Scenario, type World } from '#lib/lock/index.ts';
-import { codeOf } from './program-code.ts';
 
 export const ProgramPane = memo(function ProgramPane({ scenario, world }: { scenario: Scenario; world: World }) {
   const clients = Object.entries(scenario.clients);

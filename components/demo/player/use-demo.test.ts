@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
+import { continueNaturally, firstTrace, replayScript, worldAt } from '#lib/demo/trace-of.ts';
 import { compile, moves, type Scenario, scriptOf, traceHash } from '#lib/lock/index.ts';
-import { continueNaturally, firstTrace, replayScript, worldAt } from './trace-of.ts';
 import {
   type Change,
   type DemoAction,

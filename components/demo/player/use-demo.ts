@@ -2,7 +2,16 @@
 // The state of a demo: a run, a place in it, and the runs to undo and redo. Any change at some moment keeps the past and
 // replaces the rest of the run. The reducer is pure; the hooks play the run.
 import { useCallback, useEffect, useReducer } from 'react';
-import type { Setting } from '#components/demo/knobs/knobs-setting.ts';
+import type { Setting } from '#lib/demo/knobs-setting.ts';
+import {
+  continueNaturally,
+  firstTrace,
+  MAX_STEPS,
+  onlyRepeats,
+  type RunPosition,
+  replayScript,
+  worldAt,
+} from '#lib/demo/trace-of.ts';
 import {
   apply,
   ended,
@@ -15,15 +24,6 @@ import {
   traceOf,
 } from '#lib/lock/index.ts';
 import { SLOWER, useSpeed } from './playing-speed.ts';
-import {
-  continueNaturally,
-  firstTrace,
-  MAX_STEPS,
-  onlyRepeats,
-  type RunPosition,
-  replayScript,
-  worldAt,
-} from './trace-of.ts';
 
 /** A system, and the setting of the knobs that made it, if any was turned. */
 type Tuned = { readonly system: System; readonly setting?: Setting | undefined };

@@ -1,6 +1,6 @@
 // What the bench can measure: an engine that answers a question in a new process each time, and reports how long the answer took. Times are
 // wall-clock milliseconds, since that is how long a person waits.
-import type { Question } from '../questions.ts';
+import type { Question } from './questions.ts';
 
 export type Sample = {
   readonly kind: 'holds' | 'violated' | 'unknown';

@@ -1,8 +1,8 @@
 // The process in which our search answers one question: `ours-process.ts QUESTION WARM-UPS UNTIL`, one line of JSON on stdout.
 import { writeSync } from 'node:fs';
 import { boundsOf, compile, explore, type Verdict } from '#lib/lock/index.ts';
-import { type Question, questions } from '../questions.ts';
 import type { Answered } from './ours.ts';
+import { type Question, questions } from './questions.ts';
 
 const [id, warmUps, until] = process.argv.slice(2);
 

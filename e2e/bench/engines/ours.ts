@@ -2,10 +2,10 @@
 // has not optimised yet, as for a reader's first question.
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
-import type { Question } from '../questions.ts';
 import { buildOnce } from './build.ts';
 import type { Engine, Sample } from './engine.ts';
 import { withCpu } from './processor.ts';
+import type { Question } from './questions.ts';
 
 const execute = promisify(execFile);
 

@@ -1,6 +1,6 @@
 // Fits the weights of the grader's signals: logistic regression by Newton's method, which needs no scaling of the signals.
-import { probability } from '#lib/grader/regression.ts';
-import { type Signals, signalNames } from '#lib/grader/weights.ts';
+import { probability } from '#lib/practice/grader/regression.ts';
+import { type Signals, signalNames } from '#lib/practice/grader/weights.ts';
 
 export type Case = { readonly signals: Signals; readonly target: number };
 

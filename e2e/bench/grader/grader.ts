@@ -1,11 +1,11 @@
 // Cross-validates the grader: each quarter of the labelled answers is heard by a model that learnt from the other three.
-import { hear } from '#lib/grader/hear.ts';
-import { type Model, train } from '#lib/grader/model.ts';
-import type { Sample } from '#lib/grader/samples.ts';
-import { candidatesFor, read } from '#lib/grader/signals.ts';
-import { signalNames } from '#lib/grader/weights.ts';
-import { samplesOf } from '#lib/node/content/grader.ts';
-import { allQuestions } from '#lib/node/content/questions.ts';
+import { samplesOf } from '#lib/node/course/practice/grader.ts';
+import { allQuestions } from '#lib/node/course/practice/questions.ts';
+import { hear } from '#lib/practice/grader/hear.ts';
+import { type Model, train } from '#lib/practice/grader/model.ts';
+import type { Sample } from '#lib/practice/grader/samples.ts';
+import { candidatesFor, read } from '#lib/practice/grader/signals.ts';
+import { signalNames } from '#lib/practice/grader/weights.ts';
 import { type Heard, type Hearing, isMistake } from '#lib/practice/rubric.ts';
 import { type Case, fitWeights } from './fit-weights.ts';
 

@@ -2,10 +2,10 @@
 import { randomUUID } from 'node:crypto';
 import http from 'node:http';
 import { buffer } from 'node:stream/consumers';
-import { allCards } from '#lib/node/content/cards.ts';
-import { type StoredLearner, sessionCookie, storeLearner } from '../../stored-learner.ts';
+import { allCards } from '#lib/node/course/cards.ts';
+import { type StoredLearner, sessionCookie, storeLearner } from '../../support/site/stored-learner.ts';
+import type { Server, SiteServer } from '../measure/server.ts';
 import { learnersAt, zone } from '../review/learners.ts';
-import type { Server, SiteServer } from '../server.ts';
 import type { Peers } from './peers.ts';
 
 export const mostConnections = 20;

@@ -1,10 +1,10 @@
 // `npm run bench -- --load`: the processor time and the rate of the production server, beside its peers in the same run. The cases take
 // turns. Each run has a fixed number of requests, all on loopback, and the client shares the machine.
 import { randomUUID } from 'node:crypto';
-import { recallTable } from '#lib/node/content/cards.ts';
-import { actionNamed, callAction } from '../../server-actions.ts';
-import { spread } from '../rows.ts';
-import { buildSite, withServer } from '../server.ts';
+import { recallTable } from '#lib/node/course/cards.ts';
+import { actionNamed, callAction } from '../../support/site/server-actions.ts';
+import { spread } from '../measure/rows.ts';
+import { buildSite, withServer } from '../measure/server.ts';
 import { type Case, casesOf, gradesPerEvening, mostConnections } from './cases.ts';
 import { withPeers } from './peers.ts';
 

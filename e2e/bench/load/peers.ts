@@ -3,8 +3,8 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';
-import { type Environment, freePort, type Running, root, startProgram } from '../../own-site.ts';
-import { measured, measuredNode, type Server } from '../server.ts';
+import { type Environment, freePort, type Running, root, startProgram } from '../../support/site/own-site.ts';
+import { measured, measuredNode, type Server } from '../measure/server.ts';
 
 export type Peers = { readonly statement: Server; readonly framework: Server };
 

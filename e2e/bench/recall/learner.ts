@@ -1,10 +1,10 @@
 // A simulated learner. They forget as FSRS predicts with its default weights, miss some evenings, and study the chosen cards in the same
 // session as in the product, learning steps included, until the evening's minutes are over.
-import { addDays, dayAt, daysBetween } from '../../../lib/study/day.ts';
-import { secondsKnown, secondsNew } from '../../../lib/study/effort.ts';
-import type { PlanCard } from '../../../lib/study/plan/types.ts';
-import { type QueuedCard, remaining } from '../../../lib/study/queue.ts';
-import { graded, newMemory, retrievability } from '../../../lib/study/schedule.ts';
+import { secondsKnown, secondsNew } from '#lib/cards/schedule/effort.ts';
+import { type QueuedCard, remaining } from '#lib/cards/schedule/queue.ts';
+import { graded, newMemory, retrievability } from '#lib/cards/schedule/schedule.ts';
+import { addDays, dayAt, daysBetween } from '#lib/day.ts';
+import type { PlanCard } from '#lib/plan/types.ts';
 import type { Way } from './ways.ts';
 
 export type Task = { readonly days: number; readonly cards: number; readonly minutes: number };

@@ -1,9 +1,9 @@
 // Ways to choose an evening's cards, to compare with the product's.
-import { secondsKnown, secondsNew } from '../../../lib/study/effort.ts';
-import { type CardQuestion, chooseCards } from '../../../lib/study/plan/card-choice.ts';
-import type { PlanCard } from '../../../lib/study/plan/types.ts';
-import { isDue } from '../../../lib/study/queue.ts';
-import { graded, newMemory, retrievability } from '../../../lib/study/schedule.ts';
+import { secondsKnown, secondsNew } from '#lib/cards/schedule/effort.ts';
+import { isDue } from '#lib/cards/schedule/queue.ts';
+import { graded, newMemory, retrievability } from '#lib/cards/schedule/schedule.ts';
+import { type CardQuestion, chooseCards } from '#lib/plan/card-choice.ts';
+import type { PlanCard } from '#lib/plan/types.ts';
 
 export type Way = {
   readonly title: string;

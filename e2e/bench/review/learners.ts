@@ -1,10 +1,10 @@
 // The learners whose review is measured. Each has read every lesson, and has 200 cards due.
-import { allCards } from '#lib/node/content/cards.ts';
-import { allLessons } from '#lib/node/content/lessons.ts';
-import { chance } from '#lib/study/chance.ts';
-import { addDays, dateAt } from '#lib/study/day.ts';
-import { type CardEvent, fold, standardRules } from '#lib/study/fold.ts';
-import { cardTables, type Tables } from '../../stored-learner.ts';
+import { type CardEvent, fold, standardRules } from '#lib/cards/schedule/fold.ts';
+import { chance } from '#lib/chance.ts';
+import { addDays, dateAt } from '#lib/day.ts';
+import { allCards } from '#lib/node/course/cards.ts';
+import { allLessons } from '#lib/node/course/lessons.ts';
+import { cardTables, type Tables } from '../../support/site/stored-learner.ts';
 
 export const zone = 'Europe/Berlin';
 const [dueCards, dayMs] = [200, 86_400_000];

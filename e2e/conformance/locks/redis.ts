@@ -2,7 +2,7 @@
 // the value first. A waiting client asks again and again, so there is no queue.
 import { randomUUID } from 'node:crypto';
 import { connectRedis } from '../servers/redis.ts';
-import { until } from '../until.ts';
+import { until } from '../servers/until.ts';
 import type { Lock, LockOptions } from './lock.ts';
 
 export const ACQUIRE = `

@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import fs from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
-import { until } from '../until.ts';
 import { findProgram, startServer } from './process.ts';
 import { describeWith } from './suite.ts';
+import { until } from './until.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
 

@@ -6,7 +6,7 @@ import fs from 'node:fs';
 import net from 'node:net';
 import os from 'node:os';
 import path from 'node:path';
-import { until } from '../until.ts';
+import { until } from './until.ts';
 
 export type Server = {
   readonly pid: number;

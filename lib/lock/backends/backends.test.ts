@@ -2,17 +2,17 @@
 import { readdirSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
-import { check } from '../check.ts';
-import { chronicle } from '../chronicle.ts';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
-import { fingerprint } from '../fingerprint.ts';
-import { optionsOf, understands } from '../options.ts';
-import { run } from '../run.ts';
-import { natural, seeded } from '../schedulers.ts';
-import { apply, moves } from '../step.ts';
-import { compile } from '../system.ts';
-import { shift } from '../time.ts';
-import type { LockEvent, Scenario, Trace } from '../types.ts';
+import { check } from '../experiment/check.ts';
+import { compile } from '../experiment/system.ts';
+import { optionsOf, understands } from '../model/options.ts';
+import { shift } from '../model/time.ts';
+import { chronicle } from '../report/chronicle.ts';
+import { run } from '../run/run.ts';
+import { natural, seeded } from '../run/schedulers.ts';
+import { apply, moves } from '../run/step.ts';
+import { fingerprint } from '../search/fingerprint.ts';
+import type { LockEvent, Scenario, Trace } from '../types/index.ts';
 import { backends } from './registry.ts';
 
 vi.setConfig({ testTimeout: 60_000 });

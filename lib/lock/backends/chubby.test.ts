@@ -1,15 +1,15 @@
 // What is particular to Chubby: a client that times its lease more cautiously than the master and stops working while in doubt, a grace
 // period that is longer than an election, a generation number, and a lock-delay after a loss.
 import { describe, expect, test, vi } from 'vitest';
-import { check } from '../check.ts';
-import { chronicle } from '../chronicle.ts';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
-import { problems } from '../problems.ts';
-import { replay, run } from '../run.ts';
-import { natural } from '../schedulers.ts';
-import { moves as movesOf } from '../step.ts';
-import { compile } from '../system.ts';
-import type { FaultRule, Line, Program, Rate, Scenario, Trace } from '../types.ts';
+import { check } from '../experiment/check.ts';
+import { problems } from '../experiment/problems.ts';
+import { compile } from '../experiment/system.ts';
+import { chronicle } from '../report/chronicle.ts';
+import { replay, run } from '../run/run.ts';
+import { natural } from '../run/schedulers.ts';
+import { moves as movesOf } from '../run/step.ts';
+import type { FaultRule, Line, Program, Rate, Scenario, Trace } from '../types/index.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

@@ -11,10 +11,18 @@
 // depends on them: files, caches, shared locks, the order of waiting clients (they poll), KeepAlives that the master holds
 // back (it answers at once), master epochs (requests to the old master wait for the new one), and the quorum
 // (servers/replicated.ts).
-import { type Ask, type Context, conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../conversation.ts';
-import { keepsSession } from '../options.ts';
+import {
+  type Ask,
+  type Context,
+  conversation,
+  IN_DOUBT,
+  LOST,
+  type Next,
+  type Recipe,
+} from '../client/conversation.ts';
+import { keepsSession } from '../model/options.ts';
+import { deadline, instantOf, isOver, later } from '../model/time.ts';
 import { replicated } from '../servers/replicated.ts';
-import { deadline, instantOf, isOver, later } from '../time.ts';
 import type {
   Actor,
   Backend,
@@ -28,7 +36,7 @@ import type {
   Ms,
   NodeId,
   Reaction,
-} from '../types.ts';
+} from '../types/index.ts';
 
 const CELL: NodeId = 'chubby';
 

@@ -1,13 +1,13 @@
 // What is particular to a conditional update: the row count decides, the loser reads again, and after a lost reply the client is in doubt.
 import { describe, expect, test, vi } from 'vitest';
-import { check } from '../check.ts';
-import { chronicle } from '../chronicle.ts';
 import { pausing, programOf, quiet } from '../examples.fixture.ts';
-import { replay, run } from '../run.ts';
-import { natural } from '../schedulers.ts';
+import { check } from '../experiment/check.ts';
+import { compile } from '../experiment/system.ts';
+import { chronicle } from '../report/chronicle.ts';
+import { replay, run } from '../run/run.ts';
+import { natural } from '../run/schedulers.ts';
 import { POSTGRES } from '../servers/postgres-statements.ts';
-import { compile } from '../system.ts';
-import type { BackendOptions, FaultKind, FaultRule, Line, NodeId, Program, Scenario, Trace } from '../types.ts';
+import type { BackendOptions, FaultKind, FaultRule, Line, NodeId, Program, Scenario, Trace } from '../types/index.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

@@ -7,7 +7,7 @@
 import { servers } from '../servers/postgres.ts';
 import { autocommit, type Plan } from '../servers/postgres-autocommit.ts';
 import { ROW, type Row } from '../servers/postgres-statements.ts';
-import type { Backend, BackendOptions } from '../types.ts';
+import type { Backend, BackendOptions } from '../types/index.ts';
 
 /** The version that was read last. */
 type KnownVersion = { readonly version: number };

@@ -1,14 +1,14 @@
 // What is particular to Consul: a session may end late but never early, and the lock-delay gives late writes time to arrive but is no
 // fence.
 import { describe, expect, test, vi } from 'vitest';
-import { check } from '../check.ts';
-import { chronicle } from '../chronicle.ts';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
-import { problems } from '../problems.ts';
-import { replay, run } from '../run.ts';
-import { natural } from '../schedulers.ts';
-import { compile } from '../system.ts';
-import type { FaultRule, Line, Scenario, Trace } from '../types.ts';
+import { check } from '../experiment/check.ts';
+import { problems } from '../experiment/problems.ts';
+import { compile } from '../experiment/system.ts';
+import { chronicle } from '../report/chronicle.ts';
+import { replay, run } from '../run/run.ts';
+import { natural } from '../run/schedulers.ts';
+import type { FaultRule, Line, Scenario, Trace } from '../types/index.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

@@ -11,10 +11,18 @@
 // A session that already has a key acquires it again. So two threads with one session (`session: 'shared'`) both get the lock.
 // Left out, because no claim depends on them: health checks, Behavior=delete, blocking queries of waiting clients (they
 // poll), and the quorum (servers/replicated.ts).
-import { type Ask, type Context, conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../conversation.ts';
-import { keepsSession, SHARED_SESSION } from '../options.ts';
+import {
+  type Ask,
+  type Context,
+  conversation,
+  IN_DOUBT,
+  LOST,
+  type Next,
+  type Recipe,
+} from '../client/conversation.ts';
+import { keepsSession, SHARED_SESSION } from '../model/options.ts';
+import { deadline, instantOf, isOver, later } from '../model/time.ts';
 import { replicated } from '../servers/replicated.ts';
-import { deadline, instantOf, isOver, later } from '../time.ts';
 import type {
   Actor,
   Backend,
@@ -27,7 +35,7 @@ import type {
   Ms,
   NodeId,
   Reaction,
-} from '../types.ts';
+} from '../types/index.ts';
 
 const CONSUL: NodeId = 'consul';
 

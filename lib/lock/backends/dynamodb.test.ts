@@ -1,15 +1,15 @@
 // What is particular to the DynamoDB lock client: conditional writes on a version that only shows that something changed, a wait of a whole
 // lease by the waiter's own clock, and three possible sources for a token.
 import { describe, expect, test, vi } from 'vitest';
-import { check } from '../check.ts';
-import { chronicle } from '../chronicle.ts';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
-import { problems } from '../problems.ts';
-import { replay, run, traceOf } from '../run.ts';
-import { natural } from '../schedulers.ts';
-import { apply, moves } from '../step.ts';
-import { compile, start } from '../system.ts';
-import type { FaultRule, Line, Rate, Scenario, Trace, World } from '../types.ts';
+import { check } from '../experiment/check.ts';
+import { problems } from '../experiment/problems.ts';
+import { compile, start } from '../experiment/system.ts';
+import { chronicle } from '../report/chronicle.ts';
+import { replay, run, traceOf } from '../run/run.ts';
+import { natural } from '../run/schedulers.ts';
+import { apply, moves } from '../run/step.ts';
+import type { FaultRule, Line, Rate, Scenario, Trace, World } from '../types/index.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

@@ -11,9 +11,17 @@
 //   it.
 // Left out, because no claim depends on them: sort keys, data in the item, `holdLockOnServiceUnavailable`, and
 // replication (servers/replicated.ts).
-import { type Ask, type Context, conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../conversation.ts';
+import {
+  type Ask,
+  type Context,
+  conversation,
+  IN_DOUBT,
+  LOST,
+  type Next,
+  type Recipe,
+} from '../client/conversation.ts';
+import { deadline, instantOf, isOver, later } from '../model/time.ts';
 import { replicated } from '../servers/replicated.ts';
-import { deadline, instantOf, isOver, later } from '../time.ts';
 import type {
   Backend,
   BackendOptions,
@@ -25,7 +33,7 @@ import type {
   Ms,
   NodeId,
   Reaction,
-} from '../types.ts';
+} from '../types/index.ts';
 
 export const TABLE: NodeId = 'dynamodb';
 

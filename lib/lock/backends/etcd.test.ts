@@ -1,16 +1,16 @@
 // What is particular to etcd's mutex: its steps, its queue, how its client counts a lease, and each of its known failures.
 import { describe, expect, test, vi } from 'vitest';
-import { check } from '../check.ts';
-import { chronicle } from '../chronicle.ts';
 import { pausing, programOf, quiet, struckRun } from '../examples.fixture.ts';
-import { optionsOf } from '../options.ts';
-import { problems } from '../problems.ts';
-import { run } from '../run.ts';
-import { natural, seeded } from '../schedulers.ts';
+import { check } from '../experiment/check.ts';
+import { problems } from '../experiment/problems.ts';
+import { compile } from '../experiment/system.ts';
+import { optionsOf } from '../model/options.ts';
+import { at, FOREVER } from '../model/time.ts';
+import { chronicle } from '../report/chronicle.ts';
+import { run } from '../run/run.ts';
+import { natural, seeded } from '../run/schedulers.ts';
 import { ETCD, type EtcdRequest } from '../servers/etcd.ts';
-import { compile } from '../system.ts';
-import { at, FOREVER } from '../time.ts';
-import type { BackendOptions, FaultRule, Json, Line, LockEvent, Ms, Scenario, Trace } from '../types.ts';
+import type { BackendOptions, FaultRule, Json, Line, LockEvent, Ms, Scenario, Trace } from '../types/index.ts';
 import { etcd } from './etcd.ts';
 
 vi.setConfig({ testTimeout: 60_000 });

@@ -11,9 +11,19 @@
 //   always keeps a lease alive. `extend` renews the lease for its granted length, since etcd knows no other.
 // A key is named after its lease. So with `session: 'per-client'` a late unlock deletes the client's next acquisition (issue
 // 22082), unless it compares the revision. With 'shared' two threads have the same key, and both get the lock.
-import { type Ask, type Context, conversation, HELD, IN_DOUBT, LOST, type Next, type Recipe } from '../conversation.ts';
-import { keepsSession, SHARED_SESSION } from '../options.ts';
-import { accessName } from '../resource.ts';
+import {
+  type Ask,
+  type Context,
+  conversation,
+  HELD,
+  IN_DOUBT,
+  LOST,
+  type Next,
+  type Recipe,
+} from '../client/conversation.ts';
+import { keepsSession, SHARED_SESSION } from '../model/options.ts';
+import { accessName } from '../model/resource.ts';
+import { deadline, FOREVER, instantOf, isOver, later } from '../model/time.ts';
 import {
   type Compare,
   type DataAccess,
@@ -27,8 +37,7 @@ import {
   type TxnAnswer,
   type WatchEvent,
 } from '../servers/etcd.ts';
-import { deadline, FOREVER, instantOf, isOver, later } from '../time.ts';
-import type { Backend, BackendOptions, DataOp, DataResult, Deadline, LocalClock, Ms } from '../types.ts';
+import type { Backend, BackendOptions, DataOp, DataResult, Deadline, LocalClock, Ms } from '../types/index.ts';
 
 /** The key of the protected data, if it is in etcd. */
 const DATA = 'n';

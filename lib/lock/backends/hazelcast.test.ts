@@ -1,14 +1,14 @@
 // What is particular to Hazelcast's FencedLock: a call that waits in the group's queue and returns the fence, and a session that ends
 // without notice to its owner.
 import { describe, expect, test, vi } from 'vitest';
-import { check } from '../check.ts';
-import { chronicle } from '../chronicle.ts';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
-import { problems } from '../problems.ts';
-import { replay, run } from '../run.ts';
-import { natural } from '../schedulers.ts';
-import { compile } from '../system.ts';
-import type { FaultRule, Line, Scenario, Trace } from '../types.ts';
+import { check } from '../experiment/check.ts';
+import { problems } from '../experiment/problems.ts';
+import { compile } from '../experiment/system.ts';
+import { chronicle } from '../report/chronicle.ts';
+import { replay, run } from '../run/run.ts';
+import { natural } from '../run/schedulers.ts';
+import type { FaultRule, Line, Scenario, Trace } from '../types/index.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

@@ -6,11 +6,20 @@
 // locks of the process keep in use.
 // Left out, because no claim depends on them: unsafe mode, the default of a cluster without CP members (see redis-replica.ts),
 // and the quorum (servers/replicated.ts).
-import { type Ask, type Context, conversation, HELD, IN_DOUBT, LOST, type Next, type Recipe } from '../conversation.ts';
-import { keepsSession } from '../options.ts';
+import {
+  type Ask,
+  type Context,
+  conversation,
+  HELD,
+  IN_DOUBT,
+  LOST,
+  type Next,
+  type Recipe,
+} from '../client/conversation.ts';
+import { keepsSession } from '../model/options.ts';
+import { deadline, instantOf, later } from '../model/time.ts';
 import { type Answer, GROUP, hazelcastGroup } from '../servers/hazelcast.ts';
-import { deadline, instantOf, later } from '../time.ts';
-import type { Backend, BackendOptions, Deadline, Fence, Instant, LockResult, Ms } from '../types.ts';
+import type { Backend, BackendOptions, Deadline, Fence, Instant, LockResult, Ms } from '../types/index.ts';
 
 type Own = {
   readonly key: string;

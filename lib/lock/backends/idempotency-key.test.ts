@@ -1,14 +1,14 @@
 // What is particular to an idempotency key: a retry has no second effect, but two different requests have two.
 import { describe, expect, test, vi } from 'vitest';
-import { check } from '../check.ts';
-import { chronicle } from '../chronicle.ts';
 import { programOf, quiet } from '../examples.fixture.ts';
+import { check } from '../experiment/check.ts';
+import { compile } from '../experiment/system.ts';
 import { verdictOf } from '../questions.fixture.ts';
-import { replay, run } from '../run.ts';
-import { natural } from '../schedulers.ts';
+import { chronicle } from '../report/chronicle.ts';
+import { replay, run } from '../run/run.ts';
+import { natural } from '../run/schedulers.ts';
 import { POSTGRES } from '../servers/postgres-statements.ts';
-import { compile } from '../system.ts';
-import type { BackendOptions, FaultKind, FaultRule, Line, NodeId, Scenario, Trace } from '../types.ts';
+import type { BackendOptions, FaultKind, FaultRule, Line, NodeId, Scenario, Trace } from '../types/index.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

@@ -9,7 +9,7 @@
 import { servers } from '../servers/postgres.ts';
 import { type Access, autocommit, type Plan } from '../servers/postgres-autocommit.ts';
 import { ROW, type Row } from '../servers/postgres-statements.ts';
-import type { Backend, BackendOptions } from '../types.ts';
+import type { Backend, BackendOptions } from '../types/index.ts';
 
 /** The number of different requests so far, without retries. */
 type Intents = { readonly intents: number };

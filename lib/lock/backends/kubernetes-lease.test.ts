@@ -1,15 +1,15 @@
 // What is particular to a Kubernetes Lease: optimistic updates, a lease timed only by the candidate's own clock, a leader that stops before
 // others may take over, and a token that only counts changes of holder.
 import { describe, expect, test, vi } from 'vitest';
-import { check } from '../check.ts';
-import { chronicle } from '../chronicle.ts';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
-import { problems } from '../problems.ts';
-import { replay, run } from '../run.ts';
-import { natural } from '../schedulers.ts';
-import { compile } from '../system.ts';
-import { FOREVER } from '../time.ts';
-import type { FaultRule, Line, Rate, Scenario, Trace } from '../types.ts';
+import { check } from '../experiment/check.ts';
+import { problems } from '../experiment/problems.ts';
+import { compile } from '../experiment/system.ts';
+import { FOREVER } from '../model/time.ts';
+import { chronicle } from '../report/chronicle.ts';
+import { replay, run } from '../run/run.ts';
+import { natural } from '../run/schedulers.ts';
+import type { FaultRule, Line, Rate, Scenario, Trace } from '../types/index.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

@@ -8,9 +8,9 @@
 // holder changes, stays the same when a holder takes its own lease again, and starts again at 1 after the Lease was deleted.
 // Left out, because no claim depends on them: watches, renewTime and acquireTime, which no client compares, and etcd's quorum
 // (servers/replicated.ts).
-import { type Context, conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../conversation.ts';
+import { type Context, conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../client/conversation.ts';
+import { deadline, FOREVER, isOver, later } from '../model/time.ts';
 import { replicated } from '../servers/replicated.ts';
-import { deadline, FOREVER, isOver, later } from '../time.ts';
 import type {
   Backend,
   BackendOptions,
@@ -22,7 +22,7 @@ import type {
   Ms,
   NodeId,
   Reaction,
-} from '../types.ts';
+} from '../types/index.ts';
 
 const API_SERVER: NodeId = 'apiserver';
 

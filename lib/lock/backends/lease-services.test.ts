@@ -2,14 +2,14 @@
 // delays, even through a change of leader. One pause longer than the lease breaks them, unless the resource checks tokens.
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
-import { check } from '../check.ts';
 import { pausing, programOf, quiet } from '../examples.fixture.ts';
-import { optionsOf, understands } from '../options.ts';
+import { check } from '../experiment/check.ts';
+import { compile } from '../experiment/system.ts';
+import { optionsOf, understands } from '../model/options.ts';
 import { propertyById } from '../properties/index.ts';
-import { run } from '../run.ts';
-import { seeded } from '../schedulers.ts';
-import { compile } from '../system.ts';
-import type { Backend, BackendId, BackendOptions, FaultRule, Line, Scenario } from '../types.ts';
+import { run } from '../run/run.ts';
+import { seeded } from '../run/schedulers.ts';
+import type { Backend, BackendId, BackendOptions, FaultRule, Line, Scenario } from '../types/index.ts';
 import { backends } from './registry.ts';
 
 vi.setConfig({ testTimeout: 60_000 });

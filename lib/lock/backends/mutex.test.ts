@@ -1,16 +1,16 @@
 // What a mutex does inside one process, what happens when a thread or the process dies, and what a mutex cannot do.
 import { describe, expect, test, vi } from 'vitest';
-import { check } from '../check.ts';
-import { chronicle } from '../chronicle.ts';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
-import { problems } from '../problems.ts';
-import { replay, run } from '../run.ts';
-import { natural } from '../schedulers.ts';
+import { check } from '../experiment/check.ts';
+import { problems } from '../experiment/problems.ts';
+import { compile } from '../experiment/system.ts';
+import { FOREVER } from '../model/time.ts';
+import { chronicle } from '../report/chronicle.ts';
+import { replay, run } from '../run/run.ts';
+import { natural } from '../run/schedulers.ts';
+import { moves } from '../run/step.ts';
 import { mirrorsOf } from '../search/symmetry.ts';
-import { moves } from '../step.ts';
-import { compile } from '../system.ts';
-import { FOREVER } from '../time.ts';
-import type { FaultRule, LockEvent, NodeId, Scenario, Trace } from '../types.ts';
+import type { FaultRule, LockEvent, NodeId, Scenario, Trace } from '../types/index.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

@@ -4,10 +4,10 @@
 // A mutex does not protect against a second process. With `replicas: 2` there are two processes with a mutex each, and the
 // clients are spread over them by name: A in the first, B in the second.
 // Left out: robust mutexes, which tell the next owner that the last one died, and threads that jump the queue.
-import { conversation, type Next, type Recipe } from '../conversation.ts';
+import { conversation, type Next, type Recipe } from '../client/conversation.ts';
+import { FOREVER } from '../model/time.ts';
 import { type Table, withoutRow, withRow } from '../servers/table.ts';
-import { FOREVER } from '../time.ts';
-import type { Actor, Backend, BackendOptions, Command, Json, Ms, NodeId, Window } from '../types.ts';
+import type { Actor, Backend, BackendOptions, Command, Json, Ms, NodeId, Window } from '../types/index.ts';
 
 const AT_ONCE: Window = [0, 0];
 

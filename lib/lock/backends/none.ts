@@ -1,5 +1,5 @@
 // No lock: every request is granted at once, to every client. The same programs run with it, which shows what a lock prevents.
-import type { Backend, LockClient } from '../types.ts';
+import type { Backend, LockClient } from '../types/index.ts';
 
 const client: LockClient = {
   call(_state, _op) {

@@ -1,14 +1,14 @@
 // A single consumer applies the commands in order, delivery is at least once, and the consumer needs fencing of its own.
 import { describe, expect, test, vi } from 'vitest';
-import { check } from '../check.ts';
-import { chronicle } from '../chronicle.ts';
 import { pausing, programOf, quiet } from '../examples.fixture.ts';
-import { problems } from '../problems.ts';
+import { check } from '../experiment/check.ts';
+import { problems } from '../experiment/problems.ts';
+import { compile } from '../experiment/system.ts';
 import { verdictOf } from '../questions.fixture.ts';
-import { replay, run } from '../run.ts';
-import { natural } from '../schedulers.ts';
-import { compile } from '../system.ts';
-import type { BackendOptions, FaultRule, Line, NodeId, Scenario, Trace } from '../types.ts';
+import { chronicle } from '../report/chronicle.ts';
+import { replay, run } from '../run/run.ts';
+import { natural } from '../run/schedulers.ts';
+import type { BackendOptions, FaultRule, Line, NodeId, Scenario, Trace } from '../types/index.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 

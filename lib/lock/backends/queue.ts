@@ -6,11 +6,11 @@
 // Each command has an idempotency key: its client and a number. A restarted client repeats its first command and gets the old
 // result. Kafka alone would append the command again.
 // The consumer timeout (max.poll.interval.ms) is 5 minutes in Kafka and 30 ms here.
-import { type Context, conversation, type Next, type Recipe } from '../conversation.ts';
+import { type Context, conversation, type Next, type Recipe } from '../client/conversation.ts';
+import { FOREVER } from '../model/time.ts';
 import { BROKER, broker, CONSUMERS } from '../servers/broker.ts';
 import { consumer, DATABASE, database } from '../servers/consumer.ts';
-import { FOREVER } from '../time.ts';
-import type { Backend, BackendOptions } from '../types.ts';
+import type { Backend, BackendOptions } from '../types/index.ts';
 
 /** The number of commands that the client has sent. */
 type Own = { readonly sent: number };

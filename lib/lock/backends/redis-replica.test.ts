@@ -1,16 +1,16 @@
 // What is particular to a Redis with a replica: what a failover forgets (F4, F14), what WAIT can and cannot prevent, and how clients find
 // the new primary. Every message takes one millisecond here, also between servers.
 import { describe, expect, test, vi } from 'vitest';
-import { check } from '../check.ts';
-import { chronicle } from '../chronicle.ts';
 import { programOf, quiet } from '../examples.fixture.ts';
-import { problems } from '../problems.ts';
+import { check } from '../experiment/check.ts';
+import { problems } from '../experiment/problems.ts';
+import { compile } from '../experiment/system.ts';
+import { FOREVER } from '../model/time.ts';
 import { counterexampleOf, storyOf, verdictOf } from '../questions.fixture.ts';
-import { labelsOf, run } from '../run.ts';
-import { natural, scripted } from '../schedulers.ts';
-import { compile } from '../system.ts';
-import { FOREVER } from '../time.ts';
-import type { BackendOptions, FaultRule, Line, Ms, Program, Scenario, Trace } from '../types.ts';
+import { chronicle } from '../report/chronicle.ts';
+import { labelsOf, run } from '../run/run.ts';
+import { natural, scripted } from '../run/schedulers.ts';
+import type { BackendOptions, FaultRule, Line, Ms, Program, Scenario, Trace } from '../types/index.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

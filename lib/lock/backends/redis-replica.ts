@@ -8,11 +8,19 @@
 // With `replicas: 2`, `WAIT 1` may be confirmed by the replica that is not promoted. Any replica may take over here. Sentinel
 // prefers the one with the most data, but only among those that it can reach and that have the best priority.
 // Left out: an old primary that keeps running.
-import { type Ask, type Context, conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../conversation.ts';
+import {
+  type Ask,
+  type Context,
+  conversation,
+  IN_DOUBT,
+  LOST,
+  type Next,
+  type Recipe,
+} from '../client/conversation.ts';
+import { deadline, FOREVER, instantOf, isOver, later } from '../model/time.ts';
 import { type Answer, counterOf, type Reply, requests } from '../servers/redis-commands.ts';
 import { replicatedRedis } from '../servers/redis-replication.ts';
-import { deadline, FOREVER, instantOf, isOver, later } from '../time.ts';
-import type { Backend, BackendOptions, Deadline, Fence, LockOp, LockResult, NodeId } from '../types.ts';
+import type { Backend, BackendOptions, Deadline, Fence, LockOp, LockResult, NodeId } from '../types/index.ts';
 
 const PRIMARY: NodeId = 'redis1';
 const REPLICA: NodeId = 'redis2';

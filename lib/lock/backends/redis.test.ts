@@ -1,14 +1,14 @@
 // What is particular to one Redis server: expiry, extension, release, lost answers and a restart without persistence.
 import { describe, expect, test, vi } from 'vitest';
-import { check } from '../check.ts';
-import { chronicle } from '../chronicle.ts';
 import { addOne, moveNamed, pausing, programOf, quiet } from '../examples.fixture.ts';
+import { check } from '../experiment/check.ts';
+import { compile } from '../experiment/system.ts';
 import { refusalOf, sentBy, storyOf, verdictOf } from '../questions.fixture.ts';
-import { replay, run } from '../run.ts';
-import { natural, scripted } from '../schedulers.ts';
-import { apply } from '../step.ts';
-import { compile } from '../system.ts';
-import type { Line, Scenario } from '../types.ts';
+import { chronicle } from '../report/chronicle.ts';
+import { replay, run } from '../run/run.ts';
+import { natural, scripted } from '../run/schedulers.ts';
+import { apply } from '../run/step.ts';
+import type { Line, Scenario } from '../types/index.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

@@ -9,11 +9,11 @@
 // libraries do. With `elapsedCheck` the client releases the lock at once instead.
 // With a minimum holding time, an early release only shortens the lease, as in ShedLock.
 // Left out: replicas (see redis-replica.ts) and connection pools.
-import { conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../conversation.ts';
+import { conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../client/conversation.ts';
+import { deadline, instantOf, isOver, later } from '../model/time.ts';
 import { redisServer } from '../servers/redis.ts';
 import { type Answer, counterOf, requests } from '../servers/redis-commands.ts';
-import { deadline, instantOf, isOver, later } from '../time.ts';
-import type { Backend, BackendOptions, Deadline, Fence, Instant, Ms, NodeId } from '../types.ts';
+import type { Backend, BackendOptions, Deadline, Fence, Instant, Ms, NodeId } from '../types/index.ts';
 
 const REDIS: NodeId = 'redis';
 

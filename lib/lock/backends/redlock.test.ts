@@ -1,15 +1,15 @@
 // What is particular to Redlock: majorities, the remaining validity, releases on all servers, and its dependence on clocks. Every message
 // takes one millisecond here: with three servers and two clients there are enough orders to search.
 import { describe, expect, test, vi } from 'vitest';
-import { check } from '../check.ts';
-import { chronicle } from '../chronicle.ts';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
-import { problems } from '../problems.ts';
-import { replay, run } from '../run.ts';
-import { natural, scripted } from '../schedulers.ts';
-import { compile } from '../system.ts';
-import { FOREVER } from '../time.ts';
-import type { BackendOptions, FaultRule, Line, Ms, Program, Scenario, Trace } from '../types.ts';
+import { check } from '../experiment/check.ts';
+import { problems } from '../experiment/problems.ts';
+import { compile } from '../experiment/system.ts';
+import { FOREVER } from '../model/time.ts';
+import { chronicle } from '../report/chronicle.ts';
+import { replay, run } from '../run/run.ts';
+import { natural, scripted } from '../run/schedulers.ts';
+import type { BackendOptions, FaultRule, Line, Ms, Program, Scenario, Trace } from '../types/index.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

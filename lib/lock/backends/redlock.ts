@@ -8,11 +8,11 @@
 // A server that does not answer within `timeout` counts as a refusal, so `onTimeout` has no effect. (The documentation
 // suggests 5 to 50 ms for a lease of 10 s.)
 // Left out: asking the servers one after the other, which is only slower, and a random back-off.
-import { type Context, conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../conversation.ts';
+import { type Context, conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../client/conversation.ts';
+import { deadline, FOREVER, isOver, later } from '../model/time.ts';
 import { redisServer } from '../servers/redis.ts';
 import { type Answer, requests } from '../servers/redis-commands.ts';
-import { deadline, FOREVER, isOver, later } from '../time.ts';
-import type { Backend, BackendOptions, Instant, LockOp, LockResult, Ms, NodeId } from '../types.ts';
+import type { Backend, BackendOptions, Instant, LockOp, LockResult, Ms, NodeId } from '../types/index.ts';
 
 /** Round numbers repeat after this many. No message is delayed for as many back-offs. */
 const ROUNDS = 8;

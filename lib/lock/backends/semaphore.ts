@@ -5,10 +5,10 @@
 // side, so a semaphore limits load and protects no data.
 // The set itself has no TTL, so only an `allkeys` policy evicts it.
 // Left out: fairness (clients poll), and scores from the clients' clocks, as in the book's first version.
-import { type Ask, conversation, IN_DOUBT, LOST, type Recipe } from '../conversation.ts';
+import { type Ask, conversation, IN_DOUBT, LOST, type Recipe } from '../client/conversation.ts';
+import { deadline, isOver, later } from '../model/time.ts';
 import { type Table, withoutRow, withRow } from '../servers/table.ts';
-import { deadline, isOver, later } from '../time.ts';
-import type { Actor, Backend, BackendOptions, Command, Deadline, Instant, Ms, NodeId } from '../types.ts';
+import type { Actor, Backend, BackendOptions, Command, Deadline, Instant, Ms, NodeId } from '../types/index.ts';
 
 const REDIS: NodeId = 'redis';
 

@@ -1,16 +1,16 @@
 // What a Spanner transaction is when used as a lock, what a leader stores, and what TrueTime does and does not do.
 import { describe, expect, test, vi } from 'vitest';
-import { check } from '../check.ts';
-import { chronicle } from '../chronicle.ts';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
-import { experiment, USUAL } from '../experiment.ts';
-import { problems } from '../problems.ts';
-import { replay, run } from '../run.ts';
-import { natural } from '../schedulers.ts';
-import { moves } from '../step.ts';
-import { compile } from '../system.ts';
-import { FOREVER } from '../time.ts';
-import type { BackendOptions, FaultRule, LockEvent, Program, Scenario, Trace } from '../types.ts';
+import { check } from '../experiment/check.ts';
+import { experiment, USUAL } from '../experiment/experiment.ts';
+import { problems } from '../experiment/problems.ts';
+import { compile } from '../experiment/system.ts';
+import { FOREVER } from '../model/time.ts';
+import { chronicle } from '../report/chronicle.ts';
+import { replay, run } from '../run/run.ts';
+import { natural } from '../run/schedulers.ts';
+import { moves } from '../run/step.ts';
+import type { BackendOptions, FaultRule, LockEvent, Program, Scenario, Trace } from '../types/index.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 

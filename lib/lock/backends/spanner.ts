@@ -7,11 +7,11 @@
 // While a transaction is open, it has no token.
 // With `replicas: 2` there are two groups, each with its own rows, leader and clock. The key decides which one is used.
 // Defaults, with the real values: idleTimeout 30 (10 s), clockUncertainty 2 (1 to 7 ms in 2012, under 1 ms in 2023).
-import { type Context, conversation, HELD, IN_DOUBT, LOST, type Next, type Recipe } from '../conversation.ts';
+import { type Context, conversation, HELD, IN_DOUBT, LOST, type Next, type Recipe } from '../client/conversation.ts';
+import { deadline, FOREVER, instantOf, later } from '../model/time.ts';
 import { spannerGroup } from '../servers/spanner.ts';
 import { type Answer, ask, type Statement } from '../servers/spanner-requests.ts';
-import { deadline, FOREVER, instantOf, later } from '../time.ts';
-import type { Backend, BackendOptions, DataResult, Deadline, LockResult, NodeId } from '../types.ts';
+import type { Backend, BackendOptions, DataResult, Deadline, LockResult, NodeId } from '../types/index.ts';
 
 // ---- the lock is a transaction ------------------------------------------------------------------------------------------
 

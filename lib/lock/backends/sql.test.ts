@@ -1,19 +1,29 @@
 // What is particular to a lock in the database: it ends with its transaction, which protects data inside the transaction better than data
 // outside. Also its kinds of lock, ways to wait, tokens, and the ends of its connections.
 import { describe, expect, test, vi } from 'vitest';
-import { check } from '../check.ts';
-import { chronicle } from '../chronicle.ts';
 import { addOne, pausing, programOf, quiet, struckRun } from '../examples.fixture.ts';
-import { type Choices, experiment, USUAL } from '../experiment.ts';
-import { optionsOf } from '../options.ts';
-import { problems } from '../problems.ts';
+import { check } from '../experiment/check.ts';
+import { type Choices, experiment, USUAL } from '../experiment/experiment.ts';
+import { problems } from '../experiment/problems.ts';
+import { compile } from '../experiment/system.ts';
+import { optionsOf } from '../model/options.ts';
+import { FOREVER } from '../model/time.ts';
 import { refusalOf, verdictOf } from '../questions.fixture.ts';
-import { replay, run } from '../run.ts';
-import { natural } from '../schedulers.ts';
+import { chronicle } from '../report/chronicle.ts';
+import { replay, run } from '../run/run.ts';
+import { natural } from '../run/schedulers.ts';
 import { POSTGRES } from '../servers/postgres-statements.ts';
-import { compile } from '../system.ts';
-import { FOREVER } from '../time.ts';
-import type { BackendOptions, FaultKind, FaultRule, Line, Ms, NodeId, Program, Scenario, Trace } from '../types.ts';
+import type {
+  BackendOptions,
+  FaultKind,
+  FaultRule,
+  Line,
+  Ms,
+  NodeId,
+  Program,
+  Scenario,
+  Trace,
+} from '../types/index.ts';
 import { sql } from './sql.ts';
 
 vi.setConfig({ testTimeout: 60_000 });

@@ -14,12 +14,12 @@
 // hands it on while it still has a lock. Each of them then gets the lock.
 // Two locks of a client are in one transaction. The deadlock timeout is 1 s in PostgreSQL and 10 ms here.
 // Left out: a pool with several connections, where an unlock may go to another connection than the lock.
-import { type Acquire, type Context, conversation, LOST, type Next, type Recipe } from '../conversation.ts';
-import { SHARED_SESSION } from '../options.ts';
+import { type Acquire, type Context, conversation, LOST, type Next, type Recipe } from '../client/conversation.ts';
+import { SHARED_SESSION } from '../model/options.ts';
+import { FOREVER } from '../model/time.ts';
 import { postgresServer } from '../servers/postgres.ts';
 import { type Answer, close, POSTGRES, query, ROW, type Statement } from '../servers/postgres-statements.ts';
-import { FOREVER } from '../time.ts';
-import type { Backend, BackendOptions, DataResult, Fence, LockResult } from '../types.ts';
+import type { Backend, BackendOptions, DataResult, Fence, LockResult } from '../types/index.ts';
 
 /** Connection numbers repeat after eight, so that a client that is cut off reaches only finitely many states. */
 const CONNECTIONS = 8;

@@ -1,12 +1,12 @@
 // What is particular to a unique constraint: it refuses a second effect at any time and from any client.
 import { describe, expect, test, vi } from 'vitest';
-import { check } from '../check.ts';
-import { chronicle } from '../chronicle.ts';
 import { pausing, programOf, quiet } from '../examples.fixture.ts';
-import { replay, run } from '../run.ts';
-import { natural } from '../schedulers.ts';
-import { compile } from '../system.ts';
-import type { BackendOptions, FaultKind, FaultRule, Line, NodeId, Scenario, Trace } from '../types.ts';
+import { check } from '../experiment/check.ts';
+import { compile } from '../experiment/system.ts';
+import { chronicle } from '../report/chronicle.ts';
+import { replay, run } from '../run/run.ts';
+import { natural } from '../run/schedulers.ts';
+import type { BackendOptions, FaultKind, FaultRule, Line, NodeId, Scenario, Trace } from '../types/index.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

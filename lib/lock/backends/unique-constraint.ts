@@ -6,7 +6,7 @@
 // Left out: rules that are not a key, such as "at most three".
 import { servers } from '../servers/postgres.ts';
 import { autocommit, type Plan } from '../servers/postgres-autocommit.ts';
-import type { Backend, BackendOptions } from '../types.ts';
+import type { Backend, BackendOptions } from '../types/index.ts';
 
 /** The seat or the scheduled time that all clients of a scenario compete for. */
 const KEY = 'once';

@@ -5,9 +5,9 @@
 // Each receive has a new receipt. A delete with an older receipt is answered with success and deletes nothing.
 // Left out: more messages, a dead-letter queue, and the copies that a standard queue may deliver within the timeout. A real worker
 // polls an empty queue forever; here it ends.
-import { type Ask, conversation, IN_DOUBT, LOST, type Recipe } from '../conversation.ts';
-import { deadline, isOver, later } from '../time.ts';
-import type { Actor, Backend, BackendOptions, Command, Deadline, Instant, Ms, NodeId } from '../types.ts';
+import { type Ask, conversation, IN_DOUBT, LOST, type Recipe } from '../client/conversation.ts';
+import { deadline, isOver, later } from '../model/time.ts';
+import type { Actor, Backend, BackendOptions, Command, Deadline, Instant, Ms, NodeId } from '../types/index.ts';
 
 const QUEUE: NodeId = 'sqs';
 

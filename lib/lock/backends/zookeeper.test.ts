@@ -1,15 +1,15 @@
 // What is particular to ZooKeeper's lock: its recipe, its queue, sessions as both sides see them, and its known failures.
 import { describe, expect, test, vi } from 'vitest';
-import { check } from '../check.ts';
-import { chronicle } from '../chronicle.ts';
 import { pausing, programOf, quiet, struckRun } from '../examples.fixture.ts';
-import { problems } from '../problems.ts';
-import { replay, run } from '../run.ts';
-import { natural, seeded } from '../schedulers.ts';
+import { check } from '../experiment/check.ts';
+import { problems } from '../experiment/problems.ts';
+import { compile } from '../experiment/system.ts';
+import { FOREVER } from '../model/time.ts';
+import { chronicle } from '../report/chronicle.ts';
+import { replay, run } from '../run/run.ts';
+import { natural, seeded } from '../run/schedulers.ts';
 import { ZOOKEEPER } from '../servers/zookeeper.ts';
-import { compile } from '../system.ts';
-import { FOREVER } from '../time.ts';
-import type { FaultRule, Line, Ms, Scenario, Trace } from '../types.ts';
+import type { FaultRule, Line, Ms, Scenario, Trace } from '../types/index.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

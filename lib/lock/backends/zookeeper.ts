@@ -13,8 +13,18 @@
 // Left out: a holder that resumes after SUSPENDED while its session still lives, and the whole session timeout that a real
 // library waits before it opens a new session. `extend` is a ping. A real session keeps its requests in order and runs each once;
 // here a `create` that is delayed past a timeout, or duplicated, leaves a second node that no client deletes.
-import { type Ask, type Context, conversation, HELD, IN_DOUBT, LOST, type Next, type Recipe } from '../conversation.ts';
-import { keepsSession } from '../options.ts';
+import {
+  type Ask,
+  type Context,
+  conversation,
+  HELD,
+  IN_DOUBT,
+  LOST,
+  type Next,
+  type Recipe,
+} from '../client/conversation.ts';
+import { keepsSession } from '../model/options.ts';
+import { deadline, FOREVER, isOver, later } from '../model/time.ts';
 import {
   EXPIRED,
   NO_NODE,
@@ -23,8 +33,7 @@ import {
   type ZookeeperAnswer,
   zookeeperServer,
 } from '../servers/zookeeper.ts';
-import { deadline, FOREVER, isOver, later } from '../time.ts';
-import type { Backend, BackendOptions, Json, Ms } from '../types.ts';
+import type { Backend, BackendOptions, Json, Ms } from '../types/index.ts';
 
 /** The last request of the client, or its state: waiting in the queue or holding the lock. */
 type Step = 'connect' | 'create' | 'list' | 'stat' | 'watch' | 'queue' | 'held' | 'delete' | 'withdraw' | 'discard';

@@ -1,6 +1,6 @@
 // What would let a search finish that has stopped at a limit. Only what is left to change is named.
-import { FOREVER } from '../time.ts';
-import type { Scenario } from '../types.ts';
+import { FOREVER } from '../model/time.ts';
+import type { Scenario } from '../types/index.ts';
 import { type Note, questionOf } from './question.ts';
 
 /** Each `text` completes "The search may finish with …". The ones that save the most come first. */

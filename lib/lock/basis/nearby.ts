@@ -1,10 +1,10 @@
 // After "holds", searches a few neighbours of the same experiment: other lengths of its faults, longer work, and clients that are less
 // careful or less patient. So the answer can name settings that do break the guarantee. These searches are small, and finding nothing
 // proves nothing.
-import { check } from '../check.ts';
-import { scaleOf } from '../choices.ts';
-import { experiment, SILENCING } from '../experiment.ts';
-import type { Choices, FaultKind, Ms, PropertyId } from '../types.ts';
+import { check } from '../experiment/check.ts';
+import { scaleOf } from '../experiment/choices.ts';
+import { experiment, SILENCING } from '../experiment/experiment.ts';
+import type { Choices, FaultKind, Ms, PropertyId } from '../types/index.ts';
 import { longWork, type Question, questionOf } from './question.ts';
 
 const MOST_STATES = 10_000;

@@ -1,8 +1,8 @@
 // What a model assumes or leaves out, where that matters for a question. The header of each backend lists all that it leaves out; a
 // line here says when it could change the verdict.
-import { keepsSession } from '../options.ts';
-import { FOREVER } from '../time.ts';
-import type { BackendId, Program, PropertyId, Scenario, Verdict } from '../types.ts';
+import { keepsSession } from '../model/options.ts';
+import { FOREVER } from '../model/time.ts';
+import type { BackendId, Program, PropertyId, Scenario, Verdict } from '../types/index.ts';
 import { type Note, type Question, questionOf } from './question.ts';
 
 type Omission = {

@@ -1,8 +1,8 @@
 // What a search was asked, in the terms that the notes beside its verdict need.
 import { backends } from '../backends/registry.ts';
-import { optionsOf } from '../options.ts';
-import { FOREVER } from '../time.ts';
-import type { Backend, BackendOptions, Choices, FaultKind, Ms, PropertyId, Scenario } from '../types.ts';
+import { optionsOf } from '../model/options.ts';
+import { FOREVER } from '../model/time.ts';
+import type { Backend, BackendOptions, Choices, FaultKind, Ms, PropertyId, Scenario } from '../types/index.ts';
 
 /** A sentence beside a verdict. `change` has the settings that ask the question that was left open. */
 export type Note = { readonly text: string; readonly change?: Partial<Choices> };

@@ -2,11 +2,10 @@
 // room if, in some run with it, a holder loses its lock while it still works. Any other has room if it can happen at all.
 // Each fault takes a small search of all runs on the slowest network. If the network varies, a second one tries as many other runs
 // as a limit allows.
-
-import { toTheEnd } from '../check.ts';
-import { explore } from '../explore.ts';
-import { compile } from '../system.ts';
-import type { FaultKind, FaultRule, NodeId, Property, PropertyId, Scenario, Verdict, Window } from '../types.ts';
+import { toTheEnd } from '../experiment/check.ts';
+import { compile } from '../experiment/system.ts';
+import { explore } from '../search/explore.ts';
+import type { FaultKind, FaultRule, NodeId, Property, PropertyId, Scenario, Verdict, Window } from '../types/index.ts';
 import { longWork, type Note, type Question, questionOf } from './question.ts';
 
 const MOST_STATES = 50_000;

@@ -1,6 +1,6 @@
 // Faults of clocks. An operator or NTP can set a wall clock, and any clock can run at the wrong speed. A monotonic clock
 // never jumps, so a jump does not change timers.
-import { drifted, later } from '../time.ts';
+import { drifted, later } from '../model/time.ts';
 import { type FaultMaker, nodeOf, runningTargets, wrongMaker } from './fault.ts';
 
 export const clockJump: FaultMaker = {

@@ -1,7 +1,7 @@
 // What each kind of fault defines: when it can strike, and the world afterwards. A fault is a move like any other. The
 // scenario limits how many there can be.
-import { programIsOver } from '../program.ts';
-import { latest } from '../time.ts';
+import { programIsOver } from '../client/program.ts';
+import { latest } from '../model/time.ts';
 import type {
   Cut,
   Fault,
@@ -14,7 +14,7 @@ import type {
   Pending,
   System,
   World,
-} from '../types.ts';
+} from '../types/index.ts';
 
 /** The parts of a system that a fault can use. */
 export type Struckable = Pick<System, 'scenario' | 'backend' | 'servers' | 'failover' | 'standbys' | 'actors'>;

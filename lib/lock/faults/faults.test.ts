@@ -2,15 +2,15 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { backends } from '../backends/registry.ts';
-import { check } from '../check.ts';
-import { chronicle } from '../chronicle.ts';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
-import { optionsOf } from '../options.ts';
-import { replay, run, scriptOf } from '../run.ts';
-import { seeded } from '../schedulers.ts';
-import { moves } from '../step.ts';
-import { compile, start } from '../system.ts';
-import type { FaultRule, LockEvent, Scenario, Trace } from '../types.ts';
+import { check } from '../experiment/check.ts';
+import { compile, start } from '../experiment/system.ts';
+import { optionsOf } from '../model/options.ts';
+import { chronicle } from '../report/chronicle.ts';
+import { replay, run, scriptOf } from '../run/run.ts';
+import { seeded } from '../run/schedulers.ts';
+import { moves } from '../run/step.ts';
+import type { FaultRule, LockEvent, Scenario, Trace } from '../types/index.ts';
 import { faultKinds } from './index.ts';
 
 const eventsOf = ({ steps }: Trace): readonly LockEvent[] => steps.flatMap(({ events }) => [...events]);

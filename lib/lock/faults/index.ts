@@ -1,5 +1,5 @@
 // The registry of faults.
-import type { FaultKind, Instant, World } from '../types.ts';
+import type { FaultKind, Instant, World } from '../types/index.ts';
 import { clockJump, clockRate } from './clock.ts';
 import type { FaultMaker, Offer, Struckable } from './fault.ts';
 import { delay, disconnect, duplicate, heal, loss, partition } from './network.ts';

@@ -1,8 +1,8 @@
 // Faults of the network: lost, late and duplicated messages, partitions, and broken connections. A rule names its targets and, in
 // `from`, the nodes at the other end. `oneWay` limits it to one direction.
-import { isMessage } from '../pending.ts';
-import { FOREVER, later, latest as latestOf } from '../time.ts';
-import type { Cut, FaultRule, NodeId, Pending, World } from '../types.ts';
+import { isMessage } from '../model/pending.ts';
+import { FOREVER, later, latest as latestOf } from '../model/time.ts';
+import type { Cut, FaultRule, NodeId, Pending, World } from '../types/index.ts';
 import {
   type FaultMaker,
   isInside,

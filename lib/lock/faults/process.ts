@@ -1,7 +1,7 @@
 // Faults of processes: pauses, crashes, and restarts with the old disk or an empty one.
-import { isMessage } from '../pending.ts';
-import { later, latest } from '../time.ts';
-import type { NodeId, NodeState, Pending } from '../types.ts';
+import { isMessage } from '../model/pending.ts';
+import { later, latest } from '../model/time.ts';
+import type { NodeId, NodeState, Pending } from '../types/index.ts';
 import {
   canStart,
   type FaultMaker,

@@ -1,8 +1,8 @@
 // A server takes the lock from its holder: it evicts the key, or an operator breaks the lock by hand.
 import { describe, expect, test } from 'vitest';
+import { compile, start } from '../experiment/system.ts';
 import { outcomesIn, refusalOf, scenarioFor, storyOf, verdictOf } from '../questions.fixture.ts';
-import { moves } from '../step.ts';
-import { compile, start } from '../system.ts';
+import { moves } from '../run/step.ts';
 
 const BREAK = 'break the lock by hand';
 

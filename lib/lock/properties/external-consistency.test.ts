@@ -1,8 +1,8 @@
 // Which transactions must have rising timestamps, and which may have any order.
 import { expect, test } from 'vitest';
 import { quiet, saidOf } from '../examples.fixture.ts';
-import { compile, start } from '../system.ts';
-import type { LockEvent, Ms, NodeId } from '../types.ts';
+import { compile, start } from '../experiment/system.ts';
+import type { LockEvent, Ms, NodeId } from '../types/index.ts';
 
 const world = start(compile(quiet));
 const says = (...events: readonly LockEvent[]) => saidOf('external-consistency', events, world);

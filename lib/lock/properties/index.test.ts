@@ -2,8 +2,8 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { quiet, saidOf } from '../examples.fixture.ts';
-import { compile, start } from '../system.ts';
-import type { LockEvent, World } from '../types.ts';
+import { compile, start } from '../experiment/system.ts';
+import type { LockEvent, World } from '../types/index.ts';
 import { properties, propertyById } from './index.ts';
 
 const world = start(compile(quiet));

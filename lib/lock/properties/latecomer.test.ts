@@ -1,11 +1,11 @@
 // The next client to come finds a lock that is blocked forever, even if all clients of the run have given up in time.
 import { describe, expect, test } from 'vitest';
 import { quiet } from '../examples.fixture.ts';
-import { USUAL_OPTIONS } from '../options.ts';
+import { compile, start } from '../experiment/system.ts';
+import { USUAL_OPTIONS } from '../model/options.ts';
+import { at, FOREVER } from '../model/time.ts';
 import { verdictOf } from '../questions.fixture.ts';
-import { compile, start } from '../system.ts';
-import { at, FOREVER } from '../time.ts';
-import type { BackendOptions, LockEvent, Ms, NodeId } from '../types.ts';
+import type { BackendOptions, LockEvent, Ms, NodeId } from '../types/index.ts';
 import { withLatecomer } from './latecomer.ts';
 import { nobodyStuck } from './nobody-stuck.ts';
 

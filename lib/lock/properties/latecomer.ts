@@ -1,8 +1,8 @@
 // Adds a client to `nobody-stuck` that is not in the run: the next one to come. It waits for as long as a server keeps the lock for a
 // client that no longer wants it. Without it, clients that all give up in time would hide a lock that is blocked forever.
-import { keepsSession } from '../options.ts';
-import { FOREVER } from '../time.ts';
-import type { BackendOptions, LockEvent, NodeId, Property } from '../types.ts';
+import { keepsSession } from '../model/options.ts';
+import { FOREVER } from '../model/time.ts';
+import type { BackendOptions, LockEvent, NodeId, Property } from '../types/index.ts';
 import type { Waiting } from './nobody-stuck.ts';
 
 /** `lasts`: the grant does not end by itself. */

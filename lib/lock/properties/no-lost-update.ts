@@ -1,5 +1,5 @@
 // Each accepted write adds one to the value, so the value must equal the number of accepted writes.
-import type { NodeId, Property } from '../types.ts';
+import type { NodeId, Property } from '../types/index.ts';
 
 type Counted = {
   readonly accepted: number;

@@ -1,11 +1,11 @@
 // When the time runs, what excuses a wait, and what breaks the property. Then on real locks, where a crash costs a lease.
 import { describe, expect, test, vi } from 'vitest';
-import { check } from '../check.ts';
 import { addOne, pausing, programOf, quiet, saidOf } from '../examples.fixture.ts';
-import { problems } from '../problems.ts';
-import { compile, start } from '../system.ts';
-import { at, FOREVER } from '../time.ts';
-import type { LockEvent, Ms, NodeId, Scenario, World } from '../types.ts';
+import { check } from '../experiment/check.ts';
+import { problems } from '../experiment/problems.ts';
+import { compile, start } from '../experiment/system.ts';
+import { at, FOREVER } from '../model/time.ts';
+import type { LockEvent, Ms, NodeId, Scenario, World } from '../types/index.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

@@ -6,8 +6,8 @@
 // restart the time, so a holder that never stops breaks it too (F11a).
 // A run that ends while a client still waits also breaks it.
 import { isFault } from '../faults/fault.ts';
-import { deadline, FOREVER, instantOf, isOver, later } from '../time.ts';
-import type { Cut, Deadline, Instant, LockEvent, Ms, NodeId, Property } from '../types.ts';
+import { deadline, FOREVER, instantOf, isOver, later } from '../model/time.ts';
+import type { Cut, Deadline, Instant, LockEvent, Ms, NodeId, Property } from '../types/index.ts';
 
 /** `due`: after this instant the client has waited too long. */
 type Wish = { readonly who: NodeId; readonly due: Deadline };

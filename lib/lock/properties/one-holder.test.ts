@@ -1,9 +1,9 @@
 // Servers create and remove records; a majority is counted over the servers.
 import { describe, expect, test } from 'vitest';
-import { check } from '../check.ts';
 import { pausing, quiet, saidOf } from '../examples.fixture.ts';
-import { compile, start } from '../system.ts';
-import type { LockEvent, NodeId } from '../types.ts';
+import { check } from '../experiment/check.ts';
+import { compile, start } from '../experiment/system.ts';
+import type { LockEvent, NodeId } from '../types/index.ts';
 
 const world = start(compile(quiet));
 const says = (...events: readonly LockEvent[]) => saidOf('one-holder', events, world);

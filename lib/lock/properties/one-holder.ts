@@ -4,7 +4,7 @@
 // for Redlock a majority). A crashed server has no records, so after a failover only those of the new primary count. So a
 // failover that forgets a lock breaks one-believer, but not this property.
 // With Redlock it always holds, since two majorities share a server. Redlock's failures show in one-believer.
-import type { Fence, NodeId, Property } from '../types.ts';
+import type { Fence, NodeId, Property } from '../types/index.ts';
 
 type Entry = {
   readonly server: NodeId;

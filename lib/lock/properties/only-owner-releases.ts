@@ -1,5 +1,5 @@
 // A client whose lease has ended must not release the lock of the next holder (F9). Expired leases do not count.
-import type { NodeId, Property } from '../types.ts';
+import type { NodeId, Property } from '../types/index.ts';
 
 export const onlyOwnerReleases: Property<{ readonly by: NodeId; readonly whose: NodeId } | null> = {
   id: 'only-owner-releases',

@@ -1,9 +1,9 @@
 // Sequences of tokens, and a server that forgets its counter.
 import { expect, test } from 'vitest';
-import { check } from '../check.ts';
 import { addOne, pausing, quiet, saidOf } from '../examples.fixture.ts';
-import { compile, start } from '../system.ts';
-import type { LockEvent, NodeId, Scenario } from '../types.ts';
+import { check } from '../experiment/check.ts';
+import { compile, start } from '../experiment/system.ts';
+import type { LockEvent, NodeId, Scenario } from '../types/index.ts';
 
 const world = start(compile(quiet));
 const says = (...events: readonly LockEvent[]) => saidOf('rising-tokens', events, world);

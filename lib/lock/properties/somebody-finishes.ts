@@ -1,7 +1,7 @@
 // In some run, a client finishes after all allowed faults have happened. If not, other properties may hold only because
 // nothing happens.
 import { isFault } from '../faults/fault.ts';
-import type { Property } from '../types.ts';
+import type { Property } from '../types/index.ts';
 
 export const somebodyFinishes: Property<boolean> = {
   id: 'somebody-finishes',

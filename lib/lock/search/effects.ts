@@ -6,10 +6,9 @@
 // - connections that are about to close, since they delay messages that are sent afterwards.
 // The last two are the `surroundings`. If a receiver is paused, its messages wait; locals.ts does that. Other pending things
 // have no influence; successors.ts checks that now and then.
-
-import { apply } from '../step.ts';
-import { ZERO } from '../time.ts';
-import type { Move, NodeId, NodeState, Pending, System, World } from '../types.ts';
+import { ZERO } from '../model/time.ts';
+import { apply } from '../run/step.ts';
+import type { Move, NodeId, NodeState, Pending, System, World } from '../types/index.ts';
 import { type Cache, newCache, recall } from './cache.ts';
 import {
   AWAITED,

@@ -1,8 +1,8 @@
 // The judge asks a property only once about the same input, unless the property also reads other locals of the world.
 import { expect, test } from 'vitest';
 import { quiet } from '../examples.fixture.ts';
-import { compile, start } from '../system.ts';
-import type { Property, World } from '../types.ts';
+import { compile, start } from '../experiment/system.ts';
+import type { Property, World } from '../types/index.ts';
 import { judgeOf } from './judge.ts';
 import { newLocals } from './locals.ts';
 import { pack } from './pack.ts';

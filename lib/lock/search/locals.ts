@@ -1,8 +1,7 @@
 // Stores each local state once and gives it a number. A local state is the state of one node together with everything that
 // is pending for that node. A move changes only one or two of them, and a few thousand make up millions of worlds. So each
 // change to a local state is computed once and then looked up: time passes, a message is sent to it, or a pause begins.
-
-import type { Ms, NodeId } from '../types.ts';
+import type { Ms, NodeId } from '../types/index.ts';
 import { type Cache, newCache, recall } from './cache.ts';
 import {
   AWAITED,

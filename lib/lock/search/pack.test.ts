@@ -2,12 +2,12 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { stormy } from '../examples.fixture.ts';
-import { fingerprint } from '../fingerprint.ts';
-import { run } from '../run.ts';
-import { seeded } from '../schedulers.ts';
-import { compile, start } from '../system.ts';
-import { at, FOREVER, shift } from '../time.ts';
-import type { Scenario, World } from '../types.ts';
+import { compile, start } from '../experiment/system.ts';
+import { at, FOREVER, shift } from '../model/time.ts';
+import { run } from '../run/run.ts';
+import { seeded } from '../run/schedulers.ts';
+import type { Scenario, World } from '../types/index.ts';
+import { fingerprint } from './fingerprint.ts';
 import { NODES } from './layout.ts';
 import { awaitedAfter, type Locals, localAfter, newLocals } from './locals.ts';
 import { pack, unpack } from './pack.ts';

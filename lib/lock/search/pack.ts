@@ -2,9 +2,8 @@
 // A row has the numbers of two parts (parts.ts), the rest and the state of the property, and then the number of each node's
 // local state (locals.ts). The ids and the order of pending things do not matter. A row has no `now`; an unpacked world
 // starts at 0.
-
-import { ZERO } from '../time.ts';
-import type { Ms, NodeId, NodeState, Pending, World } from '../types.ts';
+import { ZERO } from '../model/time.ts';
+import type { Ms, NodeId, NodeState, Pending, World } from '../types/index.ts';
 import { END, FACTS, FIRST, NODES, OBSERVED, REST } from './layout.ts';
 import { type Awaited, awaitedAfter, awaitedOf, compare, type Locals, localOf } from './locals.ts';
 import { type PartId, type Parts, partAfter, partAt, restAt, shapeOf, valueAs } from './parts.ts';

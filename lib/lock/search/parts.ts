@@ -4,8 +4,7 @@
 // (sameness.ts).
 // A part is stored as a shape and its times, relative to `now`. So the search lets time pass by subtraction. It needs the
 // part as a value only when it calls an actor.
-
-import type { Ms, NodeId } from '../types.ts';
+import type { Ms, NodeId } from '../types/index.ts';
 import { type Cache, newCache, recall } from './cache.ts';
 import { NONE } from './layout.ts';
 import { compareAt, newRow, newRows, note, put, type Row, type Rows, read, setNote, stretch } from './rows.ts';

@@ -2,10 +2,9 @@
 // take too long to call step.ts each time. This file asks step.ts only once, for each shape of a node and each budget,
 // which pauses are possible and which events they cause. `pausedLocal` restates one rule of the engine: everything that is
 // pending for a paused node waits until the pause ends.
-
-import { apply, moves } from '../step.ts';
-import { ZERO } from '../time.ts';
-import type { Move, Ms, System } from '../types.ts';
+import { ZERO } from '../model/time.ts';
+import { apply, moves } from '../run/step.ts';
+import type { Move, Ms, System } from '../types/index.ts';
 import { type Cache, newCache, recall } from './cache.ts';
 import { FACTS, NODES, REST, STATE } from './layout.ts';
 import { type Locals, pausedLocal } from './locals.ts';

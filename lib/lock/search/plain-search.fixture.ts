@@ -1,10 +1,9 @@
 // A simple search to test the fast one against. It uses whole worlds, step.ts and fingerprints, without rows, caches or
 // symmetry, and is many times slower.
-
-import { start } from '../assemble.ts';
-import { fingerprint } from '../fingerprint.ts';
-import { apply, ended, moves } from '../step.ts';
-import type { Property, System, Timing, World } from '../types.ts';
+import { start } from '../run/assemble.ts';
+import { apply, ended, moves } from '../run/step.ts';
+import type { Property, System, Timing, World } from '../types/index.ts';
+import { fingerprint } from './fingerprint.ts';
 import { instants } from './witness.ts';
 
 export type Answer = {

@@ -3,14 +3,12 @@ import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { backends } from '../backends/registry.ts';
 import { addOne, pausing, programOf, quiet, stormy } from '../examples.fixture.ts';
-import { search } from '../explore.ts';
+import { problems } from '../experiment/problems.ts';
+import { compile, start } from '../experiment/system.ts';
 import { faultKinds } from '../faults/index.ts';
-import { fingerprint } from '../fingerprint.ts';
-import { problems } from '../problems.ts';
-import { replay } from '../run.ts';
-import { apply, ended, moves } from '../step.ts';
-import { compile, start } from '../system.ts';
-import { FOREVER } from '../time.ts';
+import { FOREVER } from '../model/time.ts';
+import { replay } from '../run/run.ts';
+import { apply, ended, moves } from '../run/step.ts';
 import type {
   BackendId,
   FaultRule,
@@ -23,7 +21,9 @@ import type {
   Timing,
   Verdict,
   World,
-} from '../types.ts';
+} from '../types/index.ts';
+import { search } from './explore.ts';
+import { fingerprint } from './fingerprint.ts';
 import { plainSearch } from './plain-search.fixture.ts';
 import { instants } from './witness.ts';
 

@@ -1,7 +1,7 @@
 // One round of a search: it visits the states with one number of faults, those with fewer moves first. The round starts with
 // the states that a fault has led to in the round before, its entries. They have different depths, so each depth consists of
 // some entries and of the states that a move has led to from the depth before.
-import type { Bounds, Progress } from '../types.ts';
+import type { Bounds, Progress } from '../types/index.ts';
 import { copy, type Row } from './rows.ts';
 import { add, append, depthOf, newStates, preload, readState, type StateId, type States, setWay } from './states.ts';
 import { goesOn, type Successors, successors } from './successors.ts';

@@ -4,9 +4,8 @@
 // the times say how far each instant is from now. When time passes, only the times change (`pass`). Two parts are the same
 // if their shapes and times are equal. If an actor keeps an instant as a bare number, it stays in the shape, and equal
 // worlds look different. fingerprint.test.ts finds that.
-
-import { FOREVER } from '../time.ts';
-import type { Cut, Json, LockEvent, Ms, NodeState, Pending, World } from '../types.ts';
+import { FOREVER } from '../model/time.ts';
+import type { Cut, Json, LockEvent, Ms, NodeState, Pending, World } from '../types/index.ts';
 import { NEVER } from './layout.ts';
 
 /** A pending thing without its id and its window. */

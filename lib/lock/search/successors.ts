@@ -1,10 +1,9 @@
 // Finds all states that follow from a state by one move, at each instant that the search tries. Taking a pending thing and
 // pausing a node work directly on rows. For all other faults, the row is unpacked, moved by step.ts and packed again.
 // plain-search.test.ts compares the results with those of a simple search that uses only step.ts.
-
-import { apply, moves } from '../step.ts';
-import { ZERO } from '../time.ts';
-import type { Move, System, Timing, World } from '../types.ts';
+import { ZERO } from '../model/time.ts';
+import { apply, moves } from '../run/step.ts';
+import type { Move, System, Timing, World } from '../types/index.ts';
 import { type Effects, fold, newEffects, surroundingsOf, take } from './effects.ts';
 import {
   AWAITED,

@@ -1,9 +1,9 @@
 // Which clients can be exchanged, and the result. plain-search.test.ts checks that no verdict changes.
 import { describe, expect, test } from 'vitest';
 import { addOne, pausing, quiet } from '../examples.fixture.ts';
-import { replay } from '../run.ts';
-import { compile } from '../system.ts';
-import type { NodeId, Program, Scenario } from '../types.ts';
+import { compile } from '../experiment/system.ts';
+import { replay } from '../run/run.ts';
+import type { NodeId, Program, Scenario } from '../types/index.ts';
 import { newLocals } from './locals.ts';
 import { pack } from './pack.ts';
 import { newRow } from './rows.ts';

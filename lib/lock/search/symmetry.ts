@@ -4,8 +4,7 @@
 // plain-search.test.ts checks that for each backend. Scripts are still real runs, since witness.ts rebuilds them from real
 // worlds.
 // With more than four clients there are too many orders, so they are not exchanged.
-
-import type { NodeId, Scenario, System } from '../types.ts';
+import type { NodeId, Scenario, System } from '../types/index.ts';
 import { FACTS, MISSING, NODES, STATE } from './layout.ts';
 import { awaitedOf, type LocalId, type Locals, leastDifference, localOf } from './locals.ts';
 import { type Renaming, renamed } from './parts.ts';

@@ -1,11 +1,10 @@
 // Rebuilds the run that leads to a state that a search has found. The search knows the states on the way; this file finds
 // the moves between them with step.ts. So every script is a real run, and a mistake in the fast search would show here.
-
-import { start } from '../assemble.ts';
-import { scriptLine } from '../schedulers.ts';
-import { apply, moves } from '../step.ts';
-import { at, FOREVER } from '../time.ts';
-import type { Instant, Move, System, Timing, World } from '../types.ts';
+import { at, FOREVER } from '../model/time.ts';
+import { start } from '../run/assemble.ts';
+import { scriptLine } from '../run/schedulers.ts';
+import { apply, moves } from '../run/step.ts';
+import type { Instant, Move, System, Timing, World } from '../types/index.ts';
 
 export type Witness = { readonly script: readonly string[]; readonly world: World };
 

@@ -8,7 +8,7 @@
 // idempotency key. Kafka's broker only confirms that it has stored the command. It recognises a repeated one only within
 // one session of an idempotent producer, and a restarted producer gets a new id.
 // Left out: more partitions, replicas of the log, and offsets that are committed before the command is applied.
-import type { Actor, Json, Ms, NodeId, Command as Order } from '../types.ts';
+import type { Actor, Json, Ms, NodeId, Command as Order } from '../types/index.ts';
 import { type Table, withRow } from './table.ts';
 
 export const BROKER: NodeId = 'broker';

@@ -4,8 +4,8 @@
 // epoch when it first reads, which shuts the old one out. The row also has the offset, so the database recognises a
 // repeated command.
 // Without `fenced`, both consumers can write, and a command that was applied but not committed is applied again.
-import { accessNote } from '../resource.ts';
-import type { Actor, NodeId, Command as Order } from '../types.ts';
+import { accessNote } from '../model/resource.ts';
+import type { Actor, NodeId, Command as Order } from '../types/index.ts';
 import { BROKER, type BrokerRequest, type Command, type Result, type ToConsumer } from './broker.ts';
 
 export const DATABASE: NodeId = 'database';

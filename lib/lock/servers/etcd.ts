@@ -8,9 +8,9 @@
 // Left out: reads of old revisions and serializable (stale) reads, which no lock recipe uses; compaction; followers; and
 // restoring a snapshot, after which revisions, and so tokens, can repeat unless they are raised (F14). An election takes no
 // time, since for a client it is just a delay of messages.
-import { accessNote } from '../resource.ts';
-import { deadline, isOver, later } from '../time.ts';
-import type { Actor, BackendOptions, Command, Deadline, LocalClock, Ms, NodeId } from '../types.ts';
+import { accessNote } from '../model/resource.ts';
+import { deadline, isOver, later } from '../model/time.ts';
+import type { Actor, BackendOptions, Command, Deadline, LocalClock, Ms, NodeId } from '../types/index.ts';
 import { type First, folderOf, queueService } from './queue.ts';
 import { mapRows, type Table, withoutRow, withRow } from './table.ts';
 

@@ -4,8 +4,8 @@
 // `durable` is CP persistence. Without it, a restart of the whole group loses all locks and tokens.
 // A session that its client keeps (the option `session`) may lock again what it holds, and must then unlock it as often.
 // Left out: the Raft log. A real token is the index of the call in that log, so the numbers have gaps.
-import { keepsSession } from '../options.ts';
-import { deadline, instantOf, isOver, later } from '../time.ts';
+import { keepsSession } from '../model/options.ts';
+import { deadline, instantOf, isOver, later } from '../model/time.ts';
 import type {
   Actor,
   BackendOptions,
@@ -17,7 +17,7 @@ import type {
   Ms,
   NodeId,
   Reaction,
-} from '../types.ts';
+} from '../types/index.ts';
 import { replicated } from './replicated.ts';
 
 export const GROUP: NodeId = 'hazelcast';

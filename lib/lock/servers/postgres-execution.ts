@@ -2,7 +2,7 @@
 // Isolation". A statement sees the rows that were committed when it began. An UPDATE that had to wait for a row checks its
 // condition again. An error rolls the transaction back at once, so its locks are free before the client sends ROLLBACK.
 // Left out: in PostgreSQL, transactions that wait for a row compete for its new version; here they keep their order.
-import type { Fence, Json, NodeId } from '../types.ts';
+import type { Fence, Json, NodeId } from '../types/index.ts';
 import { deadlockKey, isDeadlocked, startWaiting } from './postgres-deadlocks.ts';
 import {
   commit,

@@ -3,8 +3,8 @@
 // A transaction keeps its writes until COMMIT, which writes them to disk before the client gets an answer.
 // All rows exist from the start. (In PostgreSQL, FOR UPDATE cannot lock a row that does not exist.)
 // Left out: all lock modes except the exclusive one.
-import { at, FOREVER } from '../time.ts';
-import type { Command, Fence, Json, Ms, NodeId } from '../types.ts';
+import { at, FOREVER } from '../model/time.ts';
+import type { Command, Fence, Json, Ms, NodeId } from '../types/index.ts';
 import { type LockScope, POSTGRES, type Result, type Row, type Statement } from './postgres-statements.ts';
 import { type Table, withoutRow, withRow } from './table.ts';
 

@@ -1,8 +1,8 @@
 // The messages between PostgreSQL and its clients: a request with one or more statements, and an answer with a result for
 // each. As in PostgreSQL's simple query protocol, the statements of one message form a transaction, unless they open one
 // themselves. The client chooses the name of a `connection`. Left out: logging in, and portals.
-import type { Ask } from '../conversation.ts';
-import type { Json, NodeId } from '../types.ts';
+import type { Ask } from '../client/conversation.ts';
+import type { Json, NodeId } from '../types/index.ts';
 
 export const POSTGRES: NodeId = 'postgres';
 /** The row with the protected number, if that is in the database. */

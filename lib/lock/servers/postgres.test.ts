@@ -2,8 +2,8 @@
 // compares the answers to statements with a real server.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { at, FOREVER } from '../time.ts';
-import type { Actor, BackendOptions, Command, Input, Json, LockEvent, Ms } from '../types.ts';
+import { at, FOREVER } from '../model/time.ts';
+import type { Actor, BackendOptions, Command, Input, Json, LockEvent, Ms } from '../types/index.ts';
 import { postgresServer } from './postgres.ts';
 import type { Database } from './postgres-sessions.ts';
 import { type Answer, close, query, type Statement } from './postgres-statements.ts';

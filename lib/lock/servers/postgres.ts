@@ -6,8 +6,8 @@
 // that takes hours, and here it never happens.
 // A commit is on disk before it is answered, unless `durable` is off.
 // Left out: promoting a replica, which would forget every lock, and limits on connections.
-import { FOREVER } from '../time.ts';
-import type { Actor, BackendOptions, Command, Ms, NodeId } from '../types.ts';
+import { FOREVER } from '../model/time.ts';
+import type { Actor, BackendOptions, Command, Ms, NodeId } from '../types/index.ts';
 import { deadlockKey } from './postgres-deadlocks.ts';
 import { checkForDeadlock, endSession, run } from './postgres-execution.ts';
 import { type Data, type Database, type Draft, EMPTY, idleKey } from './postgres-sessions.ts';

@@ -2,9 +2,9 @@
 // `extend` and `delex` are `SET … IFEQ` and `DELEX … IFEQ` of Redis 8.4; before that, they were short scripts. For a
 // fencing token, SET NX and the INCR of a counter run in one script. As two commands, clients could get their tokens in the
 // wrong order.
-import type { Ask } from '../conversation.ts';
-import { FOREVER } from '../time.ts';
-import type { Ms, NodeId } from '../types.ts';
+import type { Ask } from '../client/conversation.ts';
+import { FOREVER } from '../model/time.ts';
+import type { Ms, NodeId } from '../types/index.ts';
 
 type RedisCommand =
   /** SET key value NX PX ttl, without PX for a ttl of FOREVER. With a counter, the answer is the result of INCR, or 0 if SET was refused. */

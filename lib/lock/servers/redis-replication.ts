@@ -6,8 +6,8 @@
 // Left out: Sentinel. The fault `failover` takes its decision, and a restarted server asks the others for their role. A
 // replica does not answer clients, since a client that uses Sentinel checks the role first. So there are two primaries only
 // if the old one comes back and cannot reach the new one.
-import { FOREVER } from '../time.ts';
-import type { Actor, Command, LocalClock, Ms, NodeId, Reaction, Window } from '../types.ts';
+import { FOREVER } from '../model/time.ts';
+import type { Actor, Command, LocalClock, Ms, NodeId, Reaction, Window } from '../types/index.ts';
 import { answering, EMPTY, execute, inheritedLocks, type Keyspace, removeLocks } from './redis.ts';
 import type { Reply, Request } from './redis-commands.ts';
 

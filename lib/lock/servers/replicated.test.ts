@@ -1,6 +1,6 @@
 // What a replicated service promises, tested on one that counts: it answers only what a majority has stored, and never loses it.
 import { expect, test } from 'vitest';
-import type { Command, Input, Json, LocalClock, Ms } from '../types.ts';
+import type { Command, Input, Json, LocalClock, Ms } from '../types/index.ts';
 import { replicated } from './replicated.ts';
 
 const at = (ms: Ms): LocalClock => ({ monotonic: { $at: ms }, wall: { $at: ms } });

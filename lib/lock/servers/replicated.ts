@@ -3,7 +3,7 @@
 // everything that was only in the old leader's memory is, above all its timers.
 // Left out: how the majority agrees. No claim of the course depends on it, because the locks break although the service keeps all
 // its promises. An actor that is down or cut off stands for a service that has lost its majority.
-import type { Actor, Command, Json, LocalClock, Ms, NodeId, Reaction } from '../types.ts';
+import type { Actor, Command, Json, LocalClock, Ms, NodeId, Reaction } from '../types/index.ts';
 
 /** What the leader does. A new state is on disk before the commands of the reaction are carried out. */
 export type Service<S extends Json, M extends Json> = {

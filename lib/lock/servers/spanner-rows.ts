@@ -1,8 +1,8 @@
 // The rows of a Spanner group: one number, and one lease for each key. A lease is an ordinary row; only the conditions of the
 // statements make it a lease. It ends by the leader's CURRENT_TIMESTAMP.
-import { accessNote } from '../resource.ts';
-import { deadline, instantOf, isOver, later } from '../time.ts';
-import type { Command, Deadline, Fence, Instant, LockEvent, NodeId } from '../types.ts';
+import { accessNote } from '../model/resource.ts';
+import { deadline, instantOf, isOver, later } from '../model/time.ts';
+import type { Command, Deadline, Fence, Instant, LockEvent, NodeId } from '../types/index.ts';
 import type { Statement } from './spanner-requests.ts';
 import { type Table, withRow } from './table.ts';
 

@@ -7,9 +7,18 @@
 // Left out: the leader's own lease, which needs TrueTime too. So a wrong clock shows only between two groups (`replicas`); in the
 // paper it could also affect the locks of one group. Also left out: shared locks (reads in a transaction use FOR UPDATE),
 // two-phase commit (each transaction uses one group), keeping the age of an aborted transaction, followers and snapshot reads.
-import { accessNote } from '../resource.ts';
-import { deadline, FOREVER, instantOf, isOver, later } from '../time.ts';
-import type { Actor, BackendOptions, Command, Deadline, Instant, LocalClock, LockEvent, NodeId } from '../types.ts';
+import { accessNote } from '../model/resource.ts';
+import { deadline, FOREVER, instantOf, isOver, later } from '../model/time.ts';
+import type {
+  Actor,
+  BackendOptions,
+  Command,
+  Deadline,
+  Instant,
+  LocalClock,
+  LockEvent,
+  NodeId,
+} from '../types/index.ts';
 import { replicated } from './replicated.ts';
 import type { Request, Statement } from './spanner-requests.ts';
 import { change, endOf, type Found, find, NO_ROWS, type Rows, rowOf } from './spanner-rows.ts';

@@ -8,8 +8,8 @@
 // After a change of leader, each session lasts its full length again.
 // Left out: connections, and so the move of a session to another server; all other kinds of nodes; watches for anything but
 // a deletion. The folder of a lock exists from the start.
-import { deadline, later } from '../time.ts';
-import type { Actor, BackendOptions, Command, Deadline, LocalClock, Ms, NodeId } from '../types.ts';
+import { deadline, later } from '../model/time.ts';
+import type { Actor, BackendOptions, Command, Deadline, LocalClock, Ms, NodeId } from '../types/index.ts';
 import { type First, folderOf, queueService } from './queue.ts';
 import { mapRows, type Table, withoutRow, withRow } from './table.ts';
 

@@ -1,7 +1,7 @@
 // The options of all backends, in one list for the terminal, the wizard and the pages.
 import type { Ms, Window } from './time.ts';
 
-/** Each backend names the ones that it reads in `knobs`. The defaults and checks are in lib/lock/options.ts. */
+/** Each backend names the ones that it reads in `knobs`. The defaults and checks are in lib/lock/model/options.ts. */
 export type BackendOptions = {
   readonly network: Window;
   /** Does a release delete the key only if the value is still the client's own, or always? */

@@ -4,7 +4,7 @@ import path from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { expect, onTestFinished, test } from 'vitest';
 import { migrate } from '#prisma/apply-migrations.mjs';
-import { freePort } from '../../../e2e/own-site.ts';
+import { freePort } from '../../../e2e/support/site/own-site.ts';
 import { expectOneLine, installed, type Result } from './command.fixture.ts';
 
 const { newFolder, fencepost } = installed();

@@ -2,7 +2,7 @@
 // Completes Next's standalone folder for `npm pack`, and for an install from a git address.
 import fs from 'node:fs';
 import path from 'node:path';
-import { bundleReader, packedReader } from '../anki/read/bundle.mjs';
+import { bundleReader, packedReader } from '../anki/reader/bundle.mjs';
 import { isGitInstall, undoGlobalLink } from './git-install.mjs';
 import { packedSite, root } from './installation.mjs';
 import { build, generateClient, installPackages } from './prepare.mjs';

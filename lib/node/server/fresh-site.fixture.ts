@@ -6,7 +6,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { type Database, database } from './db.ts';
-import { jar } from './next-headers.fixture.ts';
+import { jar } from './request/next-headers.fixture.ts';
 
 export const sessionCookie = 'next-auth.session-token';
 

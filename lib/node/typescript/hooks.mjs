@@ -6,7 +6,7 @@ import { transformSync } from 'oxc-transform';
 /** Tests also import parts of the server, which have modules that only Next provides. */
 export function resolve(specifier, context, next) {
   if (specifier === 'server-only') return { url: 'data:text/javascript,', shortCircuit: true };
-  if (specifier === 'next/headers') return next('#lib/node/server/next-headers.fixture.ts', context);
+  if (specifier === 'next/headers') return next('#lib/node/server/request/next-headers.fixture.ts', context);
   // Most imports name a TypeScript file by its relative path. Node would also look for links and for a package.json.
   if (/^\.\.?\/.*\.tsx?$/.test(specifier) && context.parentURL?.startsWith('file:')) {
     const url = new URL(specifier, context.parentURL);

@@ -1,5 +1,5 @@
 import { dataFile } from '#lib/node/server/export/data.ts';
-import { download } from '../download.ts';
+import { download } from '#lib/node/server/export/download.ts';
 
 export const dynamic = 'force-dynamic';
 

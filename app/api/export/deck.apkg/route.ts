@@ -1,5 +1,5 @@
 import { deckPackage } from '#lib/node/server/export/deck.ts';
-import { download } from '../download.ts';
+import { download } from '#lib/node/server/export/download.ts';
 
 export const dynamic = 'force-dynamic';
 

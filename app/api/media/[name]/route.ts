@@ -1,6 +1,6 @@
 // A picture or sound, for its owner only.
-import { type MediaFile, mediaOf } from '#lib/node/server/own/media.ts';
-import { viewer } from '#lib/node/server/viewer.ts';
+import { type MediaFile, mediaOf } from '#lib/node/server/cards/media.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
 
 export const dynamic = 'force-dynamic';
 

@@ -2,12 +2,12 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';
-import { LevelPlay } from '#components/campaign/level-play.tsx';
-import { StepEnd } from '#components/tonight/step-end.tsx';
+import { LevelPlay } from '#components/levels/level-play.tsx';
+import { StepEnd } from '#components/plan/step-end.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { breakLevelById, breakLevels } from '#content/levels/index.ts';
-import { parOf } from '#content/levels/judgement.ts';
-import { lessonBySlug } from '#lib/node/content/lessons.ts';
+import { parOf } from '#lib/levels/judgement.ts';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { keepBreak, keepClaim } from '../actions.ts';
 
 type Props = { params: Promise<{ level: string }> };

@@ -2,12 +2,12 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';
-import { RepairPlay } from '#components/campaign/repair-play.tsx';
+import { RepairPlay } from '#components/levels/repair-play.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { repairLevelById, repairLevels } from '#content/levels/index.ts';
-import { bestRepair } from '#content/levels/repair-judgement.ts';
+import { bestRepair } from '#lib/levels/repair-judgement.ts';
 import { propertyById } from '#lib/lock/index.ts';
-import { lessonBySlug } from '#lib/node/content/lessons.ts';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { keepRepair } from '../actions.ts';
 
 type Props = { params: Promise<{ level: string }> };

@@ -1,11 +1,11 @@
 // A saved attempt: an interview at the stage it has reached, or an answer in the template. Other viewers than its owner get “not found”.
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
-import { SpokenInterview } from '#components/interview/interview.tsx';
-import { questionById } from '#lib/node/content/questions.ts';
-import { strongAnswer } from '#lib/node/content/strong-answer.ts';
-import { attemptOf, attemptsAt } from '#lib/node/server/attempts.ts';
-import { viewer } from '#lib/node/server/viewer.ts';
+import { SpokenInterview } from '#components/practice/interview/interview.tsx';
+import { questionById } from '#lib/node/course/practice/questions.ts';
+import { strongAnswer } from '#lib/node/course/practice/strong-answer.ts';
+import { attemptOf, attemptsAt } from '#lib/node/server/practice/attempts.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
 import { listedAttempts, savedInterview } from '../interview-props.ts';
 import { TemplateAttempt } from '../template-attempt.tsx';
 

@@ -3,8 +3,8 @@ import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { questionById } from '#lib/node/content/questions.ts';
-import type { Query } from '../../../query.ts';
+import { questionById } from '#lib/node/course/practice/questions.ts';
+import type { Query } from '#lib/query.ts';
 import { TemplateForm } from '../template-form.tsx';
 
 type Props = {

@@ -2,13 +2,13 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';
-import { SourcesSection } from '#components/mdx/sources-section.tsx';
-import { Paragraph } from '#components/practice/paragraph.tsx';
-import { StepEnd } from '#components/tonight/step-end.tsx';
+import { StepEnd } from '#components/plan/step-end.tsx';
+import { Paragraph } from '#components/practice/template/paragraph.tsx';
+import { SourcesSection } from '#components/sources/sources-section.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { allQuestions, modelAnswer, questionById } from '#lib/node/content/questions.ts';
+import { allQuestions, modelAnswer, questionById } from '#lib/node/course/practice/questions.ts';
 
 type Props = { params: Promise<{ id: string }> };
 

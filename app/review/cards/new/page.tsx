@@ -1,17 +1,17 @@
 // Writes a new card. `?simpler=CARD` starts from the text of a card that the learner keeps forgetting.
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
-import { BackToDeck } from '#components/deck/deck-links.tsx';
-import { CardEditor } from '#components/own/card-editor.tsx';
+import { BackToDeck } from '#components/cards/deck/deck-links.tsx';
+import { CardEditor } from '#components/cards/editor/card-editor.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { findCard } from '#lib/node/server/own/cards.ts';
+import type { Card } from '#lib/cards/card.ts';
+import { withGap } from '#lib/cards/gaps.ts';
+import { asMarkdown, type OwnText } from '#lib/cards/own-card.ts';
+import { findCard } from '#lib/node/server/cards/cards.ts';
 import { reader } from '#lib/node/server/reader.ts';
-import { viewer } from '#lib/node/server/viewer.ts';
-import type { Card } from '#lib/study/card.ts';
-import { withGap } from '#lib/study/gaps.ts';
-import { visitorId } from '#lib/study/operation.ts';
-import { asMarkdown, type OwnText } from '#lib/study/own-card.ts';
-import type { Query } from '../../../query.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
+import type { Query } from '#lib/query.ts';
+import { visitorId } from '#lib/sync/operation.ts';
 import { saveCard } from '../actions.ts';
 
 export const metadata: Metadata = { title: 'New card', description: 'Write your own card, with code and gaps.' };

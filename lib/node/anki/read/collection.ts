@@ -1,6 +1,6 @@
 // Reads the notes of an Anki collection, each with the schedules of its cards.
-import { leaveOut, mostReviews } from '#lib/study/import.ts';
-import { cardGaps, mostOwnCards } from '#lib/study/own-card.ts';
+import { leaveOut, mostReviews } from '#lib/cards/import.ts';
+import { cardGaps, mostOwnCards } from '#lib/cards/own-card.ts';
 import { allow } from './allowance.ts';
 import { type Database, hasMoreRows, type Row, rowsOf } from './database.ts';
 import { type FileNote, type FileSchedule, guidFor, type Losses, noteOrSkip, positionOf } from './file-note.ts';

@@ -1,5 +1,5 @@
 // Decides what each column of a text file means: by Anki's headers, by a row of names, or else by position.
-import { separators, type TextFormat } from '#lib/study/import.ts';
+import { separators, type TextFormat } from '#lib/cards/import.ts';
 import type { Sheet, TextRow } from './rows.ts';
 
 const namePatterns = {

@@ -1,7 +1,7 @@
 // Finds the encoding of a text file. Unicode can be recognized; the older encodings are a guess, which the preview lets the learner correct.
 import { isUtf8 } from 'node:buffer';
 import { analyse } from 'chardet';
-import { type Encoding, encodings } from '#lib/study/import.ts';
+import { type Encoding, encodings } from '#lib/cards/import.ts';
 
 /** Without `stream`, some versions of Node read Windows-1252 as Latin-1, and lose its quotes and the euro sign. */
 export function decoded(bytes: Buffer, encoding: Encoding): string {

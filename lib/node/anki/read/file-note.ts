@@ -1,8 +1,8 @@
 // What every format is read into.
-import { type LeftOut, leaveOut } from '#lib/study/import.ts';
-import { longestJoinedNote } from '#lib/study/note.ts';
-import { cardGaps, longestSide, longestTag, mostGaps, mostTags, type OwnText } from '#lib/study/own-card.ts';
-import type { GradeNumber, Memory } from '#lib/study/schedule.ts';
+import { type LeftOut, leaveOut } from '#lib/cards/import.ts';
+import { longestJoinedNote } from '#lib/cards/note.ts';
+import { cardGaps, longestSide, longestTag, mostGaps, mostTags, type OwnText } from '#lib/cards/own-card.ts';
+import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
 import { allow } from './allowance.ts';
 import { Skip, tooLong } from './refusal.ts';
 

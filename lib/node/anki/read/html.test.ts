@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { DomUtils, parseDocument } from 'htmlparser2';
 import { expect, test } from 'vitest';
-import { htmlOf } from '#lib/study/markdown.ts';
+import { htmlOf } from '#lib/cards/markdown.ts';
 import { markdownOf } from './html.ts';
 
 const convert = (html: string): string => markdownOf(html, 'question', () => null);

@@ -1,6 +1,6 @@
 // Converts the HTML of a card to Markdown that shows the same text. Colours, fonts and scripts are dropped.
 import { Parser } from 'htmlparser2';
-import { mediaAddress } from '#lib/study/import.ts';
+import { mediaAddress } from '#lib/cards/import.ts';
 import * as markup from './markup.ts';
 import type { FindMedia } from './media.ts';
 import { Skip, tooLong } from './refusal.ts';

@@ -1,8 +1,8 @@
 // The events that a file adds to a card's log. Each is dated when it happened in the other program, so the fold puts anything that was
 // done here later on top of it.
 import { createHash } from 'node:crypto';
-import { type CardEvent, fold, isAside, type Rules, standing } from '#lib/study/fold.ts';
-import type { Memory } from '#lib/study/schedule.ts';
+import { type CardEvent, fold, isAside, type Rules, standing } from '#lib/cards/schedule/fold.ts';
+import type { Memory } from '#lib/cards/schedule/schedule.ts';
 import { type FileSchedule, longAgo } from './file-note.ts';
 
 export type Merge = {

@@ -1,6 +1,6 @@
 // The text that one template makes of an Anki note.
-import { gapsIn } from '#lib/study/gaps.ts';
-import { mediaNames } from '#lib/study/import.ts';
+import { gapsIn } from '#lib/cards/gaps.ts';
+import { mediaNames } from '#lib/cards/import.ts';
 import { type Source, sourceOf } from '../round-trip.ts';
 import { type FileNote, tagsOf } from './file-note.ts';
 import { markdownOf } from './html.ts';

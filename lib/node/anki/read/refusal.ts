@@ -1,4 +1,4 @@
-import { mostOwnCards } from '#lib/study/own-card.ts';
+import { mostOwnCards } from '#lib/cards/own-card.ts';
 
 /** Ends the reading of a file from any depth. The learner sees the message. */
 export class Refusal extends Error {}

@@ -1,7 +1,7 @@
 // Splits a text file into Anki's `#key:value` headers and rows of cells.
 import Papa from 'papaparse';
-import { type Separator, separators } from '#lib/study/import.ts';
-import { mostOwnCards } from '#lib/study/own-card.ts';
+import { type Separator, separators } from '#lib/cards/import.ts';
+import { mostOwnCards } from '#lib/cards/own-card.ts';
 import { allow } from './allowance.ts';
 import { Refusal, tooManyCards } from './refusal.ts';
 import { longestHtml } from './template.ts';

@@ -1,6 +1,6 @@
 // Converts Anki's schedule of a card to ours. Any number in the file may be absurd, so each is checked or clamped.
 import { default_w, FSRS6_DEFAULT_DECAY } from 'ts-fsrs';
-import { type GradeNumber, type Memory, newMemory, retentionGoal } from '#lib/study/schedule.ts';
+import { type GradeNumber, type Memory, newMemory, retentionGoal } from '#lib/cards/schedule/schedule.ts';
 import { withExactTimes } from '../round-trip.ts';
 import type { Row } from './database.ts';
 import { type FileGrade, type FileSchedule, longAgo } from './file-note.ts';

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import Papa from 'papaparse';
 import { expect, test } from 'vitest';
-import { read, sidesIn } from './file.fixture.ts';
+import { read, sidesIn } from '../reader/file.fixture.ts';
 import { sheetOf } from './rows.ts';
 
 const cards = [

@@ -1,7 +1,7 @@
 // Reads cards from CSV, TSV and Anki's plain text.
 import { createHash } from 'node:crypto';
-import type { TextFormat } from '#lib/study/import.ts';
-import { mostOwnCards } from '#lib/study/own-card.ts';
+import type { TextFormat } from '#lib/cards/import.ts';
+import { mostOwnCards } from '#lib/cards/own-card.ts';
 import { uncounted } from './allowance.ts';
 import { type Columns, columnsOf, namesRow } from './columns.ts';
 import { decoded, encodingOf } from './encoding.ts';

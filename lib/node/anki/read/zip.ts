@@ -2,7 +2,7 @@
 // that an entry declares. Offsets: PKWARE's APPNOTE, sections 4.3.7 to 4.3.16.
 import { crc32, inflateRawSync } from 'node:zlib';
 import { Decompress } from 'fzstd';
-import { megabyte } from '#lib/study/import.ts';
+import { megabyte } from '#lib/cards/import.ts';
 import { allow, uncounted } from './allowance.ts';
 import { damaged, Refusal } from './refusal.ts';
 

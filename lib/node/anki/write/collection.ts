@@ -1,10 +1,10 @@
 // A learner's deck as the rows of an Anki collection: a note for each text, a card for each gap, a review for each grade that counts.
 import { createHash } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
-import type { Card } from '#lib/study/card.ts';
-import type { LocalDay } from '#lib/study/day.ts';
-import { type CardEvent, type HistoryStep, historyOf, type Rules } from '#lib/study/fold.ts';
-import type { Memory } from '#lib/study/schedule.ts';
+import type { Card } from '#lib/cards/card.ts';
+import { type CardEvent, type HistoryStep, historyOf, type Rules } from '#lib/cards/schedule/fold.ts';
+import type { Memory } from '#lib/cards/schedule/schedule.ts';
+import type { LocalDay } from '#lib/day.ts';
 import { fieldsOf, isCloze, tagsOf } from './fields.ts';
 import { queues, reviewColumns, scheduleColumns } from './schedule.ts';
 import { ids, seconds, settingsRow } from './settings.ts';

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { DomUtils, parseDocument } from 'htmlparser2';
 import { expect, test } from 'vitest';
-import { allCards, cardById } from '#lib/node/content/cards.ts';
-import type { Card } from '#lib/study/card.ts';
-import { gapsIn, withGap } from '#lib/study/gaps.ts';
+import type { Card } from '#lib/cards/card.ts';
+import { gapsIn, withGap } from '#lib/cards/gaps.ts';
+import { allCards, cardById } from '#lib/node/course/cards.ts';
 import { sourceOf } from '../round-trip.ts';
 import { fieldsOf, isCloze } from './fields.ts';
 

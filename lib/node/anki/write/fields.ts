@@ -1,7 +1,7 @@
 // A card's text as the HTML fields of an Anki note. Text stays text: it cannot become a tag, a command of Anki or another field.
-import type { Card } from '#lib/study/card.ts';
-import { joiner, makeGap } from '#lib/study/gaps.ts';
-import { htmlOf } from '#lib/study/markdown.ts';
+import type { Card } from '#lib/cards/card.ts';
+import { joiner, makeGap } from '#lib/cards/gaps.ts';
+import { htmlOf } from '#lib/cards/markdown.ts';
 import { withSource } from '../round-trip.ts';
 
 const entity = (character: string): string => `&#${character.codePointAt(0)};`;

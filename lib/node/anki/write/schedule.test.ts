@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { dayAt } from '#lib/study/day.ts';
-import { graded, newMemory } from '#lib/study/schedule.ts';
+import { graded, newMemory } from '#lib/cards/schedule/schedule.ts';
+import { dayAt } from '#lib/day.ts';
 import { customData, withExactTimes } from '../round-trip.ts';
 import { scheduleColumns } from './schedule.ts';
 import { settingsRow } from './settings.ts';

@@ -1,9 +1,9 @@
 // A card's memory and history as Anki's columns. Anki numbers the four states of a card as FSRS does.
 import { FSRS6_DEFAULT_DECAY, State } from 'ts-fsrs';
-import { dateAt, daysBetween, type LocalDay } from '#lib/study/day.ts';
-import type { HistoryStep } from '#lib/study/fold.ts';
-import { dueDate } from '#lib/study/queue.ts';
-import { type Memory, retentionGoal } from '#lib/study/schedule.ts';
+import type { HistoryStep } from '#lib/cards/schedule/fold.ts';
+import { dueDate } from '#lib/cards/schedule/queue.ts';
+import { type Memory, retentionGoal } from '#lib/cards/schedule/schedule.ts';
+import { dateAt, daysBetween, type LocalDay } from '#lib/day.ts';
 import { customData } from '../round-trip.ts';
 import { seconds, startingEase, steps } from './settings.ts';
 import type { Row } from './tables.ts';

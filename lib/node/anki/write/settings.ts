@@ -1,9 +1,9 @@
 // The one row of a collection's `col` table: its calendar, note types, deck and preset. Anki refuses a file that lacks one of these
 // fields. The ids are permanent, so a second import finds the note types of the first.
 import { tzOffset } from '@date-fns/tz';
-import { firstHour, type LocalDay } from '#lib/study/day.ts';
-import { leechLapses } from '#lib/study/leech.ts';
-import { retentionGoal, type Weights } from '#lib/study/schedule.ts';
+import { leechLapses } from '#lib/cards/schedule/leech.ts';
+import { retentionGoal, type Weights } from '#lib/cards/schedule/schedule.ts';
+import { firstHour, type LocalDay } from '#lib/day.ts';
 import type { Row } from './tables.ts';
 
 export const ids = { basic: 1735689600101, cloze: 1735689600102, deck: 1735689600103, preset: 1735689600104 } as const;

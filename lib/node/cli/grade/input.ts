@@ -1,6 +1,6 @@
 // Reads the arguments of `npm run grade --`, and the answer in any encoding that editors and shells save.
 import { parseArgs } from 'node:util';
-import { allQuestions, type Question, questionById } from '#lib/node/content/questions.ts';
+import { allQuestions, type Question, questionById } from '#lib/node/course/practice/questions.ts';
 import { longestAnswer } from '#lib/practice/rubric.ts';
 import { Mistake } from '../mistake.ts';
 

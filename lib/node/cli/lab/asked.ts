@@ -12,11 +12,11 @@ import {
   propertyById,
   type Scenario,
 } from '#lib/lock/index.ts';
-import { flagsFor } from '#lib/node/cli/command.ts';
-import type { Flags } from '#lib/node/cli/flags.ts';
 import { Mistake } from '#lib/node/cli/mistake.ts';
-import { DASHES } from '#lib/node/cli/npm-flags.ts';
-import { noSuch } from '#lib/node/cli/suggest.ts';
+import { flagsFor } from './command.ts';
+import type { Flags } from './flags.ts';
+import { DASHES } from './npm-flags.ts';
+import { noSuch } from './suggest.ts';
 
 export function scenarioOf(flags: Flags, property: PropertyId): Scenario {
   const [name, ...more] = flags.named;

@@ -21,7 +21,7 @@ import {
   USUAL,
   type Verdict,
 } from '#lib/lock/index.ts';
-import { commandOf, flagsFor } from '#lib/node/cli/command.ts';
+import { commandOf, flagsFor } from './command.ts';
 
 /** `choices` is null for a scenario of the course, which takes no settings. */
 export type Asked = { readonly scenario: Scenario; readonly property: PropertyId; readonly choices: Choices | null };

@@ -1,12 +1,12 @@
 // `lab check`: searches, and prints each verdict with what it rests on.
 import { searchedScenario } from '#content/scenarios/index.ts';
 import { boundsOf, type PropertyId, propertyById, type Scenario, type Verdict, verdictWords } from '#lib/lock/index.ts';
-import { commandOf, commandOn } from '#lib/node/cli/command.ts';
-import type { Flags, Print } from '#lib/node/cli/flags.ts';
 import { Mistake } from '#lib/node/cli/mistake.ts';
-import type { Teller } from '#lib/node/cli/progress.ts';
 import { propertiesOf, scenarioOf } from './asked.ts';
 import { type Asked, basisOf } from './basis.ts';
+import { commandOf, commandOn } from './command.ts';
+import type { Flags, Print } from './flags.ts';
+import type { Teller } from './progress.ts';
 import { nobodyFinishes, searchOf } from './search.ts';
 
 function nothingHappens({ faults }: Scenario): string {

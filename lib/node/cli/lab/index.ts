@@ -1,13 +1,13 @@
 // The commands of the lab, one file each. Bad input throws a `Mistake`, and all output goes to `print`.
-import { type Print, readFlags } from '#lib/node/cli/flags.ts';
 import { Mistake } from '#lib/node/cli/mistake.ts';
-import { silent, type Teller } from '#lib/node/cli/progress.ts';
-import { noSuch } from '#lib/node/cli/suggest.ts';
 import { checkCommand } from './check.ts';
+import { type Print, readFlags } from './flags.ts';
 import { helpFor } from './help.ts';
 import { list } from './list.ts';
 import { matrix } from './matrix.ts';
+import { silent, type Teller } from './progress.ts';
 import { runCommand } from './run.ts';
+import { noSuch } from './suggest.ts';
 
 const commands: {
   readonly [name: string]: (flags: ReturnType<typeof readFlags>, print: Print, teller: Teller) => void | Promise<void>;

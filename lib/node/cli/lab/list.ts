@@ -11,7 +11,7 @@ import {
   type Scenario,
   USUAL,
 } from '#lib/lock/index.ts';
-import type { Flags, Print } from '#lib/node/cli/flags.ts';
+import type { Flags, Print } from './flags.ts';
 
 export function list({ json }: Flags, print: Print): void {
   const all = {

@@ -2,10 +2,10 @@
 import os from 'node:os';
 import { Worker } from 'node:worker_threads';
 import { type Answer, ASKED, cells, experiment, matrixRows, TROUBLES } from '#lib/lock/index.ts';
-import { commandOf } from '#lib/node/cli/command.ts';
-import type { Flags, Print } from '#lib/node/cli/flags.ts';
-import type { Teller } from '#lib/node/cli/progress.ts';
 import { reportOf } from './check.ts';
+import { commandOf } from './command.ts';
+import type { Flags, Print } from './flags.ts';
+import type { Teller } from './progress.ts';
 
 export type Solved = { readonly index: number; readonly answer: Answer; readonly ms: number };
 

@@ -11,9 +11,9 @@ import {
   type Trace,
   traceHash,
 } from '#lib/lock/index.ts';
-import type { Flags, Print } from '#lib/node/cli/flags.ts';
 import { Mistake } from '#lib/node/cli/mistake.ts';
 import { propertiesOf, scenarioOf } from './asked.ts';
+import type { Flags, Print } from './flags.ts';
 
 /** A longer run is cut off, since some client waits forever. */
 const LONGEST = 1000;

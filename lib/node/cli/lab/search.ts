@@ -9,7 +9,7 @@ import {
   type Scenario,
   type Verdict,
 } from '#lib/lock/index.ts';
-import { progressWords, type Teller } from '#lib/node/cli/progress.ts';
+import { progressWords, type Teller } from './progress.ts';
 
 /** A search of this size takes seconds. */
 const LARGE = 300_000;

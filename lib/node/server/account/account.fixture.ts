@@ -1,10 +1,10 @@
 // Accounts for tests, and their forms.
 import { randomUUID, scryptSync } from 'node:crypto';
 import type { Site } from '../fresh-site.fixture.ts';
-import { jar } from '../next-headers.fixture.ts';
-import { withRequest } from '../this-request.ts';
+import { jar } from '../request/next-headers.fixture.ts';
+import { withRequest } from '../request/this-request.ts';
+import { startSession } from '../session/session.ts';
 import type { FormAction, FormErrors } from './form.ts';
-import { startSession } from './session.ts';
 
 export const password = 'correct horse battery';
 export const newPassword = 'purple monkey dishwasher';

@@ -3,25 +3,25 @@ import { randomUUID } from 'node:crypto';
 import fc from 'fast-check';
 import { default_w } from 'ts-fsrs';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { allCards } from '#lib/node/content/cards.ts';
-import { allLessons } from '#lib/node/content/lessons.ts';
+import { fold, isAside, standardRules, standing } from '#lib/cards/schedule/fold.ts';
+import { type GradeNumber, newMemory } from '#lib/cards/schedule/schedule.ts';
+import { dayAt } from '#lib/day.ts';
+import { allCards } from '#lib/node/course/cards.ts';
+import { allLessons } from '#lib/node/course/lessons.ts';
 import { env } from '#lib/node/env.ts';
-import { dayAt } from '#lib/study/day.ts';
-import { fold, isAside, standardRules, standing } from '#lib/study/fold.ts';
-import { type GradeNumber, newMemory } from '#lib/study/schedule.ts';
 import { fillTables } from '#prisma/fill-tables.fixture.ts';
-import { columnsOf, eventOf, memoryOf } from '../card-rows.ts';
-import { deckOf } from '../due-cards.ts';
-import { storeFit } from '../fit/store.ts';
+import { columnsOf, eventOf, memoryOf } from '../cards/card-rows.ts';
+import { appendEvent, type NewEvent } from '../cards/reviews.ts';
+import { storeFit } from '../cards/stats/store.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
-import { storeLessonRead } from '../progress.ts';
-import { storeAnswer } from '../quiz-answers.ts';
-import { appendEvent, type NewEvent } from '../reviews.ts';
-import { userOf } from '../viewer.ts';
+import { deckOf } from '../plan/due-cards.ts';
+import { storeLessonRead } from '../progress/progress.ts';
+import { storeAnswer } from '../quiz/quiz-answers.ts';
+import { takeGuess } from '../session/limits.ts';
+import { userOf } from '../session/viewer.ts';
 import { carryOver, userOfOAuth as sessionOfOAuth, signUp } from './account.ts';
 import { authOptions, outsideProviders } from './auth.ts';
 import { emailSchema, passwordSchema } from './credentials.ts';
-import { takeGuess } from './limits.ts';
 import { checkPassword } from './sign-in.ts';
 
 // With the real parameters each hash takes a third of a second. password.test.ts tests those.
@@ -35,7 +35,7 @@ vi.mock('node:crypto', async (original) => {
   };
 });
 
-vi.mock('next/headers', () => import('../next-headers.fixture.ts'));
+vi.mock('next/headers', () => import('../request/next-headers.fixture.ts'));
 
 const day = 86_400_000;
 const now = Date.UTC(2026, 2, 1, 9);

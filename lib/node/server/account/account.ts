@@ -4,15 +4,15 @@ import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { env } from '#lib/node/env.ts';
 import type { Prisma } from '#prisma/generated/client.ts';
-import { carryLogs } from '../card-log.ts';
+import { carryLogs } from '../cards/card-log.ts';
 import { database, type Transaction } from '../db.ts';
-import { carryLevels } from '../levels.ts';
-import { carryPlan } from '../plan.ts';
-import { storeReading } from '../reading.ts';
+import { storeReading } from '../lessons/reading.ts';
+import { carryLevels } from '../levels/levels.ts';
+import { carryPlan } from '../plan/plan.ts';
+import { newVersion, type Session } from '../session/session.ts';
 import { carryFit, carryWritings } from './carry.ts';
 import { isTakenError } from './changes.ts';
 import { hashPassword } from './password.ts';
-import { newVersion, type Session } from './session.ts';
 
 type SignUpResult = ({ readonly kind: 'saved' } & Session) | { readonly kind: 'email-taken' | 'has-account' };
 

@@ -3,8 +3,8 @@ import 'server-only';
 import { NextRequest } from 'next/server';
 import NextAuth from 'next-auth';
 import { env } from '#lib/node/env.ts';
-import { textOf } from '../posted-json.ts';
-import { viewer } from '../viewer.ts';
+import { textOf } from '../request/posted-json.ts';
+import { viewer } from '../session/viewer.ts';
 import { authOptions, pathOnSite } from './auth.ts';
 
 type Context = { params: Promise<{ nextauth: string[] }> };

@@ -7,13 +7,13 @@ import Credentials from 'next-auth/providers/credentials';
 import GitHub from 'next-auth/providers/github';
 import Google from 'next-auth/providers/google';
 import { env } from '#lib/node/env.ts';
-import { userOf } from '../viewer.ts';
+import { maySignUp } from '../session/limits.ts';
+import { claimsOf, type Session, sessionIn, sessionSeconds } from '../session/session.ts';
+import { userOf } from '../session/viewer.ts';
 import { carryOver, isSignUpOpen, ownerOf, userOfOAuth } from './account.ts';
 import { endSessions } from './changes.ts';
 import { emailSchema, givenPasswordSchema } from './credentials.ts';
 import { rememberBrowser } from './known-browser.ts';
-import { maySignUp } from './limits.ts';
-import { claimsOf, type Session, sessionIn, sessionSeconds } from './session.ts';
 import { checkPassword } from './sign-in.ts';
 
 type OutsideProvider = { readonly id: 'github' | 'google'; readonly name: string };

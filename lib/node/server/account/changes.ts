@@ -1,8 +1,8 @@
 // Changes to an account. Each names the session version that allowed it, and does nothing if that session has ended meanwhile.
 import 'server-only';
 import { database } from '../db.ts';
+import { newVersion, type Session } from '../session/session.ts';
 import { hashPassword } from './password.ts';
-import { newVersion, type Session } from './session.ts';
 
 export type ChangeResult = ({ readonly kind: 'saved' } & Session) | { readonly kind: 'signed-out' | 'email-taken' };
 

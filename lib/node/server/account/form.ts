@@ -1,8 +1,8 @@
 // The wrapper of the forms about an account. They are plain form posts, so they work before any script runs, and they never make a guest.
 import 'server-only';
 import { z } from 'zod';
-import { noteBegun } from '../this-request.ts';
-import { type Viewer, viewer } from '../viewer.ts';
+import { noteBegun } from '../request/this-request.ts';
+import { type Viewer, viewer } from '../session/viewer.ts';
 
 /** A message for each field that is wrong, or for the `form` as a whole. */
 export type FormErrors = Readonly<Record<string, string | undefined>>;

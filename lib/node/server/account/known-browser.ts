@@ -4,8 +4,8 @@
 import 'server-only';
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import { env } from '#lib/node/env.ts';
-import { cookieJar } from '../this-request.ts';
-import { sessionSeconds, setCookie } from './session.ts';
+import { cookieJar } from '../request/this-request.ts';
+import { sessionSeconds, setCookie } from '../session/session.ts';
 
 const cookieName = 'fencepost-browser';
 

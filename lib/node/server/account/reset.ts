@@ -3,8 +3,8 @@ import 'server-only';
 import { env } from '#lib/node/env.ts';
 import { hashOfToken, newResetLink, resetMinutes } from '#lib/node/reset-link.mjs';
 import { database } from '../db.ts';
-import { mayMail } from './limits.ts';
-import type { Session } from './session.ts';
+import { mayMail } from '../session/limits.ts';
+import type { Session } from '../session/session.ts';
 
 export const sendsMail = (): boolean => env().SMTP_URL !== undefined;
 

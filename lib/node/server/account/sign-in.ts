@@ -1,10 +1,10 @@
 // Checks a password, at sign-in and before a change to the account.
 import 'server-only';
 import { database } from '../db.ts';
+import { takeGuess } from '../session/limits.ts';
+import type { Session } from '../session/session.ts';
 import { knownBrowser } from './known-browser.ts';
-import { takeGuess } from './limits.ts';
 import { verifyPassword } from './password.ts';
-import type { Session } from './session.ts';
 
 export type SignInResult = ({ readonly kind: 'signed-in' } & Session) | { readonly kind: 'wrong' | 'throttled' };
 

@@ -1,8 +1,8 @@
 // Everything that a user has stored, as one JSON file: the rows of each table under its name, one on a line.
 import 'server-only';
 import type { OwnCard } from '#prisma/generated/client.ts';
+import { cardRanges } from '../cards/stats/log.ts';
 import { type Database, database } from '../db.ts';
-import { cardRanges } from '../stats/log.ts';
 import { eachMediaFile } from './media.ts';
 
 /** Raise this when a table or column is renamed, removed or changes its meaning. */

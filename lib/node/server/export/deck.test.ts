@@ -2,10 +2,10 @@ import { randomUUID } from 'node:crypto';
 import { strFromU8, unzipSync } from 'fflate';
 import { default_w } from 'ts-fsrs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { allCards } from '#lib/node/content/cards.ts';
-import { deckCards } from '../deck.ts';
+import { allCards } from '#lib/node/course/cards.ts';
+import { deckCards } from '../cards/deck.ts';
+import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
-import { appendEvent } from '../reviews.ts';
 import { exported, now, picture, select, studiedLearner, today } from './export.fixture.ts';
 
 let site: Site;

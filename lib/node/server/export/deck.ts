@@ -1,17 +1,17 @@
 // A learner's deck as an Anki package, with schedule, history, notes and media.
 import 'server-only';
+import { aboutCard } from '#lib/cards/note.ts';
+import type { LocalDay } from '#lib/day.ts';
 import { courseGuidPrefix } from '#lib/node/anki/round-trip.ts';
 import { collectionOf, type ExportedCard, type Logs } from '#lib/node/anki/write/collection.ts';
 import { packageOf } from '#lib/node/anki/write/package.ts';
-import { lessonBySlug } from '#lib/node/content/lessons.ts';
-import type { LocalDay } from '#lib/study/day.ts';
-import { aboutCard } from '#lib/study/note.ts';
-import { logsOf } from '../card-log.ts';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { logsOf } from '../cards/card-log.ts';
+import { deckCards } from '../cards/deck.ts';
+import { rulesOf } from '../cards/rule-change.ts';
+import { cardRanges } from '../cards/stats/log.ts';
 import { type Database, database } from '../db.ts';
-import { deckCards } from '../deck.ts';
 import { makeMutex, withMutex } from '../mutex.ts';
-import { rulesOf } from '../rule-change.ts';
-import { cardRanges } from '../stats/log.ts';
 import { eachMediaFile } from './media.ts';
 
 /** A course card counts as changed when its lesson is revised, so that corrections reach Anki. */

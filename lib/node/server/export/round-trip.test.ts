@@ -1,6 +1,10 @@
 // An exported deck comes back: directly, and by way of an independent program.
 import { State } from 'ts-fsrs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { Card } from '#lib/cards/card.ts';
+import { standing } from '#lib/cards/schedule/fold.ts';
+import type { Memory } from '#lib/cards/schedule/schedule.ts';
+import { dateAt } from '#lib/day.ts';
 import { courseGuidPrefix } from '#lib/node/anki/round-trip.ts';
 import {
   hasMnemosyne,
@@ -11,16 +15,12 @@ import {
   type Stored,
 } from '#lib/node/anki/write/mnemosyne.fixture.ts';
 import { seconds } from '#lib/node/anki/write/settings.ts';
-import type { Card } from '#lib/study/card.ts';
-import { dateAt } from '#lib/study/day.ts';
-import { standing } from '#lib/study/fold.ts';
-import type { Memory } from '#lib/study/schedule.ts';
-import { logsOf } from '../card-log.ts';
-import { deckCards } from '../deck.ts';
+import { logsOf } from '../cards/card-log.ts';
+import { ownCardId } from '../cards/cards.ts';
+import { deckCards } from '../cards/deck.ts';
+import { importFile } from '../cards/import/import.fixture.ts';
+import { notesOf } from '../cards/notes.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
-import { importFile } from '../import/import.fixture.ts';
-import { ownCardId } from '../own/cards.ts';
-import { notesOf } from '../own/notes.ts';
 import { exported, now, picture, studiedLearner, today } from './export.fixture.ts';
 
 type Studied = {

@@ -4,8 +4,8 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { gzipSync } from 'node:zlib';
 import { parse, serialize } from 'cookie';
 import { reportFailure } from '../health.ts';
-import type { PlainRequest } from '../posted-json.ts';
-import type { CookieJar, ThisRequest } from '../this-request.ts';
+import type { PlainRequest } from '../request/posted-json.ts';
+import type { CookieJar, ThisRequest } from '../request/this-request.ts';
 
 export type DirectRoute = (request: PlainRequest) => Promise<Response>;
 /** By method and path, such as `POST /api/reviews`. */

@@ -6,7 +6,7 @@ import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http
 import path from 'node:path';
 import { env } from '#lib/node/env.ts';
 import { securityHeaders } from '#lib/node/security-headers.mjs';
-import { type ThisRequest, withRequest } from '../this-request.ts';
+import { type ThisRequest, withRequest } from '../request/this-request.ts';
 import { readBuiltPages, sendBuiltPage } from './built-pages.ts';
 import { addressFinder } from './client-address.ts';
 import { answerDirectly, type DirectRoutes } from './direct.ts';

@@ -1,10 +1,10 @@
 // Hands the front and the warm-up to the command that serves the site.
 import 'server-only';
 import type { OfferedSite } from '#lib/node/offered-site.ts';
-import { keepHouse } from '../housekeeping.ts';
-import { rehearse } from '../rehearsal.ts';
 import type { DirectRoutes } from './direct.ts';
 import { front } from './front.ts';
+import { keepHouse } from './housekeeping.ts';
+import { rehearse } from './rehearsal.ts';
 
 export function offerSite(routes: DirectRoutes): void {
   const site: OfferedSite = {

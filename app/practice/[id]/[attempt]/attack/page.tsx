@@ -1,10 +1,10 @@
 // The attack on the design of an answer in the template.
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
-import { TemplateAttack } from '#components/interview/interview.tsx';
-import { questionById } from '#lib/node/content/questions.ts';
-import { attemptOf } from '#lib/node/server/attempts.ts';
-import { viewer } from '#lib/node/server/viewer.ts';
+import { TemplateAttack } from '#components/practice/interview/interview.tsx';
+import { questionById } from '#lib/node/course/practice/questions.ts';
+import { attemptOf } from '#lib/node/server/practice/attempts.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
 import { addressOf, savedInterview } from '../../interview-props.ts';
 
 export const metadata: Metadata = { title: 'Attack on your design' };

@@ -1,11 +1,11 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import type { ReactNode } from 'react';
-import { BackToDeck } from '#components/deck/deck-links.tsx';
-import { CardEditor } from '#components/own/card-editor.tsx';
+import { BackToDeck } from '#components/cards/deck/deck-links.tsx';
+import { CardEditor } from '#components/cards/editor/card-editor.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { textOfCard } from '#lib/node/server/own/texts.ts';
-import { viewer } from '#lib/node/server/viewer.ts';
+import { textOfCard } from '#lib/node/server/cards/texts.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
 import { saveCard } from '../../actions.ts';
 
 export const metadata: Metadata = { title: 'Edit card', description: 'Change the text of your own card.' };

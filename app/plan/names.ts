@@ -1,9 +1,0 @@
-import type { Names } from '#components/plan/posts.ts';
-import { pathLessons } from '#lib/node/content/path.ts';
-import { allQuestions } from '#lib/node/content/questions.ts';
-
-/** Titles of all lessons, questions and levels that can be part of an evening. */
-export function namesOfCourse(): Names {
-  const lessons = pathLessons().map(({ slug, title }) => [slug, title] as const);
-  return Object.fromEntries([...lessons, ...allQuestions().map(({ id, title }) => [id, title] as const)]);
-}

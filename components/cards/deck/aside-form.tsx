@@ -1,0 +1,60 @@
+'use client';
+// One form around the list of cards. Each button sets a card aside or takes it back. Without script the browser posts the form and
+// loads the page with a message; with script the list and the message change in place.
+import { useRouter } from 'next/navigation';
+import { type FormEvent, type ReactNode, useActionState, useEffect, useRef, useState, useTransition } from 'react';
+import { refreshMe } from '#lib/browser/me.ts';
+
+export type AsideResult = { readonly kind: string; readonly message: string };
+type PostAside = (before: AsideResult | null, form: FormData) => Promise<AsideResult>;
+
+const unanswered: AsideResult = { kind: 'failed', message: 'Not saved: the server did not answer. Try again.' };
+
+export function AsideForm({ viewerId, post, children }: { viewerId: string; post: PostAside; children: ReactNode }) {
+  const [posted, action] = useActionState(post, null);
+  const [result, setResult] = useState<AsideResult | null>(null);
+  const [isSaving, startSaving] = useTransition();
+  const pressed = useRef<HTMLElement | null>(null);
+  const status = useRef<HTMLParagraphElement>(null);
+  const router = useRouter();
+
+  function send(event: FormEvent<HTMLFormElement>) {
+    event.preventDefault();
+    const { submitter } = event.nativeEvent as SubmitEvent;
+    pressed.current = submitter;
+    const form = new FormData(event.currentTarget, submitter);
+    startSaving(async () => {
+      const answer = await post(null, form).catch(() => unanswered);
+      setResult(answer);
+      // Offline, a refresh would replace this page with an error page.
+      if (answer === unanswered) return;
+      refreshMe();
+      router.refresh();
+    });
+  }
+
+  // Under a filter the card's row may disappear, and the focus with it. Then the focus goes to the message.
+  useEffect(() => {
+    if (!pressed.current || document.contains(pressed.current)) return;
+    pressed.current = null;
+    status.current?.focus();
+  });
+
+  const shown = isSaving ? 'Saving…' : (result ?? posted)?.message;
+  return (
+    <form action={action} onSubmit={send} aria-label="Cards" aria-busy={isSaving}>
+      <input type="hidden" name="viewer" value={viewerId} />
+      {children}
+      <p
+        ref={status}
+        role="status"
+        tabIndex={-1}
+        className={
+          shown ? 'sticky bottom-0 -mx-[1.125rem] border-t border-ink bg-paper px-[1.125rem] py-3 text-[0.9375rem]' : ''
+        }
+      >
+        {shown}
+      </p>
+    </form>
+  );
+}

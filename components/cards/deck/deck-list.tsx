@@ -1,0 +1,78 @@
+// The cards of a deck by lesson, each with its kind, its depth, its state, and a button that sets it aside or takes it back.
+import { buttonClass } from '#components/ui/button.tsx';
+import { InlineCode } from '#components/ui/inline-code.tsx';
+import { cardAddress } from '#lib/cards/card-address.ts';
+import { type DeckCard, standingWords } from '#lib/cards/deck/choice.ts';
+import { kindName } from '#lib/cards/deck/choice-words.ts';
+import { groupOf, shortQuestion } from '#lib/cards/deck/listing.ts';
+import type { Lesson } from '#lib/cards/deck/options.ts';
+import type { LocalDay } from '#lib/day.ts';
+
+export function DeckList({
+  cards,
+  lessons,
+  today,
+}: {
+  cards: readonly DeckCard[];
+  lessons: readonly Lesson[];
+  today: LocalDay;
+}) {
+  const groups = [{ slug: '', title: 'Your own cards' }, ...lessons]
+    .map((lesson) => ({ ...lesson, cards: cards.filter((item) => groupOf(item) === lesson.slug) }))
+    .filter((group) => group.cards.length > 0);
+  return groups.map(({ slug, title, cards: own }) => (
+    <section key={slug} aria-labelledby={`of-${slug}`} className="mt-8">
+      <h3
+        id={`of-${slug}`}
+        className="flex items-end justify-between gap-x-4 border-b border-ink pb-1.5 text-sm font-medium text-muted"
+      >
+        <a
+          href={slug ? `/lessons/${slug}` : '/review/deck?of=own#found'}
+          className="text-muted no-underline hover:text-ink hover:underline pointer-coarse:inline-flex pointer-coarse:min-h-11 pointer-coarse:items-end"
+        >
+          {title}
+        </a>
+      </h3>
+      <ul>
+        {own.map((deckCard) => (
+          <Row key={deckCard.card.id} deckCard={deckCard} today={today} />
+        ))}
+      </ul>
+    </section>
+  ));
+}
+
+function Row({ deckCard, today }: { deckCard: DeckCard; today: LocalDay }) {
+  const { card, version, aside } = deckCard;
+  const question = shortQuestion(card);
+  const label = aside ? 'Restore' : 'Set aside';
+  return (
+    <li className="grid grid-cols-[minmax(0,1fr)_auto] items-baseline gap-x-4 border-b border-line py-2.5 sm:grid-cols-[minmax(0,1fr)_5.5rem_5.5rem]">
+      <div className="max-sm:col-span-2">
+        {/* Plain links: a list of hundreds needs no script for each. */}
+        <a
+          href={cardAddress(card.id)}
+          className={`scroll-mb-28 font-[520] no-underline hover:underline pointer-coarse:block pointer-coarse:py-2.5 ${aside ? 'text-muted' : 'text-ink'}`}
+        >
+          <InlineCode text={question} />
+        </a>
+        <span className="mt-0.5 block text-sm text-muted">
+          {[kindName(card.kind), ...(card.own ? card.tags.slice(0, 3) : [card.depth])].join(', ')}
+          {card.practice && ', missed in an answer'}
+        </span>
+      </div>
+      <span className="text-sm tabular-nums max-sm:text-muted">{standingWords(deckCard, today)}</span>
+      <button
+        type="submit"
+        name="card"
+        // The version is the fencing token of this change.
+        value={`${aside ? 'back' : 'aside'} ${version} ${card.id}`}
+        aria-label={`${label}: ${question.replaceAll('`', '')}`}
+        // The status line covers the bottom of the window, hence the margin.
+        className={`${buttonClass('plain', 'small')} scroll-mb-28 justify-self-end px-0!`}
+      >
+        {label}
+      </button>
+    </li>
+  );
+}

@@ -1,0 +1,53 @@
+'use client';
+// The header of a review. If the learner chose the cards, it describes the choice and links back to the deck. It keeps its first values,
+// since the server may render the page again during the review, when fewer cards match.
+import Link from 'next/link';
+import { useState } from 'react';
+import { PageHeader } from '#components/ui/page-header.tsx';
+import { cardsOf } from '#lib/cards/card.ts';
+
+export type Chosen = {
+  readonly words: string;
+  /** The address of the list that they were chosen from. */
+  readonly back: string;
+  /** How many cards match. A session has at most fifty of them. */
+  readonly total: number;
+  /** How many cards of this session are not due yet. */
+  readonly ahead: number;
+  /** How many other cards are due. */
+  readonly othersDue: number;
+};
+
+type Props = { readonly chosen: Chosen | null; readonly trouble: string | null; readonly cards: number };
+
+export function StudyHead(props: Props) {
+  const [{ chosen, trouble, cards }] = useState(props);
+  if (!chosen) {
+    return (
+      <>
+        <PageHeader title="Review" />
+        {trouble && (
+          <p role="alert" className="mb-6 border-y border-line py-3">
+            {trouble} Here is what is due. <Link href="/review/deck">Choose from your deck</Link>
+          </p>
+        )}
+      </>
+    );
+  }
+  const { words, back, total, ahead } = chosen;
+  return (
+    <PageHeader
+      eyebrow={
+        <Link href={back} className="pointer-coarse:inline-flex pointer-coarse:min-h-11 pointer-coarse:items-center">
+          Back to your deck
+        </Link>
+      }
+      title="Review"
+    >
+      <p>
+        You chose {words}: {total > cards ? `the first ${cardsOf(cards)}` : cardsOf(cards)}
+        {ahead === 0 ? '.' : ahead === cards ? ', ahead of time.' : `, ${ahead} of them ahead of time.`}
+      </p>
+    </PageHeader>
+  );
+}

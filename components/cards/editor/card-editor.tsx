@@ -1,0 +1,98 @@
+'use client';
+// Writes or edits an own card, beside its preview.
+import { type KeyboardEvent, type ReactNode, useRef } from 'react';
+import { flushSync } from 'react-dom';
+import { Anchor } from '#components/ui/anchor.tsx';
+import { Button } from '#components/ui/button.tsx';
+import { keyOf } from '#components/ui/shortcut.ts';
+import { cardsOf } from '#lib/cards/card.ts';
+import { cardAddress } from '#lib/cards/card-address.ts';
+import { makeGap } from '#lib/cards/gaps.ts';
+import { cardGaps, gapChanges } from '#lib/cards/own-card.ts';
+import { CardPreview } from './card-preview.tsx';
+import { SyntaxHelp } from './syntax-help.tsx';
+import { type EditorProps, useCardEditor } from './use-card-editor.ts';
+
+const area = 'field block max-h-96 min-h-24 field-sizing-content';
+const label = 'mb-1 block text-sm text-muted';
+
+export function CardEditor(props: EditorProps): ReactNode {
+  const { cardId, text } = props;
+  const question = useRef<HTMLTextAreaElement>(null);
+  const { fields, change, drop, isSaving, trouble, made, submit } = useCardEditor(props, () =>
+    question.current?.focus(),
+  );
+  const gaps = cardGaps(fields.front);
+  const lost = cardId ? gapChanges(cardGaps(text.front), gaps).removed.length : 0;
+
+  function addGap(): void {
+    const field = question.current;
+    if (!field) return;
+    const { text: front, caret } = makeGap(field.value, field.selectionStart, field.selectionEnd);
+    flushSync(() => change({ front }));
+    field.focus();
+    field.setSelectionRange(caret, caret);
+  }
+
+  const bound = (name: 'front' | 'back' | 'tags'): object => ({
+    id: `card-${name}`,
+    value: fields[name],
+    readOnly: isSaving,
+    onChange: ({ target }: { target: { value: string } }) => change({ [name]: target.value }),
+    onKeyDown: (event: KeyboardEvent) => {
+      if (keyOf(event.nativeEvent) === 'Enter' && (name === 'tags' || event.ctrlKey || event.metaKey)) submit();
+    },
+  });
+
+  return (
+    <div className="grid grid-cols-1 gap-x-14 gap-y-6 lg:grid-cols-2">
+      <div>
+        <p className="flex items-baseline justify-between">
+          <label htmlFor="card-front" className={label}>
+            Question
+          </label>
+          <Button variant="plain" size="small" className="px-0!" onClick={addGap}>
+            Make a gap
+          </Button>
+        </p>
+        <textarea
+          ref={question}
+          rows={4}
+          className={area}
+          placeholder="Ask one thing, or select words and make a gap."
+          {...bound('front')}
+        />
+        <label htmlFor="card-back" className={`${label} mt-4`}>
+          Answer{gaps[0] !== 0 && ' (optional)'}
+        </label>
+        <textarea rows={4} className={area} {...bound('back')} />
+        <label htmlFor="card-tags" className={`${label} mt-4`}>
+          Tags (optional)
+        </label>
+        <input className="field" autoCapitalize="none" autoComplete="off" {...bound('tags')} />
+        <p className="mt-5 flex items-center gap-x-5">
+          <Button variant="primary" aria-disabled={isSaving} onClick={submit}>
+            {cardId ? 'Save' : gaps.length > 1 ? `Add ${gaps.length} cards` : 'Add card'}
+          </Button>
+          {cardId && (
+            <Anchor href={cardAddress(cardId)} className="py-2.5" onClick={() => drop()}>
+              Cancel
+            </Anchor>
+          )}
+        </p>
+        <p role="status" className="mt-3 min-h-6 text-[0.9375rem]">
+          {trouble ?? (lost > 0 && `Saving deletes the ${cardsOf(lost)} whose gap you removed, with the history.`)}
+          {made[0] && (
+            <>
+              Added <Anchor href={cardAddress(made[0])}>{cardsOf(made.length)}</Anchor> to{' '}
+              <Anchor href="/review">today’s review</Anchor>.
+            </>
+          )}
+        </p>
+        <noscript>The editor needs JavaScript.</noscript>
+        <SyntaxHelp />
+      </div>
+      <CardPreview front={fields.front} back={fields.back} />
+    </div>
+  );
+}

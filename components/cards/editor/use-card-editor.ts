@@ -1,0 +1,82 @@
+// Saves what is typed into the editor, and says why that failed.
+import { useRouter } from 'next/navigation';
+import { useRef, useState, useTransition } from 'react';
+import { refreshMe } from '#lib/browser/me.ts';
+import { newId } from '#lib/browser/storage/id.ts';
+import { cardAddress } from '#lib/cards/card-address.ts';
+import { deckIsFull, type EditedText, problemWith, type TextResult, tagsIn } from '#lib/cards/own-card.ts';
+import { type CardDraft, useCardDraft } from './use-card-draft.ts';
+
+type Result = TextResult | { readonly kind: 'somebody-else' | 'bad-input' | 'unanswered' };
+
+export type EditorProps = {
+  readonly viewerId: string;
+  /** The card that is edited; null for a new one. */
+  readonly cardId: string | null;
+  readonly draftName: string;
+  /** The guid is empty for a new card. */
+  readonly text: EditedText;
+  readonly save: (input: EditedText & { viewerId: string }) => Promise<Result>;
+};
+
+type Editor = CardDraft & {
+  readonly isSaving: boolean;
+  readonly trouble: string | null;
+  /** The cards that the last press made. */
+  readonly made: readonly string[];
+  readonly submit: () => void;
+};
+
+const TROUBLES: Readonly<Record<Exclude<Result['kind'], 'saved'>, string>> = {
+  unanswered: 'Not saved: the server did not answer. Your text is kept. Try again.',
+  stale: 'This card was changed elsewhere. Save again to replace that change.',
+  full: deckIsFull,
+  'somebody-else': 'Not saved: a different account is now signed in. Reload the page.',
+  'bad-input': 'Not saved: the request could not be read. Reload the page.',
+};
+
+export function useCardEditor({ viewerId, cardId, draftName, text, save }: EditorProps, onMade: () => void): Editor {
+  const draft = useCardDraft(`card.${draftName}`, { ...text, tags: text.tags.join(' ') });
+  const [trouble, setTrouble] = useState<string | null>(null);
+  const [made, setMade] = useState<readonly string[]>([]);
+  const [isSaving, startSaving] = useTransition();
+  const guid = useRef(text.guid);
+  const router = useRouter();
+  const { front, back, tags, changedAt } = draft.fields;
+
+  function finish(ids: readonly string[]): void {
+    refreshMe();
+    if (cardId) {
+      draft.drop();
+      router.replace(cardAddress(ids.includes(cardId) ? cardId : (ids[0] ?? cardId)));
+      return;
+    }
+    guid.current = '';
+    draft.drop({ front: '', back: '', tags, changedAt });
+    setMade(ids);
+    onMade();
+  }
+
+  function submit(): void {
+    // The second half of a double click finds the fields empty.
+    if (isSaving || made.length > 0) return;
+    guid.current ||= newId();
+    const input = { viewerId, guid: guid.current, front, back, tags: tagsIn(tags), lesson: text.lesson, changedAt };
+    const problem = problemWith(input);
+    setTrouble(problem);
+    if (problem) return;
+    startSaving(async () => {
+      const result = await save(input).catch((): Result => ({ kind: 'unanswered' }));
+      if (result.kind === 'saved') return finish(result.ids);
+      if (result.kind === 'stale') draft.change({ changedAt: result.changedAt });
+      setTrouble(TROUBLES[result.kind]);
+    });
+  }
+
+  const change: CardDraft['change'] = (changed) => {
+    setMade([]);
+    setTrouble(null);
+    draft.change(changed);
+  };
+  return { ...draft, change, isSaving, trouble, made, submit };
+}

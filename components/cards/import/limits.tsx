@@ -1,0 +1,31 @@
+// The limits of an import, folded away until someone asks.
+import type { ReactNode } from 'react';
+import { counted } from '#components/ui/figures.ts';
+import { largest, mostReviews } from '#lib/cards/import.ts';
+import { longestSide, mostOwnCards } from '#lib/cards/own-card.ts';
+
+const limits = {
+  'Anki file': `${largest.file} MB, ${counted(mostReviews, 'review')}`,
+  'Its cards, unpacked': `${largest.collection} MB`,
+  'CSV or TSV file': `${largest.text} MB`,
+  'Your own cards': mostOwnCards.toLocaleString('en'),
+  'One side of a card': counted(longestSide, 'character'),
+  'Pictures and sounds': `${largest.mediaFile} MB each, ${largest.allMedia} MB in all`,
+  'Memory to read a file': `${largest.memory} MB`,
+};
+
+export function Limits(): ReactNode {
+  return (
+    <details className="mt-4 max-w-md text-sm">
+      <summary className="w-fit py-3 text-accent">Limits</summary>
+      <dl>
+        {Object.entries(limits).map(([what, most]) => (
+          <div key={what} className="flex justify-between gap-4 border-t border-line py-2">
+            <dt className="text-muted">{what}</dt>
+            <dd className="text-right">{most}</dd>
+          </div>
+        ))}
+      </dl>
+    </details>
+  );
+}

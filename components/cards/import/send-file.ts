@@ -1,0 +1,30 @@
+// Sends a file to be previewed or imported. Unlike fetch, XMLHttpRequest tells how much has been sent.
+import { fileTooLarge, type ImportResult, largest, megabyte, refused, type TextFormat } from '#lib/cards/import.ts';
+
+export type Sending = { readonly file: File; readonly chosen: Partial<TextFormat>; readonly write: boolean };
+
+/** A browser also refuses to send a file that has changed since it was chosen. */
+function failureOf(status: number): string {
+  if (status === 0) return 'The file was not sent. Check your connection and choose it again.';
+  return status === 413
+    ? 'This file is too large for this server.'
+    : 'The import failed. Try again: nothing is added twice.';
+}
+
+export async function sendFile(
+  { file, chosen, write }: Sending,
+  signal: AbortSignal,
+  onSent: (share: number) => void,
+): Promise<ImportResult> {
+  if (file.size > largest.file * megabyte) return refused(fileTooLarge);
+  const request = new XMLHttpRequest();
+  request.open('POST', `/api/import?${new URLSearchParams({ ...chosen, write: String(write) })}`);
+  request.setRequestHeader('Content-Type', 'application/octet-stream');
+  request.responseType = 'json';
+  request.upload.onprogress = ({ loaded, total }) => onSent(total > 0 ? loaded / total : 1);
+  signal.onabort = () => request.abort();
+  request.send(file);
+  await new Promise((resolve) => request.addEventListener('loadend', resolve));
+  if (signal.aborted) return refused(write ? 'Stopped. Import again to add the rest.' : 'Stopped.');
+  return request.response?.kind ? request.response : refused(failureOf(request.status));
+}

@@ -1,0 +1,75 @@
+'use client';
+// A note on a card or a lesson, written in place. It saves itself.
+import { type ReactNode, useId, useRef, useState, useSyncExternalStore } from 'react';
+import { flushSync } from 'react-dom';
+import { Button } from '#components/ui/button.tsx';
+import { keyOf } from '#components/ui/shortcut.ts';
+import {
+  type NoteStatus,
+  sendNotes,
+  statusOf,
+  watchNotes,
+  writeNote,
+  writtenText,
+} from '#lib/browser/outbox/note-store.ts';
+import type { NoteKey } from '#lib/browser/outbox/unsent-notes.ts';
+import { longestNote } from '#lib/cards/note.ts';
+
+const STATUS_WORDS: Readonly<Record<NoteStatus, string>> = {
+  saving: '',
+  saved: 'Saved',
+  waiting: 'Kept on this device until you are online',
+  'too-long': 'Not saved: shorten it',
+  'somebody-else': 'Kept on this device until you sign in again',
+  'no-such-subject': 'Not saved: this card was deleted',
+};
+
+const onServer = (): undefined => undefined;
+
+/** `text` is the note as the server knew it. */
+export function NoteField({ text, ...key }: NoteKey & { text: string }): ReactNode {
+  const shown = useSyncExternalStore(watchNotes, () => writtenText(key), onServer) ?? text;
+  const status = useSyncExternalStore(watchNotes, () => statusOf(key), onServer);
+  const [openFor, setOpenFor] = useState<string | null>(null);
+  const field = useRef<HTMLTextAreaElement>(null);
+  const id = useId();
+
+  function open(): void {
+    flushSync(() => setOpenFor(key.about));
+    field.current?.focus();
+  }
+
+  if (shown === '' && openFor !== key.about) {
+    return (
+      <Button variant="plain" size="small" className="px-0! print:hidden" onClick={open}>
+        Add a note
+      </Button>
+    );
+  }
+  return (
+    <div className="w-full max-w-[36rem] pt-2">
+      <p className="mb-1 flex justify-between gap-x-4 text-sm text-muted">
+        <label htmlFor={id} className="shrink-0">
+          Your note
+        </label>
+        <span aria-live="polite">
+          {shown.length >= longestNote && `Full at ${longestNote.toLocaleString('en')} characters. `}
+          {status && STATUS_WORDS[status]}
+        </span>
+      </p>
+      <textarea
+        ref={field}
+        id={id}
+        value={shown}
+        rows={3}
+        maxLength={longestNote}
+        className="field block max-h-80 field-sizing-content text-base"
+        onFocus={() => setOpenFor(key.about)}
+        onChange={({ target }) => writeNote(key, shown, target.value)}
+        onBlur={sendNotes}
+        // Gives the keys back to the review.
+        onKeyDown={(event) => keyOf(event.nativeEvent) === 'Escape' && event.currentTarget.blur()}
+      />
+    </div>
+  );
+}

@@ -1,0 +1,80 @@
+import { default_w } from 'ts-fsrs';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { undoKey } from '#lib/browser/storage/review-storage.ts';
+import { begin, start as now } from '#lib/cards/review/session.fixture.ts';
+import { doneCounts, shownCard } from '#lib/cards/review/session-state.ts';
+import { graded, newMemory } from '#lib/cards/schedule/schedule.ts';
+import { resumeSession, type SessionStore } from './resume-session.ts';
+
+let viewer = '';
+let pages = 0;
+
+beforeEach(() => {
+  viewer = crypto.randomUUID();
+  for (const area of ['localStorage', 'sessionStorage']) {
+    const items = new Map<string, string>();
+    vi.stubGlobal(area, { getItem: items.get.bind(items), setItem: items.set.bind(items) });
+  }
+});
+afterEach(() => void vi.unstubAllGlobals());
+
+const open = (ids: readonly string[], madeAt = ++pages): SessionStore =>
+  resumeSession(viewer, begin(...ids), madeAt, now);
+const undoable = (store: SessionStore): string[] => store.state().undoable.map(({ id }) => id);
+const forty = Array.from({ length: 40 }, (_, at) => `card-${at}`);
+
+/** The id of the grade is that of its card. */
+function grade(store: SessionStore): SessionStore {
+  store.dispatch({ kind: 'reveal', typed: null });
+  store.dispatch({ kind: 'grade', grade: 4, id: store.state().shown!, now });
+  return store;
+}
+
+test('a page without those cards can undo the last 30 grades, but another learner cannot', () => {
+  forty.reduce(grade, open(forty));
+  const next = open([]);
+  expect(undoable(next)).toEqual(forty.slice(10));
+  next.dispatch({ kind: 'undo', id: 'undo', now });
+  expect(shownCard(next.state())).toMatchObject({ id: 'card-39', memory: newMemory(now), version: 2 });
+  viewer = 'another';
+  expect(undoable(open([]))).toEqual([]);
+});
+
+test('after Back, an outdated page asks no graded card again and keeps its count and open answer', () => {
+  forty.reduce(grade, open([...forty, 'last'], 0)).dispatch({ kind: 'reveal', typed: 7 });
+  expect(doneCounts(open([...forty, 'last'], 0).state()).graded).toBe(40);
+  expect(open([...forty, 'last']).state()).toMatchObject({ shown: 'last', revealed: true, typed: 7 });
+});
+
+test('two tabs keep each other’s steps', () => {
+  const [one, two] = [open(['a', 'b']), open(['c'])];
+  for (const tab of [one, two, one]) grade(tab);
+  one.dispatch({ kind: 'undo', id: 'undo', now });
+  expect(undoable(open([]))).toEqual(['a', 'c']);
+});
+
+test('an undo leaves the grade of another device standing, and says so', () => {
+  const store = grade(open(['a', 'b']));
+  store.dispatch({ kind: 'undo', id: 'undo', now });
+  const saved = { kind: 'saved', cardId: 'a', memory: graded('a', newMemory(now), 4, now), now } as const;
+  store.dispatch({ ...saved, id: 'a', version: 2 });
+  expect(store.state()).toMatchObject({ shown: 'a', revealed: true });
+  store.dispatch({ ...saved, id: 'undo', version: 3 });
+  expect(store.state()).toMatchObject({ shown: 'b', notice: expect.stringContaining('That still counts') });
+});
+
+test('a grade uses the learner’s weights', () => {
+  const weights = default_w.with(3, 40);
+  const { cards } = grade(resumeSession(viewer, { ...begin('a'), weights }, 0, now)).state();
+  expect(cards[0]?.memory.stability).toBe(40);
+});
+
+test.each(['{', '7', '[null, 1, {"id":"x","before":{}}]'])('a damaged list is ignored: %s', (text) => {
+  localStorage.setItem(undoKey(viewer), text);
+  expect(undoable(grade(open(['a'])))).toEqual(['a']);
+});
+
+test('without storage, undo lasts as long as the page', () => {
+  vi.stubGlobal('localStorage', undefined);
+  expect(undoable(grade(open(['a'])))).toEqual(['a']);
+});

@@ -1,0 +1,89 @@
+// Holds the state of a review, and continues it after a reload or a visit to another page.
+import {
+  hasStep,
+  storeAnswer,
+  storedAnswer,
+  storedSteps,
+  storeSteps,
+  undoKey,
+} from '#lib/browser/storage/review-storage.ts';
+import { type SessionCard, type SessionState, showNext, shownCard } from '#lib/cards/review/session-state.ts';
+import { type SessionStep, step } from '#lib/cards/review/session-step.ts';
+import { remaining } from '#lib/cards/schedule/queue.ts';
+
+/** After Back, the router shows a page with the cards that it was first rendered with. So the tab remembers what happened since. */
+type Visits = {
+  /** The newest state of each card that was changed. */
+  readonly cards: Map<string, SessionCard>;
+  /** The last session, and when its page was rendered. */
+  last?: { readonly madeAt: number; readonly state: SessionState };
+};
+
+const visitsByViewer = new Map<string, Visits>();
+
+const newer = (one: SessionCard, other?: SessionCard): SessionCard =>
+  other && other.version > one.version ? { ...other, card: one.card } : one;
+
+function caughtUp(start: SessionState, madeAt: number, { cards, last }: Visits): SessionState {
+  const state = last?.madeAt === madeAt ? { ...last.state, sent: {}, notice: null } : start;
+  // `start` may include what another tab did.
+  const given = new Map(start.cards.map((one) => [one.id, one]));
+  const newest = (one: SessionCard): SessionCard => newer(newer(one, cards.get(one.id)), given.get(one.id));
+  return { ...state, cards: state.cards.map(newest) };
+}
+
+function withOpenAnswer(state: SessionState, viewerId: string, now: number): SessionState {
+  const { cardId, reps, date, typed = null } = storedAnswer(viewerId);
+  const open = remaining(state.cards, now, state.today).find(({ id, memory }) => id === cardId && memory.reps === reps);
+  return open && date === state.today.date ? { ...state, shown: open.id, revealed: true, typed } : showNext(state, now);
+}
+
+function save(viewerId: string, before: SessionState, state: SessionState): void {
+  if (state.undoable !== before.undoable) storeSteps(viewerId, before.undoable, state.undoable);
+  const open = state.revealed ? shownCard(state) : null;
+  storeAnswer(
+    viewerId,
+    open && { cardId: open.id, reps: open.memory.reps, date: state.today.date, typed: state.typed },
+  );
+}
+
+export type SessionStore = {
+  state(): SessionState;
+  dispatch(action: SessionStep): void;
+  /** For one listener. */
+  subscribe(listener: () => void): () => void;
+};
+
+/** Only for the browser. `start` is the session as the page gives it, and `madeAt` when that page was rendered. */
+export function resumeSession(viewerId: string, start: SessionState, madeAt: number, now: number): SessionStore {
+  const visits: Visits = visitsByViewer.get(viewerId) ?? { cards: new Map() };
+  visitsByViewer.set(viewerId, visits);
+  let state = withOpenAnswer({ ...caughtUp(start, madeAt, visits), undoable: storedSteps(viewerId) }, viewerId, now);
+  let notify: (() => void) | undefined;
+
+  function dispatch(action: SessionStep): void {
+    const before = state;
+    state = step(before, action);
+    save(viewerId, before, state);
+    const changed = state.cards.find((card, at) => card !== before.cards[at]);
+    if (changed) visits.cards.set(changed.id, changed);
+    visits.last = { madeAt, state };
+    notify?.();
+  }
+
+  /** Drops the steps that another tab has undone. */
+  function followOtherTab({ key }: StorageEvent): void {
+    if (key !== undoKey(viewerId)) return;
+    const stored = storedSteps(viewerId);
+    state = { ...state, undoable: state.undoable.filter((done) => hasStep(stored, done)) };
+    notify?.();
+  }
+
+  function subscribe(listener: () => void): () => void {
+    notify = listener;
+    window.addEventListener('storage', followOtherTab);
+    return () => window.removeEventListener('storage', followOtherTab);
+  }
+
+  return { state: () => state, dispatch, subscribe };
+}

@@ -1,0 +1,93 @@
+'use client';
+// The card on the screen. The answer takes the place of its button, so a second press there hits only text. Grades and links come below.
+import { type ReactNode, useEffect, useId, useRef } from 'react';
+import { Button } from '#components/ui/button.tsx';
+import { Kbd } from '#components/ui/kbd.tsx';
+import { pressOnce } from '#components/ui/press-once.ts';
+import { cardKindWords } from '#lib/cards/card-kind.ts';
+import type { SessionCard } from '#lib/cards/review/session-state.ts';
+import { CardText } from '../card-text.tsx';
+import { TypedAnswer } from '../typed-answer.tsx';
+import { GradeBar } from './grade-bar.tsx';
+import { TypedVerdict } from './typed-verdict.tsx';
+import type { Review } from './use-session.ts';
+
+/** A question with more characters than this is set as text, not as a headline. */
+const longestHeadline = 280;
+
+function Question({ id, shown, takesFocus }: { id: string; shown: SessionCard; takesFocus: boolean }): ReactNode {
+  const { card, front } = shown;
+  const heading = useRef<HTMLDivElement>(null);
+  // So that a screen reader reads the card and the keyboard starts there.
+  useEffect(() => {
+    if (takesFocus) heading.current?.focus();
+  }, [takesFocus]);
+  // An own card has paragraphs and code blocks, which <h2> may not contain.
+  const Heading = card.own ? 'div' : 'h2';
+  const size = card.question.length > longestHeadline ? 'text-xl' : 'text-[1.625rem] font-[560] text-balance';
+  return (
+    <>
+      <Heading
+        id={id}
+        ref={heading}
+        role="heading"
+        aria-level={2}
+        tabIndex={-1}
+        className={`scroll-mt-24 font-serif leading-snug outline-none ${size}`}
+      >
+        <CardText card={card} side="question" />
+      </Heading>
+      {(card.kind !== 'question' || card.depth !== 'mid') && (
+        <p className="mt-2 text-sm text-muted">{cardKindWords(card)}</p>
+      )}
+      {front && (
+        <p className="mt-2 text-sm text-muted">
+          This card comes first because you were certain about a prediction in its lesson and got it wrong.
+        </p>
+      )}
+    </>
+  );
+}
+
+type Props = { readonly shown: SessionCard; readonly review: Review; readonly children: ReactNode };
+
+/** Mount it again for each question, so that the focus moves. `children` show between the answer and the grades. */
+export function ReviewCard({ shown, review, children }: Props): ReactNode {
+  const { state, now, grade, reveal } = review;
+  const { id, card, memory } = shown;
+  const questionId = useId();
+  const hasActed = Object.keys(state.sent).length > 0;
+  return (
+    <section aria-label="Card" className="mt-4 touch-manipulation border-t border-ink pt-6" {...pressOnce}>
+      <div className="min-h-56">
+        <Question id={questionId} shown={shown} takesFocus={hasActed} />
+        <div className="mt-6 min-h-26">
+          <div aria-live="polite">
+            {state.revealed && (
+              <>
+                <TypedVerdict card={card} typed={state.typed} />
+                <div className="font-serif text-xl leading-relaxed">
+                  <CardText card={card} side="answer" />
+                </div>
+              </>
+            )}
+          </div>
+          {state.revealed ? null : card.value !== undefined ? (
+            <TypedAnswer card={card} questionId={questionId} commit={reveal} />
+          ) : (
+            <Button variant="primary" onClick={() => reveal(null)} className="min-h-14 w-full">
+              Show answer <Kbd>space</Kbd>
+            </Button>
+          )}
+        </div>
+      </div>
+      {state.revealed && children}
+      {/* Stays on the screen under a long answer. */}
+      <div className={`min-h-22 py-3 ${state.revealed ? 'sticky bottom-0 bg-paper' : ''}`}>
+        {state.revealed && (
+          <GradeBar cardId={id} memory={memory} now={now} today={state.today} weights={state.weights} grade={grade} />
+        )}
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,92 @@
+'use client';
+// A review: one card, its answer, four grades. Everything can be done from the keyboard, and nothing waits for the network.
+import { type ReactNode, useEffect, useState } from 'react';
+import { Button } from '#components/ui/button.tsx';
+import { InlineCode } from '#components/ui/inline-code.tsx';
+import { Kbd } from '#components/ui/kbd.tsx';
+import { pressOnce } from '#components/ui/press-once.ts';
+import { showProgress } from '#lib/browser/evening.ts';
+import type { SessionProps } from '#lib/cards/review/session-props.ts';
+import { doneCounts, nextDateOf } from '#lib/cards/review/session-state.ts';
+import { countsOf, remaining } from '#lib/cards/schedule/queue.ts';
+import { grades } from '#lib/cards/schedule/schedule.ts';
+import { loadMarkdown } from '../card-text.tsx';
+import { CardDetails } from './card-details.tsx';
+import { DeckLinks } from './deck-links.tsx';
+import { EndScreen } from './end-screen.tsx';
+import { LeechHelp } from './leech-help.tsx';
+import { ReviewCard } from './review-card.tsx';
+import { SaveStatus } from './save-status.tsx';
+import { useReviewKeys } from './use-review-keys.ts';
+import { type Review, useSession } from './use-session.ts';
+
+function Counts({ state, now }: Review): ReactNode {
+  const left = remaining(state.cards, now, state.today);
+  const { fresh, learning, review } = countsOf(left);
+  // A learning card comes back once more, so it counts as half done.
+  const part = state.cards.length === 0 ? 0 : 1 - (left.length - learning / 2) / state.cards.length;
+  useEffect(() => showProgress('cards', part), [part]);
+  return (
+    <p className="tabular-nums">
+      {fresh} new, {learning} learning, {review} to review
+    </p>
+  );
+}
+
+function UndoAndAside({ last, current, undo, setAside }: Review): ReactNode {
+  return (
+    <p className="mt-1 flex min-h-11 touch-manipulation flex-wrap gap-x-6" {...pressOnce}>
+      {last && (
+        <Button variant="plain" size="small" className="px-0!" onClick={undo}>
+          {last.grade === null ? 'Undo setting aside' : `Undo “${grades[last.grade - 1]}”`} <Kbd>u</Kbd>
+        </Button>
+      )}
+      {current && (
+        <Button variant="plain" size="small" className="ml-auto px-0! text-muted! hover:text-ink!" onClick={setAside}>
+          Set aside <Kbd>s</Kbd>
+        </Button>
+      )}
+    </p>
+  );
+}
+
+export function Session(props: SessionProps): ReactNode {
+  // The server may render the page again during the session, without the cards that are done.
+  const [page] = useState(props);
+  const review = useSession(page);
+  const { state, current } = review;
+  useReviewKeys(review);
+  useEffect(() => {
+    if (page.cards.some(({ card }) => card.own)) void loadMarkdown();
+  }, [page]);
+  return (
+    <div>
+      <div className="flex min-h-10 flex-wrap items-baseline justify-between gap-x-6 text-sm text-muted">
+        <Counts {...review} />
+        <SaveStatus {...review} />
+      </div>
+      {state.notice && (
+        <p role="alert" className="mt-3 border-l-2 border-ink pl-4">
+          <InlineCode text={state.notice} />
+        </p>
+      )}
+      {current ? (
+        <ReviewCard key={`${current.id} ${current.memory.reps}`} shown={current} review={review}>
+          <LeechHelp shown={current} page={page} />
+        </ReviewCard>
+      ) : (
+        <EndScreen
+          {...doneCounts(state)}
+          next={nextDateOf(state, page.nextDue)}
+          today={state.today.date}
+          chosen={page.chosen}
+          sharedOver={page.sharedOver ?? 0}
+          more={page.more ?? null}
+        />
+      )}
+      <UndoAndAside {...review} />
+      {current && state.revealed && <CardDetails key={current.id} shown={current} page={page} />}
+      {!page.chosen && <DeckLinks />}
+    </div>
+  );
+}

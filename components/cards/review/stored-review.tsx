@@ -1,0 +1,57 @@
+'use client';
+// The review, made in the browser from its copy of the deck.
+import { type ReactNode, useMemo } from 'react';
+import { buttonClass } from '#components/ui/button.tsx';
+import { PageHeader } from '#components/ui/page-header.tsx';
+import type { DeckNow } from '#lib/browser/deck-now.ts';
+import { askedIn } from '#lib/cards/deck/choice-address.ts';
+import { chosenStudy, dueStudy, type Study } from '#lib/cards/review/pick-study.ts';
+import { reviewOf, upToIn } from '#lib/cards/schedule/review.ts';
+import { StudyHead } from '../deck/study-head.tsx';
+import { Session } from './session.tsx';
+import { useDeckNow } from './use-deck-now.ts';
+import { FromCopy } from './use-outbox.ts';
+
+function studyHere({ deck, learner, today, lessonTitles }: DeckNow): Study {
+  // The router does not know the query, if the page was rendered for another address.
+  const query = Object.fromEntries(new URLSearchParams(location.search));
+  const asked = askedIn(query, (slug) => Object.hasOwn(lessonTitles, slug));
+  const upTo = upToIn(query.more);
+  const due = { ...reviewOf(deck, learner, today, upTo), inDeck: deck.length };
+  if (asked.kind !== 'choice') return dueStudy(due, asked, upTo);
+  return chosenStudy(due, deck, asked.choice, today, lessonTitles[asked.choice.lesson ?? '']);
+}
+
+function StoredSession({ stored }: { stored: DeckNow }): ReactNode {
+  const { key: _, trouble, ...study } = useMemo(() => studyHere(stored), [stored]);
+  return (
+    <FromCopy value={true}>
+      <StudyHead chosen={study.chosen} trouble={trouble} cards={study.cards.length} />
+      <div data-from-copy="">
+        <Session {...stored} {...study} />
+      </div>
+    </FromCopy>
+  );
+}
+
+export function StoredReview(): ReactNode {
+  const stored = useDeckNow();
+  if (stored === undefined) return <PageHeader title="Review" />;
+  if (stored?.deck.length) return <StoredSession key={`${stored.viewerId} ${stored.today.end}`} stored={stored} />;
+  return (
+    <>
+      <PageHeader title="Review">
+        <p>
+          {stored
+            ? 'Your deck is empty. Cards come from the lessons you read.'
+            : 'Your cards are not on this device yet. Reload when you are online.'}
+        </p>
+      </PageHeader>
+      <p>
+        <a href="/lessons" className={buttonClass('primary')}>
+          Read a lesson
+        </a>
+      </p>
+    </>
+  );
+}

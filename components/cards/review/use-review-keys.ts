@@ -1,0 +1,29 @@
+'use client';
+// The keys of a review: space shows the answer, 1 to 4 grade, u undoes, s sets aside.
+import { useEffect, useEffectEvent } from 'react';
+import { isShortcut, keyOf } from '#components/ui/shortcut.ts';
+import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
+import type { Review } from './use-session.ts';
+
+function actionFor(event: KeyboardEvent, review: Review): (() => void) | null {
+  const key = keyOf(event);
+  if (key === 'u') return review.undo;
+  if (key === 's') return review.setAside;
+  if (review.state.revealed) return /^[1-4]$/.test(key) ? () => review.grade(Number(key) as GradeNumber) : null;
+  const isOnControl = event.target instanceof HTMLElement && event.target.closest('a, button, summary, audio') !== null;
+  return (key === ' ' || key === 'Enter') && review.current && !isOnControl ? () => review.reveal(null) : null;
+}
+
+export function useReviewKeys(review: Review): void {
+  const press = useEffectEvent((event: KeyboardEvent) => {
+    const action = isShortcut(event) && actionFor(event, review);
+    if (!action) return;
+    // Otherwise the key is also typed into the field of the next card.
+    event.preventDefault();
+    action();
+  });
+  useEffect(() => {
+    window.addEventListener('keydown', press);
+    return () => window.removeEventListener('keydown', press);
+  }, []);
+}

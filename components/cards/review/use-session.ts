@@ -1,0 +1,110 @@
+'use client';
+// Connects the state of a review to the clock and the outbox.
+import { useEffect, useState, useSyncExternalStore } from 'react';
+import type { OutboxState } from '#lib/browser/outbox/outbox.ts';
+import { newId } from '#lib/browser/storage/id.ts';
+import { serverTime } from '#lib/browser/storage/server-time.ts';
+import type { SessionProps } from '#lib/cards/review/session-props.ts';
+import {
+  type Done,
+  type SessionCard,
+  type SessionState,
+  shownCard,
+  startSession,
+} from '#lib/cards/review/session-state.ts';
+import { versionAfter } from '#lib/cards/review/session-step.ts';
+import { remaining } from '#lib/cards/schedule/queue.ts';
+import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
+import type { CardOperation } from '#lib/sync/operation.ts';
+import { resumeSession, type SessionStore } from './resume-session.ts';
+import { useOutbox, withWaiting } from './use-outbox.ts';
+
+export type Review = {
+  readonly state: SessionState;
+  readonly now: number;
+  readonly sending: OutboxState;
+  readonly current: SessionCard | null;
+  /** The step that an undo takes back. */
+  readonly last: Done | undefined;
+  reveal(typed: number | null): void;
+  grade(given: GradeNumber): void;
+  setAside(): void;
+  undo(): void;
+};
+
+/** The session as the server renders it, and as the browser continues it. */
+function openSession({
+  viewerId,
+  cards,
+  now,
+  today,
+  faces,
+  weights = null,
+}: SessionProps): [SessionState, SessionStore] {
+  const rendered = startSession(cards, now, today, faces, weights);
+  if (typeof window === 'undefined')
+    return [rendered, { state: () => rendered, dispatch() {}, subscribe: () => () => {} }];
+  const start = startSession(withWaiting(cards, viewerId, weights), now, today, faces, weights);
+  return [rendered, resumeSession(viewerId, start, now, serverTime(now))];
+}
+
+/** An answer may stay open for hours, and the dates on its buttons depend on the time. */
+const tickMs = 60_000;
+
+/** The server's time at the last change of `state`, or at the last tick. */
+function useNow(madeAt: number, state: SessionState): number {
+  const [now, setNow] = useState(madeAt);
+  useEffect(() => {
+    const tick = (): void => setNow(serverTime(madeAt));
+    tick();
+    const timer = state.revealed ? setInterval(tick, tickMs) : undefined;
+    return () => clearInterval(timer);
+  }, [madeAt, state]);
+  return now;
+}
+
+type Stamp = Pick<CardOperation, 'reviewId' | 'cardId' | 'seenVersion'> & { readonly at: number };
+
+function stampFor({ id, version, memory }: SessionCard, madeAt: number): Stamp {
+  // The log is folded in order of time, so a slow clock must not put a grade before the last one.
+  const at = Math.max(serverTime(madeAt), memory.lastReview ?? 0);
+  return { reviewId: newId(), cardId: id, seenVersion: version, at };
+}
+
+export function useSession(page: SessionProps): Review {
+  const [[rendered, store]] = useState(() => openSession(page));
+  const state = useSyncExternalStore(store.subscribe, store.state, () => rendered);
+  const now = useNow(page.now, state);
+  const { push, sending } = useOutbox(
+    page.viewerId,
+    ({ reviewId: id, cardId }, answer) =>
+      store.dispatch(
+        'version' in answer ? { ...answer, id, cardId, now: serverTime(page.now) } : { kind: 'refused', cardId },
+      ),
+    // The server does not count chosen cards, or more cards than today's share.
+    () => (page.chosen || location.search ? 0 : remaining(store.state().cards, now, page.today).length),
+  );
+  const current = shownCard(state);
+  const last = state.undoable.at(-1);
+
+  function send(operation: CardOperation & Stamp): void {
+    push(operation);
+    store.dispatch({ ...operation, id: operation.reviewId, now: operation.at });
+  }
+
+  return {
+    ...{ state, now, sending, current, last },
+    reveal: (typed) => store.dispatch({ kind: 'reveal', typed }),
+    grade(grade) {
+      if (current && state.revealed) send({ ...stampFor(current, page.now), kind: 'grade', grade });
+    },
+    setAside() {
+      if (current) send({ ...stampFor(current, page.now), kind: 'aside' });
+    },
+    undo() {
+      if (!last) return;
+      const stamp = stampFor({ ...last.before, version: versionAfter(state, last) }, page.now);
+      send({ ...stamp, kind: 'undo', undoes: last.id, restores: last.before.memory });
+    },
+  };
+}

@@ -1,0 +1,84 @@
+// The study days of a year, one column a week, with more ink for more reviews. A phone has room for the newest weeks only.
+import type { ReactNode } from 'react';
+import { counted, numberText, shortDate } from '#components/ui/figures.ts';
+import { type StudyDays, streakOf } from '#lib/cards/stats/days.ts';
+import { addDays } from '#lib/day.ts';
+import { Section } from './section.tsx';
+import { Folded, Table } from './table.tsx';
+
+type Cell = { readonly date: string; readonly reviews: number };
+
+const weeksShown = 53;
+const weeksOnPhone = 20;
+const shades = ['bg-line/50', 'bg-ink/45', 'bg-ink/70', 'bg-ink'];
+const months = new Intl.DateTimeFormat('en', { month: 'short', timeZone: 'UTC' });
+
+/** Weeks start on Monday, and the last one ends today. */
+function weeksOf(days: StudyDays, today: string): readonly (readonly Cell[])[] {
+  const oldest = (weeksShown - 1) * 7 + ((new Date(today).getUTCDay() + 6) % 7);
+  const cells = Array.from({ length: oldest + 1 }, (_, at) => ({
+    date: addDays(today, at - oldest),
+    reviews: days.get(oldest - at)?.reviews ?? 0,
+  }));
+  return Array.from({ length: weeksShown }, (_, week) => cells.slice(week * 7, week * 7 + 7));
+}
+
+function Week({ cells, most, isOld }: { cells: readonly Cell[]; most: number; isOld: boolean }): ReactNode {
+  const first = cells.find(({ date }) => date.endsWith('-01'));
+  return (
+    <div className={`flex min-w-0 flex-1 flex-col gap-0.5 ${isOld ? 'max-sm:hidden' : ''}`}>
+      <span className="h-4 whitespace-nowrap">{first && months.format(Date.parse(first.date))}</span>
+      {cells.map(({ date, reviews }) => (
+        <div
+          key={date}
+          title={reviews > 0 ? `${shortDate(date)}: ${counted(reviews, 'review')}` : undefined}
+          className={`aspect-square ${shades[Math.ceil((reviews / most) * (shades.length - 1))]}`}
+        />
+      ))}
+    </div>
+  );
+}
+
+function findingOf(days: StudyDays, reviews: number): string {
+  const streak = streakOf(days);
+  return `${counted(reviews, 'review')} on ${counted(days.size, 'day')}${streak > 1 ? `, the last ${streak} in a row` : ''}.`;
+}
+
+export function Calendar({ days, reviews, today }: { days: StudyDays; reviews: number; today: string }): ReactNode {
+  const weeks = weeksOf(days, today);
+  const studied = weeks.flat().filter((cell) => cell.reviews > 0);
+  const most = Math.max(1, ...studied.map((cell) => cell.reviews));
+  const rows = studied.map((cell) => [shortDate(cell.date, today), numberText(cell.reviews)]).reverse();
+  return (
+    <Section id="calendar" title="Study days" finding={findingOf(days, reviews)}>
+      <div
+        role="img"
+        aria-label={`${counted(studied.length, 'study day')} in the last year`}
+        className="text-xs text-muted forced-color-adjust-none"
+      >
+        <div className="flex gap-0.5">
+          <div className="grid grid-rows-7 items-center pt-4.5 pr-1 leading-none">
+            <span>Mon</span>
+            <span className="row-start-4">Thu</span>
+            <span className="row-start-7">Sun</span>
+          </div>
+          {weeks.map((cells, week) => (
+            <Week key={week} cells={cells} most={most} isOld={week < weeksShown - weeksOnPhone} />
+          ))}
+        </div>
+        <div className="mt-2 flex items-center justify-end gap-1">
+          0
+          {shades.map((shade) => (
+            <span key={shade} className={`size-2.5 ${shade}`} />
+          ))}
+          {counted(most, 'review')}
+        </div>
+      </div>
+      {rows.length > 0 && (
+        <Folded summary="Study days as a table">
+          <Table caption="Reviews by day" head={['Day', 'Reviews']} rows={rows} />
+        </Folded>
+      )}
+    </Section>
+  );
+}

@@ -1,0 +1,69 @@
+// The cards to review on each coming day, as bars and as a table.
+import type { ReactNode } from 'react';
+import { counted, numberText, shortDate } from '#components/ui/figures.ts';
+import { addDays } from '#lib/day.ts';
+import { Section } from './section.tsx';
+import { Folded, Table } from './table.tsx';
+
+type Props = { readonly counts: readonly number[]; readonly today: string };
+
+const tallestRem = 7;
+
+function Bars({ counts, today }: Props): ReactNode {
+  const most = Math.max(...counts);
+  return (
+    <div
+      role="img"
+      aria-label={`At most ${counted(most, 'card')} a day in the next ${counts.length} days`}
+      className="text-xs text-muted tabular-nums"
+    >
+      <div className="flex items-end gap-0.5 border-b border-ink sm:gap-1.5">
+        {counts.map((count, ahead) => (
+          <div key={ahead} className="flex min-w-0 flex-1 flex-col items-center whitespace-nowrap">
+            {count > 0 && <span className={ahead === counts.indexOf(most) ? '' : 'max-sm:hidden'}>{count}</span>}
+            <div
+              className={`w-full forced-color-adjust-none ${ahead === 0 ? 'bg-ink' : 'bg-read'}`}
+              style={{ height: `${(count / most) * tallestRem}rem` }}
+            />
+          </div>
+        ))}
+      </div>
+      <div className="flex gap-0.5 sm:gap-1.5">
+        {counts.map(
+          (_, ahead) =>
+            ahead % 7 === 0 && (
+              <span key={ahead} className="flex-1 border-l border-line pt-1 pl-1">
+                {ahead === 0 ? 'Today' : shortDate(addDays(today, ahead))}
+              </span>
+            ),
+        )}
+      </div>
+    </div>
+  );
+}
+
+/** `counts` starts today and covers whole weeks. */
+export function Forecast({ counts, today, isSharedOut }: Props & { isSharedOut: boolean }): ReactNode {
+  const [first = 0, second = 0] = counts;
+  const hasAny = counts.some((count) => count > 0);
+  const finding = hasAny
+    ? `${first > 0 ? counted(first, 'card') : 'No cards'} to review today, ${second > 0 ? numberText(second) : 'none'} tomorrow.`
+    : `No cards to review in the next ${counts.length} days.`;
+  const rows = counts.map((count, ahead) => [shortDate(addDays(today, ahead)), numberText(count)]);
+  return (
+    <Section id="forecast" title="Forecast" finding={finding}>
+      {hasAny && (
+        <>
+          <Bars counts={counts} today={today} />
+          <p className="mt-3 text-sm text-muted">
+            Later days show each card’s next review, without new cards.
+            {isSharedOut && ' Cards that do not fit an evening move to the next.'}
+          </p>
+          <Folded summary="Forecast as a table">
+            <Table caption="Cards to review" head={['Day', 'Cards']} rows={rows} />
+          </Folded>
+        </>
+      )}
+    </Section>
+  );
+}

@@ -1,0 +1,41 @@
+// Which parameters schedule the learner's cards, and what personal ones have changed.
+import type { ReactNode } from 'react';
+import { counted, percent, shortDate } from '#components/ui/figures.ts';
+import { type Fit, fewestReviews, sampleInterval } from '#lib/cards/stats/fit.ts';
+import { dateAt, type LocalDay } from '#lib/day.ts';
+import { type ChangeParameters, FitButtons } from './fit-buttons.tsx';
+import { Section } from './section.tsx';
+
+function explanationOf(fit: Fit | null, reviews: number): string {
+  if (fit) {
+    const gain = 1 - fit.lossAfter / fit.lossBefore;
+    const error = `${gain < 0.01 ? 'slightly' : percent(gain)} less error`;
+    const interval = `${counted(sampleInterval(fit.weights), 'day')} (standard: ${sampleInterval(null)})`;
+    return `They predicted your latest reviews with ${error}. After three Good grades, a new card returns in about ${interval}.`;
+  }
+  if (reviews < fewestReviews)
+    return `After ${fewestReviews} reviews you can fit them to your memory. You have ${reviews}.`;
+  return 'Fit them to your memory. They change only if the fit predicts your latest reviews better. You can go back.';
+}
+
+export function Parameters({
+  fit,
+  reviews,
+  today,
+  change,
+}: {
+  fit: Fit | null;
+  reviews: number;
+  today: LocalDay;
+  change: ChangeParameters;
+}): ReactNode {
+  const finding = fit
+    ? `Your intervals use personal parameters, fitted on ${shortDate(dateAt(fit.at, today.zone), today.date)}.`
+    : 'Your intervals use the standard parameters.';
+  return (
+    <Section id="parameters" title="Personal parameters" finding={finding}>
+      <p>{explanationOf(fit, reviews)}</p>
+      {(fit || reviews >= fewestReviews) && <FitButtons isPersonal={fit !== null} change={change} />}
+    </Section>
+  );
+}

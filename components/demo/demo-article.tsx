@@ -1,0 +1,26 @@
+// The page of one demo. The server renders it, or the browser when there is no network.
+import Link from 'next/link';
+import type { ReactNode } from 'react';
+import { AimedLink } from '#components/ui/aimed-link.tsx';
+import { PageHeader } from '#components/ui/page-header.tsx';
+import type { DemoQuery } from '#lib/demo/demo-url.ts';
+import type { Scenario } from '#lib/lock/index.ts';
+import { DemoAtFullWidth } from './demo-by-id.tsx';
+
+type Props = { scenario: Scenario; query: DemoQuery; lessonTitle: string | undefined };
+
+export function DemoArticle({ scenario, query, lessonTitle }: Props): ReactNode {
+  return (
+    <article className="page page-wide">
+      <PageHeader eyebrow={<AimedLink href="/demos">Demos</AimedLink>} title={scenario.title}>
+        <p>{scenario.point}</p>
+      </PageHeader>
+      <DemoAtFullWidth key={scenario.id} id={scenario.id} query={query} />
+      {lessonTitle && (
+        <p className="mt-8">
+          Related lesson: <Link href={`/lessons/${scenario.lesson}`}>{lessonTitle}</Link>
+        </p>
+      )}
+    </article>
+  );
+}

@@ -1,0 +1,72 @@
+// A demo named by the id of its scenario. The server looks it up, so the page carries only the scenarios that it shows.
+import { scenarioById, searchedScenario } from '#content/scenarios/index.ts';
+import { comparedFromQuery } from '#lib/demo/choices-url.ts';
+import type { DemoQuery } from '#lib/demo/demo-url.ts';
+import { FIRST_EXPERIMENT, type Setting, scenarioOf, settingFromQuery } from '#lib/demo/knobs-setting.ts';
+import { asNth, pose, type SavePrediction } from '#lib/demo/prediction.ts';
+import type { Scenario } from '#lib/lock/index.ts';
+import type { SearchedAnswer } from './knobs/tuned-demo.tsx';
+import { LazyDemo } from './lazy-demo.tsx';
+
+/** A demo in a lesson. `predict` names the question asked before it runs; `nth` counts the questions of a page. */
+export function Demo({
+  id,
+  predict,
+  nth,
+  save,
+}: {
+  id: string;
+  predict?: string | undefined;
+  nth?: number | undefined;
+  save: SavePrediction;
+}) {
+  const scenario = scenarioById(id);
+  if (!scenario) return <p>There is no demo called “{id}”.</p>;
+  const predicting = predict === undefined ? undefined : { posed: asNth(pose(scenario, predict), nth), save };
+  return <LazyDemo scenario={scenario} model={modelOf(scenario)} predicting={predicting} />;
+}
+
+/** A demo on its own page. `query` is the address's: it can set knobs, a run and a moment. */
+export function DemoAtFullWidth({ id, query }: { id: string; query: DemoQuery }) {
+  const scenario = scenarioById(id);
+  if (!scenario) return <p>There is no demo called “{id}”.</p>;
+  return (
+    <Asked first={{ kind: 'scenario', base: scenario, model: modelOf(scenario) ?? null, knobs: null }} query={query} />
+  );
+}
+
+/** The standard experiment with the settings in the address. `answer` is what a search has found for them. */
+export function ExperimentAtFullWidth({ query, answer }: { query: DemoQuery; answer?: SearchedAnswer | undefined }) {
+  return <Asked first={FIRST_EXPERIMENT} query={query} answer={answer} />;
+}
+
+/** A query that cannot be read becomes a sentence, and the page opens without it. */
+function Asked({ first, query, answer }: { first: Setting; query: DemoQuery; answer?: SearchedAnswer | undefined }) {
+  const read = settingFromQuery(first.kind === 'scenario' ? first : null, query);
+  const locks = comparedFromQuery(query);
+  const setting = read.kind === 'setting' ? read.setting : first;
+  const trouble =
+    read.kind === 'bad' ? read.why : locks === null ? 'The link’s list of locks to compare is not valid.' : undefined;
+  const made = scenarioOf(setting);
+  const scenario = setting.kind === 'scenario' ? setting.base : made.kind === 'scenario' ? made.scenario : null;
+  if (!scenario) return <p>There is no such experiment.</p>;
+  const compare = trouble === undefined ? (locks ?? []) : [];
+  return (
+    <LazyDemo
+      eager
+      bare
+      scenario={scenario}
+      model={setting.kind === 'scenario' ? (setting.model ?? undefined) : undefined}
+      setting={setting}
+      compare={compare}
+      trouble={trouble}
+      query={trouble === undefined ? query : {}}
+      answer={trouble === undefined ? answer : undefined}
+    />
+  );
+}
+
+/** The smaller scenario that is searched in place of one with a crowd. */
+export function modelOf(scenario: Scenario): Scenario | undefined {
+  return scenario.searchOn ? searchedScenario(scenario.id) : undefined;
+}

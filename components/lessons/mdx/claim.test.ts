@@ -1,0 +1,44 @@
+// Every claim of the course links to the demo that shows it, and a claim that something can break links to the moment of the break.
+import { describe, expect, test } from 'vitest';
+import { firstState } from '#components/demo/player/use-demo.ts';
+import { scenarioById } from '#content/scenarios/index.ts';
+import { fromQuery } from '#lib/demo/demo-url.ts';
+import { compile } from '#lib/lock/index.ts';
+import { allLessons } from '#lib/node/course/lessons.ts';
+import { addressOfClaim, verdictOf } from './claim-address.ts';
+
+const claims = allLessons().flatMap(({ slug, claims: made }) => made.map((claim) => ({ ...claim, slug })));
+
+test('the course makes claims', () => {
+  expect(claims.length).toBeGreaterThan(20);
+});
+
+describe.each(claims)('$slug: $scenario, $property is $is', ({ scenario: id, property, is }) => {
+  const [path = '', query = ''] = addressOfClaim(id, property).split('?');
+  const demo = scenarioById(path.replace('/demos/', ''));
+
+  test('links to a demo that expects the same', () => {
+    expect(path).toBe(`/demos/${id}`);
+    expect(demo?.expect[property]).toBe(is);
+  });
+
+  test('opens at the break, if there is one', () => {
+    if (!demo || is === 'holds') return;
+    const system = compile(demo);
+    const place = fromQuery(system, Object.fromEntries(new URLSearchParams(query)));
+    const shown = place.kind === 'place' ? place : firstState(system, 'break');
+    const broken = shown.trace.violations.find((violation) => violation.property === property);
+    expect(shown.cursor).toBe((broken?.step ?? Number.NaN) + 1);
+  });
+});
+
+test('a claim about an unknown demo stops the build with its name', () => {
+  expect(() => addressOfClaim('pause-with-luck', 'one-believer')).toThrow('“pause-with-luck”');
+});
+
+test('a property that only some runs must satisfy is not called unbroken', () => {
+  expect(verdictOf('no-lost-update', 'holds')).toBe('checked: no failure found');
+  expect(verdictOf('no-lost-update', 'violated')).toBe('checked: a run shows it');
+  expect(verdictOf('somebody-finishes', 'holds')).toBe('checked: it can happen');
+  expect(verdictOf('somebody-finishes', 'violated')).toBe('checked: no such run found');
+});

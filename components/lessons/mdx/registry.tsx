@@ -1,0 +1,79 @@
+// The components that an author may use in a lesson. Each lesson gets its own set, since cards, quizzes and sources are looked
+// up in its data.
+import { Children, type ComponentType, type ReactNode } from 'react';
+import { Demo } from '#components/demo/demo-by-id.tsx';
+import { Cite, CiteNotes } from '#components/sources/cite.tsx';
+import { sourceByKey } from '#content/sources.ts';
+import type { Depth } from '#lib/cards/card.ts';
+import type { SavePrediction } from '#lib/demo/prediction.ts';
+import { Claim } from './claim.tsx';
+import { DepthPassage } from './depth-passage.tsx';
+import { type Exercises, LessonCard, LessonQuiz } from './exercises.tsx';
+import { type HeadingProps, SectionHead, Subheading } from './headings.tsx';
+import { Aside, DontSay, SayThis, SimpleLine, TakenApart } from './lines.tsx';
+import { textElements } from './text-elements.tsx';
+
+type LessonParts = Exercises & {
+  readonly cites: readonly string[];
+  readonly moved?: Readonly<Record<string, string>>;
+  /** The predictions that its demos ask for, in the order of the text. */
+  readonly predictions?: readonly { readonly demo: string; readonly question: string }[];
+  readonly savePrediction: SavePrediction;
+};
+
+/** The first child is the heading. */
+function DepthFold({ level, children }: { level: Depth; children: ReactNode }) {
+  const [heading, ...rest] = Children.toArray(children);
+  return (
+    <DepthPassage level={level} heading={heading}>
+      {rest}
+    </DepthPassage>
+  );
+}
+
+const nothing = () => null;
+
+/** A name that is missing here stops the build. */
+export function registry(parts: LessonParts): Record<string, ComponentType<never>> {
+  const lookUp = (key: string) => {
+    const source = sourceByKey(key);
+    if (!source) throw new Error(`${parts.slug}: no source is called "${key}"`);
+    return { source, number: parts.cites.indexOf(key) + 1 };
+  };
+  /** Numbers the predictions of a page, so that two about the same lock have different names. Undefined if there is only one. */
+  const nthOf = (demo: string, question: string | undefined) => {
+    const asked = parts.predictions ?? [];
+    const at = asked.findIndex((one) => one.demo === demo && one.question === question);
+    return asked.length > 1 && at >= 0 ? at + 1 : undefined;
+  };
+  const components = {
+    ...textElements,
+    h2: (props: HeadingProps) => <SectionHead {...props} moved={parts.moved} />,
+    h3: (props: HeadingProps) => <Subheading {...props} moved={parts.moved} />,
+    Aside,
+    SimpleLine,
+    TakenApart,
+    SayThis,
+    DontSay,
+    Depth: DepthFold,
+    Claim,
+    Demo: ({ id, predict }: { id: string; predict?: string }) => (
+      <div className="font-sans text-base leading-normal [--guess:75rem]">
+        <Demo id={id} predict={predict} nth={nthOf(id, predict)} save={parts.savePrediction} />
+      </div>
+    ),
+    Cite: ({ of }: { of: string }) => <Cite {...lookUp(of)} />,
+    CiteNotes: ({ of }: { of: string }) => <CiteNotes cited={of.split(' ').map(lookUp)} />,
+    Card: ({ id }: { id: string }) => {
+      const card = parts.cards.find((one) => one.id === id);
+      return card?.core ? <LessonCard card={card} lesson={parts} /> : null;
+    },
+    Quiz: ({ id }: { id: string }) => {
+      const quiz = parts.quizzes.find((one) => one.id === id);
+      return quiz?.core ? <LessonQuiz quiz={quiz} lesson={parts} /> : null;
+    },
+    // Part of a quiz question, which reads it from the syntax tree.
+    Option: nothing,
+  };
+  return components as unknown as Record<string, ComponentType<never>>;
+}

@@ -1,0 +1,71 @@
+'use client';
+// The end of a lesson. Scrolling here after a minute marks the lesson as read; so does the button.
+import Link from 'next/link';
+import { useCallback, useEffect, useRef } from 'react';
+import { SaveFailed, type SaveResult, useSave } from '#components/sync/use-save.tsx';
+import { Button } from '#components/ui/button.tsx';
+import { useMe } from '#lib/browser/me.ts';
+import { saveOrQueue } from '#lib/browser/outbox/save-or-queue.ts';
+
+/** Scrolling to the end sooner than this is skimming. */
+const MIN_READING_MS = 60_000;
+
+export function ReadMarker({
+  slug,
+  markRead,
+}: {
+  slug: string;
+  markRead: (input: { slug: string }) => Promise<SaveResult>;
+}) {
+  const me = useMe(slug);
+  const saving = useSave();
+  const { state, save } = saving;
+  const end = useRef<HTMLDivElement>(null);
+  const changed = me?.changed[slug];
+  const isRead = state === 'saved' || (!changed && me?.read.includes(slug) === true);
+
+  // Shows the corrections that are newer than the last reading (revisions.tsx). They stay when the lesson is marked as read again.
+  useEffect(() => {
+    if (changed)
+      document.querySelectorAll<HTMLElement>('[data-revised]').forEach((part, at) => {
+        part.hidden = at > changed;
+      });
+  }, [changed]);
+
+  const mark = useCallback(
+    () => save(() => saveOrQueue({ kind: 'read', input: { slug } }, markRead)),
+    [save, markRead, slug],
+  );
+
+  useEffect(() => {
+    if (isRead || !end.current) return;
+    const opened = Date.now();
+    const observer = new IntersectionObserver((entries) => {
+      if (!entries.some((entry) => entry.isIntersecting) || Date.now() - opened < MIN_READING_MS) return;
+      observer.disconnect();
+      mark();
+    });
+    observer.observe(end.current);
+    return () => observer.disconnect();
+  }, [isRead, mark]);
+
+  return (
+    <div ref={end} className="mt-12 flex min-h-px flex-wrap items-center gap-x-4 gap-y-2" role="status">
+      {isRead ? (
+        <p>
+          You have read this lesson. Now <Link href="/review">review its cards</Link>.
+        </p>
+      ) : (
+        <span data-silent-tonight="" className="flex flex-wrap items-center gap-x-4 gap-y-2">
+          <Button onClick={mark} disabled={state === 'saving'} variant="primary">
+            Mark as read
+          </Button>
+          <span className="text-sm text-muted">
+            <SaveFailed saving={saving} tryAgain />
+            {state !== 'failed' && (changed ? 'It has changed since you read it.' : 'Adds its cards to your deck.')}
+          </span>
+        </span>
+      )}
+    </div>
+  );
+}

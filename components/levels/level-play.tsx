@@ -1,0 +1,209 @@
+'use client';
+// A level that the learner plays. It opens at the start of a quiet run that breaks nothing; the learner steps to a moment and
+// makes another move. Only the run up to the break counts: undone moves cost nothing. The picture, the moves and the player
+// stand side by side on a wide screen. On a phone, the picture stays at the top and the player at the bottom.
+import { useDeferredValue, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { CopyLink } from '#components/demo/export/copy-link.tsx';
+import { DownloadSvg } from '#components/demo/export/download-svg.tsx';
+import { RunPicture } from '#components/demo/picture/run-picture.tsx';
+import { AsText } from '#components/demo/player/as-text.tsx';
+import { Controls } from '#components/demo/player/controls.tsx';
+import { playerKeys } from '#components/demo/player/keyboard.ts';
+import { Fold } from '#components/demo/player/panels.tsx';
+import { ProgramPane } from '#components/demo/player/program-pane.tsx';
+import { isOver } from '#components/demo/player/use-demo.ts';
+import { MissButton } from '#components/sync/miss-button.tsx';
+import { SaveFailed, type SaveResult, useSave } from '#components/sync/use-save.tsx';
+import { Button } from '#components/ui/button.tsx';
+import type { BreakLevel } from '#content/levels/level.ts';
+import { traceText } from '#lib/demo/copy-text.ts';
+import { worldAt } from '#lib/demo/trace-of.ts';
+import { moves, rowsOf, scriptOf, sentence, type Trace } from '#lib/lock/index.ts';
+import { useBestResult } from './best-result.ts';
+import { Claim } from './claim.tsx';
+import { Hints } from './hints.tsx';
+import { LevelMoves } from './level-moves.tsx';
+import { BrokenWords, HeldWords, type NextLevel, NextLevelLink } from './level-result.tsx';
+import { breakIn, isBroken, levelQuery } from './level-run.ts';
+import { Score } from './level-score.tsx';
+import { LinkTrouble } from './link-trouble.tsx';
+import { useLevelRun } from './use-level-run.ts';
+
+type LevelProps = {
+  readonly level: BreakLevel;
+  /** The moves of the shortest break; null if nothing breaks it. */
+  readonly par: number | null;
+  readonly next: NextLevel | null;
+  readonly keepBreak: (input: { level: string; script: string[] }) => Promise<SaveResult>;
+  readonly keepClaim: (input: { level: string }) => Promise<SaveResult>;
+};
+
+/**
+ * Wide: picture, sentence and player on the left, moves on the right. Narrow: a smaller picture sticks to the top and the player to the
+ * bottom, unless the screen is low.
+ */
+const board = {
+  all: 'grid grid-cols-[minmax(0,1fr)] gap-x-10 lg:grid-cols-[minmax(0,1fr)_22rem] lg:grid-rows-[auto_auto_auto_1fr]',
+  picture:
+    'min-w-0 bg-paper pb-1 max-lg:[@media(min-height:40rem)]:sticky max-lg:[@media(min-height:40rem)]:top-0 max-lg:[@media(min-height:40rem)]:z-10',
+  window:
+    'max-lg:[@media(min-height:40rem)]:overflow-y-auto max-sm:[@media(min-height:40rem)]:max-h-[21.25rem] sm:max-lg:[@media(min-height:40rem)]:max-h-[32rem]',
+  scale: 'max-sm:[zoom:0.77]',
+  // Beside the buttons for the zoom.
+  score: 'sm:-mt-9 sm:min-h-9 sm:pr-36 sm:pt-1.5 sm:pointer-coarse:-mt-11',
+  sentence:
+    'my-1.5 min-h-12 text-[0.9375rem] leading-6 max-sm:my-1 max-sm:min-h-10 max-sm:text-sm max-sm:leading-5 lg:row-start-3',
+  // Keeps the focused element out from behind the picture and the player.
+  choice:
+    'min-w-0 outline-none lg:col-start-2 lg:row-span-4 lg:row-start-1 max-lg:scroll-mt-[26rem] max-lg:scroll-mb-20 max-sm:[&_legend]:sr-only max-lg:[&_:is(a,button)]:scroll-mt-[26rem] max-lg:[&_:is(a,button)]:scroll-mb-20',
+  player:
+    'min-w-0 bg-paper py-2 lg:row-start-2 max-lg:[@media(min-height:40rem)]:sticky max-lg:[@media(min-height:40rem)]:bottom-0 max-lg:[@media(min-height:40rem)]:z-10 max-sm:[&_label]:hidden',
+  share: 'mt-2 min-w-0 lg:row-start-4',
+} as const;
+
+export function LevelPlay({ level, par, next, keepBreak, keepClaim }: LevelProps) {
+  const { scenario, breaks } = level;
+  const path = `/demos/break/${level.id}`;
+  const { system, state, send, fromLink, trouble } = useLevelRun(level);
+  const { trace, cursor, running } = state;
+  const rows = useMemo(() => rowsOf(trace, scenario), [trace, scenario]);
+  const row = rows[cursor] ?? rows[0];
+  const moment = row ? sentence(row) : '';
+  // The panels may lag a little behind while a run plays; the picture may not.
+  const calm = useDeferredValue(state);
+  const calmWorld = worldAt(calm);
+  const offered = useMemo(() => moves(system, calmWorld), [system, calmWorld]);
+  const script = useMemo(() => scriptOf(trace), [trace]);
+
+  const found = breakIn(trace, breaks);
+  const broken = isBroken(state, breaks) ? found : null;
+  const used = broken ? broken.step + 1 : null;
+  const [held, setHeld] = useState<string | null>(null);
+  // Watching a break again does not hide the result.
+  const [seen, setSeen] = useState<Trace | null>(null);
+  if (broken && seen !== trace) setSeen(trace);
+  const ending = broken ?? (running && seen === trace ? found : null);
+  const over = ending !== null || held !== null;
+
+  const best = useBestResult(level.id);
+  const saving = useSave();
+  const { save } = saving;
+  const sent = useRef(Number.MAX_SAFE_INTEGER);
+  // A run that came with a link is not saved, since the learner did not make it. Any move of their own makes it a new run.
+  useEffect(() => {
+    if (used === null || fromLink || used >= sent.current) return;
+    sent.current = used;
+    save(() => keepBreak({ level: level.id, script: script.slice(0, used) }));
+  }, [used, fromLink, script, save, keepBreak, level.id]);
+
+  const choice = useRef<HTMLElement>(null);
+  useInSight(choice, over, !fromLink);
+
+  return (
+    <section aria-label={level.title} onKeyDown={playerKeys(state, send)} className="min-w-0">
+      <LinkTrouble why={trouble} path={path} all="/demos/break" />
+      <div className={board.all}>
+        <div className={board.picture}>
+          <div className={board.window}>
+            <div className={board.scale}>
+              <RunPicture
+                system={system}
+                trace={trace}
+                cursor={cursor}
+                over={broken !== null || (cursor === trace.steps.length && isOver(trace))}
+                label={`${level.title}: a diagram of the run. The table under “As text” lists the same events.`}
+              />
+            </div>
+          </div>
+          <div className={board.score}>
+            <Score world={calmWorld} used={cursor} level={level} par={par} best={best} />
+          </div>
+        </div>
+        <p className={board.sentence} role="note" aria-live={running ? 'off' : 'polite'}>
+          {row && sentence(broken ? { ...row, broken: [] } : row)}
+        </p>
+        <section ref={choice} className={board.choice} tabIndex={-1} aria-label={over ? 'How it ended' : 'Your move'}>
+          <h2 className={`font-semibold ${over ? 'mb-2' : 'max-sm:sr-only'}`}>
+            {ending ? 'Broken' : held ? 'It holds' : 'Your move'}
+          </h2>
+          <div role="status">
+            {ending ? (
+              <BrokenWords words={ending.words} used={ending.step + 1} par={par} fromLink={fromLink} />
+            ) : (
+              held && <HeldWords words={held} />
+            )}
+            <SaveFailed saving={saving} />
+          </div>
+          {over ? (
+            <p className="mt-4 flex flex-wrap gap-2">
+              <NextLevelLink next={next} all="/demos/break" />
+              {ending && <Button onClick={() => send({ do: 'run' })}>Watch it again</Button>}
+              {ending && <Button onClick={() => send({ do: 'reset' })}>Start over</Button>}
+              {!ending && <Button onClick={() => setHeld(null)}>Back to the moves</Button>}
+              {/* The hints are hidden now, also for a learner who won by following them. */}
+              <MissButton miss={{ kind: 'level', id: level.id }} />
+            </p>
+          ) : (
+            <LevelMoves offered={offered} state={calm} send={send} />
+          )}
+        </section>
+        <div className={board.player}>
+          <Controls state={state} send={send} describe={moment} withNext done={over} over={broken ? true : undefined} />
+        </div>
+        <div className={board.share}>
+          <CopyLink
+            state={state}
+            turned=""
+            address={() => `${path}${levelQuery(system, state)}`}
+            text={(address) => traceText({ title: level.title, rows, trace, address })}
+          >
+            <DownloadSvg system={system} trace={trace} />
+          </CopyLink>
+        </div>
+      </div>
+      {/* Hidden instead of removed, so that the hints keep their state when the learner steps back from the end. */}
+      <div hidden={over} className="mt-8 grid gap-x-12 gap-y-8 lg:grid-cols-2">
+        <Hints
+          key={level.id}
+          level={level}
+          par={par}
+          moves={offered}
+          script={script.slice(0, cursor)}
+          seek={(to) => send({ do: 'seek', to })}
+        />
+        <Claim
+          level={level}
+          won={(words) => {
+            setHeld(words);
+            save(() => keepClaim({ level: level.id }));
+          }}
+        />
+      </div>
+      <section className="mt-8 min-w-0" aria-label="Program">
+        <h2 className="mb-2 font-semibold">Program</h2>
+        <ProgramPane scenario={scenario} world={calmWorld} />
+      </section>
+      <div className="mt-8">
+        <Fold title="As text">
+          <AsText title={level.title} rows={rows} cursor={cursor} send={send} />
+        </Fold>
+      </div>
+    </section>
+  );
+}
+
+/**
+ * The result replaces the moves, and the moves the result. The focus moves to the replacement, and a result that was played to
+ * scrolls into view. A link opens at the picture instead.
+ */
+function useInSight(place: { current: HTMLElement | null }, over: boolean, played: boolean): void {
+  const before = useRef(over);
+  useLayoutEffect(() => {
+    if (before.current === over) return;
+    before.current = over;
+    const focused = document.activeElement;
+    const lost = focused === null || focused === document.body || focused.closest('[hidden]') !== null;
+    if (lost) place.current?.focus({ preventScroll: true });
+    if (over && played) place.current?.scrollIntoView({ block: 'nearest' });
+  }, [place, over, played]);
+}

@@ -1,0 +1,151 @@
+'use client';
+// “Fix it”: change the settings until the search finds no break. The cost comes from the quiet run and shows at once; whether
+// the promises hold needs the search.
+import { useDeferredValue, useMemo, useState } from 'react';
+import { CopyLink } from '#components/demo/export/copy-link.tsx';
+import { DownloadSvg } from '#components/demo/export/download-svg.tsx';
+import { MissButton } from '#components/sync/miss-button.tsx';
+import { SaveFailed, type SaveResult, useSave } from '#components/sync/use-save.tsx';
+import { Button } from '#components/ui/button.tsx';
+import { traceText } from '#lib/demo/copy-text.ts';
+import type { LevelAnswer } from '#lib/levels/level-protocol.ts';
+import type { Picks, RepairLevel } from '#lib/levels/repair.ts';
+import { costOf } from '#lib/levels/repair-judgement.ts';
+import { count, faultWords, rowsOf } from '#lib/lock/index.ts';
+import { useBestResult } from './best-result.ts';
+import { type NextLevel, NextLevelLink } from './level-result.tsx';
+import { LinkTrouble } from './link-trouble.tsx';
+import { CostTable, Verdict } from './repair-result.tsx';
+import { RepairRun } from './repair-run.tsx';
+import { useLevelWorker } from './use-level-worker.ts';
+import { useRepair } from './use-repair.ts';
+
+type RepairProps = {
+  readonly level: RepairLevel;
+  /** The cost of the cheapest repair. */
+  readonly best: number;
+  readonly next: NextLevel | null;
+  readonly keepRepair: (input: { level: string; picks: number[] }) => Promise<SaveResult>;
+};
+
+type SearchResult = { readonly picks: Picks; readonly answer: LevelAnswer };
+
+export function RepairPlay({ level, best, next, keepRepair }: RepairProps) {
+  const repair = useRepair(level);
+  const { picks, refused, fromLink, trouble, system, state, send } = repair;
+  const [result, setResult] = useState<SearchResult | null>(null);
+  const { busy, progress, ask, stop } = useLevelWorker();
+  const saving = useSave();
+  const ownBest = useBestResult(level.id);
+  // Lets the radio button respond before the run is computed.
+  const calm = useDeferredValue(picks);
+  const cost = useMemo(() => costOf(level, calm), [level, calm]);
+  const answer = result && samePicks(result.picks, picks) ? result.answer : null;
+  const judged = answer?.kind === 'repair' ? answer.judged : null;
+
+  const turn = (knob: number, setting: number) => {
+    stop();
+    repair.turn(knob, setting);
+  };
+  const checkAll = () => {
+    setResult(null);
+    ask({ ask: 'repair', level, picks }, (found) => {
+      setResult({ picks, answer: found });
+      if (found.kind === 'repair' && found.judged.kind === 'holds' && !fromLink) {
+        saving.save(() => keepRepair({ level: level.id, picks: [...picks] }));
+      }
+    });
+  };
+
+  return (
+    <section aria-label={level.title} className="min-w-0">
+      <LinkTrouble why={trouble} path={repair.path} all="/demos/fix" />
+      <div className="grid gap-x-12 gap-y-8 lg:grid-cols-[1fr_20rem]">
+        <div className="grid content-start gap-x-8 gap-y-5 sm:grid-cols-2">
+          {level.knobs.map(({ name, settings }, knob) => (
+            <fieldset key={name} className="min-w-0">
+              <legend className="mb-1 font-medium">{name}</legend>
+              {settings.map(({ label }, setting) => (
+                <label key={label} className="flex min-h-9 items-start gap-2.5 py-1.5 pointer-coarse:min-h-11">
+                  <input
+                    type="radio"
+                    name={`${level.id} ${name}`}
+                    checked={picks[knob] === setting}
+                    onChange={() => turn(knob, setting)}
+                    className="mt-1 size-4 shrink-0 accent-(--accent)"
+                  />
+                  <span className="min-w-0">{label}</span>
+                </label>
+              ))}
+            </fieldset>
+          ))}
+        </div>
+        <CostTable cost={cost} best={best} own={ownBest} />
+      </div>
+      <div className="mt-6 flex min-h-11 flex-wrap items-center gap-x-4 gap-y-2">
+        {/* One button for both, so that it keeps the focus. */}
+        <Button variant={busy ? 'quiet' : 'primary'} onClick={busy ? stop : checkAll}>
+          {busy ? 'Stop' : 'Search for a failure'}
+        </Button>
+        {judged?.kind === 'fails' && <MissButton miss={{ kind: 'level', id: level.id }} />}
+        {busy && (
+          <span className="text-sm tabular-nums">
+            {progress
+              ? `${count(progress.states, 'state')}, ${progress.depth} moves deep, ${faultWords(progress.faults)}`
+              : 'Searching'}
+          </span>
+        )}
+      </div>
+      <div role="status" className="mt-3 min-h-24 max-w-[44rem]">
+        {answer?.kind === 'failed' && <p>{answer.why}</p>}
+        {judged && <Verdict judged={judged} cost={cost} best={best} fromLink={fromLink} />}
+        <SaveFailed saving={saving} />
+      </div>
+      {judged?.kind === 'holds' && (
+        <p className="mt-3">
+          <NextLevelLink next={next} all="/demos/fix" />
+        </p>
+      )}
+      <div className="mt-6">
+        {refused !== null ? (
+          <p>{conflictWords(refused)}</p>
+        ) : (
+          <RepairRun
+            system={system}
+            state={state}
+            send={send}
+            script={judged?.kind === 'fails' && judged.verdict.kind === 'violated' ? judged.verdict.script : null}
+          />
+        )}
+      </div>
+      {/* Outside of the run, since conflicting settings have no run, but an address. */}
+      <div className="mt-4">
+        <CopyLink
+          state={state}
+          turned={picks.join()}
+          address={repair.address}
+          text={(address) =>
+            refused === null
+              ? traceText({
+                  title: level.title,
+                  rows: rowsOf(state.trace, system.scenario),
+                  trace: state.trace,
+                  address,
+                })
+              : `${level.title}\n\n${conflictWords(refused)}\n${address}\n`
+          }
+        >
+          {refused === null && <DownloadSvg system={system} trace={state.trace} />}
+        </CopyLink>
+      </div>
+    </section>
+  );
+}
+
+function conflictWords(why: string): string {
+  return `These settings cannot be combined: ${why}.`;
+}
+
+function samePicks(a: Picks, b: Picks): boolean {
+  return a.length === b.length && a.every((pick, at) => pick === b[at]);
+}

@@ -1,0 +1,205 @@
+'use client';
+// Replaces the site's header during an evening: shows the current step and the time left, and leads to the next step or out.
+import Link from 'next/link';
+import { usePathname, useRouter } from 'next/navigation';
+import { useEffect, useRef } from 'react';
+import { Kbd } from '#components/ui/kbd.tsx';
+import { pressOnce } from '#components/ui/press-once.ts';
+import { isShortcut, keyOf } from '#components/ui/shortcut.ts';
+import {
+  type EndStep,
+  endCurrentStep,
+  leaveSession,
+  sendStepsBy,
+  showProgress,
+  takeOver,
+  useHasUnsentSteps,
+  useSession,
+} from '#lib/browser/evening.ts';
+import { goToPlace, keepPlace } from '#lib/browser/storage/reading-place.ts';
+import { currentStep, minutesLeft, type ShownEvening, type ShownStep } from '#lib/plan/shown.ts';
+import { useStepStatus } from './step-status.ts';
+import { offlineWords, useGoOn } from './use-go-on.ts';
+
+/** A reader who reaches the end sooner has only scrolled. */
+const SHORTEST_READING_MS = 60_000;
+
+function isInSight(element: HTMLElement): boolean {
+  const { top, bottom } = element.getBoundingClientRect();
+  return bottom > 0 && top < window.innerHeight;
+}
+
+/** A step can continue on a page below its own, for example that of a saved answer. */
+const isAt = (here: string, { href }: ShownStep) => `${here}/`.startsWith(`${href.split('#')[0]}/`);
+
+/** How much of tonight's part of a lesson has been scrolled past. `from` and `until` are its first heading and the heading after it. */
+function scrolledPart(from: string | undefined, until: string | null): number {
+  const topOf = (anchor: string | null | undefined, otherwise: number) => {
+    const heading = anchor ? document.getElementById(anchor) : null;
+    return heading ? heading.getBoundingClientRect().top + window.scrollY : otherwise;
+  };
+  const main = document.getElementById('main');
+  const end = main ? main.offsetTop + main.offsetHeight : document.documentElement.scrollHeight;
+  const [start, stop] = [topOf(from, 0), topOf(until, end)];
+  return (window.scrollY + window.innerHeight - start) / Math.max(1, stop - start);
+}
+
+/** Shows the progress in a lesson while its page is open. */
+function useReadingProgress(step: ShownStep | undefined, here: string): void {
+  const [page, from] = step?.kind === 'lesson' ? step.href.split('#') : [];
+  const until = step?.until ?? null;
+  const isReading = page === here;
+  useEffect(() => {
+    if (!isReading) return;
+    let furthest = 0;
+    let isScheduled = false;
+    function update() {
+      isScheduled = false;
+      furthest = Math.max(furthest, scrolledPart(from, until));
+      keepPlace(here);
+      showProgress('lesson', Math.min(0.95, furthest));
+    }
+    function scrolled() {
+      if (!isScheduled) requestAnimationFrame(update);
+      isScheduled = true;
+    }
+    if (window.scrollY === 0) goToPlace(here);
+    window.addEventListener('scroll', scrolled, { passive: true });
+    return () => window.removeEventListener('scroll', scrolled);
+  }, [isReading, here, from, until]);
+}
+
+/** Steps that were ended offline reach the server after it has rendered the home page. */
+function useRefreshHomeWhenSent(isHome: boolean, hasUnsent: boolean): void {
+  const router = useRouter();
+  const wasStale = useRef(false);
+  useEffect(() => {
+    if (wasStale.current && isHome && !hasUnsent) router.refresh();
+    wasStale.current = isHome && hasUnsent;
+  }, [isHome, hasUnsent, router]);
+}
+
+export function SessionBar({ endStep }: { endStep: EndStep }) {
+  const here = usePathname();
+  const session = useSession();
+  const status = useStepStatus();
+  const { goOn, busy, isOffline } = useGoOn();
+  const openedAt = useRef(0);
+  useEffect(() => {
+    if (here) openedAt.current = Date.now();
+  }, [here]);
+  const evening = session?.evening;
+  const at = evening ? currentStep(evening) : -1;
+  const step = evening?.steps[at];
+  const isShown = evening !== undefined && here !== '/';
+  useReadingProgress(step, here);
+  useRefreshHomeWhenSent(here === '/', useHasUnsentSteps());
+
+  useEffect(() => sendStepsBy(endStep), [endStep]);
+
+  // The browser's back button can lead to the home page in the middle of an evening. Only a finished evening ends there.
+  const isOver = evening !== undefined && at < 0;
+  useEffect(() => {
+    if (here === '/' && isOver) leaveSession();
+  }, [here, isOver]);
+
+  useEffect(() => {
+    if (isShown) document.documentElement.dataset.tonight = '';
+    else delete document.documentElement.dataset.tonight;
+  }, [isShown]);
+
+  // Another device may be further.
+  useEffect(() => {
+    if (!isShown) return;
+    async function fetchEvening() {
+      if (document.visibilityState !== 'visible') return;
+      try {
+        const response = await fetch('/api/tonight');
+        if (response.ok) takeOver((await response.json()) as ShownEvening | null);
+      } catch {
+        // Offline, this browser's state stays.
+      }
+    }
+    void fetchEvening();
+    document.addEventListener('visibilitychange', fetchEvening);
+    return () => document.removeEventListener('visibilitychange', fetchEvening);
+  }, [isShown]);
+
+  function next() {
+    const isRead = step?.kind === 'lesson' && step.done >= 0.9 && Date.now() - openedAt.current >= SHORTEST_READING_MS;
+    void goOn(() => endCurrentStep(isRead ? 'done' : 'moved'));
+  }
+
+  useEffect(() => {
+    if (!isShown) return;
+    function press(event: KeyboardEvent) {
+      if (keyOf(event) !== 'n' || !isShortcut(event)) return;
+      const stepEnd = [...document.querySelectorAll<HTMLElement>('[data-step-end] button')].find(isInSight);
+      (stepEnd ?? document.querySelector<HTMLElement>('[data-next-step]'))?.click();
+    }
+    window.addEventListener('keydown', press);
+    return () => window.removeEventListener('keydown', press);
+  }, [isShown]);
+
+  // While the next page loads, the link back to the step would be wrong.
+  const isAway = step !== undefined && !busy && !isAt(here, step);
+  const words = isOffline
+    ? offlineWords
+    : busy
+      ? 'Opening…'
+      : session?.failing || status?.failing
+        ? 'Not saved yet. Keep going.'
+        : `${evening ? minutesLeft(evening) : 0} min left`;
+
+  return (
+    <section aria-label="Tonight" className="session-bar">
+      {isShown && (
+        <>
+          <div className="mx-auto flex min-h-[2.875rem] max-w-[72rem] items-center gap-4 px-[1.125rem] text-[0.9375rem]">
+            <Link
+              href="/"
+              onClick={leaveSession}
+              className="inline-flex min-h-11 items-center text-muted no-underline hover:text-ink"
+            >
+              Leave
+            </Link>
+            <p className="flex min-w-0 flex-1 justify-center gap-1.5" role="status">
+              {isOffline ? null : isAway ? (
+                <Link href={step.href} className="truncate font-[560]">
+                  Back to {step.kind === 'cards' ? 'your cards' : step.name}
+                </Link>
+              ) : (
+                <span className="truncate font-[560]">{status?.name ?? step?.name ?? 'Done'}</span>
+              )}{' '}
+              <span className={`shrink-0 text-muted tabular-nums ${isAway ? 'max-sm:hidden' : ''}`}>{words}</span>
+            </p>
+            <button
+              type="button"
+              data-next-step=""
+              disabled={busy}
+              onClick={next}
+              {...pressOnce}
+              className="inline-flex min-h-11 items-center gap-2 text-muted hover:text-ink disabled:opacity-50"
+            >
+              {step ? 'Next step' : 'Finish'} <Kbd>n</Kbd>
+            </button>
+          </div>
+          <Segments evening={evening} />
+        </>
+      )}
+    </section>
+  );
+}
+
+/** The steps to scale, filled as far as they are done. */
+function Segments({ evening }: { evening: ShownEvening }) {
+  return (
+    <div aria-hidden="true" className="flex h-[5px] gap-[3px]">
+      {evening.steps.map((step, at) => (
+        <span key={at} className="relative bg-line" style={{ flex: `${step.minutes} 0 0` }}>
+          <span className="absolute inset-y-0 left-0 bg-ink" style={{ width: `${step.done * 100}%` }} />
+        </span>
+      ))}
+    </div>
+  );
+}

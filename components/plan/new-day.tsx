@@ -1,0 +1,48 @@
+'use client';
+// Refreshes the page when the learner's day ends, so that a page left open overnight is right in the morning. Also when the server
+// used another time zone than the browser's. Renders nothing.
+import { useRouter } from 'next/navigation';
+import { useEffect, useRef } from 'react';
+import { askAgain, useMe } from '#lib/browser/me.ts';
+import { zoneCookie } from '#lib/browser/storage/head-scripts.ts';
+import { serverTime } from '#lib/browser/storage/server-time.ts';
+import { type Day, dayAt, zoneNamed } from '#lib/day.ts';
+
+/** Checked often, since a timer until the end of the day would stop while the computer sleeps. */
+const CHECK_EVERY_MS = 60_000;
+
+export function NewDay({ today: { end }, refresh }: { today: Day; refresh?: (() => void) | undefined }) {
+  const router = useRouter();
+  /** The zone last sent to the server. It may not know this zone, so it is not sent again. */
+  const sentZone = useRef<string | null>(null);
+  // Its answer carries the server's time.
+  useMe();
+  useEffect(() => {
+    let isChecking = false;
+    async function check() {
+      const here = zoneNamed(Intl.DateTimeFormat().resolvedOptions().timeZone);
+      const hasMoved = () => here !== null && here !== sentZone.current && dayAt(serverTime(), here).end !== end;
+      const isOver = () => serverTime() >= end;
+      if (isChecking || !(isOver() || hasMoved())) return;
+      isChecking = true;
+      // biome-ignore lint/suspicious/noDocumentCookie: Safari 16 and Firefox 111 have no Cookie Store.
+      if (here !== null) document.cookie = zoneCookie(here);
+      // Offline, a refresh would replace this page by the browser's error page. The answer also corrects the time.
+      if ((await askAgain()) && (isOver() || hasMoved())) {
+        sentZone.current = here;
+        (refresh ?? router.refresh)();
+      }
+      isChecking = false;
+    }
+    void check();
+    const timer = setInterval(check, CHECK_EVERY_MS);
+    document.addEventListener('visibilitychange', check);
+    window.addEventListener('online', check);
+    return () => {
+      clearInterval(timer);
+      document.removeEventListener('visibilitychange', check);
+      window.removeEventListener('online', check);
+    };
+  }, [end, refresh, router]);
+  return null;
+}

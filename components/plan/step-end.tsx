@@ -1,0 +1,42 @@
+'use client';
+// The button to the next step, at the end of the current one. It only shows on the page of the current step.
+import { Button } from '#components/ui/button.tsx';
+import { Kbd } from '#components/ui/kbd.tsx';
+import { endCurrentStep, useSession } from '#lib/browser/evening.ts';
+import { currentStep, type ShownStep } from '#lib/plan/shown.ts';
+import { offlineWords, useGoOn } from './use-go-on.ts';
+
+const words = (step: ShownStep | undefined) => (step ? `Next: ${step.title}` : 'Finish the evening');
+
+/** `id` names the lesson, question or level that the page is about; cards have none. Enter presses the button if it `isMain`. */
+export function StepEnd({ kind, id = '', isMain = false }: { kind: ShownStep['kind']; id?: string; isMain?: boolean }) {
+  const session = useSession();
+  const { goOn, busy, isOffline } = useGoOn();
+  const evening = session?.evening;
+  const at = evening ? currentStep(evening) : -1;
+  const step = evening?.steps[at];
+  // The server may count the cards or the answer as done before this page does.
+  const own = evening?.steps.findLast((one) => one.kind === kind && one.id === id);
+  const isOver = kind === 'cards' ? step?.kind !== 'cards' : kind === 'answer' && own?.state === 'done';
+  if (!evening || !(isOver || (step?.kind === kind && step.id === id))) return null;
+  const next = isOver ? step : evening.steps.slice(at + 1).find(({ state }) => state === 'open');
+  // The server knows whether the level was solved. If it was not, the level comes again on another evening.
+  const go = () =>
+    goOn(async () => (isOver ? (step?.href ?? null) : endCurrentStep(kind === 'level' ? 'moved' : 'done')));
+  return (
+    <p className="mt-8 font-sans" data-step-end="">
+      <Button
+        variant="primary"
+        data-enter={isMain ? '' : undefined}
+        onClick={go}
+        disabled={busy}
+        className="min-h-[3.25rem] w-full sm:w-auto"
+      >
+        {words(next)} <Kbd>n</Kbd>
+      </Button>
+      <span role="status" className="block min-h-6 text-muted">
+        {isOffline && offlineWords}
+      </span>
+    </p>
+  );
+}

@@ -1,0 +1,163 @@
+'use client';
+// A field to speak or type into, with its clock. The text stays until the server has it.
+import { type FormEvent, type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react';
+import { Button } from '#components/ui/button.tsx';
+import { Kbd } from '#components/ui/kbd.tsx';
+import { keyOf } from '#components/ui/shortcut.ts';
+import { clock } from '#lib/practice/clock.ts';
+import { refusalOf, refusals } from '#lib/practice/interview/wording.ts';
+import { Actions, HEADING_ID, mainButtonClass } from './screen.tsx';
+import { useDraft } from './use-draft.ts';
+import { type Dictation, useSpeech } from './use-speech.ts';
+
+type Props = {
+  readonly draftName: string;
+  /** The time to aim for; null for no clock. */
+  readonly seconds: number | null;
+  readonly rows: number;
+  readonly label?: string;
+  readonly button?: string;
+  readonly initial?: string | undefined;
+  /** Resolves to null once the text is saved, or else to the reason. */
+  readonly onDone: (text: string, seconds: number) => Promise<string | null>;
+  /** For a browser without script: where the form posts, and why the last post was refused. */
+  readonly action?: (form: FormData) => void;
+  readonly refusal?: string | undefined;
+  /** More controls for the row of buttons. */
+  readonly children?: ReactNode;
+};
+
+export function AnswerField(props: Props) {
+  const { draftName, seconds, rows, label = 'Your answer', button = 'Done', initial = '', onDone } = props;
+  const id = useId();
+  const field = useRef<HTMLTextAreaElement>(null);
+  const { text, watch, write, drop, restore } = useDraft(draftName, initial, field);
+  const [message, setMessage] = useState(props.refusal ?? null);
+  const [isSending, setSending] = useState(false);
+  const speech = useSpeech((spoken) => {
+    write(spoken);
+    requestAnimationFrame(() => field.current?.scrollTo(0, field.current.scrollHeight));
+  }, setMessage);
+  const isListening = speech.state === 'listening';
+  const canSpeak = speech.state === 'available';
+  const startsWithSpeak = canSpeak && text === '';
+
+  function type(typed: string): void {
+    // The next spoken words would overwrite the edit.
+    speech.stop();
+    setMessage(null);
+    write(typed);
+  }
+
+  function speak(): void {
+    setMessage(null);
+    speech.start(text);
+  }
+
+  function pause(): void {
+    speech.stop();
+    if (watch.running) watch.toggle();
+  }
+
+  async function submit(event: FormEvent): Promise<void> {
+    event.preventDefault();
+    if (isSending) return;
+    if (startsWithSpeak) return speak();
+    pause();
+    setMessage(null);
+    setSending(true);
+    const refusal = refusalOf(text) ?? (await onDone(text, watch.seconds).catch(() => refusals.offline));
+    if (refusal === null) return drop();
+    setMessage(refusal);
+    setSending(false);
+  }
+
+  return (
+    <form
+      action={props.action}
+      onSubmit={submit}
+      onKeyDown={submitByKey}
+      className="mt-6 flex max-w-[46rem] grow flex-col"
+    >
+      <div className="mb-2 flex flex-wrap items-baseline gap-x-3 text-[0.9375rem]">
+        <label htmlFor={id} className="font-medium">
+          {label}
+        </label>
+        <span role="status" className="grow text-accent">
+          {isListening && 'Listening'}
+        </span>
+        {seconds !== null && <Countdown seconds={seconds} taken={watch.seconds} />}
+      </div>
+      <textarea
+        ref={field}
+        id={id}
+        name="text"
+        rows={rows}
+        value={text}
+        readOnly={isSending}
+        onChange={({ target }) => type(target.value)}
+        placeholder={canSpeak || isListening ? 'Speak or type' : 'Type, or use your keyboard’s microphone'}
+        aria-describedby={`${HEADING_ID} ${id}-message`}
+        className="field grow px-3.5 py-3 font-serif text-lg/normal -outline-offset-1 placeholder:text-muted max-sm:h-36 sm:text-xl/normal"
+      />
+      <p id={`${id}-message`} role="alert" className={message ? 'mt-3 border-l-2 border-ink pl-3' : ''}>
+        {message}
+      </p>
+      {restore && (
+        <p className="mt-2 text-sm">
+          You have an unfinished answer.
+          <Button variant="plain" size="small" onClick={restore}>
+            Restore it
+          </Button>
+        </p>
+      )}
+      <Actions>
+        <Button type="submit" variant="primary" aria-disabled={isSending} className={mainButtonClass}>
+          {startsWithSpeak && <span className="size-2.5 rounded-full bg-current" />}
+          {startsWithSpeak ? 'Speak' : isSending ? 'Checking…' : button} <Kbd>ctrl enter</Kbd>
+        </Button>
+        {(isListening || (text !== '' && (canSpeak || seconds !== null))) && (
+          <Button
+            className="min-h-13"
+            disabled={isSending}
+            onClick={isListening ? pause : canSpeak ? speak : watch.toggle}
+          >
+            {canSpeak ? 'Speak' : isListening || watch.running ? 'Pause' : 'Resume'}
+          </Button>
+        )}
+        {props.children}
+        <SpeechDownload speech={speech} />
+      </Actions>
+    </form>
+  );
+}
+
+function submitByKey(event: KeyboardEvent<HTMLFormElement>): void {
+  if (keyOf(event.nativeEvent) !== 'Enter' || !(event.ctrlKey || event.metaKey)) return;
+  event.preventDefault();
+  if (!event.repeat) event.currentTarget.requestSubmit();
+}
+
+/** When the time is up, the clock counts on. */
+function Countdown({ seconds, taken }: { seconds: number; taken: number }) {
+  const left = seconds - taken;
+  return (
+    <>
+      <span role="timer" aria-label={left < 0 ? 'Over time' : 'Time left'} className="tabular-nums">
+        {left < 0 ? `+${clock(-left)}` : clock(left)}
+      </span>
+      <span className="mt-1.5 h-[3px] w-full bg-line">
+        <span className="block h-full bg-ink" style={{ width: `${(100 * Math.max(0, left)) / seconds}%` }} />
+      </span>
+    </>
+  );
+}
+
+function SpeechDownload({ speech: { state, install } }: { speech: Dictation }) {
+  if (state !== 'downloadable' && state !== 'installing') return null;
+  return (
+    <Button variant="plain" size="small" aria-disabled={state === 'installing'} onClick={install}>
+      {state === 'installing' ? 'Downloading…' : 'Download speech recognition'}
+    </Button>
+  );
+}

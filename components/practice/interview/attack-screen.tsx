@@ -1,0 +1,161 @@
+// The engine attacks the design. The learner mends it, and the engine attacks again, until nothing breaks.
+import { type ReactNode, useEffect, useState } from 'react';
+import { MissButton } from '#components/sync/miss-button.tsx';
+import { Button } from '#components/ui/button.tsx';
+import { type Design, describeDesign } from '#lib/practice/attack/design.ts';
+import type { AttackResult, Broken } from '#lib/practice/attack/result.ts';
+import { designOfTurn } from '#lib/practice/interview/designs.ts';
+import { secondsToReply } from '#lib/practice/interview/gaps.ts';
+import type { Round } from '#lib/practice/interview/interview.ts';
+import { AttackPicture } from '../attack/attack-picture.tsx';
+import { DesignLine } from '../attack/design-line.tsx';
+import { useAttack } from '../attack/use-attack.ts';
+import { AnswerField } from './answer-field.tsx';
+import { Actions, Heading, MainButton, Quote } from './screen.tsx';
+import { subjectOf } from './subject.ts';
+import type { LiveInterview } from './use-interview.ts';
+
+const SLOW_MS = 500;
+
+const sourceWords: Record<Round['source'], string> = {
+  heard: 'Heard',
+  mended: 'Heard',
+  chosen: 'Chosen',
+  shown: 'With the fix',
+};
+
+/** `onward` is the button that leaves the attack once nothing breaks. */
+export function AttackScreen({ live, onward }: { live: LiveInterview; onward: ReactNode }) {
+  const { questionId, interview, press } = live;
+  const round = interview.rounds.at(-1);
+  const { status, result, href, stop, retry } = useAttack(questionId, round?.design ?? null);
+  if (!round) return null;
+  const choose = (design: Design) =>
+    press({ kind: 'attack', round: { source: 'chosen', design, text: '', threat: null } });
+  return (
+    <>
+      <div className="-mt-3">
+        <DesignLine lead={sourceWords[round.source]} design={round.design} onChange={choose} />
+      </div>
+      {status === 'searching' && <Searching onStop={stop} />}
+      {(status === 'stopped' || status === 'failed') && (
+        <>
+          <Heading>{status === 'stopped' ? 'Attack stopped' : 'The attack could not run'}</Heading>
+          {status === 'failed' && <p className="mt-3 text-muted">Check your connection, or reload the page.</p>}
+          <Actions>
+            <MainButton onClick={retry}>Attack again</MainButton>
+          </Actions>
+        </>
+      )}
+      {result?.kind === 'broken' && (
+        <BrokenRun key={interview.version} live={live} round={round} broken={result} href={href} />
+      )}
+      {result && result.kind !== 'broken' && (
+        <>
+          <RoundQuote round={round} />
+          <Heading isLong>{result.kind === 'holds' ? `Nothing broke: ${result.bounds}.` : result.why}</Heading>
+          <p data-attack-over="" className="mt-3 font-serif text-lg">
+            The guarantee: {result.guarantee}
+          </p>
+          <Notes result={result} />
+          <Actions>
+            {onward}
+            <AttackFirstAnswer live={live} round={round} />
+          </Actions>
+        </>
+      )}
+      {result?.kind === 'broken' && <Notes result={result} />}
+    </>
+  );
+}
+
+function Notes({ result: { notes } }: { result: AttackResult }) {
+  return notes.length > 0 && <p className="mt-4 max-w-[46rem] text-sm text-muted">{notes.join(' ')}</p>;
+}
+
+function RoundQuote({ round: { source, text, design } }: { round: Round }) {
+  return <Quote lead={source === 'shown' ? 'You could say' : 'You said'} text={text || design.said} />;
+}
+
+/** Keeps the picture's space. Only a slow search offers to stop. */
+function Searching({ onStop }: { onStop: () => void }) {
+  const [isSlow, setSlow] = useState(false);
+  useEffect(() => {
+    const timer = setTimeout(() => setSlow(true), SLOW_MS);
+    return () => clearTimeout(timer);
+  }, []);
+  return (
+    <div className="min-h-[32rem]">
+      <Heading isLong>Attacking…</Heading>
+      {isSlow && (
+        <Button className="mt-5" onClick={onStop}>
+          Stop
+        </Button>
+      )}
+    </div>
+  );
+}
+
+/** Such a reply may be right but misheard, so the screen must not only say that it failed. */
+function isUnchanged({ source, text, design }: Round, before: Round | undefined): boolean {
+  if (source !== 'mended' || text === '' || !before) return false;
+  return describeDesign(design) === describeDesign(before.design);
+}
+
+type BrokenProps = { live: LiveInterview; round: Round; broken: Broken; href: string | null };
+
+/** The run's ending shows once the learner has answered this threat and it still breaks the design. */
+function BrokenRun({ live: { questionId, attemptId, interview, press, say }, round, broken, href }: BrokenProps) {
+  const { threat, question, fix } = broken;
+  const isRevealed = round.threat === threat;
+  const giveUp = () => press({ kind: 'attack', round: { ...round, text: '', threat } });
+  const showFix = () =>
+    press({ kind: 'attack', round: { source: 'shown', design: fix.design, text: fix.words, threat } });
+  const field = { draftName: `${attemptId}.attack.${threat}`, rows: 3, onDone: (text: string) => say(text, threat) };
+  return (
+    <>
+      {!isRevealed && <RoundQuote round={round} />}
+      <Heading isLong={!isRevealed}>{isRevealed ? 'Nothing stopped it' : question}</Heading>
+      {isUnchanged(round, interview.rounds.at(-2)) && (
+        <p className="mt-2 text-muted">Your reply did not change the design. Use other words, or press Change.</p>
+      )}
+      <div className="mt-4">
+        <AttackPicture broken={broken} revealed={isRevealed} href={href} />
+      </div>
+      {isRevealed ? (
+        <AnswerField {...field} seconds={null} label="Fix your answer" button="Attack again" initial={round.text}>
+          <Button variant="plain" onClick={showFix}>
+            Show me
+          </Button>
+          <MissButton miss={{ kind: 'attack', id: threat, of: questionId }} />
+        </AnswerField>
+      ) : (
+        <AnswerField {...field} seconds={secondsToReply}>
+          <Button variant="plain" onClick={giveUp}>
+            I don’t know
+          </Button>
+        </AnswerField>
+      )}
+    </>
+  );
+}
+
+/** If the follow-ups have already mended the design, the learner can still see what they prevented. */
+function AttackFirstAnswer({
+  live: { questionId, rubric, interview, press },
+  round,
+}: {
+  live: LiveInterview;
+  round: Round;
+}) {
+  const design = designOfTurn(subjectOf(questionId, rubric), interview.answer);
+  if (round.source !== 'heard' || describeDesign(design) === describeDesign(round.design)) return null;
+  return (
+    <Button
+      className="min-h-13 max-sm:mt-2 max-sm:grow"
+      onClick={() => press({ kind: 'attack', round: { ...round, design } })}
+    >
+      Attack my first answer
+    </Button>
+  );
+}

@@ -1,0 +1,42 @@
+// Attempts at one question, newest first. Each point has a box in the same place, so a column shows that point over time.
+import { Anchor } from '#components/ui/anchor.tsx';
+import { clock } from '#lib/practice/clock.ts';
+import type { Score } from '#lib/practice/interview/score.ts';
+import { describeScore } from '#lib/practice/interview/wording.ts';
+
+export type ListedAttempt = Score & {
+  readonly href: string;
+  readonly when: string;
+  readonly seconds: number;
+  readonly isSpoken: boolean;
+};
+
+export function AttemptList({ attempts, points }: { attempts: readonly ListedAttempt[]; points: number }) {
+  return (
+    <ol>
+      {attempts.map((attempt) => (
+        <li key={attempt.href} className="border-t border-line">
+          <Anchor
+            href={attempt.href}
+            className="group flex flex-wrap items-center gap-x-4 py-3 text-sm text-ink no-underline"
+          >
+            <span aria-hidden="true" className="flex gap-1">
+              {Array.from({ length: points }, (_, at) => (
+                <span
+                  key={at}
+                  className={`size-2.5 ${attempt.ticked.includes(at) ? 'bg-held' : 'border border-muted'}`}
+                />
+              ))}
+            </span>
+            <span className="grow group-hover:underline">{describeScore(attempt, points)}</span>{' '}
+            <span className="text-muted">
+              {attempt.when}
+              {attempt.seconds > 0 && ` · took ${clock(attempt.seconds)}`}
+              {!attempt.isSpoken && ' · template'}
+            </span>
+          </Anchor>
+        </li>
+      ))}
+    </ol>
+  );
+}

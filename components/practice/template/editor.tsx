@@ -1,0 +1,213 @@
+'use client';
+// The form of an answer beside the paragraph that it makes. The server judges the answer once it is saved, so no choice gives the
+// solution away. Without JavaScript it is a plain form, and the saved attempt shows the paragraph.
+import Link from 'next/link';
+import { useRouter } from 'next/navigation';
+import { type FormEvent, useActionState, useEffect, useRef, useState } from 'react';
+import { Button } from '#components/ui/button.tsx';
+import { type Draft, dropDraft, readDraft, writeDraft } from '#lib/browser/storage/draft.ts';
+import { newId } from '#lib/browser/storage/id.ts';
+import { aboutSeconds, clock } from '#lib/practice/clock.ts';
+import { parseBlanks, type TypedAnswer, typedOf } from '#lib/practice/template/blanks-url.ts';
+import { assemble, type Blanks, lockKind, speakingSeconds, type Words } from '#lib/practice/template/template.ts';
+import { useStopwatch } from '../stopwatch.ts';
+import { BlankFields } from './fields.tsx';
+import { Paragraph } from './paragraph.tsx';
+
+type SaveAnswer = (
+  input: TypedAnswer & { readonly id: string; readonly questionId: string; readonly seconds: string },
+) => Promise<
+  | { readonly kind: 'saved'; readonly id: string; readonly questionId: string }
+  | { readonly kind: 'bad-input'; readonly message: string }
+  | { readonly kind: 'no-such-question' | 'id-taken' }
+>;
+
+type Posted = { readonly message: string; readonly typed: Blanks };
+type PostAnswer = (before: Posted | null, form: FormData) => Promise<Posted | null>;
+
+type EditorProps = {
+  readonly question: {
+    readonly id: string;
+    readonly useCase: string;
+    readonly notesLabel: string;
+    readonly words: Words;
+    readonly seconds: number;
+  };
+  /** From the address: the wizard's answer, or an earlier attempt. */
+  readonly fromAddress: Blanks;
+  readonly isFromAddress: boolean;
+  /** For a form without script. With script, the browser makes its own id. */
+  readonly serverId: string;
+  readonly save: SaveAnswer;
+  readonly post: PostAnswer;
+};
+
+const sameWords = (a: TypedAnswer, b: TypedAnswer) =>
+  (Object.keys(a) as (keyof TypedAnswer)[]).every((name) => a[name] === b[name]);
+
+export function Editor({ question, fromAddress, isFromAddress, serverId, save, post }: EditorProps) {
+  const router = useRouter();
+  const [posted, postAction] = useActionState(post, null);
+  const start = typedOf(posted?.typed ?? fromAddress);
+  const [typed, setTyped] = useState<TypedAnswer>(start);
+  const [id, setId] = useState(serverId);
+  const [isHydrated, setHydrated] = useState(false);
+  const [earlierDraft, setEarlierDraft] = useState<Draft | null>(null);
+  const [saving, setSaving] = useState(false);
+  const [message, setMessage] = useState<string | null>(null);
+  const watch = useStopwatch();
+  const { reset } = watch;
+  const touched = useRef(false);
+  const form = useRef<HTMLFormElement>(null);
+  const first = useRef(start);
+
+  const restore = (draft: Draft) => {
+    touched.current = true;
+    setTyped(draft.typed);
+    setId(draft.id);
+    reset(draft.seconds);
+    setEarlierDraft(null);
+  };
+
+  // The browser may have a draft that the server does not know.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the draft is read once, and later changes come from this form
+  useEffect(() => {
+    setHydrated(true);
+    setId(newId());
+    const draft = readDraft(question.id);
+    if (draft === null || sameWords(draft.typed, first.current)) return;
+    if (isFromAddress || touched.current) setEarlierDraft(draft);
+    else restore(draft);
+  }, []);
+
+  useEffect(() => {
+    if (touched.current) writeDraft(question.id, { id, typed, seconds: watch.seconds });
+  }, [question.id, id, typed, watch.seconds]);
+
+  const onType = (name: keyof TypedAnswer, value: string) => {
+    touched.current = true;
+    setMessage(null);
+    setTyped((before) => ({ ...before, [name]: value }));
+    watch.startByTyping();
+  };
+
+  const startOver = () => {
+    touched.current = false;
+    dropDraft(question.id);
+    setTyped({ ...typedOf(parseBlanks({})), useCase: question.useCase });
+    setId(newId());
+    setMessage(null);
+    reset();
+    form.current?.querySelector<HTMLElement>('#blank-cost')?.focus();
+  };
+
+  const submit = async (event: FormEvent) => {
+    event.preventDefault();
+    if (saving) return;
+    setSaving(true);
+    setMessage(null);
+    try {
+      const result = await save({ ...typed, id, questionId: question.id, seconds: String(watch.seconds) });
+      if (result.kind === 'saved') {
+        touched.current = false;
+        dropDraft(question.id);
+        router.push(`/practice/${result.questionId}/${result.id}`);
+        return;
+      }
+      if (result.kind === 'id-taken') {
+        // Saved in another tab and then changed here, so this becomes a new attempt.
+        setId(newId());
+        setMessage('This draft was already saved in another tab. Save again to keep this version as a new attempt.');
+      } else {
+        setMessage(
+          result.kind === 'bad-input' ? `Not saved. ${result.message}` : 'Not saved: this question no longer exists.',
+        );
+      }
+    } catch {
+      setMessage('Not saved: the server did not answer. Your draft is still in this browser, so you can try again.');
+    }
+    setSaving(false);
+  };
+
+  const blanks = parseBlanks(typed);
+  const paragraph = assemble(blanks, question.words);
+  const shown = message ?? (posted ? `Not saved. ${posted.message}` : null);
+
+  return (
+    // The form includes the paragraph, since on a phone it comes before the button.
+    <form
+      ref={form}
+      action={postAction}
+      onSubmit={submit}
+      aria-label="Your answer in the template"
+      className="grid grid-cols-1 gap-x-12 gap-y-8 lg:grid-cols-[minmax(0,26rem)_minmax(0,1fr)] lg:grid-rows-[auto_1fr]"
+    >
+      <input type="hidden" name="id" value={id} />
+      <input type="hidden" name="questionId" value={question.id} />
+      <input type="hidden" name="seconds" value={watch.seconds} />
+      <div>
+        {earlierDraft && (
+          <p className="mb-5 border-l-2 border-line pl-3 text-sm">
+            You have an unfinished answer.{' '}
+            <Button variant="plain" size="small" className="min-h-0 p-0" onClick={() => restore(earlierDraft)}>
+              Restore it
+            </Button>
+          </p>
+        )}
+        <BlankFields notesLabel={question.notesLabel} typed={typed} kind={lockKind(blanks.lock)} onType={onType} />
+      </div>
+
+      <div className="lg:sticky lg:top-6 lg:row-span-2 lg:self-start">
+        <div className="mb-3 flex min-h-13 flex-wrap items-center justify-between gap-x-6 gap-y-1 border-b border-line pb-2">
+          <h2 id="your-answer" className="text-sm font-[600]">
+            Your answer
+          </h2>
+          {isHydrated && (
+            <div className="flex items-center gap-3 text-sm">
+              <span role="timer" aria-label="Time taken" className="text-muted">
+                <span className="text-base text-ink tabular-nums">{clock(watch.seconds)}</span> of{' '}
+                {clock(question.seconds)}
+              </span>
+              <Button size="small" onClick={watch.toggle} className="min-w-20">
+                {watch.running ? 'Pause' : watch.seconds > 0 ? 'Continue' : 'Start timer'}
+              </Button>
+            </div>
+          )}
+        </div>
+        <section aria-labelledby="your-answer">
+          <Paragraph blanks={blanks} words={question.words} />
+          <p className="mt-3 text-sm text-muted">Say it aloud. It takes {aboutSeconds(speakingSeconds(paragraph))}.</p>
+        </section>
+        <noscript>
+          <p className="mt-4 text-muted">Without JavaScript, the paragraph appears once you save.</p>
+        </noscript>
+      </div>
+
+      <div>
+        <p role="status" className={shown ? 'mb-5 border-l-2 border-ink pl-3' : ''}>
+          {shown}
+        </p>
+        <div className="flex flex-wrap items-center gap-x-5 gap-y-3">
+          <Button type="submit" variant="primary" aria-disabled={saving}>
+            {saving ? 'Saving' : 'Save attempt'}
+          </Button>
+          {isHydrated && (
+            <Button variant="plain" className="px-0" onClick={startOver}>
+              Start over
+            </Button>
+          )}
+        </div>
+        <p className="mt-3 text-sm text-muted">
+          Saving shows feedback and the model answer.{' '}
+          <Link
+            href={`/practice/${question.id}/model`}
+            prefetch={false}
+            className="text-muted underline hover:text-ink"
+          >
+            Skip to the model answer
+          </Link>
+        </p>
+      </div>
+    </form>
+  );
+}

@@ -1,0 +1,68 @@
+'use client';
+// Offered after any miss: makes a card of it for today's review.
+import { type ReactNode, useState } from 'react';
+import { Anchor } from '#components/ui/anchor.tsx';
+import { refreshMe } from '#lib/browser/me.ts';
+import { saveOrQueue } from '#lib/browser/outbox/save-or-queue.ts';
+import type { Miss } from '#lib/cards/miss.ts';
+
+/** `label` tells several buttons apart for a screen reader. */
+type Props = { readonly miss: Miss; readonly label?: string };
+
+const WORDS = {
+  idle: 'Make it a card',
+  saving: 'Adding…',
+  saved: 'In today’s review',
+  waiting: 'Will be added when you are online',
+  failed: 'Not saved. Try again',
+} as const;
+type State = keyof typeof WORDS | 'full';
+
+async function post(miss: Miss): Promise<{ readonly kind: string; readonly ids?: readonly string[] }> {
+  const response = await fetch('/api/misses', {
+    method: 'POST',
+    headers: { 'Content-Type': 'application/json' },
+    body: JSON.stringify(miss),
+  });
+  return response.json();
+}
+
+async function save(miss: Miss): Promise<State> {
+  const result = await saveOrQueue({ kind: 'miss', input: miss }, post);
+  if (result.kind === 'saved') return 'ids' in result ? 'saved' : 'waiting';
+  return result.kind === 'full' ? 'full' : 'failed';
+}
+
+export function MissButton({ miss, label }: Props): ReactNode {
+  const body = JSON.stringify(miss);
+  const [pressed, setPressed] = useState<{ body: string; state: State } | null>(null);
+  const state = pressed?.body === body ? pressed.state : 'idle';
+  const isDone = state !== 'idle' && state !== 'failed';
+
+  async function press(): Promise<void> {
+    if (isDone) return;
+    setPressed({ body, state: 'saving' });
+    setPressed({ body, state: await save(miss) });
+    refreshMe();
+  }
+
+  if (state === 'full')
+    return (
+      <Anchor href="/review/deck?of=own" className="text-sm">
+        Your deck is full. Delete some cards
+      </Anchor>
+    );
+  // The button stays, so it keeps the focus and a double tap hits nothing else.
+  return (
+    <button
+      type="button"
+      aria-live="polite"
+      aria-disabled={isDone}
+      aria-label={label && `${WORDS[state]}: ${label}`}
+      onClick={press}
+      className={`min-h-7 text-left font-sans text-sm pointer-coarse:min-h-11 ${isDone ? 'cursor-default text-muted' : 'text-accent underline underline-offset-4 hover:decoration-2'}`}
+    >
+      {WORDS[state]}
+    </button>
+  );
+}

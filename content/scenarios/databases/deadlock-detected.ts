@@ -1,0 +1,51 @@
+// Two transfers lock the same two rows in opposite order. PostgreSQL sees both waits, so it can find the cycle and abort one transaction.
+import type { Outline, Scenario } from '#lib/lock/index.ts';
+import { PLAIN, standard } from '../programs/standard.ts';
+
+export const transfer: Outline = {
+  name: 'transfer between two accounts',
+  key: 'alice',
+  otherKey: 'bob',
+  steps: [
+    { op: 'acquire', text: 'const both = await lock.acquire({ ttl: 30 });' },
+    { op: 'work', text: 'await checkLimits();' },
+    { op: 'write', text: 'await db.moveMoney();' },
+    { op: 'release', text: 'await lock.release(both);' },
+  ],
+};
+
+export const deadlockDetected: Scenario = standard(
+  { ...PLAIN, lock: 'sql', twoLocks: 'opposite-order', within: 40, options: { deadlockTimeout: 10 } },
+  {
+    outline: transfer,
+    id: 'deadlock-detected',
+    title: 'A deadlock that the database detects',
+    lesson: 'sql',
+    point: 'Each transfer has one row and waits for the other, until PostgreSQL aborts one of them.',
+    says: { acquire: "const tx = await rows.acquire({ for: 'update' });", release: 'await tx.commit();' },
+    outcomes: { done: 'money moved' },
+    expect: { 'nobody-stuck': 'holds', 'somebody-finishes': 'holds' },
+    states: 40,
+    script: [
+      'A: acquire',
+      'B: acquire',
+      "deliver A→postgres: BEGIN; SELECT n FROM t WHERE id = 'alice' FOR UPDATE",
+      "deliver B→postgres: BEGIN; SELECT n FROM t WHERE id = 'bob' FOR UPDATE",
+      'deliver postgres→A: n = 0',
+      'deliver postgres→B: n = 0',
+      "deliver A→postgres: SELECT n FROM t WHERE id = 'bob' FOR UPDATE",
+      "deliver B→postgres: SELECT n FROM t WHERE id = 'alice' FOR UPDATE",
+      'timer postgres: deadlock check of A1',
+      'deliver postgres→A: ERROR 40P01 deadlock detected',
+      'deliver postgres→B: n = 0',
+      'B: work',
+      'deliver A→postgres: cancel, close',
+      'B: write',
+      'deliver B→postgres: UPDATE t SET n = 1',
+      'deliver postgres→B: UPDATE 1',
+      'B: release',
+      'deliver B→postgres: COMMIT',
+      'deliver postgres→B: COMMIT',
+    ],
+  },
+);

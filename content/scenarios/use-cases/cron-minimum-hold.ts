@@ -1,0 +1,40 @@
+// ShedLock's `lockAtLeastFor`: the release of a quick job only shortens the lease. The minimum is longer than the clocks differ.
+import type { Choices, Scenario } from '#lib/lock/index.ts';
+import { PLAIN, standard } from '../programs/standard.ts';
+import { cronHosts } from './cron-two-clocks.ts';
+
+export const minimumHold: Choices = { ...PLAIN, task: 'charge', recheck: false, stagger: 15, patience: 0, minHold: 20 };
+
+export const cronMinimumHold: Scenario = standard(minimumHold, {
+  id: 'cron-minimum-hold',
+  title: 'A cron job with a minimum holding time',
+  lesson: 'other-mistakes',
+  point: 'Host 1 finishes quickly but the lock stays taken, so host 2, whose clock is behind, skips the job.',
+  does: 'run the job of 02:00',
+  says: {
+    acquire: "const lease = await lock.acquire('backup', { ttl: 30 });",
+    work: 'await backUp();',
+    write: "await db.append('backup ran');",
+    release: 'await lock.release(lease, { atLeastFor: 20 });',
+  },
+  outcomes: { done: 'ran the job', held: 'skipped the job' },
+  groups: cronHosts,
+  expect: { 'no-double-effect': 'holds', 'somebody-finishes': 'holds' },
+  states: 16,
+  script: [
+    'A: acquire',
+    'B: work',
+    'deliver A→redis: SET lock A1 NX PX 30',
+    'deliver redis→A: OK token 1',
+    'A: work',
+    'A: write',
+    'deliver A→store: write 1 (token 1)',
+    'deliver store→A: written 1',
+    'A: release',
+    'deliver A→redis: SET lock A1 IFEQ A1 PX 13',
+    'deliver redis→A: OK',
+    'B: acquire',
+    'deliver B→redis: SET lock B1 NX PX 30',
+    'deliver redis→B: nil',
+  ],
+});

@@ -1,0 +1,102 @@
+// Progress: what a learner should recall, topic by topic, and what to do next. Also the evenings as a calendar file.
+import { expect, type Page, test } from '@playwright/test';
+import { addDays } from '#lib/day.ts';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { objections } from '../../support/axe.ts';
+import { allSent, gradeCard } from '../../support/keys.ts';
+
+const first = lessonBySlug('seat-14a')!;
+const cards = first.cards.filter(({ depth }) => depth !== 'staff').length;
+
+async function studyFirstLesson(page: Page) {
+  await page.goto(`/lessons/${first.slug}`);
+  await page.getByRole('button', { name: 'Mark as read' }).click();
+  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  await page.goto('/review');
+  for (let done = 0; done < cards; done += 1) await gradeCard(page, 4);
+  await allSent(page);
+}
+
+/** Plans for an interview in this many days, and returns its date. */
+async function planFor(page: Page, days: number): Promise<string> {
+  await page.goto('/plan');
+  const field = page.getByLabel('Date', { exact: true });
+  const today = (await field.getAttribute('min'))!;
+  const interview = addDays(today, days);
+  const go = page.getByRole('button', { name: /Plan my evenings/ });
+  await expect(async () => {
+    await field.fill(interview);
+    await expect(page.getByRole('heading', { name: `${days} evenings` })).toBeVisible({ timeout: 1000 });
+  }).toPass();
+  await go.click();
+  await expect(page).toHaveURL(/\/$/);
+  return interview;
+}
+
+test('a newcomer gets one sentence and the first lesson', async ({ page }) => {
+  await page.goto('/progress');
+  await expect(page.getByRole('table')).toHaveCount(0);
+  await page.getByRole('link', { name: /^Read the first lesson, \d+ min$/ }).press('Enter');
+  await expect(page).toHaveURL(`/lessons/${first.slug}`);
+});
+
+test('after the first cards a topic has its row, and the next step can be started by keyboard', async ({ page }) => {
+  await studyFirstLesson(page);
+  await page.goto('/progress');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(
+    new RegExp(`^You have seen ${cards} of \\d+ cards$`),
+  );
+  await expect(page.getByRole('columnheader', { name: 'Expected today' })).toBeVisible();
+  const booking = page.getByRole('row', { name: /^Booking/ });
+  await expect(booking.getByRole('cell').first()).toHaveText(new RegExp(`^${cards}/\\d+ today$`));
+  await expect(booking.getByRole('cell').last()).toHaveText(/^[1-9]\d?%$/);
+  await expect(page.getByText('You know the cards but have not answered aloud yet.')).toBeVisible();
+  expect(await objections(page, { targets: true })).toEqual([]);
+  await page.setViewportSize({ width: 320, height: 700 });
+  const sideways = () =>
+    page
+      .locator('table')
+      .first()
+      .evaluate((table) => table.scrollWidth - table.clientWidth);
+  await expect.poll(sideways).toBeLessThanOrEqual(0);
+
+  await planFor(page, 10);
+  await page.goto('/progress');
+  await expect(page.getByRole('columnheader', { name: /^Expected on \d+ \w+$/ })).toHaveCount(1);
+  await expect(
+    page
+      .getByRole('row', { name: /^Redlock/ })
+      .getByRole('cell')
+      .last(),
+  ).not.toHaveText('not seen yet');
+  await page.getByRole('link', { name: /^Answer aloud, \d+ min$/ }).press('Enter');
+  await expect(page).toHaveURL('/practice/booking');
+});
+
+test('the evenings can be downloaded as a calendar file, only by their learner', async ({ page, browser }) => {
+  const none = await page.request.get('/plan/evenings.ics');
+  expect(none.status()).toBe(404);
+  expect(await none.text()).toBe('There are no evenings to add yet. Set the date of your interview first.\n');
+
+  const interview = await planFor(page, 10);
+  const file = await page.request.get('/plan/evenings.ics?at=19:30');
+  expect(file.status()).toBe(200);
+  expect(file.headers()).toMatchObject({
+    'content-type': 'text/calendar; charset=utf-8',
+    'cache-control': 'private, no-store',
+  });
+  const text = await file.text();
+  const starts = [...text.matchAll(/^DTSTART:(\d{8})T193000\r$/gm)].map(([, date]) => date);
+  const plain = (date: string) => date.replaceAll('-', '');
+  // The file leaves tonight out if its hour has passed.
+  expect(starts.slice(-9)).toEqual([9, 8, 7, 6, 5, 4, 3, 2, 1].map((days) => plain(addDays(interview, -days))));
+  expect(text).toContain(`DTSTART;VALUE=DATE:${plain(interview)}\r\n`);
+
+  const wrong = await page.request.get('/plan/evenings.ics?at=half+past+seven');
+  expect(wrong.status()).toBe(400);
+  expect(await wrong.text()).toBe('The time in the link cannot be read. Write it like 20:00.\n');
+
+  const other = await browser.newContext();
+  expect((await other.request.get(new URL('/plan/evenings.ics', page.url()).href)).status()).toBe(404);
+  await other.close();
+});

@@ -1,0 +1,140 @@
+// A learner's own cards and notes, and cards made of misses.
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { objectionsInBothThemes } from '../../support/axe.ts';
+import { allSent, gradeCard, reveal } from '../../support/keys.ts';
+import { hydrated } from '../../support/scripts.ts';
+
+test.use({ contextOptions: { reducedMotion: 'reduce' } });
+
+const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name }).first();
+const region = (page: Page, name: string): Locator => page.getByRole('region', { name, exact: true });
+
+async function press(page: Page, name: string | RegExp): Promise<void> {
+  await hydrated(button(page, name));
+  await button(page, name).click();
+}
+
+test('a visitor writes a card with gaps, keeps it through a failed save, reviews, edits and deletes it', async ({
+  page,
+  context,
+}) => {
+  await page.goto('/review/cards/new');
+  const question = page.getByRole('textbox', { name: 'Question' });
+  await press(page, 'Add card');
+  await expect(page.getByText('Write a question.')).toBeVisible();
+  await question.fill('```\nSET <b> NX PX {{c1::30::ms}}\n```');
+  await question.evaluate((field: HTMLTextAreaElement) => field.setSelectionRange(12, 15));
+  await press(page, 'Make a gap');
+  await press(page, 'Next card');
+  await expect(region(page, 'Preview').locator('pre')).toHaveText(['SET <b> […] PX 30', 'SET <b> NX PX 30']);
+  await page.getByLabel('Tags').fill('größe');
+  await context.setOffline(true);
+  await press(page, 'Add 2 cards');
+  await expect(page.getByText('Your text is kept.')).toBeVisible();
+  await context.setOffline(false);
+  await page.reload();
+  await button(page, 'Add 2 cards').dblclick();
+  await page.getByRole('link', { name: 'today’s review' }).click();
+
+  await expect(region(page, 'Card').locator('pre')).toHaveText('SET <b> NX PX [ms]');
+  await reveal(page);
+  await press(page, 'Add a note');
+  await page.keyboard.type('use 1 s');
+  await page.keyboard.press('Escape');
+  await expect(page.getByText('Saved', { exact: true })).toBeVisible();
+  await page.keyboard.press('4');
+  await gradeCard(page, 4);
+  await allSent(page);
+
+  await page.goto('/review/deck?tag=größe');
+  await press(page, 'Set aside: SET <b> […]');
+  await expect(button(page, 'Restore')).toBeVisible();
+  await page.getByRole('link', { name: 'SET <b> NX PX [ms]' }).click();
+  await page.getByRole('link', { name: 'Edit' }).click();
+  await question.fill('The lease lasts {{c1::30}} ms.');
+  await expect(page.getByText('Saving deletes the 1 card')).toBeVisible();
+  await page.keyboard.press('Control+Enter');
+  await expect(region(page, 'Question')).toHaveText('The lease lasts […] ms.');
+  await expect(page.getByLabel('Your note')).toHaveValue('use 1 s');
+  await expect(page.getByRole('row', { name: /Easy/ })).toBeVisible();
+  await press(page, 'Delete this card');
+  expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
+  await press(page, 'Yes, delete 1 card');
+  await expect(page.getByRole('main')).toContainText(/Deleted 1 card.*New card.*Your deck is empty/);
+});
+
+test('a visitor’s note and miss, made offline, are sent by the next page', async ({ page, context }) => {
+  const place = '[data-note="lesson:fencing"]';
+  await page.goto('/lessons/fencing');
+  await page.locator(place).scrollIntoViewIfNeeded();
+  await page.locator(place).getByRole('button').click();
+  await context.setOffline(true);
+  await page.keyboard.insertText('The <store> checks.');
+  await expect(page.getByText('Kept on this device')).toBeVisible();
+  const quiz = page.getByRole('region', { name: 'Which value makes a reliable fencing token?' });
+  await quiz.getByRole('radio', { name: /clock/ }).check();
+  for (const name of ['Check', 'Make it a card']) await quiz.getByRole('button', { name }).click();
+  await expect(quiz).toContainText('Will be added when you are online');
+  await page.close();
+  await context.setOffline(false);
+  const next = await context.newPage();
+  await Promise.all([next.waitForResponse('**/api/notes'), next.goto('/review/deck')]);
+  await expect(region(next, 'Found')).toContainText('reliable fencing token');
+  await next.evaluate(() => localStorage.clear());
+  await next.goto('/lessons/fencing');
+  await next.locator(place).scrollIntoViewIfNeeded();
+  await expect(next.getByLabel('Your note')).toHaveValue('The <store> checks.');
+});
+
+test('a missed prediction, drill, claim, repair, answer and attack each become one card, and a filter deletes them', async ({
+  page,
+}) => {
+  async function makeCard(within: Locator | Page = page): Promise<void> {
+    await within.getByRole('button', { name: 'Make it a card' }).first().dblclick();
+    await expect(within.getByRole('button', { name: 'In today’s review' })).toBeFocused();
+  }
+  await page.goto('/demos/break/open-seat');
+  await press(page, 'It holds');
+  await makeCard();
+  await page.goto('/demos/fix/fix-double-job');
+  await press(page, 'Search for a failure');
+  await makeCard();
+  await page.goto('/lessons/leases');
+  await page.getByRole('radio', { name: 'B waits forever' }).check();
+  await page.getByRole('radio', { name: 'Fairly sure' }).check();
+  await press(page, 'Predict and run');
+  await makeCard();
+  await page.goto('/drills');
+  await hydrated(button(page, 'Check'));
+  for (const field of await page.locator('main form').first().getByRole('textbox').all()) await field.fill('999');
+  await press(page, 'Check');
+  await makeCard();
+  await page.goto('/practice/booking');
+  await page
+    .getByRole('textbox')
+    .fill('I take a Redis lock with a TTL, and the lock guarantees that only one server can sell the seat.');
+  await press(page, /^Done/);
+  await makeCard(page.getByRole('listitem').filter({ hasText: 'Disagree' }).first());
+  await makeCard(page.getByRole('listitem').filter({ hasText: 'I said this' }).first());
+  await page.goto('/practice/booking?lock=redis&ttl=30&fencing=none');
+  await press(page, 'Save attempt');
+  await hydrated(button(page, 'Make it a card'));
+  await makeCard(page.locator('[data-rule="no-fencing"]'));
+  await page.getByRole('link', { name: 'Attack this design' }).click();
+  await press(page, 'I don’t know');
+  await makeCard();
+
+  await page.goto('/review/deck?tag=missed');
+  await expect(region(page, 'Found').getByRole('listitem')).toHaveText([
+    /Your server freezes/,
+    /What stops its write/,
+    /\d/,
+    /What happens to B/,
+    /nightly job/,
+    /sold twice/,
+  ]);
+  await press(page, 'Delete 6 cards');
+  await press(page, 'Yes, delete 6 cards');
+  // The course's cards stay: three missed points and the finding's card.
+  await expect(page.getByText('4 cards: 4 new.')).toBeVisible();
+});

@@ -1,0 +1,111 @@
+// The review over hours and days, with a moved clock: when a card is due, how many are new, and what happens after ten days away.
+import { type Browser, expect, type Page, test } from '@playwright/test';
+import type { CardEvent } from '#lib/cards/schedule/fold.ts';
+import { allCards } from '#lib/node/course/cards.ts';
+import { allLessons } from '#lib/node/course/lessons.ts';
+import { allSent, gradeCard, reveal } from '../../support/keys.ts';
+import { hydrated } from '../../support/scripts.ts';
+import { type EveningSite, evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
+import { cardTables, sessionCookie, storeLearner, type Tables } from '../../support/site/stored-learner.ts';
+
+const zone = 'America/Los_Angeles';
+const at = (day: number, hour: number, minute = 0): number => evening(day, hour, minute, zone);
+const ids = allCards().flatMap(({ id, value }) => (value === undefined ? [id] : []));
+const allRead = { LessonRead: allLessons().map(({ slug }) => ({ slug, at: new Date() })) };
+const withLog = (count: number, event: CardEvent): Tables => cardTables(ids.slice(0, count).map((id) => [id, [event]]));
+const kept = (count: number): Tables => withLog(count, { id: '', seen: 0, kind: 'bring', at: at(-1, 12) });
+const backlog = { ...allRead, ...withLog(227, { id: '', seen: 0, kind: 'grade', grade: 4, at: at(-20, 21) }) };
+
+let site: EveningSite;
+test.beforeAll(async () => {
+  site = await openEveningSite('review-days', Number(process.env.E2E_PORT ?? 3210) + 9);
+});
+test.afterAll(() => site.close());
+// The tests share the server's clock.
+test.describe.configure({ mode: 'default' });
+
+async function reviewAt(page: Page, moment: number): Promise<void> {
+  if (page.url() !== 'about:blank') await allSent(page);
+  await site.moveTo(moment);
+  await page.clock.setSystemTime(moment);
+  await page.goto('/review');
+  await hydrated(page.getByRole('heading', { level: 1 }));
+}
+
+async function learnerWith(browser: Browser, tables: Tables, moment: number): Promise<Page> {
+  const { token } = await storeLearner(site.file, tables);
+  const page = await learnerAt(browser, site, moment, { timezoneId: zone });
+  const cookies = Object.entries({ [sessionCookie]: token, 'fencepost-zone': zone });
+  await page.context().addCookies(cookies.map(([name, value]) => ({ name, value, url: site.address })));
+  await reviewAt(page, moment);
+  return page;
+}
+
+async function gradeEasy(page: Page, cards: number): Promise<void> {
+  for (let card = 0; card < cards; card += 1) await page.keyboard.type(' 4');
+}
+
+const shows = (page: Page, text: string | RegExp): Promise<void> => expect(page.getByRole('main')).toContainText(text);
+const headerCounts = (page: Page, count: number): Promise<void> =>
+  expect(page.getByRole('navigation', { name: 'Main' })).toContainText(`, ${count} due`);
+
+test('a card learned at 21:00 is due from the morning of its day', async ({ browser }) => {
+  const page = await learnerWith(browser, kept(1), at(1, 21));
+  await gradeCard(page, 3);
+  await gradeCard(page, 3);
+  await reviewAt(page, at(2, 23));
+  await shows(page, 'The next card is due tomorrow.');
+  await reviewAt(page, at(3, 8));
+  await shows(page, '0 new, 0 learning, 1 to review');
+  await page.context().close();
+});
+
+test('midnight in UTC between two grades changes no interval', async ({ browser }) => {
+  const offered = [];
+  for (const minute of [30, 55]) {
+    const page = await learnerWith(browser, kept(1), evening(1, 23, minute, 'UTC'));
+    await gradeCard(page, 1);
+    await gradeCard(page, 3);
+    await reviewAt(page, evening(1, 23, minute + 11, 'UTC'));
+    await gradeCard(page, 3);
+    await shows(page, 'The next card is due tomorrow.');
+    await reviewAt(page, evening(2, 23, 45, 'UTC'));
+    await reveal(page);
+    offered.push(await page.getByRole('group', { name: 'How well did you know it?' }).innerText());
+    await page.context().close();
+  }
+  expect(offered[1]).toBe(offered[0]);
+});
+
+test('a day has twenty new cards, and the next twenty are there in the morning', async ({ browser }) => {
+  const page = await learnerWith(browser, allRead, at(1, 6, 30));
+  await gradeEasy(page, 19);
+  await reviewAt(page, at(1, 22, 45));
+  await shows(page, /(?<!\d)1 new, 0 learning, 0 to review/);
+  await gradeEasy(page, 1);
+  await shows(page, 'The next card is due tomorrow.');
+  await reviewAt(page, at(2, 6, 5));
+  await shows(page, '20 new, 0 learning, 0 to review');
+  await page.context().close();
+});
+
+test('a backlog comes as one evening’s share, which ends, and no page shows the pile', async ({ browser }) => {
+  const page = await learnerWith(browser, backlog, at(1, 20));
+  await shows(page, '0 new, 0 learning, 75 to review');
+  await headerCounts(page, 75);
+  for (const address of ['/', '/progress', '/review/deck']) {
+    const html = await (await page.request.get(address)).text();
+    const text = html.replaceAll(/<script.*?<\/script>|<!-- -->/gs, '').replaceAll(/<[^>]*>/g, ' ');
+    if (address !== '/progress') expect(text, address).toMatch(/\b75\b/);
+    expect(text, address).not.toMatch(/\b227\s+(cards|due)/);
+  }
+  await gradeEasy(page, 75);
+  await shows(page, 'The rest is spread over the next evenings.');
+  await reviewAt(page, at(1, 22));
+  await shows(page, '0 new, 0 learning, 0 to review');
+  await page.getByRole('link', { name: 'More cards' }).click();
+  await shows(page, '0 new, 0 learning, 20 to review');
+  await reviewAt(page, at(2, 20));
+  await shows(page, '0 new, 0 learning, 75 to review');
+  await page.context().close();
+});

@@ -1,0 +1,176 @@
+// A review does what the learner meant: after a double press, and on any keyboard.
+import { type CDPSession, expect, type Locator, type Page, test } from '@playwright/test';
+import { TONIGHT_KEY } from '#lib/browser/storage/evening-script.ts';
+import { hydrated } from '../../support/scripts.ts';
+import { openReviewOf } from '../../support/site/seeded-review.fixture.ts';
+import { shiftClock } from '../../support/site/stored-work.fixture.ts';
+import { expectVerdict } from '../../support/verdict.ts';
+
+const button = (page: Page, name: RegExp): Locator => page.getByRole('button', { name });
+const grades = (page: Page): Locator => page.getByRole('group', { name: 'How well did you know it?' });
+const expectLeft = (page: Page, cards: number): Promise<void> =>
+  expect(page.getByText(`0 new, 0 learning, ${cards} to review`)).toBeVisible();
+
+/** Presses `target` once for each wait in ms, always at the same place: this share of its width. */
+type Press = (target: Locator, waits: readonly number[], share?: number) => Promise<void>;
+
+/** Its events carry their own times, so the gaps are exact on a busy machine and nothing has to wait. */
+async function handOf(page: Page, hasTouch: boolean): Promise<Press> {
+  const cdp = await page.context().newCDPSession(page);
+  let timestamp = Date.now() / 1_000;
+  return async (target, waits, share = 0.5) => {
+    const { x, y } = await target.evaluate((element, part) => {
+      element.scrollIntoView({ block: 'nearest' });
+      const { left, top, width, height } = element.getBoundingClientRect();
+      return { x: left + width * part, y: top + height * part };
+    }, share);
+    for (const [at, wait] of waits.entries()) {
+      timestamp += wait / 1_000;
+      if (hasTouch) {
+        await cdp.send('Input.dispatchTouchEvent', {
+          type: 'touchStart',
+          touchPoints: [{ x: x + 4 * at, y }],
+          timestamp,
+        });
+        await cdp.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [], timestamp });
+      } else {
+        const click = { x, y, button: 'left', clickCount: at + 1, timestamp } as const;
+        await cdp.send('Input.dispatchMouseEvent', { type: 'mousePressed', ...click });
+        await cdp.send('Input.dispatchMouseEvent', { type: 'mouseReleased', ...click });
+      }
+    }
+  };
+}
+
+const later = 1_000;
+const allLinks = { id: 'own_links-0', text: { front: 'Long?', back: `[${'a long link '.repeat(200)}](/sources)` } };
+
+for (const width of [360, 390, 1200]) {
+  test.describe(`${width} px wide`, () => {
+    test.use({ viewport: { width, height: 740 }, hasTouch: width < 1200 });
+
+    test('a double press counts once and follows no link, but a quick press elsewhere counts', async ({
+      page,
+      hasTouch,
+    }) => {
+      await openReviewOf(page, [{ id: 'leases-definition' }, { id: 'leases-crash' }, allLinks, { id: 'leases-third' }]);
+      const press = await handOf(page, hasTouch);
+      for (const [done, gap] of [0, 130, 450, 300].entries()) {
+        await press(button(page, /^Show answer/), [later, gap], 0.1 + done * 0.26);
+        await expect(grades(page)).toBeInViewport();
+        await expectLeft(page, 4 - done);
+        await press(button(page, /^Hard/), [50, gap]);
+        await expectLeft(page, 3 - done);
+        await expect(grades(page)).toBeHidden();
+      }
+      for (const left of [1, 2]) {
+        await press(button(page, /^Undo/), [later, 130]);
+        await expectLeft(page, left);
+      }
+      await page.keyboard.press('u');
+      await page.keyboard.press('u');
+      await press(button(page, /^Set aside/), [later, 450]);
+      await expectLeft(page, 3);
+      await expect(page).toHaveURL('/review');
+      expect(page.context().pages()).toHaveLength(1);
+    });
+  });
+}
+
+test('a double click leaves a card in a lesson open', async ({ page }) => {
+  await page.goto('/lessons/leases');
+  await hydrated(page.getByRole('heading', { level: 1 }));
+  const card = page.locator('#leases-definition');
+  await (await handOf(page, false))(card.locator('summary'), [0, 130]);
+  await expect(card.getByText(/^Source: /)).toBeVisible();
+});
+
+/** A key as another layout sends it. Modifier 2 is Control. */
+async function strike(cdp: CDPSession, key: string, code: string, more: object = { text: key }): Promise<void> {
+  await cdp.send('Input.dispatchKeyEvent', { type: 'keyDown', key, code, ...more });
+  await cdp.send('Input.dispatchKeyEvent', { type: 'keyUp', key, code });
+}
+
+test('keys work on other layouts, and the field of a number card has the focus', async ({ page, context }) => {
+  await openReviewOf(page, [{ id: 'leases-crash' }, { id: 'leases-least-ttl' }, { id: 'leases-third' }]);
+  const cdp = await context.newCDPSession(page);
+  const field = page.getByRole('textbox', { name: 'Your number' });
+  await expect(field).toBeFocused();
+  await expect(field).toHaveAccessibleDescription(/A holder crashes/);
+  await strike(cdp, 'é', 'Digit2');
+  await strike(cdp, '(', 'Digit5');
+  await page.keyboard.press('s');
+  await expect(field).toHaveValue('25s');
+  for (const key of ['Backspace', 'Enter', 'Enter']) await page.keyboard.press(key);
+  await expectVerdict(page.getByText('Right.', { exact: true }), 'right');
+  await strike(cdp, '3', 'Digit3', { windowsVirtualKeyCode: 229 });
+  await expectLeft(page, 3);
+
+  const gradeAndUndo = [
+    ['"', 'Digit3', 'г', 'KeyU'],
+    ['č', 'Digit4', 'U', 'KeyU'],
+    ['3', 'Numpad3', 'u', 'KeyF'],
+    ['σ', 'KeyS', 'θ', 'KeyU'],
+  ] as const;
+  for (const [key, code, undoKey, undoCode] of gradeAndUndo) {
+    await strike(cdp, key, code);
+    await expectLeft(page, 2);
+    await expect(field).toBeFocused();
+    await expect(field).toHaveValue('');
+    await strike(cdp, undoKey, undoCode);
+    await expectLeft(page, 3);
+  }
+
+  await button(page, /^Good/).focus();
+  const enter = { text: '\r', windowsVirtualKeyCode: 13, timestamp: Date.now() / 1_000 };
+  for (const _ of [1, 2]) await strike(cdp, 'Enter', 'Enter', enter);
+  await page.keyboard.press('s');
+  await expectLeft(page, 1);
+  await page.keyboard.press('u');
+  await expect(field).toBeFocused();
+
+  await page.goto('/wizard');
+  await hydrated(page.getByRole('heading', { level: 1 }));
+  await strike(cdp, '&', 'Digit1');
+  await expect(page).toHaveURL(/wizard\?/);
+  await strike(cdp, 'л', 'KeyK', { modifiers: 2 });
+  await expect(page.getByRole('dialog')).toBeVisible();
+});
+
+test('drills and quizzes take French digits, and a double click on “Check” keeps the verdict', async ({
+  page,
+  context,
+}) => {
+  const cdp = await context.newCDPSession(page);
+  const field = page.locator('input[inputmode=decimal]:visible').first();
+  for (const address of ['/lessons/leases', '/drills']) {
+    await page.goto(address);
+    await hydrated(field);
+    await field.focus();
+    await strike(cdp, '-', 'Digit6');
+    await strike(cdp, 'à', 'Digit0');
+    await expect(field).toHaveValue('60');
+  }
+  const drill = page.locator('#hot-row');
+  await drill.getByLabel('At most').fill('125');
+  await drill.evaluate((element) => element.scrollIntoView());
+  await (await handOf(page, false))(drill.getByRole('button', { name: 'Check' }), [0, 130]);
+  await expectVerdict(drill.getByText('Right.'), 'right');
+});
+
+test('an evening survives a reload with a fast clock, and a double click skips only one step', async ({ page }) => {
+  await shiftClock(page.context(), 2 * 86_400_000);
+  await page.goto('/plan');
+  await button(page, /^Plan my evenings/).click();
+  await hydrated(button(page, /^Start/));
+  await button(page, /^Start/).click();
+  await page.waitForURL(/lessons/);
+  await page.reload();
+  const [press, next] = [await handOf(page, false), button(page, /^Next step/)];
+  await press(next, [0]);
+  await page.waitForURL((url) => !url.pathname.startsWith('/lessons'));
+  await expect(next).toBeEnabled();
+  await press(next, [450]);
+  const stored = await page.evaluate((key) => localStorage.getItem(key), TONIGHT_KEY);
+  expect(stored?.match(/"state":"moved"/g)).toHaveLength(1);
+});

@@ -1,0 +1,125 @@
+// A review continues where the learner left it, and helps with cards that they keep forgetting.
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import { cardById } from '#lib/node/course/cards.ts';
+import { address } from '../../playwright.config.ts';
+import { objectionsInBothThemes } from '../../support/axe.ts';
+import { allSent, gradeCard, reveal } from '../../support/keys.ts';
+import { evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
+import { openReviewOf, storedCards } from '../../support/site/seeded-review.fixture.ts';
+
+const question = (page: Page): Locator => page.getByRole('heading', { level: 2 });
+const undo = (page: Page): Locator => page.getByRole('button', { name: /^Undo/ });
+const good = (page: Page): Locator => page.getByRole('button', { name: /^Good/ });
+
+test('undo and the open answer survive the lesson and a reload, and undo is exact even offline', async ({
+  page,
+  context,
+}) => {
+  const userId = await openReviewOf(page, [{ id: 'leases-definition' }, { id: 'leases-formula' }]);
+  const before = await storedCards(userId);
+  await gradeCard(page, 4);
+  await reveal(page);
+  await allSent(page);
+  await page.getByRole('link', { name: 'Leases and the TTL dilemma' }).click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Leases/);
+  for (const comeBack of [() => page.goBack(), () => page.reload()]) {
+    await comeBack();
+    await expect(good(page)).toBeVisible();
+    await expect(question(page)).toHaveText(cardById('leases-formula')!.question);
+    await expect(page.getByText('0 new, 0 learning, 1 to review')).toBeVisible();
+    await expect(undo(page)).toContainText('Easy');
+  }
+  await page.keyboard.press('3');
+  await allSent(page);
+  await page.reload();
+  await expect(question(page)).toHaveText('Nothing is due.');
+  await expect(undo(page)).toContainText('Good');
+
+  const otherTab = await context.newPage();
+  await otherTab.goto('/review');
+  await undo(otherTab).click();
+  await expect(question(otherTab)).toHaveText(cardById('leases-formula')!.question);
+  await expect(undo(page)).toContainText('Easy');
+  await context.setOffline(true);
+  await page.keyboard.press('u');
+  await expect(question(page)).toHaveText(cardById('leases-definition')!.question);
+  await expect(good(page)).toBeVisible();
+  await context.setOffline(false);
+  await allSent(page);
+  expect(await storedCards(userId)).toEqual(before);
+});
+
+test('Easy again and again on one day does not stretch the interval', async ({ page }) => {
+  const userId = await openReviewOf(page, [{ id: 'leases-formula' }]);
+  const intervals = new Set<number | undefined>();
+  for (const reps of [21, 22, 23]) {
+    await page.goto('/review?lesson=leases');
+    await gradeCard(page, 4);
+    await allSent(page);
+    const [card] = await storedCards(userId);
+    expect(card?.reps).toBe(reps);
+    intervals.add(card?.scheduledDays);
+  }
+  expect(intervals.size).toBe(1);
+});
+
+test('from its sixth lapse a card offers its paragraph, a run and a simpler card', async ({ page, context }) => {
+  const text = { front: 'What does this do?\n\n```\nSET k v NX\n```', back: 'It takes a lock.' };
+  await openReviewOf(page, [
+    { id: 'leases-heartbeat-pause', lapses: 5 },
+    { id: 'own_leech-0', lapses: 7, text },
+  ]);
+  const help = page.getByRole('region', { name: 'Another way to learn it' });
+  await reveal(page);
+  await expect(help).toBeHidden();
+  await page.keyboard.press('1');
+  await expect(question(page).locator('pre')).toHaveText('SET k v NX');
+  await context.setOffline(true);
+  await reveal(page);
+  await expect(help.getByRole('link')).toHaveText(['Make a simpler card']);
+  await page.keyboard.press('3');
+  await reveal(page);
+  await expect(page.getByRole('region', { name: 'Card', exact: true })).toContainText(/Forgotten 6 times.*Again/);
+  await expect(help.getByRole('blockquote')).toContainText('the heartbeat thread stops too');
+  await expect(help.getByRole('link', { name: 'Read the section' })).toHaveAttribute('href', /^\/lessons\/leases#when/);
+  await expect(help.getByRole('link', { name: 'Watch it run' })).toHaveAttribute('href', /^\/demos\//);
+  expect(await objectionsInBothThemes(page)).toEqual([]);
+  await context.setOffline(false);
+  await help.getByRole('link', { name: 'Make a simpler card' }).click();
+  await expect(page.getByRole('textbox').first()).toHaveValue(/heartbeat/);
+});
+
+test('an end screen left open for days shows the cards that became due, and counts them', async ({ browser }) => {
+  const site = await openEveningSite('left-open', Number(new URL(address).port) + 8);
+  try {
+    const page = await learnerAt(browser, site, Date.now(), { timezoneId: 'UTC' });
+    await page.goto('/review');
+    await page.getByRole('button', { name: /Start with/ }).click();
+    await gradeCard(page, 3);
+    await page.keyboard.type('sssssss');
+    await gradeCard(page, 3);
+    await expect(question(page)).toHaveText('Done for now.');
+    await allSent(page);
+    const later = evening(3, 20, 0, 'UTC');
+    await site.moveTo(later);
+    await page.clock.fastForward(later - Date.now());
+    await expect(page.getByText('0 new, 0 learning, 1 to review')).toBeVisible();
+    await reveal(page);
+    await page.context().close();
+  } finally {
+    await site.close();
+  }
+});
+
+test('the header counts a graded card without asking the server', async ({ page }) => {
+  await page.goto('/lessons/leases');
+  await page.getByRole('button', { name: 'Mark as read' }).click();
+  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  const { due } = await (await page.request.get('/api/me')).json();
+  await page.goto('/review');
+  await expect(page.getByRole('link', { name: new RegExp(`Review.*${due} due`) })).toBeVisible();
+  await page.route('/api/me', (route) => route.abort());
+  await gradeCard(page, 4);
+  await expect(page.getByRole('link', { name: new RegExp(`Review.*${due - 1} due`) })).toBeVisible();
+  expect((await (await page.request.get('/api/me')).json()).due).toBe(due - 1);
+});

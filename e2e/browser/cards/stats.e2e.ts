@@ -1,0 +1,71 @@
+// The statistics of a learner who returns after a break, and their personal parameters.
+import path from 'node:path';
+import { expect, test } from '@playwright/test';
+import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
+import { forgetful, simulate } from '#lib/cards/stats/learner.fixture.ts';
+import { addDays, dateAt, dayName } from '#lib/day.ts';
+import { PrismaClient } from '#prisma/generated/client.ts';
+import { storeReviews } from '#prisma/reviews.fixture.ts';
+import { data } from '../../playwright.config.ts';
+import { objectionsInBothThemes } from '../../support/axe.ts';
+import { allSent, reveal } from '../../support/keys.ts';
+import { hydrated } from '../../support/scripts.ts';
+
+test.use({ viewport: { width: 390, height: 844 }, timezoneId: 'UTC' });
+
+async function studyUntilTenDaysAgo(userId: string): Promise<void> {
+  const db = new PrismaClient({ adapter: new PrismaBetterSqlite3({ url: `file:${path.join(data, 'site.db')}` }) });
+  const log = simulate({ seed: 1, reviews: 1_000, truth: forgetful }, Date.now() - 10 * 86_400_000);
+  await storeReviews(db, userId, log);
+  await db.$disconnect();
+}
+
+test('a learner reads their statistics on a phone, fits parameters, reviews with them and goes back', async ({
+  page,
+}) => {
+  const part = (name: string) => page.getByRole('region', { name });
+  const parameters = part('Personal parameters');
+  async function press(name: string): Promise<void> {
+    await hydrated(page.getByRole('button', { name }));
+    await page.getByRole('button', { name }).press('Enter');
+  }
+
+  await page.goto('/lessons/seat-14a');
+  await press('Mark as read');
+  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  await page.goto('/progress');
+  await page.getByRole('main').getByRole('link', { name: 'Card statistics' }).click();
+  await expect(page.getByText('Review your first cards.')).toBeVisible();
+  const { viewerId } = await (await page.request.get('/api/me')).json();
+  await studyUntilTenDaysAgo(viewerId);
+
+  await page.reload();
+  await expect(part('Forecast')).toContainText('75 cards to review today, 75 tomorrow.');
+  await expect(part('True retention')).toContainText('below the goal of 90%');
+  await expect(part('Study days')).toContainText('1,000 reviews on');
+  await page.getByText('Forecast as a table').click();
+  await expect(part('Forecast').getByRole('rowheader')).toHaveCount(28);
+  expect(await objectionsInBothThemes(page)).toEqual([]);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+
+  await press('Fit to my reviews');
+  await expect(parameters).toContainText(/use personal parameters.*less error/);
+  await page.getByRole('link', { name: 'Review cards' }).click();
+  await reveal(page);
+  const promised = await page.getByRole('button', { name: /Easy/ }).innerText();
+  const sent = page.waitForRequest('**/api/reviews');
+  await page.keyboard.press('4');
+  const [, cardId] = /"cardId":"([^"]+)"/.exec((await sent).postData()!)!;
+  await allSent(page);
+  await page.goto(`/review/cards/${cardId}`);
+  const [, days] = /Easy\s+(\d+) day/.exec(await part('History').getByRole('row').nth(1).innerText())!;
+  const today = dateAt(Date.now(), 'UTC');
+  expect(promised).toContain(dayName(addDays(today, Number(days)), today));
+
+  await page.goto('/review/stats');
+  await press('Go back to standard');
+  await expect(parameters).toContainText('use the standard parameters');
+  await expect(page.getByRole('button', { name: 'Fit to my reviews' })).toBeFocused();
+  await part('Hardest cards').getByRole('link').first().click();
+  await expect(part('History')).toContainText(/[1-9] lapse/);
+});

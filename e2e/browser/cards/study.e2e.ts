@@ -1,0 +1,308 @@
+// Study and drill: a newcomer reads a lesson, answers its quiz, keeps cards, and reviews them by keyboard alone.
+import { expect, type Page, type Request, test } from '@playwright/test';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { allSent, gradeCard, reveal } from '../../support/keys.ts';
+import { openFolds } from '../../support/lesson-page.ts';
+
+async function readLesson(page: Page, slug: string) {
+  await page.goto(`/lessons/${slug}`);
+  await page.getByRole('button', { name: 'Mark as read' }).click();
+  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+}
+
+test('a lesson that was read is marked in the list, and its cards come into the review', async ({ page }) => {
+  await readLesson(page, 'seat-14a');
+  await page.goto('/lessons');
+  await expect(page.getByRole('link', { name: /Seat 14A/ })).toContainText('Read');
+  await page.reload();
+  await expect(page.getByRole('link', { name: /Seat 14A/ })).toContainText('Read');
+  await page.goto('/review');
+  await expect(page.getByRole('button', { name: /Show answer/ })).toBeVisible();
+});
+
+test('lessons are complete without script', async ({ browser }) => {
+  const page = await (await browser.newContext({ javaScriptEnabled: false })).newPage();
+  await page.goto('/lessons/fencing');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/Fencing/);
+  await expect(page.getByRole('heading', { name: 'Sources' })).toBeVisible();
+  await expect(page.getByRole('main').locator('svg').first()).toBeVisible();
+});
+
+test('a missed question explains every option and brings its card into today’s review', async ({ page }) => {
+  await page.goto('/lessons/fencing');
+  const question = page
+    .locator('section', { has: page.getByRole('radio') })
+    .filter({ hasText: 'Choose one' })
+    .last();
+  const options = question.getByRole('radio');
+  const count = await options.count();
+  let missed = false;
+  for (let at = 0; at < count && !missed; at += 1) {
+    await options.nth(at).check();
+    await question.getByRole('button', { name: 'Check' }).click();
+    missed = await question.getByText('Wrong.', { exact: true }).isVisible();
+    if (!missed) await question.getByRole('button', { name: 'Try again' }).click();
+  }
+  expect(missed).toBe(true);
+  expect(await question.locator('li p').count()).toBe(count);
+  await question.getByRole('button', { name: 'Make it a card' }).click();
+  await expect(question.getByText('In today’s review')).toBeVisible();
+  await page.reload();
+  await expect(question.getByText('Wrong.', { exact: true })).toBeVisible();
+  await page.goto('/review');
+  await expect(page.getByRole('button', { name: /Show answer/ })).toBeVisible();
+});
+
+test('a section has a link of its own that is not part of its heading’s name', async ({ page }) => {
+  await page.goto('/lessons/fencing');
+  const heading = page.getByRole('heading', { level: 2, name: 'Where the number comes from', exact: true });
+  await heading.hover();
+  const link = page.locator('.section-head', { has: heading }).getByRole('link', { name: 'Link to this section' });
+  await expect(link).toHaveCSS('opacity', '1');
+  await link.press('Enter');
+  await expect(page).toHaveURL(/#where-the-number-comes-from$/);
+  await expect(heading).toBeInViewport();
+});
+
+test('the answer of a card names its sources and the cards that it is often confused with', async ({ page }) => {
+  const { cards } = lessonBySlug('leases')!;
+  const confusable = cards.find(({ contrast, cites }) => contrast === 'expiry' && cites.length > 0)!;
+  await page.goto(`/lessons/leases#${confusable.id}`);
+  const card = page.locator(`#${confusable.id}`);
+  await card.locator('summary').click();
+  await expect(card.getByText(/^Sources?: /)).toBeVisible();
+  await card
+    .getByText(/^Often confused with: /)
+    .getByRole('link')
+    .first()
+    .click();
+  await expect(page).toHaveURL(/#/);
+  await page.goto('/review');
+  await page.getByRole('button', { name: /Start with/ }).click();
+  await reveal(page);
+  await expect(page.getByText(/^Sources?: /)).toBeVisible();
+});
+
+test('every kind of question can be answered from the keyboard', async ({ page }) => {
+  let answered = 0;
+  page.on('response', (response) => {
+    if (response.request().method() === 'POST') answered += 1;
+  });
+  await page.goto('/lessons/seat-14a');
+  await openFolds(page);
+  const order = page.locator('section').filter({ hasText: 'Put in order' }).last();
+  await order
+    .getByRole('button', { name: /^Move down/ })
+    .first()
+    .focus();
+  await page.keyboard.press('Enter');
+  await order.getByRole('button', { name: 'Check' }).press('Enter');
+  await expect(order.getByText(/^(Right|Wrong)\.$/)).toBeVisible();
+  const number = page.locator('section').filter({ hasText: 'Type a number' }).last();
+  await number.getByRole('textbox').fill('1e3');
+  await page.keyboard.press('Enter');
+  await expect(number.getByRole('alert')).toContainText('“1e3” is not a plain number.');
+  await expect(number.getByRole('textbox')).toBeFocused();
+  await number.getByRole('textbox').fill('12345');
+  await page.keyboard.press('Enter');
+  await expect(number.getByText('Wrong.', { exact: true })).toBeVisible();
+  // The page sends one answer at a time.
+  await expect.poll(() => answered).toBe(2);
+  let sent = 0;
+  page.on('request', (request) => {
+    if (request.method() === 'POST') sent += 1;
+  });
+  await number.getByRole('textbox').press('Enter');
+  await number.getByRole('button', { name: 'Try again' }).click();
+  await expect(number.getByRole('textbox')).toHaveValue('');
+  await expect(number.getByRole('textbox')).toBeFocused();
+  expect(sent, 'an answer that stands is not kept a second time').toBe(0);
+  const choice = page.locator('section').filter({ hasText: 'Choose one' }).last();
+  await choice.getByRole('radio').first().focus();
+  await page.keyboard.press('Enter');
+  await expect(choice.getByRole('button', { name: 'Check' })).toBeDisabled();
+  await page.keyboard.press('Space');
+  await page.keyboard.press('Enter');
+  await expect(choice.getByText(/^(Right|Wrong)\.$/)).toBeFocused();
+});
+
+test.describe('a learner in Tokyo', () => {
+  test.use({ timezoneId: 'Asia/Tokyo' });
+
+  test('has the day of Tokyo from the first page on, by a cookie that contains only the time zone', async ({
+    page,
+    context,
+  }) => {
+    await page.goto('/lessons');
+    expect(await context.cookies()).toMatchObject([{ name: 'fencepost-zone', value: 'Asia/Tokyo', sameSite: 'Lax' }]);
+  });
+
+  test('who was in Samoa before gets the day of Tokyo automatically', async ({ page, context, baseURL }) => {
+    await page.goto('/review');
+    await page.getByRole('button', { name: /Start with/ }).click();
+    await expect(page.getByRole('button', { name: /Show answer/ })).toBeVisible();
+    // The open page would send its zone to the server again, and the test could mistake its requests for those of the next page.
+    await page.goto('about:blank');
+    await context.addCookies([{ name: 'fencepost-zone', value: 'Pacific/Pago_Pago', url: baseURL ?? '' }]);
+    const isRenewal = (request: Request) => {
+      const { rsc, 'next-router-prefetch': isAhead } = request.headers();
+      return rsc === '1' && isAhead === undefined;
+    };
+    // Next.js often aborts the request once it has read what it needs.
+    const renewed = Promise.race([
+      page.waitForEvent('requestfinished', isRenewal),
+      page.waitForEvent('requestfailed', isRenewal),
+    ]);
+    // The server renders chosen cards, before the browser can correct the cookie.
+    await page.goto('/review?of=all');
+    await renewed;
+    await reveal(page);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveCount(1);
+    await expect(page.getByRole('heading', { level: 2 })).toHaveCount(1);
+  });
+});
+
+test.describe('review', () => {
+  test('a newcomer starts with the recall table and drills it from the keyboard alone', async ({ page }) => {
+    await page.goto('/review');
+    await page.getByRole('button', { name: /Start with \d+ cards/ }).focus();
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('heading', { level: 2 })).toBeVisible();
+    const counts = page.getByText(/\d+ new, \d+ learning, \d+ to review/);
+    const before = await counts.textContent();
+    for (let card = 0; card < 40; card += 1) {
+      if (await page.getByRole('heading', { name: 'Done for now.' }).isVisible()) break;
+      await gradeCard(page, 4);
+    }
+    await expect(page.getByRole('heading', { name: 'Done for now.' })).toBeVisible();
+    await expect(page.getByText(/The next card is due/)).toBeVisible();
+    await expect(page.getByText('Saved', { exact: true })).toBeVisible();
+    expect(before).not.toBe(await counts.textContent());
+    await page.reload();
+    await expect(page.getByRole('heading', { name: 'Nothing is due.' })).toBeVisible();
+    await expect(page.getByText(/The next card is due/)).toBeVisible();
+  });
+
+  test('a card that asks for a number rejects other text with a message, and keeps its answer hidden', async ({
+    page,
+  }) => {
+    const asked = lessonBySlug('etcd')!.cards.find(({ kind }) => kind === 'number')!;
+    await page.goto(`/lessons/etcd#${asked.id}`);
+    await page.locator(`#${asked.id}`).getByRole('button', { name: /^Keep/ }).click();
+    await expect(page.locator(`#${asked.id}`).getByText('In your deck')).toBeVisible();
+    await page.goto('/review');
+    const field = page.getByRole('textbox', { name: 'Your number' });
+    const grades = page.getByRole('group', { name: 'How well did you know it?' });
+    await expect(async () => {
+      await field.fill('abc');
+      await field.press('Enter');
+      await expect(page.getByRole('main').getByRole('alert')).toContainText('“abc” is not', { timeout: 500 });
+    }).toPass();
+    await expect(grades).toBeHidden();
+    await expect(field).toBeFocused();
+    await field.fill(String(asked.value));
+    await field.press('Enter');
+    await expect(grades).toBeVisible();
+    await expect(page.getByText(/^Right\. Your answer: /)).toBeVisible();
+  });
+
+  test('undo by “u” brings the card back with its answer, and the undone grade does not count', async ({ page }) => {
+    await page.goto('/review');
+    await page.getByRole('button', { name: /Start with/ }).click();
+    await expect(page.getByRole('button', { name: /Show answer/ })).toBeVisible();
+    const first = await page.getByRole('heading', { level: 2 }).textContent();
+    await gradeCard(page, 4);
+    await expect(page.getByRole('heading', { level: 2 })).not.toHaveText(first ?? '');
+    await page.keyboard.press('u');
+    await expect(page.getByRole('heading', { level: 2 })).toHaveText(first ?? '');
+    await expect(page.getByRole('button', { name: /^Good/ })).toBeVisible();
+    await allSent(page);
+    await page.reload();
+    await expect(page.getByText(/8 new/)).toBeVisible();
+  });
+
+  test('the next date is the one that the grade’s button showed', async ({ page }) => {
+    await page.goto('/review');
+    await page.getByRole('button', { name: /Start with/ }).click();
+    await expect(page.getByRole('button', { name: /Show answer/ })).toBeVisible();
+    const promised: string[] = [];
+    for (let card = 0; card < 8; card += 1) {
+      await reveal(page);
+      await expect(page.getByRole('button', { name: /^Again/ })).toContainText('in 1 min');
+      promised.push((await page.getByRole('button', { name: /^Easy/ }).textContent()) ?? '');
+      await page.keyboard.press('4');
+    }
+    const next = page.getByText(/The next card is due/);
+    const day = /due (?:on )?(.+)\.$/.exec((await next.textContent()) ?? '')?.[1] ?? 'no day';
+    expect(promised.some((label) => label.endsWith(day))).toBe(true);
+    await allSent(page);
+    await page.reload();
+    await expect(next).toContainText(day);
+  });
+
+  test('a browser whose clock is an hour slow is asked every card', async ({ page }) => {
+    await page.clock.install({ time: Date.now() - 60 * 60_000 });
+    await page.goto('/review');
+    await page.getByRole('button', { name: /Start with 8 cards/ }).click();
+    for (let left = 8; left > 0; left -= 1) {
+      await expect(page.getByText(`${left} new, 0 learning, 0 to review`)).toBeVisible();
+      await gradeCard(page, 4);
+    }
+    await expect(page.getByText('You graded 8 cards.')).toBeVisible();
+  });
+
+  test('a page left open overnight asks for the new day in the morning', async ({ page }) => {
+    await page.clock.install();
+    await page.goto('/review');
+    await page.getByRole('button', { name: /Start with/ }).click();
+    await reveal(page);
+    const renders: string[] = [];
+    page.on('request', (request) => {
+      if (new URL(request.url()).pathname === '/api/study') renders.push(request.url());
+    });
+    // The browser's clock alone is not enough: the server has to agree that a day has passed.
+    await page.clock.fastForward('24:00:00');
+    await expect(page.getByRole('button', { name: /^Good/ })).toBeVisible();
+    expect(renders).toEqual([]);
+    await page.route('**/api/me', async (route) => {
+      const response = await route.fetch();
+      const me = await response.json();
+      await route.fulfill({ response, json: { ...me, now: me.now + 24 * 60 * 60_000 } });
+    });
+    await page.clock.fastForward('24:00:00');
+    await expect.poll(() => renders.length).toBeGreaterThan(0);
+  });
+
+  test('an outdated tab gets a message and overwrites nothing', async ({ context }) => {
+    const one = await context.newPage();
+    await one.goto('/review');
+    await one.getByRole('button', { name: /Start with/ }).click();
+    await expect(one.getByRole('button', { name: /Show answer/ })).toBeVisible();
+    const two = await context.newPage();
+    await two.goto('/review');
+    const question = await two.getByRole('heading', { level: 2 }).textContent();
+    await gradeCard(two, 4);
+    await expect(two.getByText('Saved', { exact: true })).toBeVisible();
+    await expect(one.getByRole('heading', { level: 2 })).toHaveText(question ?? '');
+    await reveal(one);
+    await one.keyboard.press('1');
+    await expect(one.getByRole('main').getByRole('alert')).toContainText('was reviewed in another tab');
+    await two.reload();
+    await expect(two.getByText(/7 new, 0 learning/)).toBeVisible();
+  });
+
+  test('grading works without the network, and everything is saved when it is back', async ({ page, context }) => {
+    await page.goto('/review');
+    await page.getByRole('button', { name: /Start with/ }).click();
+    await expect(page.getByRole('button', { name: /Show answer/ })).toBeVisible();
+    await context.setOffline(true);
+    for (let card = 0; card < 3; card += 1) {
+      await gradeCard(page, 4);
+    }
+    await expect(page.getByText(/3 not saved yet/)).toBeVisible();
+    await context.setOffline(false);
+    await expect(page.getByText('Saved', { exact: true })).toBeVisible({ timeout: 30_000 });
+    await page.reload();
+    await expect(page.getByText(/5 new/)).toBeVisible();
+  });
+});

@@ -1,0 +1,53 @@
+// The list of demos in a real browser: its ways in, and its filters with and without script.
+import { expect, test } from '@playwright/test';
+import { scenarios } from '#content/scenarios/index.ts';
+import { test as inSharedPage } from '../../support/shared-page.ts';
+
+test.describe('the list of demos', () => {
+  inSharedPage('says where to begin, and links to the rest', async ({ page }) => {
+    await page.goto('/demos');
+    const begin = page.getByRole('region', { name: 'Start with these three' });
+    await expect(begin.getByRole('link')).toHaveCount(3);
+    const others = page.getByRole('navigation', { name: 'More to try' });
+    for (const [name, address] of [
+      ['Break it', '/demos/break'],
+      ['Fix it', '/demos/fix'],
+      ['The matrix', '/demos/matrix'],
+      ['Your own experiment', '/demos/experiment'],
+    ] as const) {
+      await expect(others.getByRole('link', { name: new RegExp(`^${name}`) })).toHaveAttribute('href', address);
+    }
+    await begin.getByRole('link').first().press('Enter');
+    await expect(page).toHaveURL('/demos/seat-14a');
+  });
+
+  inSharedPage('is filtered by keyboard at once, and the filter is in the address', async ({ page }) => {
+    await page.goto('/demos');
+    const list = page.getByRole('region', { name: 'All demos' });
+    await expect(async () => {
+      await page.getByRole('combobox', { name: 'Lock' }).selectOption('etcd');
+      await expect(page).toHaveURL('/demos?lock=etcd', { timeout: 2000 });
+    }).toPass();
+    const etcd = scenarios.filter(({ backend }) => backend === 'etcd');
+    await expect(list.getByRole('status')).toContainText(`${etcd.length} demo`);
+    await expect(list.getByRole('listitem')).toHaveCount(etcd.length);
+    await page.getByRole('combobox', { name: 'What breaks' }).selectOption('nothing');
+    await expect(page).toHaveURL('/demos?lock=etcd&breaks=nothing');
+    await list.getByRole('link', { name: 'Show all' }).press('Enter');
+    await expect(page).toHaveURL('/demos');
+    await expect(list.getByRole('listitem')).toHaveCount(scenarios.length);
+    await expect(page.getByRole('combobox', { name: 'Lock' })).toHaveValue('');
+  });
+
+  test('is filtered without script too, and ignores a hostile address', async ({ browser }) => {
+    const page = await (await browser.newContext({ javaScriptEnabled: false })).newPage();
+    await page.goto('/demos?lock=constructor&use=<script>&breaks=a&breaks=b');
+    const list = page.getByRole('region', { name: 'All demos' });
+    await expect(list.getByRole('listitem')).toHaveCount(scenarios.length);
+    await page.getByRole('combobox', { name: 'Use case' }).selectOption('cron');
+    await page.getByRole('button', { name: 'Show' }).click();
+    await expect(page).toHaveURL(/\/demos\?.*use=cron/);
+    await expect(list.getByRole('listitem')).toHaveCount(3);
+    await page.context().close();
+  });
+});

@@ -1,0 +1,252 @@
+// Demos in a real browser: run, step, go back, scrub, take another move, search in a worker, stop the search, and open a state from its
+// address.
+import { expect, type Page, test } from '@playwright/test';
+import { scenarioById, scenarios } from '#content/scenarios/index.ts';
+import { firstTrace } from '#lib/demo/trace-of.ts';
+import { apply, compile, ended, moves, natural, replay, type Scenario, traceHash } from '#lib/lock/index.ts';
+import { moment, momentOf, movesGroup, ready } from '../../support/demo-page.ts';
+import { oneOfEachLock } from '../../support/one-of-each-lock.ts';
+import { hearErrors } from '../../support/scripts.ts';
+import { test as inSharedPage } from '../../support/shared-page.ts';
+
+inSharedPage('a run can be reset, stepped, taken back and scrubbed from the keyboard', async ({ page }) => {
+  await page.goto('/demos/pause-no-fence');
+  await page.getByRole('button', { name: 'Reset' }).press('Enter');
+  await moment(page).focus();
+  await page.keyboard.press('Home');
+  expect(await momentOf(page)).toBe(0);
+  await page.getByRole('button', { name: 'Step' }).press('Enter');
+  expect(await momentOf(page)).toBe(1);
+  await page.getByRole('button', { name: 'Step' }).press('Enter');
+  await page.getByRole('button', { name: 'Back' }).press('Enter');
+  expect(await momentOf(page)).toBe(1);
+  await moment(page).focus();
+  await page.keyboard.press('End');
+  expect(await momentOf(page)).toBeGreaterThan(10);
+});
+
+inSharedPage('running shows the broken guarantee with its sentence', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/demos/pause-no-fence');
+  await page.getByRole('button', { name: 'Run', exact: true }).click();
+  await expect(page.getByText(/both believe they hold the lock/).first()).toBeVisible();
+});
+
+inSharedPage('another move replaces the rest of the run', async ({ page }) => {
+  await page.goto('/demos/pause-no-fence');
+  await moment(page).focus();
+  await page.keyboard.press('Home');
+  for (let step = 0; step < 6; step += 1) await page.keyboard.press('ArrowRight');
+  const moves = movesGroup(page);
+  const before = Number(await moment(page).getAttribute('max'));
+  await moves.getByRole('button').last().click();
+  expect(await momentOf(page)).toBe(7);
+  expect(Number(await moment(page).getAttribute('max'))).not.toBe(before);
+  await page.getByRole('button', { name: 'Undo' }).click();
+  expect(Number(await moment(page).getAttribute('max'))).toBe(before);
+});
+
+inSharedPage('the search finds the counterexample in a worker, and shows it', async ({ page }) => {
+  await page.goto('/demos/pause-no-fence');
+  await page.getByRole('button', { name: 'Search for a counterexample' }).click();
+  await expect(page.getByText(/Broken with one fault/i)).toBeVisible({ timeout: 30_000 });
+  await page.getByRole('button', { name: 'Show me' }).click();
+  await expect(page.getByText(/This run: broken/).first()).toBeVisible();
+  // The run plays where the reader can see it.
+  await expect(page.getByRole('region', { name: /timeline/ })).toBeInViewport({ ratio: 0.9 });
+});
+
+inSharedPage('a search that finds nothing names its bounds', async ({ page }) => {
+  await page.goto('/demos/pause-fence-writes');
+  await page.getByRole('radio', { name: /newer holder/ }).check();
+  await page.getByRole('button', { name: 'Search for a counterexample' }).click();
+  await expect(page.getByText(/No failure found .*states/).first()).toBeVisible({ timeout: 45_000 });
+});
+
+inSharedPage('“holds” names a fault without room, and what the model leaves out', async ({ page }) => {
+  await page.goto('/demos/experiment?lock=etcd&network=1-1&faults=partition:1&property=one-believer', {
+    waitUntil: 'networkidle',
+  });
+  await page.getByRole('button', { name: 'Search for a counterexample' }).click();
+  await expect(page.getByRole('list', { name: 'What this result rests on' }).getByRole('listitem')).toHaveText([
+    /^The partition had no room to strike/,
+    /Threads that share one all get the lock/,
+  ]);
+});
+
+inSharedPage('a search can be stopped', async ({ page }) => {
+  // Large enough that it is still running.
+  await page.goto('/demos/pause-fence-seal?clients=4');
+  await page.getByRole('radio', { name: /accepted update/ }).check();
+  await page.getByRole('button', { name: 'Search for a counterexample' }).click();
+  await page.getByRole('button', { name: 'Stop' }).click();
+  await expect(page.getByText(/Stopped/).first()).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Search for a counterexample' })).toBeVisible();
+});
+
+inSharedPage('47 requests sell 47 tickets without a lock and one with it', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  for (const [id, sold] of [
+    ['seat-14a', /47 tickets sold/],
+    ['seat-14a-locked', /1 ticket sold/],
+  ] as const) {
+    await page.goto(`/demos/${id}`);
+    await page.getByRole('button', { name: 'Run', exact: true }).click();
+    await expect(page.getByText(sold).first()).toBeVisible();
+  }
+});
+
+inSharedPage('the table describes the same run as the picture', async ({ page }) => {
+  await page.goto('/demos/pause-fence-writes');
+  await page.getByText('As text', { exact: true }).click();
+  await expect(page.getByRole('table').getByRole('row').nth(3)).toBeVisible();
+  await expect(page.getByRole('table')).toContainText(/refused/);
+});
+
+inSharedPage('a hostile address gives a clear message and the demo in its usual state', async ({ page }) => {
+  for (const query of [
+    '?at=-5',
+    '?at=999999',
+    '?script=%00%FF',
+    `?script=${'z'.repeat(5000)}`,
+    '?s=<script>alert(1)</script>',
+  ]) {
+    const response = await page.goto(`/demos/pause-no-fence${query}`);
+    expect(response?.status(), query).toBeLessThan(500);
+    await expect(page.getByRole('button', { name: 'Run', exact: true })).toBeVisible();
+  }
+});
+
+inSharedPage('an unknown demo is a 404', async ({ page }) => {
+  expect((await page.goto('/demos/no-such-demo'))?.status()).toBe(404);
+});
+
+inSharedPage('the page opens with the run that Node computes: the script, then natural moves', async ({ page }) => {
+  const scenario = scenarioById('pause-no-fence');
+  if (!scenario?.script) throw new Error('the scenario has a script');
+  const system = compile(scenario);
+  const scripted = replay(system, scenario.script);
+  expect(scripted.stuck).toBeUndefined();
+  let steps = scripted.steps.length;
+  let world = scripted.steps.at(-1)?.world ?? scripted.start;
+  for (;;) {
+    const choice = ended(world) ? null : natural().pick(moves(system, world), world);
+    if (!choice) break;
+    world = apply(system, world, choice.move, choice.at).world;
+    steps += 1;
+  }
+  await page.goto('/demos/pause-no-fence');
+  await expect(moment(page)).toHaveAttribute('max', String(steps));
+});
+
+/** The rows of the table that describes the run, and the current moment. */
+async function shown(page: Page): Promise<{ readonly rows: readonly string[]; readonly moment: number }> {
+  const table = page.locator('details').filter({ hasText: 'As text' });
+  if (!(await table.evaluate((box) => (box as HTMLDetailsElement).open))) await table.locator('summary').press('Enter');
+  const inTable = table.getByRole('table').getByRole('row');
+  await expect(inTable.first()).toBeVisible();
+  const rows = await inTable.allInnerTexts();
+  return { rows, moment: await momentOf(page) };
+}
+
+/** Collects the hash of the run with which each search from now on begins. */
+async function hearSearches(page: Page): Promise<() => Promise<readonly string[]>> {
+  await page.evaluate(() => {
+    const heard: string[] = [];
+    Object.assign(globalThis, { heard });
+    globalThis.Worker = class extends Worker {
+      constructor(...made: ConstructorParameters<typeof Worker>) {
+        super(...made);
+        this.addEventListener('message', ({ data }) => {
+          if (data.kind === 'begun') heard.push(data.hash);
+        });
+      }
+    };
+  });
+  return () => page.evaluate(() => (globalThis as unknown as { heard: string[] }).heard);
+}
+
+for (const { id, searchOn = id } of scenarios) {
+  inSharedPage(`${id} fits a phone, and is searched from the run that Node computes`, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    const errors = hearErrors(page);
+    await page.goto(`/demos/${id}`);
+    await ready(page);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
+    const heard = await hearSearches(page);
+    await page.getByRole('button', { name: 'Search for a counterexample' }).click();
+    await expect.poll(heard).toEqual([traceHash(firstTrace(compile(scenarioById(searchOn) as Scenario)))]);
+    // The page has compared it with its own hash, and would show a message here if they differed.
+    await expect(page.getByText('This page is out of date')).toHaveCount(0);
+    expect(errors).toEqual([]);
+  });
+}
+
+for (const address of [
+  ...oneOfEachLock.map(({ id }) => `/demos/${id}?at=3`),
+  '/demos/pause-no-fence?ttl=20&faults=pause:2&at=9',
+  '/demos/slow-packet?lock=zookeeper&clients=3',
+  '/demos/seat-14a-locked?at=40',
+  '/demos/experiment?lock=etcd&clients=3&faults=pause:1@A,failover:1&property=one-believer&at=7',
+]) {
+  inSharedPage(`${address} shows the same in a browser that has never been here`, async ({ page, otherPage }) => {
+    await page.goto(address);
+    await ready(page);
+    // Make another move, so that the address has to describe a changed run.
+    await movesGroup(page).getByRole('button').last().click();
+    await expect(page).toHaveURL(/moves=/);
+    const before = await shown(page);
+    await otherPage.goto(page.url());
+    await ready(otherPage);
+    expect(await shown(otherPage)).toEqual(before);
+  });
+}
+
+test('the copied link and the copied text both open the same run', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto('/demos/pause-no-fence?ttl=20');
+  await ready(page);
+  await page.getByRole('button', { name: 'Copy link' }).press('Enter');
+  await expect(page.getByText('Copied a link to this moment')).toBeVisible();
+  const link = await page.evaluate(() => navigator.clipboard.readText());
+  expect(link).toContain('/demos/pause-no-fence?ttl=20');
+  await page.getByRole('button', { name: 'Copy as text' }).press('Enter');
+  await expect(page.getByText('Copied the run as text.')).toBeVisible();
+  const lines = (await page.evaluate(() => navigator.clipboard.readText())).split('\n');
+  expect(lines[0]).toBe('A paused holder, no fencing');
+  expect(lines.some((line) => /^ *\d+ ms {2}A is paused until \d+ ms and does not notice/.test(line))).toBe(true);
+  expect(lines).toContain(link);
+});
+
+test('the playing speed is kept', async ({ page }) => {
+  await page.goto('/demos/pause-no-fence');
+  await ready(page);
+  await page.getByLabel('Speed').selectOption('slow');
+  await page.goto('/demos/slow-packet');
+  await ready(page);
+  await expect(page.getByLabel('Speed')).toHaveValue('slow');
+});
+
+inSharedPage('a whole demo by keyboard: to the break, back, another move, undone, run', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/demos/pause-no-fence');
+  await ready(page);
+  const where = page.getByRole('button', { name: 'Where it breaks' });
+  await page.getByRole('button', { name: 'Reset' }).press('Enter');
+  await where.press('Enter');
+  await expect(page.getByText(/This run: broken/).first()).toBeVisible();
+  // A reader at the end of the run is told that no move is left.
+  await expect(where).toHaveAttribute('aria-disabled', 'true');
+  await expect(where).toBeFocused();
+  const broken = await momentOf(page);
+  await page.keyboard.press('ArrowLeft');
+  expect(await momentOf(page)).toBe(broken - 1);
+  await expect(where).toHaveAttribute('aria-disabled', 'false');
+  const group = movesGroup(page);
+  await group.getByRole('button').first().press('Enter');
+  await expect(group).toBeFocused();
+  await page.getByRole('button', { name: 'Undo' }).press('Enter');
+  await page.getByRole('button', { name: 'Redo' }).press('Enter');
+  await page.getByRole('button', { name: 'Run', exact: true }).press('Enter');
+  await expect(page.getByText('The run is over.', { exact: false })).toBeVisible();
+});

@@ -1,0 +1,99 @@
+// “Fix it” in a real browser: systems are repaired by keyboard alone, and a guest without an account keeps their results.
+import { expect, type Page, test } from '@playwright/test';
+import { repairLevels } from '#content/levels/index.ts';
+import { bestRepair } from '#lib/levels/repair-judgement.ts';
+import { tableOf } from '../../support/level-page.ts';
+import { hearErrors } from '../../support/scripts.ts';
+import { test as inSharedPage } from '../../support/shared-page.ts';
+
+inSharedPage('every level opens with its price', async ({ page }) => {
+  const errors = hearErrors(page);
+  for (const level of repairLevels) {
+    await page.goto(`/demos/fix/${level.id}`);
+    await expect(page.getByText(/^The cheapest repair costs \d+\.$/), level.id).toBeVisible();
+  }
+  expect(errors).toEqual([]);
+});
+
+/** The browser repairs one system of each kind. content/levels tests without a browser that all can be repaired. */
+const repaired = ['fix-paused-holder', 'fix-failover', 'fix-double-job'];
+
+for (const level of repairLevels.filter(({ id }) => repaired.includes(id))) {
+  test(`${level.id} is won by keyboard with the cheapest repair`, async ({ page }) => {
+    const best = bestRepair(level);
+    if (!best) throw new Error('there is a repair');
+    await page.goto(`/demos/fix/${level.id}`);
+    await expect(page.getByText(`The cheapest repair costs ${best.cost.total}.`)).toBeVisible();
+    for (const [at, { name, settings }] of level.knobs.entries()) {
+      const wanted = best.picks[at] ?? 0;
+      const radios = page.getByRole('group', { name }).getByRole('radio');
+      const label = settings[wanted]?.label ?? '';
+      await radios.nth(level.broken[at] ?? 0).focus();
+      for (let from = level.broken[at] ?? 0; from < wanted; from += 1) await page.keyboard.press('ArrowDown');
+      for (let from = level.broken[at] ?? 0; from > wanted; from -= 1) await page.keyboard.press('ArrowUp');
+      await expect(page.getByRole('group', { name }).getByRole('radio', { name: label, exact: true })).toBeChecked();
+    }
+    await expect(async () => {
+      await page.getByRole('button', { name: 'Search for a failure' }).press('Enter', { timeout: 2000 });
+      await expect(page.getByText(/^Fixed, at a cost of/)).toBeVisible({ timeout: 20_000 });
+    }).toPass({ timeout: 50_000 });
+    await expect(page.getByText(`Fixed, at a cost of ${best.cost.total}. That is the cheapest repair.`)).toBeVisible();
+    await expect(page.getByRole('link', { name: /^Next: |^All levels/ })).toBeVisible();
+  });
+}
+
+test('a failed repair shows how it breaks', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/demos/fix/fix-paused-holder');
+  await expect(async () => {
+    await page.getByRole('button', { name: 'Search for a failure' }).click();
+    await expect(page.getByText(/increments were accepted, but/)).toBeVisible({ timeout: 5000 });
+  }).toPass();
+  await page.getByRole('button', { name: 'Show how it breaks' }).click();
+  await expect(page.getByRole('note').filter({ hasText: /Broken: .*overwrote/ })).toBeVisible();
+});
+
+test('turned knobs have an address; a repair from a link counts once its reader turns a knob', async ({
+  page,
+  browser,
+}) => {
+  const level = repairLevels.find(({ id }) => id === 'fix-bare-delete');
+  const best = level && bestRepair(level);
+  if (!level || !best) throw new Error('there is a repair');
+  const labels = level.knobs.map(({ settings }, at) => settings[best.picks[at] ?? 0]?.label ?? '');
+  const radio = (on: Page, at: number, label = labels[at] ?? '') =>
+    on.getByRole('group', { name: level.knobs[at]?.name }).getByRole('radio', { name: label, exact: true });
+  await page.goto(`/demos/fix/${level.id}`);
+  for (const at of labels.keys()) {
+    await expect(async () => {
+      await radio(page, at).click();
+      await expect(radio(page, at)).toBeChecked();
+    }).toPass();
+  }
+  await page.getByRole('button', { name: 'Back', exact: true }).press('Enter');
+  await expect(page).toHaveURL(/\?release=delete-if-the-value-is-mine.*&at=\d+$/);
+  const address = page.url();
+  await page.reload();
+  for (const at of labels.keys()) await expect(radio(page, at)).toBeChecked();
+
+  const other = await (await browser.newContext()).newPage();
+  const sent: string[] = [];
+  other.on('request', (request) => request.method() === 'POST' && sent.push(request.url()));
+  await other.goto(address);
+  for (const at of labels.keys()) await expect(radio(other, at)).toBeChecked();
+  expect(await tableOf(other)).toEqual(await tableOf(page));
+  const search = other.getByRole('button', { name: 'Search for a failure' });
+  await search.press('Enter');
+  await expect(other.getByText('These settings came from a link')).toBeVisible({ timeout: 30_000 });
+  expect(sent).toEqual([]);
+  await radio(other, 0, level.knobs[0]?.settings[0]?.label).click();
+  await radio(other, 0).click();
+  const kept = other.waitForResponse((response) => response.url().includes('/api/me'));
+  await search.press('Enter');
+  await expect(other.getByText(`Fixed, at a cost of ${best.cost.total}.`)).toBeVisible({ timeout: 30_000 });
+  await expect(other.getByText('These settings came from a link')).toHaveCount(0);
+  await kept;
+  await other.goto('/demos/fix');
+  await expect(other.getByText(`1 of ${repairLevels.length} won`)).toBeVisible();
+  await other.context().close();
+});

@@ -1,0 +1,184 @@
+// The knobs of demos and experiments in a real browser: each turn makes another run, has an address, and can be undone.
+import { expect, test } from '@playwright/test';
+import { momentOf, ready } from '../../support/demo-page.ts';
+import { holdScripts } from '../../support/scripts.ts';
+import { test as inSharedPage } from '../../support/shared-page.ts';
+
+inSharedPage('a knob turned by keyboard runs the demo again at once, and changes the address', async ({ page }) => {
+  await page.goto('/demos/pause-no-fence');
+  await ready(page);
+  const lease = page.getByRole('slider', { name: 'Lease (TTL)' });
+  await lease.focus();
+  for (let turns = 0; turns < 8; turns += 1) await page.keyboard.press('ArrowRight');
+  await expect(lease).toHaveAttribute('aria-valuetext', '100 ms');
+  await expect(lease).toBeFocused();
+  await expect(page.getByText('This run: not broken.').first()).toBeVisible();
+  await expect(page.getByText('const lease = await lock.acquire({ ttl: 100 });').first()).toBeVisible();
+  await expect(page).toHaveURL(/ttl=100/);
+  await page.getByRole('button', { name: 'Restore the lesson’s settings' }).press('Enter');
+  await expect(page.getByText(/This run: broken/).first()).toBeVisible();
+  await expect(page).not.toHaveURL(/ttl=/);
+});
+
+inSharedPage('if turning one knob changes another, the page says so', async ({ page }) => {
+  await page.goto('/demos/pause-fence-writes');
+  await ready(page);
+  await page
+    .getByLabel('Lock', { exact: true })
+    .selectOption({ label: 'Redlock: a majority of independent Redis servers' });
+  await expect(page.getByText(/There are no tokens here that a store could compare/)).toBeVisible();
+  await expect(page.getByLabel('The store checks')).toHaveValue('none');
+  await expect(page).toHaveURL(/lock=redlock/);
+});
+
+test('the same pause against four locks, side by side and as a table, from one address', async ({ page, browser }) => {
+  await page.goto('/demos/pause-no-fence');
+  await ready(page);
+  for (const lock of [
+    'Redlock: a majority of independent Redis servers',
+    'PostgreSQL, a lock in the database',
+    'etcd',
+  ]) {
+    await page.getByLabel('Compare with').selectOption({ label: lock });
+    await expect(page.getByRole('heading', { name: lock })).toBeVisible();
+  }
+  await expect(page.getByLabel('Compare with')).toBeHidden();
+  const table = page.getByRole('region', { name: 'The compared runs as a table' });
+  await expect(table.getByRole('row')).toHaveCount(5);
+  await expect(table.getByRole('row', { name: /^Redis, one server/ })).toContainText('Broken');
+  await expect(table.getByRole('row', { name: /^PostgreSQL/ })).toContainText('Not broken');
+  const said = (await table.textContent()) ?? '';
+  const fresh = await (await browser.newContext()).newPage();
+  await expect(page).toHaveURL(/compare=redlock,sql,etcd/);
+  await fresh.goto(page.url());
+  await expect(fresh.getByRole('region', { name: 'The compared runs as a table' })).toHaveText(said);
+  await fresh.context().close();
+  await page.getByRole('button', { name: 'Remove etcd' }).press('Enter');
+  await expect(page).toHaveURL(/compare=redlock,sql(&|$)/);
+});
+
+inSharedPage('an experiment opens from its address, is broken by the search, and held by fencing', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/demos/experiment?lock=redis&faults=pause:1@A&property=no-lost-update&network=1-1&timing=corners');
+  await ready(page);
+  await page.getByRole('button', { name: 'Search for a counterexample' }).click();
+  await expect(page.getByText(/Broken with one fault\. This is the shortest failing run: \d+ moves/)).toBeVisible({
+    timeout: 30_000,
+  });
+  await page.getByRole('button', { name: 'Show me' }).click();
+  await expect(page.getByText(/This run: broken/).first()).toBeVisible();
+  await page.getByLabel('The store checks').selectOption({ label: 'The token on reads and writes' });
+  await page.getByRole('button', { name: 'Search for a counterexample' }).click();
+  await expect(page.getByText(/No failure found with up to one fault \([\d,]+ states/)).toBeVisible({
+    timeout: 45_000,
+  });
+  await expect(page).toHaveURL(/fence=reads-and-writes/);
+});
+
+inSharedPage('a bad knob or experiment in the address gives a message and a way back', async ({ page }) => {
+  for (const [address, sentence] of [
+    ['/demos/pause-no-fence?lock=paxos', /The link asks for a lock called “paxos”, which does not exist\./],
+    ['/demos/pause-no-fence?ttl=99999999', /The link’s “ttl” must be/],
+    ['/demos/pause-no-fence?lock=redlock&fence=writes', /settings conflict/],
+    ['/demos/pause-no-fence?compare=redlock,<script>', /list of locks to compare is not valid/],
+    ['/demos/pause-no-fence?ttl=20&moves=99999&sum=x&at=3', /The moves in the link cannot be read/],
+    ['/demos/experiment?lock=constructor', /The link asks for a lock called “constructor”, which does not exist\./],
+    ['/demos/experiment?faults=pause:999', /The link’s “faults” must be a list/],
+    ['/demos/experiment?lock=mutex&property=rising-tokens', /settings conflict/],
+  ] as const) {
+    const response = await page.goto(address);
+    expect(response?.status(), address).toBe(200);
+    const alert = page.getByRole('alert').filter({ hasText: sentence });
+    await expect(alert, address).toBeVisible();
+    const wayBack = alert.getByRole('link', { name: /^Continue with/ });
+    await expect(wayBack).toHaveAttribute('href', address.split('?')[0] ?? '');
+  }
+  await page.getByRole('link', { name: /^Continue with/ }).click();
+  await ready(page);
+  await expect(page.getByRole('alert').filter({ hasText: /The link/ })).toHaveCount(0);
+});
+
+test('knobs that are turned before the page’s scripts have loaded are not lost', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const open = await holdScripts(page);
+  await page.goto('/demos/experiment?lock=redis&faults=pause:1', { waitUntil: 'commit' });
+  await page.getByLabel('The store checks').selectOption('reads-and-writes');
+  await page.getByLabel('Lock', { exact: true }).selectOption('etcd');
+  const lease = page.getByRole('slider', { name: 'Lease (TTL)' });
+  await lease.focus();
+  await page.keyboard.press('ArrowRight');
+  open();
+  await ready(page);
+  await expect(page).toHaveURL(/lock=etcd.*ttl=35.*fence=reads-and-writes/);
+  await expect(page.getByLabel('The store checks')).toHaveValue('reads-and-writes');
+  await expect(lease).toHaveAttribute('aria-valuetext', '35 ms');
+  await expect(page.getByText(/^etcd, 2 clients, lease 35 ms/)).toBeVisible();
+});
+
+inSharedPage(
+  'an experiment whose quiet run breaks nothing opens at the start of that run, and says so',
+  async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto('/demos/experiment?lock=redis&faults=pause:1');
+    await ready(page);
+    expect(await momentOf(page)).toBe(0);
+    await expect(page.getByText(/^No fault has happened yet\./)).toBeVisible();
+    expect(await page.getByRole('region', { name: /timeline/ }).evaluate((box) => box.scrollLeft)).toBe(0);
+    await page.getByRole('button', { name: /^Pause A for 60 ms/ }).press('Enter');
+    await expect(page.getByText('What goes wrong in this run: pause A for 60 ms.')).toBeVisible();
+  },
+);
+
+inSharedPage('the length of a pause can be chosen, changes the address, and decides what breaks', async ({ page }) => {
+  await page.goto('/demos/experiment?lock=redis&faults=pause:1&network=1-1&timing=corners');
+  await ready(page);
+  const length = page.getByRole('group', { name: 'How long it lasts' }).getByLabel(/Pause/);
+  await length.selectOption({ label: '5 ms' });
+  await expect(page).toHaveURL(/faults=pause:1=5/);
+  await expect(page.getByText(/Allowed: pause \(5 ms\) once/)).toBeVisible();
+  const search = page.getByRole('button', { name: 'Search for a counterexample' });
+  await search.press('Enter');
+  await expect(page.getByText(/No failure found with up to one fault/)).toBeVisible({ timeout: 30_000 });
+  await length.selectOption({ label: '60 ms, twice the lease' });
+  await search.press('Enter');
+  await expect(page.getByText(/Broken with one fault/)).toBeVisible({ timeout: 30_000 });
+});
+
+inSharedPage(
+  'undo works for knobs and moves alike, and takes back the whole movement of a slider',
+  async ({ page }) => {
+    await page.goto('/demos/experiment?lock=redis&faults=pause:1');
+    await ready(page);
+    await page.getByRole('button', { name: /^Pause A for 60 ms/ }).press('Enter');
+    const lease = page.getByRole('slider', { name: 'Lease (TTL)' });
+    await lease.focus();
+    for (let turns = 0; turns < 3; turns += 1) await page.keyboard.press('ArrowRight');
+    await expect(lease).toHaveAttribute('aria-valuetext', '45 ms');
+    const undo = page.getByRole('button', { name: 'Undo' });
+    await undo.press('Enter');
+    await expect(lease).toHaveAttribute('aria-valuetext', '30 ms');
+    await expect(page.getByText('What goes wrong in this run: pause A for 60 ms.')).toBeVisible();
+    await undo.press('Enter');
+    await expect(page.getByText(/^(No fault has happened yet|This run allows no faults)/)).toBeVisible();
+    const redo = page.getByRole('button', { name: 'Redo' });
+    await redo.press('Enter');
+    await redo.press('Enter');
+    await expect(lease).toHaveAttribute('aria-valuetext', '45 ms');
+    // Nothing is left to redo, and the focus stays on the button.
+    await expect(redo).toHaveAttribute('aria-disabled', 'true');
+    await expect(redo).toBeFocused();
+  },
+);
+
+inSharedPage('a search that does not finish offers a coarser one, which does', async ({ page }) => {
+  await page.goto('/demos/experiment?lock=redis&faults=pause:1&fence=reads-and-writes&network=1-1&maxStates=600');
+  await ready(page);
+  await page.getByRole('button', { name: 'Search for a counterexample' }).press('Enter');
+  await expect(page.getByText(/Stopped after .* at the state limit: unknown/)).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText('The search may finish with clients that give up or shorter work.')).toBeVisible();
+  await page.getByRole('button', { name: /^Search faster/ }).press('Enter');
+  await expect(page.getByText(/No failure found .*trying each move at its earliest and latest time/)).toBeVisible({
+    timeout: 30_000,
+  });
+  await expect(page.getByRole('button', { name: 'Search for a counterexample' })).toBeFocused();
+});

@@ -1,0 +1,70 @@
+// A lesson shows its core and the passages for the reader's level. The rest is folded, and links open the folds.
+import { expect, type Locator, type Page, test } from '@playwright/test';
+import type { Depth } from '#lib/cards/card.ts';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
+
+const { cards, quizzes, sections, moved } = lessonBySlug('fencing')!;
+const fold = (page: Page, level: Depth): Locator => page.locator(`[data-passage=${level}]`).first();
+
+async function expectLevel(page: Page, level: Depth): Promise<void> {
+  await expect(page.getByRole('link', { name: `, ${minutesAt(sections, level)} minutes` })).toBeVisible();
+  await expect(fold(page, 'senior')).toHaveJSProperty('open', level !== 'mid');
+  await expect(fold(page, 'staff')).toHaveJSProperty('open', level === 'staff');
+}
+
+test('a newcomer reads at senior level, and another level changes the folds and the minutes', async ({ page }) => {
+  await page.goto('/lessons/fencing');
+  await expect(page.getByRole('radio', { name: 'Senior' })).toBeChecked();
+  await expectLevel(page, 'senior');
+  await page.getByRole('radio', { name: 'Staff' }).check();
+  await expectLevel(page, 'staff');
+  for (const { id, core } of [...cards, ...quizzes]) {
+    await expect(page.locator(`#${id}`)).toBeVisible({ visible: core === true });
+  }
+  await page.getByRole('radio', { name: 'Mid' }).check();
+  await expectLevel(page, 'mid');
+  // The choice applies before the page's scripts have loaded.
+  await page.route('**/_next/**/*.js', (route) => route.abort());
+  await page.reload();
+  await expectLevel(page, 'mid');
+  await fold(page, 'staff').locator('> summary').press('Enter');
+  await expect(fold(page, 'staff').locator('> p').first()).toBeVisible();
+});
+
+test('a link opens the fold that it leads into, also from a former anchor', async ({ page }) => {
+  await page.addInitScript(() => localStorage.setItem('fencepost-depth', 'mid'));
+  const card = cards.find(({ core }) => !core)!;
+  await page.goto(`/lessons/fencing#${card.id}`);
+  await expect(page.locator(`#${card.id}`)).toBeInViewport();
+  await expectLevel(page, 'mid');
+  await page.goto(`/lessons/fencing#${await fold(page, 'senior').locator('h3').first().getAttribute('id')}`);
+  await page.reload();
+  await expect(fold(page, 'senior').locator('> p').first()).toBeInViewport();
+  const [former, now] = Object.entries(moved)[0]!;
+  await page.goto(`/lessons/fencing#${former}`);
+  await expect(page.locator(`#${now}`)).toBeInViewport();
+});
+
+test('going back returns to the fold that the reader had opened', async ({ page }) => {
+  await page.goto('/lessons/fencing');
+  await expect(page.getByRole('radio', { name: 'Senior' })).toBeChecked();
+  await fold(page, 'staff').locator('> summary').click();
+  const link = fold(page, 'staff').locator('.claim a').first();
+  await link.click();
+  await expect(page).toHaveURL(/\/demos\//);
+  await page.goBack();
+  await expect(link).toBeInViewport();
+});
+
+test('a first plan takes the level chosen in a lesson, and a new device takes it from the plan', async ({ page }) => {
+  await page.goto('/lessons/fencing');
+  await page.getByRole('radio', { name: 'Staff' }).check();
+  await page.goto('/plan');
+  await expect(page.getByRole('radio', { name: 'Staff' })).toBeChecked();
+  await page.getByRole('main').locator('[data-enter]').click();
+  await expect.poll(async () => (await (await page.request.get('/api/me')).json()).depth).toBe('staff');
+  await page.addInitScript(() => localStorage.clear());
+  await page.goto('/lessons/fencing');
+  await expectLevel(page, 'staff');
+});

@@ -1,0 +1,257 @@
+// The mixed quiz: a newcomer's round by keyboard alone, addresses that keep a round, histories that the engine makes, and malformed
+// addresses.
+import { expect, type Page, test } from '@playwright/test';
+import { histories } from '#content/histories.ts';
+import { allLessons } from '#lib/node/course/lessons.ts';
+import { judge, traceQuestionOf } from '#lib/node/course/quiz/judge.ts';
+import type { Quiz } from '#lib/quiz/quiz.ts';
+import { expectVerdict } from '../../support/verdict.ts';
+
+/** Waits for hydration. Before it, a form without an action would only reload the page. */
+async function hydrated(page: Page) {
+  await page.waitForLoadState('networkidle');
+}
+
+const question = (page: Page) => page.getByRole('main').getByRole('heading', { level: 2 });
+
+/** Gives some answer to any kind of question, with Tab, the arrows, Space and Enter. */
+async function answerByKeyboard(page: Page) {
+  const main = page.getByRole('main');
+  const place = await main.getByText(/^Question \d+ of \d+$/).textContent();
+  const kind = await main
+    .getByText(/^(Choose one|Choose all|Put in order|Type a number|Predict|Judge a history)/)
+    .textContent();
+  const reach = async (what: () => Promise<boolean>) => {
+    for (let presses = 0; presses < 40; presses += 1) {
+      if (await what()) return;
+      await page.keyboard.press('Tab');
+    }
+    throw new Error(`the keyboard does not reach what it should in ${place} (${kind})`);
+  };
+  const focused = (property: string) => () =>
+    page.evaluate((css) => document.activeElement?.matches(css) === true, property);
+  if (kind === 'Type a number') {
+    await reach(focused('form input[inputmode]'));
+    await page.keyboard.type('12');
+  } else if (kind !== 'Put in order') {
+    await reach(focused('form input:not([name=sureness])'));
+    await page.keyboard.press('Space');
+  }
+  await reach(focused('input[name=sureness]'));
+  await page.keyboard.press('Space');
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('ArrowRight');
+  await expect(main.getByRole('radio', { name: 'Certain' })).toBeChecked();
+  await page.keyboard.press('Enter');
+  await expect(main.getByRole('button', { name: /Next question|See the result/ })).toBeFocused();
+  const verdict = main.getByRole('status').getByText(/^(Right|Wrong, and you were certain)\.$/);
+  await expectVerdict(verdict, (await verdict.textContent()) === 'Right.' ? 'right' : 'wrong');
+  // Wrong options that were not chosen stay grey.
+  const ofOptions = await main.locator('form b:has([data-mark]):not([class*=text-muted])').all();
+  expect(ofOptions.length).toBeGreaterThan(0);
+  for (const one of ofOptions)
+    await expectVerdict(one, (await one.textContent())?.startsWith('Right') ? 'right' : 'wrong');
+  await page.keyboard.press('Enter');
+  await expect(main.getByText(place ?? '', { exact: true })).toBeHidden();
+}
+
+test('a newcomer does a round by keyboard alone, sees where they were certain and wrong, and repeats the missed questions', async ({
+  page,
+}) => {
+  test.setTimeout(120_000);
+  await page.goto('/quiz');
+  await hydrated(page);
+  await expect(page.getByText('You have not read a lesson yet')).toBeVisible();
+  await page.getByRole('radio', { name: '5', exact: true }).focus();
+  await page.keyboard.press('Space');
+  await page.keyboard.press('Enter');
+  await expect(page).toHaveURL(/\/quiz\?seed=\d+&n=5&depth=senior&of=/);
+  await hydrated(page);
+  // A new round does not take the focus. After the first answer, the focus follows the questions.
+  await question(page).focus();
+  for (let asked = 0; asked < 5; asked += 1) await answerByKeyboard(page);
+  const result = page.getByRole('heading', { name: /^\d of 5 right$/ });
+  await expect(result).toBeFocused();
+  await expect(page.getByText(/^You were certain 5 times/)).toBeVisible();
+  await expect(page.getByRole('table', { name: 'By lesson' }).getByRole('row')).not.toHaveCount(0);
+  await expect(page.getByRole('table', { name: 'By confidence' }).getByRole('row')).toHaveCount(4);
+  const right = Number((await result.textContent())?.[0]);
+  if (right === 5) return;
+  const missed = page.getByRole('list').filter({ hasText: 'You were certain' }).getByRole('listitem');
+  await expect(missed).toHaveCount(5 - right);
+  await expectVerdict(missed.first().getByText('Wrong', { exact: true }), 'wrong');
+  await expectVerdict(missed.first().getByText('Right', { exact: true }), 'right');
+  await missed.first().getByRole('button', { name: 'Make it a card' }).click();
+  await expect(missed.first().getByText('In today’s review')).toBeVisible();
+  await page.getByRole('link', { name: /Retry the missed/ }).click();
+  await expect(page).toHaveURL(/depth=senior&only=/);
+  await expect(page.getByText(`Question 1 of ${5 - right}`)).toBeVisible();
+});
+
+test('a reload keeps the round and its progress, and another reader gets the same questions', async ({
+  page,
+  browser,
+}) => {
+  const address = '/quiz?seed=4821&n=5&depth=mid&of=seat-14a.bathroom-key.fencing';
+  await page.goto(address);
+  await hydrated(page);
+  const first = await question(page).textContent();
+  await question(page).focus();
+  await answerByKeyboard(page);
+  const second = await question(page).textContent();
+  expect(second).not.toBe(first);
+  await page.reload();
+  await expect(page.getByText('Question 2 of 5')).toBeVisible();
+  await expect(question(page)).toHaveText(second ?? '');
+  const other = await (await browser.newContext()).newPage();
+  await other.goto(new URL(address, page.url()).href);
+  await expect(question(other)).toHaveText(first ?? '');
+});
+
+test('how sure the learner was counts on the progress page', async ({ page }) => {
+  await page.goto('/quiz?seed=4821&n=5&depth=mid&of=seat-14a.bathroom-key.fencing');
+  await hydrated(page);
+  await question(page).focus();
+  const kept = page.waitForResponse((response) => response.request().method() === 'POST');
+  await answerByKeyboard(page);
+  await kept;
+  await page.goto('/progress');
+  await expect(page.getByRole('row', { name: /^Certain [01] of 1 right/ })).toBeVisible();
+  await expect(page.getByRole('row', { name: 'A guess none yet' })).toBeVisible();
+});
+
+test('a round has questions from the lessons that were read, no deeper than chosen', async ({ page }) => {
+  await page.goto('/lessons/fencing');
+  await page.getByRole('button', { name: 'Mark as read' }).click();
+  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  await page.goto('/quiz');
+  await hydrated(page);
+  await expect(page.getByText('You have read one lesson')).toBeVisible();
+  await page.getByRole('radio', { name: 'Mid', exact: true }).check();
+  await page.getByRole('button', { name: 'Start' }).click();
+  await expect(page).toHaveURL(/depth=mid&of=fencing$/);
+  await page.goto('/quiz');
+  await expect(page.getByRole('radio', { name: 'Mid', exact: true })).toBeChecked();
+});
+
+test('the clock can be stopped, and answers still count when time has run out', async ({ page }) => {
+  await page.clock.install();
+  await page.goto('/quiz?seed=1&n=5&depth=mid&of=seat-14a&clock=on');
+  await expect(page.getByText('Question 1 of 5')).toBeVisible();
+  await expect(page.getByText(/^About .* left$/)).toBeVisible();
+  await hydrated(page);
+  await page.clock.runFor(160_000);
+  await expect(page.getByText('Out of time, but you can still answer')).toBeVisible();
+  await expect(page.getByText('Time is up.')).toBeAttached();
+  await page.getByRole('button', { name: 'Stop the clock' }).click();
+  await expect(page.getByText('Out of time')).toBeHidden();
+  await expect(page.getByRole('button', { name: 'Check' })).toBeVisible();
+});
+
+const asked = histories.find(({ id }) => id === 'history-pause-no-fence-refused')!;
+const quiz: Quiz = { ...asked, kind: 'trace', question: '', options: [] };
+
+test('a history is judged as the engine judges it, and its link opens the run at that step', async ({ page }) => {
+  const seed = [1, 2, 3, 4, 5, 6, 7].find((one) => traceQuestionOf(quiz, one)?.brokenAt !== null)!;
+  const known = traceQuestionOf(quiz, seed)!;
+  expect(judge(quiz, [seed, known.right])).toBe(true);
+  await page.goto(`/quiz/history?q=${asked.id}&seed=${seed}`);
+  await hydrated(page);
+  await page.getByRole('radio').nth(known.right).check();
+  await page.getByRole('button', { name: 'Check' }).click();
+  await expect(page.getByText('Right.', { exact: true })).toBeFocused();
+  await expectVerdict(page.getByText('Right.', { exact: true }), 'right');
+  await expectVerdict(page.getByText('Right, your answer'), 'right');
+  await expect(page.getByText(`Broken: ${known.told}`)).toBeVisible();
+  await page.waitForLoadState('networkidle');
+  await expect(page.getByText('Not saved')).toBeHidden();
+  await page.getByRole('link', { name: 'Open this run at this step' }).click();
+  await expect(page).toHaveURL(new RegExp(`/demos/${asked.demo}`));
+  await expect(page.getByText(known.told).first()).toBeVisible();
+});
+
+test('after a wrong answer to a history, its card can be reviewed', async ({ page }) => {
+  const known = traceQuestionOf(quiz, 5)!;
+  await page.goto(`/quiz/history?q=${asked.id}&seed=5`);
+  await hydrated(page);
+  await page
+    .getByRole('radio')
+    .nth((known.right + 1) % known.options.length)
+    .check();
+  await page.getByRole('button', { name: 'Check' }).click();
+  const verdict = page.getByText('Wrong.', { exact: true });
+  await expect(verdict).toBeFocused();
+  await expectVerdict(verdict, 'wrong');
+  await expectVerdict(page.getByText('Wrong, your answer'), 'wrong');
+  await expectVerdict(page.getByText('Right, but you missed it'), 'right');
+  await page.getByRole('button', { name: 'Make it a card' }).click();
+  await expect(page.getByText('In today’s review')).toBeVisible();
+});
+
+test('“Another history” shows a different one, and its address repeats it', async ({ page }) => {
+  await page.goto(`/quiz/history?q=history-pause-no-fence-safe&seed=1`);
+  await hydrated(page);
+  const shown = () => page.getByRole('list', { name: 'The history' }).textContent();
+  const before = await shown();
+  await page.getByRole('button', { name: 'Another history' }).click();
+  await expect(page).not.toHaveURL(/seed=1$/);
+  // Two seeds in a row may give the same history; three hardly ever do.
+  if ((await shown()) === before) await page.getByRole('button', { name: 'Another history' }).click();
+  await expect.poll(shown).not.toBe(before);
+  const after = await shown();
+  await page.reload();
+  expect(await shown()).toBe(after);
+});
+
+test('a lesson asks about a history, makes another on request, and judges the new one', async ({ page }) => {
+  const lesson = allLessons().find(({ quizzes }) => quizzes.some(({ kind }) => kind === 'trace'))!;
+  const own = lesson.quizzes.find(({ kind }) => kind === 'trace')!;
+  await page.goto(`/lessons/${lesson.slug}#${own.id}`);
+  await hydrated(page);
+  const section = page.locator(`section#${own.id}`);
+  const link = section.getByRole('link', { name: 'Link to this one' });
+  const before = await link.getAttribute('href');
+  await section.getByRole('button', { name: 'Another history' }).click();
+  await expect(link).not.toHaveAttribute('href', before ?? '');
+  await expect(section.getByRole('heading')).toBeFocused();
+  const seed = Number(/seed=(\d+)/.exec((await link.getAttribute('href')) ?? '')?.[1]);
+  await section.getByRole('radio').nth(traceQuestionOf(own, seed)!.right).check();
+  await section.getByRole('button', { name: 'Check' }).click();
+  await expect(section.getByText('Right.', { exact: true })).toBeFocused();
+});
+
+test('a quiz link with a bad value shows a message and a way on', async ({ page }) => {
+  for (const [address, words] of [
+    ['/quiz?seed=abc&n=10', 'The seed in the link must be'],
+    ['/quiz?seed=1&n=100000', 'The number of questions in the link must be'],
+    ['/quiz?seed=1&n=%3Cscript%3E', 'The number of questions in the link must be'],
+    ['/quiz?seed=1&n=5&depth=principal', 'The depth in the link'],
+    ['/quiz?seed=1&n=5&of=no-such-lesson', 'These lessons have no questions'],
+    ['/quiz?seed=1&only=no-such-question', 'These lessons have no questions'],
+    ['/quiz/history?q=no-such-question', 'The question in the link does not exist'],
+    [`/quiz/history?q=${asked.id}&seed=-5`, 'The seed in the link must be'],
+  ] as const) {
+    const response = await page.goto(address);
+    expect(response?.status(), address).toBe(200);
+    await expect(page.getByRole('main').getByRole('alert'), address).toContainText(words);
+  }
+  await page.goto('/quiz?seed=9');
+  await expect(page).toHaveURL(/n=10&depth=staff&of=/);
+  await expect(page.getByText('Question 1 of 10')).toBeVisible();
+});
+
+test('at phone width a round and a history never scroll sideways', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const lessons = allLessons().map(({ slug }) => slug);
+  for (const address of [
+    '/quiz',
+    `/quiz?seed=3&n=10&depth=staff&of=${lessons.slice(0, 5).join('.')}`,
+    ...histories.slice(0, 8).map(({ id }) => `/quiz/history?q=${id}&seed=2`),
+  ]) {
+    await page.goto(address);
+    const sideways = await page.evaluate(
+      () => document.documentElement.scrollWidth - document.documentElement.clientWidth,
+    );
+    expect(sideways, address).toBeLessThanOrEqual(0);
+  }
+});

@@ -1,0 +1,233 @@
+// A spoken answer from the question to its cards, and the field that it is given in.
+import { expect, type Page, test } from '@playwright/test';
+import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { objectionsInBothThemes } from '../../support/axe.ts';
+import { byKeyboard, byThumb, type Hand } from '../../support/hands.ts';
+import { hearErrors, holdScripts, hydrated } from '../../support/scripts.ts';
+
+const weak =
+  'um so i would take a redis lock on the seat with a ttl of thirty seconds then read the seat and write the booking and the lock ' +
+  'guarantees that only one server can sell it and for the money i authorise the card first then confirm the seat and then capture ' +
+  'the payment with an idempotency key for each step';
+const point = (id: string) => rubricOf('booking').points.find((one) => one.id === id)!;
+const mended = point('conditional-update').reply;
+
+const field = (page: Page) => page.getByRole('main').getByRole('textbox');
+const heading = (page: Page) => page.getByRole('heading', { level: 1 });
+const button = (page: Page, name: RegExp | string) => page.getByRole('button', { name }).first();
+const region = (page: Page, name: string) => page.getByRole('region', { name });
+const refusal = (page: Page) => page.getByRole('main').getByRole('alert');
+const saved = (page: Page) => expect(page.locator('[data-saved=true]')).toBeVisible();
+
+async function say(page: Page, press: Hand, text: string): Promise<void> {
+  await expect(press === byThumb ? heading(page) : field(page)).toBeFocused();
+  if (press === byThumb) await field(page).tap();
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.insertText(text);
+  await (press === byThumb ? button(page, /^(Done|Attack again)/).tap() : page.keyboard.press('Control+Enter'));
+}
+
+async function expectScreen(page: Page, title: RegExp | string): Promise<void> {
+  await expect(heading(page)).toContainText(title);
+  expect(await objectionsInBothThemes(page, { within: 'main', targets: true })).toEqual([]);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(
+    page.viewportSize()!.width,
+  );
+}
+
+async function answerAndCorrect(page: Page, press: Hand): Promise<void> {
+  const html = await (await page.goto('/practice/booking'))?.text();
+  expect(html).not.toMatch(/conditional.update|unique constraint/i);
+  await expectScreen(page, 'How do you sell each seat');
+  await say(page, press, weak);
+  await expectScreen(page, /^One point, \w+ mistake/);
+  await expect(page.getByRole('listitem').filter({ hasText: point('payment-order').label })).toContainText('capture');
+  const count = await heading(page).innerText();
+  for (const name of [/^Disagree/, /^I said this/]) {
+    await press(page, button(page, name));
+    await expect(heading(page)).not.toHaveText(count);
+    await press(page, button(page, /^Undo/));
+    await expect(heading(page)).toHaveText(count);
+  }
+}
+
+async function replyToFollowUps(page: Page, press: Hand): Promise<void> {
+  await press(page, button(page, /^First follow-up/));
+  await expectScreen(page, 'What stops its write?');
+  await say(page, press, 'I would make the TTL much longer, so the lock can never expire while the server works.');
+  await expectScreen(page, 'Not fixed yet');
+  await press(page, button(page, /^Next follow-up/));
+  await saved(page);
+  await page.reload();
+  await expect(heading(page)).toHaveText(point('expiring-hold').ask);
+  await say(
+    page,
+    press,
+    'I store a hold with an expiry time in the seat row, and after ten minutes the hold expires and the next buyer can take it.',
+  );
+  await expect(heading(page)).toHaveText('That answers it');
+  await expect(page.getByText(point('expiring-hold').reply)).toBeVisible();
+  await press(page, button(page, /^Next follow-up/));
+  await press(page, button(page, /^Skip$/));
+}
+
+async function mendDesign(page: Page, press: Hand): Promise<void> {
+  await press(page, button(page, /^Attack my design/));
+  await expectScreen(page, /freezes here for 40.seconds/);
+  await say(page, press, 'Nothing.');
+  await expect(page.getByText('Your reply did not change the design.')).toBeVisible();
+  await say(page, press, 'I renew the lock with a heartbeat.');
+  await expect(page.getByText(/^Heard: .*renewed/)).toBeVisible();
+  await expectScreen(page, 'Nothing stopped it');
+  await say(page, press, mended);
+  await expectScreen(page, /^Nothing broke: .*pause/);
+  await press(page, button(page, /^Show a strong answer/));
+}
+
+async function compareAndRepeat(page: Page, press: Hand): Promise<void> {
+  const { card, label } = point('conditional-update');
+  await expect(region(page, 'A strong answer')).toContainText('conditional update');
+  await expect(region(page, 'Cards for your next review')).toContainText(card.q);
+  await press(page, page.getByRole('link', { name: 'Say it again' }));
+  await expect(region(page, 'Your attempts')).toContainText('1 of 6 points');
+  await expect(field(page)).toHaveValue('');
+  await say(page, press, mended);
+  await press(page, button(page, 'Skip to the strong answer'));
+  await expect(region(page, 'Since your last attempt')).toContainText(`Gained: ${label}`);
+  await expect(region(page, 'Since your last attempt')).toContainText(`Lost: ${point('payment-order').label}`);
+  await saved(page);
+  await expectScreen(page, 'Your answer and a strong one');
+  await page.goto('/review/deck');
+  await expect(page.getByRole('main')).toContainText(card.q);
+}
+
+const phone = { viewport: { width: 390, height: 780 }, hasTouch: true, isMobile: true };
+
+for (const [name, press, device] of [
+  ['by keyboard', byKeyboard, {}],
+  ['on a phone', byThumb, phone],
+] as const) {
+  test.describe(name, () => {
+    test.use(device);
+    test('an answer is heard, asked back, attacked, mended and saved, and a missed point becomes a card', async ({
+      page,
+    }) => {
+      test.slow();
+      const errors = hearErrors(page);
+      for (const part of [answerAndCorrect, replyToFollowUps, mendDesign, compareAndRepeat]) await part(page, press);
+      expect(errors).toEqual([]);
+    });
+  });
+}
+
+test('the text survives hydration, a refusal, a failed save and a closed tab', async ({ page, context }) => {
+  const wake = await holdScripts(page);
+  await page.goto('/practice/booking', { waitUntil: 'commit' });
+  await field(page).fill('asdf');
+  wake();
+  await hydrated(field(page));
+  await button(page, /^Done/).click();
+  await expect(refusal(page)).toHaveText('Say what you would build, and why.');
+  await expect(field(page)).toHaveValue('asdf');
+  await page.route('**/practice/booking', (route) => route.abort());
+  await field(page).fill(weak);
+  await button(page, /^Done/).click();
+  await expect(refusal(page)).toContainText('Not saved');
+  await page.close();
+  const tab = await context.newPage();
+  await tab.goto('/practice/booking');
+  await expect(field(tab)).toHaveValue(weak);
+});
+
+test('a correction is still there after a visit to a lesson', async ({ page }) => {
+  await page.goto('/practice/booking');
+  await say(page, byKeyboard, mended);
+  await button(page, /^I said this/).click();
+  await page
+    .getByRole('link', { name: /^Lesson:/ })
+    .first()
+    .click();
+  await page.waitForURL(/lessons/);
+  await page.goBack();
+  await expect(heading(page)).toHaveText('Two points');
+});
+
+test('Enter opens a follow-up with an empty field', async ({ page }) => {
+  await page.goto('/practice/booking');
+  await say(page, byKeyboard, mended);
+  await expect(heading(page)).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(field(page)).toBeFocused();
+  await expect(field(page)).toHaveValue('');
+});
+
+test('the design of a template answer is attacked, and the search can be stopped', async ({ page }) => {
+  await page.goto('/practice/booking?lock=redis&ttl=30&fencing=none');
+  await button(page, 'Save attempt').click();
+  const attack = page.getByRole('link', { name: 'Attack this design' });
+  await hydrated(attack);
+  // The first search never gets its request, so it runs until it is stopped.
+  await page.evaluate(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = () => Object.assign(Worker.prototype, { postMessage });
+  });
+  const [worker] = await Promise.all([page.waitForEvent('worker'), attack.click()]);
+  await Promise.all([new Promise((resolve) => worker.once('close', resolve)), button(page, 'Stop').click()]);
+  for (const name of [/^Attack again/, 'I don’t know', 'Show me']) await button(page, name).click();
+  await expect(heading(page)).toContainText('Nothing broke');
+  await page.getByText('Change', { exact: true }).click();
+  const check = page.getByLabel('Check in the store');
+  await check.press('Home');
+  await expect(heading(page)).toContainText('freezes');
+  await expect(check).toBeFocused();
+});
+
+test.describe('without script', () => {
+  test.use({ javaScriptEnabled: false });
+  test('the first answer is posted and heard', async ({ page }) => {
+    await page.goto('/practice/booking');
+    await field(page).fill('asdf');
+    await button(page, /^Done/).click();
+    await expect(refusal(page)).toContainText('Say what');
+    await expect(field(page)).toHaveValue('asdf');
+    await field(page).fill(mended);
+    await button(page, /^Done/).click();
+    await expect(heading(page)).toHaveText('One point');
+  });
+});
+
+/** Chrome with a recogniser that needs a download, hears two phrases, and then finds the microphone blocked. */
+function fakeRecogniser(): void {
+  const phrases = ['I update the seat', 'only if it is free'];
+  class SpeechRecognition {
+    static available = async () => 'downloadable';
+    static install = async () => true;
+    processLocally = false;
+    onresult = (_: unknown) => {};
+    onerror = (_: unknown) => {};
+    abort() {}
+    async start() {
+      const phrase = await Promise.resolve(this.processLocally && phrases.shift());
+      if (!phrase) return this.onerror({ error: 'not-allowed' });
+      for (const transcript of ['a first guess', phrase]) this.onresult({ results: [[{ transcript }]] });
+    }
+  }
+  Object.assign(window, { SpeechRecognition, chrome: { app: {} } });
+}
+
+test('speech is recognised on the device and added to the text, and the clock counts past the time', async ({
+  page,
+}) => {
+  await page.addInitScript(fakeRecogniser);
+  await page.clock.install();
+  const response = await page.goto('/practice/booking');
+  expect(response?.headers()['permissions-policy']).toContain('microphone=(self)');
+  await button(page, 'Download speech recognition').click();
+  await button(page, /^Speak/).click();
+  await expect(field(page)).toHaveValue('I update the seat');
+  await page.clock.fastForward('03:20');
+  await expect(page.getByRole('timer')).toHaveText(/^\+/);
+  for (const name of ['Pause', 'Speak', 'Pause', 'Speak']) await button(page, name).click();
+  await expect(refusal(page)).toHaveText('The microphone is blocked. Type, or allow it in the browser.');
+  await expect(field(page)).toHaveValue('I update the seat only if it is free');
+});

@@ -1,0 +1,115 @@
+// The wizard: one question per page, answers in the address, and an outcome with its reasons.
+import { expect, type Page, test } from '@playwright/test';
+import { test as inSharedPage } from '../../support/shared-page.ts';
+
+const answers = (page: Page) => page.getByRole('list', { name: 'Answers' });
+
+/** Chooses an answer on each page until no question is left. */
+async function walk(page: Page) {
+  for (let question = 0; question < 10 && (await answers(page).isVisible()); question += 1) {
+    const address = page.url();
+    await answers(page).getByRole('link').filter({ hasNotText: 'Not sure' }).last().click();
+    await expect(page).not.toHaveURL(address);
+  }
+  await expect(page.getByRole('heading', { name: 'Why not the others' })).toBeVisible();
+}
+
+inSharedPage('the first question is whether a lock is needed at all', async ({ page }) => {
+  await page.goto('/wizard');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/refuse the second request/);
+});
+
+inSharedPage('an outcome gives one recommendation, an alternative, reasons, flips and ways on', async ({ page }) => {
+  await page.goto('/wizard');
+  await walk(page);
+  const main = page.getByRole('main');
+  for (const name of ['What would change the recommendation', 'Why not the others']) {
+    await expect(main.getByRole('heading', { name })).toBeVisible();
+  }
+  for (const place of ['lessons', 'demos', 'practice']) {
+    await expect(main.locator(`a[href^="/${place}/"]`).first()).toBeVisible();
+  }
+  const outcome = await page.getByRole('heading', { level: 1 }).textContent();
+  await page.getByRole('region', { name: 'What would change the recommendation' }).getByRole('link').first().click();
+  await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(outcome ?? '');
+});
+
+inSharedPage('back and change keep the other answers', async ({ page }) => {
+  await page.goto('/wizard');
+  await walk(page);
+  const given = new URL(page.url()).searchParams;
+  await page.goBack();
+  await expect(answers(page)).toBeVisible();
+  await page.goForward();
+  await expect(page.getByRole('heading', { name: 'Why not the others' })).toBeVisible();
+  await page
+    .getByRole('main')
+    .getByRole('link', { name: /change/i })
+    .first()
+    .click();
+  await expect(answers(page)).toBeVisible();
+  const kept = new URL(page.url()).searchParams;
+  for (const [question, answer] of given) expect(kept.get(question)).toBe(answer);
+});
+
+test('the wizard works without script, and its address can be shared', async ({ browser, page }) => {
+  const plain = await (await browser.newContext({ javaScriptEnabled: false })).newPage();
+  await plain.goto('/wizard');
+  await walk(plain);
+  const outcome = await plain.getByRole('heading', { level: 1 }).textContent();
+  await page.goto(plain.url());
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(outcome ?? '');
+});
+
+inSharedPage('number keys choose the answers of the wizard', async ({ page }) => {
+  await page.goto('/wizard');
+  const question = await page.getByRole('heading', { level: 1 }).textContent();
+  await expect(async () => {
+    await page.keyboard.press('4');
+    await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(question ?? '', { timeout: 1_000 });
+  }).toPass();
+});
+
+inSharedPage('a malformed address still shows a question', async ({ page }) => {
+  for (const query of ['?nonsense=1', '?refuses=perhaps', `?refuses=${'x'.repeat(2000)}`, '?ask=%00&__proto__=1']) {
+    const response = await page.goto(`/wizard${query}`);
+    expect(response?.status()).toBe(200);
+    await expect(answers(page)).toBeVisible();
+  }
+});
+
+inSharedPage('"Not sure" asks simpler questions and works out the answer', async ({ page }) => {
+  const heading = page.getByRole('heading', { level: 1 });
+  await page.goto('/wizard');
+  for (const [name, next] of [
+    [/^Not sure/, /a repeat of the first/],
+    [/^Back$/, /refuse the second request/],
+    [/^Not sure/, /a repeat of the first/],
+    [/^Yes$/, /idempotency key or an event id/],
+    [/^Yes$/, /What are you protecting/],
+  ] as const) {
+    await page.getByRole('main').getByRole('link', { name }).click();
+    await expect(heading).toHaveText(next);
+  }
+  await expect(page.getByRole('region', { name: 'Your answers so far' })).toContainText('recognises a retry');
+});
+
+inSharedPage('an old link shows what was assumed, and the learner can change it', async ({ page }) => {
+  await page.goto('/wizard?refuse=condition&guarded=rows&crowd=few');
+  const assumed = page.getByRole('region', { name: 'Check what we assumed' });
+  await assumed.getByRole('link', { name: /How long/ }).click();
+  await answers(page)
+    .getByRole('link', { name: /while a user decides/ })
+    .click();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/A reservation/);
+  await expect(assumed.getByRole('listitem')).toHaveText([/One region/]);
+});
+
+inSharedPage('three rejections are in view, and the rest are folded', async ({ page }) => {
+  await page.goto('/wizard?refuse=repeat&guarded=external');
+  const rejected = page.getByRole('region', { name: 'Why not the others' });
+  await expect(rejected.getByRole('term')).toHaveText([/Redis/, /Redlock/, /ZooKeeper/]);
+  await expect(rejected.getByRole('table')).toHaveCount(0);
+  await rejected.getByText(/more options/).click();
+  await expect(rejected.getByRole('table')).toHaveCount(2);
+});

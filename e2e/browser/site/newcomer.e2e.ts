@@ -1,0 +1,158 @@
+// The whole way of a newcomer, with an empty database and no account: seat 14A, a lesson, its quiz, its cards by keyboard, the wizard,
+// practice, an account, and everything again in a second browser.
+import { expect, type Page, test } from '@playwright/test';
+import { stepsOfStory } from '../../support/first-minute.ts';
+import { gradeCard } from '../../support/keys.ts';
+
+async function runFirstMinute(page: Page) {
+  await page.goto('/');
+  const minute = page.getByRole('region', { name: 'The first minute' });
+  const run = () => minute.getByRole('button', { name: 'Run', exact: true }).click();
+  const ended = { timeout: 20_000 };
+  await expect(minute.getByText('0 tickets sold')).toBeVisible();
+  await run();
+  await expect(minute.getByText('47 tickets sold')).toBeVisible(ended);
+  // One run plays at its normal speed; the others jump to their end.
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await minute.getByRole('button', { name: 'Put a lock on it' }).click();
+  await run();
+  await expect(minute.getByText('1 ticket sold')).toBeVisible(ended);
+  await minute.getByRole('button', { name: 'Now pause the lock’s holder' }).click();
+  await expect(minute.getByText('0 tickets sold')).toBeVisible();
+  await run();
+  await expect(minute.getByText('2 tickets sold')).toBeVisible(ended);
+  await minute.getByRole('button', { name: 'Refuse the second ticket' }).click();
+  await run();
+  await expect(minute.getByText(/it refused token 1/)).toBeVisible(ended);
+  await minute.getByRole('button', { name: 'Remember it for the interview' }).click();
+  // Each card asks first, and shows its answer only on request.
+  await expect(minute.getByText(/A number that rises/)).toBeHidden();
+  await minute.getByRole('button', { name: 'Show answer' }).last().click();
+  await expect(minute.getByText(/A number that rises/)).toBeVisible();
+  await minute.getByRole('button', { name: 'Keep them, and plan tonight' }).click();
+  await expect(page.getByRole('heading', { level: 1, name: 'When is your interview?' })).toBeVisible();
+}
+
+async function readAndAnswer(page: Page) {
+  await page.goto('/lessons/fencing');
+  let answered = 0;
+  for (const question of await page.locator('section', { has: page.getByRole('radio') }).all()) {
+    const check = question.getByRole('button', { name: 'Check' });
+    if (!(await check.isVisible())) continue;
+    await question.getByRole('radio').first().check();
+    await check.click();
+    await expect(question.getByText(/^(Right\.|Wrong\.)$/)).toBeVisible();
+    answered += 1;
+  }
+  expect(answered).toBeGreaterThan(0);
+  await page.getByRole('button', { name: 'Mark as read' }).click();
+  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+}
+
+async function reviewByKeyboard(page: Page) {
+  await page.goto('/review');
+  for (let card = 0; card < 3; card += 1) {
+    await gradeCard(page, 3);
+  }
+  await expect(page.getByText('Saved', { exact: true })).toBeVisible();
+}
+
+async function walkWizard(page: Page) {
+  await page.goto('/wizard');
+  const answers = page.getByRole('list', { name: 'Answers' });
+  for (let question = 0; question < 10 && (await answers.isVisible()); question += 1) {
+    const heading = await page.getByRole('heading', { level: 1 }).textContent();
+    await answers.getByRole('link').filter({ hasNotText: 'Not sure' }).last().click();
+    await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(heading ?? '');
+  }
+  await expect(answers).toBeHidden();
+}
+
+async function practise(page: Page) {
+  await page.getByRole('main').locator('a[href^="/practice/"]').first().click();
+  await expect(page).toHaveURL(/\/practice\/[a-z-]+\/build\?/);
+  await expect(page.getByLabel('Lock')).not.toHaveValue('');
+  await page.getByRole('button', { name: 'Save attempt' }).click();
+  await expect(page).toHaveURL(/\/practice\/[a-z-]+\/[0-9a-f-]{36}/);
+}
+
+test('a newcomer walks all four journeys, signs up, and finds everything in a second browser', async ({
+  page,
+  browser,
+}) => {
+  test.setTimeout(120_000);
+  await runFirstMinute(page);
+  await readAndAnswer(page);
+  await reviewByKeyboard(page);
+  await walkWizard(page);
+  await practise(page);
+  const attempt = new URL(page.url()).pathname;
+  const email = `newcomer-${Date.now()}@example.com`;
+  await page.goto('/sign-up');
+  await page.getByLabel('E-mail').fill(email);
+  await page.getByLabel('Password').fill('a long enough password');
+  await page.getByRole('button', { name: 'Create the account' }).click();
+  await expect(page.getByText('Your account is ready.')).toBeVisible();
+
+  const second = await (await browser.newContext()).newPage();
+  expect((await second.goto(attempt))?.status()).toBe(404);
+  await second.goto('/sign-in');
+  await second.getByLabel('E-mail').fill(email);
+  await second.getByLabel('Password').fill('a long enough password');
+  await second.getByRole('button', { name: 'Sign in', exact: true }).click();
+  await expect(second.getByRole('heading', { level: 1, name: 'When is your interview?' })).toBeVisible();
+  await second.goto('/lessons/fencing');
+  await expect(second.getByText('You have read this lesson.')).toBeVisible();
+  await expect(second.getByText(/^(Right\.|Wrong\.)$/).first()).toBeVisible();
+  expect((await second.goto(attempt))?.status()).toBe(200);
+  const counts = /\d+ new, \d+ learning, \d+ to review/;
+  await page.goto('/review');
+  const here = await page.getByText(counts).textContent();
+  await second.goto('/review');
+  await expect(second.getByText(here ?? 'nothing')).toBeVisible();
+  expect(here).toMatch(/ [1-9]\d* learning/);
+});
+
+test('a learner without a plan is asked for the interview date, and told what is due', async ({ page }) => {
+  await readAndAnswer(page);
+  await page.goto('/');
+  await expect(page.getByRole('heading', { level: 1, name: 'When is your interview?' })).toBeVisible();
+  await expect(page.getByText(/\d+ cards are due/)).toBeVisible();
+});
+
+test('on a phone a run plays in view, and its result is in view when it ends', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 720 });
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/');
+  const minute = page.getByRole('region', { name: 'The first minute' });
+  for (const next of stepsOfStory) {
+    await minute.getByRole('button', { name: 'Run', exact: true }).click();
+    await expect(minute.getByText(/tickets? sold/)).toBeInViewport({ ratio: 1 });
+    await expect(minute.getByRole('img')).toBeInViewport({ ratio: 1 });
+    await expect(minute.getByRole('status')).toBeInViewport({ ratio: 1 });
+    await minute.getByRole('button', { name: next }).click();
+  }
+});
+
+test('on a phone the header is one row, and shows to which section a page belongs', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  for (const [route, place] of [
+    ['/quiz', 'Review'],
+    ['/demos', 'Lessons'],
+    ['/demos/break', 'Practice'],
+    ['/wizard', 'Wizard'],
+  ] as const) {
+    await page.goto(route);
+    const bar = page.getByRole('banner');
+    await expect(bar.locator('[aria-current]')).toHaveText(place);
+    expect((await bar.boundingBox())?.height).toBeLessThan(60);
+  }
+  await page.setViewportSize({ width: 320, height: 700 });
+  expect(await page.evaluate(() => document.documentElement.scrollWidth), 'on the smallest phone').toBe(320);
+});
+
+test('looking around saves nothing and sets no cookie', async ({ page, context }) => {
+  for (const route of ['/', '/lessons', '/lessons/fencing', '/demos', '/review', '/wizard', '/practice'])
+    await page.goto(route);
+  expect((await context.cookies()).filter((cookie) => cookie.name.includes('session'))).toEqual([]);
+});

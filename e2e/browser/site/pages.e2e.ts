@@ -1,0 +1,256 @@
+// Every route, in both themes: no accessibility violation, one h1, a title of its own, nothing wider than a phone, and no error in the
+// console.
+import { expect, type Page, test } from '@playwright/test';
+import { allLessons } from '#lib/node/course/lessons.ts';
+import { allUseCases } from '#lib/node/course/use-cases.ts';
+import { objectionsInBothThemes } from '../../support/axe.ts';
+import { reveal } from '../../support/keys.ts';
+import { oneOfEachLock } from '../../support/one-of-each-lock.ts';
+import { hearErrors } from '../../support/scripts.ts';
+import { test as inSharedPage } from '../../support/shared-page.ts';
+
+const routes = [
+  ...['/', '/lessons', '/demos', '/review', '/practice', '/sources', '/sign-in', '/sign-up', '/wizard', '/decisions'],
+  ...['/practice/booking', '/practice/booking/model', '/decisions/we-fence-our-own-writes', '/no-such-page'],
+  '/practice/booking/build',
+  ...['/plan', '/demos/experiment'],
+  ...allLessons().map(({ slug }) => `/lessons/${slug}`),
+  '/use-cases',
+  ...allUseCases().map(({ id }) => `/use-cases/${id}`),
+  ...oneOfEachLock.map(({ id }) => `/demos/${id}`),
+  ...['/demos/matrix', '/demos/matrix/nobody-stuck', '/drills', '/map', '/cheat-sheet', '/review/deck'],
+  '/review/stats',
+  ...['/quiz', '/quiz?seed=3&n=5&depth=staff&of=seat-14a.fencing', '/quiz?seed=x'],
+  ...['/quiz/history?q=history-pause-no-fence-step&seed=1', '/quiz/history?q=history-redlock-restart-safe&seed=1'],
+  '/review/export',
+  ...['/review/cards/new', '/review/cards/pauses-gap'],
+  '/review/import',
+  ...['/manual', '/manual/running', '/reset-password', '/account/delete'],
+  ...['/progress', '/demos/break', '/demos/break/paused-holder', '/demos/fix', '/demos/fix/fix-paused-holder'],
+];
+
+/** How many pixels the page is wider than the window. */
+function sidewaysOf(page: Page): Promise<number> {
+  return page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
+}
+
+// One visit checks everything, since loading a page takes longer than the checks.
+for (const route of routes) {
+  inSharedPage(`${route} has nothing that axe objects to in either theme, and fits a phone`, async ({ page }) => {
+    const errors = hearErrors(page);
+    await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
+    await page.goto(route);
+    await expect(page.getByRole('heading', { level: 1 })).toHaveCount(1);
+    expect(await objectionsInBothThemes(page, { targets: true })).toEqual([]);
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expect.poll(() => sidewaysOf(page)).toBeLessThanOrEqual(0);
+    expect(errors).toEqual([]);
+  });
+}
+
+/** Pages that look different once a learner has saved something. */
+async function visitAsLearner(page: Page, look: (what: string) => Promise<void>) {
+  await page.goto('/lessons/fencing');
+  const question = page
+    .locator('section', { has: page.getByRole('radio') })
+    .filter({ hasText: 'Choose one' })
+    .last();
+  await question.getByRole('radio').first().check();
+  await question.getByRole('button', { name: 'Check' }).click();
+  await page.getByRole('button', { name: 'Mark as read' }).click();
+  await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  await look('a lesson that was read and answered');
+  await page.goto('/');
+  await expect(page.getByRole('heading', { level: 1, name: 'When is your interview?' })).toBeVisible();
+  await look('the three questions');
+  await page.getByRole('button', { name: /Plan my evenings/ }).click();
+  await expect(page.getByRole('heading', { level: 1, name: /^Tonight/ })).toBeVisible();
+  await look('tonight');
+  await page.getByRole('button', { name: /^Start/ }).click();
+  await expect(page.getByRole('region', { name: 'Tonight' }).getByText(/min left$/)).toBeVisible();
+  await look('a step of the evening');
+  await page.getByRole('link', { name: 'Leave' }).click();
+  await expect(page.getByRole('button', { name: /^(Start|Continue)/ })).toBeVisible();
+  await page.goto('/review');
+  await look('a card');
+  await reveal(page);
+  await look('its answer');
+  await page.goto('/practice/booking/build');
+  await page.getByLabel('Lock').selectOption('redis');
+  await look('the template');
+  await page.getByRole('button', { name: 'Save attempt' }).click();
+  await expect(page.getByRole('region', { name: 'Model answer' })).toBeVisible();
+  await look('an attempt');
+  await page.goto('/wizard');
+  while (await page.getByRole('list', { name: 'Answers' }).isVisible()) {
+    const address = page.url();
+    await page
+      .getByRole('list', { name: 'Answers' })
+      .getByRole('link')
+      .filter({ hasNotText: 'Not sure' })
+      .last()
+      .click();
+    await expect(page).not.toHaveURL(address);
+  }
+  await look('an outcome of the wizard');
+  await page.goto('/sign-up');
+  await page.getByLabel('E-mail').fill(`looker-${Date.now()}-${Math.random()}@example.com`);
+  await page.getByLabel('Password').fill('a long enough password');
+  await page.getByRole('button', { name: 'Create the account' }).click();
+  await expect(page.getByText('Your account is ready.')).toBeVisible();
+  await look('the account');
+}
+
+test('axe finds nothing on the pages of a learner with saved work, and nothing is wider than a phone', async ({
+  page,
+}) => {
+  test.setTimeout(120_000);
+  const errors = hearErrors(page);
+  await visitAsLearner(page, async (what) => {
+    expect(await objectionsInBothThemes(page, { targets: true }), what).toEqual([]);
+    const size = page.viewportSize();
+    await page.setViewportSize({ width: 390, height: 844 });
+    await expect.poll(() => sidewaysOf(page), what).toBeLessThanOrEqual(0);
+    if (size) await page.setViewportSize(size);
+  });
+  expect(errors).toEqual([]);
+});
+
+test('every page has a title of its own', async ({ request }) => {
+  const titles = new Map<string, string>();
+  for (const route of [
+    '/',
+    '/plan',
+    '/progress',
+    '/lessons',
+    '/demos',
+    '/quiz',
+    '/drills',
+    '/review',
+    '/review/deck',
+    '/practice',
+    '/wizard',
+    '/sources',
+    '/sign-in',
+    '/sign-up',
+    '/lessons/fencing',
+    '/use-cases',
+    '/use-cases/booking',
+    '/use-cases/rate-limit',
+  ]) {
+    const html = await (await request.get(route)).text();
+    const title = /<title>([^<]+)<\/title>/.exec(html)?.[1] ?? 'nothing';
+    expect(titles.get(title), `${route} is called “${title}”, too`).toBeUndefined();
+    titles.set(title, route);
+  }
+});
+
+test('a use case links to its outcome of the wizard and to its practice question', async ({ page }) => {
+  await page.goto('/use-cases');
+  await page
+    .getByRole('main')
+    .getByRole('link', { name: /Rate limiting/ })
+    .click();
+  await expect(page.getByRole('heading', { level: 1, name: 'Rate limiting' })).toBeVisible();
+  await page.getByRole('link', { name: 'The wizard’s answer' }).click();
+  await expect(page.getByRole('heading', { level: 1, name: 'No lock: an atomic counter' })).toBeVisible();
+  await page.goBack();
+  await page.getByRole('link', { name: 'Limit requests across fifty servers' }).click();
+  await expect(page).toHaveURL('/practice/rate-limit');
+});
+
+test('an unknown address gives status 404, a message and a way on', async ({ page }) => {
+  const response = await page.goto('/lessons/no-such-lesson');
+  expect(response?.status()).toBe(404);
+  await expect(page.getByRole('main').getByRole('link', { name: 'the lessons' })).toBeVisible();
+});
+
+test('the chosen theme is kept, and set before the first paint', async ({ page }) => {
+  await page.emulateMedia({ colorScheme: 'light' });
+  await page.goto('/lessons');
+  await page.getByRole('button', { name: 'Use the dark theme' }).click();
+  const background = () => page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
+  const dark = await background();
+  await page.reload();
+  expect(await background()).toBe(dark);
+  await page.getByRole('button', { name: 'Use the light theme' }).click();
+  expect(await background()).not.toBe(dark);
+});
+
+test('the cheat sheet prints dark on white, also in the dark theme', async ({ page }) => {
+  await page.goto('/cheat-sheet');
+  await page.evaluate(() => {
+    document.documentElement.dataset.theme = 'dark';
+  });
+  const colours = () =>
+    page.locator('.cheat-sheet dd').evaluateAll(([text]) => {
+      const { color } = getComputedStyle(text!);
+      const { backgroundColor } = getComputedStyle(document.documentElement);
+      return [color, backgroundColor];
+    });
+  const [onScreen] = await colours();
+  await page.emulateMedia({ media: 'print' });
+  const [ink, paper] = await colours();
+  expect(ink).not.toBe(onScreen);
+  expect(ink).toBe('rgb(29, 26, 22)');
+  expect(paper).toBe('rgb(255, 255, 255)');
+});
+
+test('the cheat sheet is one page of A4', async ({ page }) => {
+  await page.goto('/cheat-sheet', { waitUntil: 'networkidle' });
+  await expect(page.getByRole('heading', { level: 1, name: 'Distributed locks on one page' })).toBeVisible();
+  const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1');
+  expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(1);
+  expect(pdf).toMatch(/\/MediaBox \[0 0 59[45][.\d]* 84[12][.\d]*\]/);
+});
+
+test('the skip link leads past the navigation', async ({ page }) => {
+  await page.goto('/lessons');
+  await page.keyboard.press('Tab');
+  await expect(page.getByRole('link', { name: 'Skip to the content' })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('main')).toBeFocused();
+});
+
+test('the health check reports that the database answers', async ({ request }) => {
+  const response = await request.get('/api/health');
+  expect(response.status()).toBe(200);
+  expect(await response.json()).toMatchObject({ ok: true, database: 'answers' });
+});
+
+// Scripts from the browser's cache run in another order than on the first visit, so it is hydrated differently.
+test('a second page keeps the chosen theme and depth, and is hydrated without being drawn again', async ({
+  browser,
+}) => {
+  const errors: string[] = [];
+  for (let at = 0; at < 3; at += 1) {
+    const context = await browser.newContext();
+    await context.addInitScript(() => {
+      localStorage.setItem('fencepost-theme', 'dark');
+      localStorage.setItem('fencepost-depth', 'mid');
+    });
+    const page = await context.newPage();
+    page.on('pageerror', (error) => errors.push(error.message));
+    await page.goto('/drills', { waitUntil: 'networkidle' });
+    for (const next of ['/quiz', '/lessons/etcd']) {
+      await page.goto(next, { waitUntil: 'networkidle' });
+      await expect(page.locator('html')).toHaveAttribute('data-theme', 'dark');
+      await expect(page.locator('html')).toHaveAttribute('data-depth', 'mid');
+    }
+    await context.close();
+  }
+  expect(errors).toEqual([]);
+});
+
+test('on a phone, going back returns to the same place on the page', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('/lessons/sql');
+  const place = page.getByRole('heading', { name: 'Check yourself' });
+  await place.evaluate((heading) => heading.scrollIntoView());
+  await expect.poll(() => place.evaluate((heading) => heading.getBoundingClientRect().top)).toBeLessThan(200);
+  const left = await place.evaluate((heading) => heading.getBoundingClientRect().top);
+  await page.goto('/sources');
+  await page.goBack();
+  const off = () => place.evaluate((heading, top) => Math.abs(heading.getBoundingClientRect().top - top), left);
+  await expect.poll(off).toBeLessThan(60);
+});

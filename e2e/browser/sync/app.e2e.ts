@@ -1,0 +1,219 @@
+// The installed app: what works without a network, what is stored for that, and how a new build replaces the old one.
+import { readFileSync } from 'node:fs';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { scenarioById } from '#content/scenarios/index.ts';
+import { pathLessons } from '#lib/node/course/path.ts';
+import { objectionsInBothThemes } from '../../support/axe.ts';
+import { moment, ready } from '../../support/demo-page.ts';
+import { gradeCard } from '../../support/keys.ts';
+import { readyOffline, test } from '../../support/network.ts';
+import { holdScripts, hydrated } from '../../support/scripts.ts';
+import { deckCopied, viewerOf } from '../../support/site/stored-work.fixture.ts';
+
+const title = (page: Page): Locator => page.getByRole('heading', { level: 1 });
+const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name }).first();
+const isStored = (page: Page, path: string): Promise<boolean> =>
+  page.evaluate(async (path) => Boolean(await caches.match(path)), path);
+
+/** The paths of all stored responses that contain this text. */
+const storedWith = (page: Page, text: string): Promise<string[]> =>
+  page.evaluate(async (text) => {
+    const paths: string[] = [];
+    for (const name of await caches.keys()) {
+      for (const response of await (await caches.open(name)).matchAll()) {
+        if ((await response.text()).includes(text)) paths.push(new URL(response.url).pathname);
+      }
+    }
+    return paths;
+  }, text);
+
+/** Collects script errors, and files of the build that did not load. */
+function faultsOf(page: Page): string[] {
+  const faults: string[] = [];
+  page.on('pageerror', ({ message }) => faults.push(message));
+  page.on('requestfailed', (request) => {
+    if (request.url().includes('/_next/') && request.failure()?.errorText !== 'net::ERR_ABORTED')
+      faults.push(request.url());
+  });
+  return faults;
+}
+
+async function runFirstDemo(page: Page): Promise<void> {
+  const run = button(page, /^Run( it without a prediction)?$/);
+  await run.focus();
+  await hydrated(run);
+  await run.press('Enter');
+  await moment(page).first().fill('1');
+  await expect(moment(page).first()).toHaveAttribute('value', '1');
+}
+
+async function gradeAll(page: Page): Promise<void> {
+  const count = Number.parseInt(await page.getByText(/^\d+ new, /).innerText(), 10);
+  for (let graded = 0; graded < count; graded += 1) await gradeCard(page, 4);
+}
+
+test.use({ reducedMotion: 'reduce' });
+
+test('after one visit, the lessons of the path, their demos and the search work offline', async ({ page, network }) => {
+  test.slow();
+  await page.goto('/use-cases');
+  await expect(page.getByText('Ready offline')).toBeVisible({ timeout: 30_000 });
+  await readyOffline(page);
+  await expect.poll(() => isStored(page, '/use-cases')).toBe(true);
+  network.cut();
+  const faults = faultsOf(page);
+  const visited = await title(page).innerText();
+  await page.reload();
+  await expect(title(page)).toHaveText(visited);
+
+  await page.goto('/');
+  await expect(title(page)).toHaveText('You are offline');
+  expect(await objectionsInBothThemes(page)).toEqual([]);
+  for (const lesson of pathLessons()) {
+    await page.locator(`main a[href="/lessons/${lesson.slug}"]`).last().press('Enter');
+    await expect(title(page)).toHaveText(lesson.title);
+    await runFirstDemo(page);
+  }
+
+  await page.goto('/demos/pause-no-fence?at=3');
+  await ready(page);
+  await expect(title(page)).toHaveText(scenarioById('pause-no-fence')!.title);
+  await expect(moment(page)).toHaveValue('3');
+  await button(page, 'Search for a counterexample').click();
+  await expect(page.getByText(/Broken with one fault/i)).toBeVisible();
+
+  await page.keyboard.press('Control+k');
+  await page.getByRole('combobox', { name: 'Find in the course' }).fill('where the number comes from');
+  await page.getByRole('listbox', { name: 'Found' }).getByRole('option').first().click();
+  await expect(page).toHaveURL(/\/lessons\/fencing#where/);
+  await page.getByRole('contentinfo').getByRole('link', { name: 'Cheat sheet' }).click();
+  await expect(page).toHaveTitle(/Cheat sheet/);
+  expect(faults).toEqual([]);
+});
+
+test('an evening goes on offline and is saved later, and no personal page is stored', async ({ page, network }) => {
+  const email = `offline-${Date.now()}@example.com`;
+  await page.goto('/sign-up');
+  await page.getByLabel('E-mail').fill(email);
+  await page.getByLabel('Password').fill('correct horse battery');
+  await button(page, 'Create the account').click();
+  await page.getByRole('link', { name: 'Set a date' }).click();
+  await button(page, /^Plan my evenings/).click();
+  await readyOffline(page);
+  await page.goto('/account');
+  await expect(page.getByRole('main')).toContainText(email);
+  await page.goto('/');
+  await hydrated(button(page, /^Start/));
+  await button(page, /^Start/).click();
+  await page.waitForURL('**/lessons/**');
+  await deckCopied(page, await viewerOf(page));
+
+  network.cut('bad-gateway');
+  await page.goto('/account');
+  await expect(title(page)).toHaveText('This page needs the network');
+  await page.context().setOffline(true);
+  await page.getByRole('link', { name: /^Continue/ }).click();
+  while (new URL(page.url()).pathname !== '/') {
+    const here = page.url();
+    if (here.endsWith('/review')) await gradeAll(page);
+    await button(page, /^(Next:|Finish the evening|Skip it tonight)/).press('Enter');
+    await page.waitForURL((url) => url.href !== here);
+  }
+  await expect(title(page)).toHaveText('You are offline');
+  // By the browser's clock, the evening is long over when the network returns.
+  await page.goto('about:blank');
+  await page.clock.setFixedTime(Date.now() + 48 * 3_600_000);
+  network.restore();
+  await page.context().setOffline(false);
+  await page.goto('/');
+  await expect(title(page)).toHaveText('Done for tonight');
+
+  expect(await storedWith(page, email)).toEqual([]);
+  const shared = /^\/(_next|lessons|offline|icon|cheat-sheet|find\.json|manifest|demos\/break)/;
+  expect((await storedWith(page, '')).filter((path) => !shared.test(path))).toEqual([]);
+});
+
+test('a slow page is waited for, and a hanging network is not', async ({ page, network }) => {
+  await page.goto('/offline');
+  await readyOffline(page);
+  // The page is held back until the worker has checked twice that the server is there.
+  const checkedTwice = new Promise<void>((resolve) => {
+    let checks = 0;
+    network.intercept(async (body, path) => {
+      if (path === '/manifest.webmanifest' && body === '' && ++checks === 2) resolve();
+      if (path === '/plan') await checkedTwice;
+      return body;
+    });
+  });
+  await page.goto('/plan');
+  await expect(title(page)).toHaveText('When is your interview?');
+  network.cut('hanging');
+  await page.getByRole('link', { name: 'Fencepost' }).click();
+  await expect(title(page)).toHaveText('You are offline', { timeout: 20_000 });
+  network.restore();
+  await page.evaluate(() => dispatchEvent(new Event('online')));
+  await expect(title(page)).toHaveText(/^Seat 14A/);
+});
+
+/** Resolves to the state in which the new worker ends. */
+const update = (page: Page): Promise<string> =>
+  page.evaluate(async () => {
+    const registration = await navigator.serviceWorker.ready;
+    await registration.update();
+    const worker = registration.installing!;
+    while (!['activated', 'redundant'].includes(worker.state)) {
+      await new Promise((resolve) => worker.addEventListener('statechange', resolve));
+    }
+    return worker.state;
+  });
+
+test('a new build replaces the old one whole or not at all, and an open tab keeps its scripts', async ({
+  page,
+  network,
+}) => {
+  await page.goto('/use-cases');
+  await readyOffline(page);
+  await expect.poll(() => isStored(page, '/use-cases')).toBe(true);
+  const oldId = readFileSync('.next/BUILD_ID', 'utf8');
+  const newId = 'n'.repeat(oldId.length);
+  const oldPages = await storedWith(page, oldId);
+  const [dropped = ''] = await storedWith(page, 'Missing worker bootstrap config');
+  const rebuilt = (body: string): string =>
+    body.replaceAll(new RegExp(`${oldId}(?!/)`, 'g'), newId).replace(`"${dropped}",`, '');
+
+  network.intercept((body, path) => (path === '/lessons/redis' ? body : rebuilt(body)));
+  expect(await update(page)).toBe('redundant');
+  expect(await storedWith(page, oldId)).toEqual(oldPages);
+
+  network.intercept(rebuilt);
+  expect(await update(page)).toBe('activated');
+  network.cut();
+  expect(await storedWith(page, oldId)).toEqual([]);
+  expect((await storedWith(page, newId)).toSorted()).toEqual(oldPages.toSorted());
+  expect(await page.evaluate(async (path) => (await fetch(path)).text(), dropped)).toContain('importScripts');
+  expect(await (await page.reload())?.text()).toContain(newId);
+});
+
+test('the manifest names icons of the sizes that installing needs', async ({ request }) => {
+  const { icons } = (await (await request.get('/manifest.webmanifest')).json()) as { icons: Record<string, string>[] };
+  const found: string[] = [];
+  for (const { src = '', sizes, purpose = 'any' } of icons.filter(({ type }) => type === 'image/png')) {
+    const png = await (await request.get(src)).body();
+    expect(`${png.readUInt32BE(16)}x${png.readUInt32BE(20)}`).toBe(sizes);
+    found.push(`${sizes} ${purpose}`);
+  }
+  expect(found).toEqual(['192x192 any', '512x512 any', '512x512 maskable']);
+});
+
+test('the footer passes on the browser’s offer to install, even one made before hydration', async ({ page }) => {
+  const release = await holdScripts(page);
+  await page.goto('/offline', { waitUntil: 'domcontentloaded' });
+  await page.evaluate(() => {
+    const prompt = (): void => sessionStorage.setItem('prompted', 'yes');
+    dispatchEvent(Object.assign(new Event('beforeinstallprompt'), { prompt }));
+  });
+  release();
+  await button(page, 'Install app').click();
+  await expect(button(page, 'Install app')).toBeHidden();
+  expect(await page.evaluate(() => sessionStorage.getItem('prompted'))).toBe('yes');
+});

@@ -1,0 +1,77 @@
+// “Saved” is a promise. This test kills the server again and again, without warning, in the middle of a review. The database must then have
+// every review that the browser was told is saved, each once.
+import { mkdirSync, rmSync } from 'node:fs';
+import path from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
+import { expect, type Page, type Request, test } from '@playwright/test';
+import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
+import { PrismaClient } from '#prisma/generated/client.ts';
+import { gradeCard } from '../../support/keys.ts';
+import { root, startSite } from '../../support/site/own-site.ts';
+
+const port = Number(process.env.E2E_PORT ?? 3210) + 1;
+const address = `http://localhost:${port}`;
+const folder = path.join(root, 'test-results', 'durability');
+const file = path.join(folder, 'site.db');
+
+/** Collects the ids of the reviews that were sent, and of those that the server has confirmed as saved. */
+function listen(page: Page) {
+  const sent = new Set<string>();
+  const saved = new Set<string>();
+  const idsOf = (request: Request): string[] =>
+    [...(request.postData() ?? '').matchAll(/"reviewId":"([^"]+)"/g)].map(([, id]) => id!);
+  page.on('request', (request) => {
+    for (const id of idsOf(request)) sent.add(id);
+  });
+  page.on('response', async (response) => {
+    for (const [at, id] of idsOf(response.request()).entries()) {
+      const body = await response.json().catch(() => null);
+      if (body?.answers[at].kind === 'saved') saved.add(id);
+    }
+  });
+  return { sent, saved };
+}
+
+async function reviewIds(): Promise<string[]> {
+  const db = new PrismaClient({ adapter: new PrismaBetterSqlite3({ url: `file:${file}` }) });
+  const rows = await db.reviewLog.findMany({ where: { kind: { in: ['grade', 'undo'] } }, select: { id: true } });
+  await db.$disconnect();
+  return rows.map((row) => row.id);
+}
+
+test('killing the server at any moment loses no review that the browser was told is saved', async ({ page }) => {
+  test.setTimeout(180_000);
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true });
+  let server = await startSite(file, { port });
+  try {
+    for (const slug of ['leases', 'fencing']) {
+      await page.goto(`${address}/lessons/${slug}`);
+      await page.getByRole('button', { name: 'Mark as read' }).click();
+      await expect(page.getByText('You have read this lesson.')).toBeVisible();
+    }
+    const { sent, saved } = listen(page);
+    await page.goto(`${address}/review`);
+    // Crash at different moments of a request: before it is sent, while it is written, after it was answered.
+    for (const afterMs of [0, 3, 8, 15, 30, 60]) {
+      await gradeCard(page, 4);
+      await gradeCard(page, 4);
+      // This test waits for real time on purpose: it varies the moment of the crash.
+      await pause(afterMs);
+      await server.stop('SIGKILL');
+      const toldSoFar = [...saved];
+      const kept = await reviewIds();
+      expect(toldSoFar.filter((id) => !kept.includes(id))).toEqual([]);
+      server = await startSite(file, { port });
+    }
+    await expect(page.getByText('Saved', { exact: true })).toBeVisible({ timeout: 60_000 });
+    const kept = await reviewIds();
+    expect(kept).toHaveLength(12);
+    expect(new Set(kept)).toEqual(sent);
+    expect([...saved].filter((id) => !kept.includes(id))).toEqual([]);
+    await page.reload();
+    await expect(page.getByText(/8 new/)).toBeVisible();
+  } finally {
+    await server.stop('SIGKILL');
+  }
+});

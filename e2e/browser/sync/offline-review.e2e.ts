@@ -1,0 +1,137 @@
+// The review from the browser's copy of the deck, with the network cut for the service worker too.
+import { type BrowserContext, expect, type Page } from '@playwright/test';
+import { address } from '../../playwright.config.ts';
+import { freshEmail, signUp } from '../../support/account-forms.ts';
+import { allSent, gradeCard } from '../../support/keys.ts';
+import { readyOffline, test } from '../../support/network.ts';
+import { hydrated } from '../../support/scripts.ts';
+import { storedCards, withDatabase } from '../../support/site/seeded-review.fixture.ts';
+import {
+  browserData,
+  deckCopied,
+  gradeCards,
+  gradesOf,
+  shiftClock,
+  startDeck,
+  viewerOf,
+} from '../../support/site/stored-work.fixture.ts';
+
+const dayMs = 86_400_000;
+
+async function studyLesson(page: Page): Promise<void> {
+  await page.goto('/lessons/leases');
+  await page.getByRole('group', { name: /What happens to B\?/ }).scrollIntoViewIfNeeded();
+  await page.getByRole('radio', { name: /B gets it when A’s lease has run out/ }).check();
+  await page.getByRole('radio', { name: 'Fairly sure', exact: true }).check();
+  await page.getByRole('button', { name: 'Predict and run' }).click();
+  await expect(page.getByText(/^Right\. B waits/)).toBeVisible();
+  await page.goto('/lessons/fencing');
+  const quiz = page.locator('#fencing-quiz-enforcer');
+  await hydrated(quiz);
+  await quiz.getByRole('radio').first().check();
+  await quiz.getByRole('button', { name: /^Check/ }).click();
+  for (const slug of ['fencing', 'leases']) {
+    await page.goto(`/lessons/${slug}`);
+    await page
+      .getByRole('button', { name: /^Keep this card/ })
+      .first()
+      .click();
+    await expect(page.getByText('In your deck').first()).toBeVisible();
+    await page.getByRole('button', { name: 'Mark as read' }).click();
+    await expect(page.getByText('You have read this lesson.')).toBeVisible();
+  }
+}
+
+test('after a cold start offline, lessons, a demo and ten cards arrive once when another tab opens online', async ({
+  playwright,
+  launchOptions,
+  network,
+}, info) => {
+  test.slow();
+  async function launch(): Promise<BrowserContext> {
+    const app = await playwright.chromium.launchPersistentContext(info.outputPath('profile'), {
+      ...launchOptions,
+      baseURL: network.address,
+      reducedMotion: 'reduce',
+    });
+    await shiftClock(app, -2 * dayMs);
+    return app;
+  }
+  let app = await launch();
+  try {
+    let page = await app.newPage();
+    await page.goto('/');
+    await readyOffline(page);
+    await deckCopied(page, 'visitor');
+    await app.close();
+    network.cut();
+    app = await launch();
+    page = await app.newPage();
+    await studyLesson(page);
+    await page.goto('/');
+    await page.getByRole('link', { name: /^Review \d+ cards/ }).click();
+    await gradeCards(page, 5, 4);
+    await page.reload();
+    await gradeCards(page, 5, 4);
+    network.restore();
+    const other = await app.newPage();
+    await other.goto('/progress');
+    await allSent(other);
+    const id = await viewerOf(other);
+    const grades = await gradesOf(id);
+    expect([grades.length, new Set(grades.map(({ cardId }) => cardId)).size]).toEqual([10, 10]);
+    expect(Date.now() - grades[0]!.at.getTime()).toBeLessThan(dayMs / 24);
+    const own = { where: { userId: id } };
+    expect(
+      await withDatabase((db) =>
+        Promise.all([db.lessonRead.count(own), db.quizAnswer.count(own), db.reviewLog.count(own)]),
+      ),
+    ).toEqual([2, 1, 12]);
+    await expect(other.getByRole('row', { name: /^Fairly sure 1 of 1 right/ })).toBeVisible();
+  } finally {
+    await app.close();
+  }
+});
+
+test('a reload offline continues the review, also weeks later, and signing out leaves nothing of it', async ({
+  page,
+  network,
+}) => {
+  test.slow();
+  await signUp(page, freshEmail());
+  const userId = await startDeck(page);
+  await readyOffline(page);
+  await deckCopied(page, userId);
+  // Unlike the browsers of these tests, real ones ask for compression.
+  const zipped = await page.request.get(`${address}/api/deck`, { headers: { 'accept-encoding': 'gzip' } });
+  expect([zipped.headers()['content-encoding'], (await zipped.json()).viewerId]).toEqual(['gzip', userId]);
+  await gradeCards(page, 2, 4);
+  await allSent(page);
+  network.cut();
+  await gradeCard(page, 4);
+  await page.reload();
+  await expect(page.getByText('5 new, 0 learning, 0 to review')).toBeVisible();
+  await expect(page.getByText('1 not saved yet')).toBeVisible();
+  for (const left of [6, 7]) {
+    await page.keyboard.press('u');
+    await expect(page.getByRole('link', { name: new RegExp(`Review.*${left} due`) })).toBeVisible();
+  }
+  await page.goto('/review?state=later');
+  await expect(page.getByText(/1 card, ahead of time/)).toBeVisible();
+  await page.clock.setSystemTime(Date.now() + 20 * dayMs);
+  await page.goto('/review');
+  await expect(page.getByText('7 new, 0 learning, 1 to review')).toBeVisible();
+
+  network.restore();
+  await page.goto('/account');
+  await allSent(page);
+  expect((await storedCards(userId)).filter(({ reps }) => reps > 0)).toHaveLength(1);
+  await page.evaluate(
+    async (id) => (await caches.open('fencepost-media')).put(`/api/media/${id}`, new Response()),
+    userId,
+  );
+  await page.getByRole('button', { name: 'Sign out' }).click();
+  await page.waitForURL('/');
+  network.cut();
+  expect((await browserData(page)).includes(userId)).toBe(false);
+});

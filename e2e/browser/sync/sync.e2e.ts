@@ -1,0 +1,132 @@
+// Grades that are given without a network, on two devices, or by a wrong clock.
+import { expect, test } from '@playwright/test';
+import { dateAt, dayName } from '#lib/day.ts';
+import { address } from '../../playwright.config.ts';
+import { freshEmail, signIn, signUp } from '../../support/account-forms.ts';
+import { allSent, gradeCard, reveal } from '../../support/keys.ts';
+import { hydrated } from '../../support/scripts.ts';
+import { openEveningSite } from '../../support/site/evening-site.ts';
+import { openReviewOf, storedCards, withDatabase } from '../../support/site/seeded-review.fixture.ts';
+import { gradeCards, gradesOf, startDeck, viewerOf } from '../../support/site/stored-work.fixture.ts';
+
+const dayMs = 86_400_000;
+test.use({ timezoneId: 'UTC' });
+
+test('the home page sends the grades of a closed tab three days later, with the time they were given', async ({
+  browser,
+}) => {
+  const site = await openEveningSite('late-grades', Number(new URL(address).port) + 10);
+  const context = await browser.newContext({ baseURL: site.address });
+  try {
+    const page = await context.newPage();
+    const userId = await startDeck(page);
+    await context.setOffline(true);
+    await gradeCards(page, 4, 4);
+    await page.close();
+    await site.moveTo(Date.now() + 3 * dayMs);
+    await context.setOffline(false);
+    const home = await context.newPage();
+    await home.goto('/');
+    await expect(home.getByRole('link', { name: /Review.*4 due/ })).toBeVisible();
+    await expect(home.getByRole('main')).toContainText('4 cards');
+    const grades = await gradesOf(userId, site.file);
+    expect(grades.map(({ at }) => Math.abs(at.getTime() - Date.now()) < dayMs / 24)).toEqual(Array(4).fill(true));
+  } finally {
+    await context.close();
+    await site.close();
+  }
+});
+
+test('a card whose grade was undone offline is back when the review opens online', async ({ page, context }) => {
+  await startDeck(page);
+  await gradeCards(page, 3, 4);
+  await allSent(page);
+  await context.setOffline(true);
+  await page.keyboard.press('u');
+  await expect(page.getByText(/6 new/)).toBeVisible();
+  await page.close();
+  await context.setOffline(false);
+  const again = await context.newPage();
+  await again.goto('/review');
+  await expect(again.getByText(/6 new/)).toBeVisible();
+});
+
+test('two devices that studied offline both count, and the next grade is not refused', async ({
+  page,
+  context,
+  browser,
+}) => {
+  const userId = await startDeck(page);
+  const phone = await browser.newPage({ storageState: await context.storageState() });
+  await phone.goto('/review');
+  await hydrated(phone.getByRole('button', { name: /Show answer/ }));
+  for (const device of [page, phone]) await device.context().setOffline(true);
+  await gradeCards(page, 8, 4);
+  await gradeCards(phone, 8, 1);
+  for (const device of [page, phone]) {
+    await device.context().setOffline(false);
+    await allSent(device);
+  }
+  expect((await storedCards(userId)).map(({ reps }) => reps)).toEqual(Array(8).fill(2));
+  await gradeCard(phone, 3);
+  await allSent(phone);
+  expect(await gradesOf(userId)).toHaveLength(17);
+  await expect(phone.getByText(/not saved/)).toBeHidden();
+  await phone.close();
+});
+
+test('with a wrong clock no card vanishes, and the day on the button is the day that is stored', async ({ page }) => {
+  const ids = ['who-checks', 'random', 'seal', 'torn', 'gap', 'two-believers'].map((name) => ({
+    id: `fencing-${name}`,
+  }));
+  const userId = await openReviewOf(page, ids);
+  for (const [done, offMs] of [2 * dayMs, -2 * dayMs, -365 * dayMs].entries()) {
+    await page.clock.setSystemTime(Date.now() + offMs);
+    await page.reload();
+    await reveal(page);
+    const shown = await page.getByRole('button', { name: /^Good/ }).locator('> span').last().textContent();
+    await page.keyboard.press('3');
+    await expect(page.getByText(`${5 - done} to review`)).toBeVisible();
+    await allSent(page);
+    const { due } = await withDatabase((db) =>
+      db.cardState.findFirstOrThrow({ where: { userId }, orderBy: { lastReview: 'desc' } }),
+    );
+    expect(shown).toBe(dayName(dateAt(due.getTime(), 'UTC'), dateAt(Date.now(), 'UTC')));
+  }
+  await page.context().clearCookies();
+  await page.clock.setSystemTime(Date.now() - 45_000);
+  await startDeck(page);
+  await page.clock.fastForward(10_000);
+  await gradeCard(page, 3);
+  await gradeCard(page, 4);
+  await allSent(page);
+  await expect(page.getByText('6 new, 1 learning')).toBeVisible();
+});
+
+test('a guest’s unsent grades reach the account, also those of an older release behind a damaged one', async ({
+  page,
+  context,
+}) => {
+  const email = freshEmail();
+  await signUp(page, email);
+  const accountId = await viewerOf(page);
+  await context.clearCookies();
+  const guestId = await startDeck(page);
+  await page.route('**/api/reviews', (route) =>
+    route.request().postData()?.includes(guestId) ? route.abort() : route.continue(),
+  );
+  await gradeCard(page, 4);
+  await page.evaluate((id) => {
+    const old = [9, 2].map((grade) => ({
+      reviewId: crypto.randomUUID(),
+      cardId: 'fencing-seal',
+      seenVersion: 5,
+      kind: 'grade',
+      grade,
+    }));
+    localStorage.setItem(`fencepost-outbox-${id}`, JSON.stringify(old));
+  }, guestId);
+  await signIn(page, email);
+  await expect.poll(async () => (await gradesOf(accountId)).map(({ grade }) => grade)).toEqual([4, 2]);
+  await allSent(page);
+});

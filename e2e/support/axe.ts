@@ -1,0 +1,75 @@
+// Finds accessibility problems with axe. A page gets axe once, however often it is checked.
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import type { Page } from '@playwright/test';
+import type axe from 'axe-core';
+import { forget, markNewLooks } from './looks.ts';
+
+const root = path.resolve(import.meta.dirname, '../..');
+const script = readFileSync(path.join(root, 'node_modules', 'axe-core', 'axe.min.js'), 'utf8');
+
+type Options = {
+  /** Checks only the part of the page with this CSS selector. */
+  readonly within?: string;
+  /** Also checks whether buttons and links are large enough, which axe does only on request. */
+  readonly targets?: boolean;
+};
+
+const colourRules = ['color-contrast', 'link-in-text-block'];
+
+/** Each broken rule, with the first elements that break it. */
+async function run(page: Page, within: string, rules: axe.RunOptions): Promise<readonly string[]> {
+  if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(script);
+  // No rule that we use needs the style sheets, which axe would load and read again.
+  const options: axe.RunOptions = { ...rules, preload: false, elementRef: true };
+  const { broken, covered } = await page.evaluate(
+    async ({ within, options }) => {
+      const { axe: inPage } = globalThis as unknown as { axe: typeof axe };
+      inPage.configure({
+        rules: [
+          { id: 'color-contrast', selector: '[data-text]' },
+          { id: 'link-in-text-block', selector: '[data-link]' },
+        ],
+      });
+      const { violations, incomplete } = await inPage.run(within, {
+        ...options,
+        resultTypes: ['violations', 'incomplete'],
+      });
+      return {
+        broken: violations.map(
+          ({ id, nodes }) =>
+            `${id}: ${nodes
+              .slice(0, 3)
+              .map(({ html }) => html)
+              .join(' | ')}`,
+        ),
+        covered: incomplete
+          .flatMap(({ nodes }) => nodes)
+          .filter(({ any }) => any.some(({ data }) => ['bgOverlap', 'pseudoContent'].includes(data?.messageKey)))
+          .map(({ element }) => element?.getAttribute('data-text') ?? ''),
+      };
+    },
+    { within, options },
+  );
+  for (const look of covered) forget(look);
+  return broken;
+}
+
+/** Finds what axe objects to in the current theme; empty if nothing. */
+export async function objections(
+  page: Page,
+  { within = ':root', targets = false }: Options = {},
+): Promise<readonly string[]> {
+  await markNewLooks(page, within);
+  return run(page, within, { rules: { 'target-size': { enabled: targets } } });
+}
+
+/** Checks the light theme, then the dark one, where only colours can differ. */
+export async function objectionsInBothThemes(page: Page, options: Options = {}): Promise<readonly string[]> {
+  const { within = ':root' } = options;
+  await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
+  const light = await objections(page, options);
+  await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
+  const dark = (await markNewLooks(page, within)) > 0 ? await run(page, within, { runOnly: colourRules }) : [];
+  return [...light.map((objection) => `light: ${objection}`), ...dark.map((objection) => `dark: ${objection}`)];
+}

@@ -1,0 +1,76 @@
+// A site of its own for a test or a benchmark, started as an operator starts it.
+import { type ChildProcess, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { createServer } from 'node:net';
+import path from 'node:path';
+import { siteSecret } from './stored-learner.ts';
+
+export const root = path.resolve(import.meta.dirname, '../../..');
+export const commandFile = path.join(root, 'lib', 'node', 'command', 'fencepost.mjs');
+
+export type Environment = Readonly<Record<string, string | undefined>>;
+
+export type Running = {
+  readonly process: ChildProcess;
+  /** All that it has printed. */
+  log(): string;
+  /** Resolves to its exit code. */
+  stop(signal?: NodeJS.Signals): Promise<number | null>;
+};
+export type OwnSite = Running & { readonly address: string; readonly port: number; readonly file: string };
+
+export async function freePort(): Promise<number> {
+  const probe = createServer().listen(0, '127.0.0.1');
+  await once(probe, 'listening');
+  const { port } = probe.address() as { port: number };
+  await once(probe.close(), 'close');
+  return port;
+}
+
+/** Resolves when the program has printed `ready`. */
+export function startProgram(
+  [command = '', ...args]: readonly string[],
+  env: Environment,
+  ready: string,
+  cwd = root,
+): Promise<Running> {
+  const child = spawn(command, args, {
+    cwd,
+    env: { ...process.env, ...env },
+    stdio: ['ignore', 'pipe', 'pipe', 'ipc'],
+  });
+  const exit = once(child, 'exit');
+  let log = '';
+  async function stop(signal: NodeJS.Signals = 'SIGTERM'): Promise<number | null> {
+    child.kill(signal);
+    return (await exit)[0];
+  }
+  return new Promise((resolve, reject) => {
+    for (const stream of [child.stdout, child.stderr]) {
+      stream?.on('data', (text) => {
+        log += text;
+        if (log.includes(ready)) resolve({ process: child, log: () => log, stop });
+      });
+    }
+    exit.then(() => reject(new Error(`${command} ended while starting:\n${log}`)), reject);
+  });
+}
+
+type Options = { readonly port?: number; readonly env?: Environment; readonly launcher?: readonly string[] };
+
+/** `launcher` is Node with its options. The site is one process, so a signal reaches the one that writes. */
+export async function startSite(
+  file: string,
+  { port, env, launcher = [process.execPath] }: Options = {},
+): Promise<OwnSite> {
+  const chosen = port ?? (await freePort());
+  const address = `http://localhost:${chosen}`;
+  const settings = {
+    PORT: String(chosen),
+    DATABASE_URL: `file:${file}`,
+    NEXTAUTH_URL: address,
+    NEXTAUTH_SECRET: siteSecret,
+  };
+  const running = await startProgram([...launcher, commandFile], { ...settings, ...env }, 'Fencepost is at');
+  return { ...running, address, port: chosen, file };
+}

@@ -1,0 +1,58 @@
+// Gives a new learner exactly the cards that a test needs, and reads what the server has stored of them.
+import path from 'node:path';
+import { expect, type Page } from '@playwright/test';
+import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
+import type { Memory } from '#lib/cards/schedule/schedule.ts';
+import { PrismaClient } from '#prisma/generated/client.ts';
+import { data } from '../../playwright.config.ts';
+import { hydrated } from '../scripts.ts';
+
+const dayMs = 86_400_000;
+
+/** A card of the course, or an own card if it has `text`. */
+type Seed = { readonly id: string; readonly lapses?: number; readonly text?: { front: string; back: string } };
+
+export async function withDatabase<T>(
+  work: (db: PrismaClient) => Promise<T>,
+  file = path.join(data, 'site.db'),
+): Promise<T> {
+  const db = new PrismaClient({ adapter: new PrismaBetterSqlite3({ url: `file:${file}` }) });
+  return work(db).finally(() => db.$disconnect());
+}
+
+async function addCard(db: PrismaClient, userId: string, { id, lapses = 0, text }: Seed, due: number): Promise<void> {
+  const at = new Date(due - 5 * dayMs);
+  const learnt = { stability: 5, difficulty: 5, scheduledDays: 5, learningSteps: 0, reps: 20, lapses, state: 2 };
+  const memory: Memory = { ...learnt, due, lastReview: at.getTime() };
+  const key = { userId, cardId: id, version: 1 };
+  if (text) await db.ownCard.create({ data: { userId, id, guid: id, gap: 0, ...text, createdAt: at, changedAt: at } });
+  await db.reviewLog.create({
+    data: { ...key, id: crypto.randomUUID(), kind: 'set', memory: JSON.stringify(memory), at },
+  });
+  await db.cardState.create({ data: { ...key, ...learnt, due: new Date(due), lastReview: at } });
+}
+
+/** Opens a review in which these cards are due: core cards first, otherwise in this order. Returns the learner's id. */
+export async function openReviewOf(page: Page, seeds: readonly Seed[]): Promise<string> {
+  await page.goto('/review');
+  await page.getByRole('button', { name: /Start with/ }).click();
+  await expect(page.getByRole('button', { name: /Show answer/ })).toBeVisible();
+  const deck = await (await page.request.get('/review/deck')).text();
+  const userId = /name="viewer" value="([^"]+)"/.exec(deck)![1]!;
+  await withDatabase(async (db) => {
+    await db.reviewLog.deleteMany({ where: { userId } });
+    await db.cardState.deleteMany({ where: { userId } });
+    for (const [at, seed] of seeds.entries()) await addCard(db, userId, seed, Date.now() - dayMs + at * 1_000);
+  });
+  await page.reload();
+  await hydrated(page.getByRole('heading', { level: 1 }));
+  return userId;
+}
+
+export function storedCards(
+  userId: string,
+): Promise<readonly { readonly scheduledDays: number; readonly reps: number }[]> {
+  return withDatabase((db) =>
+    db.cardState.findMany({ where: { userId }, omit: { version: true }, orderBy: { cardId: 'asc' } }),
+  );
+}

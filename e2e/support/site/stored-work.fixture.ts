@@ -1,0 +1,56 @@
+// Reads what the server and the browser have stored of a learner's work.
+import { type BrowserContext, expect, type Page } from '@playwright/test';
+import type { ReviewLog } from '#prisma/generated/client.ts';
+import { gradeCard } from '../keys.ts';
+import { hydrated } from '../scripts.ts';
+import { withDatabase } from './seeded-review.fixture.ts';
+
+export const viewerOf = async (page: Page): Promise<string> =>
+  (await (await page.request.get('/api/me')).json()).viewerId;
+
+/** Oldest first. */
+export const gradesOf = (userId: string, file?: string): Promise<readonly ReviewLog[]> =>
+  withDatabase((db) => db.reviewLog.findMany({ where: { userId, kind: 'grade' }, orderBy: { at: 'asc' } }), file);
+
+/** Opens a review of the eight first cards, and returns the learner's id. */
+export async function startDeck(page: Page): Promise<string> {
+  await page.goto('/review');
+  await page.getByRole('button', { name: /Start with 8/ }).click();
+  await hydrated(page.getByRole('button', { name: /Show answer/ }));
+  return viewerOf(page);
+}
+
+export async function gradeCards(page: Page, count: number, grade: 1 | 4): Promise<void> {
+  for (let done = 0; done < count; done += 1) await gradeCard(page, grade);
+}
+
+/** The names and contents of localStorage and IndexedDB, and the addresses of stored media. */
+export function browserData(page: Page): Promise<string> {
+  return page.evaluate(async () => {
+    const result = <T>(request: IDBRequest<T>): Promise<T> =>
+      new Promise((resolve) => request.addEventListener('success', () => resolve(request.result)));
+    const found: unknown[] = [
+      localStorage,
+      (await (await caches.open('fencepost-media')).keys()).map(({ url }) => url),
+    ];
+    for (const { name = '' } of await indexedDB.databases()) {
+      const db = await result(indexedDB.open(name));
+      for (const store of db.objectStoreNames)
+        found.push(await result(db.transaction(store).objectStore(store).getAll()));
+      db.close();
+    }
+    return JSON.stringify(found);
+  });
+}
+
+export async function deckCopied(page: Page, viewerId: string): Promise<void> {
+  await expect.poll(async () => (await browserData(page)).includes(`"viewerId":"${viewerId}"`)).toBe(true);
+}
+
+/** Makes the browser's date wrong. Playwright's own clock would also replace `performance.now` and the times of events. */
+export async function shiftClock(context: BrowserContext, aheadMs: number): Promise<void> {
+  await context.addInitScript((ms) => {
+    const { now } = Date;
+    Date.now = () => now() + ms;
+  }, aheadMs);
+}

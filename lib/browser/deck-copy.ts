@@ -1,0 +1,92 @@
+// The copy of the deck in IndexedDB, from which the review works without a network.
+import { delMany, get, setMany } from 'idb-keyval';
+import type { Faces } from '#lib/cards/card-face.ts';
+import type { Notes } from '#lib/cards/note.ts';
+import type { Backing } from '#lib/node/course/backing.ts';
+import type { StoredDeck } from '#lib/sync/stored-deck.ts';
+import { keepMedia } from './offline/media.ts';
+import { READY_EVENT } from './offline/register.ts';
+import { answeredOf } from './outbox/operation-store.ts';
+import { browserUser, visitor } from './storage/browser-user.ts';
+import { newId } from './storage/id.ts';
+
+/** The body of /api/deck. The pages of one release may read the copy of another, so fields can only be added. */
+export type DeckCopy = StoredDeck & {
+  readonly viewerId: string;
+  readonly read: readonly string[];
+  readonly notes: Notes;
+  readonly faces: Faces;
+  readonly backings: Readonly<Record<string, Backing>>;
+  readonly paragraphs: Readonly<Record<string, string>>;
+  readonly lessonTitles: Readonly<Record<string, string>>;
+};
+type TaggedCopy = DeckCopy & { readonly tag: string };
+
+const KEY = 'fencepost-deck';
+const TAG_KEY = 'fencepost-deck-tag';
+const TIMEOUT_MS = 60_000;
+
+/** Reading thousands of cards blocks the page, so they are read again only if their tag has changed. */
+let lastRead: TaggedCopy | undefined;
+
+/** A visitor's copy holds nothing personal, so it serves a new guest until their own arrives. */
+export async function storedCopy(): Promise<TaggedCopy | null> {
+  try {
+    if ((await get<string>(TAG_KEY)) !== lastRead?.tag) lastRead = await get<TaggedCopy>(KEY);
+    return lastRead && [browserUser().id, visitor.id].includes(lastRead.viewerId) ? lastRead : null;
+  } catch {
+    return null;
+  }
+}
+
+export async function forgetCopy(): Promise<void> {
+  try {
+    await delMany([KEY, TAG_KEY]);
+  } catch {
+    // Storage is forbidden, so there is no copy.
+  }
+}
+
+/** Soonest due first, in case there is no room for all media. */
+function ownTexts({ deck }: DeckCopy): readonly string[] {
+  const dueOf = ({ memory }: DeckCopy['deck'][number]): number => memory?.due ?? Number.MAX_SAFE_INTEGER;
+  return deck
+    .filter(({ card }) => card.own)
+    .sort((one, two) => dueOf(one) - dueOf(two))
+    .flatMap(({ card }) => [card.question, card.answer]);
+}
+
+async function download(): Promise<void> {
+  const answered = answeredOf(browserUser().id);
+  // Read before the request: the new copy may lack any later answer.
+  const included = answered.load();
+  const old = await storedCopy();
+  const response = await fetch('/api/deck', {
+    headers: old ? { 'If-None-Match': old.tag } : {},
+    signal: AbortSignal.timeout(TIMEOUT_MS),
+    priority: 'low',
+  });
+  if (!response.ok && response.status !== 304) return;
+  const copy = response.ok
+    ? { ...((await response.json()) as DeckCopy), tag: response.headers.get('ETag') ?? newId() }
+    : old;
+  // The learner may have signed out meanwhile.
+  if (copy?.viewerId !== browserUser().id) return;
+  if (copy !== old)
+    await setMany([
+      [KEY, copy],
+      [TAG_KEY, copy.tag],
+    ]);
+  answered.remove(included);
+  if (copy.viewerId === browserUser().id) void keepMedia(ownTexts(copy));
+}
+
+export async function refreshCopy(): Promise<void> {
+  try {
+    // One tab at a time, so that an older copy never replaces a newer one.
+    await navigator.locks.request(KEY, download);
+  } catch {
+    // No network or no room. The old copy stays, with the changes since.
+  }
+  if (await storedCopy()) window.dispatchEvent(new Event(READY_EVENT));
+}

@@ -1,0 +1,18 @@
+// The kind of a card in words, shown above its question.
+import type { Card, CardKind } from './card.ts';
+import { depthWord } from './depth.ts';
+
+const CARD_KINDS: Readonly<Record<CardKind, string>> = {
+  question: 'Recall card',
+  cloze: 'Fill the gap',
+  number: 'Say the number',
+  sum: 'Work it out',
+  which: 'Name the lock',
+  next: 'What happens next?',
+  command: 'Recall the command',
+};
+
+/** With the level of interview that it is for, unless it is for all. */
+export function cardKindWords({ kind, depth }: Pick<Card, 'kind' | 'depth'>): string {
+  return CARD_KINDS[kind] + depthWord(depth);
+}

@@ -1,0 +1,65 @@
+// A choice of cards in the address, `?lesson=fencing&state=soon&q=token`, shared by the list of the deck and the review. Anyone can write
+// an address by hand, so every value has limits, and a value that cannot be used gives a message.
+import { type Query, withQuery } from '#lib/query.ts';
+import { cardKinds, depths } from '../card.ts';
+import { longestTag } from '../own-card.ts';
+import { type Choice, origins, states } from './choice.ts';
+
+export type Asked =
+  | { readonly kind: 'nothing' }
+  | { readonly kind: 'choice'; readonly choice: Choice }
+  | { readonly kind: 'bad'; readonly why: string };
+
+/** The longest search text. */
+export const mostLetters = 100;
+
+const keys = ['q', 'lesson', 'kind', 'depth', 'tag', 'state', 'of'] as const;
+type Key = (typeof keys)[number];
+
+/** An empty field of a form is no choice. `of=all` alone chooses the whole deck. */
+export function askedIn(query: Query, isLesson: (slug: string) => boolean): Asked {
+  const given = keys.filter((key) => query[key] !== undefined);
+  if (given.length === 0) return { kind: 'nothing' };
+  if (given.some((key) => typeof query[key] !== 'string')) return bad('The link contains a setting twice.');
+  const value = (key: Key) => String(query[key] ?? '').trim() || undefined;
+  const [words, lesson, tag] = [value('q'), value('lesson'), value('tag')];
+  const kind = cardKinds.find((one) => one === value('kind'));
+  const depth = depths.find((one) => one === value('depth'));
+  const state = states.find((one) => one === value('state'));
+  const of = origins.find((one) => one === value('of'));
+  if (words && words.length > mostLetters)
+    return bad(`The search text in the link has more than ${mostLetters} characters.`);
+  if (lesson && !isLesson(lesson)) return bad('The lesson in the link does not exist.');
+  if (value('kind') && !kind) return bad('The kind of card in the link does not exist.');
+  if (value('depth') && !depth) return bad(`The depth in the link must be one of ${depths.join(', ')}.`);
+  if (tag && tag.length > longestTag) return bad('The tag in the link does not exist.');
+  if (value('state') && !state) return bad('The card state in the link does not exist.');
+  if (value('of') && !of && value('of') !== 'all') return bad('The link cannot be read.');
+  const choice = { words, lesson, kind, depth, tag, state, of };
+  const limits = Object.values(choice).some((limit) => limit !== undefined);
+  return limits || value('of') ? { kind: 'choice', choice } : { kind: 'nothing' };
+}
+
+const queryOf = ({ words, lesson, kind, depth, tag, state, of }: Choice) => ({
+  q: words,
+  lesson,
+  kind,
+  depth,
+  tag,
+  state,
+  of,
+});
+
+/** The address of the list with these cards. */
+export const listAddress = (choice: Choice, page?: number): string =>
+  withQuery('/review/deck', { ...queryOf(choice), page });
+
+/** The address of a review of these cards. Without a choice, /review has only what is due, so the whole deck needs `of=all`. */
+export function studyAddress(choice: Choice): string {
+  const isWhole = Object.values(choice).every((value) => value === undefined);
+  return withQuery('/review', isWhole ? { of: 'all' } : queryOf(choice));
+}
+
+function bad(why: string): Asked {
+  return { kind: 'bad', why };
+}

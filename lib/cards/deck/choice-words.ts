@@ -1,0 +1,45 @@
+// Describes a selection of cards, as part of a sentence.
+import type { CardKind } from '../card.ts';
+import { cardKindWords } from '../card-kind.ts';
+import type { Choice, State } from './choice.ts';
+
+/** What a card of this kind asks. */
+export const kindName = (kind: CardKind) => cardKindWords({ kind, depth: 'mid' });
+
+/** As the deck's filter lists them. */
+export const STATE_NAMES: Readonly<Record<State, string>> = {
+  new: 'New',
+  learning: 'Learning',
+  due: 'Due now',
+  soon: 'Due in the next 3 days',
+  later: 'Not yet due',
+  forgotten: 'Forgotten in the last 7 days',
+  aside: 'Set aside',
+};
+
+const stateWords: Readonly<Record<State, string>> = {
+  new: 'new cards',
+  learning: 'cards that you are learning',
+  due: 'what is due now',
+  soon: 'what is due in the next 3 days',
+  later: 'what is not yet due',
+  forgotten: 'what you forgot in the last 7 days',
+  aside: 'what you have set aside',
+};
+
+/** `what is due in the next 3 days, of “Fencing tokens”, kind “Fill the gap”, tag “redis”`. */
+export function choiceWords({ words, kind, depth, tag, state, lesson, of }: Choice, lessonTitle?: string): string {
+  const limits = [
+    lesson === undefined ? '' : `from “${lessonTitle ?? lesson}”`,
+    of === undefined ? '' : of === 'own' ? 'only your own' : 'only the course’s',
+    kind === undefined ? '' : `kind “${kindName(kind)}”`,
+    depth === undefined ? '' : `level “${depth}”`,
+    tag === undefined ? '' : `tag “${tag}”`,
+    words === undefined ? '' : `with the words “${words}”`,
+  ].filter((limit) => limit !== '');
+  const first = state ? stateWords[state] : limits.length > 0 ? 'cards' : 'your whole deck';
+  const [next, ...more] = limits;
+  // “cards of this lesson”, but “what is due now, of this lesson”.
+  const start = next === undefined ? first : `${first}${state || !lesson ? ', ' : ' '}${next}`;
+  return [start, ...more].join(', ');
+}

@@ -1,0 +1,189 @@
+// Which cards a choice selects, and in which order they are studied. The decks are random, so every standing occurs.
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { dayAt } from '#lib/day.ts';
+import { type Card, cardKinds, depths } from '../card.ts';
+import { remaining } from '../schedule/queue.ts';
+import { newMemory } from '../schedule/schedule.ts';
+import {
+  type Choice,
+  chosenCards,
+  type DeckCard,
+  matches,
+  mostChosen,
+  standingOf,
+  standings,
+  standingWords,
+  states,
+  withoutAside,
+} from './choice.ts';
+
+const day = 86_400_000;
+const now = Date.UTC(2026, 0, 1, 12);
+const today = dayAt(now, 'UTC');
+
+const cardOf = (id: string, more: Partial<Card> = {}): Card => ({
+  id,
+  kind: 'question',
+  question: 'Who checks a fencing token?',
+  answer: 'The `store` itself.',
+  cites: ['kleppmann'],
+  depth: 'mid',
+  tags: ['fencing'],
+  lesson: 'fencing',
+  heading: null,
+  ...more,
+});
+
+type Look = { state: number; dueIn: number; aside?: boolean; forgotten?: boolean; met?: boolean };
+const deckCard = (card: Card, { state, dueIn, aside = false, forgotten = false, met = true }: Look): DeckCard => ({
+  card,
+  memory: met ? { ...newMemory(now), state, due: now + dueIn } : null,
+  version: met ? 1 : 0,
+  aside,
+  forgotten,
+});
+
+const deck: fc.Arbitrary<readonly DeckCard[]> = fc
+  .array(
+    fc.record({
+      lesson: fc.constantFrom('fencing', 'redis', 'sql'),
+      kind: fc.constantFrom(...cardKinds),
+      depth: fc.constantFrom(...depths),
+      tags: fc.subarray(['fencing', 'ttl', 'redis']),
+      state: fc.constantFrom(0, 1, 2, 3),
+      dueIn: fc.integer({ min: -10 * day, max: 10 * day }),
+      aside: fc.boolean(),
+      forgotten: fc.boolean(),
+      met: fc.boolean(),
+    }),
+    { maxLength: 120 },
+  )
+  .map((list) =>
+    list.map(({ lesson, kind, depth, tags, ...look }, at) =>
+      deckCard(cardOf(`card-${at}`, { lesson, kind, depth, tags }), look),
+    ),
+  );
+
+const choice: fc.Arbitrary<Choice> = fc.record(
+  {
+    lesson: fc.constantFrom('fencing', 'redis', 'nowhere'),
+    kind: fc.constantFrom(...cardKinds),
+    depth: fc.constantFrom(...depths),
+    tag: fc.constantFrom('fencing', 'ttl'),
+    state: fc.constantFrom(...states),
+    words: fc.constantFrom('token', 'store fencing', 'zebra'),
+  },
+  { requiredKeys: [] },
+);
+const ids = (list: readonly DeckCard[]) => list.map(({ card }) => card.id);
+
+describe('the standing of a card', () => {
+  test.each([
+    [{ state: 0, dueIn: 0, met: false }, 'new'],
+    [{ state: 0, dueIn: -day }, 'new'],
+    [{ state: 1, dueIn: 600_000 }, 'learning'],
+    [{ state: 3, dueIn: 600_000 }, 'learning'],
+    [{ state: 1, dueIn: -day }, 'learning'],
+    [{ state: 2, dueIn: 0 }, 'due now'],
+    [{ state: 2, dueIn: day / 2 }, 'due now'],
+    [{ state: 2, dueIn: day }, 'tomorrow'],
+    [{ state: 2, dueIn: 3 * day }, 'Sunday'],
+    [{ state: 2, dueIn: 12 * day }, '13 January'],
+    [{ state: 2, dueIn: -day, aside: true }, 'set aside'],
+    [{ state: 0, dueIn: 0, met: false, aside: true }, 'set aside'],
+  ])('%o is “%s”', (look, words) => {
+    expect(standingWords(deckCard(cardOf('a'), look), today)).toBe(words);
+  });
+
+  test('is one of five, and the filter for each shows exactly its cards', () => {
+    fc.assert(
+      fc.property(deck, (list) => {
+        const parts = standings.map((state) => list.filter((one) => matches(one, { state }, today)));
+        expect(parts.flat().length).toBe(list.length);
+        expect(parts).toEqual(standings.map((state) => list.filter((one) => standingOf(one, today) === state)));
+      }),
+    );
+  });
+
+  test('“due soon” means due now or within three days, and never new or set aside', () => {
+    fc.assert(
+      fc.property(deck, (list) => {
+        const soon = list.filter((one) => matches(one, { state: 'soon' }, today));
+        for (const one of soon) {
+          expect(one.memory?.due).toBeLessThan(today.end + 3 * day);
+          expect(['due', 'learning', 'later']).toContain(standingOf(one, today));
+        }
+        expect(ids(soon)).toEqual(
+          expect.arrayContaining([...ids(list.filter((one) => standingOf(one, today) === 'due'))]),
+        );
+      }),
+    );
+  });
+});
+
+describe('a choice', () => {
+  test('without a filter selects every card, and each further filter can only remove cards', () => {
+    fc.assert(
+      fc.property(deck, choice, (list, limits) => {
+        expect(list.every((one) => matches(one, {}, today))).toBe(true);
+        let left = list;
+        for (const [name, value] of Object.entries(limits)) {
+          left = left.filter((one) => matches(one, { [name]: value }, today));
+        }
+        expect(ids(list.filter((one) => matches(one, limits, today)))).toEqual(ids(left));
+      }),
+    );
+  });
+
+  test.each([
+    ['TOKEN', true],
+    ['store token', true],
+    ['the `store`', true],
+    ['  fencing  ', true],
+    ['store zebra', false],
+  ])('by the words “%s” finds the card in question, answer and tags: %s', (words, found) => {
+    expect(matches(deckCard(cardOf('a'), { state: 2, dueIn: 0 }), { words }, today)).toBe(found);
+  });
+});
+
+describe('a session of a choice', () => {
+  test('asks only cards of the choice, none that are set aside, and at most fifty', () => {
+    fc.assert(
+      fc.property(deck, choice, (list, limits) => {
+        const chosen = chosenCards(list, limits, today);
+        const fit = list.filter((one) => matches(one, limits, today) && !one.aside);
+        expect(ids(withoutAside(list, limits, today))).toEqual(ids(fit));
+        expect(chosen.length).toBe(Math.min(fit.length, mostChosen));
+        expect(ids(fit)).toEqual(expect.arrayContaining([...ids(chosen)]));
+      }),
+    );
+  });
+
+  test('puts due cards first, then new ones, then those not yet due, soonest first', () => {
+    fc.assert(
+      fc.property(deck, choice, (list, limits) => {
+        const chosen = chosenCards(list, limits, today);
+        const rank = { learning: 0, due: 0, new: 1, later: 2, aside: 9 };
+        const ranks = chosen.map((one) => rank[standingOf(one, today)]);
+        expect([...ranks].sort((one, two) => one - two)).toEqual(ranks);
+        expect(chosen.map((one) => one.ahead)).toEqual(ranks.map((one) => one === 2));
+        const dues = chosen.filter((one) => one.ahead).map((one) => one.memory?.due ?? 0);
+        expect([...dues].sort((one, two) => one - two)).toEqual(dues);
+      }),
+    );
+  });
+
+  test('is asked to its end by the queue', () => {
+    fc.assert(
+      fc.property(deck, choice, (list, limits) => {
+        const queued = chosenCards(list, limits, today).map(({ card, memory, version, ahead }) => ({
+          ...{ id: card.id, version, ahead },
+          // A new card is due as soon as it enters the deck.
+          memory: memory && memory.state !== 0 ? memory : newMemory(now),
+        }));
+        expect(remaining(queued, now, today).length).toBe(queued.length);
+      }),
+    );
+  });
+});

@@ -1,0 +1,58 @@
+// The cards of one review: those that the plan asks for tonight, else the due ones, or those that the address chooses from the learner's
+// own deck, due or not. An address cannot add a card to the deck.
+import type { Chosen } from '#components/cards/deck/study-head.tsx';
+import type { LocalDay } from '#lib/day.ts';
+import type { Deck } from '#lib/node/server/plan/due-cards.ts';
+import { type Choice, chosenCards, type DeckCard, withoutAside } from '../deck/choice.ts';
+import { type Asked, listAddress, studyAddress } from '../deck/choice-address.ts';
+import { choiceWords } from '../deck/choice-words.ts';
+import { isDue } from '../schedule/queue.ts';
+
+export type Study = Deck & {
+  /** Differs for each choice, because each has its own session. Does not depend on the cards found, because grading must not change it. */
+  readonly key: string;
+  readonly chosen: Chosen | null;
+  /** Why the choice in the address could not be used. */
+  readonly trouble: string | null;
+};
+
+export function dueStudy(due: Deck, asked: Asked, upTo: number): Study {
+  if (asked.kind === 'bad') return { ...due, key: `trouble: ${asked.why}`, chosen: null, trouble: asked.why };
+  return { ...due, key: upTo > 0 ? `up to ${upTo}` : 'due', chosen: null, trouble: null };
+}
+
+export function chosenStudy(
+  due: Deck,
+  deck: readonly DeckCard[],
+  choice: Choice,
+  today: LocalDay,
+  lessonTitle: string | undefined,
+): Study {
+  const picked = chosenCards(deck, choice, today);
+  const key = studyAddress(choice);
+  if (picked.length === 0) return { ...due, key, chosen: null, trouble: 'No cards in your deck match this link.' };
+  const ids = new Set(picked.map(({ card }) => card.id));
+  const others = deck.filter(({ card, aside }) => !aside && !ids.has(card.id));
+  const later = others.flatMap(({ memory }) => (memory && !isDue(memory, today) ? [memory.due] : []));
+  const isFront = new Set(due.cards.flatMap(({ card, front }) => (front ? [card.id] : [])));
+  return {
+    cards: picked.map(({ card, memory, version, ahead }) => ({
+      ...{ card, memory, version },
+      ...(ahead ? { ahead } : {}),
+      ...(isFront.has(card.id) ? { front: true } : {}),
+    })),
+    nextDue: later.length > 0 ? Math.max(Math.min(...later), today.end) : null,
+    sharedOver: 0,
+    more: null,
+    inDeck: due.inDeck,
+    key,
+    trouble: null,
+    chosen: {
+      words: choiceWords(choice, lessonTitle),
+      back: listAddress(choice),
+      total: withoutAside(deck, choice, today).length,
+      ahead: picked.filter((card) => card.ahead).length,
+      othersDue: due.cards.filter(({ card }) => !ids.has(card.id)).length,
+    },
+  };
+}

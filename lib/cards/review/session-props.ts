@@ -1,0 +1,32 @@
+// What a page gives to a review.
+import type { Chosen } from '#components/cards/deck/study-head.tsx';
+import type { LocalDay } from '#lib/day.ts';
+import type { Backing } from '#lib/node/course/backing.ts';
+import type { Faces } from '../card-face.ts';
+import type { Notes } from '../note.ts';
+import type { Weights } from '../schedule/schedule.ts';
+import type { QueuedCard } from './session-state.ts';
+
+export type SessionProps = {
+  readonly viewerId: string;
+  readonly cards: readonly QueuedCard[];
+  /** Null in a review of the due cards. */
+  readonly chosen: Chosen | null;
+  readonly lessonTitles: Readonly<Record<string, string>>;
+  /** The backing of each card, by the id of the card. */
+  readonly backings: Readonly<Record<string, Backing>>;
+  /** For cards whose numbers change: what they ask each time. */
+  readonly faces: Faces;
+  readonly weights?: Weights;
+  readonly notes?: Notes;
+  /** For leeches: the paragraph that explains each. */
+  readonly paragraphs?: Readonly<Record<string, string>>;
+  /** Over how many coming evenings a backlog is shared out; 0 without one. */
+  readonly sharedOver?: number;
+  /** For the address that asks for more cards than today’s share; null if there are none. */
+  readonly more?: number | null;
+  readonly nextDue: number | null;
+  /** When the server rendered this page. */
+  readonly now: number;
+  readonly today: LocalDay;
+};

@@ -1,0 +1,102 @@
+// A review session as one value.
+import { dateAt, type LocalDay } from '#lib/day.ts';
+import type { Card } from '../card.ts';
+import { cardAsked, type Faces } from '../card-face.ts';
+import { dueDate, remaining } from '../schedule/queue.ts';
+import { type GradeNumber, type Memory, newMemory, type Weights } from '../schedule/schedule.ts';
+
+/** A card as the server sends it. */
+export type QueuedCard = {
+  readonly card: Card;
+  /** Null for a new card. */
+  readonly memory: Memory | null;
+  readonly version: number;
+  readonly front?: boolean;
+  readonly ahead?: boolean;
+  readonly aside?: boolean | undefined;
+};
+
+export type SessionCard = {
+  readonly id: string;
+  readonly card: Card;
+  readonly memory: Memory;
+  readonly version: number;
+  readonly front?: boolean | undefined;
+  readonly aside?: boolean | undefined;
+  readonly ahead?: boolean | undefined;
+};
+
+/** A card that was graded, or set aside if `grade` is null. */
+export type Done = {
+  /** The id of its event in the log. */
+  readonly id: string;
+  readonly cardId: string;
+  readonly before: SessionCard;
+  readonly grade: GradeNumber | null;
+  readonly revealed: boolean;
+};
+
+export type SessionState = {
+  readonly cards: readonly SessionCard[];
+  /** For cards whose numbers change: what they ask each time. */
+  readonly faces: Faces;
+  readonly shown: string | null;
+  readonly revealed: boolean;
+  /** The typed answer, if the card asks for a number. */
+  readonly typed: number | null;
+  /** What the learner did in this session. */
+  readonly done: readonly Done[];
+  /** Newest last. Also has steps of earlier sessions. */
+  readonly undoable: readonly Done[];
+  /** For each card, the id of the last operation sent from here. */
+  readonly sent: Readonly<Record<string, string>>;
+  readonly weights: Weights;
+  /** Says that another tab or device has changed a card. */
+  readonly notice: string | null;
+  /** The day of this session. Each day has its own. */
+  readonly today: LocalDay;
+};
+
+export function startSession(
+  cards: readonly QueuedCard[],
+  now: number,
+  today: LocalDay,
+  faces: Faces = {},
+  weights: Weights = null,
+): SessionState {
+  const list = cards.map(({ card, memory, version, front, ahead, aside }) => ({
+    id: card.id,
+    card,
+    version,
+    ...(front ? { front } : {}),
+    ...(ahead ? { ahead } : {}),
+    ...(aside ? { aside } : {}),
+    memory: memory ?? newMemory(now),
+  }));
+  const untouched = { shown: null, revealed: false, typed: null, done: [], undoable: [], sent: {}, notice: null };
+  return showNext({ ...untouched, cards: list, faces, today, weights }, now);
+}
+
+export function showNext(state: SessionState, now: number): SessionState {
+  return { ...state, shown: remaining(state.cards, now, state.today)[0]?.id ?? null, revealed: false, typed: null };
+}
+
+/** The card on the screen, with the numbers that it asks for this time. */
+export function shownCard({ cards, faces, shown }: SessionState): SessionCard | null {
+  const found = cards.find((card) => card.id === shown);
+  return found ? { ...found, card: cardAsked(found.card, faces[found.id], found.memory.reps) } : null;
+}
+
+/** Counts a card once, however often it came back. */
+export function doneCounts({ done }: SessionState): { readonly graded: number; readonly aside: number } {
+  const count = (isAside: boolean): number =>
+    new Set(done.filter(({ grade }) => (grade === null) === isAside).map(({ cardId }) => cardId)).size;
+  return { graded: count(false), aside: count(true) };
+}
+
+/** When the next card is due after this session. `elsewhere` is when the first card outside the session is due. */
+export function nextDateOf({ cards, today }: SessionState, elsewhere: number | null): string | null {
+  const dates = cards.filter((card) => !card.aside).map(({ memory }) => dueDate(memory, today));
+  if (elsewhere !== null) dates.push(dateAt(elsewhere, today.zone));
+  return dates.sort()[0] ?? null;
+}

@@ -1,0 +1,63 @@
+// Which card comes next in a review. A card is due on a day, at any time of it. Learning steps are minutes long, so a card graded Again
+// waits in the same session; when no other card is left it comes a little early.
+import { type Day, dateAt, type LocalDay } from '#lib/day.ts';
+import type { Memory } from './schedule.ts';
+
+export type QueuedCard = {
+  readonly id: string;
+  readonly memory: Memory;
+  readonly version: number;
+  /** The learner was certain about its topic and wrong. When the card is due, it comes before all others. */
+  readonly front?: boolean | undefined;
+  /** Set aside by the learner: never asked. */
+  readonly aside?: boolean | undefined;
+  /** Chosen for study before it is due: asked once, after all due cards. */
+  readonly ahead?: boolean | undefined;
+};
+
+export type Counts = { readonly fresh: number; readonly learning: number; readonly review: number };
+
+const dayMs = 86_400_000;
+/** New cards on one day, so that reading many lessons does not add too many cards at once. */
+export const newCardsPerDay = 20;
+const isReview = ({ state }: Memory) => state === 2;
+const isLearning = ({ state }: Memory) => state === 1 || state === 3;
+
+export const isNew = ({ memory }: { readonly memory: Memory | null }): boolean => memory === null || memory.reps === 0;
+
+/** Whether a card is asked on this day. New and learning cards always are. */
+export function isDue(memory: Memory, today: Day): boolean {
+  if (!isReview(memory)) return true;
+  const { due, lastReview } = memory;
+  // When the clocks go back a day has 25 hours, and a card reviewed in its first hour would be due again on the same day.
+  const isDone = lastReview !== null && lastReview >= today.start && due >= lastReview + dayMs;
+  return due < today.end && !isDone;
+}
+
+export function dueDate(memory: Memory, today: LocalDay): string {
+  return isDue(memory, today) ? today.date : dateAt(Math.max(memory.due, today.end), today.zone);
+}
+
+/** The cards still to be asked in this session, in order. */
+export function remaining<C extends QueuedCard>(cards: readonly C[], now: number, today: Day): readonly C[] {
+  const asked = cards.filter((card) => !card.aside);
+  const due = asked.filter((card) => isDue(card.memory, today));
+  const others = due.filter((card) => !card.front);
+  const learning = others.filter((card) => isLearning(card.memory)).sort((one, two) => one.memory.due - two.memory.due);
+  return [
+    ...due.filter((card) => card.front),
+    ...learning.filter((card) => card.memory.due <= now),
+    ...others.filter((card) => isReview(card.memory)),
+    ...others.filter((card) => card.memory.state === 0),
+    ...asked.filter((card) => card.ahead && !isDue(card.memory, today)),
+    ...learning.filter((card) => card.memory.due > now),
+  ];
+}
+
+export function countsOf(cards: readonly QueuedCard[]): Counts {
+  return {
+    fresh: cards.filter((card) => card.memory.state === 0).length,
+    learning: cards.filter((card) => isLearning(card.memory)).length,
+    review: cards.filter((card) => isReview(card.memory)).length,
+  };
+}

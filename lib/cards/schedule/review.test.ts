@@ -1,0 +1,124 @@
+// Today's share of a deck: it fits, it ends, and so does a backlog.
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { chance } from '#lib/chance.ts';
+import { type Day, dayAt } from '#lib/day.ts';
+import { isOwnId } from '../card.ts';
+import type { Entry } from './priority.ts';
+import { isDue, isNew } from './queue.ts';
+import { type Learner, reviewOf, upToIn } from './review.ts';
+import { type GradeNumber, graded, newMemory, retrievability } from './schedule.ts';
+
+const timeOn = (day: number): number => Date.UTC(2026, 8, 1 + day, 20);
+const dayOf = (day: number): Day => dayAt(timeOn(day), 'UTC');
+const today = dayOf(0);
+const learner: Learner = { level: 'senior', minutes: 25, path: ['main'], wrongAt: {}, planned: null };
+
+const fresh = (id: string, facts: Partial<Entry['card']> = {}): Entry => ({
+  card: { id, lesson: 'main', depth: 'mid', ...facts },
+  memory: null,
+});
+
+function pressed(entry: Entry, grade: GradeNumber, day = 0): Entry {
+  const at = timeOn(day);
+  const memory = graded(entry.card.id, entry.memory ?? newMemory(at), grade, at);
+  return { ...entry, memory, begunAt: isNew(entry) ? at : entry.begunAt };
+}
+
+const { memory: faded } = pressed(fresh(''), 4, -20);
+const due: typeof fresh = (id, facts) => ({ ...fresh(id, facts), memory: faded });
+const many = (count: number, name: string, make = due): Entry[] =>
+  Array.from({ length: count }, (_, at) => make(`${name}${at}`));
+const asked = (deck: readonly Entry[], who = learner, upTo = 0): string[] =>
+  reviewOf(deck, who, today, upTo).cards.map(({ card }) => card.id);
+const knowing = (deck: readonly Entry[], ids: readonly string[]): Entry[] =>
+  deck.map((entry) => (ids.includes(entry.card.id) ? pressed(entry, 4) : entry));
+
+test('the share fits the minutes, and grading any part of it leaves exactly the rest', () => {
+  const count = fc.nat(70);
+  fc.assert(
+    fc.property(
+      fc.tuple(count, count, count, count),
+      fc.integer({ min: 5, max: 60 }),
+      fc.nat(),
+      (sizes, minutes, seed) => {
+        const deck = sizes.flatMap((size, at) => many(size, `${at < 2 ? 'own_' : ''}${at}-`, at % 2 ? fresh : due));
+        const [who, draw] = [{ ...learner, minutes }, chance(seed)];
+        const { cards } = reviewOf(deck, who, today);
+        expect(cards.reduce((sum, card) => sum + (isNew(card) ? 45 : 20), 0)).toBeLessThanOrEqual(minutes * 60);
+        expect(cards.filter(isNew).length).toBeLessThanOrEqual(20);
+        const share = asked(deck, who);
+        const done = share.filter(() => draw(2) === 0);
+        expect(asked(knowing(deck, done), who)).toEqual(share.filter((id) => !done.includes(id)));
+        expect(asked(knowing(deck, share), who)).toEqual([]);
+      },
+    ),
+    { seed: 1, numRuns: 150 },
+  );
+});
+
+test('certain and wrong comes first, then core cards, weaker ones, the path, and last what is beyond the level', () => {
+  const deck = [
+    due('wrong', { lesson: 'missed' }),
+    due('core', { core: true }),
+    pressed(fresh('weaker'), 4, -25),
+    due('path'),
+    due('in depth', { lesson: 'other' }),
+    due('staff', { lesson: 'other', depth: 'staff' }),
+    fresh('new'),
+  ];
+  expect(asked(deck.toReversed(), { ...learner, wrongAt: { missed: timeOn(-1) } })).toEqual(
+    deck.map(({ card }) => card.id),
+  );
+});
+
+test('an imported pile gets a third of a full evening, and does not hold back the course’s new cards', () => {
+  const pile = [...many(500, 'own_due'), ...many(500, 'own_new', fresh)];
+  expect(asked([...pile, ...many(200, 'due')]).filter(isOwnId)).toHaveLength(25);
+  expect(asked([...pile, ...many(200, 'new', fresh)]).filter((id) => !isOwnId(id))).toHaveLength(14);
+  expect(asked(pile)).toHaveLength(75);
+});
+
+test('asking for more gives twenty cards, and the same address gives no others', () => {
+  const deck = many(227, 'due');
+  const upTo = upToIn(String(reviewOf(deck, learner, today).more));
+  const done = knowing(deck, asked(deck));
+  const extra = asked(done, learner, upTo);
+  expect(extra).toHaveLength(20);
+  expect(asked(knowing(done, extra), learner, upTo)).toEqual([]);
+  expect(asked(done, learner, 99_999)).toEqual(extra);
+  expect([undefined, null, '-1', '1e9', ['1', '2']].map(upToIn)).toEqual([0, 0, 0, 0, 0]);
+});
+
+/** The learner forgets as the scheduler expects, and repeats each card until it is learnt. */
+function afterEvening(deck: readonly Entry[], who: Learner, day: number): readonly Entry[] {
+  const share = new Set(reviewOf(deck, who, dayOf(day)).cards.map(({ card }) => card));
+  const draw = chance(day);
+  return deck.map((entry) => {
+    if (!share.has(entry.card)) return entry;
+    const recall = entry.memory ? retrievability(entry.memory, timeOn(day)) : 0.75;
+    let after = pressed(entry, draw(100) < recall * 100 ? 3 : 1, day);
+    while (after.memory?.state !== 2) after = pressed(after, 3, day);
+    return after;
+  });
+}
+
+test.each([
+  [25, 5],
+  [15, 12],
+])('after 17 evenings and 10 days away, %i minutes clear the backlog within %i evenings', (minutes, most) => {
+  const who = { ...learner, minutes };
+  let deck: readonly Entry[] = many(400, '', (id) => fresh(id, { lesson: Number(id) % 2 ? 'main' : 'other' }));
+  for (let day = -27; day < -10; day += 1) deck = afterEvening(deck, { ...who, minutes: 60 }, day);
+  const late = deck.filter(({ memory }) => memory && isDue(memory, today));
+  expect(late.length).toBeGreaterThan(200);
+  let [day, isBehind] = [0, true];
+  for (; isBehind && day < 100; day += 1) {
+    const { cards, sharedOver } = reviewOf(deck, who, dayOf(day));
+    isBehind = sharedOver > 0;
+    if (isBehind) expect(cards.filter(isNew)).toEqual([]);
+    deck = afterEvening(deck, who, day);
+  }
+  expect(day).toBeLessThanOrEqual(most);
+  expect(deck.filter((entry) => late.includes(entry))).toEqual([]);
+});

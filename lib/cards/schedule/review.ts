@@ -1,0 +1,84 @@
+// Picks the cards of today's review from a whole deck, on the server and offline alike: those of the plan, or else today's share.
+import type { Day } from '#lib/day.ts';
+import { secondsPerCard } from './effort.ts';
+import { type Entry, isFront, type Priorities } from './priority.ts';
+import { isDue, isNew } from './queue.ts';
+import { isBroughtToday, isGradedToday, shareOf } from './share.ts';
+
+/** The cards that a plan asks on one date. Grades count from `since`. Cards that are made, kept or missed today join them. */
+export type Planned = {
+  readonly date: string;
+  readonly cards: readonly string[];
+  readonly since: number;
+};
+
+export type Learner = Priorities & { readonly minutes: number; readonly planned: Planned | null };
+
+export type Review<E> = {
+  /** For `front` and `ahead`, see the queue. */
+  readonly cards: readonly (E & { readonly front?: boolean; readonly ahead?: boolean })[];
+  /** When the next card after these comes, always on a later day; null when there is none. */
+  readonly nextDue: number | null;
+  /** The fewest evenings that the due cards left for later need; 0 without a backlog. */
+  readonly sharedOver: number;
+  /** The `upTo` that gives more cards after these; null when no others wait. */
+  readonly more: number | null;
+};
+
+export const cardsPerMore = 20;
+
+/** Whether a planned card needs no further grade tonight. A card in its first learning minutes is asked once more. */
+export function isFinished({ memory, aside }: Pick<Entry, 'memory' | 'aside'>, since: number, today: Day): boolean {
+  if (aside) return true;
+  if (!memory || (memory.lastReview ?? 0) < since) return false;
+  return memory.state === 2 || memory.due >= today.end;
+}
+
+function plannedCards<E extends Entry>(
+  deck: readonly E[],
+  share: readonly E[],
+  planned: Planned,
+  today: Day,
+): readonly E[] {
+  const byId = new Map(deck.map((entry) => [entry.card.id, entry]));
+  const left = planned.cards
+    .flatMap((id) => byId.get(id) ?? [])
+    .filter((one) => !isFinished(one, planned.since, today));
+  return [...new Set([...left, ...share.filter((entry) => isBroughtToday(entry, today))])];
+}
+
+function nextDueOf(deck: readonly Entry[], asked: ReadonlySet<Entry>, today: Day): number | null {
+  const soonest = deck.reduce(
+    (first, entry) => (entry.memory && !entry.aside && !asked.has(entry) ? Math.min(first, entry.memory.due) : first),
+    Number.POSITIVE_INFINITY,
+  );
+  return Number.isFinite(soonest) ? Math.max(soonest, today.end) : null;
+}
+
+/** `upTo` adds cards until the day has that many. It is a total, so that loading the same address again adds none. */
+export function reviewOf<E extends Entry>(deck: readonly E[], learner: Learner, today: Day, upTo = 0): Review<E> {
+  const { minutes, planned } = learner;
+  const { share, waiting } = shareOf(deck, learner, minutes, today);
+  const asked = new Set(planned?.date === today.date ? plannedCards(deck, share, planned, today) : share);
+  const isGraded = (entry: E): boolean => isGradedToday(entry, today);
+  const total = (): number => deck.filter((entry) => asked.has(entry) || isGraded(entry)).length;
+  if (upTo > 0) {
+    const room = Math.max(0, Math.min(cardsPerMore, upTo - total()));
+    const extra = waiting.filter((entry) => !asked.has(entry) && !isGraded(entry)).slice(0, room);
+    for (const entry of [...waiting.filter(isGraded), ...extra]) asked.add(entry);
+  }
+  const later = waiting.filter((entry) => !asked.has(entry));
+  return {
+    cards: [...asked].map((entry) => ({
+      ...entry,
+      ...(isFront(entry, learner) ? { front: true } : {}),
+      ...(entry.memory && !isDue(entry.memory, today) ? { ahead: true } : {}),
+    })),
+    nextDue: later.length > 0 ? today.end : nextDueOf(deck, asked, today),
+    sharedOver: Math.ceil((later.filter((entry) => !isNew(entry)).length * secondsPerCard) / (minutes * 60)),
+    more: later.length > 0 ? total() + cardsPerMore : null,
+  };
+}
+
+/** Reads `upTo` from `?more=`. Anything but a small whole number asks for no more cards. */
+export const upToIn = (value: unknown): number => (/^\d{1,5}$/.test(String(value)) ? Number(value) : 0);

@@ -1,0 +1,97 @@
+// Today's share of a deck: as many cards as fit the learner's minutes, the most important first. A card that was graded today costs the
+// same as while it waited, so the share shrinks by one with each card and never refills. New cards get only the time that due cards leave.
+import type { Day } from '#lib/day.ts';
+import { isOwnId } from '../card.ts';
+import { isBeyond } from '../depth.ts';
+import { secondsKnown, secondsNew, secondsPerCard } from './effort.ts';
+import {
+  type Entry,
+  highestFirst,
+  importanceOf,
+  inTurns,
+  isFront,
+  ownEvery,
+  type Priorities,
+  urgencyOf,
+} from './priority.ts';
+import { isDue, isNew, newCardsPerDay } from './queue.ts';
+
+export const isGradedToday = ({ memory, importedReview }: Entry, today: Day): boolean =>
+  (memory?.lastReview ?? 0) >= today.start && memory?.lastReview !== importedReview;
+
+export const isBegunToday = (entry: Entry, today: Day): boolean => !isNew(entry) && (entry.begunAt ?? 0) >= today.start;
+
+export const isBroughtToday = ({ broughtAt = 0 }: Entry, today: Day): boolean => broughtAt >= today.start;
+
+/** Due, or new and within the learner's level. The lesson folds away the passages that deeper cards ask about. */
+export function isWaiting({ card, memory, aside }: Entry, { level }: Priorities, today: Day): boolean {
+  return !aside && (memory ? isDue(memory, today) : !isBeyond(card.depth, level));
+}
+
+/** Certain and wrong first, then due cards, then new cards that the learner kept, then the other new cards. */
+function rankOf(entry: Entry, learner: Priorities, today: Day): number {
+  if (!entry.memory) return -2;
+  if (isFront(entry, learner)) return 10;
+  return isNew(entry) ? -1 : importanceOf(entry.card, learner) * urgencyOf(entry.memory, today);
+}
+
+/** The cards of the course, or the learner's own. */
+type Lane<E> = {
+  /** Graded or brought today: part of the share, whatever time is left. */
+  readonly fixed: readonly E[];
+  /** The others that wait, best first. */
+  readonly open: readonly E[];
+};
+
+type Cost = (entry: Entry) => number;
+
+const sumOf = (entries: readonly Entry[], cost: Cost): number => entries.reduce((sum, entry) => sum + cost(entry), 0);
+
+function cutTo<E extends Entry>({ fixed, open }: Lane<E>, budget: number, cost: Cost): Lane<E> {
+  let left = budget - sumOf(fixed, cost);
+  const fits = (entry: E): boolean => {
+    left -= cost(entry);
+    return left >= 0 || cost(entry) === 0;
+  };
+  return { fixed, open: open.filter(fits) };
+}
+
+type Lanes<E> = readonly [course: Lane<E>, own: Lane<E>];
+
+/** Each lane may use what the other leaves of its part. */
+function within<E extends Entry>([course, own]: Lanes<E>, budget: number, cost: Cost): Lanes<E> {
+  const used = ({ fixed, open }: Lane<E>): number => sumOf(fixed, cost) + sumOf(open, cost);
+  const part = Math.max(budget / ownEvery, budget - used(course));
+  const kept = cutTo(own, Math.min(part, budget - sumOf(course.fixed, cost)), cost);
+  return [cutTo(course, budget - used(kept), cost), kept];
+}
+
+export type Share<E> = {
+  readonly share: readonly E[];
+  /** All cards that wait, in the share or not, best first. */
+  readonly waiting: readonly E[];
+};
+
+/** `deck` is in the order in which new cards are learned. */
+export function shareOf<E extends Entry>(
+  deck: readonly E[],
+  learner: Priorities,
+  minutes: number,
+  today: Day,
+): Share<E> {
+  const asked = deck.filter((entry) => isWaiting(entry, learner, today));
+  const ranked = highestFirst(asked, (entry) => rankOf(entry, learner, today));
+  const isFixed = (entry: E): boolean =>
+    isGradedToday(entry, today) || (isBroughtToday(entry, today) && isWaiting(entry, learner, today));
+  const lane = (isOwn: boolean): Lane<E> => ({
+    fixed: deck.filter((entry) => isFixed(entry) && isOwnId(entry.card.id) === isOwn),
+    open: ranked.filter((entry) => !isFixed(entry) && isOwnId(entry.card.id) === isOwn),
+  });
+  const wasNew = (entry: Entry): boolean => isNew(entry) || isBegunToday(entry, today);
+  const allowed = within([lane(false), lane(true)], newCardsPerDay, (entry) => Number(wasNew(entry)));
+  const fitting = within(allowed, minutes * 60, (entry) =>
+    wasNew(entry) ? secondsNew + secondsKnown : secondsPerCard,
+  );
+  const chosen = new Set(fitting.flatMap(({ fixed, open }) => [...fixed, ...open]));
+  return { share: ranked.filter((entry) => chosen.has(entry)), waiting: inTurns(ranked, ({ card }) => card.id) };
+}

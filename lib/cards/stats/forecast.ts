@@ -1,0 +1,34 @@
+// How many cards each coming day asks. As in lib/cards/schedule/share.ts, cards that do not fit the learner's minutes wait for the next day.
+import type { LocalDay } from '#lib/day.ts';
+import { secondsPerCard } from '../schedule/effort.ts';
+import { dayCounter } from './days.ts';
+
+export type Forecast = {
+  /** Four weeks, from today. */
+  readonly counts: readonly number[];
+  readonly isSharedOut: boolean;
+};
+
+const forecastDays = 28;
+
+/** `asked` cards are in today's review. `dues` are the due times of the other cards that the learner has seen. */
+export function forecastOf(
+  asked: number,
+  dues: readonly number[],
+  minutesOn: (daysAhead: number) => number,
+  today: LocalDay,
+): Forecast {
+  const daysAgo = dayCounter(today);
+  const horizon = today.end + forecastDays * 86_400_000;
+  const daysAhead = dues.filter((due) => due < horizon).map((due) => -daysAgo(Math.max(due, today.end)));
+  const counts = [asked];
+  let [waiting, isSharedOut] = [0, dues.some((due) => due < today.end)];
+  for (let day = 1; day < forecastDays; day += 1) {
+    const room = Math.floor((minutesOn(day) * 60) / secondsPerCard);
+    waiting += daysAhead.filter((ahead) => ahead === day).length;
+    counts.push(Math.min(waiting, room));
+    waiting = Math.max(0, waiting - room);
+    isSharedOut ||= waiting > 0;
+  }
+  return { counts, isSharedOut };
+}

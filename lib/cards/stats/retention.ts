@@ -1,0 +1,46 @@
+// True retention: the share of cards that the learner knew at their first review of a day. Every grade but Again is a pass.
+import { retentionGoal } from '../schedule/schedule.ts';
+import type { StudyDays, Tally } from './days.ts';
+
+export type Retention = { readonly young: Tally; readonly mature: Tally; readonly all: Tally };
+export type Verdict = 'too-few' | 'below' | 'near' | 'above';
+
+/** With fewer reviews, one slip moves a percentage by more than five points. */
+export const fewestForShare = 20;
+
+const sum = (tallies: readonly Tally[]): Tally =>
+  tallies.reduce((total, { passed, of }) => ({ passed: total.passed + passed, of: total.of + of }), {
+    passed: 0,
+    of: 0,
+  });
+
+/** Over `length` days, of which the newest was `ago` days ago. */
+export function retentionOver(days: StudyDays, length: number, ago = 0): Retention {
+  const within = [...days].flatMap(([age, day]) => (age >= ago && age < ago + length ? [day] : []));
+  const [young, mature] = [sum(within.map((day) => day.young)), sum(within.map((day) => day.mature))];
+  return { young, mature, all: sum([young, mature]) };
+}
+
+/** Leaves out a long period if it would only repeat the shorter one. */
+export function retentionByPeriod(days: StudyDays): readonly (readonly [string, Retention])[] {
+  const periods = [
+    ['7 days', retentionOver(days, 7)],
+    ['30 days', retentionOver(days, 30)],
+    ['365 days', retentionOver(days, 365)],
+    ['All time', retentionOver(days, Number.POSITIVE_INFINITY)],
+  ] as const;
+  return [
+    ['Today', retentionOver(days, 1)],
+    ['Yesterday', retentionOver(days, 1, 1)],
+    ...periods.filter(([, { all }], at) => all.of !== periods[at - 1]?.[1].all.of),
+  ];
+}
+
+/** A share is off the goal only if chance does not explain it (two standard errors) and it matters (two points). */
+export function verdictOn({ passed, of }: Tally): Verdict {
+  if (of < fewestForShare) return 'too-few';
+  const distance = passed / of - retentionGoal;
+  const margin = Math.max(0.02, 2 * Math.sqrt((retentionGoal * (1 - retentionGoal)) / of));
+  if (Math.abs(distance) <= margin) return 'near';
+  return distance < 0 ? 'below' : 'above';
+}

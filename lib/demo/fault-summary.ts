@@ -1,0 +1,23 @@
+// One line about the faults of a run: those that have happened, or those that still can. Without it, a run without faults
+// could look like a proof that the lock is safe.
+import { type FaultRule, faultKinds, type Scenario, type Trace } from '#lib/lock/index.ts';
+import { FAULTS, lengthWords, timesWords } from './knobs-words.ts';
+
+export function troubleWords({ faults }: Scenario, trace: Trace): string {
+  const struck = trace.steps.flatMap(({ move }) => (move.kind === 'fault' ? [move.label] : []));
+  if (struck.length > 0) return `What goes wrong in this run: ${struck.join(', then ')}.`;
+  if (trace.violations.length > 0) return 'This run needs no fault: the order of events alone breaks it.';
+  const possible = faultKinds.flatMap((kind) => mayStrike(faults.filter((rule) => rule.kind === kind)));
+  return possible.length > 0
+    ? `No fault has happened yet. Allowed: ${possible.join(', ')}. Choose a fault from the moves, or run the search.`
+    : 'This run allows no faults. Use the knobs to add one, or try the moves in a different order.';
+}
+
+function mayStrike(rules: readonly FaultRule[]): readonly string[] {
+  const times = rules.reduce((sum, { atMost }) => sum + atMost, 0);
+  const [rule] = rules;
+  if (!rule || times === 0) return [];
+  const lengths = [...new Set(rules.flatMap(({ lasts = [], by = [] }) => [...lasts, ...by]))];
+  const long = lengths.length === 0 ? '' : ` (${lengths.map(lengthWords).join(' or ')})`;
+  return [`${FAULTS[rule.kind][0].toLowerCase()}${long} ${times === 1 ? 'once' : `up to ${timesWords(times)}`}`];
+}

@@ -1,0 +1,171 @@
+// What a demo shows, as plain data that fits into an address and into a message to the search worker: a scenario of the course with
+// its settings, or a standard experiment. The page, the server and the worker make the same system from it.
+import {
+  asReleased,
+  type Choices,
+  compile,
+  type Experiment,
+  experiment,
+  LIMITS,
+  nearestPossible,
+  type PropertyId,
+  propertyById,
+  type Scenario,
+  type System,
+  scriptOf,
+  USUAL,
+  withChoices,
+} from '#lib/lock/index.ts';
+import {
+  choicesFromQuery,
+  choicesToQuery,
+  FIRST_PROPERTY,
+  knobsFromQuery,
+  knobsToPairs,
+  withKnownFaults,
+} from './choices-url.ts';
+import { type DemoQuery, fromQuery } from './demo-url.ts';
+import { sameFaults, scheduleOf } from './same-faults-elsewhere.ts';
+import { firstTrace, type RunPosition } from './trace-of.ts';
+
+export type Setting =
+  /** `base` is the demo as its author wrote it, and `model` the smaller one on which its claims are searched. Null knobs: as written. */
+  | {
+      readonly kind: 'scenario';
+      readonly base: Scenario;
+      readonly model: Scenario | null;
+      readonly knobs: Choices | null;
+    }
+  | { readonly kind: 'experiment'; readonly choices: Choices; readonly property: PropertyId };
+
+type MadeSystem =
+  { readonly kind: 'system'; readonly system: System } | { readonly kind: 'refused'; readonly why: string };
+type Turned =
+  | { readonly kind: 'setting'; readonly setting: Setting; readonly system: System; readonly notes: readonly string[] }
+  | { readonly kind: 'refused'; readonly why: string };
+
+export const FIRST_EXPERIMENT: Setting = { kind: 'experiment', choices: USUAL, property: FIRST_PROPERTY };
+
+export function scenarioOf(setting: Setting): Experiment {
+  if (setting.kind === 'experiment') return experimentOf(setting.choices, setting.property);
+  const { base, knobs } = setting;
+  return knobs === null ? { kind: 'scenario', scenario: base } : withChoices(base, knobs);
+}
+
+function experimentOf(choices: Choices, property: PropertyId): Experiment {
+  const made = experiment(choices, property);
+  if (made.kind === 'refused') return made;
+  const title = `${made.scenario.title}: an experiment`;
+  return { kind: 'scenario', scenario: { ...made.scenario, title } };
+}
+
+/** With other settings, the demo opens with the same faults as the author's run. */
+export function systemOf(setting: Setting): MadeSystem {
+  const made = scenarioOf(setting);
+  if (made.kind === 'refused') return made;
+  const system = compile(made.scenario);
+  if (setting.kind === 'scenario' && setting.base !== made.scenario) {
+    const asWritten = compile(setting.base);
+    const { trace } = sameFaults(asWritten, scheduleOf(asWritten, firstTrace(asWritten)), system);
+    return { kind: 'system', system: compile({ ...made.scenario, script: scriptOf(trace) }) };
+  }
+  return { kind: 'system', system };
+}
+
+export function knobsOfSetting(setting: Setting): Choices {
+  return setting.kind === 'experiment' ? setting.choices : (setting.knobs ?? baseOf(setting));
+}
+
+/** The settings that a reset goes back to. */
+export function baseOf(setting: Setting): Choices {
+  return (setting.kind === 'scenario' && setting.base.madeFrom?.choices) || USUAL;
+}
+
+/** These settings, or the nearest that go together, with a sentence for each other setting that had to change. */
+export function turn(setting: Setting, asked: Choices): Turned {
+  if (setting.kind === 'scenario') {
+    const known = withKnownFaults(baseOf(setting), asked);
+    const { choices: knobs, notes } = nearestPossible(known, (tried) => withChoices(setting.base, tried));
+    const isTurned = knobsToPairs(baseOf(setting), knobs).length > 0;
+    return made({ ...setting, knobs: isTurned ? knobs : null }, notes);
+  }
+  // Another lock may refuse these options.
+  const options = asked.lock === setting.choices.lock ? asked.options : {};
+  const { choices, notes } = nearestPossible({ ...asked, options }, (tried) => experiment(tried, FIRST_PROPERTY));
+  const next = made({ ...setting, choices }, notes);
+  if (next.kind === 'setting' || setting.property === FIRST_PROPERTY) return next;
+  // The question may make no sense for another lock. The first one always does.
+  const title = propertyById(setting.property)?.title ?? setting.property;
+  const note = `“${title}” does not apply here, so the search checks a different guarantee.`;
+  return made({ ...setting, choices, property: FIRST_PROPERTY }, [...notes, note]);
+}
+
+function made(setting: Setting, notes: readonly string[]): Turned {
+  const result = systemOf(setting);
+  return result.kind === 'refused' ? result : { kind: 'setting', setting, system: result.system, notes };
+}
+
+/** `knob=value` pairs; none for a demo as it was written. */
+export function pairsOf(setting: Setting): readonly string[] {
+  if (setting.kind === 'experiment') return choicesToQuery(setting.choices, setting.property).split('&');
+  return setting.knobs === null ? [] : knobsToPairs(baseOf(setting), setting.knobs);
+}
+
+export function pathOf(setting: Setting): string {
+  return setting.kind === 'experiment' ? '/demos/experiment' : `/demos/${setting.base.id}`;
+}
+
+type FromSettingQuery =
+  { readonly kind: 'setting'; readonly setting: Setting } | { readonly kind: 'bad'; readonly why: string };
+
+/** What an address asks for. `base` is the demo of the page, null for an experiment. */
+export function settingFromQuery(base: Setting | null, query: DemoQuery): FromSettingQuery {
+  let setting: Setting;
+  if (base?.kind === 'scenario') {
+    const read = knobsFromQuery(baseOf(base), query);
+    if (read.kind === 'bad') return read;
+    setting = { ...base, knobs: read.choices };
+  } else {
+    const read = choicesFromQuery(query);
+    if (read.kind === 'bad') return read;
+    setting = { kind: 'experiment', choices: read.choices, property: read.property };
+  }
+  const result = scenarioOf(setting);
+  return result.kind === 'refused'
+    ? { kind: 'bad', why: `The link’s settings conflict: ${result.why}.` }
+    : { kind: 'setting', setting: asLinked(setting, query) };
+}
+
+/** The moves of an old link may fit only the defaults of its release. */
+function asLinked(setting: Setting, query: DemoQuery): Setting {
+  const fits = (tried: Setting) => {
+    const made = systemOf(tried);
+    return made.kind === 'system' && fromQuery(made.system, query).kind !== 'bad';
+  };
+  if (query.moves === undefined || fits(setting)) return setting;
+  const choices = asReleased(knobsOfSetting(setting));
+  const old: Setting = setting.kind === 'experiment' ? { ...setting, choices } : { ...setting, knobs: choices };
+  return fits(old) ? old : setting;
+}
+
+/** The run to show when a turned knob replaces the system: the same faults, at the step where something breaks. */
+export function carriedOver(from: System, { trace, cursor }: RunPosition, to: System): RunPosition {
+  const asOpened = sameScript(scriptOf(trace), scriptOf(firstTrace(from)));
+  const next = asOpened ? firstTrace(to) : sameFaults(from, scheduleOf(from, trace), to).trace;
+  const broken = next.violations[0];
+  // A reader at the start stays there, unless the old run broke nothing and the new one does.
+  const stays = cursor === 0 && !(asOpened && trace.violations.length === 0 && broken);
+  return { trace: next, cursor: stays ? 0 : broken ? broken.step + 1 : next.steps.length };
+}
+
+export function sameScript(a: readonly string[], b: readonly string[]): boolean {
+  return a.length === b.length && a.every((line, index) => line === b[index]);
+}
+
+/** The smaller setting on which claims are searched: a crowd has too many schedules. */
+export function modelOf(setting: Setting): Setting | null {
+  if (setting.kind === 'experiment') return null;
+  const { knobs, model } = setting;
+  if (knobs === null) return model && { kind: 'scenario', base: model, model: null, knobs: null };
+  return knobs.clients > LIMITS.clients ? { ...setting, model: null, knobs: { ...knobs, clients: 2 } } : null;
+}

@@ -1,0 +1,56 @@
+// The rows of the matrix for one property: over 400 searches, about fifteen seconds of processor time. They run when the site is built, and the
+// process keeps their results for its other pages.
+import { type Answer, answer, cells, matrixRows, type PropertyId } from '#lib/lock/index.ts';
+import { experimentLink } from '../choices-url.ts';
+import type { Mark, Row } from './cell.ts';
+
+const known = new Map<PropertyId, readonly Row[]>();
+
+export function rowsFor(property: PropertyId): readonly Row[] {
+  const rows = known.get(property) ?? matrixRows().map(({ row }) => rowFor(row, property));
+  known.set(property, rows);
+  return rows;
+}
+
+/** One row. Exported for the tests. */
+export function rowFor(name: string, property: PropertyId): Row {
+  const marks = (fenced: boolean) =>
+    cells()
+      .filter((cell) => cell.row === name && cell.property === property && cell.fenced === fenced)
+      .map((cell) => markOf(answer(cell)));
+  return { lock: name, title: titleOf(name), off: marks(false), on: oneReason(marks(true)) };
+}
+
+export function titleOf(name: string): string {
+  return matrixRows().find(({ row }) => row === name)?.title ?? name;
+}
+
+/** If the question makes sense in no cell of a line, the reason why this lock cannot be fenced applies to all of them. */
+function oneReason(line: readonly Mark[]): readonly Mark[] {
+  if (!line.every(({ kind }) => kind === 'senseless')) return line;
+  const first = line.find((mark) => mark.kind === 'senseless' && !/^This fault\b|\baffect\b/.test(mark.why));
+  return first ? line.map(() => first) : line;
+}
+
+export function markOf(found: Answer): Mark {
+  if (found.kind === 'refused') return { kind: 'senseless', why: sentenceOf(found.why) };
+  const { verdict, choices, property } = found;
+  const link = (script: readonly string[] | null) => experimentLink(choices, property, script);
+  if (verdict.kind === 'violated') {
+    const { faults, script } = verdict;
+    return { kind: 'broken', faults, moves: script.length, href: link(script) };
+  }
+  return { kind: verdict.kind, states: verdict.states, href: link(null) };
+}
+
+/** The engine's reason without the ids of lock and fault, since the row and the column name them. */
+function sentenceOf(why: string): string {
+  const plain = why
+    .replace(/^the resource checks tokens, but the backend '[\w-]+' gives none$/, 'this lock gives no tokens to check')
+    .replace(/^the data is inside '[\w-]+'/, 'the data is inside')
+    .replace(/^'[\w-]+' has no server.*$/, 'this fault does not apply to this lock')
+    .replace(/^'[\w-]+' has nothing that a \w+ could affect$/, 'this fault does not apply to this lock')
+    .replace(/so a (loss|partition) cannot affect them$/, 'so there are no messages to lose')
+    .replace(/^'[\w-]+' takes no lock, so .*$/, 'this approach takes no lock, so the question does not apply');
+  return `${plain.charAt(0).toUpperCase()}${plain.slice(1)}.`;
+}

@@ -1,0 +1,80 @@
+// A prediction that a demo asks for before it runs: the question, the right answer and the moment to ask, all computed from the
+// run that the demo opens with. Runs on the server and gives plain data.
+import { compile, type Scenario, USUAL } from '#lib/lock/index.ts';
+import type { Sureness } from '#lib/quiz/calibration.ts';
+import { summaryOf } from './knobs-words.ts';
+import { factsOf, lastFault, questions } from './prediction-questions.ts';
+import { firstTrace } from './trace-of.ts';
+
+export type Posed = {
+  readonly demo: string;
+  readonly question: string;
+  /** Replace the title and the sentence of the demo, which may reveal the outcome. */
+  readonly title: string;
+  readonly setup: string;
+  readonly ask: string;
+  readonly options: readonly { readonly id: string; readonly text: string }[];
+  readonly right: string;
+  /** The outcome, in one or two sentences. */
+  readonly told: string;
+  /** The number of steps to show before asking. */
+  readonly until: number;
+};
+
+export type Prediction = {
+  readonly id: string;
+  readonly demo: string;
+  readonly question: string;
+  readonly given: string;
+  readonly sureness: Sureness;
+};
+export type SavePrediction = (prediction: Prediction) => Promise<{ readonly kind: string; readonly brought?: number }>;
+
+/** A run with 47 clients takes a while to compute, and the questions are few. */
+const cache = new WeakMap<Scenario, Map<string, Posed>>();
+
+export function pose(scenario: Scenario, questionId: string): Posed {
+  const known = cache.get(scenario) ?? new Map<string, Posed>();
+  cache.set(scenario, known);
+  const one = known.get(questionId) ?? makePosed(scenario, questionId);
+  known.set(questionId, one);
+  return one;
+}
+
+/** Numbers the title, so that two predictions about the same lock have different names. */
+export function asNth(posed: Posed, nth: number | undefined): Posed {
+  return nth === undefined ? posed : { ...posed, title: posed.title.replace(/^Predict: /, `Prediction ${nth}: `) };
+}
+
+/** Throws if the lesson names an unknown question, or one that does not fit the run. */
+function makePosed(scenario: Scenario, questionId: string): Posed {
+  const question = questions.find(({ id }) => id === questionId);
+  if (!question) {
+    throw new Error(`there is no question '${questionId}'; there are ${questions.map(({ id }) => id).join(', ')}`);
+  }
+  const { property } = question;
+  if (property && scenario.expect[property] === undefined) {
+    throw new Error(`'${questionId}' asks about ${property}, which the demo '${scenario.id}' does not look at`);
+  }
+  const trace = firstTrace(compile(scenario));
+  const facts = factsOf(scenario, trace);
+  const [right, ...more] = question.options.filter((option) => option.is(facts));
+  if (!right || more.length > 0) {
+    const fitting = right ? `${1 + more.length} of its options are right` : 'none of its options is right';
+    throw new Error(`'${questionId}' does not fit the demo '${scenario.id}': ${fitting}`);
+  }
+  const settings = scenario.madeFrom?.choices ?? USUAL;
+  const [lock, ...setup] = summaryOf(scenario, settings, settings).map(({ text }) => text);
+  return {
+    demo: scenario.id,
+    question: question.id,
+    title: `Predict: ${lock}`,
+    setup: `${setup.join(', ')}.`,
+    ask: question.ask(facts),
+    options: question.options.map(({ id, text }) => ({ id, text: text(facts) })),
+    right: right.id,
+    told: right.told(facts),
+    // At least one step must be left to run.
+    until: Math.min(question.until?.(facts) ?? lastFault(trace), trace.steps.length - 1),
+  };
+}

@@ -1,0 +1,94 @@
+// What the standard experiment assumes where its settings are silent, so that the obvious question gets the answer of the real system.
+// A demo states these things itself. With `defaults: '7b1ab2b'` none is assumed, because links of that release contain a hash of their run.
+import { keepsSession, USUAL_OPTIONS } from '../model/options.ts';
+import { FOREVER } from '../model/time.ts';
+import type { Backend, BackendOptions, FaultChoice, Ms, NodeId, Outline, PropertyId } from '../types/index.ts';
+import { type Choices, scaleOf } from './choices.ts';
+
+export function withDefaults(
+  choices: Choices,
+  backend: Backend,
+  property: PropertyId,
+  clients: readonly NodeId[],
+): Choices {
+  const { workers } = backend;
+  const isBlind = choices.release === 'blind' || choices.options.release === 'delete';
+  const pause: Partial<FaultChoice> = {
+    ...(workers ? { target: [...clients, ...workers] } : {}),
+    // To delete the next holder's lock, the old holder must wake up during that holder's turn.
+    ...(isBlind && property === 'only-owner-releases' ? { lasts: Math.ceil((3 * scaleOf(choices)) / 2) } : {}),
+  };
+  const waits = backend.standbys !== undefined && (choices.options.waitFor ?? 0) > 0;
+  return {
+    ...(backend.knobs.includes('key') && property === 'no-double-effect' ? { task: 'charge' } : {}),
+    ...choices,
+    patience: waits && property !== 'nobody-stuck' ? patienceWithWait(choices) : choices.patience,
+    faults: choices.faults.map((fault) => (fault.kind === 'pause' ? { ...pause, ...fault } : fault)),
+    options: { ...usualSession(choices, backend), ...(waits ? usualWait(choices) : {}), ...choices.options },
+  };
+}
+
+/**
+ * Real libraries keep one session for a whole process. That matters only if a client does more than take one lock once, so the
+ * smaller model is searched otherwise.
+ */
+function usualSession(choices: Choices, backend: Backend): Partial<BackendOptions> {
+  if (!backend.knobs.includes('guaranteedDelete')) return {};
+  const takesSeveral = (choices.rounds ?? 1) > 1 || choices.twoLocks !== undefined;
+  // Without heartbeats, a session that its client has left behind expires anyway.
+  const outlivesLock = choices.renew !== 'none' && (mayGiveUp(choices) || choices.options.guaranteedDelete === true);
+  return takesSeveral || outlivesLock ? { session: 'per-client' } : {};
+}
+
+/** WAIT waits long enough for the slowest replica. With several, the next client asks again while the holder still works. */
+function usualWait({ options }: Choices): Partial<BackendOptions> {
+  const [, slowest] = options.replication ?? USUAL_OPTIONS.replication;
+  return { waitTimeout: 2 * slowest + 1, ...(options.waitFor === (options.replicas ?? 1) ? {} : { retry: [3, 3] }) };
+}
+
+/** After a failover there may be too few replicas for WAIT. Each new attempt then takes a new token, and a search would not end. */
+function patienceWithWait(choices: Choices): Ms {
+  if (choices.patience < FOREVER) return choices.patience;
+  const isOnlyFailover = choices.faults.every(({ kind }) => kind === 'failover');
+  // Other faults may leave a lease behind that the next client must outwait.
+  return isOnlyFailover ? choices.hold + 15 : 2 * scaleOf(choices);
+}
+
+/**
+ * Clients that make the same purchase send the same idempotency key. Rivals for a free seat do not, and a single request has a key
+ * of its own anyway.
+ */
+export function usualKey(
+  choices: Choices,
+  backend: Backend,
+  property: PropertyId,
+  outline: Outline,
+): Partial<BackendOptions> {
+  const areRivals = outline.steps.some(({ op }) => op === 'ifFree');
+  const isOnePurchase = (property === 'no-double-effect' || choices.task === 'charge') && !areRivals;
+  const repeats = choices.clients > 1 || (choices.rounds ?? 1) > 1;
+  const shares = backend.knobs.includes('key') && repeats && choices.defaults === undefined;
+  return shares && isOnePurchase ? { key: 'shared' } : {};
+}
+
+/** Clients that give up never wait for long. So `nobody-stuck` needs a later client wherever a lock can outlast its holder. */
+export function hasLatecomer(
+  choices: Choices,
+  backend: Backend,
+  options: BackendOptions,
+  isStandard: boolean,
+): boolean {
+  // The latecomer also knows who has which lock, and so can name a deadlock.
+  if (choices.twoLocks || choices.ttl >= FOREVER || keepsSession(options)) return true;
+  return isStandard && mayGiveUp(choices) && !backend.expires(options);
+}
+
+function mayGiveUp({ patience, options }: Choices): boolean {
+  return patience < FOREVER || options.onTimeout === 'give-up';
+}
+
+/** The same settings as 7b1ab2b read them. There, `replicas` of redis-replica counted the primary too and could only be 2. */
+export function asReleased(choices: Choices): Choices {
+  const { replicas: _, ...others } = choices.options;
+  return { ...choices, defaults: '7b1ab2b', options: choices.lock === 'redis-replica' ? others : choices.options };
+}

@@ -1,0 +1,305 @@
+// Describes a run in words, with one row for each step: as text instead of the picture, for screen readers, and under the
+// timeline. It uses only moves and events, never the state of a node.
+import { answerOf } from '../client/program-state.ts';
+import { takesTwoLocks } from '../client/two-locks.ts';
+import { backendOf } from '../model/loaded.ts';
+import { optionsOf } from '../model/options.ts';
+import { isMessage } from '../model/pending.ts';
+import { FOREVER } from '../model/time.ts';
+import { nameInWords, outcomeWords } from '../model/words.ts';
+import type {
+  Cut,
+  Fault,
+  Fence,
+  LockEvent,
+  Ms,
+  NodeId,
+  Pending,
+  PropertyId,
+  Rate,
+  Scenario,
+  Step,
+  Trace,
+  World,
+} from '../types/index.ts';
+
+export type Row = {
+  /** The number of steps so far, including this one; 0 is the start. */
+  readonly position: number;
+  readonly at: Ms;
+  /** The node that acts; null at the start and for faults of the network. */
+  readonly who: NodeId | null;
+  readonly what: string;
+  readonly token: Fence | null;
+  readonly broken: readonly { readonly property: PropertyId; readonly words: string }[];
+};
+
+export function rowsOf(trace: Trace, scenario: Scenario): readonly Row[] {
+  const first: Row = { position: 0, at: trace.start.now.$at, who: null, what: 'Start', token: null, broken: [] };
+  return [
+    first,
+    ...trace.steps.map((step, index) => {
+      const before = index === 0 ? trace.start : (trace.steps[index - 1] as Step).world;
+      const broken = trace.violations.filter((violation) => violation.step === index);
+      return { position: index + 1, at: step.at.$at, ...tell(step, before, scenario), broken };
+    }),
+  ];
+}
+
+/** Says where the tokens come from if the lock has none of its own, so that readers do not think that Redis has fencing tokens. */
+export function tokenNote(rows: readonly Row[], scenario: Scenario): string | null {
+  const backend = backendOf(scenario);
+  const counter = backend.ownCounter?.(optionsOf(scenario, backend)) ?? null;
+  if (counter === null || rows.every(({ token }) => token === null)) return null;
+  return `This lock has no token of its own. The demo adds one with ${counter}.`;
+}
+
+/** One row as one sentence. */
+export function sentence(row: Row): string {
+  const said = row.who === null ? `${row.what}.` : `${row.who} ${row.what}.`;
+  return [said, ...row.broken.map(({ words }) => `Broken: ${words}`)].join(' ');
+}
+
+type Clause = { readonly subject: NodeId | null; readonly words: string };
+
+function tell(step: Step, before: World, scenario: Scenario): Pick<Row, 'who' | 'what' | 'token'> {
+  const { move, world, events } = step;
+  const taken = move.kind === 'take' ? before.pending.find(({ id }) => id === move.id) : undefined;
+  const fault = move.kind === 'fault' ? move.fault : null;
+  const who = taken?.to ?? (fault && struckBy(fault));
+  const clauses: Clause[] = taken ? [{ subject: who, words: takenWords(taken, before, world) }] : [];
+  for (const event of events)
+    clauses.push(...eventClauses(event, { scenario, taken, fault, label: move.label, world }));
+  for (const message of vanished(before, step)) {
+    clauses.push({ subject: null, words: `${quoted(message)} is lost too` });
+  }
+  const heard = taken !== undefined && isMessage(taken) ? taken.input.from : null;
+  for (const message of world.pending) {
+    if (message.id < before.nextId || !isMessage(message) || fault?.kind === 'duplicate') continue;
+    const { from } = message.input;
+    // A client does not "answer" a server; its message is the next request.
+    const verb = from === who && message.to === heard && !(from in scenario.clients) ? 'answers' : 'sends';
+    clauses.push({ subject: from, words: `${verb} “${message.name}” to ${message.to}` });
+  }
+  return { who, what: nameInWords(joined(who, clauses) || move.label), token: tokenOf(events) };
+}
+
+function struckBy(fault: Fault): NodeId | null {
+  if (fault.kind === 'break') return fault.nodes[0] ?? null;
+  return 'node' in fault ? fault.node : null;
+}
+
+/** Joins the clauses. `who` is already in the column beside the text, so only other nodes are named. */
+function joined(who: NodeId | null, clauses: readonly Clause[]): string {
+  let last = who;
+  const said = clauses.map(({ subject, words }) => {
+    const named = subject !== null && subject !== last ? `${subject} ${words}` : words;
+    last = subject ?? last;
+    return named;
+  });
+  const text = said.join('; ');
+  return who === null ? text.charAt(0).toUpperCase() + text.slice(1) : text;
+}
+
+function takenWords(taken: Pending, before: World, world: World): string {
+  switch (taken.input.kind) {
+    case 'message':
+      return `gets “${taken.name}” from ${taken.input.from}`;
+    case 'timer':
+      return `wakes up: ${taken.name}`;
+    case 'closed':
+      return `learns that its connection to ${taken.input.from} is gone`;
+    case 'failover':
+      return 'takes over';
+    case 'start':
+      return 'starts';
+    case 'remove':
+      return 'loses its locks';
+    case 'line':
+      return taken.name.endsWith('?')
+        ? `asks: ${taken.name} ${answerOf(before, world, taken.to)}`
+        : `runs: ${taken.name}`;
+  }
+}
+
+/** Messages that were lost because their receiver went down. There is no event for them. */
+function vanished(before: World, { move, world, events }: Step): readonly (Pending & { input: { from: NodeId } })[] {
+  const lost = events.filter((event) => event.kind === 'lost');
+  return before.pending.filter(isMessage).filter((message) => {
+    if (move.kind === 'take' && move.id === message.id) return false;
+    if (world.pending.some(({ id }) => id === message.id)) return false;
+    const { name, to } = message;
+    return !lost.some((event) => event.from === message.input.from && event.to === to && event.name === name);
+  });
+}
+
+function quoted({ name, to, input }: { name: string; to: NodeId; input: { from: NodeId } }): string {
+  return `“${name}” from ${input.from} to ${to}`;
+}
+
+type StepContext = {
+  readonly scenario: Scenario;
+  readonly taken: Pending | undefined;
+  readonly fault: Fault | null;
+  readonly label: string;
+  readonly world: World;
+};
+
+function eventClauses(event: LockEvent, context: StepContext): Clause[] {
+  const words = eventWords(event, context);
+  return words === null ? [] : [{ subject: subjectOf(event, context), words }];
+}
+
+/** The node that acts in an event; null if there is none or if the words name it. */
+function subjectOf(event: LockEvent, { taken, fault }: StepContext): NodeId | null {
+  switch (event.kind) {
+    case 'granted':
+    case 'freed':
+    case 'committed':
+      return event.server;
+    case 'accessed':
+      return taken?.to ?? (fault && struckBy(fault));
+    case 'healed':
+    case 'delayed':
+    case 'duplicated':
+    case 'lost':
+      return null;
+    default:
+      return event.who;
+  }
+}
+
+/** Null if another clause has already said it. */
+function eventWords(event: LockEvent, context: StepContext): string | null {
+  switch (event.kind) {
+    case 'asked':
+      return context.taken?.input.kind === 'line' ? null : `begins to ${event.op} the lock`;
+    case 'answered':
+      return answeredWords(event);
+    case 'left':
+      return 'stops believing that it holds the lock';
+    case 'granted':
+      if (event.until.$at >= FOREVER) return `gives ${lockName(event.key, context)} to ${event.who}`;
+      if (isTimedByClients(context.scenario)) return `records ${event.who} as the holder and does not time the lease`;
+      return `leases ${lockName(event.key, context)} to ${event.who} until ${event.until.$at} ms${isOff(context.world, event.server) ? ' on its own clock' : ''}`;
+    case 'removed':
+      return event.how === 'evict' ? 'runs out of memory' : 'gets an operator’s order to break the lock';
+    case 'freed':
+      if (context.fault?.kind === 'evict') return `evicts ${event.whose}’s lock`;
+      if (context.fault?.kind === 'break') return `drops ${event.whose}’s lock`;
+      if (event.by === null && isTimedByClients(context.scenario))
+        return `lets ${event.whose}’s record be replaced, because it has not changed while the next client waited`;
+      if (event.by === null) return `finds that ${event.whose}’s ${endedWords(context.scenario)}`;
+      return event.rightful
+        ? `deletes ${event.whose}’s lock`
+        : `deletes ${event.whose}’s lock at ${event.by}’s request`;
+    case 'accessed':
+      return accessWords(event, context.taken);
+    case 'committed':
+      return `commits ${event.who}’s transaction at timestamp ${event.timestamp.$at}`;
+    case 'finished':
+      return `ends: ${outcomeWords(context.scenario, event.outcome)}`;
+    case 'paused':
+      return `is paused until ${event.until.$at} ms and does not notice`;
+    case 'crashed':
+      return 'crashes';
+    case 'restarted':
+      return context.fault?.kind === 'wipe' ? 'restarts with an empty disk' : 'restarts';
+    case 'failedOver': {
+      const successor = /fails over to (\S+)/.exec(context.label)?.[1];
+      return successor === undefined ? 'elects a new leader' : `fails over to ${successor}`;
+    }
+    case 'disconnected':
+      return 'loses its connection';
+    case 'cut':
+      return cutWords(event.who, event.cuts);
+    case 'healed':
+      return 'the network recovers';
+    case 'jumped':
+      return `has its clock set ${event.by < 0 ? `back ${-event.by}` : `forward ${event.by}`} ms`;
+    case 'drifted':
+      return `has a clock that ${rateWords(event.rate)} from now on`;
+    case 'delayed':
+      return `“${event.name}” from ${event.from} to ${event.to} is delayed: it arrives by ${event.until.$at} ms`;
+    case 'duplicated':
+      return `“${event.name}” from ${event.from} to ${event.to} is duplicated`;
+    case 'lost':
+      return `“${event.name}” from ${event.from} to ${event.to} is lost`;
+  }
+}
+
+/** With two locks, the reader needs to know which one is meant. */
+function lockName(key: string, { scenario }: StepContext): string {
+  return Object.values(scenario.clients).some(takesTwoLocks) ? `the lock “${key}”` : 'the lock';
+}
+
+function isTimedByClients(scenario: Scenario): boolean {
+  return backendOf(scenario).timedByClients ?? false;
+}
+
+function endedWords(scenario: Scenario): string {
+  const backend = backendOf(scenario);
+  const what = backend.endsWith?.(optionsOf(scenario, backend)) ?? 'lease';
+  return what === 'lease' ? 'lease has expired' : `${what} has ended`;
+}
+
+/** Does the node's clock show a wrong time? */
+function isOff({ nodes }: World, id: NodeId): boolean {
+  const node = nodes[id];
+  return node !== undefined && (node.wallOffset !== 0 || node.drift !== null);
+}
+
+function answeredWords({ op, result }: Extract<LockEvent, { kind: 'answered' }>): string {
+  if (op === 'release') {
+    if (result.ok) return 'has released the lock';
+    if (result.why === 'timeout') return 'times out and cannot tell whether the lock was released';
+    return 'learns that it no longer held the lock';
+  }
+  if (result.ok) {
+    const token = result.fence === 0 ? '' : ` with token ${result.fence}`;
+    return op === 'extend' ? 'has its lease extended' : `believes that it holds the lock${token}`;
+  }
+  if (result.why === 'timeout') return 'times out and cannot tell whether the request succeeded';
+  if (result.why === 'taken') return 'learns that the job is done';
+  if (result.why === 'deadlock') return 'learns that it was aborted to end a deadlock';
+  return result.why === 'held' ? 'learns that the lock is already held' : 'learns that it has lost the lock';
+}
+
+function accessWords(event: Extract<LockEvent, { kind: 'accessed' }>, taken: Pending | undefined): string {
+  const thing = event.what === 'read' ? 'read' : 'write';
+  const sender = taken !== undefined && isMessage(taken) ? taken.input.from : null;
+  // After one client's request, a server may continue with another client that has waited.
+  const whose = sender === null || sender === event.who ? '' : ` for ${event.who}`;
+  if (!event.accepted && event.fence < event.seen) {
+    return `refuses the ${thing}${whose}: token ${event.fence} is lower than ${event.seen}`;
+  }
+  if (!event.accepted) return `refuses the ${thing}${whose}${reasonIn(taken)}`;
+  return event.what === 'read' ? `reads ${event.value}${whose}` : `writes ${event.value}${whose}`;
+}
+
+/** A conditional write is refused only because the value has changed. */
+function reasonIn(taken: Pending | undefined): string {
+  return taken !== undefined && / if \d+/.test(taken.name) ? ': the value has changed' : '';
+}
+
+function cutWords(who: NodeId, cuts: readonly Cut[]): string {
+  const deaf = cuts.filter(({ to }) => to === who).map(({ from }) => from);
+  const mute = cuts.filter(({ from }) => from === who).map(({ to }) => to);
+  const until = Math.max(...cuts.map((cut) => cut.until.$at));
+  const long = until >= FOREVER ? 'until the network is healed' : `until ${until} ms`;
+  if (mute.length === 0) return `hears nothing from ${deaf.join(', ')} ${long}`;
+  if (deaf.length === 0) return `cannot reach ${mute.join(', ')} ${long}`;
+  return `is cut off from ${[...new Set([...deaf, ...mute])].join(', ')} ${long}`;
+}
+
+function rateWords([ticks, per]: Rate): string {
+  return `ticks ${ticks} ms in ${per} ms`;
+}
+
+function tokenOf(events: readonly LockEvent[]): Fence | null {
+  for (const event of events) {
+    if ((event.kind === 'granted' || event.kind === 'accessed') && event.fence > 0) return event.fence;
+    if (event.kind === 'answered' && event.result.ok && event.result.fence > 0) return event.result.fence;
+  }
+  return null;
+}

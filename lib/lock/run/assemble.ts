@@ -1,0 +1,53 @@
+// Creates the actors of a scenario. This file does not check the scenario (system.ts does). Tests check the scenarios of
+// the course, so a browser does not have to load the checks for them.
+import { programActor } from '../client/program.ts';
+import { takesTwoLocks, twoLocks } from '../client/two-locks.ts';
+import { backendOf } from '../model/loaded.ts';
+import { optionsOf } from '../model/options.ts';
+import { RESOURCE, resourceActor } from '../model/resource.ts';
+import { ZERO } from '../model/time.ts';
+import { observersOf } from '../properties/index.ts';
+import type { Actor, Bounds, Json, NodeId, NodeState, Scenario, System, World } from '../types/index.ts';
+import { begin } from './step.ts';
+
+const DEFAULT_BOUNDS: Bounds = { states: 300_000, depth: 200, timing: 'corners' };
+
+export function boundsOf(scenario: Scenario): Bounds {
+  return { ...DEFAULT_BOUNDS, ...scenario.bounds };
+}
+
+/** Use this only for scenarios of the course whose backend is loaded (loaded.ts). For any other, `compile` finds its mistakes first. */
+export function assemble(scenario: Scenario): System {
+  const backend = backendOf(scenario);
+  const options = optionsOf(scenario, backend);
+  const dataInside = backend.holdsData?.(options) ?? false;
+  const actors: { [id: NodeId]: Actor } = {};
+  for (const [id, program] of Object.entries(scenario.clients)) {
+    const client = backend.client(options);
+    actors[id] = programActor(program, takesTwoLocks(program) ? twoLocks(client) : client, id, dataInside);
+  }
+  const observers = observersOf(scenario, options);
+  const servers = backend.servers(options);
+  Object.assign(actors, servers);
+  if (!dataInside) actors[RESOURCE] = resourceActor(scenario.resource);
+  return {
+    scenario,
+    backend,
+    servers: Object.keys(servers),
+    failover: backend.failover?.(options) ?? {},
+    standbys: backend.standbys?.(options) ?? [],
+    actors,
+    // Check only what the scenario makes claims about: two increments of a counter are not a seat that was sold twice.
+    properties: observers.filter(({ id }) => scenario.expect[id] !== undefined),
+    observers,
+  };
+}
+
+export function start(system: System): World {
+  const asleep: NodeState = { up: true, resumesAt: ZERO, wallOffset: 0, drift: null, memory: null, disk: null };
+  const nodes = Object.fromEntries(Object.keys(system.actors).map((id) => [id, asleep]));
+  const faultsLeft = Object.fromEntries(system.scenario.faults.map((rule) => [rule.kind, rule.atMost]));
+  const observed: { [id: string]: Json } = {};
+  for (const property of system.properties) observed[property.id] = property.start;
+  return begin(system, { now: ZERO, nextId: 1, nodes, pending: [], cuts: [], faultsLeft, observed });
+}

@@ -1,0 +1,51 @@
+// Writes the notes of a file in batches, each note once.
+import { writeFileSync } from 'node:fs';
+import { plainQuestion } from '#lib/cards/gaps.ts';
+import { leaveOut } from '#lib/cards/import.ts';
+import { cardGaps } from '#lib/cards/own-card.ts';
+import { mostFileCards } from '../read/collection.ts';
+import type { FileNote, Losses } from '../read/file-note.ts';
+import { Refusal, tooManyCards } from '../read/refusal.ts';
+import { type Job, pathIn } from './job.ts';
+
+const rowsPerBatch = 500;
+/** Its text, its state, and the events that set its memory and put it aside. */
+const rowsPerCard = 4;
+/** Templates and gaps repeat text, so a small file can make very much of it. */
+const mostCharacters = 40_000_000;
+
+/** Each note with the number of rows that it takes. */
+function* admitted(notes: Iterable<FileNote>, losses: Losses): Generator<readonly [FileNote, number]> {
+  const guids = new Set<string>();
+  let [cards, characters] = [0, 0];
+  for (const note of notes) {
+    if (guids.has(note.guid)) {
+      leaveOut(losses.skipped, 'Twice in the file', plainQuestion({ question: note.front, own: { gap: 0 } }));
+      continue;
+    }
+    guids.add(note.guid);
+    const gaps = cardGaps(note.front).length;
+    cards += gaps;
+    characters += gaps * (note.front.length + note.back.length + note.tags.join().length);
+    if (cards > mostFileCards) throw new Refusal(tooManyCards);
+    if (characters > mostCharacters) throw new Refusal('These cards have too much text. Export a smaller deck.');
+    yield [note, Object.values(note.schedules).reduce((rows, { grades }) => rows + grades.length, gaps * rowsPerCard)];
+  }
+}
+
+/** Returns the number of batches. */
+export function writeBatches(job: Job, notes: Iterable<FileNote>, losses: Losses): number {
+  const batch: FileNote[] = [];
+  let [batches, rows] = [0, 0];
+  const write = (): void => {
+    writeFileSync(pathIn(job, `batch-${batches}`), JSON.stringify(batch.splice(0)));
+    [batches, rows] = [batches + 1, 0];
+  };
+  for (const [note, size] of admitted(notes, losses)) {
+    batch.push(note);
+    rows += size;
+    if (rows >= rowsPerBatch) write();
+  }
+  if (batch.length > 0) write();
+  return batches;
+}

@@ -1,0 +1,40 @@
+import { spawnSync } from 'node:child_process';
+import { Readable } from 'node:stream';
+import { expect, test } from 'vitest';
+import { readAnswer, readArguments } from './input.ts';
+import { type Report, reportText } from './report.ts';
+
+const answer =
+  'I’d send INCR, then EXPIRE as a second command.\r\nIf Redis is down, I let the request through and alert.';
+
+test('the command prints points, misconceptions and what is missing', () => {
+  const { status, stdout } = spawnSync('npm', ['run', '-s', 'grade', '--', 'rate-limiting', '--json'], {
+    input: answer,
+    encoding: 'utf8',
+  });
+  expect(status).toBe(0);
+  const report = JSON.parse(stdout) as Report;
+  expect(report.points.find(({ id }) => id === 'redis-down')).toMatchObject({
+    met: true,
+    evidence: [{ start: answer.indexOf('If'), end: answer.length - 1 }],
+  });
+  expect(report.misconceptions.map(({ id }) => id)).toEqual(['separate-expire']);
+  expect(report.missing).toContain('scale-out');
+  expect(reportText(report)).toContain('Wrong: Sets the expiry in a second command');
+});
+
+test.each([
+  ['UTF-8 with a mark', Buffer.from(`\ufeff${answer}`)],
+  ['UTF-16 LE', Buffer.from(`\ufeff${answer}`, 'utf16le')],
+  ['UTF-16 BE', Buffer.from(`\ufeff${answer}`, 'utf16le').swap16()],
+  ['Windows-1252', Buffer.from(answer.replace('’', '\x92'), 'latin1')],
+])('reads %s', async (_, bytes) => {
+  expect(await readAnswer(Readable.from([bytes]))).toBe(answer);
+});
+
+test('refuses long answers, other files and unknown arguments by naming the cause', async () => {
+  await expect(readAnswer(Readable.from([Buffer.alloc(6001, 'a')]))).rejects.toThrow('at most 6000 characters');
+  await expect(readAnswer(Readable.from([Buffer.from('PK\x03\x04\0')]))).rejects.toThrow('not plain text');
+  expect(() => readArguments(['seats'])).toThrow(/no question 'seats'.*leader-election/s);
+  expect(() => readArguments(['booking', '--jsno'])).toThrow('no option --jsno');
+});

@@ -1,0 +1,188 @@
+// Reads the arguments of `npm run lab --`. Unreadable ones throw a `Mistake` of one line. The engine decides whether the settings go
+// together.
+import { parseArgs } from 'node:util';
+import {
+  backends,
+  type Choices,
+  lockIds,
+  optionsFor,
+  optionTexts,
+  readChoices,
+  settingTexts,
+} from '#lib/lock/index.ts';
+import { Mistake } from '../mistake.ts';
+import { isFurtherValue, isList, valuesOf } from './list-flags.ts';
+import { closest, noSuch } from './suggest.ts';
+
+export type Print = (line: string) => void;
+
+export type Flags = {
+  readonly choices: Choices;
+  readonly properties: readonly string[];
+  readonly json: boolean;
+  readonly seed: number | null;
+  readonly script: readonly string[] | null;
+  /** Arguments without a flag, such as the name of a scenario. */
+  readonly named: readonly string[];
+  /** Whether there is a setting of the experiment. Then no scenario of the list is used. */
+  readonly adHoc: boolean;
+  readonly given: ReadonlySet<string>;
+};
+
+/** Settings of the search itself. Both also work with a scenario of the course. */
+const SEARCH = [settingTexts.timing.flag, settingTexts.maxStates.flag];
+const SETTINGS = Object.values(settingTexts).map(({ flag }) => flag);
+const EXPERIMENT = SETTINGS.filter((flag) => !SEARCH.includes(flag));
+
+const TEXTS = { type: 'string', multiple: true } as const;
+const OPTIONS = {
+  ...Object.fromEntries(SETTINGS.map((flag) => [flag, TEXTS])),
+  property: TEXTS,
+  seed: TEXTS,
+  script: TEXTS,
+  json: { type: 'boolean' },
+  help: { type: 'boolean' },
+} as const;
+
+export const FLAGS: readonly string[] = Object.keys(OPTIONS);
+const OPTION_NAMES: readonly string[] = optionTexts().map(({ name }) => name);
+
+/** The flags of each command besides `--json` and `--help`. Any other flag is refused, since it would have no effect. */
+const COMMANDS: { readonly [command: string]: readonly string[] } = {
+  list: [],
+  matrix: [],
+  check: [...EXPERIMENT, ...SEARCH, 'property'],
+  run: [...EXPERIMENT, 'property', 'seed', 'script'],
+};
+
+type Given = { readonly [flag: string]: readonly string[] | undefined };
+
+export function readFlags(words: readonly string[], command = 'check'): Flags {
+  const { texts, switches, named } = parsed(words, command);
+  const given = new Set([...Object.keys(texts), ...switches]);
+  refuseUnknown(command, given, named);
+  const read = readChoices((flag) => texts[flag], 'terminal');
+  if (read.kind === 'bad') throw new Mistake(`--${read.name} must be ${read.expected}, not '${read.texts.join(' ')}'`);
+  refuseUnknownNames(read.choices);
+  refuseWithoutEffect(texts, read.choices);
+  const script = texts.script?.[0];
+  return {
+    choices: read.choices,
+    properties: [...new Set(texts.property)],
+    json: switches.includes('json'),
+    seed: seedOf(texts.seed?.[0]),
+    script: script === undefined ? null : scriptOf(script),
+    named,
+    adHoc: EXPERIMENT.some((flag) => given.has(flag)),
+    given,
+  };
+}
+
+type Parsed = { readonly texts: Given; readonly switches: readonly string[]; readonly named: readonly string[] };
+
+function parsed(words: readonly string[], command: string): Parsed {
+  const { tokens } = parseArgs({ args: negativesJoined(words), options: OPTIONS, strict: false, tokens: true });
+  const given = new Map<string, string[]>();
+  const [switches, named]: [string[], string[]] = [[], []];
+  let last = '';
+  for (const token of tokens) {
+    if (token.kind === 'positional') {
+      (isFurtherValue(last, token.value) ? given.get(last) : named)?.push(token.value);
+    } else if (token.kind === 'option') {
+      const { name, value } = token;
+      last = name;
+      if (!FLAGS.includes(name)) throw new Mistake(unknownFlag(token.rawName, value, command));
+      if (name === 'json' || name === 'help') {
+        if (value !== undefined) throw new Mistake(`--${name} takes no value`);
+        switches.push(name);
+      } else if (value === undefined || value.startsWith('--'))
+        throw new Mistake(`--${name} needs a value; ${seeHelp(command)}`);
+      else if (given.has(name) && !isList(name)) throw new Mistake(`--${name} is given twice; use it once`);
+      else given.set(name, [...(given.get(name) ?? []), value]);
+    }
+  }
+  return {
+    texts: Object.fromEntries([...given].map(([flag, texts]) => [flag, valuesOf(flag, texts)])),
+    switches,
+    named,
+  };
+}
+
+function unknownFlag(typed: string, value: string | undefined, command: string): string {
+  const meant = closest(typed, [...FLAGS, ...OPTION_NAMES.filter((name) => !FLAGS.includes(name))]);
+  if (meant === null) return `there is no flag ${typed}; ${seeHelp(command)}`;
+  const right = FLAGS.includes(meant) ? `--${meant}` : `--option ${meant}=${value ?? '…'}`;
+  return `there is no flag ${typed}; did you mean ${right}? If not, ${seeHelp(command)}`;
+}
+
+function seeHelp(command: string): string {
+  return `see npm run lab -- ${command} --help`;
+}
+
+/** `--seed -1` is a flag with a negative number, not two flags. */
+function negativesJoined(words: readonly string[]): string[] {
+  const joined: string[] = [];
+  for (const word of words) {
+    const before = joined.at(-1);
+    if (/^-\d/.test(word) && before && /^--[a-z-]+$/.test(before)) joined[joined.length - 1] = `${before}=${word}`;
+    else joined.push(word);
+  }
+  return joined;
+}
+
+function refuseUnknown(command: string, given: ReadonlySet<string>, named: readonly string[]): void {
+  const known = COMMANDS[command];
+  if (!known) return;
+  const unknown = [...given].find((flag) => ![...known, 'json', 'help'].includes(flag));
+  if (unknown !== undefined) throw new Mistake(`lab ${command} does not know --${unknown}; ${seeHelp(command)}`);
+  if (known.length === 0 && named.length > 0) {
+    throw new Mistake(`lab ${command} takes no name; remove '${named[0]}'`);
+  }
+}
+
+function refuseUnknownNames({ lock, options }: Choices): void {
+  if (!lockIds.includes(lock)) throw new Mistake(noSuch('lock', lock, lockIds));
+  const option = Object.keys(options).find((name) => name !== 'network' && !OPTION_NAMES.includes(name));
+  if (option === undefined) return;
+  const flag = closest(option, SETTINGS);
+  const elsewhere = flag === null ? 'npm run lab -- list names them' : `did you mean the flag --${flag}?`;
+  throw new Mistake(noSuch('option', option, OPTION_NAMES, elsewhere));
+}
+
+/** Refuses flags without effect, since the answer would look like one to another question. */
+function refuseWithoutEffect(given: Given, choices: Choices): void {
+  if (given.release !== undefined && choices.options.release !== undefined) {
+    throw new Mistake('use --release or --option release=…, not both');
+  }
+  const { lock } = choices;
+  const backend = backends[lock];
+  if (!backend) return;
+  const refuse = (flags: readonly string[], why: string) => {
+    const found = flags.find((flag) => given[flag] !== undefined);
+    if (found !== undefined) throw new Mistake(`${why}, so --${found} would change nothing`);
+  };
+  if (backend.singleUse && choices.recheck) refuse(['recheck'], 'a worker does not check its visibility timeout');
+  if (backend.locks === false) {
+    refuse(['margin', 'recheck', 'on-lost', 'patience', 'release'], `'${lock}' takes no lock`);
+  } else if (!backend.expires(optionsFor(choices, backend))) {
+    refuse(['margin', 'recheck'], `'${lock}' gives its holder no deadline`);
+  }
+}
+
+function seedOf(text: string | undefined): number | null {
+  if (text === undefined) return null;
+  if (!/^\d{1,9}$/.test(text)) throw new Mistake(`--seed must be a whole number, not '${text}'`);
+  return Number(text);
+}
+
+/** Reads a list as JSON, as `check --json` prints it, or with one label per line. */
+function scriptOf(text: string): readonly string[] {
+  if (!text.trimStart().startsWith('[')) return text.split('\n').filter((line) => line.trim() !== '');
+  try {
+    const list: unknown = JSON.parse(text);
+    if (Array.isArray(list) && list.every((line) => typeof line === 'string')) return list;
+  } catch {
+    // The error is thrown below.
+  }
+  throw new Mistake('--script must be a JSON list of labels, or one label per line');
+}

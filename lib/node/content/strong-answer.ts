@@ -1,9 +1,0 @@
-import { parse, plainText } from './mdx.ts';
-import type { Question } from './questions.ts';
-
-/** The paragraphs under the first heading of the model answer: the words that a strong candidate says. */
-export function strongAnswer({ body }: Question): readonly string[] {
-  const [, ...nodes] = parse(body).children ?? [];
-  const end = nodes.findIndex(({ type }) => type === 'heading');
-  return (end < 0 ? nodes : nodes.slice(0, end)).map(plainText);
-}

@@ -1,0 +1,62 @@
+// What supports a card: its sources, a run that shows it, and cards that are easily confused with it. Computed on the
+// server, since the confusable cards may belong to other lessons.
+import { sourceName } from '#components/sources/cite.tsx';
+import { scenarioById } from '#content/scenarios/index.ts';
+import { sourceByKey } from '#content/sources.ts';
+import type { Card } from '#lib/cards/card.ts';
+
+type BackingLink = { readonly words: string; readonly href: string };
+export type Backing = {
+  readonly sources: readonly BackingLink[];
+  readonly confused: readonly BackingLink[];
+  /** For a card without a run of its own: one from its section, or else from its lesson. */
+  readonly run?: BackingLink;
+};
+
+type LessonOfCards = {
+  readonly slug: string;
+  readonly title: string;
+  readonly headings: readonly { readonly anchor: string; readonly text: string }[];
+  readonly cards: readonly Card[];
+  readonly runs: readonly { readonly demo: string; readonly heading: string | null }[];
+};
+
+const MOST_CONFUSED = 3;
+
+/** `from` is the lesson whose page shows the card. Links within it need no address of a page. */
+export function backingOf(card: Card, lessons: readonly LessonOfCards[], from?: string): Backing {
+  const others = lessons.flatMap((lesson) =>
+    lesson.cards
+      .filter(({ id, contrast }) => card.contrast !== undefined && contrast === card.contrast && id !== card.id)
+      .map((other) => paragraphOf(other, lesson, card, from)),
+  );
+  const confused = others.filter(({ words }, at) => others.findIndex((one) => one.words === words) === at);
+  const own = lessons.find(({ slug }) => slug === card.lesson);
+  // The page of its lesson shows the runs anyway. The card of a missed point has no place in the lesson, so no run is beside it.
+  const run = from === undefined && card.demo === undefined && !card.practice && own ? runBeside(card, own) : undefined;
+  const backing = { sources: card.cites.map(sourceLink), confused: confused.slice(0, MOST_CONFUSED) };
+  return run ? { ...backing, run } : backing;
+}
+
+function runBeside(card: Card, { runs }: LessonOfCards): Backing['run'] {
+  const inSection = runs.find(({ heading }) => heading === card.heading);
+  const scenario = scenarioById((inSection ?? runs[0])?.demo ?? '');
+  if (!scenario) return undefined;
+  return { words: scenario.title, href: `/demos/${scenario.id}` };
+}
+
+function sourceLink(key: string): BackingLink {
+  const source = sourceByKey(key);
+  if (!source) throw new Error(`no source is called "${key}"`);
+  return { words: sourceName(source), href: source.url ?? `/sources#source-${key}` };
+}
+
+/** Named by its lesson, in the same lesson by its heading, and under the same heading by its question. */
+function paragraphOf(other: Card, lesson: LessonOfCards, card: Card, from: string | undefined): BackingLink {
+  const page = lesson.slug === from ? '' : `/lessons/${lesson.slug}`;
+  const sameLesson = other.lesson === card.lesson;
+  if (sameLesson && other.heading === card.heading) return { words: other.question, href: `${page}#${other.id}` };
+  const heading = lesson.headings.find(({ anchor }) => anchor === other.heading);
+  const words = sameLesson && heading ? heading.text : lesson.title;
+  return { words, href: `${page}#${heading?.anchor ?? other.id}` };
+}

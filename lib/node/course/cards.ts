@@ -1,0 +1,49 @@
+// Every card and every quiz question of the course, by permanent id.
+import type { Card } from '#lib/cards/card.ts';
+import type { Quiz } from '#lib/quiz/quiz.ts';
+import { allLessons, type Lesson } from './lessons.ts';
+import { pointCardsAmong } from './practice/point-cards.ts';
+
+type Index = {
+  readonly lessons: readonly Lesson[];
+  readonly cards: ReadonlyMap<string, Card>;
+  readonly quizzes: ReadonlyMap<string, Quiz>;
+};
+
+let kept: Index | undefined;
+
+/** Built once for each reading of the lessons, because some pages look up a card for every row. */
+function index(): Index {
+  const lessons = allLessons();
+  if (kept?.lessons !== lessons) {
+    kept = {
+      lessons,
+      cards: new Map(lessons.flatMap(({ cards }) => cards.map((card) => [card.id, card]))),
+      quizzes: new Map(lessons.flatMap(({ quizzes }) => quizzes.map((quiz) => [quiz.id, quiz]))),
+    };
+  }
+  return kept;
+}
+
+/** The cards of the lessons, in the order of the course. */
+export function allCards(): readonly Card[] {
+  return [...index().cards.values()];
+}
+
+/** The cards that a learner with these ids in their deck can be asked. Their missed points come first, and so are learned first. */
+export function cardsFor(ids: readonly string[]): readonly Card[] {
+  return [...pointCardsAmong(ids), ...allCards()];
+}
+
+/** The recall table as cards. A newcomer's deck may begin with them. */
+export function recallTable(): readonly Card[] {
+  return allCards().filter(({ id }) => id.startsWith('recall-'));
+}
+
+export function cardById(id: string): Card | undefined {
+  return index().cards.get(id) ?? pointCardsAmong([id])[0];
+}
+
+export function quizById(id: string): Quiz | undefined {
+  return index().quizzes.get(id);
+}

@@ -1,0 +1,51 @@
+// Finds the cheat sheet's sentences in the lessons, so that they are written once. A missing heading or element stops the build.
+import { type Lesson, lessonBySlug } from './lessons.ts';
+import { elements, lineOf, type MdxNode, plainText } from './mdx/mdx.ts';
+
+export type Mistake = { readonly said: string; readonly better: string };
+
+/** The sentences that end interviews, each with what to say instead. */
+export function threeMistakes(): readonly Mistake[] {
+  const lesson = lessonNamed('three-mistakes');
+  return lesson.headings.flatMap(({ text, anchor }) => {
+    const said = /^(?:One|Two|Three): (.+)$/.exec(text)?.[1];
+    return said === undefined ? [] : [{ said, better: sayThisUnder(lesson, anchor) }];
+  });
+}
+
+/** Both sides of the debate about Redlock, in the words of an interview answer. */
+export function debateInShort(): string {
+  return sayThisUnder(lessonNamed('redlock'), 'the-argument-in-one-minute');
+}
+
+/** The questions to ask before choosing a lock, in order. */
+export function decisionQuestions(): readonly string[] {
+  const section = sectionUnder(lessonNamed('decide'), 'four-questions-in-this-order');
+  return nodesOfType(section, 'listItem').map((item) => plainText(nodesOfType(item, 'strong')[0] ?? item));
+}
+
+function lessonNamed(slug: string): Lesson {
+  const lesson = lessonBySlug(slug);
+  if (!lesson) throw new Error(`there is no lesson '${slug}'`);
+  return lesson;
+}
+
+function sayThisUnder(lesson: Lesson, anchor: string): string {
+  const [box] = elements(sectionUnder(lesson, anchor), 'SayThis');
+  if (!box) throw new Error(`${lesson.slug} has no <SayThis> under #${anchor}`);
+  return plainText(box).trim();
+}
+
+/** The blocks between a heading and the next one. */
+function sectionUnder({ slug, headings, tree }: Lesson, anchor: string): MdxNode {
+  const index = headings.findIndex((heading) => heading.anchor === anchor);
+  const start = headings[index]?.line;
+  if (start === undefined) throw new Error(`${slug} has no heading #${anchor}`);
+  const end = headings[index + 1]?.line ?? Number.POSITIVE_INFINITY;
+  return { type: 'root', children: tree.children?.filter((node) => lineOf(node) > start && lineOf(node) < end) ?? [] };
+}
+
+function nodesOfType(node: MdxNode, type: string): MdxNode[] {
+  const inside = (node.children ?? []).flatMap((child) => nodesOfType(child, type));
+  return node.type === type ? [node, ...inside] : inside;
+}

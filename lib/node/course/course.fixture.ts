@@ -1,0 +1,15 @@
+// The lessons as the content tests see them: those of the course, and the example in CONTRIBUTING.md, which has to pass the same tests.
+import path from 'node:path';
+import { exampleIn, examples } from '#lib/testing/contributing.fixture.ts';
+import { allLessons, type Lesson, readLesson } from './lessons.ts';
+
+function exampleLesson(): Lesson {
+  const { file, text } = exampleIn('content/lessons');
+  // Blocks of MDX without a file name are single elements for a lesson, so they go into one too.
+  const elements = examples.filter(({ language, file }) => language === 'mdx' && !file).map((example) => example.text);
+  return readLesson(path.basename(file), [text, ...elements].join('\n'));
+}
+
+export const lessons: readonly Lesson[] = [...allLessons(), exampleLesson()];
+export const cards = lessons.flatMap((lesson) => lesson.cards);
+export const quizzes = lessons.flatMap((lesson) => lesson.quizzes);

@@ -1,0 +1,167 @@
+// Everything that the palette can find. A paragraph is reduced to the set of its words, a third of its size.
+import { drills } from '#content/drills.ts';
+import { histories } from '#content/histories.ts';
+import { breakLevels, repairLevels } from '#content/levels/index.ts';
+import { scenarioById, scenarios } from '#content/scenarios/index.ts';
+import { sources } from '#content/sources.ts';
+import type { Entry } from '#lib/find/entry.ts';
+import { wordsOf } from '#lib/find/words.ts';
+import { TRACE_ASKS } from '#lib/quiz/trace-question.ts';
+import { allLessons, type Lesson } from '../lessons.ts';
+import { type MdxNode, parse } from '../mdx/mdx.ts';
+import { allUseCases } from '../use-cases.ts';
+
+const pages: readonly (readonly [href: string, title: string, text: string])[] = [
+  ['/lessons', 'Lessons', 'course contents path'],
+  ['/wizard', 'Which lock should I use?', 'wizard decision'],
+  ['/use-cases', 'Six use cases', 'race weak answer strong answer incident'],
+  ['/practice', 'Practise the answer', 'template interview practice speak aloud follow-up attack'],
+  ['/review', 'Review', 'recall cards due today'],
+  ['/review/deck', 'Your deck', 'all cards list set aside study ahead filter search'],
+  ['/review/cards/new', 'New card', 'write add own cloze markdown'],
+  ['/review/stats', 'Card statistics', 'stats forecast retention calendar streak fsrs parameters optimize'],
+  ['/review/export', 'Export', 'anki apkg json download backup data'],
+  ['/review/import', 'Import cards', 'anki apkg colpkg csv tsv spreadsheet upload'],
+  ['/quiz', 'Quiz', 'mixed questions clock confidence'],
+  ['/quiz/history', 'Judge a history', 'safe trace run step refused checker'],
+  ['/demos', 'Demos', 'runs catalogue'],
+  ['/demos/matrix', 'The matrix', 'lock fault fencing table'],
+  ['/demos/break', 'Break it', 'levels campaign'],
+  ['/demos/fix', 'Fix it', 'levels repair knobs'],
+  ['/demos/experiment', 'Experiment', 'any lock any fault knobs'],
+  ['/map', 'Concept map', 'prerequisites builds on order'],
+  ['/cheat-sheet', 'Cheat sheet', 'print one page numbers recall'],
+  ['/drills', 'Numeric drills', 'sums numbers arithmetic'],
+  ['/sources', 'Sources', 'bibliography'],
+  ['/progress', 'Progress', 'calibration predictions levels'],
+  ['/manual', 'Manual', 'help install self-host backup restore proxy settings'],
+  ['/account', 'Account', 'change password e-mail sign out delete'],
+  ['/decisions', 'Decisions', 'how this site is built and why'],
+];
+
+/** Cards and questions are entries of their own. */
+const ownEntries = new Set(['Card', 'Quiz']);
+const joinedWithoutSpace = new Set(['paragraph', 'heading', 'tableCell']);
+
+function textOf({ name, value, type, children = [] }: MdxNode): string {
+  if (name && ownEntries.has(name)) return '';
+  if (type === 'text' || type === 'inlineCode' || type === 'code') return value ?? '';
+  // Within a line, part of a word may be bold. The items of a list or the cells of a table are separate words.
+  return children.map(textOf).join(joinedWithoutSpace.has(type) ? '' : ' ');
+}
+
+/** Each word once. Sorted words compress best. */
+const distinctWords = (text: string): string => [...new Set(wordsOf(text))].sort().join(' ');
+
+/** The words before the first heading, then those under each heading. The text after a fold belongs to the section around it. */
+function sectionsOf({ tree }: Lesson): readonly string[] {
+  const sections = [''];
+  let current = 0;
+  for (const node of tree.children ?? []) {
+    if (node.type === 'heading') current = sections.push('') - 1;
+    else if (node.name === 'Depth') sections.push(textOf(node));
+    else sections[current] += ` ${textOf(node)}`;
+  }
+  return sections.map(distinctWords);
+}
+
+function lessonEntries(lesson: Lesson): readonly Entry[] {
+  const { slug, title, question, promise, headings, cards, quizzes } = lesson;
+  const href = `/lessons/${slug}`;
+  const [opening = '', ...sections] = sectionsOf(lesson);
+  return [
+    { id: `lesson ${slug}`, kind: 'lesson', title, text: `${question} ${promise}`, words: opening, href },
+    ...headings.flatMap(({ text, anchor }, at): readonly Entry[] =>
+      text === 'Check yourself'
+        ? []
+        : [
+            {
+              id: `heading ${slug} ${anchor}`,
+              kind: 'heading',
+              title: text.replaceAll('`', ''),
+              text: title,
+              words: sections[at] ?? '',
+              href: `${href}#${anchor}`,
+            },
+          ],
+    ),
+    ...cards.map(
+      ({ id, question, answer, tags }): Entry => ({
+        id: `card ${id}`,
+        kind: 'card',
+        title: question.replaceAll('`', ''),
+        text: [answer, ...tags].join(' ').replaceAll('`', ''),
+        href: `${href}#${id}`,
+      }),
+    ),
+    ...quizzes.map(
+      ({ id, question }): Entry => ({
+        id: `question ${id}`,
+        kind: 'question',
+        title: question.replaceAll('`', ''),
+        text: '',
+        href: `${href}#${id}`,
+      }),
+    ),
+  ];
+}
+
+export function allEntries(): readonly Entry[] {
+  const levels = [
+    ...breakLevels.map((level) => ({ ...level, to: 'break' })),
+    ...repairLevels.map((level) => ({ ...level, to: 'fix' })),
+  ];
+  return [
+    ...allLessons().flatMap(lessonEntries),
+    ...allUseCases().map(
+      ({ id, title, question, decides, body }): Entry => ({
+        id: `use case ${id}`,
+        kind: 'use case',
+        title,
+        text: `${question} ${decides}`,
+        words: distinctWords(textOf(parse(body))),
+        href: `/use-cases/${id}`,
+      }),
+    ),
+    ...scenarios.map(
+      ({ id, title, point }): Entry => ({ id: `demo ${id}`, kind: 'demo', title, text: point, href: `/demos/${id}` }),
+    ),
+    ...levels.map(
+      ({ id, title, to }): Entry => ({
+        id: `level ${to} ${id}`,
+        kind: 'level',
+        title,
+        text: to === 'break' ? 'break it' : 'fix it',
+        href: `/demos/${to}/${id}`,
+      }),
+    ),
+    ...histories.map(
+      ({ id, demo, ask }): Entry => ({
+        id: `history ${id}`,
+        kind: 'history',
+        title: `${scenarioById(demo)?.title ?? demo}: ${TRACE_ASKS[ask]}`,
+        text: 'judge a history',
+        href: `/quiz/history?q=${id}`,
+      }),
+    ),
+    ...drills.map(
+      ({ id, title }): Entry => ({
+        id: `drill ${id}`,
+        kind: 'drill',
+        title,
+        text: 'numeric drill',
+        href: `/drills#${id}`,
+      }),
+    ),
+    ...sources.map(
+      ({ key, title, author, goodFor }): Entry => ({
+        id: `source ${key}`,
+        kind: 'source',
+        title,
+        text: `${author ?? ''} ${goodFor}`.trim(),
+        href: `/sources#source-${key}`,
+      }),
+    ),
+    ...pages.map(([href, title, text]): Entry => ({ id: `page ${href}`, kind: 'page', title, text, href })),
+  ];
+}

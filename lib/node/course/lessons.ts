@@ -1,0 +1,183 @@
+// Reads content/lessons/NNN-slug.mdx: the front matter, and from the text its cards, quizzes, claims, cites and demos. The number in
+// the file name is the order, and the rest is the permanent slug.
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import path from 'node:path';
+import type { z } from 'zod';
+import type { Card } from '#lib/cards/card.ts';
+import type { Quiz } from '#lib/quiz/quiz.ts';
+import {
+  attributes,
+  elements,
+  type Heading,
+  headingsOf,
+  lineOf,
+  type MdxNode,
+  parse,
+  plainText,
+  splitFrontMatter,
+} from './mdx/mdx.ts';
+import { type LessonSection, sectionsOf } from './mdx/minutes.ts';
+import { type PartId, partOf } from './parts.ts';
+import {
+  type Claim,
+  cardSchema,
+  citeSchema,
+  claimSchema,
+  demoSchema,
+  depthSchema,
+  type FrontMatter,
+  frontMatterSchema,
+  optionSchema,
+  quizFault,
+  quizSchema,
+} from './schema.ts';
+
+export type Lesson = FrontMatter & {
+  readonly slug: string;
+  readonly order: number;
+  readonly part: PartId;
+  readonly body: string;
+  /** The syntax tree of `body`. */
+  readonly tree: MdxNode;
+  readonly sections: readonly LessonSection[];
+  readonly cards: readonly Card[];
+  readonly quizzes: readonly Quiz[];
+  readonly claims: readonly Claim[];
+  /** Source keys in the order in which the text first cites them. */
+  readonly cites: readonly string[];
+  readonly demos: readonly string[];
+  /** Each use of a demo in the order of the text, with the heading above it. */
+  readonly runs: readonly { readonly demo: string; readonly heading: string | null }[];
+  /** The questions that are asked before a demo runs. */
+  readonly predictions: readonly { readonly demo: string; readonly question: string }[];
+  readonly headings: readonly Heading[];
+};
+
+const folder = path.join(process.cwd(), 'content', 'lessons');
+const fileName = /^(\d{3})-([a-z0-9-]+)\.mdx$/;
+
+/** The parsed value, or an error that says where and why the schema refuses it. */
+export function checked<S extends z.ZodType>(schema: S, value: unknown, where: string): z.output<S> {
+  const result = schema.safeParse(value);
+  if (result.success) return result.data;
+  const reasons = result.error.issues.map((issue) => `${issue.path.join('.') || 'value'}: ${issue.message}`);
+  throw new Error(`${where}: ${reasons.join('; ')}`);
+}
+
+type Where = (node: MdxNode) => string;
+
+function readQuiz(node: MdxNode, where: Where): Quiz {
+  const head = checked(quizSchema, attributes(node), where(node));
+  const options = elements(node, 'Option').map((option) => {
+    const { why, correct = false, value } = checked(optionSchema, attributes(option), where(option));
+    const text = plainText(option).trim();
+    return { text, why, correct, ...(value === undefined ? {} : { value: Number(value) }) };
+  });
+  const quiz: Quiz = { ...head, options };
+  const fault = quizFault(quiz);
+  if (fault) throw new Error(`${where(node)}: ${fault}`);
+  return quiz;
+}
+
+/** A fold's heading counts only for what is inside the fold. */
+function anchorAbove(node: MdxNode, tree: MdxNode, headings: readonly Heading[]): string | null {
+  const before = (tree.children ?? []).filter((block) => lineOf(block) <= lineOf(node));
+  const block = before.at(-1);
+  const inFold = block?.name === 'Depth' ? (block.children ?? []) : [];
+  const heading = [...before, ...inFold].findLast(({ type }) => type === 'heading');
+  return headings.find(({ line }) => heading && line === lineOf(heading))?.anchor ?? null;
+}
+
+const unique = (list: readonly string[]): string[] => [...new Set(list)];
+
+/** Reads one lesson from its file name and text. Throws with file and line when the text breaks a rule. */
+export function readLesson(name: string, text: string): Lesson {
+  try {
+    return read(name, text);
+  } catch (error) {
+    // The parsers of MDX and YAML know the line but not the file.
+    const { message, line } = error as { message: string; line?: number };
+    if (message.startsWith(name)) throw error;
+    throw new Error(`${name}${line === undefined ? '' : `:${line}`}: ${message}`, { cause: error });
+  }
+}
+
+function read(name: string, text: string): Lesson {
+  const parts = fileName.exec(name);
+  if (!parts) throw new Error(`${name}: a lesson's file is called NNN-slug.mdx`);
+  const [, order, slug] = parts as unknown as [string, string, string];
+  const { data, body } = splitFrontMatter(text);
+  const front = checked(frontMatterSchema, data, `${name}, front matter`);
+  const tree = parse(body);
+  const where: Where = (node) => `${name}:${node.position?.start.line} <${node.name}>`;
+  const headings = headingsOf(tree);
+  const under = (node: MdxNode) => anchorAbove(node, tree, headings);
+  const cards = elements(tree, 'Card').map((node) => ({
+    ...checked(cardSchema, attributes(node), where(node)),
+    lesson: slug,
+    heading: under(node),
+  }));
+  const every = <S extends z.ZodType>(element: string, schema: S) =>
+    elements(tree, element).map((node) => checked(schema, attributes(node), where(node)));
+  const demos = every('Demo', demoSchema);
+  every('Depth', depthSchema);
+  return {
+    ...front,
+    slug,
+    order: Number(order),
+    part: partOf(Number(order)),
+    body,
+    tree,
+    sections: sectionsOf(tree),
+    cards,
+    quizzes: elements(tree, 'Quiz').map((node) => readQuiz(node, where)),
+    claims: every('Claim', claimSchema),
+    cites: unique(every('Cite', citeSchema).map((cite) => cite.of)),
+    demos: unique(demos.map((demo) => demo.id)),
+    runs: elements(tree, 'Demo').map((node, at) => ({ demo: demos[at]!.id, heading: under(node) })),
+    predictions: demos.flatMap(({ id, predict }) => (predict === undefined ? [] : [{ demo: id, question: predict }])),
+    headings,
+  };
+}
+
+type Kept = { lessons?: { readonly stamp: string; readonly all: readonly Lesson[] } };
+
+// A built site loads this module several times: for its pages, its actions and each route under /api. Reading takes a second, so they share
+// the result. In development each reads the files itself, so that changes to this code take effect at once.
+const kept: Kept = process.env.NODE_ENV === 'production' ? shared() : {};
+
+function shared(): Kept {
+  const site = globalThis as { fencepostCourse?: Kept };
+  site.fencepostCourse ??= {};
+  return site.fencepostCourse;
+}
+
+/** All lessons in order. In development read again when a file has changed, so that an author sees an edit on reload. */
+export function allLessons(): readonly Lesson[] {
+  if (kept.lessons && process.env.NODE_ENV === 'production') return kept.lessons.all;
+  const names = readdirSync(folder)
+    .filter((name) => name.endsWith('.mdx'))
+    .sort();
+  const stamp = names.map((name) => `${name} ${statSync(path.join(folder, name)).mtimeMs}`).join();
+  if (kept.lessons?.stamp !== stamp) {
+    kept.lessons = { stamp, all: names.map((name) => readLesson(name, readFileSync(path.join(folder, name), 'utf8'))) };
+  }
+  return kept.lessons.all;
+}
+
+/** The lesson that asks this question before this demo. */
+export function lessonAsking(demo: string, question: string): Lesson | undefined {
+  return allLessons().find(({ predictions }) =>
+    predictions.some((one) => one.demo === demo && one.question === question),
+  );
+}
+
+export function lessonBySlug(slug: string): Lesson | undefined {
+  return allLessons().find((lesson) => lesson.slug === slug);
+}
+
+/** The anchor of the section that has this heading, which may have been renamed or folded. */
+export function sectionOf({ headings, moved }: Lesson, anchor: string): string | null {
+  const at = headings.findIndex((heading) => heading.anchor === (moved[anchor] ?? anchor));
+  return headings.slice(0, at + 1).findLast(({ depth }) => depth === 2)?.anchor ?? null;
+}

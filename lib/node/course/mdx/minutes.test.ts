@@ -1,0 +1,34 @@
+import { describe, expect, test } from 'vitest';
+import { depths } from '#lib/cards/card.ts';
+import { parse } from './mdx.ts';
+import { sectionsOf } from './minutes.ts';
+
+const words = (count: number) => Array.from({ length: count }, (_, at) => `word${at}`).join(' ');
+
+describe('the minutes of a text', () => {
+  const minutes = (text: string): number[] => depths.map((depth) => sectionsOf(parse(text))[0]!.minutes[depth]);
+
+  test('count 200 words or a demo as one minute', () => {
+    expect(minutes(`${words(400)}\n\n<Demo id="x" />`)).toEqual([3, 3, 3]);
+  });
+
+  test('count a question with its options, their reasons and the time to answer', () => {
+    const quiz = `<Quiz core question="${words(100)}">\n<Option why="${words(50)}">${words(50)}</Option>\n</Quiz>`;
+    expect(minutes(quiz)[0]).toBeCloseTo(1.1);
+  });
+
+  test('count only the heading of a closed fold', () => {
+    const fold = (level: string): string => `<Depth level="${level}">\n\n### ${words(50)}\n\n${words(200)}\n\n</Depth>`;
+    expect(minutes(`${fold('senior')}\n\n${fold('staff')}`)).toEqual([0.5, 1.5, 2.5]);
+  });
+
+  test('count only the cards of the core', () => {
+    const sides = `q="${words(100)}" a="${words(100)}"`;
+    expect(minutes(`<Card core ${sides} />\n\n<Card ${sides} />`)).toEqual([1, 1, 1]);
+  });
+
+  test('start again at each heading of the second level, with the anchor that the page gives it', () => {
+    const found = sectionsOf(parse(`${words(3)}\n\n## Twice\n\n### Twice\n\n${words(3)}\n\n## Twice\n\n${words(3)}`));
+    expect(found.map(({ from }) => from)).toEqual([null, 'twice', 'twice-2']);
+  });
+});

@@ -1,0 +1,134 @@
+// Writes the card for a miss. It carries its own context, because it is asked days later and far from its page.
+import { targetOf } from '#content/attacks.ts';
+import { drillById, sumOf } from '#content/drills.ts';
+import { breakLevelById, repairLevelById } from '#content/levels/index.ts';
+import { attackQuestions } from '#content/misses/attacks.ts';
+import { levelCards } from '#content/misses/levels.ts';
+import { situations } from '#content/misses/predictions.ts';
+import { scenarioById } from '#content/scenarios/index.ts';
+import type { Miss } from '#lib/cards/miss.ts';
+import { asMarkdown, type EditedText } from '#lib/cards/own-card.ts';
+import { pose } from '#lib/demo/prediction.ts';
+import { remedyFor } from '#lib/practice/attack/fix.ts';
+import { gapById } from '#lib/practice/interview/gaps.ts';
+import { type Quiz, shownOrder } from '#lib/quiz/quiz.ts';
+import { QUIZ_KINDS } from '#lib/quiz/quiz-kind.ts';
+import type { TraceQuestion } from '#lib/quiz/trace-question.ts';
+import { lessonAsking } from '../lessons.ts';
+import { questionById as practiceById } from '../practice/questions.ts';
+import { questionById } from '../quiz/bank.ts';
+import { traceQuestionOf } from '../quiz/judge.ts';
+
+/** Paragraphs of plain text, and the address of a run. */
+type Sides = { readonly front: readonly string[]; readonly back: readonly string[]; readonly run?: string };
+type Written = Sides & { readonly lesson: string | null };
+
+const bullets = (items: readonly string[]): string => items.map((item) => `- ${item}`).join('\n');
+const numbered = (items: readonly string[]): string => items.map((item, at) => `${at + 1}. ${item}`).join('\n');
+const steps = (lines: TraceQuestion['lines']): string => numbered(lines.map(({ at, text }) => `At ${at} ms: ${text}`));
+const amount = (value: number | undefined, unit: string | undefined): string => `${value} ${unit ?? ''}`.trim();
+
+function quizSides(quiz: Quiz): Sides {
+  const { kind, question, options } = quiz;
+  if (kind === 'number') return { front: [question], back: [amount(quiz.answer, quiz.unit), quiz.why ?? ''] };
+  const asked = kind === 'several' ? `${question} ${QUIZ_KINDS.several}.` : question;
+  const front = [asked, bullets(shownOrder(quiz).map((at) => options[at]?.text ?? ''))];
+  if (kind === 'order') return { front, back: [numbered(options.map(({ text }) => text))] };
+  return { front, back: options.filter(({ correct }) => correct).map(({ text, why }) => `${text}\n${why}`) };
+}
+
+function historySides(quiz: Quiz, seed: number): Sides | null {
+  const history = traceQuestionOf(quiz, seed);
+  const right = history?.options[history.right];
+  if (!history || !right) return null;
+  return {
+    front: [quiz.question, `> The claim: ${history.claim}`, steps(history.lines)],
+    back: [right.line === null ? `${right.text}.` : `Step ${right.line + 1}.`, history.told],
+    run: history.href,
+  };
+}
+
+function ofQuiz(id: string, seed = 0): Written | null {
+  const asked = questionById(id);
+  if (!asked) return null;
+  const sides = asked.quiz.kind === 'trace' ? historySides(asked.quiz, seed) : quizSides(asked.quiz);
+  return sides && { ...sides, lesson: asked.lesson };
+}
+
+function ofDrill(id: string, seed: number | null): Written | null {
+  const drill = drillById(id);
+  if (!drill) return null;
+  const { question, asked, working } = sumOf(drill, seed);
+  const answers = asked.map(({ label, answer, unit }) => `${label}: ${amount(answer, unit)}`);
+  return { front: [question], back: [answers.join('\n'), bullets(working)], lesson: drill.lesson };
+}
+
+function ofPrediction(demo: string, question: string): Written | null {
+  const [lesson, scenario, situation] = [lessonAsking(demo, question), scenarioById(demo), situations[demo]];
+  if (!lesson || !scenario || !situation) return null;
+  const { ask, told } = pose(scenario, question);
+  return {
+    front: [`> ${situation}`, ask],
+    back: [told, scenario.point],
+    run: `/demos/${demo}`,
+    lesson: lesson.slug,
+  };
+}
+
+function ofLevel(id: string): Written | null {
+  const level = breakLevelById(id) ?? repairLevelById(id);
+  const card = level && levelCards[id];
+  return level && card ? { front: [card[0]], back: [card[1]], lesson: level.lesson } : null;
+}
+
+function ofFollowUp(questionId: string, id: string): Written | null {
+  const question = practiceById(questionId);
+  const gap = question && gapById(question, id);
+  return question && gap ? { front: [`> ${question.title}:`, gap.ask], back: [gap.reply], lesson: gap.lesson } : null;
+}
+
+function ofAttack(questionId: string, id: string): Written | null {
+  const question = practiceById(questionId);
+  if (!question) return null;
+  const target = targetOf(questionId);
+  const threat = target.threats.find((one) => one === id);
+  if (!threat) return null;
+  return {
+    front: [`> ${question.title}:`, attackQuestions(target)[threat]],
+    back: [remedyFor(target, threat).words],
+    lesson: question.lessons[0] ?? null,
+  };
+}
+
+function written(miss: Miss): Written | null {
+  switch (miss.kind) {
+    case 'quiz':
+      return ofQuiz(miss.id, miss.seed);
+    case 'drill':
+      return ofDrill(miss.id, miss.seed ?? null);
+    case 'level':
+      return ofLevel(miss.id);
+    case 'prediction':
+      return ofPrediction(miss.of, miss.id);
+    case 'attack':
+      return ofAttack(miss.of, miss.id);
+    default:
+      return ofFollowUp(miss.of, miss.id);
+  }
+}
+
+const joined = (paragraphs: readonly string[]): string => paragraphs.filter(Boolean).map(asMarkdown).join('\n\n');
+
+/** Null if the course has no such thing. The same miss always has the same guid. */
+export function missText(miss: Miss): EditedText | null {
+  const text = written(miss);
+  if (!text) return null;
+  return {
+    guid: ['miss', miss.kind, 'of' in miss ? miss.of : '', miss.id, 'seed' in miss ? miss.seed : ''].join(':'),
+    front: joined(text.front),
+    back: joined(text.back) + (text.run ? `\n\n[See it run](<${text.run}>)` : ''),
+    tags: ['missed'],
+    lesson: text.lesson,
+    changedAt: null,
+  };
+}

@@ -1,0 +1,31 @@
+// The card of each point of a rubric. No lesson shows it: it enters a deck when the learner misses the point in an answer.
+import type { Card } from '#lib/cards/card.ts';
+import type { Point } from '#lib/practice/rubric.ts';
+import { allQuestions } from './questions.ts';
+
+const prefix = 'practice-';
+
+export function pointCard(questionId: string, { id, card, level, lesson }: Point): Card {
+  return {
+    id: `${prefix}${questionId}-${id}`,
+    kind: 'question',
+    question: card.q,
+    answer: card.a,
+    cites: [],
+    depth: level,
+    tags: [],
+    lesson,
+    heading: null,
+    practice: questionId,
+  };
+}
+
+export function allPointCards(): readonly Card[] {
+  return allQuestions().flatMap(({ id, points }) => points.map((point) => pointCard(id, point)));
+}
+
+/** Reads the rubrics only if one of the ids can be a point's card. */
+export function pointCardsAmong(ids: readonly string[]): readonly Card[] {
+  const wanted = new Set(ids.filter((id) => id.startsWith(prefix)));
+  return wanted.size === 0 ? [] : allPointCards().filter(({ id }) => wanted.has(id));
+}

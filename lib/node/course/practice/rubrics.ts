@@ -1,0 +1,62 @@
+// Reads content/rubrics/*.yaml: the points and mistakes of each practice question.
+import { readFileSync } from 'node:fs';
+import path from 'node:path';
+import { parse } from 'yaml';
+import { z } from 'zod';
+import { levels, type Rubric } from '#lib/practice/rubric.ts';
+import { slug } from '../mdx/slug.ts';
+
+const text = z.string().trim().min(1);
+const words = (most: number) => text.refine((given) => given.split(/\s+/).length <= most, `at most ${most} words`);
+const entry = { id: slug, lesson: slug, ask: words(22).endsWith('?'), reply: words(50) };
+
+const point = z.strictObject({
+  ...entry,
+  label: text.max(40),
+  text: text.max(160),
+  advice: words(14),
+  level: z.enum(levels),
+  weight: z.int().min(1).max(3),
+  card: z.strictObject({ q: text.max(160), a: words(20) }),
+});
+
+const mistake = z.strictObject({
+  ...entry,
+  label: text.max(70),
+  correction: words(28),
+  central: z.boolean(),
+  fixedBy: z.array(slug).min(1),
+});
+
+const rubricSchema = z
+  .strictObject({ points: z.array(point).min(4).max(8), mistakes: z.array(mistake).min(1) })
+  .refine(
+    ({ points, mistakes }) =>
+      new Set([...points, ...mistakes].map(({ id }) => id)).size === points.length + mistakes.length,
+    'an id is used twice',
+  )
+  .refine(
+    ({ points, mistakes }) =>
+      mistakes.flatMap(({ fixedBy }) => fixedBy).every((id) => points.some((one) => one.id === id)),
+    'fixedBy names an unknown point',
+  );
+
+export function readRubric(name: string, file: string): Rubric {
+  const parsed = rubricSchema.safeParse(parse(file));
+  if (!parsed.success) throw new Error(`${name}: ${z.prettifyError(parsed.error)}`);
+  return parsed.data;
+}
+
+const kept = new Map<string, { readonly file: string; readonly rubric: Rubric }>();
+
+/** Read once in production; in development, parsed again when the file changes. */
+export function rubricOf(questionId: string): Rubric {
+  const name = `${questionId}.yaml`;
+  const before = kept.get(name);
+  if (before && process.env.NODE_ENV === 'production') return before.rubric;
+  const file = readFileSync(path.join(process.cwd(), 'content', 'rubrics', name), 'utf8');
+  if (before?.file === file) return before.rubric;
+  const rubric = readRubric(name, file);
+  kept.set(name, { file, rubric });
+  return rubric;
+}

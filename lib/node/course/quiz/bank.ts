@@ -1,0 +1,50 @@
+// All quiz questions: those in lessons, and those whose histories the engine makes. Each belongs to the lesson of its card, which has the
+// paragraph that answers it.
+import { histories } from '#content/histories.ts';
+import type { Judge } from '#lib/node/server/quiz/quiz-answers.ts';
+import type { Askable } from '#lib/quiz/mix.ts';
+import type { Quiz } from '#lib/quiz/quiz.ts';
+import { TRACE_ASKS } from '#lib/quiz/trace-question.ts';
+import { cardById } from '../cards.ts';
+import { allLessons } from '../lessons.ts';
+import { judge } from './judge.ts';
+
+export type Question = Askable & { readonly quiz: Quiz };
+
+let kept: { readonly lessons: unknown; readonly questions: ReadonlyMap<string, Question> } | undefined;
+
+/** In the order of the course. Computed again only when the lessons are read again. */
+function index(): ReadonlyMap<string, Question> {
+  const lessons = allLessons();
+  if (kept?.lessons === lessons) return kept.questions;
+  const made: readonly Quiz[] = histories.map((history) => ({
+    ...history,
+    kind: 'trace',
+    question: TRACE_ASKS[history.ask],
+    options: [],
+  }));
+  const questions = new Map<string, Question>();
+  for (const { slug, quizzes } of lessons) {
+    const own = made.filter(({ card }) => cardById(card)?.lesson === slug);
+    for (const quiz of [...quizzes, ...own]) {
+      const contrast = cardById(quiz.card)?.contrast;
+      const { id, depth } = quiz;
+      questions.set(id, { id, lesson: slug, depth, quiz, ...(contrast === undefined ? {} : { contrast }) });
+    }
+  }
+  kept = { lessons, questions };
+  return questions;
+}
+
+export function allQuestions(): readonly Question[] {
+  return [...index().values()];
+}
+
+export function questionById(id: string): Question | undefined {
+  return index().get(id);
+}
+
+export const judgeAnswer: Judge = (quizId, given) => {
+  const asked = questionById(quizId);
+  return asked ? (judge(asked.quiz, given) ?? 'no-answer') : 'no-such-question';
+};

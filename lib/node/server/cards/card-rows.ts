@@ -1,0 +1,54 @@
+// Converts between the rows of CardState and ReviewLog and the values of lib/study.
+import 'server-only';
+import type { CardEvent } from '#lib/cards/schedule/fold.ts';
+import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
+import type { CardState, ReviewLog } from '#prisma/generated/client.ts';
+
+type MemoryColumns = Omit<CardState, 'userId' | 'cardId' | 'version' | 'aside'>;
+
+export function memoryOf(row: MemoryColumns): Memory {
+  return {
+    due: row.due.getTime(),
+    stability: row.stability,
+    difficulty: row.difficulty,
+    scheduledDays: row.scheduledDays,
+    learningSteps: row.learningSteps,
+    reps: row.reps,
+    lapses: row.lapses,
+    state: row.state,
+    lastReview: row.lastReview?.getTime() ?? null,
+    ...(row.decay === null ? {} : { decay: row.decay }),
+  };
+}
+
+export function columnsOf(memory: Memory): MemoryColumns {
+  return {
+    ...memory,
+    due: new Date(memory.due),
+    lastReview: memory.lastReview === null ? null : new Date(memory.lastReview),
+    decay: memory.decay ?? null,
+  };
+}
+
+type LogRow = Omit<ReviewLog, 'userId' | 'cardId'>;
+
+export function eventOf(row: LogRow): CardEvent {
+  const base = { id: row.id, at: row.at.getTime(), seen: row.seen ?? row.version - 1 };
+  if (row.kind === 'grade') return { ...base, kind: 'grade', grade: row.grade as GradeNumber };
+  if (row.kind === 'undo') return { ...base, kind: 'undo', undoes: row.undoes ?? '' };
+  if (row.kind === 'set') return { ...base, kind: 'set', memory: JSON.parse(row.memory ?? '') as Memory };
+  return { ...base, kind: row.kind as 'bring' | 'aside' | 'back' };
+}
+
+export function rowOf(event: CardEvent, version: number): LogRow {
+  return {
+    id: event.id,
+    version,
+    kind: event.kind,
+    grade: event.kind === 'grade' ? event.grade : null,
+    undoes: event.kind === 'undo' ? event.undoes : null,
+    memory: event.kind === 'set' ? JSON.stringify(event.memory) : null,
+    seen: event.seen === version - 1 ? null : event.seen,
+    at: new Date(event.at),
+  };
+}

@@ -1,0 +1,84 @@
+// Imports a file of cards, or previews what that would do. Uploads wait on disk and are read one at a time, which bounds the memory.
+// Each batch is a transaction of its own, so other learners get their turn, and importing again completes an import that was stopped.
+import 'server-only';
+import { mkdtemp, open, readFile, rm } from 'node:fs/promises';
+import os from 'node:os';
+import { fileTooLarge, type ImportReport, type ImportResult, largest, megabyte, refused } from '#lib/cards/import.ts';
+import { mostOwnCards } from '#lib/cards/own-card.ts';
+import type { FileNote } from '#lib/node/anki/read/file-note.ts';
+import { type Job, pathIn, type Read } from '#lib/node/anki/reader/job.ts';
+import { readInProcess } from '#lib/node/anki/reader/process.ts';
+import { database } from '../../db.ts';
+import { makeMutex, withMutex } from '../../mutex.ts';
+import { mediaPlan, storeMedia } from '../media.ts';
+import { planBatch, type Run } from './plan.ts';
+import { storedFor, storePlan } from './store.ts';
+
+export type Upload = Omit<Job, 'folder'> & {
+  readonly body: AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+  /** False for a preview. */
+  readonly write: boolean;
+  /** Called once the file has proved readable, so that a bad file makes no guest. */
+  readonly userId: () => Promise<string>;
+  readonly signal?: AbortSignal;
+};
+
+export const mostUploads = 8;
+let uploads = 0;
+const [takeReadingTurn, takeWritingTurn] = [makeMutex(), makeMutex()];
+
+/** False as soon as the body passes the limit. */
+async function saveUpload(body: Upload['body'], path: string): Promise<boolean> {
+  const file = await open(path, 'w');
+  let size = 0;
+  try {
+    for await (const part of body) {
+      size += part.length;
+      if (size > largest.file * megabyte) return false;
+      await file.appendFile(part);
+    }
+    return true;
+  } finally {
+    await file.close();
+  }
+}
+
+async function takeCards(job: Job, { batches, ...read }: Read, upload: Upload): Promise<ImportResult> {
+  const [db, userId, { write, now }] = [await database(), await upload.userId(), upload];
+  const media = await mediaPlan(userId, pathIn(job, 'media'));
+  if (!media) return refused(`Your pictures and sounds would pass ${largest.allMedia} MB. Export without media.`);
+  if (write) await storeMedia(userId, media);
+  const counts = { added: 0, updated: 0, unchanged: 0, reviews: 0, media: media.added.length };
+  const report: ImportReport = { ...read, ...counts, kind: 'report', samples: [] };
+  const run: Run = { userId, write, now, report, room: mostOwnCards - (await db.ownCard.count({ where: { userId } })) };
+  for (let batch = 0; batch < batches; batch += 1) {
+    upload.signal?.throwIfAborted();
+    const notes = JSON.parse(await readFile(pathIn(job, `batch-${batch}`), 'utf8')) as FileNote[];
+    await db.$transaction(async (transaction) => {
+      const stored = await storedFor(transaction, userId, notes);
+      const plan = planBatch(notes, stored, run);
+      if (write) await storePlan(transaction, userId, plan, stored.rules);
+    });
+  }
+  return report;
+}
+
+async function importIn(folder: string, upload: Upload): Promise<ImportResult> {
+  const job = { folder, chosen: upload.chosen, now: upload.now };
+  if (!(await saveUpload(upload.body, pathIn(job, 'upload')))) return refused(fileTooLarge);
+  const read = await withMutex(takeReadingTurn, () => readInProcess(job, upload.signal));
+  if (read.kind === 'refused') return read;
+  // Two imports at once could both use the last room in a deck.
+  return upload.write ? withMutex(takeWritingTurn, () => takeCards(job, read, upload)) : takeCards(job, read, upload);
+}
+
+export async function importUpload(upload: Upload): Promise<ImportResult> {
+  if (uploads >= mostUploads) return refused('The server is busy with other imports. Try again in a minute.');
+  uploads += 1;
+  try {
+    const folder = await mkdtemp(`${os.tmpdir()}/fencepost-import-`);
+    return await importIn(folder, upload).finally(() => rm(folder, { recursive: true, force: true }));
+  } finally {
+    uploads -= 1;
+  }
+}

@@ -1,0 +1,163 @@
+// Compares the notes of a file with what a learner has, and counts the differences. The preview and the import share this plan.
+import 'server-only';
+import type { Card } from '#lib/cards/card.ts';
+import { plainQuestion } from '#lib/cards/gaps.ts';
+import { type ImportReport, leaveOut, mediaIn } from '#lib/cards/import.ts';
+import { aboutCard } from '#lib/cards/note.ts';
+import { cardGaps, mostOwnCards } from '#lib/cards/own-card.ts';
+import type { CardEvent, Rules } from '#lib/cards/schedule/fold.ts';
+import { type FileNote, positionOf } from '#lib/node/anki/read/file-note.ts';
+import { newGrades, otherEvents } from '#lib/node/anki/read/merge.ts';
+import { courseGuidPrefix } from '#lib/node/anki/round-trip.ts';
+import { cardById } from '#lib/node/course/cards.ts';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import type { Note, OwnCard } from '#prisma/generated/client.ts';
+import { cardOfRow, ownCardId } from '../cards.ts';
+
+export type Run = {
+  readonly userId: string;
+  readonly write: boolean;
+  readonly now: number;
+  readonly report: ImportReport;
+  /** How many more own cards fit into the deck. */
+  room: number;
+};
+
+export type Stored = {
+  readonly texts: readonly OwnCard[];
+  readonly logs: ReadonlyMap<string, readonly CardEvent[]>;
+  /** What the learner has a note about. */
+  readonly noted: ReadonlySet<string>;
+  readonly lessonsRead: ReadonlySet<string>;
+  readonly rules: Rules;
+};
+
+export type LogChange = {
+  readonly cardId: string;
+  readonly log: readonly CardEvent[];
+  readonly added: readonly CardEvent[];
+};
+export type Plan = {
+  readonly texts: OwnCard[];
+  readonly removed: string[];
+  readonly logs: LogChange[];
+  readonly notes: Note[];
+};
+
+type Context = { readonly stored: Stored; readonly run: Run; readonly plan: Plan };
+type Change = 'added' | 'updated' | 'unchanged';
+
+const sampleCount = 3;
+
+export const courseIdOf = ({ guid }: FileNote): string | null =>
+  guid.startsWith(courseGuidPrefix) ? guid.slice(courseGuidPrefix.length) : null;
+
+const nameOf = ({ front }: FileNote): string => plainQuestion({ question: front, own: { gap: 0 } });
+
+/** Returns whether the log changes. */
+function planLog(card: Card, note: FileNote, isInDeck: boolean, { stored, run, plan }: Context): boolean {
+  const file = note.schedules[positionOf(card.own?.gap ?? 0)];
+  if (!file) return false;
+  const merge = { userId: run.userId, cardId: card.id, log: stored.logs.get(card.id) ?? [], file };
+  const grades = newGrades(merge);
+  run.report.reviews += grades.length;
+  // Folding takes most of the time, and cannot change these counts.
+  if (!run.write && grades.length > 0) return true;
+  const added = [...grades, ...otherEvents(merge, grades, { rules: stored.rules, now: run.now, isInDeck })];
+  if (added.length > 0) plan.logs.push({ ...merge, added });
+  return added.length > 0;
+}
+
+/** Returns whether a note is added. One that the learner has here is never replaced. */
+function planNote(card: Card, note: FileNote, { stored, run, plan }: Context): boolean {
+  const [about, text] = [aboutCard(card.id), note.notes?.[positionOf(card.own?.gap ?? 0)]];
+  if (!text || stored.noted.has(about)) return false;
+  plan.notes.push({ userId: run.userId, about, text, changedAt: new Date(note.changedAt) });
+  return true;
+}
+
+function planCard(card: Card, note: FileNote, ofText: Change, context: Context): void {
+  const { report } = context.run;
+  const changes = [
+    planLog(card, note, Boolean(card.own) || ofText !== 'added', context),
+    planNote(card, note, context),
+  ];
+  const change = ofText === 'unchanged' && changes.includes(true) ? 'updated' : ofText;
+  report[change] += 1;
+  if (change !== 'unchanged' && report.samples.length < sampleCount) report.samples.push(card);
+}
+
+function planCourseCard(id: string, note: FileNote, context: Context): void {
+  const [card, { logs, lessonsRead }] = [cardById(id), context.stored];
+  const isInDeck = card && (logs.has(id) || (!card.practice && lessonsRead.has(card.lesson)));
+  if (card && (isInDeck || note.schedules[0])) planCard(card, note, isInDeck ? 'unchanged' : 'added', context);
+  else leaveOut(context.run.report.skipped, card ? 'Comes with its lesson' : 'No longer in the course', nameOf(note));
+}
+
+/** At the same date the file wins, since its template may have changed, unless it was exported without its media. */
+function replaces(note: FileNote, here: OwnCard, { omitted }: ImportReport): boolean {
+  if (note.front === here.front && note.back === here.back && JSON.stringify(note.tags) === here.tags) return false;
+  const lead = note.changedAt - here.changedAt.getTime();
+  if (lead < 0) leaveOut(omitted, 'Text that is newer here', nameOf(note));
+  return lead > 0 || (lead === 0 && mediaIn(note).length >= mediaIn(here).length);
+}
+
+function rowsOf(note: FileNote, here: OwnCard | undefined, { userId, now, room }: Run): readonly OwnCard[] {
+  const { guid, front, back } = note;
+  const lesson = note.lesson && lessonBySlug(note.lesson) ? note.lesson : (here?.lesson ?? null);
+  // New cards are asked in the order of `createdAt`, which so follows the file.
+  const createdAt = here?.createdAt ?? new Date(now - room);
+  const text = {
+    userId,
+    guid,
+    front,
+    back,
+    lesson,
+    createdAt,
+    tags: JSON.stringify(note.tags),
+    changedAt: new Date(note.changedAt),
+  };
+  return cardGaps(front).map((gap) => ({ ...text, gap, id: ownCardId(guid, gap) }));
+}
+
+const lacking = (rows: readonly OwnCard[], others: readonly OwnCard[]): readonly OwnCard[] =>
+  rows.filter(({ id }) => !others.some((other) => other.id === id));
+
+/** A text that drops a gap deletes that card. It must not take reviews with it that are newer than the edit. */
+function dropsNewerReviews(note: FileNote, here: readonly OwnCard[], { stored, run }: Context): boolean {
+  const gaps = cardGaps(note.front);
+  const logs = here.flatMap(({ id, gap }) => (gaps.includes(gap) ? [] : (stored.logs.get(id) ?? [])));
+  const drops = logs.some(({ kind, at }) => kind === 'grade' && at > note.changedAt);
+  if (drops) leaveOut(run.report.omitted, 'Text without a gap that you study here', nameOf(note));
+  return drops;
+}
+
+function planOwnText(note: FileNote, context: Context): void {
+  const { stored, run, plan } = context;
+  const here = stored.texts.filter(({ guid }) => guid === note.guid);
+  if (here[0] && (!replaces(note, here[0], run.report) || dropsNewerReviews(note, here, context))) {
+    for (const row of here) planCard(cardOfRow(row), note, 'unchanged', context);
+    return;
+  }
+  const rows = rowsOf(note, here[0], run);
+  if (rows.length - here.length > Math.max(0, run.room)) {
+    for (const _ of rows)
+      leaveOut(run.report.skipped, `Over your limit of ${mostOwnCards.toLocaleString('en')} cards`, nameOf(note));
+    return;
+  }
+  run.room -= rows.length - here.length;
+  plan.texts.push(...rows);
+  plan.removed.push(...lacking(here, rows).map(({ id }) => id));
+  const added = lacking(rows, here);
+  for (const row of rows) planCard(cardOfRow(row), note, added.includes(row) ? 'added' : 'updated', context);
+}
+
+export function planBatch(notes: readonly FileNote[], stored: Stored, run: Run): Plan {
+  const context: Context = { stored, run, plan: { texts: [], removed: [], logs: [], notes: [] } };
+  for (const note of notes) {
+    const courseId = courseIdOf(note);
+    if (courseId === null) planOwnText(note, context);
+    else planCourseCard(courseId, note, context);
+  }
+  return context.plan;
+}

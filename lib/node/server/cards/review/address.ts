@@ -1,0 +1,9 @@
+// The addresses of choice-address.ts for the server, which looks lessons up in the course.
+import 'server-only';
+import { type Asked, askedIn } from '#lib/cards/deck/choice-address.ts';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import type { Query } from '#lib/query.ts';
+
+export { listAddress, mostLetters, studyAddress } from '#lib/cards/deck/choice-address.ts';
+
+export const fromAddress = (query: Query): Asked => askedIn(query, (slug) => lessonBySlug(slug) !== undefined);

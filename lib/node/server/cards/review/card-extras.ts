@@ -1,0 +1,36 @@
+// What a review shows beside its cards.
+import 'server-only';
+import type { Card } from '#lib/cards/card.ts';
+import { aboutCard } from '#lib/cards/note.ts';
+import type { SessionProps } from '#lib/cards/review/session-props.ts';
+import { type Backing, backingOf } from '#lib/node/course/backing.ts';
+import { facesOf } from '#lib/node/course/card-faces.ts';
+import { leechParagraphs } from '#lib/node/course/card-paragraph.ts';
+import { allLessons } from '#lib/node/course/lessons.ts';
+import { reader } from '../../reader.ts';
+import { notesOf } from '../notes.ts';
+import { weightsOf } from '../rule-change.ts';
+
+/** Finding a backing reads every card of the course. */
+const backings = new WeakMap<Card, Backing>();
+
+function backingFor(card: Card): Backing {
+  const backing = backings.get(card) ?? backingOf(card, allLessons());
+  backings.set(card, backing);
+  return backing;
+}
+
+type Extras = Required<Pick<SessionProps, 'backings' | 'faces' | 'lessonTitles' | 'paragraphs' | 'notes' | 'weights'>>;
+
+export async function extrasOf(userId: string, queued: SessionProps['cards']): Promise<Extras> {
+  const cards = queued.map(({ card }) => card);
+  const abouts = cards.map(({ id }) => aboutCard(id));
+  return {
+    backings: Object.fromEntries(cards.map((card) => [card.id, backingFor(card)])),
+    faces: facesOf(cards),
+    lessonTitles: Object.fromEntries(allLessons().map(({ slug, title }) => [slug, title])),
+    paragraphs: leechParagraphs(queued),
+    notes: await notesOf(userId, abouts),
+    weights: weightsOf(await reader(), userId),
+  };
+}

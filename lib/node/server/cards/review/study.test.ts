@@ -1,0 +1,117 @@
+// The cards of a review that an address chooses, on a real database: only from the viewer's own deck, and without an error for any address.
+import { randomUUID } from 'node:crypto';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { dayAt } from '#lib/day.ts';
+import { allCards } from '#lib/node/course/cards.ts';
+import { allLessons } from '#lib/node/course/lessons.ts';
+import { openSite, type Site } from '../../fresh-site.fixture.ts';
+import { deckOf } from '../../plan/due-cards.ts';
+import { storeLessonRead } from '../../progress/progress.ts';
+import { appendEvent, type NewEvent } from '../reviews.ts';
+import { studyOf } from './study.ts';
+
+const day = 86_400_000;
+const now = Date.UTC(2026, 2, 1, 9);
+const today = dayAt(now, 'UTC');
+const { slug, cards } = allLessons().find((lesson) => lesson.cards.length >= 5)!;
+const [first, second, third] = cards.map(({ id }) => id) as [string, string, string];
+const elsewhere = allCards().find(({ lesson }) => lesson !== slug)!;
+
+let site: Site;
+beforeAll(async () => {
+  site = await openSite();
+});
+afterAll(() => site.close());
+
+const easy = (userId: string, cardId: string, at = now) =>
+  appendEvent(userId, { id: randomUUID(), cardId, seenVersion: 'any', kind: 'grade', grade: 4 }, at);
+const put = (userId: string, kind: Exclude<NewEvent['kind'], 'grade'>, cardId: string) =>
+  appendEvent(userId, { id: randomUUID(), cardId, seenVersion: 'any', kind }, now);
+const ids = ({ cards }: Awaited<ReturnType<typeof studyOf>>) => cards.map(({ card }) => card.id);
+
+test('a review without a choice has the due cards, and no others', async () => {
+  const user = await site.newUser();
+  await storeLessonRead(user, slug, now);
+  await easy(user, first);
+  expect(await studyOf(user, {}, today)).toEqual({
+    ...(await deckOf(user, today)),
+    key: 'due',
+    chosen: null,
+    trouble: null,
+  });
+});
+
+test('a review of a choice has its due cards, then new ones, then those not yet due, marked as ahead', async () => {
+  const user = await site.newUser();
+  await storeLessonRead(user, slug, now);
+  await easy(user, first, now - day);
+  await easy(user, second, now - 400 * day);
+  await easy(user, elsewhere.id, now - 400 * day);
+  const study = await studyOf(user, { lesson: slug }, today);
+  const fresh = cards.map(({ id }) => id).filter((id) => id !== first && id !== second);
+  expect(ids(study)).toEqual([second, ...fresh, first]);
+  expect(study.cards.map(({ ahead }) => ahead === true)).toEqual(ids(study).map((id) => id === first));
+  expect(study.chosen).toMatchObject({
+    back: `/review/deck?lesson=${slug}`,
+    total: cards.length,
+    ahead: 1,
+    othersDue: 1,
+  });
+});
+
+test('a review never has a card that is not in the deck or is set aside, whatever the address says', async () => {
+  const user = await site.newUser();
+  await easy(user, first);
+  await easy(user, second);
+  await put(user, 'aside', second);
+  expect(ids(await studyOf(user, { lesson: slug }, today))).toEqual([first]);
+  expect(ids(await studyOf(user, { of: 'all' }, today))).toEqual([first]);
+  expect(await studyOf(user, { lesson: elsewhere.lesson }, today)).toMatchObject({
+    cards: [],
+    chosen: null,
+    trouble: 'No cards in your deck match this link.',
+  });
+  expect(await studyOf(user, { state: 'aside' }, today)).toMatchObject({ cards: [], chosen: null });
+});
+
+test('a review has at most fifty cards, and says how many there are', async () => {
+  const user = await site.newUser();
+  for (const lesson of allLessons()) await storeLessonRead(user, lesson.slug, now);
+  const study = await studyOf(user, { of: 'all' }, today);
+  expect(study.cards.length).toBe(50);
+  expect(study.chosen?.total).toBe(allCards().length);
+});
+
+test.each([{ lesson: 'nowhere' }, { state: ['a', 'b'] }, { kind: '<script>' }])(
+  'the review for the bad address %o is the ordinary one, with a message',
+  async (query) => {
+    const user = await site.newUser();
+    await put(user, 'bring', third);
+    const study = await studyOf(user, query, today);
+    expect(ids(study)).toEqual([third]);
+    expect(study).toMatchObject({ chosen: null, trouble: expect.stringMatching(/\.$/) });
+    // The message disappears when the learner leaves the address.
+    expect(study.key).not.toBe((await studyOf(user, {}, today)).key);
+  },
+);
+
+test('a review stays the same session while its cards are graded, even if no card of the choice is left', async () => {
+  const user = await site.newUser();
+  await easy(user, first, now - 400 * day);
+  const before = await studyOf(user, { state: 'due' }, today);
+  expect(ids(before)).toEqual([first]);
+  await easy(user, first);
+  const after = await studyOf(user, { state: 'due' }, today);
+  expect(ids(after)).toEqual([]);
+  expect(after.key).toBe(before.key);
+  expect((await studyOf(user, {}, today)).key).not.toBe(before.key);
+});
+
+test('a choice changes no data', async () => {
+  const user = await site.newUser();
+  await easy(user, first);
+  const before = await site.everything();
+  await studyOf(user, { lesson: slug }, today);
+  await studyOf(user, { lesson: elsewhere.lesson }, today);
+  expect(await site.everything()).toEqual(before);
+});

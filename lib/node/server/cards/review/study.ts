@@ -1,0 +1,20 @@
+// Loads the cards of one review from the database.
+import 'server-only';
+import { chosenStudy, dueStudy, type Study } from '#lib/cards/review/pick-study.ts';
+import { upToIn } from '#lib/cards/schedule/review.ts';
+import type { LocalDay } from '#lib/day.ts';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import type { Query } from '#lib/query.ts';
+import { deckOf } from '../../plan/due-cards.ts';
+import { deckCards } from '../deck.ts';
+import { fromAddress } from './address.ts';
+
+export async function studyOf(userId: string, query: Query, today: LocalDay): Promise<Study> {
+  const asked = fromAddress(query);
+  const upTo = upToIn(query.more);
+  const due = await deckOf(userId, today, upTo);
+  if (asked.kind !== 'choice') return dueStudy(due, asked, upTo);
+  const { choice } = asked;
+  const deck = await deckCards(userId, today, { lesson: choice.lesson });
+  return chosenStudy(due, deck, choice, today, lessonBySlug(choice.lesson ?? '')?.title);
+}

@@ -1,0 +1,69 @@
+// Looks for weights that predict a learner's reviews better than the ones in use. Stores nothing.
+import 'server-only';
+import { execFile } from 'node:child_process';
+import path from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import { promisify } from 'node:util';
+import { generatorParameters } from 'ts-fsrs';
+import { z } from 'zod';
+import type { Weights } from '#lib/cards/schedule/schedule.ts';
+import {
+  type Comparison,
+  compare,
+  cutoffOf,
+  type FitRefusal,
+  fewestReviews,
+  type TrainingSet,
+  type Trial,
+  trainingSet,
+  trialsOf,
+} from '#lib/cards/stats/fit.ts';
+import { reviewCount, type Series } from '#lib/cards/stats/series.ts';
+
+type Trained = { readonly kind: 'trained'; readonly weights: readonly number[] };
+type InUse = { readonly weights: Weights; readonly at: number } | null;
+
+const longestTrainingMs = 60_000;
+const longestTurnMs = 10;
+const trainerOutput = z.array(z.number()).length(21).nullable();
+
+/** The weights are clamped as the scheduler clamps them. */
+export async function train(set: TrainingSet): Promise<Trained | FitRefusal> {
+  const script = path.join(process.cwd(), 'lib', 'node', 'fit', 'train.mjs');
+  try {
+    const run = promisify(execFile)(process.execPath, [script], { timeout: longestTrainingMs });
+    // The pipe breaks if the trainer dies early, which `run` reports.
+    run.child.stdin?.on('error', () => {}).end(JSON.stringify(set));
+    const weights = trainerOutput.parse(JSON.parse((await run).stdout));
+    return weights ? { kind: 'trained', weights: generatorParameters({ w: weights }).w } : { kind: 'unavailable' };
+  } catch {
+    return { kind: 'failed' };
+  }
+}
+
+/** Lets other requests run in between. */
+async function replay(all: readonly Series[], weights: Weights): Promise<readonly (readonly Trial[])[]> {
+  const trials: (readonly Trial[])[] = [];
+  let turnStart = performance.now();
+  for (const series of all) {
+    trials.push(trialsOf(series, weights));
+    if (performance.now() - turnStart < longestTurnMs) continue;
+    await setImmediate();
+    turnStart = performance.now();
+  }
+  return trials;
+}
+
+export async function betterWeights(
+  all: readonly Series[],
+  inUse: InUse,
+): Promise<(Trained & Comparison) | FitRefusal> {
+  if (reviewCount(all) < fewestReviews) return { kind: 'too-few' };
+  const before = await replay(all, inUse?.weights ?? null);
+  const cutoff = cutoffOf(before, inUse?.at ?? null);
+  if (cutoff === null) return { kind: 'too-few-spaced' };
+  const trained = await train(trainingSet(before, cutoff));
+  if (trained.kind !== 'trained') return trained;
+  const comparison = compare(before, await replay(all, trained.weights), cutoff);
+  return comparison.isBetter ? { ...trained, ...comparison } : { kind: 'no-better' };
+}

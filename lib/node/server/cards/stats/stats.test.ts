@@ -1,0 +1,86 @@
+import { randomUUID } from 'node:crypto';
+import fc from 'fast-check';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { type CardEvent, standardRules } from '#lib/cards/schedule/fold.ts';
+import { graded, newMemory } from '#lib/cards/schedule/schedule.ts';
+import { dayAt } from '#lib/day.ts';
+import { allCards } from '#lib/node/course/cards.ts';
+import { openSite, type Site } from '../../fresh-site.fixture.ts';
+import { dueCount } from '../../plan/due-cards.ts';
+import { storeSettings } from '../../plan/plan.ts';
+import { storeEvents } from '../card-log.ts';
+import { appendEvent } from '../reviews.ts';
+import { cardHistory } from './history.ts';
+import { allSeries } from './log.ts';
+import { statisticsOf } from './stats.ts';
+
+const day = 86_400_000;
+const now = Date.UTC(2027, 0, 20, 20);
+const today = dayAt(now, 'Europe/Berlin');
+const cardIds = allCards().map(({ id }) => id);
+const cardId = cardIds[0]!;
+
+let site: Site;
+beforeAll(async () => {
+  site = await openSite();
+});
+afterAll(() => site.close());
+
+async function importCard(userId: string, cardId: string, due: number, lapses = 0): Promise<void> {
+  const at = now - 30 * day;
+  const memory = { ...graded(cardId, newMemory(at), 4, at), due, lapses };
+  await site.db.direct.write((sql) =>
+    storeEvents(sql, { userId, cardId }, [], [{ id: randomUUID(), at, seen: 0, kind: 'set', memory }], standardRules),
+  );
+}
+
+test('the statistics see the same grades as a card’s history, in whatever order grades and undos arrived', async () => {
+  const step = fc.record({
+    at: fc.constantFrom(now, now + 1, now - 999, now - day),
+    seen: fc.nat(3),
+    grade: fc.constantFrom(1, 2, 3, 4),
+    kind: fc.constantFrom('grade', 'grade', 'undo', 'bring'),
+    target: fc.nat(9),
+  });
+  const property = fc.asyncProperty(fc.array(step), async (steps) => {
+    const userId = await site.newUser();
+    const events = steps.map((one, at): CardEvent => ({ ...one, id: userId + at, undoes: userId + one.target }));
+    await site.db.direct.write((sql) => storeEvents(sql, { userId, cardId }, [], events, standardRules));
+    const history = await cardHistory(userId, cardId);
+    const grades = history.flatMap(({ event }) =>
+      event.kind === 'grade' ? [{ at: event.at, grade: event.grade }] : [],
+    );
+    expect((await allSeries(site.db, userId)).flatMap(({ reviews }) => reviews)).toEqual(grades);
+  });
+  await fc.assert(property, { numRuns: 40 });
+});
+
+test('the forecast of a backlog is what the review then asks, evening by evening', async () => {
+  const userId = await site.newUser();
+  for (const id of cardIds.slice(0, 160)) await importCard(userId, id, now - 5 * day);
+  await importCard(userId, cardIds[160]!, today.end + 3 * day);
+  const { forecast } = (await statisticsOf(userId, today))!;
+  const asked = [await dueCount(userId, today), await dueCount(userId, dayAt(now + day, today.zone))];
+  expect(forecast.counts.slice(0, 6)).toEqual([...asked, 10, 0, 1, 0]);
+  expect(forecast.isSharedOut).toBe(true);
+  // A plan keeps a part of each evening for lessons and answers.
+  await storeSettings(
+    userId,
+    { interview: '2027-02-10', minutes: 25, level: 'senior', zone: today.zone, kept: [] },
+    now,
+  );
+  const planned = (await statisticsOf(userId, today))!.forecast.counts[1];
+  expect(planned).toBeGreaterThan(0);
+  expect(planned).toBeLessThan(asked[1]!);
+});
+
+test('cards that are set aside or gone from the course are neither forecast nor hardest', async () => {
+  const userId = await site.newUser();
+  expect(await statisticsOf(userId, today)).toBeNull();
+  for (const [lapses, id] of [...cardIds.slice(0, 4), 'retired'].entries())
+    await importCard(userId, id, now + day, lapses);
+  await appendEvent(userId, { id: randomUUID(), cardId: cardIds[3]!, seenVersion: 'any', kind: 'aside' }, now);
+  const { forecast, hardest } = (await statisticsOf(userId, today))!;
+  expect([forecast.counts[1], forecast.isSharedOut]).toEqual([3, false]);
+  expect(hardest.map(({ card }) => card.id)).toEqual([cardIds[2], cardIds[1]]);
+});

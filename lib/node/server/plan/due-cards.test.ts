@@ -1,0 +1,104 @@
+// Today's cards on a real database: with and without a plan, with own cards, after an undo and after an import.
+import { randomUUID } from 'node:crypto';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { isOwnId } from '#lib/cards/card.ts';
+import { reviewOf } from '#lib/cards/schedule/review.ts';
+import { graded, newMemory } from '#lib/cards/schedule/schedule.ts';
+import { dayAt } from '#lib/day.ts';
+import { allCards } from '#lib/node/course/cards.ts';
+import { namedLevels } from '#lib/node/course/path.ts';
+import { columnsOf } from '../cards/card-rows.ts';
+import { appendEvent } from '../cards/reviews.ts';
+import { wholeDeck } from '../cards/whole-deck.ts';
+import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { deckOf, todayOf } from './due-cards.ts';
+import { progressOf, storeSettings } from './plan.ts';
+import { startTonight, tonightOf } from './tonight.ts';
+
+const now = Date.UTC(2026, 2, 21, 20);
+const longAgo = Date.UTC(2026, 2, 1, 20);
+const today = dayAt(now, 'UTC');
+
+let site: Site;
+beforeAll(async () => {
+  site = await openSite();
+});
+afterAll(() => site.close());
+
+const asked = async (user: string): Promise<string[]> => (await deckOf(user, today)).cards.map(({ card }) => card.id);
+const put = (
+  user: string,
+  cardId: string,
+  kind: 'grade' | 'undo' | 'bring',
+  id: string = randomUUID(),
+): Promise<unknown> => appendEvent(user, { id, cardId, seenVersion: 'any', kind, grade: 4 }, now);
+
+async function addOwn(userId: string, count: number, name = 'card'): Promise<readonly string[]> {
+  const ids = Array.from({ length: count }, (_, at) => `own_${name}-${at}`);
+  const text = { gap: 0, front: 'Why?', back: 'Because.', createdAt: new Date(now), changedAt: new Date(now) };
+  await site.db.ownCard.createMany({ data: ids.map((id) => ({ userId, id, guid: id, ...text })) });
+  return ids;
+}
+
+async function makeDue(userId: string, ids: readonly string[]): Promise<void> {
+  const keys = ids.map((cardId) => ({ userId, cardId, version: 1 }));
+  const at = new Date(longAgo);
+  await site.db.reviewLog.createMany({
+    data: keys.map((key) => ({ ...key, id: randomUUID(), kind: 'grade', grade: 4, at })),
+  });
+  await site.db.cardState.createMany({
+    data: keys.map((key) => ({ ...key, ...columnsOf(graded(key.cardId, newMemory(longAgo), 4, longAgo)) })),
+  });
+}
+
+describe.each([
+  { name: 'a plan without a date', interview: null, isBegun: false },
+  { name: 'a plan with a date', interview: '2026-03-28', isBegun: false },
+  { name: 'an evening that was begun', interview: '2026-03-28', isBegun: true },
+])('a backlog in $name', ({ interview, isBegun }) => {
+  test('is the same share at home, in the review and offline, does not refill, and lets a new own card in', async () => {
+    const user = await site.newUser();
+    await makeDue(user, [
+      ...allCards()
+        .slice(0, 100)
+        .map(({ id }) => id),
+      ...(await addOwn(user, 30)),
+    ]);
+    await storeSettings(user, { interview, minutes: 15, level: 'senior', zone: 'UTC', kept: [] }, now);
+    if (isBegun) await startTonight(user, now, today, namedLevels);
+    const [first, ...rest] = await asked(user);
+    expect(rest.length).toBeLessThan(45);
+    expect(rest.filter(isOwnId)).toHaveLength(Math.floor((rest.length + 1) / 3));
+    await put(user, first!, 'grade');
+    const { evening } = await tonightOf(user, now, today, namedLevels);
+    expect(evening.steps[0]?.title).toBe(`Recall ${rest.length} cards`);
+    const { learner } = await todayOf(user, today);
+    const deck = await wholeDeck(user, today, learner);
+    expect(reviewOf(deck, learner, today).cards.map(({ card }) => card.id)).toEqual(rest);
+    for (const id of rest) await put(user, id, 'grade');
+    expect(await asked(user)).toEqual([]);
+    // This also makes the server plan again.
+    const made = await addOwn(user, 1, 'made');
+    await put(user, made[0]!, 'bring');
+    expect(await asked(user)).toEqual(made);
+  });
+});
+
+test('an undone grade and an imported one use up none of today’s new cards', async () => {
+  const user = await site.newUser();
+  await addOwn(user, 30);
+  const [one, two] = (await asked(user)) as [string, string];
+  await put(user, one, 'grade');
+  expect(await asked(user)).toHaveLength(19);
+  await put(user, one, 'undo');
+  expect(await asked(user)).toHaveLength(20);
+  await put(user, two, 'grade', 'import-1');
+  expect(await asked(user)).toHaveLength(20);
+});
+
+test('the planner gets one evening of a large imported deck', async () => {
+  const user = await site.newUser();
+  await makeDue(user, (await addOwn(user, 600)).slice(0, 300));
+  expect((await progressOf(user, now, today, {})).cards).toHaveLength(75);
+  expect((await deckOf(user, today)).inDeck).toBe(600);
+});

@@ -1,0 +1,55 @@
+// The cards that a learner is asked today: those of the evening they have begun, else those of their plan, else today's share of the deck.
+// Every page that shows or counts them asks here.
+import 'server-only';
+import { type Card, isOwnId } from '#lib/cards/card.ts';
+import { type Learner, type Review, reviewOf } from '#lib/cards/schedule/review.ts';
+import type { Memory } from '#lib/cards/schedule/schedule.ts';
+import type { LocalDay } from '#lib/day.ts';
+import { namedLevels } from '#lib/node/course/path.ts';
+import { cardsIn } from '#lib/plan/types.ts';
+import { ownCardsWithIds } from '../cards/deck.ts';
+import { reader } from '../reader.ts';
+import { type Candidates, candidatesOf } from './candidates.ts';
+import { dayPlan, stepsLeft } from './day-plan.ts';
+import { eveningNow, isOpen } from './evenings.ts';
+import { settingsOf } from './plan.ts';
+
+type DueCard = { readonly card: Card; readonly memory: Memory | null; readonly version: number };
+export type Deck = Review<DueCard> & Pick<Candidates, 'inDeck'>;
+
+/** `tonight` has the cards of each open step. */
+type Today = Candidates & { readonly learner: Learner; readonly tonight: readonly (readonly string[])[] };
+
+export async function todayOf(userId: string, today: LocalDay): Promise<Today> {
+  const [settings, running] = [await settingsOf(userId), await eveningNow(userId, today)];
+  const begun = running?.steps.find((step) => isOpen(step) && step.cardsLeft.length > 0)?.cardsLeft;
+  const steps = settings && !running ? (await dayPlan(userId, today, settings, namedLevels)).tonight : [];
+  const found = await candidatesOf(userId, today, settings, begun ?? cardsIn(steps));
+  const planned = {
+    date: today.date,
+    cards: begun ?? stepsLeft(steps, found.entries, today).find((step) => step.kind === 'cards')?.cards ?? [],
+    since: running?.startedAt ?? today.start,
+  };
+  const tonight =
+    running?.steps.filter(isOpen).map(({ cardsLeft }) => cardsLeft) ?? steps.map((step) => cardsIn([step]));
+  return { ...found, tonight, learner: { ...found.learner, planned: settings || running ? planned : null } };
+}
+
+/** For `upTo`, see `reviewOf`. */
+export async function deckOf(userId: string, today: LocalDay, upTo = 0): Promise<Deck> {
+  const { entries, learner, inDeck } = await todayOf(userId, today);
+  const review = reviewOf(entries, learner, today, upTo);
+  const ownIds = review.cards.map(({ card }) => card.id).filter(isOwnId);
+  const own = new Map(ownCardsWithIds(await reader(), userId, ownIds).map((card) => [card.id, card]));
+  const cards = review.cards.flatMap(({ card: facts, memory, version, front, ahead }) => {
+    // Only own cards were read without their texts.
+    const card = isOwnId(facts.id) ? own.get(facts.id) : (facts as Card);
+    return card ? [{ card, memory, version, ...(front && { front }), ...(ahead && { ahead }) }] : [];
+  });
+  return { ...review, cards, inDeck };
+}
+
+/** The number of waiting cards, for the navigation. */
+export async function dueCount(userId: string, today: LocalDay): Promise<number> {
+  return (await deckOf(userId, today)).cards.length;
+}

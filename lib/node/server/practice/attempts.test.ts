@@ -1,0 +1,138 @@
+// Attempts in a real SQLite file: each id is saved once, and no learner reads another's answers.
+import { randomUUID } from 'node:crypto';
+import { mkdtempSync, rmSync } from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { assemble, type Blanks, emptyBlanks } from '#lib/practice/template/template.ts';
+import { type Database, openDatabase } from '../db.ts';
+import { attemptOf, attemptsAt, resultsByQuestion, storeAttempt, storeTicks } from './attempts.ts';
+
+let db: Database;
+const folder = mkdtempSync(path.join(os.tmpdir(), 'fencepost-attempts-'));
+
+vi.mock('../db.ts', async (original) => {
+  const real = await original<typeof import('../db.ts')>();
+  return { ...real, database: async () => db };
+});
+
+beforeAll(async () => {
+  const file = path.join(folder, 'test.db');
+  const { execFileSync } = await import('node:child_process');
+  execFileSync(process.execPath, [path.join('prisma', 'migrate.mjs'), file], { stdio: 'ignore' });
+  db = await openDatabase(`file:${file}`);
+});
+
+afterAll(async () => {
+  await db.$disconnect();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+const newUser = async () => (await db.user.create({ data: { id: randomUUID() } })).id;
+
+const blanks: Blanks = {
+  ...emptyBlanks,
+  useCase: 'selling each seat once',
+  lock: 'redis',
+  reason: 'it is fast;\nand we have it',
+  ttlSeconds: 30,
+  heartbeatSeconds: 0,
+  fencing: 'none',
+};
+const answer = (more: Partial<{ id: string; questionId: string; blanks: Blanks; seconds: number }> = {}) => ({
+  id: randomUUID(),
+  questionId: 'booking',
+  blanks,
+  seconds: 61,
+  ...more,
+});
+
+test('an attempt is read back unchanged, with its paragraph', async () => {
+  const user = await newUser();
+  const input = answer();
+  expect(await storeAttempt(user, input, 1_000)).toEqual({ kind: 'saved', id: input.id, questionId: 'booking' });
+  expect(await attemptOf(user, 'booking', input.id)).toMatchObject({
+    isSpoken: false,
+    interview: null,
+    id: input.id,
+    questionId: 'booking',
+    blanks,
+    paragraph: assemble(blanks, { resource: 'the seats table' }),
+    seconds: 61,
+    ticked: [],
+    at: new Date(1_000),
+  });
+});
+
+test('heard points start ticked, and missed points become cards once', async () => {
+  const userId = await newUser();
+  const check = 'I update the seat only if it is still free, and check whether a row changed';
+  const input = answer({ blanks: { ...emptyBlanks, cost: 'harm', check, outage: 'stop' } });
+  await storeAttempt(userId, input, 1);
+  await storeAttempt(userId, input, 2);
+  expect(await attemptOf(userId, 'booking', input.id)).toMatchObject({
+    blanks: input.blanks,
+    ticked: expect.arrayContaining([1]),
+  });
+  const cards = (await db.reviewLog.findMany({ where: { userId } })).map(({ cardId }) => cardId);
+  expect(cards.filter((id) => id.endsWith('expiring-hold'))).toHaveLength(1);
+  expect(cards.join()).not.toContain('conditional-update');
+});
+
+test('saving the same id twice, even at the same moment, keeps one attempt with its first text', async () => {
+  const user = await newUser();
+  const input = answer();
+  const results = await Promise.all([1, 2, 3].map((now) => storeAttempt(user, input, now)));
+  expect(results.map((result) => result.kind)).toEqual(['saved', 'saved', 'saved']);
+  const other = { ...input, blanks: { ...blanks, reason: 'something else' } };
+  expect(await storeAttempt(user, other, 9)).toEqual({ kind: 'id-taken' });
+  const kept = await attemptsAt(user, 'booking');
+  expect(kept).toHaveLength(1);
+  expect(kept[0]?.blanks.reason).toBe(blanks.reason);
+});
+
+test('other users can neither read, tick nor overwrite an attempt', async () => {
+  const [owner, stranger] = [await newUser(), await newUser()];
+  const input = answer();
+  await storeAttempt(owner, input, 1);
+  expect(await attemptOf(stranger, 'booking', input.id)).toBeNull();
+  expect(await attemptsAt(stranger, 'booking')).toEqual([]);
+  expect(await storeTicks(stranger, input.id, [0])).toEqual({ kind: 'no-such-attempt' });
+  expect(await storeAttempt(stranger, input, 2)).toEqual({ kind: 'id-taken' });
+  expect(await resultsByQuestion(stranger)).toEqual({});
+  expect((await attemptOf(owner, 'booking', input.id))?.ticked).toEqual([]);
+});
+
+test('an attempt is found only under its own question, and an unknown question saves nothing', async () => {
+  const user = await newUser();
+  const input = answer();
+  await storeAttempt(user, input, 1);
+  expect(await attemptOf(user, 'payments', input.id)).toBeNull();
+  expect(await storeAttempt(user, answer({ questionId: 'nope' }), 1)).toEqual({ kind: 'no-such-question' });
+  expect(await db.attempt.count({ where: { userId: user } })).toBe(1);
+});
+
+test('ticks are stored in order and once each, without points that do not exist', async () => {
+  const user = await newUser();
+  const input = answer();
+  await storeAttempt(user, input, 1);
+  expect(await storeTicks(user, input.id, [3, 0, 3, 40])).toEqual({ kind: 'saved' });
+  expect((await attemptOf(user, 'booking', input.id))?.ticked).toEqual([0, 3]);
+  expect(await storeTicks(user, input.id, [])).toEqual({ kind: 'saved' });
+  expect((await attemptOf(user, 'booking', input.id))?.ticked).toEqual([]);
+});
+
+test('the result counts attempts and takes the best and the latest', async () => {
+  const user = await newUser();
+  const [first, second] = [answer(), answer()];
+  await storeAttempt(user, first, 1_000);
+  await storeAttempt(user, second, 2_000);
+  await storeAttempt(user, answer({ questionId: 'leader' }), 500);
+  await storeTicks(user, first.id, [0, 1, 2]);
+  await storeTicks(user, second.id, [5]);
+  expect(await resultsByQuestion(user)).toEqual({
+    booking: { attempts: 2, best: 3, last: new Date(2_000) },
+    leader: { attempts: 1, best: null, last: new Date(500) },
+  });
+  expect((await attemptsAt(user, 'booking')).map((one) => one.id)).toEqual([second.id, first.id]);
+});

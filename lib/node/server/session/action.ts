@@ -1,0 +1,42 @@
+// The wrapper of every server action. An action is a public address to which anyone can post anything. So it parses the input before it
+// looks up the viewer or writes, and answers bad input with a value.
+import 'server-only';
+import type { z } from 'zod';
+import { visitorId } from '#lib/sync/operation.ts';
+import { noteBegun } from '../request/this-request.ts';
+import { type Viewer, viewer, viewerOrGuest } from './viewer.ts';
+
+type BadInput = { readonly kind: 'bad-input'; readonly message: string };
+
+/**
+ * Turns `work` into a server action. A visitor without a session becomes a guest first, so that their work can be saved. `refuse` rejects
+ * input that is not worth saving, such as an answer to an unknown question, before a guest is made.
+ */
+export function action<S extends z.ZodType, R, F = never>(
+  schema: S,
+  work: (who: Viewer, input: z.output<S>) => Promise<R>,
+  refuse: (input: z.output<S>, who: Viewer | null) => F | null = () => null,
+): (input: z.input<S>) => Promise<R | F | BadInput> {
+  return async (input) => {
+    noteBegun();
+    const parsed = schema.safeParse(input);
+    if (!parsed.success) {
+      const [issue] = parsed.error.issues;
+      return {
+        kind: 'bad-input',
+        message: `${issue?.path.join('.') || 'input'}: ${issue?.message ?? 'not understood'}`,
+      };
+    }
+    const refused = refuse(parsed.data, await viewer());
+    if (refused !== null) return refused;
+    return work(await viewerOrGuest(), parsed.data);
+  };
+}
+
+/** A page that one user opened must not write for the user who is signed in now. A visitor's page writes for anyone. */
+export function refuseOthers(
+  { viewerId }: { viewerId: string },
+  who: Viewer | null,
+): { readonly kind: 'somebody-else' } | null {
+  return viewerId === visitorId || viewerId === who?.id ? null : { kind: 'somebody-else' };
+}

@@ -1,0 +1,48 @@
+// How often a visitor may guess a password, sign up, become a guest or ask for a mail.
+import 'server-only';
+import { env } from '#lib/node/env.ts';
+import { thisRequest } from '../request/this-request.ts';
+import { makeThrottle, type Throttle } from './throttle.ts';
+
+const guessesAtOneAccount = 10;
+const guessesAtAllAccounts = 50;
+const mailsToOneAccount = 3;
+const mailsFromOneAddress = 10;
+
+// Next loads this module several times.
+const globals = globalThis as { fencepostLimits?: { readonly quarter: Throttle; readonly hour: Throttle } };
+globals.fencepostLimits ??= { quarter: makeThrottle(15 * 60_000), hour: makeThrottle(60 * 60_000) };
+const { quarter, hour } = globals.fencepostLimits;
+
+function takeForAddress(what: string, allowed: number, now: number): boolean {
+  const request = thisRequest();
+  return !request || hour.take(`${what} ${request.address}`, allowed, now);
+}
+
+export const mayBecomeGuest = (now: number): boolean => takeForAddress('guest', env().GUESTS_PER_HOUR, now);
+
+/** Also counts a try with a taken e-mail, since its answer shows who has an account. */
+export const maySignUp = (now: number): boolean => takeForAddress('sign-up', env().SIGN_UPS_PER_HOUR, now);
+
+export const mayAskForMail = (now: number): boolean => takeForAddress('mail', mailsFromOneAddress, now);
+
+export const mayMail = (email: string, now: number): boolean => hour.take(`mail to ${email}`, mailsToOneAccount, now);
+
+/**
+ * Counts a guess before the password is checked, so that parallel guesses count too. Returns null if there were too many, or else a
+ * function to call if the guess was right. Guesses count for their address, so guesses from elsewhere do not lock the owner out. A
+ * `browser` that has signed in to this account before counts for itself, even if it shares its address.
+ */
+export function takeGuess(email: string, browser: string | null, now: number): (() => void) | null {
+  const source = browser ?? thisRequest()?.address;
+  const [atAll, atOne] = [`guess ${source}`, `guess ${source} ${email}`];
+  if (source && !quarter.take(atAll, guessesAtAllAccounts, now)) return null;
+  if (!quarter.take(atOne, guessesAtOneAccount, now)) {
+    quarter.refund(atAll);
+    return null;
+  }
+  return () => {
+    quarter.refund(atAll);
+    quarter.clear(atOne);
+  };
+}

@@ -1,0 +1,83 @@
+// The session cookie is next-auth's own signed and encrypted token. Guests get the same kind of cookie as accounts, so signing up changes
+// only the user's row. A cookie names the user's session version, and a new number ends all their cookies.
+import 'server-only';
+import { hkdfSync, randomInt } from 'node:crypto';
+import { jwtDecrypt } from 'jose';
+import { encode, type JWT } from 'next-auth/jwt';
+import { makeMemo } from '#lib/memo.ts';
+import { env } from '#lib/node/env.ts';
+import { cookieJar } from '../request/this-request.ts';
+import { noteTime } from './clock.ts';
+
+/** Half a year, in seconds: preparing for an interview takes weeks, and a guest has no other access to their progress. */
+export const sessionSeconds = 180 * 24 * 60 * 60;
+
+export type Session = { readonly userId: string; readonly version: number };
+type StartedSession = Session & { readonly startedAtMs: number };
+
+const isSecure = (): boolean => env().NEXTAUTH_URL.startsWith('https://');
+const cookieName = (): string => `${isSecure() ? '__Secure-' : ''}next-auth.session-token`;
+
+/** Random, because a restore takes a count back, and counting on would make ended cookies valid again. */
+export const newVersion = (): number => randomInt(1, 2 ** 31);
+
+export const claimsOf = ({ userId, version }: Session): JWT => ({ sub: userId, version });
+
+/** As next-auth's `decode`, but leaves the expiry to the caller. */
+async function decrypt(token: string): Promise<JWT> {
+  const key = hkdfSync('sha256', env().NEXTAUTH_SECRET, '', 'NextAuth.js Generated Encryption Key', 32);
+  return (await jwtDecrypt(token, new Uint8Array(key), { currentDate: new Date(0) })).payload;
+}
+
+/** A browser sends the same token all day. */
+const decrypted = makeMemo<Promise<JWT>>(1000);
+
+async function hasExpired(startedAtMs: number, endMs: number): Promise<boolean> {
+  const now = Date.now();
+  if (now < endMs) return false;
+  const leap = await noteTime(now);
+  return !leap || startedAtMs > leap.from || now - leap.lengthMs >= endMs;
+}
+
+/** The session in a token. Its user may no longer exist, or have ended it: see viewer.ts. */
+export async function sessionIn(token: string | undefined): Promise<StartedSession | null> {
+  // It fails for a cookie that comes from another installation, or was changed.
+  const claims = token ? await decrypted(token, () => decrypt(token)).catch(() => null) : null;
+  const startedAtMs = Number(claims?.iat ?? 0) * 1000;
+  if (!claims?.sub || (await hasExpired(startedAtMs, Number(claims.exp) * 1000))) return null;
+  // Cookies from before sessions had versions belong to the first one.
+  return { userId: claims.sub, version: Number(claims.version ?? 0), startedAtMs };
+}
+
+export async function session(): Promise<StartedSession | null> {
+  return sessionIn((await cookieJar()).get(cookieName())?.value);
+}
+
+const renewAfterMs = 24 * 60 * 60_000;
+
+/** Renews the cookie once a day, so that a session ends half a year after the last visit, not after the first. */
+export async function renewSession(now: number): Promise<void> {
+  const current = await session();
+  if (current && Math.abs(now - current.startedAtMs) > renewAfterMs)
+    await startSession(current.userId, current.version);
+}
+
+export async function cookieOfSession(of: Session): Promise<{ readonly name: string; readonly value: string }> {
+  return {
+    name: cookieName(),
+    value: await encode({ token: claimsOf(of), secret: env().NEXTAUTH_SECRET, maxAge: sessionSeconds }),
+  };
+}
+
+/** Only a server action or a route handler may set a cookie. */
+export async function setCookie(name: string, value: string, maxAge: number): Promise<void> {
+  (await cookieJar()).set(name, value, { httpOnly: true, sameSite: 'lax', secure: isSecure(), path: '/', maxAge });
+}
+
+/** Signs this browser in as the user. */
+export async function startSession(userId: string, version = 0): Promise<void> {
+  const { name, value } = await cookieOfSession({ userId, version });
+  await setCookie(name, value, sessionSeconds);
+}
+
+export const dropSession = (): Promise<void> => setCookie(cookieName(), '', 0);

@@ -1,0 +1,25 @@
+// The cards of a deck as the planner sees them.
+import { isOwnId } from '#lib/cards/card.ts';
+import { type Entry, importanceOf, isFront, type Priorities } from '#lib/cards/schedule/priority.ts';
+import { isBroughtToday, isWaiting, shareOf } from '#lib/cards/schedule/share.ts';
+import type { Day } from '#lib/day.ts';
+import type { Progress } from './progress.ts';
+
+/** Of the own cards that wait, the planner gets only today's share, so that an imported deck does not become the plan. */
+export function planCards(
+  deck: readonly Entry[],
+  learner: Priorities & { readonly minutes: number },
+  today: Day,
+): Progress['cards'] {
+  const share = new Set(shareOf(deck, learner, learner.minutes, today).share);
+  const waits = (entry: Entry): boolean => isWaiting(entry, learner, today);
+  return deck
+    .filter((entry) => !entry.aside && (!isOwnId(entry.card.id) || share.has(entry) || !waits(entry)))
+    .map((entry) => ({
+      id: entry.card.id,
+      depth: entry.card.depth,
+      memory: entry.memory,
+      importance: importanceOf(entry.card, learner),
+      ...(waits(entry) && (isFront(entry, learner) || isBroughtToday(entry, today)) ? { first: true } : {}),
+    }));
+}

@@ -1,0 +1,44 @@
+import { expect, test } from 'vitest';
+import { daysLeft, drawnPosts, type Post, postsInWords, postsOf, shortDate } from './posts.ts';
+import type { Plan } from './types.ts';
+
+const post = (cards: number, lesson: number, answer: number): Post => ({
+  ...{ date: '2026-10-07', cards, lesson, answer },
+  parts: [],
+});
+
+test('describes the evenings in one sentence', () => {
+  const posts = [post(5, 12, 8), post(5, 12, 8), post(9, 0, 16), post(17, 0, 8)];
+  expect(postsInWords(posts)).toBe('4 evenings: 2 with a lesson, 2 with answers and cards.');
+  expect(postsInWords([post(9, 0, 0)])).toBe('1 evening: 1 with answers and cards.');
+});
+
+test('tonight is the first post and says what it is for', () => {
+  const plan: Plan = {
+    tonight: [
+      { kind: 'cards', cards: ['a'], minutes: 5 },
+      { kind: 'lesson', slug: 'redlock', from: null, until: null, minutes: 11 },
+      { kind: 'answer', question: 'booking', minutes: 8 },
+    ],
+    later: [{ date: '2026-10-08', cards: 25, lesson: 0, answer: 0, lessons: [], questions: [] }],
+    leftOut: { lessons: [], questions: [], cards: 0 },
+  };
+  expect(postsOf(plan, '2026-10-07', { redlock: 'Redlock', booking: 'Sell each seat once' })).toEqual([
+    { date: '2026-10-07', cards: 5, lesson: 11, answer: 8, parts: ['“Redlock”', '“Sell each seat once” aloud'] },
+    { date: '2026-10-08', cards: 25, lesson: 0, answer: 0, parts: [] },
+  ]);
+});
+
+test('draws weeks for a distant date, and loses no evening', () => {
+  const year = Array.from({ length: 365 }, () => post(10, 5, 8));
+  expect(drawnPosts(year.slice(0, 90)).areWeeks).toBe(false);
+  const { drawn, areWeeks } = drawnPosts(year);
+  expect([drawn.length, areWeeks]).toEqual([53, true]);
+  expect(drawn.reduce((minutes, { cards }) => minutes + cards, 0)).toBe(3650);
+});
+
+test('formats dates and the days until the interview', () => {
+  expect(shortDate('2026-10-19')).toBe('Mon 19 Oct');
+  expect(daysLeft('2026-10-06', '2026-10-19')).toBe('13 days');
+  expect(daysLeft('2026-10-18', '2026-10-19')).toBe('1 day');
+});

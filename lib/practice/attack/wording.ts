@@ -1,0 +1,71 @@
+// The interviewer's question about a broken run, and what happened in it. Names and lengths come from the run.
+import { type Choices, type Chronicle, FOREVER, type Ms, type NodeId, type PropertyId } from '#lib/lock/index.ts';
+import { sayDuration } from '../template/template.ts';
+import type { Target, ThreatId } from './target.ts';
+
+export type Finding = {
+  readonly target: Target;
+  readonly threat: ThreatId;
+  readonly choices: Choices;
+  readonly property: PropertyId;
+  readonly story: Chronicle;
+};
+
+const spoken = (length: Ms): string => (length < 1000 ? `${length} milliseconds` : sayDuration(length / 1000));
+const other = (who: NodeId | undefined): NodeId => (who === 'A' ? 'B' : 'A');
+
+/** The client that makes the last write, deletes the wrong lock, or is left waiting. */
+export function lastActor({ property, story }: Finding): NodeId {
+  if (property === 'nobody-stuck') return other((story.crashes[0] ?? story.leases[0])?.who);
+  if (property === 'only-owner-releases')
+    return other(story.leases.find(({ ended }) => ended === 'deleted by another')?.who);
+  return story.accesses.at(-1)?.who ?? 'A';
+}
+
+export function questionAbout(finding: Finding): string {
+  return `${situationOf(finding)} ${challengeOf(finding)}`;
+}
+
+function situationOf({ target: { actor, write }, threat, choices, story }: Finding): string {
+  const [pause] = story.pauses;
+  if (pause) return `Your ${actor} freezes here for ${spoken(pause.until - pause.from)} and wakes up.`;
+  if (story.failovers.length > 0) return 'Redis fails over here, before its replica has the lock.';
+  if (threat === 'restart') return `Your ${actor} sends the ${write}, crashes here without the reply, and tries again.`;
+  if (story.crashes.length > 0) return `Your ${actor} crashes here, with the lock in its name.`;
+  if (threat === 'overrun')
+    return `The work takes ${spoken(choices.hold)}, and your lease ends after ${spoken(choices.ttl)}.`;
+  if (threat === 'long-hold') return `Your ${actor} keeps the row locked for ${spoken(choices.hold)}.`;
+  if (threat === 'slow-clock')
+    return `One clock is ${spoken(choices.stagger)} behind. By then the job is done and the lock is free.`;
+  return `Two ${actor}s read at the same moment${choices.lock === 'mutex' ? ', each under its own mutex' : ''}.`;
+}
+
+function challengeOf(finding: Finding): string {
+  const { property, story, target } = finding;
+  if (property === 'nobody-stuck') return `How long does the next ${target.actor} wait?`;
+  if (property === 'only-owner-releases') return 'Whose lock does it release?';
+  return `What stops ${story.pauses[0]?.who === lastActor(finding) ? 'its' : 'the second'} ${target.write}?`;
+}
+
+export function happenedIn(finding: Finding): string {
+  const { property, target } = finding;
+  const who = lastActor(finding);
+  if (property === 'nobody-stuck') return waitOf(finding, who);
+  if (property === 'only-owner-releases')
+    return `${who} deleted ${other(who)}’s lock, so a third ${target.actor} can start.`;
+  return `${causeOf(finding, who)}: ${target.harm}.`;
+}
+
+function waitOf({ choices, threat }: Finding, who: NodeId): string {
+  if (threat === 'long-hold') return `${who} waits for ${spoken(choices.hold)} and uses a connection all that time.`;
+  if (choices.ttl >= FOREVER) return `${other(who)}’s lock never expires, so ${who} waits forever.`;
+  return `${who} is blocked until ${other(who)}’s lease of ${spoken(choices.ttl)} ends.`;
+}
+
+function causeOf({ choices, story, threat, target: { write } }: Finding, who: NodeId): string {
+  if (threat === 'restart') return `The retry looked like a new ${write}`;
+  if (threat === 'slow-clock') return `Nothing told ${who} that the job had run`;
+  if (story.failovers.length > 0) return `Both got the lock${choices.fence === 'none' ? '' : ' and the same token'}`;
+  if (story.pauses[0]?.who !== who) return `${who} acted on what it read before ${other(who)}’s ${write}`;
+  return choices.recheck ? `${who} froze after its check` : `${who}’s late ${write} went through`;
+}

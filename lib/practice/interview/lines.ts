@@ -1,0 +1,56 @@
+// Cuts an answer into lines, so that each finding can be shown beside the words that it is about.
+import type { Heard } from '../rubric.ts';
+
+type Span = { readonly start: number; readonly end: number };
+
+/** `ids` are the findings whose evidence covers this text. */
+export type Piece = { readonly start: number; readonly text: string; readonly ids: readonly string[] };
+export type Line = { readonly start: number; readonly pieces: readonly Piece[]; readonly findings: readonly Heard[] };
+
+/** Lengths in characters. A longer sentence is taken for speech without punctuation. */
+const LONGEST_SENTENCE = 200;
+const LINE = { shortest: 40, usual: 140 };
+
+/** The lines join to the whole text. Each finding is in one line: where its first evidence starts. */
+export function linesOf(text: string, findings: readonly Heard[]): readonly Line[] {
+  const evidence = findings.flatMap((finding) => finding.evidence);
+  const sentenceEnds = [...text.matchAll(/(?<!\b(?:e\.g|i\.e|vs)|\.\.|^\d)[.?!][”"')]?\s+|\n\s*/gm)].map(endOf);
+  return cut({ start: 0, end: text.length }, sentenceEnds)
+    .flatMap((sentence) => cut(sentence, pausesIn(text, sentence, evidence)))
+    .map((line) => ({
+      start: line.start,
+      pieces: piecesOf(text, line, findings),
+      findings: findings.filter(({ evidence: [first] }) => covers(line, first?.start ?? text.length - 1)),
+    }));
+}
+
+const endOf = (match: RegExpExecArray): number => match.index + match[0].length;
+const covers = ({ start, end }: Span, at: number): boolean => start <= at && at < end;
+
+function cut(span: Span, places: readonly number[]): Span[] {
+  const starts = [...new Set([span.start, ...places])].filter((at) => covers(span, at)).sort((a, b) => a - b);
+  return starts.map((start, at) => ({ start, end: starts[at + 1] ?? span.end }));
+}
+
+/** Speech is cut where evidence starts, and otherwise between two unmarked words. */
+function pausesIn(text: string, { start, end }: Span, evidence: readonly Span[]): number[] {
+  if (end - start <= LONGEST_SENTENCE) return [];
+  const pauses: number[] = [];
+  for (const space of text.slice(start, end).matchAll(/\s+/g)) {
+    const at = start + endOf(space);
+    const length = at - (pauses.at(-1) ?? start);
+    if (Math.min(length, end - at) < LINE.shortest) continue;
+    const isLong = length >= LINE.usual && !evidence.some((span) => covers(span, at));
+    if (isLong || evidence.some((span) => span.start === at)) pauses.push(at);
+  }
+  return pauses;
+}
+
+function piecesOf(text: string, line: Span, findings: readonly Heard[]): Piece[] {
+  const edges = findings.flatMap(({ evidence }) => evidence.flatMap(({ start, end }) => [start, end]));
+  return cut(line, edges).map(({ start, end }) => ({
+    start,
+    text: text.slice(start, end),
+    ids: findings.filter(({ evidence }) => evidence.some((span) => covers(span, start))).map(({ id }) => id),
+  }));
+}

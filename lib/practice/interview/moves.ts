@@ -1,0 +1,80 @@
+// What the learner can do in an interview. The browser applies a press at once, and the server applies it again to the stored attempt.
+import type { Hearing } from '../rubric.ts';
+import { designOfTurn, designSoFar } from './designs.ts';
+import { gapById, nextGap } from './gaps.ts';
+import type { Interview, Round, Subject, Turn } from './interview.ts';
+
+export type Press =
+  | { readonly kind: 'correct'; readonly id: string; readonly said: boolean }
+  | { readonly kind: 'next' | 'finish' }
+  | { readonly kind: 'attack'; readonly round: Round };
+
+/** A reply to a follow-up, or to the attack by `threat`. Only the server can hear it. */
+export type Speech = { readonly kind: 'say'; readonly text: string; readonly threat: string | null };
+export type Move = Press | Speech;
+export type HeardMove = Press | (Speech & { readonly hearing: Hearing });
+
+export type SentMove = { readonly id: string; readonly version: number; readonly move: Move };
+
+export type MoveResult =
+  /** `stale`: the move was based on another version, and changed nothing. */
+  | { readonly kind: 'saved' | 'stale'; readonly interview: Interview }
+  | { readonly kind: 'too-little' | 'no-such-attempt' | 'bad-input' };
+
+/** Older rounds are dropped, so that an attempt cannot grow without limit. */
+const mostRounds = 20;
+
+type Change = Partial<Interview> | null;
+
+/** Null if the move does not fit the stage. */
+export function advance(subject: Subject, interview: Interview, move: HeardMove): Interview | null {
+  const change = changeBy(subject, interview, move);
+  return change && { ...interview, ...change, version: interview.version + 1 };
+}
+
+function changeBy(subject: Subject, interview: Interview, move: HeardMove): Change {
+  switch (move.kind) {
+    case 'correct':
+      return gapById(subject.rubric, move.id) ? correct(interview, move.id, move.said) : null;
+    case 'say':
+      return say(subject, interview, { text: move.text, hearing: move.hearing, corrections: {} }, move.threat);
+    case 'attack':
+      return interview.stage === 'attack' ? withRound(interview, move.round) : null;
+    case 'next':
+      return next(subject, interview);
+    case 'finish':
+      return { stage: 'end' };
+  }
+}
+
+function correct(interview: Interview, id: string, said: boolean): Change {
+  const corrected = (turn: Turn): Turn => ({ ...turn, corrections: { ...turn.corrections, [id]: said } });
+  const { stage, answer, followUps } = interview;
+  if (stage === 'findings' || stage === 'end') return { answer: corrected(answer) };
+  const reply = followUps.at(-1)?.reply;
+  return stage === 'reply' && reply ? withReply(interview, corrected(reply)) : null;
+}
+
+function say(subject: Subject, interview: Interview, turn: Turn, threat: string | null): Change {
+  if (interview.stage === 'follow-up') return withReply(interview, turn);
+  if (interview.stage !== 'attack') return null;
+  const design = designOfTurn(subject, turn, interview.rounds.at(-1)?.design);
+  return withRound(interview, { source: 'mended', design, text: turn.text, threat });
+}
+
+function next(subject: Subject, interview: Interview): Change {
+  const { stage, followUps } = interview;
+  if (stage === 'follow-up') return { stage: 'reply' };
+  if (stage === 'attack' || stage === 'end') return null;
+  const gap = nextGap(subject.rubric, interview);
+  if (gap) return { stage: 'follow-up', followUps: [...followUps, { gap: gap.id, reply: null }] };
+  return withRound(interview, { source: 'heard', design: designSoFar(subject, interview), text: '', threat: null });
+}
+
+function withReply({ followUps }: Interview, reply: Turn): Change {
+  return { stage: 'reply', followUps: followUps.map((one) => (one === followUps.at(-1) ? { ...one, reply } : one)) };
+}
+
+function withRound({ rounds }: Interview, round: Round): Change {
+  return { stage: 'attack', rounds: [...rounds, round].slice(-mostRounds) };
+}

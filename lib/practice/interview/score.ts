@@ -1,0 +1,20 @@
+// The result of a first answer, and how it differs from an earlier one.
+import type { Point, Rubric } from '../rubric.ts';
+import { saidIn, type Turn } from './interview.ts';
+
+/** `ticked` has positions in the rubric. `mistakes` is null for an attempt from before the grader. */
+export type Score = { readonly ticked: readonly number[]; readonly mistakes: number | null };
+
+export function scoreOf(rubric: Rubric, answer: Turn): Score {
+  const { points, mistakes } = saidIn(rubric, answer);
+  return { ticked: rubric.points.flatMap(({ id }, at) => (points.includes(id) ? at : [])), mistakes: mistakes.length };
+}
+
+/** An attempt from before the grader has no score until the learner ticks a point. */
+export const isScored = ({ ticked, mistakes }: Score): boolean => mistakes !== null || ticked.length > 0;
+
+export function compareScores(rubric: Rubric, before: Score, now: Score): Record<'gained' | 'lost', readonly Point[]> {
+  const onlyIn = (one: Score, other: Score) =>
+    rubric.points.filter((_, at) => one.ticked.includes(at) && !other.ticked.includes(at));
+  return { gained: onlyIn(now, before), lost: onlyIn(before, now) };
+}

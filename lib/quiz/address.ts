@@ -1,0 +1,77 @@
+// A quiz round in the address: `?seed=4821&n=10&depth=senior&of=fencing.redlock`. It includes the lessons, so that the same address gives
+// the same round tomorrow and for other people. Anyone can write an address by hand, so every value has limits, and a value that cannot be
+// used gives a message.
+import { type Depth, depths } from '#lib/cards/card.ts';
+import { defaultDepth } from '#lib/cards/depth.ts';
+import { type Query, withQuery } from '#lib/query.ts';
+
+export type RoundAddress = {
+  /** Null: the server draws a seed and puts it into the address. */
+  readonly seed: number | null;
+  readonly count: number;
+  readonly depth: Depth;
+  /** Slugs of lessons. Null: the lessons that the viewer has read. */
+  readonly of: readonly string[] | 'all' | null;
+  /** Only these questions, for instance those missed in another round. */
+  readonly only: readonly string[] | null;
+  readonly clock: boolean;
+};
+
+type FromAddress =
+  | { readonly kind: 'nothing' }
+  | { readonly kind: 'round'; readonly round: RoundAddress }
+  | { readonly kind: 'bad'; readonly why: string };
+
+export const COUNTS = [5, 10, 20] as const;
+const USUAL = 10;
+const MOST = 20;
+export const MAX_ROUND_SEED = 999_999;
+const MAX_NAMES = 100;
+
+/** A whole number between these limits, written in digits; else null. */
+export function numberIn(text: string | readonly string[] | undefined, from: number, to: number): number | null {
+  if (typeof text !== 'string' || !/^\d{1,9}$/.test(text)) return null;
+  const number = Number(text);
+  return number >= from && number <= to ? number : null;
+}
+
+/** `level` is the depth of a new round that names none. An address with a seed and no depth means “staff”, for every reader. */
+export function fromAddress(query: Query, level: Depth = defaultDepth): FromAddress {
+  const { seed, n, depth, of, only, clock } = query;
+  if ([seed, n, depth, of, only].every((one) => one === undefined)) return { kind: 'nothing' };
+  const count = n === undefined ? USUAL : numberIn(n, 1, MOST);
+  if (count === null) return bad(`The number of questions in the link must be a whole number from 1 to ${MOST}.`);
+  const number = seed === undefined ? null : numberIn(seed, 0, MAX_ROUND_SEED);
+  if (seed !== undefined && number === null) {
+    return bad(`The seed in the link must be a whole number from 0 to ${MAX_ROUND_SEED}.`);
+  }
+  const known = depths.find((one) => one === (depth ?? (seed === undefined ? level : 'staff')));
+  if (!known) return bad(`The depth in the link must be one of ${depths.join(', ')}.`);
+  const lessons: RoundAddress['of'] | undefined = of === undefined ? null : of === 'all' ? 'all' : namesIn(of);
+  const questions = only === undefined ? null : namesIn(only);
+  if (lessons === undefined || questions === undefined)
+    return bad('The lessons or questions in the link cannot be read.');
+  const round = { seed: number, count, depth: known, of: lessons, only: questions, clock: clock === 'on' };
+  return { kind: 'round', round };
+}
+
+export function toAddress({ seed, count, depth, of, only, clock }: RoundAddress): string {
+  return withQuery('/quiz', {
+    seed: seed ?? undefined,
+    n: count,
+    depth,
+    of: of === 'all' ? of : of?.join('.'),
+    only: only?.join('.'),
+    clock: clock ? 'on' : undefined,
+  });
+}
+
+function namesIn(text: string | readonly string[]): readonly string[] | undefined {
+  if (typeof text !== 'string' || !/^[a-z0-9-]+(\.[a-z0-9-]+)*$/.test(text)) return undefined;
+  const names = [...new Set(text.split('.'))];
+  return names.length <= MAX_NAMES ? names : undefined;
+}
+
+function bad(why: string): FromAddress {
+  return { kind: 'bad', why };
+}

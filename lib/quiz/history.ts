@@ -1,0 +1,158 @@
+// Generates the short run that a question asks about, from a seed, so that a link can repeat it. A random run is seldom
+// interesting, so it first follows the script of its scenario for a while, at random times, and then continues at random. The
+// engine says whether the run is safe. Server and page compute the same run.
+import { chance } from '#lib/chance.ts';
+import {
+  compile,
+  type LockEvent,
+  type Move,
+  type PropertyId,
+  properties,
+  rowsOf,
+  run,
+  type Scenario,
+  type Scheduler,
+  type Step,
+  type System,
+  seeded,
+  type Trace,
+  traceOf,
+  type Violation,
+} from '#lib/lock/index.ts';
+
+export type Line = {
+  readonly at: number;
+  readonly text: string;
+  /** Index of its step in the run. */
+  readonly step: number;
+};
+
+export type History = {
+  readonly trace: Trace;
+  readonly lines: readonly Line[];
+  /** Where the run breaks the property, if it does. That step is always one of the lines. */
+  readonly violation: Violation | null;
+};
+
+/** Readers skim a longer list instead of reading it. */
+export const MAX_LINES = 14;
+const MIN_LINES = 4;
+const MAX_STEPS = 160;
+/** A run takes well under a millisecond. */
+const ATTEMPTS = 80;
+/** Stops looking after this many suitable runs. */
+const ENOUGH = 5;
+
+export const MAX_SEED = 999_999;
+
+/** A finite run can break an “always” property, but cannot refute that something happens eventually. */
+function canBeJudged(scenario: Scenario, property: PropertyId): boolean {
+  const known = properties.find(({ id }) => id === property);
+  return known?.kind === 'always' && property !== 'nobody-stuck' && Object.hasOwn(scenario.expect, property);
+}
+
+/**
+ * The most interesting of the runs that this seed generates and `fits` accepts. Half of the seeds prefer a run that breaks the
+ * property. Null if no run fits: then the question does not suit the scenario.
+ */
+export function historyOf(
+  scenario: Scenario,
+  property: PropertyId,
+  seed: number,
+  fits: (history: History) => boolean,
+): History | null {
+  if (!canBeJudged(scenario, property)) return null;
+  const system = compile(scenario);
+  const next = chance(seed);
+  const wantsBroken = next(2) === 0;
+  const [wanted, other]: [History[], History[]] = [[], []];
+  for (let attempt = 0; attempt < ATTEMPTS && wanted.length < ENOUGH; attempt += 1) {
+    const history = shortRun(system, property, next);
+    if (!history || !fits(history)) continue;
+    ((history.violation !== null) === wantsBroken ? wanted : other).push(history);
+  }
+  const among = wanted.length > 0 ? wanted : other.slice(0, ENOUGH);
+  return among.reduce<History | null>((best, one) => (best && interest(best) >= interest(one) ? best : one), null);
+}
+
+/** Faults, and more than one client at the data, give a reader something to think about. */
+function interest({ trace, lines }: History): number {
+  const struck = trace.steps.filter(({ move }) => move.kind === 'fault').length;
+  const events = trace.steps.flatMap((step) => step.events);
+  const writers = new Set(events.flatMap((event) => (event.kind === 'accessed' ? [event.who] : [])));
+  const holders = new Set(events.flatMap((event) => (event.kind === 'granted' ? [event.who] : [])));
+  return Math.min(struck, 2) * 3 + writers.size * 2 + holders.size * 2 + (lines.length > 6 ? 1 : 0);
+}
+
+function shortRun(system: System, property: PropertyId, next: (below: number) => number): History | null {
+  const whole = run(system, partlyScripted(system.scenario, next), MAX_STEPS);
+  const shown: number[] = [];
+  whole.steps.forEach((step, index) => {
+    const breaks = whole.violations.some((one) => one.property === property && one.step === index);
+    if (breaks || isShown(step)) shown.push(index);
+  });
+  if (shown.length < MIN_LINES) return null;
+  // Ends after the last line shown, so that the verdict is about what the reader sees.
+  const tooMany = shown[MAX_LINES];
+  const trace = tooMany === undefined ? whole : traceOf(system, whole.start, whole.steps.slice(0, tooMany));
+  const kept = new Set(shown.slice(0, MAX_LINES));
+  const lines = rowsOf(trace, system.scenario).flatMap(({ position, at, who, what }): Line[] => {
+    const step = position - 1;
+    return kept.has(step) ? [{ at, step, text: shortText(who, what) }] : [];
+  });
+  return { trace, lines, violation: trace.violations.find((one) => one.property === property) ?? null };
+}
+
+/** Follows the first lines of the script at random times, then picks random moves, with a few faults. */
+function partlyScripted({ script = [] }: Scenario, next: (below: number) => number): Scheduler {
+  const scripted = next(script.length + 1);
+  const random = seeded(next(2 ** 31), 0.08);
+  let at = 0;
+  return {
+    pick(moves, world) {
+      const label = at < scripted ? script[at]?.replace(/ @ \d+$/, '') : undefined;
+      const move = moves.find((one) => one.label === label);
+      if (!move) {
+        at = scripted;
+        return random.pick(moves, world);
+      }
+      at += 1;
+      return { move, at: randomInstant(move, next) };
+    },
+  };
+}
+
+function randomInstant({ window: [from, to] }: Move, next: (below: number) => number) {
+  return { $at: from.$at + next(to.$at - from.$at + 1) };
+}
+
+/** Leaves out messages on their way: the lines say who has the lock, who believes so, what the store did, and what went wrong. */
+function isShown({ move, events }: Step): boolean {
+  return move.kind === 'fault' || events.some(isNotable);
+}
+
+function isNotable(event: LockEvent): boolean {
+  switch (event.kind) {
+    case 'asked':
+    case 'finished':
+    // If a fault lost the message, the fault has its own line.
+    case 'lost':
+      return false;
+    // The answer to a release matters only if the lock was already lost.
+    case 'answered':
+      return event.op !== 'release' || (!event.result.ok && event.result.why === 'lost');
+    default:
+      return true;
+  }
+}
+
+/** The engine's sentence without its messages, except requests to the store, since they name the client. */
+function shortText(who: string | null, what: string): string {
+  // A message may have the separator in its name, which stands in quotes.
+  const clauses = what.split(/; (?![^“]*”)/);
+  const atStore = clauses.some((clause) => /^(reads|writes|refuses) /.test(clause));
+  const passing = atStore ? /^(\S+ )?(answers|sends) “/ : /^(gets|(\S+ )?(answers|sends)) “|^runs: |^ends: /;
+  const kept = clauses.filter((clause) => !passing.test(clause));
+  const said = (kept.length > 0 ? kept : clauses).join('; ');
+  return `${who === null ? said : `${who} ${said}`}.`;
+}

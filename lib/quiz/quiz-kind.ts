@@ -1,0 +1,17 @@
+// The kind of a question in words, shown above it.
+import { depthWord } from '#lib/cards/depth.ts';
+import type { Quiz, QuizKind } from './quiz.ts';
+
+export const QUIZ_KINDS: Readonly<Record<QuizKind, string>> = {
+  single: 'Choose one',
+  several: 'Choose all that apply',
+  order: 'Put in order',
+  number: 'Type a number',
+  predict: 'Predict the outcome',
+  trace: 'Judge a history',
+};
+
+/** With the level of interview that it is for, unless it is for all. */
+export function quizKindWords({ kind, depth }: Quiz): string {
+  return QUIZ_KINDS[kind] + depthWord(depth);
+}

@@ -1,0 +1,84 @@
+// Quiz questions as data, and how answers are judged. Pure, so that the page can answer at once and the server can judge again without
+// trusting the page.
+import type { Depth } from '#lib/cards/card.ts';
+
+export type QuizKind = 'single' | 'several' | 'order' | 'number' | 'predict' | 'trace';
+
+/** The question about a history: is it safe, at which step does it break, which write should have been refused? */
+export const traceAsks = ['safe', 'step', 'refused'] as const;
+export type TraceAsk = (typeof traceAsks)[number];
+
+type QuizOption = {
+  readonly text: string;
+  /** Why this option is right or wrong; in an ordering, why it has this place. */
+  readonly why: string;
+  readonly correct: boolean;
+  /** For kind `number`: the foreseeable mistake that this option explains. */
+  readonly value?: number;
+};
+
+export type Quiz = {
+  readonly id: string;
+  readonly kind: QuizKind;
+  readonly question: string;
+  /** The card whose paragraph answers the question. */
+  readonly card: string;
+  /** In an ordering the options are in the right order. */
+  readonly options: readonly QuizOption[];
+  readonly answer?: number;
+  readonly tolerance?: number;
+  readonly unit?: string;
+  /** For kind `number`: the calculation. */
+  readonly why?: string;
+  /** For kind `predict`: the demo whose outcome is asked for. For kind `trace`: the demo whose histories are shown. */
+  readonly demo?: string;
+  /** For kind `trace`: the question, and the property it is about. The engine makes the options for each history. */
+  readonly ask?: TraceAsk;
+  readonly property?: string;
+  readonly depth: Depth;
+  /** Shown in place in its lesson, and not in the fold at the end. */
+  readonly core?: true | undefined;
+};
+
+/**
+ * The positions of the chosen options for single, several and predict; their chosen order for order; a number for number; the seed of the
+ * history and the chosen position for trace.
+ */
+export type Given = readonly number[] | number;
+
+/** Whether an answer has the right shape for this question. Any other shape is bad input, not a wrong answer. */
+export function fitsQuestion(quiz: Quiz, given: Given): boolean {
+  if (quiz.kind === 'number') return typeof given === 'number' && Number.isFinite(given);
+  if (typeof given === 'number') return false;
+  if (quiz.kind === 'trace') return given.length === 2 && given.every((one) => Number.isInteger(one) && one >= 0);
+  const inRange = given.every((at) => Number.isInteger(at) && at >= 0 && at < quiz.options.length);
+  if (!inRange || new Set(given).size !== given.length) return false;
+  if (quiz.kind === 'order') return given.length === quiz.options.length;
+  return quiz.kind === 'several' ? given.length > 0 : given.length === 1;
+}
+
+/** Judges an answer of the right shape. Only the engine can judge a history: see lib/node/course/quiz/judge.ts. */
+export function isCorrect(quiz: Quiz, given: Given): boolean {
+  if (quiz.kind === 'trace') throw new Error(`${quiz.id} is judged by the engine`);
+  if (typeof given === 'number') return Math.abs(given - (quiz.answer ?? Number.NaN)) <= (quiz.tolerance ?? 0);
+  if (quiz.kind === 'order') return given.every((at, place) => at === place);
+  const right = quiz.options.flatMap((option, at) => (option.correct ? [at] : []));
+  return right.length === given.length && right.every((at) => given.includes(at));
+}
+
+/**
+ * The order in which options are shown. It depends only on the question's id, so that a page rendered ahead of time and the browser agree.
+ * An ordering is never shown solved.
+ */
+export function shownOrder(quiz: Quiz): readonly number[] {
+  let seed = 2166136261;
+  for (const letter of quiz.id) seed = Math.imul(seed ^ letter.charCodeAt(0), 16777619);
+  const order = quiz.options.map((_, at) => at);
+  for (let last = order.length - 1; last > 0; last -= 1) {
+    seed = Math.imul(seed ^ (seed >>> 15), 2246822519) >>> 0;
+    const pick = seed % (last + 1);
+    [order[last], order[pick]] = [order[pick]!, order[last]!];
+  }
+  const solved = order.every((at, place) => at === place);
+  return quiz.kind === 'order' && solved ? [...order.slice(1), order[0]!] : order;
+}

@@ -1,0 +1,20 @@
+// The body of /api/me.
+import type { Depth } from '#lib/cards/card.ts';
+import type { Given } from '#lib/quiz/quiz.ts';
+
+export type Me = {
+  readonly who: { readonly name: string | null; readonly guest: boolean } | null;
+  /** Absent for a visitor. */
+  readonly viewerId?: string;
+  readonly due: number;
+  readonly read: readonly string[];
+  /** For each lesson: how many corrections were made since the learner read it. */
+  readonly changed: Readonly<Record<string, number>>;
+  /** Cards in the deck that are not set aside: all cards of the lesson asked for, and those of others that were added singly. */
+  readonly kept: readonly string[];
+  readonly answers: readonly { readonly quizId: string; readonly given: Given; readonly correct: boolean }[];
+  /** Levels of the campaign that were won, with the best result of each. */
+  readonly levels: readonly { readonly level: string; readonly best: number }[];
+  /** The level of the learner's plan, if there is one. */
+  readonly depth?: Depth;
+};

@@ -1,0 +1,85 @@
+// A copy of a learner's deck, brought up to date with what they have done in this browser since.
+import type { Card } from '#lib/cards/card.ts';
+import { type DeckCard, forgottenDays } from '#lib/cards/deck/choice.ts';
+import type { Entry } from '#lib/cards/schedule/priority.ts';
+import { isFinished, type Learner } from '#lib/cards/schedule/review.ts';
+import type { Weights } from '#lib/cards/schedule/schedule.ts';
+import type { Day } from '#lib/day.ts';
+import { withChanges } from './changes.ts';
+import { type Change, cardIdOf, withoutUndone } from './operation.ts';
+
+export type StoredCard = DeckCard & Entry;
+
+export type StoredDeck = {
+  readonly deck: readonly StoredCard[];
+  /** The course's other cards, which reading or keeping adds to the deck. */
+  readonly others: readonly Card[];
+  readonly weights: Weights;
+  readonly learner: Learner;
+  /** The cards of each of tonight's steps. The learner's plan has only those of the first. */
+  readonly tonight: readonly (readonly string[])[];
+};
+
+/** Without those that were refused or undone. */
+function counting(changes: readonly Change[]): readonly Change[] {
+  return withoutUndone(changes).filter(({ answer }) => (answer?.kind ?? 'saved') === 'saved');
+}
+
+export const lessonsRead = (changes: readonly Change[]): readonly string[] =>
+  counting(changes).flatMap((change) => (change.kind === 'read' ? [change.input.slug] : []));
+
+const unstarted = (card: Card): StoredCard => ({ card, memory: null, version: 0, aside: false, forgotten: false });
+
+function addedCards(others: readonly Card[], changes: readonly Change[]): readonly StoredCard[] {
+  const [read, touched] = [new Set(lessonsRead(changes)), new Set(changes.map(cardIdOf))];
+  return others.filter(({ id, lesson }) => read.has(lesson) || touched.has(id)).map(unstarted);
+}
+
+/** Notes what the server would read from the log, such as the first grades that count towards a day's new cards. */
+function marked(one: StoredCard, change: Change, now: number): StoredCard {
+  const { at = now } = change;
+  if (change.kind === 'keep') return { ...one, broughtAt: at };
+  if (change.kind !== 'grade') return one;
+  const forgotten = one.forgotten || (change.grade === 1 && now - at < forgottenDays * 86_400_000);
+  return { ...one, forgotten, begunAt: one.begunAt ?? (one.memory?.reps ? undefined : at) };
+}
+
+function deckAfter(
+  { deck, others, weights }: StoredDeck,
+  changes: readonly Change[],
+  now: number,
+): readonly StoredCard[] {
+  const byId = new Map([...deck, ...addedCards(others, changes)].map((one) => [one.card.id, one]));
+  for (const change of counting(changes)) {
+    const one = byId.get(cardIdOf(change) ?? '');
+    if (one) byId.set(one.card.id, marked(one, change, now));
+  }
+  return withChanges([...byId.values()], changes, weights, now);
+}
+
+/** The cards that the plan asks after a lesson. For a lesson outside the plan, its core cards. */
+function cardsAfterReading({ deck, others, tonight }: StoredDeck, slug: string): readonly string[] {
+  const cards = [...deck.map(({ card }) => card), ...others].filter(({ lesson }) => lesson === slug);
+  const planned = cards.filter(({ id }) => tonight.some((step) => step.includes(id)));
+  return (planned.length > 0 ? planned : others.filter(({ lesson, core }) => lesson === slug && core)).map(
+    ({ id }) => id,
+  );
+}
+
+/** The deck after these changes. The plan moves on to its first step that has cards left, as it does on the server. */
+export function caughtUp(
+  stored: StoredDeck,
+  changes: readonly Change[],
+  now: number,
+  today: Day,
+): Pick<StoredDeck, 'deck' | 'learner'> {
+  const { learner, tonight, others } = stored;
+  const { planned } = learner;
+  const deck = deckAfter(stored, changes, now);
+  if (planned?.date !== today.date) return { deck, learner };
+  const finished = new Map(deck.map((one) => [one.card.id, isFinished(one, planned.since, today)]));
+  const step = tonight.find((ids) => ids.some((id) => !finished.get(id))) ?? [];
+  const cards = [...step, ...lessonsRead(changes).flatMap((slug) => cardsAfterReading(stored, slug))];
+  const unread = others.filter(({ id }) => step.includes(id) && !finished.has(id)).map(unstarted);
+  return { deck: [...deck, ...unread], learner: { ...learner, planned: { ...planned, cards } } };
+}

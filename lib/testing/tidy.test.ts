@@ -1,0 +1,218 @@
+// The rules for the structure of the code: which folder may import which, registries that name every file of their folder, and code
+// that a folder may not contain, each with what to write instead.
+import { execFileSync } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import path from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { isolated } from '#lib/vitest.config.ts';
+
+const root = path.resolve(import.meta.dirname, '../..');
+const code = /\.(ts|tsx|mjs)$/;
+
+function filesUnder(folder: string): string[] {
+  return readdirSync(path.join(root, folder), { withFileTypes: true, recursive: true })
+    .filter((entry) => entry.isFile() && code.test(entry.name))
+    .map((entry) => path.relative(root, path.join(entry.parentPath, entry.name)))
+    .filter((file) => !file.startsWith('prisma/generated'));
+}
+
+const sources = ['app', 'components', 'content', 'lib', 'prisma', 'e2e'].flatMap(filesUnder);
+const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
+const isTest = (file: string) => /\.(test|e2e|fixture)\.tsx?$/.test(file);
+
+/** What a file imports under this name, as a path from the root. */
+const fromRoot = (file: string, target: string) =>
+  target.startsWith('#') ? target.slice(1) : path.join(path.dirname(file), target).replaceAll('\\', '/');
+
+/** The project files that a file imports, as paths from the root. */
+function importsOf(file: string): string[] {
+  const found = [...read(file).matchAll(/(?:from|import)\s*\(?\s*'([.#][^']+)'/g)].map((match) => match[1]!);
+  return found.map((target) => fromRoot(file, target));
+}
+
+/** The names that a file imports from files of the project, types left out. */
+function importsNamed(file: string): { target: string; name: string }[] {
+  return [...read(file).matchAll(/import \{([^}]*)\} from '([.#][^']+)'/g)].flatMap(([, names = '', from = '']) =>
+    names.split(',').flatMap((name) => (name.trim() ? [{ target: fromRoot(file, from), name: name.trim() }] : [])),
+  );
+}
+
+describe('imports', () => {
+  test('no files import each other in a circle', () => {
+    const circles: string[] = [];
+    const done = new Set<string>();
+    const walk = (file: string, trail: readonly string[]) => {
+      if (trail.includes(file)) circles.push([...trail.slice(trail.indexOf(file)), file].join(' → '));
+      if (done.has(file) || trail.includes(file)) return;
+      for (const target of importsOf(file)) if (sources.includes(target)) walk(target, [...trail, file]);
+      done.add(file);
+    };
+    for (const file of sources) walk(file, []);
+    expect(circles).toEqual([]);
+  });
+
+  test('files outside lib/lock import only its index', () => {
+    const inside = sources.flatMap((file) =>
+      file.startsWith('lib/lock/')
+        ? []
+        : importsOf(file)
+            .filter((target) => target.startsWith('lib/lock/') && target !== 'lib/lock/index.ts')
+            // A lesson fetches single backends.
+            .filter((target) => !(file.endsWith('/load-backend.ts') && target.startsWith('lib/lock/backends/')))
+            .map((target) => `${file} → ${target}`),
+    );
+    expect(inside).toEqual([]);
+  });
+});
+
+describe('the rules of each folder', () => {
+  test('a test that replaces modules is on the list of those that run on their own', () => {
+    const replacing = sources.filter((file) => isTest(file) && /^ *vi\.(mock|resetModules)\(/m.test(read(file)));
+    expect(replacing.length).toBeGreaterThan(0);
+    expect(replacing.filter((file) => !isolated.includes(file))).toEqual([]);
+  });
+
+  test('every file of lib/node/server starts with server-only', () => {
+    const without = sources
+      .filter((file) => file.startsWith('lib/node/server/') && !isTest(file))
+      .filter((file) => !read(file).includes("import 'server-only';"));
+    expect(without).toEqual([]);
+  });
+
+  test('server-rendered files import only components from client files', () => {
+    // A text or a number would become a reference to that file's script, and the element that uses it would wait for the script.
+    const isClient = (file: string) => sources.includes(file) && /^'use client';/m.test(read(file));
+    const seen = new Set<string>();
+    const walk = (file: string): void => {
+      if (seen.has(file) || !sources.includes(file) || isClient(file)) return;
+      seen.add(file);
+      for (const target of importsOf(file)) walk(target);
+    };
+    for (const file of sources) if (file.startsWith('app/') && !isTest(file)) walk(file);
+    const taken = [...seen].flatMap((file) =>
+      importsNamed(file)
+        .filter(({ target, name }) => isClient(target) && !/^(type |[A-Z]\w*[a-z])/.test(name))
+        .map(({ target, name }) => `${file} takes ${name} from ${target}`),
+    );
+    expect(seen.size).toBeGreaterThan(100);
+    expect(taken).toEqual([]);
+  });
+
+  const inEngine: readonly (readonly [RegExp, string])[] = [
+    [/\bnew Date\b|\bDate\./, 'the LocalClock you were given'],
+    [/\bMath\.random\b/, 'a move that is offered'],
+    [/\bsetTimeout\b\(|\basync\b|\bPromise\b/, 'a setTimer command'],
+    [/\bInfinity\b/, 'FOREVER'],
+    [/\blocaleCompare\b/, 'a comparator by id'],
+    [/^\s*(export )?(const )?(enum|abstract class|class) /m, 'a union type and functions'],
+    [/\bconsole\./, 'a noted event'],
+  ];
+  const engine = sources.filter((file) => file.startsWith('lib/lock/') && !isTest(file));
+  const withoutComments = (text: string) => text.replaceAll(/\/\*[\s\S]*?\*\/|\/\/.*$/gm, '');
+  test.each(inEngine)('lib/lock has no %s: write %s', (banned) => {
+    expect(engine.length).toBeGreaterThan(10);
+    expect(engine.filter((file) => banned.test(withoutComments(read(file))))).toEqual([]);
+  });
+
+  test('only lib/node reads files, the environment or the database', () => {
+    const needsNode = /from '(node:|better-sqlite3)|\bprocess\.(env(?!\.NODE_ENV)|cwd)\b/;
+    const below = sources.filter(
+      (file) => /^lib\/\w+\//.test(file) && !/^lib\/(node|testing)\//.test(file) && !isTest(file),
+    );
+    expect(below.length).toBeGreaterThan(100);
+    expect(below.filter((file) => needsNode.test(withoutComments(read(file))))).toEqual([]);
+  });
+
+  test('lib/lock depends on no package', () => {
+    const outside = engine.filter((file) => /from '[^.#]/.test(withoutComments(read(file))));
+    expect(outside).toEqual([]);
+  });
+
+  test('no file has a vague name', () => {
+    const vague = sources.filter((file) => /(^|\/)(utils?|helpers?|misc|common|shared)(\.|\/)/.test(file));
+    expect(vague).toEqual([]);
+  });
+
+  test('file names are in kebab case', () => {
+    const odd = sources.filter((file) => !/^(\.?[a-z0-9]+(-[a-z0-9]+)*\.)+(ts|tsx|mjs)$/.test(path.basename(file)));
+    expect(odd).toEqual([]);
+  });
+
+  test('no file has open notes or placeholder text', () => {
+    const words = ['TO' + 'DO', 'FIX' + 'ME', 'coming' + ' soon', 'lorem' + ' ipsum'];
+    expect(sources.filter((file) => words.some((word) => read(file).includes(word)))).toEqual([]);
+  });
+
+  test('a source file begins with a comment that says what it is', () => {
+    const bare = sources.filter((file) => {
+      const text = read(file);
+      const small = text.split('\n').length < 25 || file.startsWith('app/');
+      return !small && !isTest(file) && !/^(#!.*\n)?('use (client|server)';\n)?(\/\/|\/\*)/.test(text);
+    });
+    expect(bare).toEqual([]);
+  });
+});
+
+describe('registries equal their folders', () => {
+  const registered = (folder: string, registry: string) => {
+    const names = filesUnder(folder)
+      .filter(
+        (file) =>
+          !/\/(catalogue|programs)\//.test(file) && file !== registry && !isTest(file) && !file.endsWith('/index.ts'),
+      )
+      .map((file) => `./${path.relative(folder, file)}`);
+    return { names, text: read(registry) };
+  };
+
+  test.each([
+    ['lib/lock/backends', 'lib/lock/backends/registry.ts'],
+    ['content/scenarios', 'content/scenarios/index.ts'],
+  ])('every file of %s is named in its registry', (folder, registry) => {
+    const { names, text } = registered(folder, registry);
+    expect(names.length).toBeGreaterThan(1);
+    expect(names.filter((name) => !text.includes(`'${name}'`))).toEqual([]);
+  });
+
+  test('the top level holds only these files and folders', () => {
+    const allowed = new Set([
+      ...['app', 'content', 'components', 'lib', 'prisma', 'e2e', 'next.config.mjs', 'instrumentation.ts'],
+      ...[
+        'package.json',
+        'package-lock.json',
+        'tsconfig.json',
+        'biome.json',
+        '.env.example',
+        '.gitignore',
+        'README.md',
+      ],
+      ...['CONTRIBUTING.md', 'LICENSE', '.ci', 'Dockerfile', '.dockerignore'],
+    ]);
+    const tracked = execFileSync('git', ['ls-files'], { cwd: root, encoding: 'utf8' }).split('\n').filter(Boolean);
+    const top = new Set(tracked.map((file) => file.split('/')[0]!));
+    expect([...top].filter((name) => !allowed.has(name))).toEqual([]);
+    expect(existsSync(path.join(root, 'prisma/schema.prisma'))).toBe(true);
+  });
+});
+
+describe('documents', () => {
+  const documents = [
+    'README.md',
+    'CONTRIBUTING.md',
+    ...readdirSync(path.join(root, 'content', 'manual')).map((name) => `content/manual/${name}`),
+  ];
+
+  test.each(documents)('%s names only files that exist', (file) => {
+    const text = read(file);
+    const links = [...text.matchAll(/\]\((?!https?:|#)([^)#]+)/g)].map(([, link = '']) =>
+      path.join(path.dirname(file), link),
+    );
+    const named = [...text.matchAll(/`((?:app|components|content|e2e|lib|prisma)\/[\w./[\]-]+)`/g)].map(
+      ([, name = '']) => name,
+    );
+    const examples = [...text.matchAll(/^```\w+ (.+)$/gm)].map(([, name = '']) => name);
+    const missing = [...links, ...named].filter(
+      (name) => !existsSync(path.join(root, name)) && !examples.includes(name),
+    );
+    expect(missing).toEqual([]);
+  });
+});
