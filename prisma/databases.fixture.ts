@@ -42,8 +42,12 @@ export function query(file: string, sql: string): unknown[] {
   return rows;
 }
 
+/** Without Clock, which held nothing of a learner and is gone. */
 const tablesIn = (file: string) =>
-  query(file, "SELECT name FROM sqlite_master WHERE type = 'table' AND name <> '_prisma_migrations'") as {
+  query(
+    file,
+    "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT IN ('_prisma_migrations', 'Clock')",
+  ) as {
     name: string;
   }[];
 export const rowsIn = (file: string) =>

@@ -26,10 +26,11 @@ vi.mock('./db.ts', async (original) => {
 
 type Rows = Readonly<Record<string, readonly unknown[]>>;
 
+/** Without Clock, which held nothing of a learner and is gone. */
 function rowsIn(file: string): Rows {
   const open = new Sqlite(file, { readonly: true });
   const tables = open.prepare(
-    "SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE '\\_%' ESCAPE '\\'",
+    "SELECT name FROM sqlite_master WHERE type = 'table' AND name <> 'Clock' AND name NOT LIKE '\\_%' ESCAPE '\\'",
   );
   const names = tables.pluck().all() as string[];
   const rows = Object.fromEntries(names.map((name) => [name, open.prepare(`SELECT * FROM "${name}"`).all()]));

@@ -3,7 +3,6 @@ import 'server-only';
 import { ownPrefix } from '#lib/cards/card.ts';
 import type { Entry } from '#lib/cards/schedule/priority.ts';
 import type { Memory } from '#lib/cards/schedule/schedule.ts';
-import { believedMemory, clockSlackMs } from '#lib/cards/schedule/wrong-clock.ts';
 import type { Day } from '#lib/day.ts';
 import { inMs, type Read, storedTime } from '../reader.ts';
 
@@ -55,11 +54,6 @@ function stateOf(row: Row): [string, StoredState] {
 const ofCourse = `${select} AND cardId < '${ownPrefix}' UNION ALL ${select} AND cardId > '${ownPrefix}~'`;
 const ofIds = `${select} AND cardId IN (SELECT value FROM json_each(:ids))`;
 
-export const asOf = <Item extends State>(item: Item, today: Day): Item => {
-  const memory = item.memory && believedMemory(item.memory, today);
-  return memory === item.memory ? item : { ...item, memory };
-};
-
 export const courseStates = (read: Read, userId: string): States =>
   new Map(read<Row>(ofCourse, { userId }).map(stateOf));
 
@@ -81,7 +75,7 @@ const activity = `SELECT cardId, sum(kind = 'grade'), ${inMs(`min(at) FILTER (WH
 
 /** The cards that the learner graded or brought today. */
 export function activityOf(read: Read, userId: string, today: Day): ReadonlyMap<string, Activity> {
-  const [since, until] = [storedTime(today.start), storedTime(today.end + clockSlackMs)];
+  const [since, until] = [storedTime(today.start), storedTime(today.end)];
   return new Map(read<Activity>(activity, { userId, since, until }).map((row) => [row[0], row]));
 }
 

@@ -6,7 +6,7 @@ import { type DeckCard, forgottenDays } from '#lib/cards/deck/choice.ts';
 import type { Day } from '#lib/day.ts';
 import { cardsFor } from '#lib/node/course/cards.ts';
 import { type Read, reader, storedTime } from '../reader.ts';
-import { asOf, courseStates, type State, standingSince, statesOf, unstarted } from './card-states.ts';
+import { courseStates, type State, standingSince, statesOf, unstarted } from './card-states.ts';
 import { ownCards } from './cards.ts';
 
 export const lessonsRead = (read: Read, userId: string): ReadonlySet<string> =>
@@ -53,7 +53,7 @@ export async function deckCards(
   );
   const own = cards.map((card) => ({ card, ...(states.get(card.id) ?? unstarted) }));
   return [...own, ...courseDeck(read, userId, planned)].map((item) => ({
-    ...asOf(item, today),
+    ...item,
     forgotten: again.has(item.card.id),
   }));
 }

@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import Sqlite from 'better-sqlite3';
 import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { fold, isAside, standardRules, standing } from '#lib/cards/schedule/fold.ts';
+import { fold, isAside, standardRules } from '#lib/cards/schedule/fold.ts';
 import { newCardsPerDay } from '#lib/cards/schedule/queue.ts';
 import { type GradeNumber, graded, newMemory } from '#lib/cards/schedule/schedule.ts';
 import { dayAt } from '#lib/day.ts';
@@ -84,27 +84,6 @@ describe('a review that is saved', () => {
     expect(await appendEvent(user, grade(1), now - 2 * day)).toMatchObject({ kind: 'saved', version: 2 });
     const rows = await site.db.reviewLog.findMany({ where: { userId: user }, orderBy: { version: 'asc' } });
     expect(rows.map((row) => row.at.getTime())).toEqual([now, now]);
-    await expectFolded(user);
-  });
-
-  test('that was saved while the clock ran far ahead does not hide its card, and the next grade mends the log', async () => {
-    const user = await site.newUser();
-    await appendEvent(user, grade(0, 4), now - 30 * day);
-    await appendEvent(user, grade(1), now + 390 * day);
-    await appendEvent(user, grade(2), now + 397 * day);
-    const before = await site.everything();
-    const { cards: due } = await deckOf(user, dayOf(now));
-    expect(due.map((one) => one.card.id)).toEqual([card]);
-    expect(await site.everything()).toEqual(before);
-    expect(await appendEvent(user, grade(3), now)).toMatchObject({ memory: { lastReview: now, reps: 4 } });
-    const rows = await site.db.reviewLog.findMany({ where: { userId: user }, orderBy: { version: 'asc' } });
-    expect(standing(rows.map(eventOf)).map(({ at }) => (now - at) / day)).toEqual([30, 7.5, 0.5, 0]);
-    expect(
-      rows.slice(0, 3).map((row) => (now - row.at.getTime()) / day),
-      'no row is changed',
-    ).toEqual([30, -390, -397]);
-    expect(await dueCount(user, dayOf(now))).toBe(0);
-    expect(await appendEvent(user, grade(8), now + 9 * day)).toMatchObject({ memory: { lastReview: now + 9 * day } });
     await expectFolded(user);
   });
 

@@ -2,9 +2,8 @@
 // (idempotency key), and the version that the client saw must be the newest (fencing token). An event that waited for the network skips
 // the second guard: the learner did that work, so it is merged at its own time.
 import 'server-only';
-import { applied, type CardEvent, eventToUndo } from '#lib/cards/schedule/fold.ts';
+import { applied, type CardEvent, eventToUndo, standing } from '#lib/cards/schedule/fold.ts';
 import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
-import { corrections, newestOf } from '#lib/cards/schedule/wrong-clock.ts';
 import { database } from '../db.ts';
 import { inMs, type Read, type Statements } from '../statements.ts';
 import { type CardKey, type CardNow, logOf, storeEvents, storeStep } from './card-log.ts';
@@ -52,7 +51,11 @@ const seenBy = ({ seenVersion }: NewEvent, length: number): number => (seenVersi
 
 /** Null for an undo that has nothing to take back. */
 function eventFor(wanted: NewEvent, log: readonly CardEvent[], now: number): CardEvent | null {
-  const base = { id: wanted.id, at: timeOf(wanted, newestOf(log), now), seen: seenBy(wanted, log.length) };
+  const base = {
+    id: wanted.id,
+    at: timeOf(wanted, standing(log).at(-1)?.at ?? 0, now),
+    seen: seenBy(wanted, log.length),
+  };
   if (wanted.kind === 'grade') return { ...base, kind: 'grade', grade: wanted.grade };
   if (wanted.kind !== 'undo') return { ...base, kind: wanted.kind };
   const undoes = wanted.undoes ?? eventToUndo(log);
@@ -83,11 +86,8 @@ function append(sql: Statements, userId: string, wanted: NewEvent, now: number):
     return { kind: 'saved', ...storeStep(sql, key, [grade], after) };
   }
   const log = logOf(sql.read, key);
-  const corrected = wanted.kind === 'grade' ? corrections(log, now, id) : [];
-  const event = eventFor(wanted, [...log, ...corrected], now);
-  return event
-    ? { kind: 'saved', ...storeEvents(sql, key, log, [...corrected, event], rules) }
-    : { kind: 'nothing-to-undo' };
+  const event = eventFor(wanted, log, now);
+  return event ? { kind: 'saved', ...storeEvents(sql, key, log, [event], rules) } : { kind: 'nothing-to-undo' };
 }
 
 /** Appends one event. Safe to repeat with the same id; `stale` when the card has changed since the client saw it. */

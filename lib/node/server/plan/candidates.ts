@@ -7,7 +7,7 @@ import type { Day } from '#lib/day.ts';
 import { lessonAsking } from '#lib/node/course/lessons.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
 import { defaultMinutes, type Settings } from '#lib/plan/types.ts';
-import { activityOf, asOf, type State, statesOf, unstarted, withActivity } from '../cards/card-states.ts';
+import { activityOf, type State, statesOf, unstarted, withActivity } from '../cards/card-states.ts';
 import { courseDeck } from '../cards/deck.ts';
 import { ownShortlist } from '../cards/shortlist.ts';
 import { inMs, type Read, reader } from '../reader.ts';
@@ -51,7 +51,7 @@ export async function candidatesOf(
     (id): Candidate => ({ card: { id, lesson: '', depth: 'mid' }, ...(states.get(id) ?? unstarted) }),
   );
   return {
-    entries: [...own, ...course].map((entry) => withActivity(asOf(entry, today), done, today)),
+    entries: [...own, ...course].map((entry) => withActivity(entry, done, today)),
     learner: { minutes, level, path: pathLessons().map(({ slug }) => slug), wrongAt: wrongAtOf(read, userId) },
     inDeck: course.length + total,
   };

@@ -1,13 +1,11 @@
 // The session cookie is next-auth's own signed and encrypted token. Guests get the same kind of cookie as accounts, so signing up changes
 // only the user's row. A cookie names the user's session version, and a new number ends all their cookies.
 import 'server-only';
-import { hkdfSync, randomInt } from 'node:crypto';
-import { jwtDecrypt } from 'jose';
-import { encode, type JWT } from 'next-auth/jwt';
+import { randomInt } from 'node:crypto';
+import { decode, encode, type JWT } from 'next-auth/jwt';
 import { makeMemo } from '#lib/memo.ts';
 import { env } from '#lib/node/env.ts';
 import { cookieJar } from '../request/this-request.ts';
-import { noteTime } from './clock.ts';
 
 /** Half a year, in seconds: preparing for an interview takes weeks, and a guest has no other access to their progress. */
 export const sessionSeconds = 180 * 24 * 60 * 60;
@@ -18,35 +16,22 @@ type StartedSession = Session & { readonly startedAtMs: number };
 const isSecure = (): boolean => env().NEXTAUTH_URL.startsWith('https://');
 const cookieName = (): string => `${isSecure() ? '__Secure-' : ''}next-auth.session-token`;
 
-/** Random, because a restore takes a count back, and counting on would make ended cookies valid again. */
+/** Random, because a counter would repeat after a restore and make ended cookies valid again. */
 export const newVersion = (): number => randomInt(1, 2 ** 31);
 
 export const claimsOf = ({ userId, version }: Session): JWT => ({ sub: userId, version });
 
-/** As next-auth's `decode`, but leaves the expiry to the caller. */
-async function decrypt(token: string): Promise<JWT> {
-  const key = hkdfSync('sha256', env().NEXTAUTH_SECRET, '', 'NextAuth.js Generated Encryption Key', 32);
-  return (await jwtDecrypt(token, new Uint8Array(key), { currentDate: new Date(0) })).payload;
-}
-
 /** A browser sends the same token all day. */
-const decrypted = makeMemo<Promise<JWT>>(1000);
-
-async function hasExpired(startedAtMs: number, endMs: number): Promise<boolean> {
-  const now = Date.now();
-  if (now < endMs) return false;
-  const leap = await noteTime(now);
-  return !leap || startedAtMs > leap.from || now - leap.lengthMs >= endMs;
-}
+const decoded = makeMemo<Promise<JWT | null>>(1000);
 
 /** The session in a token. Its user may no longer exist, or have ended it: see viewer.ts. */
 export async function sessionIn(token: string | undefined): Promise<StartedSession | null> {
-  // It fails for a cookie that comes from another installation, or was changed.
-  const claims = token ? await decrypted(token, () => decrypt(token)).catch(() => null) : null;
-  const startedAtMs = Number(claims?.iat ?? 0) * 1000;
-  if (!claims?.sub || (await hasExpired(startedAtMs, Number(claims.exp) * 1000))) return null;
+  if (!token) return null;
+  // Decoding fails for a cookie that has ended, was changed, or comes from another installation.
+  const claims = await decoded(token, () => decode({ token, secret: env().NEXTAUTH_SECRET })).catch(() => null);
+  if (!claims?.sub || Number(claims.exp) * 1000 <= Date.now()) return null;
   // Cookies from before sessions had versions belong to the first one.
-  return { userId: claims.sub, version: Number(claims.version ?? 0), startedAtMs };
+  return { userId: claims.sub, version: Number(claims.version ?? 0), startedAtMs: Number(claims.iat ?? 0) * 1000 };
 }
 
 export async function session(): Promise<StartedSession | null> {

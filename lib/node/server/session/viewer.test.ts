@@ -6,7 +6,6 @@ import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test
 import { z } from 'zod';
 import { openSite, type Site, sessionCookie } from '../fresh-site.fixture.ts';
 import { action } from './action.ts';
-import { noteTime } from './clock.ts';
 import { renewSession, session, startSession } from './session.ts';
 import { type Viewer, viewer, viewerOrGuest } from './viewer.ts';
 
@@ -123,20 +122,17 @@ describe('a session', () => {
     expect(await sessionUserId()).toBeNull();
   });
 
-  test('outlives a clock that leaps ten years ahead, but not half a year more', async () => {
+  test('ends after half a year without a visit', async () => {
     const [start, day] = [Date.now(), 86_400_000];
     await startSession('somebody');
-    await noteTime(start);
     const clock = vi.spyOn(Date, 'now');
     onTestFinished(() => clock.mockRestore());
     const seen = [];
-    for (const days of [3650, 3650 + 179, 3650 + 181, 2, 181]) {
+    for (const days of [0, 179, 181]) {
       clock.mockReturnValue(start + days * day);
-      await noteTime(Date.now());
       seen.push(await sessionUserId());
     }
-    expect(seen).toEqual(['somebody', 'somebody', null, 'somebody', null]);
-    expect(vi.mocked(console.error).mock.calls.splice(0).join()).toContain('The clock has gone back');
+    expect(seen).toEqual(['somebody', 'somebody', null]);
   });
 
   test('without a user is not renewed', async () => {
