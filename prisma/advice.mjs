@@ -2,6 +2,14 @@
 // What an operator can do about an error of SQLite.
 
 /**
+ * SQLite's name for an error, also if Prisma has wrapped it.
+ *
+ * @type {(error: any) => string}
+ */
+export const codeOfError = (error) =>
+  String((error.meta?.driverAdapterError ?? error).cause?.originalCode ?? error.code);
+
+/**
  * Null for any other error.
  *
  * @param {unknown} error
@@ -22,6 +30,6 @@ export function adviceFor(error, file, command = 'fencepost') {
     DATABASE_GONE: `${file} or its log was deleted or replaced while the site ran. Stop the site and start it again; restore a backup if data is missing.`,
   };
   // SQLite's extended codes, such as SQLITE_READONLY_DIRECTORY, begin with a plain one.
-  const code = String(/** @type {{ code?: unknown }} */ (error).code);
+  const code = codeOfError(error);
   return Object.entries(advice).find(([start]) => code.startsWith(start))?.[1] ?? null;
 }

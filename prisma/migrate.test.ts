@@ -4,7 +4,7 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, wr
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { type Database, openDatabase } from '#lib/node/server/db.ts';
+import { prismaOn } from '#lib/node/store/sqlite/prisma.fixture.ts';
 import { Prisma } from './generated/client.ts';
 
 const here = import.meta.dirname;
@@ -23,10 +23,11 @@ const migrations = readdirSync(path.join(here, 'migrations'), { withFileTypes: t
   .sort();
 
 let first: ReturnType<typeof migrate>;
-let db: Database;
+let db: ReturnType<typeof prismaOn>;
 beforeAll(async () => {
   first = migrate('test.db');
-  db = await openDatabase(`file:${file}`);
+  db = prismaOn(file);
+  await db.$queryRaw`PRAGMA journal_mode = WAL`;
 });
 afterAll(async () => {
   await db.$disconnect();
@@ -60,7 +61,7 @@ describe('migrating', () => {
   test('when an earlier release was stopped within a migration, its copy is restored and migrated', async () => {
     const cut = path.join(folder, 'cut.db');
     expect(migrate('cut.db').status).toBe(0);
-    const half = await openDatabase(`file:${cut}`);
+    const half = prismaOn(cut);
     await half.user.create({ data: { id: 'kept' } });
     await half.$executeRawUnsafe('PRAGMA wal_checkpoint(TRUNCATE)').catch(() => {});
     await half.$queryRawUnsafe(`VACUUM INTO '${cut}.before-migration'`);
@@ -70,7 +71,7 @@ describe('migrating', () => {
     const again = migrate('cut.db');
     expect(again.status).toBe(0);
     expect(again.stdout).toContain('starting again from the copy');
-    const healed = await openDatabase(`file:${cut}`);
+    const healed = prismaOn(cut);
     expect(await healed.user.findMany({ select: { id: true } })).toEqual([{ id: 'kept' }]);
     expect(await healed.attempt.count()).toBe(0);
     await healed.$disconnect();
@@ -122,12 +123,11 @@ test('--new writes the SQL that a changed schema needs', () => {
 });
 
 describe('the schema and the migrations agree', () => {
-  type Model = { findFirst(): Promise<unknown>; count(): Promise<number> };
+  type Model = { findFirst(): Promise<unknown> };
   const modelOf = (name: string) => (db as unknown as Record<string, Model>)[name[0]!.toLowerCase() + name.slice(1)]!;
 
   test.each(Object.values(Prisma.ModelName))('every column of %s can be read', async (name) => {
     await expect(modelOf(name).findFirst()).resolves.toBeDefined();
-    expect(await modelOf(name).count()).toBeGreaterThanOrEqual(0);
   });
 
   test('the database has only the tables of the schema', async () => {
@@ -143,17 +143,6 @@ describe('the schema and the migrations agree', () => {
 });
 
 describe('an opened database', () => {
-  const pragma = async (name: string) => {
-    const [row] = await db.$queryRawUnsafe<Record<string, unknown>[]>(`PRAGMA ${name}`);
-    return String(Object.values(row!)[0]);
-  };
-
-  test('uses the write-ahead log, writes to the disk before it answers, and checks references', async () => {
-    expect(await pragma('journal_mode')).toBe('wal');
-    expect(await pragma('synchronous')).toBe('2');
-    expect(await pragma('foreign_keys')).toBe('1');
-  });
-
   test('refuses rows of a user who does not exist', async () => {
     const orphan = db.lessonRead.create({ data: { userId: 'nobody', slug: 'fencing', at: new Date(0) } });
     await expect(orphan).rejects.toMatchObject({ code: 'P2003' });

@@ -1,7 +1,6 @@
 // Which cookies and passwords work after each change to an account.
 import { encode } from 'next-auth/jwt';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { newResetLink } from '#lib/node/reset-link.mjs';
 import {
   from,
   inBrowser,
@@ -11,6 +10,7 @@ import {
   submit,
 } from '#lib/node/server/account/account.fixture.ts';
 import { authOptions } from '#lib/node/server/account/auth.ts';
+import { createResetLink } from '#lib/node/server/account/reset.ts';
 import { checkPassword } from '#lib/node/server/account/sign-in.ts';
 import { openSite, type Site, sessionCookie } from '#lib/node/server/fresh-site.fixture.ts';
 import { startSession } from '#lib/node/server/session/session.ts';
@@ -39,8 +39,7 @@ async function oldCookieOf(sub: string): Promise<() => Promise<string | undefine
 }
 
 async function tokenFor(email: string, now = Date.now()): Promise<string> {
-  const { link, sql, values } = newResetLink(email, 'http://localhost', now);
-  await site.db.direct.write(({ run }) => run(sql, values));
+  const link = (await createResetLink(email, 'http://localhost', now))!;
   return new URL(link).searchParams.get('token')!;
 }
 

@@ -4,7 +4,7 @@ import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { changeEmail, changePassword } from '#lib/node/server/account/changes.ts';
 import { emailSchema, givenPasswordSchema, isGuessable, passwordSchema } from '#lib/node/server/account/credentials.ts';
-import { deleteUser } from '#lib/node/server/account/deletion.ts';
+import { eraseUser } from '#lib/node/server/account/deletion.ts';
 import { type FormErrors, formAction, messages } from '#lib/node/server/account/form.ts';
 import { forgetBrowser } from '#lib/node/server/account/known-browser.ts';
 import { checkPassword } from '#lib/node/server/account/sign-in.ts';
@@ -48,7 +48,7 @@ export const saveEmail = formAction({ email: emailSchema, current: givenPassword
 );
 
 async function erase(userId: string): Promise<FormErrors> {
-  await deleteUser(userId);
+  await eraseUser(userId);
   await dropSession();
   await forgetBrowser();
   return {};

@@ -3,10 +3,10 @@ import Link from 'next/link';
 import { redirect } from 'next/navigation';
 import { SignOutButton } from '#components/account/sign-out-button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { settingsOf } from '#lib/node/server/plan/plan.ts';
 import { countsOf } from '#lib/node/server/progress/progress.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
+import { findSettings } from '#lib/node/store/plans.ts';
 import { shortDate } from '#lib/plan/posts.ts';
 import type { Settings } from '#lib/plan/types.ts';
 import type { Query } from '#lib/query.ts';
@@ -26,7 +26,7 @@ export default async function AccountPage({ searchParams }: { searchParams: Prom
   const now = Date.now();
   const [state, settings] = await Promise.all([
     learnerDay(now).then((day) => countsOf(who.id, day)),
-    settingsOf(who.id),
+    findSettings(who.id),
   ]);
   const news = newsIn(await searchParams);
   return (

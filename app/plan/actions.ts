@@ -5,10 +5,11 @@ import { z } from 'zod';
 import type { PlanFault } from '#components/plan/setup-form.tsx';
 import { depths } from '#lib/cards/card.ts';
 import { namedLevels } from '#lib/node/course/path.ts';
-import { settingsOf, storeSettings } from '#lib/node/server/plan/plan.ts';
+import { storeSettings } from '#lib/node/server/plan/plan.ts';
 import { replanTonight, startTonight } from '#lib/node/server/plan/tonight.ts';
 import { action } from '#lib/node/server/session/action.ts';
 import { learnerDay, learnerZone } from '#lib/node/server/session/zone.ts';
+import { findSettings } from '#lib/node/store/plans.ts';
 import { dateFault, defaultSettings } from '#lib/plan/settings.ts';
 import { currentStep } from '#lib/plan/shown.ts';
 import type { Settings } from '#lib/plan/types.ts';
@@ -22,7 +23,7 @@ const settings = z.strictObject({
 
 const runSave = action(settings, async (viewer, input) => {
   const now = Date.now();
-  const before = await settingsOf(viewer.id);
+  const before = await findSettings(viewer.id);
   await storeSettings(viewer.id, { ...input, zone: await learnerZone() }, now);
   const hasMoreMinutes = before !== null && input.minutes > before.minutes;
   await replanTonight(viewer.id, now, await learnerDay(now), namedLevels, { hasMoreMinutes });
@@ -55,7 +56,7 @@ const runStart = action(
   async (viewer) => {
     const now = Date.now();
     // A visitor without a plan has not seen tonight's steps, so they cannot start them.
-    const isPlanned = (await settingsOf(viewer.id)) !== null;
+    const isPlanned = (await findSettings(viewer.id)) !== null;
     return isPlanned ? startTonight(viewer.id, now, await learnerDay(now), namedLevels) : null;
   },
   (_, who) => (who ? null : ({ kind: 'no-plan' } as const)),

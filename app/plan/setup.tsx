@@ -5,10 +5,11 @@ import { SetupForm } from '#components/plan/setup-form.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { namedLevels } from '#lib/node/course/path.ts';
 import { namesOfCourse } from '#lib/node/course/plan-names.ts';
-import { progressOf, settingsOf } from '#lib/node/server/plan/plan.ts';
+import { progressOf } from '#lib/node/server/plan/plan.ts';
 import { eveningToPlan } from '#lib/node/server/plan/tonight.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
+import { findSettings } from '#lib/node/store/plans.ts';
 import { defaultSettings } from '#lib/plan/settings.ts';
 import { savePlan } from './actions.ts';
 import { KeepChoice } from './keep-choice.tsx';
@@ -20,7 +21,7 @@ export async function Setup() {
   const who = await viewer();
   const now = Date.now();
   const day = await learnerDay(now);
-  const stored = who ? await settingsOf(who.id) : null;
+  const stored = who ? await findSettings(who.id) : null;
   const suggested = defaultSettings(day.date);
   const isOver = stored?.interview != null && stored.interview < day.date;
   const settings =

@@ -1,10 +1,13 @@
 'use server';
+
 // Ends a step of an evening. In a separate file, since every page includes it.
+
 import { z } from 'zod';
 import { isDate } from '#lib/day.ts';
 import { endStep as keepEnd } from '#lib/node/server/plan/evenings.ts';
-import { bringOwedCards } from '#lib/node/server/practice/interviews.ts';
+import { addMissedPointCards } from '#lib/node/server/practice/interviews.ts';
 import { action } from '#lib/node/server/session/action.ts';
+import { transact } from '#lib/node/store/database.ts';
 
 const ended = z.strictObject({
   date: z.string().refine(isDate),
@@ -16,7 +19,7 @@ const runEnd = action(
   ended,
   async (viewer, input) => {
     const result = await keepEnd(viewer.id, input, Date.now());
-    if (result.kind === 'saved') await bringOwedCards(viewer.id, Date.now());
+    if (result.kind === 'saved') await transact(viewer.id, (tx) => addMissedPointCards(tx, Date.now()));
     return result;
   },
   // Without a viewer there is no evening.

@@ -4,8 +4,7 @@
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { questionById } from '#lib/node/course/practice/questions.ts';
-import { attemptOf, storeAttempt, storeTicks } from '#lib/node/server/practice/attempts.ts';
-import { bringPointCards } from '#lib/node/server/practice/point-cards.ts';
+import { storeAttempt, storeTicks } from '#lib/node/server/practice/attempts.ts';
 import { action } from '#lib/node/server/session/action.ts';
 import {
   longestNotes,
@@ -103,14 +102,7 @@ const ticks = z.strictObject({
   questionId: z.string().regex(/^[a-z0-9-]{1,80}$/),
   ticked: z.array(z.int().nonnegative().max(50)).max(50),
 });
-const runTick = action(ticks, async (viewer, { id, questionId, ticked }) => {
-  const before = await attemptOf(viewer.id, questionId, id);
-  if (!before) return { kind: 'no-such-attempt' } as const;
-  const points = questionById(questionId)?.points ?? [];
-  const unticked = before.ticked.filter((at) => !ticked.includes(at)).flatMap((at) => points[at]?.id ?? []);
-  await bringPointCards(viewer.id, questionId, unticked, id, Date.now());
-  return storeTicks(viewer.id, id, ticked);
-});
+const runTick = action(ticks, (viewer, input) => storeTicks(viewer.id, input, Date.now()));
 
 export async function tickPoints(input: { id: string; questionId: string; ticked: number[] }) {
   return runTick(input);

@@ -6,7 +6,7 @@ import { subjectOf } from '#components/practice/interview/subject.ts';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
-import { type AddressedMove, storeAnswer, storeMove } from '#lib/node/server/practice/interviews.ts';
+import { type AddressedMove, startInterview, storeMove } from '#lib/node/server/practice/interviews.ts';
 import { action } from '#lib/node/server/session/action.ts';
 import { designSchema } from '#lib/practice/attack/design-schema.ts';
 import type { MoveResult } from '#lib/practice/interview/moves.ts';
@@ -27,7 +27,7 @@ const answer = z.strictObject({ id: z.uuid(), questionId, text, seconds: z.int()
 const runAnswer = action(
   answer,
   async (viewer, input) => {
-    const id = await storeAnswer(viewer.id, input, Date.now());
+    const id = await startInterview(viewer.id, input, Date.now());
     return { kind: 'saved', href: `/practice/${input.questionId}/${id}` } as const;
   },
   (input) => (hearAnswer(input.questionId, input.text).tooLittle ? ({ kind: 'too-little' } as const) : null),

@@ -18,16 +18,16 @@ import { lessonAsking } from '#lib/node/course/lessons.ts';
 import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
 import { interviewCourse } from '#lib/node/course/topics.ts';
-import { levelsWon } from '#lib/node/server/levels/levels.ts';
-import { depthOf } from '#lib/node/server/plan/depth.ts';
 import { deckOf } from '#lib/node/server/plan/due-cards.ts';
 import { planOf } from '#lib/node/server/plan/plan.ts';
 import { eveningToPlan } from '#lib/node/server/plan/tonight.ts';
 import { type ReadinessNow, readinessOf } from '#lib/node/server/progress/readiness.ts';
-import { type KeptPrediction, predictionsOf } from '#lib/node/server/quiz/predictions.ts';
 import { answersWithSureness } from '#lib/node/server/quiz/quiz-answers.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
+import { listLevelsWon } from '#lib/node/store/level-results.ts';
+import { findDepth } from '#lib/node/store/plans.ts';
+import { listPredictions, type StoredPrediction } from '#lib/node/store/predictions.ts';
 import type { Course } from '#lib/plan/readiness.ts';
 import type { Plan, Step } from '#lib/plan/types.ts';
 import { calibrationOf, firstOfEach } from '#lib/quiz/calibration.ts';
@@ -45,15 +45,15 @@ export default async function ProgressPage() {
   if (!who) return <NothingYet />;
   const now = Date.now();
   const day = await learnerDay(now);
-  const course = interviewCourse(await depthOf(who.id));
+  const course = interviewCourse(await findDepth(who.id));
   const from = await eveningToPlan(who.id, now, day);
   const [ready, { settings, plan }, predictions, answers, deck, won] = await Promise.all([
     readinessOf(who.id, course, now, day),
     planOf(who.id, from.now, from.day),
-    predictionsOf(who.id),
+    listPredictions(who.id),
     answersWithSureness(who.id),
     deckOf(who.id, day),
-    levelsWon(who.id),
+    listLevelsWon(who.id),
   ]);
   const judged = [...predictions, ...answers];
   const hasStudied = ready.rows.some(({ recalled, answered, said }) =>
@@ -198,7 +198,7 @@ function partOf(
 
 /** Null if the course no longer asks this. */
 function surpriseOf(
-  { key, demo, question, given }: KeptPrediction,
+  { key, demo, question, given }: StoredPrediction,
   waitingIn: (slug: string) => number,
 ): Surprise | null {
   const [scenario, lesson] = [scenarioById(demo), lessonAsking(demo, question)];

@@ -9,9 +9,9 @@ import { PlaceLinks } from '#components/shell/place-links.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { firstLessons, questionsOf, roundOf } from '#lib/node/course/quiz/round.ts';
-import { depthOf } from '#lib/node/server/plan/depth.ts';
 import { readSlugs } from '#lib/node/server/progress/progress.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
+import { findDepth } from '#lib/node/store/plans.ts';
 import type { Query } from '#lib/query.ts';
 import { COUNTS, fromAddress, MAX_ROUND_SEED, type RoundAddress, toAddress } from '#lib/quiz/address.ts';
 import { saveAnswer } from '../lessons/actions.ts';
@@ -34,7 +34,7 @@ async function readByViewer(): Promise<readonly string[]> {
 
 export default async function QuizPage({ searchParams }: Props) {
   const who = await viewer();
-  const asked = fromAddress(await searchParams, who ? await depthOf(who.id) : undefined);
+  const asked = fromAddress(await searchParams, who ? await findDepth(who.id) : undefined);
   if (asked.kind !== 'round') return <Start trouble={asked.kind === 'bad' ? asked.why : null} />;
   const { round } = asked;
   if (round.seed === null || (round.of === null && round.only === null)) redirect(toAddress(await made(round)));

@@ -5,8 +5,8 @@ import { SignInForm } from '#components/account/sign-in-form.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { isSignUpOpen } from '#lib/node/server/account/account.ts';
 import { outsideProviders } from '#lib/node/server/account/auth.ts';
-import { settingsOf } from '#lib/node/server/plan/plan.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
+import { findSettings } from '#lib/node/store/plans.ts';
 import type { Query } from '#lib/query.ts';
 
 export const metadata: Metadata = { title: 'Sign in' };
@@ -36,7 +36,7 @@ export default async function SignInPage({ searchParams }: { searchParams: Promi
           No account yet? <Link href="/sign-up">Create one</Link> and keep your progress.
         </p>
       )}
-      {who && (await settingsOf(who.id)) && (
+      {who && (await findSettings(who.id)) && (
         <p className="mt-4">
           <Link href="/plan">Change your plan</Link>
         </p>

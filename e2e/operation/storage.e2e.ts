@@ -14,7 +14,6 @@ const health = async (): Promise<number> => (await fetch(`${site.address}/api/he
 
 test('locked for seconds, saves wait, reading goes on, and the health check says no', async () => {
   site = await startSite(path.join(newFolder('site'), 'site.db'));
-  expect(rowsIn(site.file).User, 'the warm-up leaves no user').toEqual([]);
   const cookie = cookiesOf(await grade(site.address));
   const other = new Sqlite(site.file).exec('BEGIN IMMEDIATE');
   const saves = [

@@ -8,7 +8,7 @@
 //   cookie TOKEN                  who opens the next addresses: the browser with this session
 //   sign-in EMAIL | PASSWORD      or the owner of this account
 //
-// lib/node/server/formats.test.ts compares the rows of the same databases before and after today's migrations.
+// lib/node/store/formats.test.ts compares the rows of the same databases before and after today's migrations.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';

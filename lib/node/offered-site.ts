@@ -3,6 +3,5 @@ import type { RequestListener } from 'node:http';
 
 export type OfferedSite = {
   front(next: RequestListener): RequestListener;
-  /** `url` is where the front answers meanwhile. */
-  warmUp(url: string): Promise<void>;
+  close(): Promise<void>;
 };

@@ -82,3 +82,6 @@ export function shownOrder(quiz: Quiz): readonly number[] {
   const solved = order.every((at, place) => at === place);
   return quiz.kind === 'order' && solved ? [...order.slice(1), order[0]!] : order;
 }
+
+/** Whether the answer is right, or why it cannot be judged. */
+export type Judge = (quizId: string, given: Given) => boolean | 'no-such-question' | 'no-answer';

@@ -2,14 +2,14 @@ import { createHash, randomUUID } from 'node:crypto';
 import type { DeckCopy } from '#lib/browser/deck-copy.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
-import { deckStamp } from '#lib/node/server/cards/deck-stamp.ts';
-import { notesOf } from '#lib/node/server/cards/notes.ts';
+import { wholeDeck } from '#lib/node/server/cards/deck.ts';
 import { extrasOf } from '#lib/node/server/cards/review/card-extras.ts';
-import { wholeDeck } from '#lib/node/server/cards/whole-deck.ts';
 import { todayOf } from '#lib/node/server/plan/due-cards.ts';
 import { readSlugs } from '#lib/node/server/progress/progress.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
+import { findNotes } from '#lib/node/store/notes.ts';
+import { findDeckStamp } from '#lib/node/store/stamps.ts';
 import { visitorId } from '#lib/sync/operation.ts';
 
 export const dynamic = 'force-dynamic';
@@ -31,7 +31,7 @@ async function copyOf(
   ];
   const [extras, notes, read] = await Promise.all([
     extrasOf(viewerId, ofCourse),
-    notesOf(viewerId),
+    findNotes(viewerId),
     readSlugs(viewerId),
   ]);
   return { ...extras, viewerId, deck, others, learner, tonight, notes, read };
@@ -42,7 +42,7 @@ export async function GET(request: Request): Promise<Response> {
   const viewerId = (await viewer())?.id ?? visitorId;
   const today = await learnerDay(Date.now());
   const { learner, tonight } = await todayOf(viewerId, today);
-  const state = JSON.stringify([processId, viewerId, today, learner, tonight, await deckStamp(viewerId)]);
+  const state = JSON.stringify([processId, viewerId, today, learner, tonight, await findDeckStamp(viewerId)]);
   const headers = {
     'Cache-Control': 'private, no-store',
     ETag: `W/"${createHash('sha256').update(state).digest('base64url')}"`,

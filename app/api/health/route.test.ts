@@ -3,23 +3,18 @@ import { mkdirSync, mkdtempSync, readdirSync, readlinkSync, rmSync, writeFileSyn
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, afterEach, expect, test, vi } from 'vitest';
-import type { Database } from '#lib/node/server/db.ts';
 import { migratedFile } from '#lib/node/server/fresh-site.fixture.ts';
+import { closeDatabase, setDatabase, transact } from '#lib/node/store/database.ts';
+import { openSqlite } from '#lib/node/store/sqlite/open.ts';
+import { findProfile } from '#lib/node/store/users.ts';
 
 const folder = mkdtempSync(path.join(os.tmpdir(), 'fencepost-health-'));
-const opened = globalThis as { fencepostDatabase?: Promise<Database> };
-
-async function close(): Promise<void> {
-  const db = await opened.fencepostDatabase?.catch(() => undefined);
-  await db?.$disconnect();
-  delete opened.fencepostDatabase;
-}
 /** Empties the log, since a test that leaves an error there fails. */
 const takeLog = (): string => vi.mocked(console.error).mock.calls.splice(0).join('\n');
 
 afterEach(async () => {
   takeLog();
-  await close();
+  await closeDatabase();
   vi.unstubAllEnvs();
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -30,6 +25,7 @@ async function server(url: string | undefined) {
   vi.stubEnv('NEXTAUTH_SECRET', 'a secret that only the tests know');
   vi.stubEnv('NEXTAUTH_URL', 'http://localhost:3000');
   vi.stubEnv('FENCEPOST_VERSION', '1.2.3');
+  setDatabase(() => openSqlite(url?.slice('file:'.length) ?? '/no/such/file'));
   const { GET } = await import('./route.ts');
   return async () => {
     const response = await GET();
@@ -76,14 +72,13 @@ test('a file that is no database is 503, and repeated requests leave no open fil
 
 test('a full disk is 503 with advice in the log, until there is room again', async () => {
   const ask = await server(`file:${migratedFile(mkdtempSync(`${folder}/`))}`);
-  const { database } = await import('#lib/node/server/db.ts');
-  const db = await database();
-  await db.$queryRaw`PRAGMA max_page_count = 1`;
+  const limitPages = (count: number) => transact('', ({ query }) => query(`PRAGMA max_page_count = ${count}`, {}));
+  await limitPages(1);
   for (let at = 0; at < 2; at += 1) expect(await ask()).toEqual(cannotSave);
   expect(takeLog()).toMatch(/^fencepost: The disk of .* is full[^\n]*$/);
-  await db.$queryRaw`PRAGMA max_page_count = 100000`;
+  await limitPages(100_000);
   expect(await ask()).toEqual(well);
-  expect(await db.user.count()).toBe(0);
+  expect(await findProfile('health')).toBeNull();
 });
 
 test.each(['', '-wal'])('deleting test.db%s under the site is 503', async (ending) => {

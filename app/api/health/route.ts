@@ -1,5 +1,5 @@
 import { allLessons } from '#lib/node/course/lessons.ts';
-import { health } from '#lib/node/server/health.ts';
+import { health } from '#lib/node/server/health/health.ts';
 
 export const dynamic = 'force-dynamic';
 

@@ -1,13 +1,13 @@
 import { z } from 'zod';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { changedLessons } from '#lib/node/server/lessons/reading.ts';
-import { levelsWon } from '#lib/node/server/levels/levels.ts';
 import { dueCount } from '#lib/node/server/plan/due-cards.ts';
-import { settingsOf } from '#lib/node/server/plan/plan.ts';
 import { keptCards, readSlugs } from '#lib/node/server/progress/progress.ts';
 import { newestAnswers } from '#lib/node/server/quiz/quiz-answers.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
+import { listLevelsWon } from '#lib/node/store/level-results.ts';
+import { findSettings } from '#lib/node/store/plans.ts';
 
 export const dynamic = 'force-dynamic';
 
@@ -38,8 +38,8 @@ export async function GET(request: Request) {
           lesson.quizzes.map((quiz) => quiz.id),
         )
       : [],
-    levelsWon(who.id),
-    settingsOf(who.id),
+    listLevelsWon(who.id),
+    findSettings(who.id),
   ]);
   const name = who.name ?? who.email;
   const own = { due, read, changed, kept, answers, levels, depth: settings?.level };

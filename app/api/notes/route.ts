@@ -1,9 +1,10 @@
 // Reads and saves one note. A route and not an action, because a note written offline may be sent to a later version of the site.
 import { z } from 'zod';
-import { canHaveNote, notesOf, storeNote } from '#lib/node/server/cards/notes.ts';
+import { canHaveNote, storeNote } from '#lib/node/server/cards/notes.ts';
 import { postedJson } from '#lib/node/server/request/posted-json.ts';
 import { refuseOthers } from '#lib/node/server/session/action.ts';
 import { viewer, viewerOrGuest } from '#lib/node/server/session/viewer.ts';
+import { findNotes } from '#lib/node/store/notes.ts';
 import { visitorId } from '#lib/sync/operation.ts';
 
 export const dynamic = 'force-dynamic';
@@ -20,7 +21,7 @@ const mostBytes = 400_000;
 export async function GET(request: Request): Promise<Response> {
   const about = new URL(request.url).searchParams.get('about') ?? '';
   const who = await viewer();
-  const [text = ''] = who ? Object.values(await notesOf(who.id, [about])) : [];
+  const [text = ''] = who ? Object.values(await findNotes(who.id, [about])) : [];
   return Response.json({ viewerId: who?.id ?? visitorId, text }, { headers: { 'Cache-Control': 'private, no-store' } });
 }
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
-import { storeLessonRead } from '#lib/node/server/progress/progress.ts';
+import { storeLessonRead } from '#lib/node/server/lessons/reading.ts';
 import { startSession } from '#lib/node/server/session/session.ts';
 import { GET } from './route.ts';
 

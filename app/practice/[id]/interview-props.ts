@@ -3,9 +3,9 @@ import type { ListedAttempt } from '#components/practice/interview/attempt-list.
 import { subjectOf } from '#components/practice/interview/subject.ts';
 import type { SavedInterview } from '#components/practice/interview/use-interview.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
-import type { Attempt } from '#lib/node/server/practice/attempts.ts';
 import { interviewOf } from '#lib/node/server/practice/interviews.ts';
 import { learnerZone } from '#lib/node/server/session/zone.ts';
+import type { Attempt } from '#lib/node/store/attempts.ts';
 import { saveMove } from '../interview-actions.ts';
 
 export const addressOf = ({ questionId, id }: Attempt): string => `/practice/${questionId}/${id}`;

@@ -11,13 +11,13 @@ import { PageHeader } from '#components/ui/page-header.tsx';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { judgeTemplate } from '#lib/node/course/practice/judge-template.ts';
 import { allQuestions, modelAnswer, type Question } from '#lib/node/course/practice/questions.ts';
-import type { attemptOf } from '#lib/node/server/practice/attempts.ts';
+import type { findAttempt } from '#lib/node/store/attempts.ts';
 import { aboutSeconds, clock } from '#lib/practice/clock.ts';
 import { serialiseBlanks } from '#lib/practice/template/blanks-url.ts';
 import { assemble, blanksAddedSince, speakingSeconds } from '#lib/practice/template/template.ts';
 import { postTicks, tickPoints } from '../actions.ts';
 
-type Props = { question: Question; attempt: NonNullable<Awaited<ReturnType<typeof attemptOf>>> };
+type Props = { question: Question; attempt: NonNullable<Awaited<ReturnType<typeof findAttempt>>> };
 
 export async function TemplateAttempt({ question, attempt }: Props) {
   const Body = await modelAnswer(question);

@@ -3,11 +3,12 @@ import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { aboutCard } from '#lib/cards/note.ts';
 import { type EditedText, mostOwnCards } from '#lib/cards/own-card.ts';
 import { ownCardId } from '#lib/node/server/cards/cards.ts';
-import { notesOf, storeNote } from '#lib/node/server/cards/notes.ts';
+import { storeNote } from '#lib/node/server/cards/notes.ts';
 import { appendEvent } from '#lib/node/server/cards/reviews.ts';
 import { textOfCard } from '#lib/node/server/cards/texts.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
 import { startSession } from '#lib/node/server/session/session.ts';
+import { findNotes } from '#lib/node/store/notes.ts';
 import { deleteCard, deleteListed, saveCard } from './actions.ts';
 
 let site: Site;
@@ -47,7 +48,7 @@ test('an edit keeps the schedule, adds cards for new gaps and deletes those of r
   const [kept] = await states();
   expect(await save({ front: '{{c1::A}} b {{c3::c}}' })).toEqual({ kind: 'saved', ids: [idOf(1), idOf(3)] });
   expect(await states()).toMatchObject([kept, { cardId: idOf(3), reps: 0 }]);
-  expect(await notesOf(userId)).toEqual({ [aboutCard(idOf(1))]: 'note' });
+  expect(await findNotes(userId)).toEqual({ [aboutCard(idOf(1))]: 'note' });
 });
 
 test('a card keeps its history and its note when it gets its first gap', async () => {
@@ -55,7 +56,7 @@ test('a card keeps its history and its note when it gets its first gap', async (
   await study(idOf(0));
   await save({ front: 'A {{c1::lease}}' });
   expect(await states()).toMatchObject([{ cardId: idOf(1), reps: 1, state: 2 }]);
-  expect(await notesOf(userId)).toEqual({ [aboutCard(idOf(1))]: 'note' });
+  expect(await findNotes(userId)).toEqual({ [aboutCard(idOf(1))]: 'note' });
 });
 
 test('an outdated editor replaces a newer text only on the second try', async () => {

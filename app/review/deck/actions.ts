@@ -6,7 +6,6 @@ import type { AsideResult } from '#components/cards/deck/aside-form.tsx';
 import { shortQuestion } from '#lib/cards/deck/listing.ts';
 import { findCard } from '#lib/node/server/cards/cards.ts';
 import { appendEvent } from '#lib/node/server/cards/reviews.ts';
-import { reader } from '#lib/node/server/reader.ts';
 import { action } from '#lib/node/server/session/action.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 
@@ -37,7 +36,7 @@ export async function postAside(_: AsideResult | null, form: FormData): Promise<
   // The same click on two pages is one event, and the card may have been taken back since.
   const isAsAsked = result.kind !== 'saved' || (result.aside === true) === (kind === 'aside');
   const outcome = isAsAsked ? result.kind : 'stale';
-  const card = findCard(await reader(), (await viewer())?.id ?? '', cardId);
+  const card = await findCard((await viewer())?.id ?? '', cardId);
   return { kind: outcome, message: messageOf(outcome, kind, card ? shortQuestion(card).replaceAll('`', '') : '') };
 }
 

@@ -1,6 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { dateAt, dayAt, daysBetween } from '#lib/day.ts';
+import type { CardEvent } from '../schedule/fold.ts';
 import type { GradeNumber } from '../schedule/schedule.ts';
 import { dayCounter, streakOf, studyDays } from './days.ts';
 import { retentionByPeriod, retentionOver, verdictOn } from './retention.ts';
@@ -46,15 +47,11 @@ test('a card is mature after 21 days, and a period ends with its last day', () =
 
 test('an imported card counts from its last review elsewhere, and not at all if it was made new', () => {
   const [before, imported, now] = [tokyo('01-01T20:00'), tokyo('03-30T20:00'), tokyo('03-31T19:00')];
-  const known = seriesOf([
-    [imported, null, before],
-    [now, 3, null],
-  ]);
-  const reset = seriesOf([
-    [before, 3, null],
-    [imported, null, null],
-    [now, 1, null],
-  ]);
+  const event = (at: number, fields: object) => ({ id: String(at), at, seen: 0, ...fields }) as CardEvent;
+  const grade = (at: number, grade: number) => event(at, { kind: 'grade', grade });
+  const importedWith = (lastReview: number | null) => event(imported, { kind: 'set', memory: { lastReview } });
+  const known = seriesOf([importedWith(before), grade(now, 3)]);
+  const reset = seriesOf([grade(before, 3), importedWith(null), grade(now, 1)]);
   expect(retentionOver(studyDays([...known, ...reset], today), 1).mature).toEqual({ passed: 1, of: 1 });
 });
 

@@ -1,4 +1,6 @@
 // The grades of a card in order of time, which is all that the statistics and the fit need of its log.
+import type { CardEvent } from '../schedule/fold.ts';
+import { standing } from '../schedule/fold.ts';
 import type { GradeNumber } from '../schedule/schedule.ts';
 
 export type Review = { readonly at: number; readonly grade: GradeNumber };
@@ -9,16 +11,15 @@ export type Series = {
   readonly reviewedBefore: number | null;
 };
 
-/** A grade, or an imported memory with its last review. */
-export type Entry = readonly [at: number, grade: GradeNumber | null, lastReview: number | null];
-
 /** One series, and another one each time that an import made the card new again. */
-export function seriesOf(entries: readonly Entry[]): readonly Series[] {
+export function seriesOf(log: readonly CardEvent[]): readonly Series[] {
   const all: { reviews: Review[]; reviewedBefore: number | null }[] = [{ reviews: [], reviewedBefore: null }];
-  for (const [at, grade, lastReview] of entries) {
+  for (const event of standing(log)) {
     const { reviews } = all.at(-1)!;
-    if (grade !== null) reviews.push({ at, grade });
-    else if (lastReview === null || reviews.length === 0) all.push({ reviews: [], reviewedBefore: lastReview });
+    if (event.kind === 'grade') reviews.push({ at: event.at, grade: event.grade });
+    if (event.kind !== 'set') continue;
+    const { lastReview } = event.memory;
+    if (lastReview === null || reviews.length === 0) all.push({ reviews: [], reviewedBefore: lastReview });
   }
   return all.filter(({ reviews }) => reviews.length > 0);
 }

@@ -34,13 +34,16 @@ async function startNext(port) {
 }
 
 /**
- * Lets running requests end. On exit, lib/node/server/db.ts closes the database.
+ * Lets running requests end. On exit, lib/node/store/database.ts closes the database.
  *
  * @type {(server: http.Server) => void}
  */
 function closeOnSignal(server) {
   function close() {
-    server.close(() => process.exit(0));
+    server.close(async () => {
+      await /** @type {{ fencepostSite?: Site }} */ (globalThis).fencepostSite?.close();
+      process.exit(0);
+    });
     setInterval(() => server.closeIdleConnections(), 20);
     setTimeout(() => process.exit(0), longestStopMs);
   }
@@ -74,8 +77,6 @@ export async function serve({ port, listenAddress }) {
   const site = /** @type {{ fencepostSite?: Site }} */ (globalThis).fencepostSite;
   if (!site) throw new Error('The build is incomplete. Install or build Fencepost again.');
   const front = site.front(next);
-  backstage.off('request', next).on('request', front);
-  await site.warmUp(url);
   backstage.close().closeAllConnections();
   await listen(server.on('request', front), port, listenAddress);
 }

@@ -4,6 +4,7 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import type { z } from 'zod';
 import type { Card } from '#lib/cards/card.ts';
+import { perProcess } from '#lib/node/per-process.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
 import {
   attributes,
@@ -144,13 +145,7 @@ type Kept = { lessons?: { readonly stamp: string; readonly all: readonly Lesson[
 
 // A built site loads this module several times: for its pages, its actions and each route under /api. Reading takes a second, so they share
 // the result. In development each reads the files itself, so that changes to this code take effect at once.
-const kept: Kept = process.env.NODE_ENV === 'production' ? shared() : {};
-
-function shared(): Kept {
-  const site = globalThis as { fencepostCourse?: Kept };
-  site.fencepostCourse ??= {};
-  return site.fencepostCourse;
-}
+const kept: Kept = process.env.NODE_ENV === 'production' ? perProcess<Kept>('course', () => ({})) : {};
 
 /** All lessons in order. In development read again when a file has changed, so that an author sees an edit on reload. */
 export function allLessons(): readonly Lesson[] {

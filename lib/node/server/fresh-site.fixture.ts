@@ -5,13 +5,17 @@ import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { type Database, database } from './db.ts';
+import { closeDatabase, database, setDatabase } from '#lib/node/store/database.ts';
+import { openSqlite } from '#lib/node/store/sqlite/open.ts';
+import { prismaOn } from '#lib/node/store/sqlite/prisma.fixture.ts';
+import type { PrismaClient } from '#prisma/generated/client.ts';
 import { jar } from './request/next-headers.fixture.ts';
 
 export const sessionCookie = 'next-auth.session-token';
 
 export type Site = {
-  readonly db: Database;
+  readonly db: PrismaClient;
+  readonly file: string;
   readonly cookies: Map<string, string>;
   newUser(): Promise<string>;
   /** Every row of every table, to compare what is stored at two moments. */
@@ -42,11 +46,14 @@ export async function openSite(): Promise<Site> {
   process.env.NEXTAUTH_SECRET = 'a secret that only the tests know';
   process.env.NEXTAUTH_URL = 'http://localhost:3000';
   jar.clear();
-  const db = await database();
+  setDatabase(() => openSqlite(file));
+  await database();
+  const db = prismaOn(file);
   // Tests date reviews in the past, but expect today's rules.
   await db.ruleChange.updateMany({ data: { since: new Date(0) } });
   return {
     db,
+    file,
     cookies: jar,
     newUser: async () => (await db.user.create({ data: { id: randomUUID() } })).id,
     async everything() {
@@ -61,7 +68,7 @@ export async function openSite(): Promise<Site> {
     },
     async close() {
       await db.$disconnect();
-      delete (globalThis as { fencepostDatabase?: unknown }).fencepostDatabase;
+      await closeDatabase();
       rmSync(folder, { recursive: true, force: true });
     },
   };

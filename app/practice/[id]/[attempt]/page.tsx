@@ -4,8 +4,8 @@ import { notFound } from 'next/navigation';
 import { SpokenInterview } from '#components/practice/interview/interview.tsx';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { strongAnswer } from '#lib/node/course/practice/strong-answer.ts';
-import { attemptOf, attemptsAt } from '#lib/node/server/practice/attempts.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
+import { findAttempt, listAttempts } from '#lib/node/store/attempts.ts';
 import { listedAttempts, savedInterview } from '../interview-props.ts';
 import { TemplateAttempt } from '../template-attempt.tsx';
 
@@ -20,10 +20,10 @@ export default async function AttemptPage({ params }: Props) {
   const { id, attempt: attemptId } = await params;
   const question = questionById(id);
   const who = await viewer();
-  const attempt = question && who ? await attemptOf(who.id, question.id, attemptId) : null;
+  const attempt = question && who ? await findAttempt(who.id, question.id, attemptId) : null;
   if (!question || !who || !attempt) notFound();
   if (!attempt.isSpoken) return <TemplateAttempt question={question} attempt={attempt} />;
-  const earlier = await listedAttempts((await attemptsAt(who.id, question.id)).filter(({ at }) => at < attempt.at));
+  const earlier = await listedAttempts((await listAttempts(who.id, question.id)).filter(({ at }) => at < attempt.at));
   const ending = { asks: question.asks, strong: strongAnswer(question), earlier };
   return <SpokenInterview saved={savedInterview(attempt)} ending={ending} />;
 }

@@ -16,13 +16,12 @@ import { cardAddress } from '#lib/cards/card-address.ts';
 import { aboutCard } from '#lib/cards/note.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { findCard } from '#lib/node/server/cards/cards.ts';
-import { notesOf } from '#lib/node/server/cards/notes.ts';
 import { listAddress } from '#lib/node/server/cards/review/address.ts';
 import { cardHistory } from '#lib/node/server/cards/stats/history.ts';
 import { textOfCard } from '#lib/node/server/cards/texts.ts';
-import { reader } from '#lib/node/server/reader.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
+import { findNotes } from '#lib/node/store/notes.ts';
 import { visitorId } from '#lib/sync/operation.ts';
 import { deleteCard } from '../actions.ts';
 
@@ -32,10 +31,10 @@ export const dynamic = 'force-dynamic';
 export default async function CardPage({ params }: { params: Promise<{ id: string }> }): Promise<ReactNode> {
   const [who, { id }] = await Promise.all([viewer(), params]);
   const [viewerId, about, now] = [who?.id ?? visitorId, aboutCard(id), Date.now()];
-  const card = findCard(await reader(), viewerId, id);
+  const card = await findCard(viewerId, id);
   if (!card) notFound();
   const [notes, history, stored, today] = await Promise.all([
-    notesOf(viewerId, [about]),
+    findNotes(viewerId, [about]),
     cardHistory(viewerId, id),
     textOfCard(viewerId, id),
     learnerDay(now),

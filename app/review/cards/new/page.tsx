@@ -8,7 +8,6 @@ import type { Card } from '#lib/cards/card.ts';
 import { withGap } from '#lib/cards/gaps.ts';
 import { asMarkdown, type OwnText } from '#lib/cards/own-card.ts';
 import { findCard } from '#lib/node/server/cards/cards.ts';
-import { reader } from '#lib/node/server/reader.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import type { Query } from '#lib/query.ts';
 import { visitorId } from '#lib/sync/operation.ts';
@@ -25,7 +24,7 @@ function textOf({ question, answer, tags, own }: Card): OwnText {
 
 export default async function NewCardPage({ searchParams }: { searchParams: Promise<Query> }): Promise<ReactNode> {
   const [who, { simpler }] = await Promise.all([viewer(), searchParams]);
-  const hard = typeof simpler === 'string' ? findCard(await reader(), who?.id ?? visitorId, simpler) : undefined;
+  const hard = typeof simpler === 'string' ? await findCard(who?.id ?? visitorId, simpler) : undefined;
   const text = hard ? textOf(hard) : { front: '', back: '', tags: [] };
   const draftName = `new.${hard?.id ?? ''}`;
   return (

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { perProcess } from '#lib/node/per-process.ts';
 import { hear } from '#lib/practice/grader/hear.ts';
 import { type Model, train } from '#lib/practice/grader/model.ts';
 import { readSamples, type Sample } from '#lib/practice/grader/samples.ts';
@@ -19,10 +20,7 @@ export function samplesOf(questionId: string): readonly Sample[] {
   );
 }
 
-// Next.js may load this file more than once, and every copy needs the same models.
-const shared = globalThis as { fencepostGraders?: Map<string, Model> };
-shared.fencepostGraders ??= new Map();
-const models = shared.fencepostGraders;
+const models = perProcess('graders', () => new Map<string, Model>());
 
 /** Call this while the learner is still answering, so that they do not wait for the learning. */
 export function prepareGrader(questionId: string): Model {

@@ -1,9 +1,8 @@
 // All quiz questions: those in lessons, and those whose histories the engine makes. Each belongs to the lesson of its card, which has the
 // paragraph that answers it.
 import { histories } from '#content/histories.ts';
-import type { Judge } from '#lib/node/server/quiz/quiz-answers.ts';
 import type { Askable } from '#lib/quiz/mix.ts';
-import type { Quiz } from '#lib/quiz/quiz.ts';
+import type { Judge, Quiz } from '#lib/quiz/quiz.ts';
 import { TRACE_ASKS } from '#lib/quiz/trace-question.ts';
 import { cardById } from '../cards.ts';
 import { allLessons } from '../lessons.ts';

@@ -9,19 +9,20 @@ import { dayAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { env } from '#lib/node/env.ts';
+import { columnsOf, eventOf, memoryOf } from '#lib/node/store/rows.fixture.ts';
 import { fillTables } from '#prisma/fill-tables.fixture.ts';
-import { columnsOf, eventOf, memoryOf } from '../cards/card-rows.ts';
 import { appendEvent, type NewEvent } from '../cards/reviews.ts';
 import { storeFit } from '../cards/stats/store.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { storeLessonRead } from '../lessons/reading.ts';
 import { deckOf } from '../plan/due-cards.ts';
-import { storeLessonRead } from '../progress/progress.ts';
 import { storeAnswer } from '../quiz/quiz-answers.ts';
 import { takeGuess } from '../session/limits.ts';
 import { userOf } from '../session/viewer.ts';
-import { carryOver, userOfOAuth as sessionOfOAuth, signUp } from './account.ts';
+import { userOfOAuth as sessionOfOAuth, signUp } from './account.ts';
 import { authOptions, outsideProviders } from './auth.ts';
 import { emailSchema, passwordSchema } from './credentials.ts';
+import { mergeGuest } from './merge-guest.ts';
 import { checkPassword } from './sign-in.ts';
 
 // With the real parameters each hash takes a third of a second. password.test.ts tests those.
@@ -199,7 +200,7 @@ describe('moving a guest into an account', () => {
     const guest = await site.newUser();
     await learn(guest, first, now);
     const before = await kept(guest);
-    await carryOver(guest, account);
+    await mergeGuest(guest, account);
     const after = await kept(account);
     expect(contents(after)).toEqual(contents(before));
     expect(after.states.map(({ userId: _, ...row }) => row)).toEqual(before.states.map(({ userId: _, ...row }) => row));
@@ -220,7 +221,7 @@ describe('moving a guest into an account', () => {
         all.map((row) => `${table} ${JSON.stringify(row)}`).filter((row) => !row.includes(`User {"id":"${guest}"`)),
       );
     const before = await rows();
-    await carryOver(guest, account);
+    await mergeGuest(guest, account);
     expect((await rows()).sort()).toEqual(before.map((row) => row.replaceAll(guest, account)).sort());
   });
 
@@ -230,7 +231,7 @@ describe('moving a guest into an account', () => {
     await learn(account, first, now - 5 * day);
     await learn(guest, second, now);
     await storeLessonRead(guest, lessonB, now);
-    await carryOver(guest, account);
+    await mergeGuest(guest, account);
     const { read, answers, attempts, logs } = await kept(account);
     expect(read.map((row) => [row.slug, row.at.getTime()]).sort()).toEqual(
       [
@@ -249,7 +250,7 @@ describe('moving a guest into an account', () => {
     const corrected = Date.parse(revised.at(-1)!.at);
     await storeLessonRead(account, slug, corrected - day);
     await storeLessonRead(guest, slug, corrected + day);
-    await carryOver(guest, account);
+    await mergeGuest(guest, account);
     expect((await kept(account)).read.map((row) => row.at.getTime())).toEqual([corrected + day]);
   });
 
@@ -259,7 +260,7 @@ describe('moving a guest into an account', () => {
     await grade(account, first, 3, now);
     await grade(guest, first, 1, now + day);
     await grade(account, first, 4, now + 2 * day);
-    await carryOver(guest, account);
+    await mergeGuest(guest, account);
     const after = await kept(account);
     expect(standing(after.logs.map(eventOf))).toMatchObject([{ grade: 3 }, { grade: 1 }, { grade: 4 }]);
     expectFolded(after);
@@ -271,7 +272,7 @@ describe('moving a guest into an account', () => {
     const guest = await site.newUser();
     await grade(account, first, 3, now);
     await appendEvent(guest, { id: randomUUID(), cardId: first, seenVersion: 0, kind: 'aside' }, now + day);
-    await carryOver(guest, account);
+    await mergeGuest(guest, account);
     expect((await kept(account)).states).toMatchObject([{ cardId: first, aside: true, reps: 1 }]);
   });
 
@@ -293,7 +294,7 @@ describe('moving a guest into an account', () => {
           await appendEvent(who === 'guest' ? guest : account, wanted, at);
         }
         const ids = [...(await kept(guest)).logs, ...(await kept(account)).logs].map((row) => row.id);
-        await carryOver(guest, account);
+        await mergeGuest(guest, account);
         const after = await kept(account);
         expect(after.logs.map((row) => row.id).sort()).toEqual(ids.sort());
         expectFolded(after);
@@ -319,8 +320,10 @@ describe('moving a guest into an account', () => {
     );
     await site.db.reviewLog.createMany({ data: log });
     const state = { version: 15, ...columnsOf(newMemory(now)) };
-    await site.db.cardState.createMany({ data: cards.map((card) => ({ userId: guest, cardId: card.id, ...state })) });
-    await carryOver(guest, account);
+    await site.db.cardState.createMany({
+      data: [guest, account].flatMap((userId) => cards.map((card) => ({ userId, cardId: card.id, ...state }))),
+    });
+    await mergeGuest(guest, account);
     const after = await kept(account);
     expect(after.logs).toHaveLength(log.length);
     expectFolded(after);
@@ -334,7 +337,7 @@ describe('moving a guest into an account', () => {
     for (const user of [byEmail, byGitHub, account, randomUUID()]) {
       if (user === byEmail || user === byGitHub) await learn(user, first, now);
       const before = await site.everything();
-      await carryOver(user, account);
+      await mergeGuest(user, account);
       expect(await site.everything()).toEqual(before);
     }
   });
@@ -343,9 +346,9 @@ describe('moving a guest into an account', () => {
     const { id: account } = await withAccount();
     const guest = await site.newUser();
     await learn(guest, first, now);
-    await Promise.all([carryOver(guest, account), carryOver(guest, account)]);
+    await Promise.all([mergeGuest(guest, account), mergeGuest(guest, account)]);
     const before = await site.everything();
-    await carryOver(guest, account);
+    await mergeGuest(guest, account);
     expect(await site.everything()).toEqual(before);
   });
 });

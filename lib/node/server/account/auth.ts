@@ -10,10 +10,11 @@ import { env } from '#lib/node/env.ts';
 import { maySignUp } from '../session/limits.ts';
 import { claimsOf, type Session, sessionIn, sessionSeconds } from '../session/session.ts';
 import { userOf } from '../session/viewer.ts';
-import { carryOver, isSignUpOpen, ownerOf, userOfOAuth } from './account.ts';
+import { isSignUpOpen, ownerOf, userOfOAuth } from './account.ts';
 import { endSessions } from './changes.ts';
 import { emailSchema, givenPasswordSchema } from './credentials.ts';
 import { rememberBrowser } from './known-browser.ts';
+import { mergeGuest } from './merge-guest.ts';
 import { checkPassword } from './sign-in.ts';
 
 type OutsideProvider = { readonly id: 'github' | 'google'; readonly name: string };
@@ -48,7 +49,7 @@ export function authOptions(currentUserId: string | null): NextAuthOptions {
       const result = await checkPassword(email.data, given.data, Date.now());
       if (result.kind === 'throttled') throw new Error('Throttled');
       if (result.kind !== 'signed-in') return null;
-      if (currentUserId) await carryOver(currentUserId, result.userId);
+      if (currentUserId) await mergeGuest(currentUserId, result.userId);
       await rememberBrowser(result.userId);
       return { id: result.userId, version: result.version };
     },

@@ -1,26 +1,23 @@
 // Changes to an account. Each names the session version that allowed it, and does nothing if that session has ended meanwhile.
 import 'server-only';
-import { database } from '../db.ts';
+import { transact } from '#lib/node/store/database.ts';
+import type { UserChange } from '#lib/node/store/users.ts';
+import { findProfile, isEmailTaken, saveUser } from '#lib/node/store/users.ts';
 import { newVersion, type Session } from '../session/session.ts';
 import { hashPassword } from './password.ts';
 
 export type ChangeResult = ({ readonly kind: 'saved' } & Session) | { readonly kind: 'signed-out' | 'email-taken' };
 
-export const isTakenError = (error: unknown): boolean => (error as { code?: string }).code === 'P2002';
-
-type Change = { readonly email?: string; readonly passwordHash?: string; readonly sessionVersion?: number };
-
 /** Also ends a link for a new password. Returns the session that follows. */
-async function change({ userId, version }: Session, data: Change): Promise<ChangeResult> {
-  const db = await database();
+async function change({ userId, version }: Session, data: UserChange): Promise<ChangeResult> {
   try {
-    const { count } = await db.user.updateMany({
-      where: { id: userId, sessionVersion: version },
-      data: { ...data, resetHash: null, resetUntil: null },
+    return await transact(userId, async (tx) => {
+      if ((await findProfile(tx))?.sessionVersion !== version) return { kind: 'signed-out' };
+      await saveUser(tx, { ...data, resetHash: null, resetUntil: null });
+      return { kind: 'saved', userId, version: data.sessionVersion ?? version };
     });
-    return count === 1 ? { kind: 'saved', userId, version: data.sessionVersion ?? version } : { kind: 'signed-out' };
   } catch (error) {
-    if (isTakenError(error)) return { kind: 'email-taken' };
+    if (isEmailTaken(error)) return { kind: 'email-taken' };
     throw error;
   }
 }
@@ -31,9 +28,10 @@ export const changePassword = async (session: Session, password: string): Promis
 export const changeEmail = (session: Session, email: string): Promise<ChangeResult> => change(session, { email });
 
 /** A link for a new password stays valid, or a thief could cancel it. */
-export async function endSessions({ userId, version }: Session): Promise<void> {
-  const db = await database();
-  // For the 0, see `selectUser` in viewer.ts.
-  const where = { id: userId, sessionVersion: { in: [version, 0] } };
-  await db.user.updateMany({ where, data: { sessionVersion: newVersion() } });
+export function endSessions({ userId, version }: Session): Promise<void> {
+  return transact(userId, async (tx) => {
+    const stored = (await findProfile(tx))?.sessionVersion;
+    // For the 0, see `userOf` in viewer.ts.
+    if (stored === version || stored === 0) await saveUser(tx, { sessionVersion: newVersion() });
+  });
 }

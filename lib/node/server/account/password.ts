@@ -1,7 +1,8 @@
 // Passwords, hashed with Node's scrypt. The stored text includes the parameters, so they can be raised later without locking anyone out.
 import 'server-only';
 import { randomBytes, scrypt, timingSafeEqual } from 'node:crypto';
-import { makeMutex, withMutex } from '../mutex.ts';
+import { makeMutex } from '#lib/node/mutex.ts';
+import { perProcess } from '#lib/node/per-process.ts';
 
 /** N = 2^15, r = 8, p = 3: one of the settings for scrypt in OWASP's password storage cheat sheet; 32 MB for each try. */
 const cost = { N: 2 ** 15, r: 8, p: 3 };
@@ -9,10 +10,7 @@ const keyBytes = 32;
 
 type Cost = typeof cost;
 
-// Next loads this module several times.
-const globals = globalThis as { fencepostHashing?: ReturnType<typeof makeMutex> };
-globals.fencepostHashing ??= makeMutex();
-const takeTurn = globals.fencepostHashing;
+const inTurn = perProcess('hashing', makeMutex);
 
 /** One at a time, so that many sign-ins leave a core, and the threads that read files, to the learners. */
 function derive(password: string, salt: Buffer, { N, r, p }: Cost): Promise<Buffer> {
@@ -22,7 +20,7 @@ function derive(password: string, salt: Buffer, { N, r, p }: Cost): Promise<Buff
         error ? reject(error) : resolve(key),
       );
     });
-  return withMutex(takeTurn, hash);
+  return inTurn(hash);
 }
 
 export async function hashPassword(password: string): Promise<string> {

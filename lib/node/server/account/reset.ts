@@ -1,10 +1,29 @@
 // A new password for a user who has forgotten theirs. The link comes by mail, or from the operator if the site sends none.
 import 'server-only';
+import { createHash, randomBytes } from 'node:crypto';
 import { env } from '#lib/node/env.ts';
-import { hashOfToken, newResetLink, resetMinutes } from '#lib/node/reset-link.mjs';
-import { database } from '../db.ts';
+import { transact } from '#lib/node/store/database.ts';
+import { findLoginByEmail, findLoginByReset, findProfile, saveUser } from '#lib/node/store/users.ts';
 import { mayMail } from '../session/limits.ts';
 import type { Session } from '../session/session.ts';
+
+export const resetMinutes = 60;
+
+const hashOfToken = (token: string): string => createHash('sha256').update(token).digest('hex');
+
+/** Null if the e-mail has no account. The database holds only a hash of the token, so a backup opens no account. */
+export async function createResetLink(email: string, siteUrl: string, now: number): Promise<string | null> {
+  const user = await findLoginByEmail(email);
+  const token = randomBytes(32).toString('base64url');
+  return (
+    user &&
+    transact(user.id, async (tx) => {
+      if ((await findProfile(tx))?.email !== email) return null;
+      await saveUser(tx, { resetHash: hashOfToken(token), resetUntil: new Date(now + resetMinutes * 60_000) });
+      return new URL(`/reset-password?token=${token}`, siteUrl).href;
+    })
+  );
+}
 
 export const sendsMail = (): boolean => env().SMTP_URL !== undefined;
 
@@ -13,8 +32,8 @@ export async function mailResetLink(email: string, now: number): Promise<void> {
   const { SMTP_URL, MAIL_FROM, NEXTAUTH_URL } = env();
   if (!SMTP_URL || !mayMail(email, now)) return;
   try {
-    const { link, sql, values } = newResetLink(email, NEXTAUTH_URL, now);
-    if ((await (await database()).direct.write(({ run }) => run(sql, values))) === 0) return;
+    const link = await createResetLink(email, NEXTAUTH_URL, now);
+    if (!link) return;
     const { createTransport } = await import('nodemailer');
     await createTransport(SMTP_URL).sendMail({
       from: MAIL_FROM,
@@ -32,7 +51,6 @@ export async function accountOfToken(
   token: string,
   now: number,
 ): Promise<(Session & { readonly email: string }) | null> {
-  const db = await database();
-  const user = await db.user.findFirst({ where: { resetHash: hashOfToken(token), resetUntil: { gt: new Date(now) } } });
+  const user = await findLoginByReset(hashOfToken(token), now);
   return user?.email ? { userId: user.id, version: user.sessionVersion, email: user.email } : null;
 }

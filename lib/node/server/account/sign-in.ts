@@ -1,6 +1,6 @@
 // Checks a password, at sign-in and before a change to the account.
 import 'server-only';
-import { database } from '../db.ts';
+import { findLoginByEmail } from '#lib/node/store/users.ts';
 import { takeGuess } from '../session/limits.ts';
 import type { Session } from '../session/session.ts';
 import { knownBrowser } from './known-browser.ts';
@@ -10,12 +10,8 @@ export type SignInResult = ({ readonly kind: 'signed-in' } & Session) | { readon
 
 /** Does not say whether the e-mail or the password was wrong. */
 export async function checkPassword(email: string, password: string, now: number): Promise<SignInResult> {
-  const db = await database();
   // The version is read with the hash, so a password that is changed during the check opens no session.
-  const user = await db.user.findUnique({
-    where: { email },
-    select: { id: true, passwordHash: true, sessionVersion: true },
-  });
+  const user = await findLoginByEmail(email);
   const wasRight = takeGuess(email, await knownBrowser(user?.id ?? ''), now);
   if (!wasRight) return { kind: 'throttled' };
   if (!(await verifyPassword(password, user?.passwordHash ?? null)) || !user) return { kind: 'wrong' };

@@ -2,29 +2,30 @@
 import 'server-only';
 import { isOwnId } from '#lib/cards/card.ts';
 import { aboutCard } from '#lib/cards/note.ts';
-import { database, type Transaction } from '../db.ts';
-import { mediaInUse } from './media.ts';
+import { deleteStates } from '#lib/node/store/card-states.ts';
+import { type Transaction, transact } from '#lib/node/store/database.ts';
+import { deleteMedia } from '#lib/node/store/media.ts';
+import { deleteNotes } from '#lib/node/store/notes.ts';
+import { deleteOwnRows, findMediaInUse } from '#lib/node/store/own-cards.ts';
+import { deleteLogs } from '#lib/node/store/review-log.ts';
 
-/** A list as one parameter, because SQLite limits their number. */
-const asJson = (values: Iterable<string>): string => JSON.stringify([...values]);
-
-export async function deleteRows(db: Transaction, userId: string, cardIds: readonly string[]): Promise<void> {
-  const own = cardIds.filter(isOwnId);
-  if (own.length === 0) return;
-  const [ids, abouts] = [asJson(own), asJson(own.map(aboutCard))];
-  await db.$executeRaw`DELETE FROM ReviewLog WHERE userId = ${userId} AND cardId IN (SELECT value FROM json_each(${ids}))`;
-  await db.$executeRaw`DELETE FROM CardState WHERE userId = ${userId} AND cardId IN (SELECT value FROM json_each(${ids}))`;
-  await db.$executeRaw`DELETE FROM Note WHERE userId = ${userId} AND about IN (SELECT value FROM json_each(${abouts}))`;
-  await db.$executeRaw`DELETE FROM OwnCard WHERE userId = ${userId} AND id IN (SELECT value FROM json_each(${ids}))`;
+export async function deleteCards(tx: Transaction, cardIds: readonly string[]): Promise<void> {
+  const ids = cardIds.filter(isOwnId);
+  await deleteLogs(tx, ids);
+  await deleteStates(tx, ids);
+  await deleteNotes(tx, ids.map(aboutCard));
+  await deleteOwnRows(tx, ids);
 }
 
 /** Also deletes the pictures and sounds that only these cards used. */
-export async function deleteOwnCards(userId: string, cardIds: readonly string[]): Promise<void> {
-  await (await database()).$transaction(async (db) => {
-    const before = await mediaInUse(db, userId);
-    await deleteRows(db, userId, cardIds);
-    const after = await mediaInUse(db, userId);
-    const names = asJson([...before].filter((name) => !after.has(name)));
-    await db.$executeRaw`DELETE FROM Media WHERE userId = ${userId} AND name IN (SELECT value FROM json_each(${names}))`;
+export function deleteOwnCards(userId: string, cardIds: readonly string[]): Promise<void> {
+  return transact(userId, async (tx) => {
+    const before = await findMediaInUse(tx);
+    await deleteCards(tx, cardIds);
+    const after = await findMediaInUse(tx);
+    await deleteMedia(
+      tx,
+      [...before].filter((name) => !after.has(name)),
+    );
   });
 }

@@ -3,8 +3,8 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { distinctTimes, firstPress, interleavings, onOneDevice } from '#lib/cards/schedule/devices.fixture.ts';
 import { allCards } from '#lib/node/course/cards.ts';
+import { memoryOf } from '#lib/node/store/rows.fixture.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
-import { memoryOf } from './card-rows.ts';
 import { appendEvent, type NewEvent } from './reviews.ts';
 
 const cardId = allCards()[0]!.id;

@@ -5,12 +5,11 @@ import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
 import { dayAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
-import { database } from '../db.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { storeLessonRead } from '../lessons/reading.ts';
 import { deckOf } from '../plan/due-cards.ts';
 import { beginEvening, eveningNow } from '../plan/evenings.ts';
 import { storeSettings } from '../plan/plan.ts';
-import { storeLessonRead } from '../progress/progress.ts';
 import { deckCards } from './deck.ts';
 import { appendEvent, type NewEvent } from './reviews.ts';
 
@@ -62,7 +61,7 @@ test('a retired card leaves the deck and a running evening, and keeps its histor
   const userId = await site.newUser();
   const { slug, retired } = allLessons().find((lesson) => lesson.retired.length > 0)!;
   const cardId = retired[0]!;
-  const db = await database();
+  const { db } = site;
   await grade(userId, 1, now - day);
   await db.reviewLog.updateMany({ where: { userId }, data: { cardId } });
   await db.cardState.updateMany({ where: { userId }, data: { cardId } });

@@ -1,45 +1,56 @@
 // A learner's pictures and sounds.
 import 'server-only';
 import { readdir, readFile, stat } from 'node:fs/promises';
-import { largest, mediaAddress, mediaIn, megabyte } from '#lib/cards/import.ts';
+import { largest, megabyte } from '#lib/cards/import.ts';
 import { mediaTypeOf } from '#lib/node/anki/media-formats.ts';
-import { database, type Transaction } from '../db.ts';
+import { transact } from '#lib/node/store/database.ts';
+import type { MediaRow } from '#lib/node/store/media.ts';
+import { addMedia, deleteMedia, findMedia, findMediaSizes } from '#lib/node/store/media.ts';
+import { findMediaInUse } from '#lib/node/store/own-cards.ts';
 
 export type MediaFile = { readonly type: string; readonly bytes: Uint8Array<ArrayBuffer> };
 type MediaPlan = { readonly folder: string; readonly added: readonly string[]; readonly dropped: readonly string[] };
 
 export async function mediaOf(userId: string, name: string): Promise<MediaFile | null> {
-  const [db, type] = [await database(), mediaTypeOf(name)];
-  const row = await db.media.findUnique({ where: { userId_name: { userId, name } } });
+  const [row, type] = [await findMedia(userId, name), mediaTypeOf(name)];
   return row && type ? { type, bytes: row.bytes } : null;
 }
 
-export async function mediaInUse(db: Transaction, userId: string): Promise<ReadonlySet<string>> {
-  const where = { userId, OR: [{ front: { contains: mediaAddress } }, { back: { contains: mediaAddress } }] };
-  return new Set((await db.ownCard.findMany({ where, select: { front: true, back: true } })).flatMap(mediaIn));
-}
+const sum = (sizes: Iterable<number>): number => [...sizes].reduce((total, size) => total + size, 0);
+const hasRoom = (sizes: Iterable<number>): boolean => sum(sizes) <= largest.allMedia * megabyte;
 
-/** Which files of this folder are new; null if they do not fit. If room is short, files that no card shows any more are dropped. */
+/** Which files of this folder are new; null if they do not fit. If room is short, files that no card shows are dropped. */
 export async function mediaPlan(userId: string, folder: string): Promise<MediaPlan | null> {
-  const [db, names] = [await database(), await readdir(folder)];
-  const rows = await db.$queryRaw<{ name: string; size: bigint }[]>`
-    SELECT name, length(bytes) AS size FROM Media WHERE userId = ${userId}`;
-  const sizes = new Map(rows.map(({ name, size }) => [name, Number(size)]));
+  const names = await readdir(folder);
+  const sizes = new Map(await findMediaSizes(userId));
   const added = names.filter((name) => !sizes.has(name));
   for (const name of added) sizes.set(name, (await stat(`${folder}/${name}`)).size);
-  const hasRoom = (kept: Iterable<string>): boolean =>
-    [...kept].reduce((sum, name) => sum + (sizes.get(name) ?? 0), 0) <= largest.allMedia * megabyte;
-  if (added.length === 0 || hasRoom(sizes.keys())) return { folder, added, dropped: [] };
-  const used = new Set([...names, ...(await mediaInUse(db, userId))]);
-  return hasRoom(used) ? { folder, added, dropped: [...sizes.keys()].filter((name) => !used.has(name)) } : null;
+  if (added.length === 0 || hasRoom(sizes.values())) return { folder, added, dropped: [] };
+  const used = new Set([...names, ...(await findMediaInUse(userId))]);
+  const dropped = [...sizes.keys()].filter((name) => !used.has(name));
+  return hasRoom([...used].map((name) => sizes.get(name) ?? 0)) ? { folder, added, dropped } : null;
 }
 
-export async function storeMedia(userId: string, { folder, added, dropped }: MediaPlan): Promise<void> {
-  const db = await database();
-  await db.$executeRaw`
-    DELETE FROM Media WHERE userId = ${userId} AND name IN (SELECT value FROM json_each(${JSON.stringify(dropped)}))`;
-  for (const name of added) {
-    const bytes = await readFile(`${folder}/${name}`);
-    await db.$executeRaw`INSERT OR IGNORE INTO Media (userId, name, bytes) VALUES (${userId}, ${name}, ${bytes})`;
+/** Stores a few files in each transaction, so that other saves get their turn. False if another import took the room. */
+export async function storeMedia(userId: string, { folder, added, dropped }: MediaPlan): Promise<boolean> {
+  if (dropped.length > 0) await transact(userId, (tx) => deleteMedia(tx, dropped));
+  const left = [...added];
+  while (left.length > 0) {
+    const files: MediaRow[] = [];
+    while (left.length > 0 && files.length < 100 && sum(files.map(({ bytes }) => bytes.length)) < megabyte) {
+      const name = left.shift()!;
+      files.push({ name, bytes: await readFile(`${folder}/${name}`) });
+    }
+    const fits = await transact(userId, async (tx) => {
+      const sizes = new Map([
+        ...(await findMediaSizes(tx)),
+        ...files.map(({ name, bytes }) => [name, bytes.length] as const),
+      ]);
+      if (!hasRoom(sizes.values())) return false;
+      for (const file of files) await addMedia(tx, file);
+      return true;
+    });
+    if (!fits) return false;
   }
+  return true;
 }

@@ -9,10 +9,10 @@ import { newCardsPerDay } from '#lib/cards/schedule/queue.ts';
 import { type GradeNumber, graded, newMemory } from '#lib/cards/schedule/schedule.ts';
 import { dayAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
+import { eventOf, memoryOf } from '#lib/node/store/rows.fixture.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { storeLessonRead } from '../lessons/reading.ts';
 import { deckOf, dueCount } from '../plan/due-cards.ts';
-import { storeLessonRead } from '../progress/progress.ts';
-import { eventOf, memoryOf } from './card-rows.ts';
 import { appendEvent, type NewEvent } from './reviews.ts';
 
 const minute = 60_000;

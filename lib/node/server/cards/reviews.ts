@@ -3,13 +3,19 @@
 // the second guard: the learner did that work, so it is merged at its own time.
 import 'server-only';
 import { applied, type CardEvent, eventToUndo, standing } from '#lib/cards/schedule/fold.ts';
-import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
-import { database } from '../db.ts';
-import { inMs, type Read, type Statements } from '../statements.ts';
-import { type CardKey, type CardNow, logOf, storeEvents, storeStep } from './card-log.ts';
-import { statesOf, unstarted } from './card-states.ts';
+import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
+import type { State } from '#lib/node/store/card-states.ts';
+import { findStates, saveStates, unstarted } from '#lib/node/store/card-states.ts';
+import type { Transaction } from '#lib/node/store/database.ts';
+import { transact } from '#lib/node/store/database.ts';
+import { addEvents, findLog, findLogEnd } from '#lib/node/store/review-log.ts';
+import { findRules } from '#lib/node/store/rule-changes.ts';
+import { storeEvents } from './card-log.ts';
 import { findCard } from './cards.ts';
-import { rulesOf } from './rule-change.ts';
+
+export type CardNow = { readonly version: number; readonly memory: Memory | null; readonly aside?: true };
+
+const shown = ({ version, memory, aside }: State): CardNow => ({ version, memory, ...(aside && { aside }) });
 
 export type WriteResult =
   | ({ readonly kind: 'saved' } & CardNow)
@@ -32,11 +38,6 @@ export type NewEvent = {
   | { readonly kind: 'undo'; readonly undoes?: string | undefined }
   | { readonly kind: 'bring' | 'aside' | 'back' }
 );
-
-function stateNow(read: Read, { userId, cardId }: CardKey): CardNow {
-  const { version, memory, aside } = statesOf(read, userId, [cardId]).get(cardId) ?? unstarted;
-  return { version, memory, ...(aside ? { aside } : {}) };
-}
 
 /** An event that was sent at once and claims to be older than this comes from a wrong clock. */
 const longestTripMs = 60_000;
@@ -62,35 +63,46 @@ function eventFor(wanted: NewEvent, log: readonly CardEvent[], now: number): Car
   return undoes === null ? null : { ...base, kind: 'undo', undoes };
 }
 
-/** `undone`: the undo of the event `:id` has arrived before it. */
-type Summary = [length: number, newestAt: number | null, undone: number];
-const summary = `SELECT count(*), ${inMs('max(at)')}, total(undoes = :id) FROM ReviewLog
-  WHERE userId = :userId AND cardId = :cardId`;
-
-function append(sql: Statements, userId: string, wanted: NewEvent, now: number): WriteResult {
+/** Appends one event. Safe to repeat with the same id; `stale` when the card has changed since the client saw it. */
+export async function appendEventIn(tx: Transaction, wanted: NewEvent, now: number): Promise<WriteResult> {
   const { id, cardId, seenVersion } = wanted;
-  if (!findCard(sql.read, userId, cardId)) return { kind: 'no-such-card' };
-  const key = { userId, cardId };
-  const state = stateNow(sql.read, key);
-  const [repeated] = sql.read<[string, string]>('SELECT userId, cardId FROM ReviewLog WHERE id = :id', { id });
-  if (repeated) return { kind: repeated[0] === userId && repeated[1] === cardId ? 'saved' : 'stale', ...state };
+  if (!(await findCard(tx, cardId))) return { kind: 'no-such-card' };
+  const state = (await findStates(tx, [cardId])).get(cardId) ?? unstarted;
+  const { length, newestAt, isUndone, storedFor } = await findLogEnd(tx, cardId, id);
+  if (storedFor) return { kind: storedFor === 'this card' ? 'saved' : 'stale', ...shown(state) };
   // An undo that names its event means the same at any version.
   const isFenced = seenVersion !== 'any' && !wanted.waited && !(wanted.kind === 'undo' && wanted.undoes);
-  const [length, newestAt, undone] = sql.read<Summary>(summary, { ...key, id })[0]!;
-  if (isFenced && seenVersion !== length) return { kind: 'stale', ...state };
-  const [at, rules] = [timeOf(wanted, newestAt ?? 0, now), rulesOf(sql.read, userId)];
+  if (isFenced && seenVersion !== length) return { kind: 'stale', ...shown(state) };
+  const at = timeOf(wanted, newestAt, now);
+  const rules = await findRules(tx);
   // A grade after all other events is one more step of the fold, so a long log need not be read.
-  if (wanted.kind === 'grade' && state.memory && at > (newestAt ?? 0) && !undone) {
+  if (wanted.kind === 'grade' && state.memory && at > newestAt && !isUndone) {
     const grade = { id, at, seen: seenBy(wanted, length), kind: wanted.kind, grade: wanted.grade };
     const after = { ...state, version: length + 1, memory: applied(cardId, state.memory, grade, rules) };
-    return { kind: 'saved', ...storeStep(sql, key, [grade], after) };
+    await addEvents(tx, [{ cardId, length, added: [grade] }]);
+    await saveStates(tx, new Map([[cardId, after]]));
+    return { kind: 'saved', ...shown(after) };
   }
-  const log = logOf(sql.read, key);
+  const log = await findLog(tx, cardId);
   const event = eventFor(wanted, log, now);
-  return event ? { kind: 'saved', ...storeEvents(sql, key, log, [event], rules) } : { kind: 'nothing-to-undo' };
+  if (!event) return { kind: 'nothing-to-undo' };
+  const states = await storeEvents(tx, [{ cardId, log, added: [event] }], rules);
+  return { kind: 'saved', ...shown(states.get(cardId) ?? state) };
 }
 
-/** Appends one event. Safe to repeat with the same id; `stale` when the card has changed since the client saw it. */
-export async function appendEvent(userId: string, wanted: NewEvent, now: number): Promise<WriteResult> {
-  return (await database()).direct.write((sql) => append(sql, userId, wanted, now));
+export function appendEvent(userId: string, wanted: NewEvent, now: number): Promise<WriteResult> {
+  return transact(userId, (tx) => appendEventIn(tx, wanted, now), { onlyPrepared: true });
+}
+
+/** Puts cards into today's review. Repeating it with the same `causeId` adds nothing twice. */
+export async function bringCards(
+  tx: Transaction,
+  cardIds: readonly string[],
+  causeId: string,
+  at: number,
+  waited = false,
+): Promise<void> {
+  for (const cardId of cardIds) {
+    await appendEventIn(tx, { id: `${causeId} ${cardId}`, cardId, kind: 'bring', seenVersion: 'any', waited }, at);
+  }
 }

@@ -5,9 +5,10 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fold, standardRules } from '#lib/cards/schedule/fold.ts';
 import { type GradeNumber, graded, gradedByMidnights, newMemory } from '#lib/cards/schedule/schedule.ts';
 import { allCards } from '#lib/node/course/cards.ts';
-import { carryOver, signUp } from '../account/account.ts';
+import { columnsOf, eventOf, memoryOf } from '#lib/node/store/rows.fixture.ts';
+import { signUp } from '../account/account.ts';
+import { mergeGuest } from '../account/merge-guest.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
-import { columnsOf, eventOf, memoryOf } from './card-rows.ts';
 import { appendEvent } from './reviews.ts';
 
 const minute = 60_000;
@@ -71,7 +72,7 @@ test('a guest who signs up keeps the state unchanged', async () => {
   const { userId, memory } = await oldLearner();
   const account = await site.newUser();
   await signUp(account, `${randomUUID()}@example.org`, 'a long enough password');
-  await carryOver(userId, account);
+  await mergeGuest(userId, account);
   const state = await site.db.cardState.findUniqueOrThrow({ where: { userId_cardId: { userId: account, cardId } } });
   expect(memoryOf(state)).toEqual(memory);
 });

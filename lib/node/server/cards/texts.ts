@@ -3,100 +3,86 @@ import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { aboutCard } from '#lib/cards/note.ts';
 import { cardGaps, type EditedText, gapChanges, mostOwnCards, type TextResult } from '#lib/cards/own-card.ts';
-import type { OwnCard } from '#prisma/generated/client.ts';
-import { database, statementsIn, type Transaction } from '../db.ts';
-import { deleteRows } from './card-deletion.ts';
-import { logOf, storeEvents } from './card-log.ts';
-import { cardOfRow, ownCardId } from './cards.ts';
-import { rulesOf } from './rule-change.ts';
+import { type Transaction, transact } from '#lib/node/store/database.ts';
+import { renameNote } from '#lib/node/store/notes.ts';
+import type { OwnCardRow } from '#lib/node/store/own-cards.ts';
+import { cardOfRow, countOwnCards, findGuid, findTexts, saveOwnRows } from '#lib/node/store/own-cards.ts';
+import { findLog } from '#lib/node/store/review-log.ts';
+import { findRules } from '#lib/node/store/rule-changes.ts';
+import { deleteCards } from './card-deletion.ts';
+import { storeEvents } from './card-log.ts';
+import { ownCardId } from './cards.ts';
+import { bringCards } from './reviews.ts';
 
-function rowsOf(db: Transaction, userId: string, guid: string): Promise<OwnCard[]> {
-  return db.ownCard.findMany({ where: { userId, guid }, orderBy: { gap: 'asc' } });
-}
-
-const lastChange = (rows: readonly OwnCard[]): number => Math.max(...rows.map(({ changedAt }) => changedAt.getTime()));
-const saved = (rows: readonly OwnCard[]): TextResult => ({ kind: 'saved', ids: rows.map(({ id }) => id) });
+const lastChange = (rows: readonly OwnCardRow[]): number =>
+  Math.max(...rows.map(({ changedAt }) => changedAt.getTime()));
+const idsOf = (rows: readonly OwnCardRow[]): readonly string[] => rows.map(({ id }) => id);
 
 type StoredText = { readonly text: EditedText; readonly ids: readonly string[] };
 
 /** The text of this card, and all cards that it makes. Null unless the card is the learner's own. */
 export async function textOfCard(userId: string, id: string): Promise<StoredText | null> {
-  const db = await database();
-  const row = await db.ownCard.findUnique({ where: { userId_id: { userId, id } } });
+  const guid = await findGuid(userId, { id });
+  const rows = guid === null ? [] : await findTexts(userId, [guid]);
+  const row = rows.find((one) => one.id === id);
   if (!row) return null;
-  const { guid, front, back, lesson } = row;
-  const rows = await rowsOf(db, userId, guid);
-  const text = { guid, front, back, lesson, tags: cardOfRow(row).tags, changedAt: lastChange(rows) };
-  return { text, ids: rows.map((one) => one.id) };
+  const { front, back, lesson } = row;
+  const text = { guid: row.guid, front, back, lesson, tags: cardOfRow(row).tags, changedAt: lastChange(rows) };
+  return { text, ids: idsOf(rows) };
 }
 
-function bring(db: Transaction, userId: string, ids: readonly string[], eventId: string, now: number): void {
-  const sql = statementsIn(db);
-  const rules = rulesOf(sql.read, userId);
-  for (const cardId of ids) {
-    const key = { userId, cardId };
-    const log = logOf(sql.read, key);
-    const id = `${eventId} ${cardId}`;
-    if (log.some((event) => event.id === id)) continue;
-    storeEvents(sql, key, log, [{ id, kind: 'bring', at: now, seen: log.length }], rules);
-  }
+/** Moves the log and the note of a card to its new id. */
+async function rename(tx: Transaction, from: string, cardId: string): Promise<void> {
+  const added = await findLog(tx, from);
+  await renameNote(tx, aboutCard(from), aboutCard(cardId));
+  await deleteCards(tx, [from]);
+  await storeEvents(tx, [{ cardId, log: [], added }], await findRules(tx));
 }
 
-/** Gives a card another gap, and so another id. Its log and its note move with it. */
-async function rename(db: Transaction, userId: string, guid: string, from: number, to: number): Promise<void> {
-  const [old, cardId] = [ownCardId(guid, from), ownCardId(guid, to)];
-  const sql = statementsIn(db);
-  const log = logOf(sql.read, { userId, cardId: old });
-  await db.ownCard.updateMany({ where: { userId, id: old }, data: { id: cardId, gap: to } });
-  await db.note.updateMany({ where: { userId, about: aboutCard(old) }, data: { about: aboutCard(cardId) } });
-  await deleteRows(db, userId, [old]);
-  storeEvents(sql, { userId, cardId }, [], log, rulesOf(sql.read, userId));
-}
-
-async function write(
-  db: Transaction,
-  userId: string,
-  text: EditedText,
-  eventId: string,
-  now: number,
-): Promise<TextResult> {
+async function write(tx: Transaction, text: EditedText, eventId: string, now: number): Promise<TextResult> {
   const { guid, front, back, lesson } = text;
-  const before = (await rowsOf(db, userId, guid)).map(({ gap }) => gap);
-  const { added, removed, renamed } = gapChanges(before, cardGaps(front));
+  const before = await findTexts(tx, [guid]);
+  const gaps = cardGaps(front).toSorted((one, other) => one - other);
+  const { added, removed, renamed } = gapChanges(
+    before.map(({ gap }) => gap),
+    gaps,
+  );
   const growth = added.length - removed.length;
-  if (growth > 0 && (await db.ownCard.count({ where: { userId } })) + growth > mostOwnCards) return { kind: 'full' };
+  if (growth > 0 && (await countOwnCards(tx)) + growth > mostOwnCards) return { kind: 'full' };
   const idOf = (gap: number): string => ownCardId(guid, gap);
-  if (renamed) await rename(db, userId, guid, renamed.from, renamed.to);
-  await deleteRows(db, userId, removed.map(idOf));
-  const data = { front, back, lesson, tags: JSON.stringify(text.tags), changedAt: new Date(now) };
-  await db.ownCard.updateMany({ where: { userId, guid }, data });
-  await db.ownCard.createMany({
-    data: added.map((gap) => ({ ...data, userId, guid, gap, id: idOf(gap), createdAt: data.changedAt })),
+  if (renamed) await rename(tx, idOf(renamed.from), idOf(renamed.to));
+  await deleteCards(tx, removed.map(idOf));
+  const changedAt = new Date(now);
+  const rows = gaps.map((gap) => {
+    const old = before.find((row) => row.gap === (gap === renamed?.to ? renamed.from : gap));
+    const createdAt = old?.createdAt ?? changedAt;
+    return { id: idOf(gap), guid, gap, front, back, lesson, tags: JSON.stringify(text.tags), createdAt, changedAt };
   });
-  bring(db, userId, added.map(idOf), eventId, now);
-  return saved(await rowsOf(db, userId, guid));
+  await saveOwnRows(tx, rows);
+  await bringCards(tx, added.map(idOf), eventId, now);
+  return { kind: 'saved', ids: idsOf(rows) };
 }
 
 /** Creates or edits a text. New cards come into today's review, and the others keep their schedule. Safe to repeat. */
-export async function storeText(userId: string, text: EditedText, now: number): Promise<TextResult> {
-  return (await database()).$transaction(async (db): Promise<TextResult> => {
-    const rows = await rowsOf(db, userId, text.guid);
-    const same = { userId, front: text.front, back: text.back, tags: JSON.stringify(text.tags) };
+export function storeText(userId: string, text: EditedText, now: number): Promise<TextResult> {
+  return transact(userId, async (tx) => {
+    const rows = await findTexts(tx, [text.guid]);
+    const same = { front: text.front, back: text.back, tags: JSON.stringify(text.tags) };
     // A draft that is saved again after a reload has a new guid.
-    const twin = await db.ownCard.findFirst({ where: rows.length > 0 ? { ...same, guid: text.guid } : same });
-    if (twin) return saved(await rowsOf(db, userId, twin.guid));
+    const twin = await findGuid(tx, rows.length > 0 ? { ...same, guid: text.guid } : same);
+    if (twin !== null) return { kind: 'saved', ids: idsOf(await findTexts(tx, [twin])) };
     const changedAt = lastChange(rows);
     const isStale = rows.length > 0 && text.changedAt !== null && text.changedAt !== changedAt;
-    return isStale ? { kind: 'stale', changedAt } : write(db, userId, text, randomUUID(), now);
+    return isStale ? { kind: 'stale', changedAt } : write(tx, text, randomUUID(), now);
   });
 }
 
 /** Brings a text into today's review. Creates it only once, so the learner's edits stay. */
-export async function bringText(userId: string, text: EditedText, eventId: string, now: number): Promise<TextResult> {
-  return (await database()).$transaction(async (db): Promise<TextResult> => {
-    const ids = (await rowsOf(db, userId, text.guid)).map(({ id }) => id);
-    if (ids.length === 0) return write(db, userId, text, eventId, now);
-    bring(db, userId, ids, eventId, now);
+export function bringText(userId: string, text: EditedText, eventId: string, now: number): Promise<TextResult> {
+  return transact(userId, async (tx) => {
+    const ids = idsOf(await findTexts(tx, [text.guid]));
+    if (ids.length === 0) return write(tx, text, eventId, now);
+    await bringCards(tx, ids, eventId, now);
     return { kind: 'saved', ids };
   });
 }

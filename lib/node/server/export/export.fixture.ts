@@ -9,10 +9,11 @@ import type { GradeNumber } from '#lib/cards/schedule/schedule.ts';
 import { dayAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allPointCards } from '#lib/node/course/practice/point-cards.ts';
+import { transact } from '#lib/node/store/database.ts';
+import { findRules } from '#lib/node/store/rule-changes.ts';
 import { storeEvents } from '../cards/card-log.ts';
 import { ownCardId } from '../cards/cards.ts';
 import { appendEvent } from '../cards/reviews.ts';
-import { rulesOf } from '../cards/rule-change.ts';
 import type { Site } from '../fresh-site.fixture.ts';
 import { deckPackage } from './deck.ts';
 
@@ -43,14 +44,14 @@ const ownTexts = [
 const histories = ['333', '4', '33133', '3', '1', '41', '444', '1233', '41313', '422'];
 
 /** Each grade is given when the card is due, or earlier if that is in the future. */
-async function study(site: Site, userId: string, cardId: string, grades: string, first: number): Promise<void> {
-  const rules = rulesOf(site.db.direct.read, userId);
+async function study(userId: string, cardId: string, grades: string, first: number): Promise<void> {
+  const rules = await findRules(userId);
   const log: CardEvent[] = [];
   for (const [seen, grade] of [...grades].entries()) {
     const at = Math.min(fold(cardId, log, rules)?.due ?? first, now - (9 - seen) * 60_000 - (first - began) / 1000);
     log.push({ id: randomUUID(), at, seen, kind: 'grade', grade: Number(grade) as GradeNumber });
   }
-  await site.db.direct.write((sql) => storeEvents(sql, { userId, cardId }, [], log, rules));
+  await transact(userId, (tx) => storeEvents(tx, [{ cardId, log: [], added: log }], rules));
 }
 
 async function write(site: Site, userId: string): Promise<void> {
@@ -72,7 +73,7 @@ export async function studiedLearner(site: Site): Promise<string> {
   const own = [ownCardId('code', 0), ownCardId('gaps', 1), ownCardId('gaps', 3)];
   const course = [allPointCards()[0]!, ...allCards().slice(-25)].map(({ id }) => id);
   for (const [at, cardId] of ['fencing-who-checks', ...own, ...course].entries()) {
-    await study(site, userId, cardId, histories[at % histories.length]!, began + at * 7 * 3_600_000);
+    await study(userId, cardId, histories[at % histories.length]!, began + at * 7 * 3_600_000);
   }
   await site.db.lessonRead.create({ data: { userId, slug: 'seat-14a', at: new Date(began) } });
   for (const event of [{ kind: 'grade', grade: 1 }, { kind: 'undo' }, { kind: 'aside' }] as const) {

@@ -15,11 +15,11 @@ import {
   type Stored,
 } from '#lib/node/anki/write/mnemosyne.fixture.ts';
 import { seconds } from '#lib/node/anki/write/settings.ts';
-import { logsOf } from '../cards/card-log.ts';
+import { findNotes } from '#lib/node/store/notes.ts';
+import { findLogsIn } from '#lib/node/store/review-log.ts';
 import { ownCardId } from '../cards/cards.ts';
 import { deckCards } from '../cards/deck.ts';
 import { importFile } from '../cards/import/import.fixture.ts';
-import { notesOf } from '../cards/notes.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { exported, now, picture, studiedLearner, today } from './export.fixture.ts';
 
@@ -43,7 +43,7 @@ beforeAll(async () => {
 afterAll(() => site.close());
 
 async function deckOf(userId: string): Promise<readonly Studied[]> {
-  const logs = await logsOf(site.db, userId);
+  const logs = await findLogsIn(userId, { first: '', last: '~' });
   const cards = (await deckCards(userId, today)).toSorted((one, two) => one.card.id.localeCompare(two.card.id));
   return cards.map(({ card, aside, memory }) => ({
     card,
@@ -70,7 +70,7 @@ test('a new account gets the same text, memory, history, notes and media', async
   const userId = await importInto(await site.newUser(), file);
   expect(new Set(deck.map(({ memory }) => memory?.state)).size).toBe(4);
   expect(await deckOf(userId)).toEqual(deck);
-  expect(await notesOf(userId)).toEqual(await notesOf(learner));
+  expect(await findNotes(userId)).toEqual(await findNotes(learner));
   expect(await site.db.media.findMany({ where: { userId } })).toMatchObject([{ name: picture.name }]);
 });
 

@@ -3,7 +3,7 @@ import 'server-only';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { gzipSync } from 'node:zlib';
 import { parse, serialize } from 'cookie';
-import { reportFailure } from '../health.ts';
+import { reportFailure } from '../health/health.ts';
 import type { PlainRequest } from '../request/posted-json.ts';
 import type { CookieJar, ThisRequest } from '../request/this-request.ts';
 

@@ -1,7 +1,7 @@
 // What the server does when it starts, and then once an hour.
 import 'server-only';
 import { removeEmptyGuests } from '../account/deletion.ts';
-import { reportFailure } from '../health.ts';
+import { reportFailure } from '../health/health.ts';
 
 const everyMs = 3_600_000;
 

@@ -2,8 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
-import { storeLessonRead } from '../progress/progress.ts';
-import { changedLessons } from './reading.ts';
+import { changedLessons, storeLessonRead } from './reading.ts';
 
 const day = 86_400_000;
 const lessons = allLessons();

@@ -3,29 +3,33 @@
 import 'server-only';
 import { allLessons, lessonBySlug } from '#lib/node/course/lessons.ts';
 import { lastRevised, revisedSince } from '#lib/node/course/revised.ts';
-import { database, type Transaction } from '../db.ts';
+import { type Transaction, transact } from '#lib/node/store/database.ts';
+import { findLessonsRead, saveLessonRead } from '#lib/node/store/lessons-read.ts';
 
 /** Saves that this learner read the lesson at this time. */
-export async function storeReading(db: Transaction, userId: string, slug: string, at: Date): Promise<void> {
-  await db.lessonRead.upsert({
-    where: { userId_slug: { userId, slug } },
-    create: { userId, slug, at },
-    update: {},
-  });
+export async function storeReading(tx: Transaction, slug: string, at: number): Promise<void> {
+  const before = (await findLessonsRead(tx)).get(slug);
   const lesson = lessonBySlug(slug);
-  const revised = lesson ? lastRevised(lesson) : null;
-  if (revised === null || at < revised) return;
-  await db.lessonRead.updateMany({ where: { userId, slug, at: { lt: revised } }, data: { at } });
+  const revised = (lesson && lastRevised(lesson)?.getTime()) ?? 0;
+  if (before === undefined || (before < revised && revised <= at)) await saveLessonRead(tx, slug, at);
+}
+
+export async function storeLessonRead(
+  userId: string,
+  slug: string,
+  at: number,
+): Promise<{ readonly kind: 'saved' | 'no-such-lesson' }> {
+  if (!lessonBySlug(slug)) return { kind: 'no-such-lesson' };
+  await transact(userId, (tx) => storeReading(tx, slug, at));
+  return { kind: 'saved' };
 }
 
 /** The lessons corrected since this learner read them, in the order of the course, each with the number of new corrections. */
 export async function changedLessons(userId: string): Promise<Readonly<Record<string, number>>> {
-  const db = await database();
-  const rows = await db.lessonRead.findMany({ where: { userId }, select: { slug: true, at: true } });
-  const readAt = new Map(rows.map(({ slug, at }) => [slug, at]));
+  const readAt = await findLessonsRead(userId);
   const counted = allLessons().map((lesson) => {
     const at = readAt.get(lesson.slug);
-    return [lesson.slug, at ? revisedSince(lesson, at) : 0] as const;
+    return [lesson.slug, at === undefined ? 0 : revisedSince(lesson, new Date(at))] as const;
   });
   return Object.fromEntries(counted.filter(([, count]) => count > 0));
 }

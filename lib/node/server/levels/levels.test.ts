@@ -1,8 +1,9 @@
 // Wins are stored for guests and accounts, the better result stays, and no learner sees another's.
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { carryOver } from '../account/account.ts';
+import { listLevelsWon } from '#lib/node/store/level-results.ts';
+import { mergeGuest } from '../account/merge-guest.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
-import { levelsWon, storeLevel } from './levels.ts';
+import { storeLevel } from './levels.ts';
 
 let site: Site;
 beforeAll(async () => {
@@ -14,9 +15,9 @@ test('a better result replaces the number and keeps the date; a worse one change
   const user = await site.newUser();
   await storeLevel(user, 'paused-holder', 35, 1000);
   await storeLevel(user, 'paused-holder', 40, 2000);
-  expect(await levelsWon(user)).toEqual([{ level: 'paused-holder', best: 35 }]);
+  expect(await listLevelsWon(user)).toEqual([{ level: 'paused-holder', best: 35 }]);
   await storeLevel(user, 'paused-holder', 29, 3000);
-  expect(await levelsWon(user)).toEqual([{ level: 'paused-holder', best: 29 }]);
+  expect(await listLevelsWon(user)).toEqual([{ level: 'paused-holder', best: 29 }]);
   const rows = await site.db.levelResult.findMany({ where: { userId: user } });
   expect(rows.map(({ at }) => at.getTime())).toEqual([1000]);
 });
@@ -24,7 +25,7 @@ test('a better result replaces the number and keeps the date; a worse one change
 test('two wins of one level at the same moment leave one row with the better of them', async () => {
   const user = await site.newUser();
   await Promise.all([31, 30, 33].map((best) => storeLevel(user, 'open-seat', best, 1000)));
-  expect(await levelsWon(user)).toEqual([{ level: 'open-seat', best: 30 }]);
+  expect(await listLevelsWon(user)).toEqual([{ level: 'open-seat', best: 30 }]);
 });
 
 test('levels are listed in the order in which they were won, without those of other learners', async () => {
@@ -32,8 +33,8 @@ test('levels are listed in the order in which they were won, without those of ot
   await storeLevel(ada, 'late-packet', 3, 2000);
   await storeLevel(ada, 'open-seat', 2, 1000);
   await storeLevel(bob, 'sealed', 0, 1000);
-  expect((await levelsWon(ada)).map(({ level }) => level)).toEqual(['open-seat', 'late-packet']);
-  expect((await levelsWon(bob)).map(({ level }) => level)).toEqual(['sealed']);
+  expect((await listLevelsWon(ada)).map(({ level }) => level)).toEqual(['open-seat', 'late-packet']);
+  expect((await listLevelsWon(bob)).map(({ level }) => level)).toEqual(['sealed']);
 });
 
 test('a guest who signs in keeps their wins: the better of two results stays', async () => {
@@ -43,12 +44,12 @@ test('a guest who signs in keeps their wins: the better of two results stays', a
   await storeLevel(account, 'sealed', 0, 1000);
   await storeLevel(guest, 'open-seat', 13, 2000);
   await storeLevel(guest, 'late-packet', 29, 3000);
-  await carryOver(guest, account);
-  const won = [...(await levelsWon(account))].sort((a, b) => (a.level < b.level ? -1 : 1));
+  await mergeGuest(guest, account);
+  const won = [...(await listLevelsWon(account))].sort((a, b) => (a.level < b.level ? -1 : 1));
   expect(won).toEqual([
     { level: 'late-packet', best: 29 },
     { level: 'open-seat', best: 13 },
     { level: 'sealed', best: 0 },
   ]);
-  expect(await levelsWon(guest)).toEqual([]);
+  expect(await listLevelsWon(guest)).toEqual([]);
 });

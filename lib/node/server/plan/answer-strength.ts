@@ -5,19 +5,17 @@ import { isBeyond } from '#lib/cards/depth.ts';
 import { dateAt } from '#lib/day.ts';
 import { isOnPath } from '#lib/node/course/path.ts';
 import { allQuestions, minutesToAnswer } from '#lib/node/course/practice/questions.ts';
+import { listScores } from '#lib/node/store/attempts.ts';
+import { findDepth } from '#lib/node/store/plans.ts';
 import { weaknessOf } from '#lib/plan/question-choice.ts';
 import type { PracticeQuestion, Said, Strength } from '#lib/plan/types.ts';
+import type { Score } from '#lib/practice/interview/score.ts';
 import type { Rubric } from '#lib/practice/rubric.ts';
-import { database } from '../db.ts';
-import { depthOf } from './depth.ts';
 
-type Row = { readonly ticked: string; readonly mistakes: number | null };
-
-export function strengthOf({ points }: Rubric, { ticked, mistakes }: Row, level: Depth): Strength {
-  const positions = JSON.parse(ticked) as readonly number[];
+export function strengthOf({ points }: Rubric, { ticked, mistakes }: Score, level: Depth): Strength {
   const weights = points.map((point) => (isBeyond(point.level, level) ? 0 : point.weight));
   const expected = weights.reduce((sum, weight) => sum + weight, 0);
-  const said = positions.reduce((sum, at) => sum + (weights[at] ?? 0), 0);
+  const said = ticked.reduce((sum, at) => sum + (weights[at] ?? 0), 0);
   return { share: said / Math.max(1, expected), hasMistake: (mistakes ?? 0) > 0 };
 }
 
@@ -30,19 +28,11 @@ function lastOf(answers: readonly Said[]): Said | null {
 
 /** Every question with the learner's last answer, for the planner. */
 export async function practiceQuestions(userId: string, zone: string): Promise<readonly PracticeQuestion[]> {
-  const db = await database();
-  const [level, rows] = await Promise.all([
-    depthOf(userId),
-    db.attempt.findMany({
-      where: { userId },
-      orderBy: { createdAt: 'asc' },
-      select: { questionId: true, ticked: true, mistakes: true, createdAt: true },
-    }),
-  ]);
+  const [level, rows] = await Promise.all([findDepth(userId), listScores(userId)]);
   return allQuestions().map((question) => {
     const answers = rows
       .filter(({ questionId }) => questionId === question.id)
-      .map((row) => ({ on: dateAt(row.createdAt.getTime(), zone), ...strengthOf(question, row, level) }));
+      .map((row) => ({ on: dateAt(row.at.getTime(), zone), ...strengthOf(question, row, level) }));
     return { id: question.id, minutes: minutesToAnswer(question), extra: !isOnPath(question), said: lastOf(answers) };
   });
 }

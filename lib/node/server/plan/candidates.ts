@@ -1,16 +1,22 @@
 // The cards among which today's are chosen, and what the choice needs to know about the learner.
 import 'server-only';
+import type { Card } from '#lib/cards/card.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
 import { secondsPerCard } from '#lib/cards/schedule/effort.ts';
 import type { Entry, Priorities } from '#lib/cards/schedule/priority.ts';
+import { newCardsPerDay } from '#lib/cards/schedule/queue.ts';
+import { cardsPerMore } from '#lib/cards/schedule/review.ts';
 import type { Day } from '#lib/day.ts';
+import { cardsFor } from '#lib/node/course/cards.ts';
 import { lessonAsking } from '#lib/node/course/lessons.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
+import { findCourseStates, findStates, listOwnNearDue, type State, unstarted } from '#lib/node/store/card-states.ts';
+import { findLessonsRead } from '#lib/node/store/lessons-read.ts';
+import { filterOwnIds, listUnstarted } from '#lib/node/store/own-cards.ts';
+import { listSurprises } from '#lib/node/store/predictions.ts';
+import type { Activity } from '#lib/node/store/review-log.ts';
+import { findActivity } from '#lib/node/store/review-log.ts';
 import { defaultMinutes, type Settings } from '#lib/plan/types.ts';
-import { activityOf, type State, statesOf, unstarted, withActivity } from '../cards/card-states.ts';
-import { courseDeck } from '../cards/deck.ts';
-import { ownShortlist } from '../cards/shortlist.ts';
-import { inMs, type Read, reader } from '../reader.ts';
 
 export type Candidate = Entry & State;
 
@@ -21,16 +27,64 @@ export type Candidates = {
   readonly inDeck: number;
 };
 
-const certainAndWrong = `SELECT demoId, question, ${inMs('at')} FROM Prediction
-  WHERE userId = :userId AND sureness = 3 AND NOT correct ORDER BY at`;
-
-function wrongAtOf(read: Read, userId: string): Priorities['wrongAt'] {
+async function findWrongAt(userId: string): Promise<Priorities['wrongAt']> {
   return Object.fromEntries(
-    read<[string, string, number]>(certainAndWrong, { userId }).flatMap(([demoId, question, at]) => {
+    (await listSurprises(userId)).flatMap(([demoId, question, at]) => {
       const lesson = lessonAsking(demoId, question);
       return lesson ? [[lesson.slug, at]] : [];
     }),
   );
+}
+
+/**
+ * The cards of missed points, then every card that the learner has kept or graded, or whose lesson they have read. A
+ * card that the course no longer has keeps its log but is not asked.
+ */
+export async function courseDeck(
+  userId: string,
+  planned: readonly string[],
+): Promise<readonly (State & { readonly card: Card })[]> {
+  const states = await findCourseStates(userId);
+  const lessons = await findLessonsRead(userId);
+  return cardsFor([...states.keys()])
+    .filter(({ id, lesson }) => states.has(id) || lessons.has(lesson) || planned.includes(id))
+    .map((card) => {
+      const { memory, version, aside } = states.get(card.id) ?? unstarted;
+      return { card, memory, version, aside };
+    });
+}
+
+/** A learner may have 20,000 own cards, so the database picks a few evenings' worth, without their texts. */
+async function ownShortlist(
+  userId: string,
+  today: Day,
+  minutes: number,
+  wanted: readonly string[],
+): Promise<{ own: readonly Candidate[]; total: number }> {
+  const { ids: fresh, total } = await listUnstarted(userId, newCardsPerDay + cardsPerMore + 1);
+  if (total === 0) return { own: [], total };
+  // Cards that just fell due fade fastest, the oldest have waited longest, and a plan may ask the next ones early.
+  const nearDue = await listOwnNearDue(userId, today.end, Math.ceil((minutes * 60) / secondsPerCard));
+  const ids = await filterOwnIds(userId, [...wanted, ...nearDue, ...fresh]);
+  const states = await findStates(userId, ids);
+  return {
+    own: ids.map((id) => ({ card: { id, lesson: '', depth: 'mid' }, ...(states.get(id) ?? unstarted) })),
+    total,
+  };
+}
+
+/** Adds what happened to the card today. */
+export function withActivity<E extends Entry>(entry: E, done: ReadonlyMap<string, Activity>, today: Day): E & Entry {
+  const { card, memory } = entry;
+  const lastReview = memory?.lastReview ?? 0;
+  if (lastReview < today.start && !done.has(card.id)) return entry;
+  const [, grades = 0, begunAt, broughtAt] = done.get(card.id) ?? [];
+  return {
+    ...entry,
+    ...(begunAt && grades >= (memory?.reps ?? 0) ? { begunAt } : {}),
+    ...(broughtAt ? { broughtAt } : {}),
+    ...(grades === 0 && lastReview >= today.start ? { importedReview: lastReview } : {}),
+  };
 }
 
 /** `planned` cards are included even if their lesson is still unread. */
@@ -40,19 +94,13 @@ export async function candidatesOf(
   settings: Settings | null,
   planned: readonly string[] = [],
 ): Promise<Candidates> {
-  const read = await reader();
   const { minutes = defaultMinutes, level = defaultDepth } = settings ?? {};
-  const done = activityOf(read, userId, today);
-  const course = courseDeck(read, userId, planned);
-  const most = Math.ceil((minutes * 60) / secondsPerCard);
-  const { ids, total } = ownShortlist(read, userId, today, { most, wanted: [...planned, ...done.keys()] });
-  const states = statesOf(read, userId, ids);
-  const own = ids.map(
-    (id): Candidate => ({ card: { id, lesson: '', depth: 'mid' }, ...(states.get(id) ?? unstarted) }),
-  );
+  const done = await findActivity(userId, today);
+  const course = await courseDeck(userId, planned);
+  const { own, total } = await ownShortlist(userId, today, minutes, [...planned, ...done.keys()]);
   return {
     entries: [...own, ...course].map((entry) => withActivity(entry, done, today)),
-    learner: { minutes, level, path: pathLessons().map(({ slug }) => slug), wrongAt: wrongAtOf(read, userId) },
+    learner: { minutes, level, path: pathLessons().map(({ slug }) => slug), wrongAt: await findWrongAt(userId) },
     inDeck: course.length + total,
   };
 }

@@ -6,38 +6,26 @@ import { isFinished } from '#lib/cards/schedule/review.ts';
 import { isGradedToday } from '#lib/cards/schedule/share.ts';
 import type { Day, LocalDay } from '#lib/day.ts';
 import { makeMemo } from '#lib/memo.ts';
+import type { StoredSettings } from '#lib/node/store/plans.ts';
+import { findLogs } from '#lib/node/store/review-log.ts';
+import { findRules } from '#lib/node/store/rule-changes.ts';
+import { findProgressStamp } from '#lib/node/store/stamps.ts';
 import { wholeMinutes } from '#lib/plan/minutes.ts';
 import type { OpenLevel, Plan, Step } from '#lib/plan/types.ts';
-import { logOf } from '../cards/card-log.ts';
-import { doneHere } from '../cards/card-states.ts';
-import { rulesOf } from '../cards/rule-change.ts';
-import { type Read, reader, storedTime } from '../reader.ts';
 import { type Candidate, candidatesOf } from './candidates.ts';
-import { planOf, type StoredSettings } from './plan.ts';
+import { planOf } from './plan.ts';
 
-function beforeGrades(read: Read, userId: string, entries: readonly Candidate[], today: Day): readonly Candidate[] {
-  const rules = rulesOf(read, userId);
+async function beforeGrades(userId: string, entries: readonly Candidate[], today: Day): Promise<readonly Candidate[]> {
+  const rules = await findRules(userId);
+  const logs = await findLogs(
+    userId,
+    entries.flatMap((entry) => (isGradedToday(entry, today) ? entry.card.id : [])),
+  );
   return entries.map((entry) => {
-    if (!isGradedToday(entry, today)) return entry;
-    const log = logOf(read, { userId, cardId: entry.card.id });
-    const earlier = log.filter(({ kind, at }) => kind !== 'grade' || at < today.start);
-    return { ...entry, memory: fold(entry.card.id, earlier, rules) };
+    const earlier = logs.get(entry.card.id)?.filter(({ kind, at }) => kind !== 'grade' || at < today.start);
+    return earlier ? { ...entry, memory: fold(entry.card.id, earlier, rules) } : entry;
   });
 }
-
-const from = (table: string, value: string, where = 'true'): string =>
-  `(SELECT ${value} FROM ${table} WHERE userId = :userId AND ${where})`;
-
-const gradesToday = from('ReviewLog', 'count(*)', `at >= :since AND kind IN ('grade', 'undo') AND ${doneHere}`);
-
-/** Changes with everything that the planner reads, except today's grades. A card's version counts the rows of its log. */
-const stamp = `SELECT ${[
-  from('CardState', `json_array(total(version) - ${gradesToday}, total(aside))`),
-  from('Attempt', `group_concat(ticked || ifnull(mistakes, ''))`),
-  from('Evening', 'total(length(steps))'),
-  from('Fit', 'at'),
-  ...['LessonRead', 'LevelResult', 'OwnCard', 'Prediction'].map((table) => from(table, 'count(*)')),
-].join()}`;
 
 const plans = makeMemo<Promise<Plan>>(200);
 
@@ -50,11 +38,10 @@ export async function dayPlan(
   settings: StoredSettings | null,
   levels: readonly OpenLevel[],
 ): Promise<Plan> {
-  const read = await reader();
-  const progress = read(stamp, { userId, since: storedTime(today.start) });
+  const progress = await findProgressStamp(userId, today.start);
   return plans(JSON.stringify([userId, today, settings, levels.map(({ id }) => id), progress]), async () => {
     const candidates = await candidatesOf(userId, today, settings);
-    const deck = { ...candidates, entries: beforeGrades(read, userId, candidates.entries, today) };
+    const deck = { ...candidates, entries: await beforeGrades(userId, candidates.entries, today) };
     return (await planOf(userId, today.start + afterDayStartMs, today, levels, { deck })).plan;
   });
 }

@@ -6,13 +6,12 @@ import { type Learner, type Review, reviewOf } from '#lib/cards/schedule/review.
 import type { Memory } from '#lib/cards/schedule/schedule.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { namedLevels } from '#lib/node/course/path.ts';
+import { findOwnCards } from '#lib/node/store/own-cards.ts';
+import { findSettings } from '#lib/node/store/plans.ts';
 import { cardsIn } from '#lib/plan/types.ts';
-import { ownCardsWithIds } from '../cards/deck.ts';
-import { reader } from '../reader.ts';
 import { type Candidates, candidatesOf } from './candidates.ts';
 import { dayPlan, stepsLeft } from './day-plan.ts';
 import { eveningNow, isOpen } from './evenings.ts';
-import { settingsOf } from './plan.ts';
 
 type DueCard = { readonly card: Card; readonly memory: Memory | null; readonly version: number };
 export type Deck = Review<DueCard> & Pick<Candidates, 'inDeck'>;
@@ -21,7 +20,7 @@ export type Deck = Review<DueCard> & Pick<Candidates, 'inDeck'>;
 type Today = Candidates & { readonly learner: Learner; readonly tonight: readonly (readonly string[])[] };
 
 export async function todayOf(userId: string, today: LocalDay): Promise<Today> {
-  const [settings, running] = [await settingsOf(userId), await eveningNow(userId, today)];
+  const [settings, running] = [await findSettings(userId), await eveningNow(userId, today)];
   const begun = running?.steps.find((step) => isOpen(step) && step.cardsLeft.length > 0)?.cardsLeft;
   const steps = settings && !running ? (await dayPlan(userId, today, settings, namedLevels)).tonight : [];
   const found = await candidatesOf(userId, today, settings, begun ?? cardsIn(steps));
@@ -40,7 +39,7 @@ export async function deckOf(userId: string, today: LocalDay, upTo = 0): Promise
   const { entries, learner, inDeck } = await todayOf(userId, today);
   const review = reviewOf(entries, learner, today, upTo);
   const ownIds = review.cards.map(({ card }) => card.id).filter(isOwnId);
-  const own = new Map(ownCardsWithIds(await reader(), userId, ownIds).map((card) => [card.id, card]));
+  const own = new Map((await findOwnCards(userId, ownIds)).map((card) => [card.id, card]));
   const cards = review.cards.flatMap(({ card: facts, memory, version, front, ahead }) => {
     // Only own cards were read without their texts.
     const card = isOwnId(facts.id) ? own.get(facts.id) : (facts as Card);

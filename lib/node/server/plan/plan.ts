@@ -1,57 +1,26 @@
 // A learner's settings and the plan computed from them and their progress. The plan itself is not stored, so a missed or an extra evening
 // needs no repair.
 import 'server-only';
-import { type Depth, depths } from '#lib/cards/card.ts';
+import type { Depth } from '#lib/cards/card.ts';
 import { defaultDepth, isBeyond } from '#lib/cards/depth.ts';
 import { isBegunToday } from '#lib/cards/schedule/share.ts';
-import { isDate, isZone, type LocalDay } from '#lib/day.ts';
+import type { LocalDay } from '#lib/day.ts';
 import { type Lesson, sectionOf } from '#lib/node/course/lessons.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
+import { transact } from '#lib/node/store/database.ts';
+import { listEvenings, type StoredEvening } from '#lib/node/store/evenings.ts';
+import { findLessonsRead } from '#lib/node/store/lessons-read.ts';
+import { listLevelsWon } from '#lib/node/store/level-results.ts';
+import type { StoredSettings } from '#lib/node/store/plans.ts';
+import { findSettings, saveSettings } from '#lib/node/store/plans.ts';
 import { planCards } from '#lib/plan/plan-cards.ts';
 import { type Progress, planFor } from '#lib/plan/progress.ts';
-import { defaultMinutes, type OpenLesson, type OpenLevel, type Plan, type Settings } from '#lib/plan/types.ts';
-import { database, type Transaction } from '../db.ts';
-import { reader } from '../reader.ts';
+import { defaultMinutes, type OpenLesson, type OpenLevel, type Plan } from '#lib/plan/types.ts';
 import { practiceQuestions } from './answer-strength.ts';
 import { type Candidates, candidatesOf } from './candidates.ts';
-import { eveningsOf, type StoredEvening } from './evenings.ts';
 
-export type StoredSettings = Settings & {
-  readonly zone: string;
-  /** Lessons and practice questions that the learner wants to keep, whatever else the plan leaves out. */
-  readonly kept: readonly string[];
-};
-
-/** The saved settings; null if the learner has not chosen any. */
-export async function settingsOf(userId: string): Promise<StoredSettings | null> {
-  const sql = 'SELECT interview, minutes, level, zone, kept FROM Plan WHERE userId = :userId';
-  const [row] = (await reader())<[string | null, number, string, string, string]>(sql, { userId });
-  if (!row) return null;
-  const [interview, minutes, level, zone, kept] = row;
-  return {
-    interview: interview !== null && isDate(interview) ? interview : null,
-    minutes,
-    level: depths.find((depth) => depth === level) ?? defaultDepth,
-    zone: isZone(zone) ? zone : 'UTC',
-    kept: JSON.parse(kept) as readonly string[],
-  };
-}
-
-export async function storeSettings(userId: string, settings: StoredSettings, now: number): Promise<void> {
-  const db = await database();
-  const { interview, minutes, level, zone, kept } = settings;
-  const row = { interview, minutes, level, zone, kept: JSON.stringify(kept), changedAt: new Date(now) };
-  await db.plan.upsert({ where: { userId }, create: { userId, ...row }, update: row });
-}
-
-/** Moves a guest's plan to the account they sign in to, unless that account has a plan and evenings of its own. */
-export async function carryPlan(transaction: Transaction, guestId: string, accountId: string): Promise<void> {
-  if (!(await transaction.plan.findUnique({ where: { userId: accountId } }))) {
-    await transaction.plan.updateMany({ where: { userId: guestId }, data: { userId: accountId } });
-  }
-  const own = await transaction.evening.findMany({ where: { userId: accountId }, select: { date: true } });
-  const where = { userId: guestId, date: { notIn: own.map(({ date }) => date) } };
-  await transaction.evening.updateMany({ where, data: { userId: accountId } });
+export function storeSettings(userId: string, settings: StoredSettings, now: number): Promise<void> {
+  return transact(userId, (tx) => saveSettings(tx, settings, now));
 }
 
 /** The unread sections of a lesson after the heading at which the learner stopped. */
@@ -84,16 +53,14 @@ export async function progressOf(
     deck,
   }: { kept?: readonly string[]; levels?: readonly OpenLevel[]; deck?: Candidates | undefined },
 ): Promise<Progress> {
-  const db = await database();
-  const { entries, learner } = deck ?? (await candidatesOf(userId, today, await settingsOf(userId)));
-  const [read, evenings, questions, won] = await Promise.all([
-    db.lessonRead.findMany({ where: { userId }, select: { slug: true } }),
-    eveningsOf(userId),
+  const { entries, learner } = deck ?? (await candidatesOf(userId, today, await findSettings(userId)));
+  const [isRead, evenings, questions, won] = await Promise.all([
+    findLessonsRead(userId),
+    listEvenings(userId),
     practiceQuestions(userId, today.zone),
-    db.levelResult.findMany({ where: { userId }, select: { levelId: true } }),
+    listLevelsWon(userId),
   ]);
-  const isRead = new Set(read.map(({ slug }) => slug));
-  const isWon = new Set(won.map(({ levelId }) => levelId));
+  const isWon = new Set(won.map(({ level }) => level));
   const stops = stopsIn(evenings);
   const open = keptFirst(
     pathLessons().filter(({ slug }) => !isRead.has(slug)),
@@ -131,7 +98,7 @@ export async function planOf(
     deck,
   }: { readonly deck?: Candidates; readonly minutes?: number; readonly without?: readonly string[] } = {},
 ): Promise<{ readonly settings: StoredSettings | null; readonly plan: Plan }> {
-  const settings = await settingsOf(userId);
+  const settings = await findSettings(userId);
   const all = await progressOf(userId, now, today, { kept: settings?.kept ?? [], levels, deck });
   const isOn = (id: string) => !without.includes(id);
   const at = (level: Depth) => all.lessonsAt[level].filter(({ slug }) => isOn(slug));

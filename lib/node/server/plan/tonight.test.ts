@@ -3,15 +3,18 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { addDays, dayAt } from '#lib/day.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
+import { listEvenings } from '#lib/node/store/evenings.ts';
+import { findSettings } from '#lib/node/store/plans.ts';
 import { currentStep, minutesLeft, type ShownEvening } from '#lib/plan/shown.ts';
 import { emptyBlanks } from '#lib/practice/template/template.ts';
-import { carryOver } from '../account/account.ts';
+import { mergeGuest } from '../account/merge-guest.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { storeLessonRead } from '../lessons/reading.ts';
 import { storeAttempt, storeTicks } from '../practice/attempts.ts';
-import { readSlugs, storeLessonRead } from '../progress/progress.ts';
-import { endStep, eveningsOf } from './evenings.ts';
-import { planOf, settingsOf, storeSettings } from './plan.ts';
+import { readSlugs } from '../progress/progress.ts';
+import { endStep } from './evenings.ts';
+import { planOf, storeSettings } from './plan.ts';
 import { eveningToPlan, replanTonight, runningEvening, startTonight, tonightOf } from './tonight.ts';
 
 const zone = 'Europe/Berlin';
@@ -42,19 +45,19 @@ describe('the settings', () => {
       { interview: null, minutes: 40, level: 'mid', zone: 'Asia/Tokyo', kept: ['redlock'] },
       now,
     );
-    expect(await settingsOf(user)).toEqual({
+    expect(await findSettings(user)).toEqual({
       interview: null,
       minutes: 40,
       level: 'mid',
       zone: 'Asia/Tokyo',
       kept: ['redlock'],
     });
-    expect(await settingsOf(await site.newUser())).toBeNull();
+    expect(await findSettings(await site.newUser())).toBeNull();
   });
 
   test('a lesson that the learner keeps comes first', async () => {
     const user = await newLearner();
-    const settings = (await settingsOf(user))!;
+    const settings = (await findSettings(user))!;
     await storeSettings(user, { ...settings, kept: ['redlock'] }, now);
     const { plan } = await planOf(user, now, today);
     expect(plan.tonight.find((step) => step.kind === 'lesson')).toMatchObject({ slug: 'redlock' });
@@ -65,14 +68,14 @@ describe('a guest’s plan and evenings', () => {
   test('move to the account that they sign in to, if it has none of its own', async () => {
     const [guest, account, busy] = [await newLearner(), await site.newUser(), await newLearner(null)];
     await startTonight(guest, now, today, levels);
-    const [settings, evenings] = [await settingsOf(guest), await eveningsOf(guest)];
-    await carryOver(guest, account);
-    expect(await settingsOf(account)).toEqual(settings);
-    expect(await eveningsOf(account)).toEqual(evenings);
-    const own = await settingsOf(busy);
+    const [settings, evenings] = [await findSettings(guest), await listEvenings(guest)];
+    await mergeGuest(guest, account);
+    expect(await findSettings(account)).toEqual(settings);
+    expect(await listEvenings(account)).toEqual(evenings);
+    const own = await findSettings(busy);
     const other = await newLearner();
-    await carryOver(other, busy);
-    expect(await settingsOf(busy)).toEqual(own);
+    await mergeGuest(other, busy);
+    expect(await findSettings(busy)).toEqual(own);
   });
 });
 
@@ -98,7 +101,7 @@ describe('an evening', () => {
     }
     const begun = await startTonight(user, now, today, levels);
     expect(begun.steps.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['cards', 'lesson', 'answer']));
-    const [evening] = await eveningsOf(user);
+    const [evening] = await listEvenings(user);
     const asked = evening!.steps.flatMap((step) => (step.kind === 'cards' ? step.cards : []));
     const first = cards.map(({ id }) => id).find((id) => asked.includes(id))!;
     const easy = { kind: 'grade', grade: 4, seenVersion: 'any' } as const;
@@ -134,7 +137,7 @@ describe('an evening', () => {
 
   test('gets shorter when the learner chooses fewer minutes, and counts what is already done', async () => {
     const user = await newLearner();
-    const settings = (await settingsOf(user))!;
+    const settings = (await findSettings(user))!;
     await storeSettings(user, { ...settings, minutes: 60 }, now);
     const begun = await startTonight(user, now, today, levels);
     const choose = async (minutes: number) => {
@@ -163,7 +166,7 @@ describe('an evening', () => {
 
   test('keeps postponed steps postponed, and counts the cards that were asked, when the plan is saved again', async () => {
     const user = await newLearner();
-    const settings = (await settingsOf(user))!;
+    const settings = (await findSettings(user))!;
     for (const { id } of pathLessons()[0]!.cards.slice(0, 4)) {
       await appendEvent(user, { id: randomUUID(), cardId: id, kind: 'bring', seenVersion: 'any' }, now - 1);
     }
@@ -171,7 +174,7 @@ describe('an evening', () => {
     const begun = await startTonight(user, now, today, levels);
     const answer = begun.steps.findIndex(({ kind }) => kind === 'answer');
     await endStep(user, { date: today.date, at: answer, outcome: 'moved' }, now + 1);
-    const [evening] = await eveningsOf(user);
+    const [evening] = await listEvenings(user);
     const asked = evening!.steps.flatMap((step) => (step.kind === 'cards' ? step.cards : [])).slice(0, 4);
     for (const cardId of asked) {
       await appendEvent(user, { id: randomUUID(), cardId, kind: 'grade', grade: 4, seenVersion: 'any' }, now + 2);
@@ -194,7 +197,7 @@ describe('an evening', () => {
     const answer = async (ticked: number[]) => {
       const attempt = { id: randomUUID(), questionId: id, blanks: { ...emptyBlanks, reason: 'So.' }, seconds: 60 };
       await storeAttempt(user, attempt, now + 1 + ticked.length);
-      await storeTicks(user, attempt.id, ticked);
+      await storeTicks(user, { id: attempt.id, questionId: attempt.questionId, ticked: ticked }, Date.now());
       return (await runningEvening(user, today, levels))?.steps.find((step) => step.id === id);
     };
     expect(await answer([])).toMatchObject({ state: 'done', isLearnt: false });
@@ -209,7 +212,7 @@ describe('an evening', () => {
     expect(await endStep(user, { ...first, at: begun.steps.length }, now)).toEqual({ kind: 'no-such-step' });
     expect(await endStep(user, { ...first, date: tomorrow.date }, now)).toEqual({ kind: 'no-such-step' });
     expect(await endStep(stranger, first, now)).toEqual({ kind: 'no-such-step' });
-    expect(await eveningsOf(stranger)).toEqual([]);
+    expect(await listEvenings(stranger)).toEqual([]);
   });
 
   test('continues with more steps when it is over, and tomorrow resumes an interrupted lesson', async () => {

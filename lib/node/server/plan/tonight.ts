@@ -1,13 +1,14 @@
 // Tonight for one learner: the steps of the plan, or of the evening they have begun, with the texts and links that a page needs.
 import 'server-only';
 import { type Day, dayAt, type LocalDay } from '#lib/day.ts';
+import { findSettings, type StoredSettings } from '#lib/node/store/plans.ts';
 import type { ShownEvening } from '#lib/plan/shown.ts';
 import { cardsIn, type NamedLevel, type Plan, type Step } from '#lib/plan/types.ts';
 import { candidatesOf } from './candidates.ts';
 import { dayPlan, stepsLeft } from './day-plan.ts';
 import { deckOf } from './due-cards.ts';
 import { beginEvening, type EveningNow, eveningNow, isOpen, replaceOpenSteps, type StepNow } from './evenings.ts';
-import { planOf, type StoredSettings, settingsOf } from './plan.ts';
+import { planOf } from './plan.ts';
 import { shownEvening } from './shown-evening.ts';
 
 const notBegun = (step: Step): StepNow => ({
@@ -55,7 +56,7 @@ async function planTonight(
   running: EveningNow | null,
 ): ReturnType<typeof planOf> {
   if (running) return planOf(userId, now, day, levels);
-  const settings = await settingsOf(userId);
+  const settings = await findSettings(userId);
   const plan = await dayPlan(userId, day, settings, levels);
   const { entries } = await candidatesOf(userId, day, settings, cardsIn(plan.tonight));
   return { settings, plan: { ...plan, tonight: stepsLeft(plan.tonight, entries, day) } };
@@ -135,7 +136,7 @@ export async function replanTonight(
   levels: readonly NamedLevel[],
   { hasMoreMinutes = false }: { readonly hasMoreMinutes?: boolean } = {},
 ): Promise<void> {
-  const [running, settings] = await Promise.all([eveningNow(userId, day), settingsOf(userId)]);
+  const [running, settings] = await Promise.all([eveningNow(userId, day), findSettings(userId)]);
   if (!settings || !running || (isAllOver(running) && !hasMoreMinutes)) return;
   const spent = running.steps.reduce(
     (sum, { step, state, done }) => sum + (state === 'moved' ? 0 : done) * step.minutes,
@@ -144,5 +145,5 @@ export async function replanTonight(
   const left = Math.round(settings.minutes - spent);
   const without = running.steps.flatMap(({ step, state }) => (state === 'moved' ? idsOf(step) : []));
   const { plan } = await planOf(userId, now, day, levels, { minutes: Math.max(left, leastMinutes), without });
-  await replaceOpenSteps(userId, running, left < leastMinutes ? [] : plan.tonight);
+  await replaceOpenSteps(userId, day, left < leastMinutes ? [] : plan.tonight, now);
 }

@@ -1,34 +1,18 @@
 // Attempts in a real SQLite file: each id is saved once, and no learner reads another's answers.
 import { randomUUID } from 'node:crypto';
-import { mkdtempSync, rmSync } from 'node:fs';
-import os from 'node:os';
-import path from 'node:path';
-import { afterAll, beforeAll, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { findAttempt, listAttempts } from '#lib/node/store/attempts.ts';
 import { assemble, type Blanks, emptyBlanks } from '#lib/practice/template/template.ts';
-import { type Database, openDatabase } from '../db.ts';
-import { attemptOf, attemptsAt, resultsByQuestion, storeAttempt, storeTicks } from './attempts.ts';
+import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { resultsByQuestion, storeAttempt, storeTicks } from './attempts.ts';
 
-let db: Database;
-const folder = mkdtempSync(path.join(os.tmpdir(), 'fencepost-attempts-'));
-
-vi.mock('../db.ts', async (original) => {
-  const real = await original<typeof import('../db.ts')>();
-  return { ...real, database: async () => db };
-});
-
+let site: Site;
 beforeAll(async () => {
-  const file = path.join(folder, 'test.db');
-  const { execFileSync } = await import('node:child_process');
-  execFileSync(process.execPath, [path.join('prisma', 'migrate.mjs'), file], { stdio: 'ignore' });
-  db = await openDatabase(`file:${file}`);
+  site = await openSite();
 });
+afterAll(() => site.close());
 
-afterAll(async () => {
-  await db.$disconnect();
-  rmSync(folder, { recursive: true, force: true });
-});
-
-const newUser = async () => (await db.user.create({ data: { id: randomUUID() } })).id;
+const newUser = () => site.newUser();
 
 const blanks: Blanks = {
   ...emptyBlanks,
@@ -51,7 +35,7 @@ test('an attempt is read back unchanged, with its paragraph', async () => {
   const user = await newUser();
   const input = answer();
   expect(await storeAttempt(user, input, 1_000)).toEqual({ kind: 'saved', id: input.id, questionId: 'booking' });
-  expect(await attemptOf(user, 'booking', input.id)).toMatchObject({
+  expect(await findAttempt(user, 'booking', input.id)).toMatchObject({
     isSpoken: false,
     interview: null,
     id: input.id,
@@ -70,11 +54,11 @@ test('heard points start ticked, and missed points become cards once', async () 
   const input = answer({ blanks: { ...emptyBlanks, cost: 'harm', check, outage: 'stop' } });
   await storeAttempt(userId, input, 1);
   await storeAttempt(userId, input, 2);
-  expect(await attemptOf(userId, 'booking', input.id)).toMatchObject({
+  expect(await findAttempt(userId, 'booking', input.id)).toMatchObject({
     blanks: input.blanks,
     ticked: expect.arrayContaining([1]),
   });
-  const cards = (await db.reviewLog.findMany({ where: { userId } })).map(({ cardId }) => cardId);
+  const cards = (await site.db.reviewLog.findMany({ where: { userId } })).map(({ cardId }) => cardId);
   expect(cards.filter((id) => id.endsWith('expiring-hold'))).toHaveLength(1);
   expect(cards.join()).not.toContain('conditional-update');
 });
@@ -86,7 +70,7 @@ test('saving the same id twice, even at the same moment, keeps one attempt with 
   expect(results.map((result) => result.kind)).toEqual(['saved', 'saved', 'saved']);
   const other = { ...input, blanks: { ...blanks, reason: 'something else' } };
   expect(await storeAttempt(user, other, 9)).toEqual({ kind: 'id-taken' });
-  const kept = await attemptsAt(user, 'booking');
+  const kept = await listAttempts(user, 'booking');
   expect(kept).toHaveLength(1);
   expect(kept[0]?.blanks.reason).toBe(blanks.reason);
 });
@@ -95,31 +79,37 @@ test('other users can neither read, tick nor overwrite an attempt', async () => 
   const [owner, stranger] = [await newUser(), await newUser()];
   const input = answer();
   await storeAttempt(owner, input, 1);
-  expect(await attemptOf(stranger, 'booking', input.id)).toBeNull();
-  expect(await attemptsAt(stranger, 'booking')).toEqual([]);
-  expect(await storeTicks(stranger, input.id, [0])).toEqual({ kind: 'no-such-attempt' });
+  expect(await findAttempt(stranger, 'booking', input.id)).toBeNull();
+  expect(await listAttempts(stranger, 'booking')).toEqual([]);
+  expect(await storeTicks(stranger, { id: input.id, questionId: 'booking', ticked: [0] }, Date.now())).toEqual({
+    kind: 'no-such-attempt',
+  });
   expect(await storeAttempt(stranger, input, 2)).toEqual({ kind: 'id-taken' });
   expect(await resultsByQuestion(stranger)).toEqual({});
-  expect((await attemptOf(owner, 'booking', input.id))?.ticked).toEqual([]);
+  expect((await findAttempt(owner, 'booking', input.id))?.ticked).toEqual([]);
 });
 
 test('an attempt is found only under its own question, and an unknown question saves nothing', async () => {
   const user = await newUser();
   const input = answer();
   await storeAttempt(user, input, 1);
-  expect(await attemptOf(user, 'payments', input.id)).toBeNull();
+  expect(await findAttempt(user, 'payments', input.id)).toBeNull();
   expect(await storeAttempt(user, answer({ questionId: 'nope' }), 1)).toEqual({ kind: 'no-such-question' });
-  expect(await db.attempt.count({ where: { userId: user } })).toBe(1);
+  expect(await site.db.attempt.count({ where: { userId: user } })).toBe(1);
 });
 
 test('ticks are stored in order and once each, without points that do not exist', async () => {
   const user = await newUser();
   const input = answer();
   await storeAttempt(user, input, 1);
-  expect(await storeTicks(user, input.id, [3, 0, 3, 40])).toEqual({ kind: 'saved' });
-  expect((await attemptOf(user, 'booking', input.id))?.ticked).toEqual([0, 3]);
-  expect(await storeTicks(user, input.id, [])).toEqual({ kind: 'saved' });
-  expect((await attemptOf(user, 'booking', input.id))?.ticked).toEqual([]);
+  expect(await storeTicks(user, { id: input.id, questionId: 'booking', ticked: [3, 0, 3, 40] }, Date.now())).toEqual({
+    kind: 'saved',
+  });
+  expect((await findAttempt(user, 'booking', input.id))?.ticked).toEqual([0, 3]);
+  expect(await storeTicks(user, { id: input.id, questionId: 'booking', ticked: [] }, Date.now())).toEqual({
+    kind: 'saved',
+  });
+  expect((await findAttempt(user, 'booking', input.id))?.ticked).toEqual([]);
 });
 
 test('the result counts attempts and takes the best and the latest', async () => {
@@ -128,11 +118,11 @@ test('the result counts attempts and takes the best and the latest', async () =>
   await storeAttempt(user, first, 1_000);
   await storeAttempt(user, second, 2_000);
   await storeAttempt(user, answer({ questionId: 'leader' }), 500);
-  await storeTicks(user, first.id, [0, 1, 2]);
-  await storeTicks(user, second.id, [5]);
+  await storeTicks(user, { id: first.id, questionId: 'booking', ticked: [0, 1, 2] }, Date.now());
+  await storeTicks(user, { id: second.id, questionId: 'booking', ticked: [5] }, Date.now());
   expect(await resultsByQuestion(user)).toEqual({
     booking: { attempts: 2, best: 3, last: new Date(2_000) },
     leader: { attempts: 1, best: null, last: new Date(500) },
   });
-  expect((await attemptsAt(user, 'booking')).map((one) => one.id)).toEqual([second.id, first.id]);
+  expect((await listAttempts(user, 'booking')).map((one) => one.id)).toEqual([second.id, first.id]);
 });

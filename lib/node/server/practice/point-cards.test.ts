@@ -6,14 +6,15 @@ import { addDays, dayAt } from '#lib/day.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { interviewCourse } from '#lib/node/course/topics.ts';
-import { carryOver } from '../account/account.ts';
+import { transact } from '#lib/node/store/database.ts';
+import { mergeGuest } from '../account/merge-guest.ts';
 import { deckCards } from '../cards/deck.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { storeLessonRead } from '../lessons/reading.ts';
 import { deckOf } from '../plan/due-cards.ts';
 import { storeSettings } from '../plan/plan.ts';
 import { startTonight } from '../plan/tonight.ts';
-import { storeLessonRead } from '../progress/progress.ts';
 import { readinessOf } from '../progress/readiness.ts';
 import { bringPointCards } from './point-cards.ts';
 
@@ -35,7 +36,7 @@ async function newLearner(level: Depth = 'senior'): Promise<string> {
 }
 
 const miss = async (user: string, points: readonly string[], attempt: string = randomUUID()) =>
-  (await bringPointCards(user, 'cron', points, attempt, now)).map(({ id }) => id);
+  (await transact(user, (tx) => bringPointCards(tx, 'cron', points, attempt, now))).map(({ id }) => id);
 const idsOf = (deck: readonly { readonly card: Card }[] | null) => (deck ?? []).map(({ card }) => card.id);
 const due = async (user: string) => idsOf((await deckOf(user, today)).cards.filter(({ memory }) => memory));
 const know = (user: string, cardId: string) =>
@@ -47,7 +48,9 @@ test('the three heaviest missed points become cards, and none above the learnerâ
   expect((await due(user)).toSorted()).toEqual([eachMail, lockGap, runKey]);
   expect(await miss(await newLearner('mid'), everyPoint)).toEqual([runKey, eachMail]);
   expect(await miss(user, ['no-promise', 'no-such-point'])).toEqual([]);
-  expect(await bringPointCards(user, 'no-such-question', everyPoint, randomUUID(), now)).toEqual([]);
+  expect(await transact(user, (tx) => bringPointCards(tx, 'no-such-question', everyPoint, randomUUID(), now))).toEqual(
+    [],
+  );
 });
 
 test('repeating it changes nothing, but missing the point in another attempt makes its card due again', async () => {
@@ -78,7 +81,7 @@ test('a guestâ€™s cards move to their account, and one that was set aside stays 
   await miss(guest, ['run-key', 'each-mail']);
   await miss(account, ['run-key']);
   await appendEvent(guest, { id: randomUUID(), cardId: eachMail, kind: 'aside', seenVersion: 1 }, now);
-  await carryOver(guest, account);
+  await mergeGuest(guest, account);
   expect(idsOf(await deckCards(account, today))).toEqual([runKey, eachMail]);
   expect(await due(account)).toEqual([runKey]);
 });

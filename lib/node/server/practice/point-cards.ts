@@ -4,8 +4,9 @@ import { type Card, depths } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
 import { pointCard } from '#lib/node/course/practice/point-cards.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
-import { appendEvent } from '../cards/reviews.ts';
-import { depthOf } from '../plan/depth.ts';
+import type { Transaction } from '#lib/node/store/database.ts';
+import { findDepth } from '#lib/node/store/plans.ts';
+import { bringCards } from '../cards/reviews.ts';
 
 /** More would let one weak answer fill the next review. */
 const mostCards = 3;
@@ -15,20 +16,23 @@ const mostCards = 3;
  * nothing twice, because the ids of its rows are derived from the attempt's id.
  */
 export async function bringPointCards(
-  userId: string,
+  tx: Transaction,
   questionId: string,
   pointIds: readonly string[],
   attemptId: string,
   now: number,
 ): Promise<readonly Card[]> {
-  const depth = await depthOf(userId);
+  const depth = await findDepth(tx);
   const cards = (questionById(questionId)?.points ?? [])
     .filter(({ id, level }) => pointIds.includes(id) && !isBeyond(level, depth))
     .sort((one, two) => two.weight - one.weight || depths.indexOf(one.level) - depths.indexOf(two.level))
     .slice(0, mostCards)
     .map((point) => pointCard(questionId, point));
-  for (const { id } of cards) {
-    await appendEvent(userId, { id: `${attemptId} ${id}`, cardId: id, kind: 'bring', seenVersion: 'any' }, now);
-  }
+  await bringCards(
+    tx,
+    cards.map(({ id }) => id),
+    attemptId,
+    now,
+  );
   return cards;
 }

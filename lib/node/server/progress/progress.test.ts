@@ -4,14 +4,16 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { dayAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
+import { findAttempt, listAttempts } from '#lib/node/store/attempts.ts';
 import { emptyBlanks } from '#lib/practice/template/template.ts';
 import type { Given, Quiz, QuizKind } from '#lib/quiz/quiz.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { storeLessonRead } from '../lessons/reading.ts';
 import { deckOf, dueCount } from '../plan/due-cards.ts';
-import { attemptOf, attemptsAt, resultsByQuestion, storeAttempt, storeTicks } from '../practice/attempts.ts';
+import { resultsByQuestion, storeAttempt, storeTicks } from '../practice/attempts.ts';
 import { answersWithSureness, newestAnswers, storeAnswer } from '../quiz/quiz-answers.ts';
-import { countsOf, isReturning, keptCards, readSlugs, storeLessonRead } from './progress.ts';
+import { countsOf, isReturning, keptCards, readSlugs } from './progress.ts';
 
 const day = 86_400_000;
 const now = Date.UTC(2026, 2, 1, 9);
@@ -175,7 +177,7 @@ describe('two users', () => {
     deck: await deckOf(user, dayAt(now + 400 * day, 'UTC')),
     due: await dueCount(user, dayAt(now + 400 * day, 'UTC')),
     answers: [await newestAnswers(user), await newestAnswers(user, [quiz.id])],
-    attempts: await attemptsAt(user, 'booking'),
+    attempts: await listAttempts(user, 'booking'),
     resultsByQuestion: await resultsByQuestion(user),
     counts: await countsOf(user, dayAt(now + 400 * day, 'UTC')),
   });
@@ -189,7 +191,7 @@ describe('two users', () => {
     const blanks = { ...emptyBlanks, reason: 'a private thought' };
     const attempt = { id: attemptId, questionId: 'booking', blanks, seconds: 60 };
     expect(await storeAttempt(user, attempt, now)).toMatchObject({ kind: 'saved' });
-    await storeTicks(user, attemptId, [0]);
+    await storeTicks(user, { id: attemptId, questionId: 'booking', ticked: [0] }, Date.now());
     return { reviewId, answerId, attemptId };
   }
 
@@ -210,8 +212,10 @@ describe('two users', () => {
     const before = await site.everything();
     await appendEvent(two, { id: reviewId, cardId: card!.id, seenVersion: 0, kind: 'grade', grade: 4 }, now + day);
     await storeAnswer(two, { id: answerId, quizId: quiz.id, given: right(quiz) }, now + day);
-    expect(await storeTicks(two, attemptId, [1])).toEqual({ kind: 'no-such-attempt' });
-    expect(await attemptOf(two, 'booking', attemptId)).toBeNull();
+    expect(await storeTicks(two, { id: attemptId, questionId: 'booking', ticked: [1] }, Date.now())).toEqual({
+      kind: 'no-such-attempt',
+    });
+    expect(await findAttempt(two, 'booking', attemptId)).toBeNull();
     const blanks = { ...emptyBlanks, reason: 'taken over' };
     const attempt = { id: attemptId, questionId: 'booking', blanks, seconds: 1 };
     expect((await storeAttempt(two, attempt, now)).kind).not.toBe('saved');

@@ -7,9 +7,9 @@ import type { Course } from '#lib/plan/readiness.ts';
 import { emptyBlanks } from '#lib/practice/template/template.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { storeLessonRead } from '../lessons/reading.ts';
 import { storeAttempt, storeTicks } from '../practice/attempts.ts';
 import { storeAnswer } from '../quiz/quiz-answers.ts';
-import { storeLessonRead } from './progress.ts';
 import { readinessOf } from './readiness.ts';
 
 const day = 86_400_000;
@@ -63,7 +63,7 @@ describe('readinessOf', () => {
     const say = async (time: number, ticked: readonly number[]) => {
       const id = randomUUID();
       await storeAttempt(user, { id, questionId: 'booking', blanks: emptyBlanks, seconds: 60 }, time);
-      await storeTicks(user, id, ticked);
+      await storeTicks(user, { id, questionId: 'booking', ticked }, time);
     };
     await say(now - 3 * day, [0, 1, 2, 3]);
     await say(now - 2 * day, [0, 1]);

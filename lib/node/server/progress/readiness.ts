@@ -3,6 +3,12 @@ import 'server-only';
 import { defaultDepth } from '#lib/cards/depth.ts';
 import { eventToUndo } from '#lib/cards/schedule/fold.ts';
 import type { LocalDay } from '#lib/day.ts';
+import { listScores } from '#lib/node/store/attempts.ts';
+import { findCourseStates } from '#lib/node/store/card-states.ts';
+import { findLessonsRead } from '#lib/node/store/lessons-read.ts';
+import { findSettings } from '#lib/node/store/plans.ts';
+import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
+import { findLogs } from '#lib/node/store/review-log.ts';
 import {
   type CardDone,
   type Course,
@@ -11,12 +17,7 @@ import {
   type Readiness,
   readiness,
 } from '#lib/plan/readiness.ts';
-import { eventOf } from '../cards/card-rows.ts';
-import { courseStates } from '../cards/card-states.ts';
-import { type Database, database } from '../db.ts';
 import { dueCount } from '../plan/due-cards.ts';
-import { settingsOf } from '../plan/plan.ts';
-import { reader } from '../reader.ts';
 
 export type ReadinessNow = Readiness & {
   /** The date of the interview for which recall is predicted; null to predict it for now. */
@@ -24,17 +25,17 @@ export type ReadinessNow = Readiness & {
 };
 
 export async function readinessOf(userId: string, course: Course, now: number, day: LocalDay): Promise<ReadinessNow> {
-  const db = await database();
   const [settings, cards, answers, said, read, due] = await Promise.all([
-    settingsOf(userId),
-    cardsDone(db, userId),
-    newestAnswers(db, userId),
-    newestSaid(db, userId),
-    db.lessonRead.findMany({ where: { userId }, select: { slug: true } }),
+    findSettings(userId),
+    cardsDone(userId),
+    listQuizAnswers(userId),
+    newestSaid(userId),
+    findLessonsRead(userId),
     dueCount(userId, day),
   ]);
+  const newest = new Map(answers.map((answer) => [answer.quizId, answer]));
   const morning = interviewMorning(settings?.interview ?? null, day, now);
-  const done = { cards, answers, said, read: new Set(read.map(({ slug }) => slug)), due, planned: morning !== null };
+  const done = { cards, answers: newest, said, read: new Set(read.keys()), due, planned: morning !== null };
   const level = settings?.level ?? defaultDepth;
   return {
     ...readiness(course, done, { level, day, when: morning ?? now }),
@@ -42,22 +43,19 @@ export async function readinessOf(userId: string, course: Course, now: number, d
   };
 }
 
-async function cardsDone(db: Database, userId: string): Promise<ReadonlyMap<string, CardDone>> {
-  const states = [...courseStates(await reader(), userId)];
+async function cardsDone(userId: string): Promise<ReadonlyMap<string, CardDone>> {
+  const states = [...(await findCourseStates(userId))];
   // A card in review state was known at the last review. For a card that is being learned, only the log can tell.
   const learning = states
     .filter(([, { memory }]) => memory.state === 1 || memory.state === 3)
     .map(([cardId]) => cardId);
-  const log = await db.reviewLog.findMany({
-    where: { userId, cardId: { in: learning } },
-    orderBy: { version: 'asc' },
-  });
+  const logs = await findLogs(userId, learning);
   const failed = new Set(
     learning.filter((cardId) => {
       // Adding a card or setting it aside does not show whether it was known.
-      const grades = log.filter((row) => row.cardId === cardId && (row.kind === 'grade' || row.kind === 'undo'));
-      const last = eventToUndo(grades.map(eventOf));
-      return grades.find(({ id }) => id === last)?.grade === 1;
+      const grades = (logs.get(cardId) ?? []).filter(({ kind }) => kind === 'grade' || kind === 'undo');
+      const last = eventToUndo(grades);
+      return grades.some((event) => event.id === last && event.kind === 'grade' && event.grade === 1);
     }),
   );
   return new Map(
@@ -68,28 +66,14 @@ async function cardsDone(db: Database, userId: string): Promise<ReadonlyMap<stri
   );
 }
 
-async function newestAnswers(db: Database, userId: string): Promise<Done['answers']> {
-  const rows = await db.quizAnswer.findMany({
-    where: { userId },
-    orderBy: [{ at: 'asc' }, { id: 'asc' }],
-    select: { quizId: true, correct: true, at: true },
-  });
-  return new Map(rows.map(({ quizId, correct, at }) => [quizId, { correct, at: at.getTime() }]));
-}
-
 /** For each question the newest attempt that was heard or ticked, or the newest attempt if none was. */
-async function newestSaid(db: Database, userId: string): Promise<Done['said']> {
-  const rows = await db.attempt.findMany({
-    where: { userId },
-    orderBy: [{ createdAt: 'asc' }, { id: 'asc' }],
-    select: { questionId: true, ticked: true, mistakes: true, createdAt: true },
-  });
+async function newestSaid(userId: string): Promise<Done['said']> {
   const found = new Map<string, { points: number; at: number }>();
-  for (const { questionId, ticked, mistakes, createdAt } of rows) {
-    const points = (JSON.parse(ticked) as number[]).length;
+  for (const { questionId, ticked, mistakes, at } of await listScores(userId)) {
+    const points = ticked.length;
     const before = found.get(questionId);
     const isJudged = mistakes !== null || points > 0;
-    if (isJudged || !before || before.points === 0) found.set(questionId, { points, at: createdAt.getTime() });
+    if (isJudged || !before || before.points === 0) found.set(questionId, { points, at: at.getTime() });
   }
   return found;
 }

@@ -5,11 +5,13 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { dayAt } from '#lib/day.ts';
 import { cardById } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
-import { carryOver, signUp } from '../account/account.ts';
+import { listPredictions } from '#lib/node/store/predictions.ts';
+import { signUp } from '../account/account.ts';
+import { mergeGuest } from '../account/merge-guest.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { deckOf } from '../plan/due-cards.ts';
-import { type NewPrediction, predictionsOf, storePrediction } from './predictions.ts';
+import { type NewPrediction, storePrediction } from './predictions.ts';
 
 const day = 86_400_000;
 const now = Date.UTC(2026, 2, 1, 9);
@@ -29,10 +31,10 @@ test('a prediction is saved with its answer, its certainty and whether it came t
   const user = await site.newUser();
   const made: NewPrediction = { ...wrong(), sureness: 2, correct: true };
   expect(await storePrediction(user, made, now)).toEqual({ kind: 'saved', correct: true, brought: 0 });
-  expect(await predictionsOf(user)).toEqual([
+  expect(await listPredictions(user)).toEqual([
     { key: `${demo} ${question}`, demo, question, given: 'x', sureness: 2, correct: true, at: now },
   ]);
-  expect(await predictionsOf(await site.newUser())).toEqual([]);
+  expect(await listPredictions(await site.newUser())).toEqual([]);
 });
 
 test('saving it again changes nothing, even at another time', async () => {
@@ -116,8 +118,8 @@ test('a guest keeps predictions when they sign in to an account', async () => {
     kind: 'saved',
   });
   await storePrediction(guest, wrong(), now);
-  await carryOver(guest, account);
-  expect(await predictionsOf(account)).toHaveLength(1);
+  await mergeGuest(guest, account);
+  expect(await listPredictions(account)).toHaveLength(1);
   const { cards } = await deckOf(account, dayOf(now + 1));
   expect(cards.every(({ card, front }) => cardById(card.id)?.lesson === lesson.slug && front === true)).toBe(true);
   expect(cards).toHaveLength(lesson.cards.length);

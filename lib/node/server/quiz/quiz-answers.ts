@@ -1,9 +1,11 @@
 // Answers to quiz questions. The server judges each answer itself, stores all, and counts the newest.
 import 'server-only';
 import { quizById } from '#lib/node/course/cards.ts';
+import { transact } from '#lib/node/store/database.ts';
+import { addQuizAnswer, listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import type { Predicted, Sureness } from '#lib/quiz/calibration.ts';
+import type { Judge } from '#lib/quiz/quiz.ts';
 import { fitsQuestion, type Given, isCorrect } from '#lib/quiz/quiz.ts';
-import { database } from '../db.ts';
 
 type AnswerResult =
   | { readonly kind: 'saved'; readonly correct: boolean }
@@ -19,9 +21,6 @@ type Answer = {
   /** How certain the learner was, if the question asked. */
   readonly sureness?: Sureness | undefined;
 };
-
-/** Whether the answer is right, or why it cannot be judged. The caller brings the engine, which judges histories. */
-export type Judge = (quizId: string, given: Given) => boolean | 'no-such-question' | 'no-answer';
 
 const judgeByText: Judge = (quizId, given) => {
   const quiz = quizById(quizId);
@@ -50,41 +49,22 @@ export async function storeAnswer(
   const { quizId } = input;
   const correct = judge(quizId, input.given);
   if (typeof correct !== 'boolean') return answerFault(input, () => correct) ?? { kind: 'no-such-question' };
-  const db = await database();
-  const { sureness = null } = input;
-  const row = { quizId, given: JSON.stringify(input.given), correct, sureness, at: new Date(now) };
-  const kept = await db.quizAnswer.upsert({
-    where: { id: input.id },
-    create: { id: input.id, userId, ...row },
-    update: {},
-    select: { userId: true, quizId: true, correct: true },
-  });
-  if (kept.userId !== userId || kept.quizId !== quizId) return { kind: 'bad-input', message: 'id: already used' };
-  return { kind: 'saved', correct: kept.correct };
+  const answer = { quizId, given: input.given, correct, sureness: input.sureness ?? null, at: now };
+  const stored = await transact(userId, (tx) => addQuizAnswer(tx, input.id, answer));
+  return stored === null ? { kind: 'bad-input', message: 'id: already used' } : { kind: 'saved', correct: stored };
 }
 
 /** The newest answer to each question, or only to the given questions. */
 export async function newestAnswers(userId: string, quizIds?: readonly string[]): Promise<readonly KeptAnswer[]> {
-  const db = await database();
-  const rows = await db.quizAnswer.findMany({
-    where: { userId, ...(quizIds ? { quizId: { in: [...quizIds] } } : {}) },
-    orderBy: { at: 'desc' },
-    distinct: ['quizId'],
-  });
-  return rows.map((row) => ({ quizId: row.quizId, given: JSON.parse(row.given) as Given, correct: row.correct }));
+  const answers = (await listQuizAnswers(userId, quizIds)).toReversed();
+  const seen = new Set<string>();
+  const newest = answers.filter(({ quizId }) => !seen.has(quizId) && seen.add(quizId));
+  return newest.map(({ quizId, given, correct }) => ({ quizId, given, correct }));
 }
 
 /** Answers with a stated certainty, oldest first. */
 export async function answersWithSureness(userId: string): Promise<readonly Predicted[]> {
-  const db = await database();
-  const rows = await db.quizAnswer.findMany({
-    where: { userId, sureness: { not: null } },
-    orderBy: [{ at: 'asc' }, { id: 'asc' }],
-  });
-  return rows.map(({ quizId, sureness, correct, at }) => ({
-    key: quizId,
-    sureness: sureness as Sureness,
-    correct,
-    at: at.getTime(),
-  }));
+  return (await listQuizAnswers(userId)).flatMap(({ quizId: key, sureness, correct, at }) =>
+    sureness === null ? [] : { key, sureness, correct, at },
+  );
 }

@@ -4,6 +4,7 @@ import 'server-only';
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { CookieSerializeOptions } from 'cookie';
 import { cookies } from 'next/headers';
+import { perProcess } from '#lib/node/per-process.ts';
 
 export type CookieJar = {
   get(name: string): { readonly value: string } | undefined;
@@ -25,10 +26,7 @@ export type ThisRequest = {
   isLimited?: true;
 };
 
-// Next loads this module several times.
-const globals = globalThis as { fencepostRequest?: AsyncLocalStorage<ThisRequest> };
-globals.fencepostRequest ??= new AsyncLocalStorage();
-const storage = globals.fencepostRequest;
+const storage = perProcess('request', () => new AsyncLocalStorage<ThisRequest>());
 
 export const thisRequest = (): ThisRequest | undefined => storage.getStore();
 

@@ -1,18 +1,19 @@
 // How often a visitor may guess a password, sign up, become a guest or ask for a mail.
 import 'server-only';
 import { env } from '#lib/node/env.ts';
+import { perProcess } from '#lib/node/per-process.ts';
 import { thisRequest } from '../request/this-request.ts';
-import { makeThrottle, type Throttle } from './throttle.ts';
+import { makeThrottle } from './throttle.ts';
 
 const guessesAtOneAccount = 10;
 const guessesAtAllAccounts = 50;
 const mailsToOneAccount = 3;
 const mailsFromOneAddress = 10;
 
-// Next loads this module several times.
-const globals = globalThis as { fencepostLimits?: { readonly quarter: Throttle; readonly hour: Throttle } };
-globals.fencepostLimits ??= { quarter: makeThrottle(15 * 60_000), hour: makeThrottle(60 * 60_000) };
-const { quarter, hour } = globals.fencepostLimits;
+const { quarter, hour } = perProcess('limits', () => ({
+  quarter: makeThrottle(15 * 60_000),
+  hour: makeThrottle(60 * 60_000),
+}));
 
 function takeForAddress(what: string, allowed: number, now: number): boolean {
   const request = thisRequest();

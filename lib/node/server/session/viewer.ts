@@ -2,8 +2,8 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { cache } from 'react';
-import { database } from '../db.ts';
-import { reader } from '../reader.ts';
+import { transact } from '#lib/node/store/database.ts';
+import { findProfile, saveUser } from '#lib/node/store/users.ts';
 import { thisRequest } from '../request/this-request.ts';
 import { mayBecomeGuest } from './limits.ts';
 import { renewSession, type Session, session, startSession } from './session.ts';
@@ -15,18 +15,14 @@ export type Viewer = {
   readonly guest: boolean;
 };
 
-/** A restore can turn an account back into the guest that it was. The account's cookie is then the only way to that progress. */
-const selectUser = `SELECT email, name, (SELECT count(*) FROM OAuthAccount WHERE userId = :id) AS accounts FROM User
-  WHERE id = :id AND (sessionVersion = :version OR (sessionVersion = 0 AND email IS NULL AND accounts = 0))`;
-
 /** Null if the user is deleted, or has ended this session. */
 export async function userOf(of: Session | null): Promise<Viewer | null> {
-  if (!of) return null;
-  const { userId: id, version } = of;
-  const [user] = (await reader())<[string | null, string | null, number]>(selectUser, { id, version });
-  if (!user) return null;
-  const [email, name, accounts] = user;
-  return { id, email, name, guest: email === null && accounts === 0 };
+  const user = of && (await findProfile(of.userId));
+  if (!of || !user) return null;
+  const { sessionVersion, ...profile } = user;
+  // A restore can turn an account back into the guest that it was. Its cookie is then the only way to that progress.
+  const isCurrent = sessionVersion === of.version || (sessionVersion === 0 && user.guest);
+  return isCurrent ? { id: of.userId, ...profile } : null;
 }
 
 /** The viewer of this request, or null for a visitor who has not saved anything yet. */
@@ -48,8 +44,8 @@ export async function viewerOrGuest(): Promise<Viewer> {
     return known;
   }
   if (!mayBecomeGuest(Date.now())) refuseGuest();
-  const db = await database();
-  const { id } = await db.user.create({ data: { id: randomUUID() }, select: { id: true } });
+  const id = randomUUID();
+  await transact(id, (tx) => saveUser(tx));
   await startSession(id);
   return { id, email: null, name: null, guest: true };
 }

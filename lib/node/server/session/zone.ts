@@ -3,7 +3,7 @@
 import 'server-only';
 import { cache } from 'react';
 import { dayAt, type LocalDay, zoneNamed } from '#lib/day.ts';
-import { database } from '../db.ts';
+import { findSettings } from '#lib/node/store/plans.ts';
 import { cookieJar } from '../request/this-request.ts';
 import { viewer } from './viewer.ts';
 
@@ -15,9 +15,7 @@ export const learnerZone = cache(async (): Promise<string> => {
   if (said) return said;
   const who = await viewer();
   if (!who) return 'UTC';
-  const db = await database();
-  const plan = await db.plan.findUnique({ where: { userId: who.id }, select: { zone: true } });
-  return zoneNamed(plan?.zone ?? '') ?? 'UTC';
+  return zoneNamed((await findSettings(who.id))?.zone ?? '') ?? 'UTC';
 });
 
 /** The viewer's day. */

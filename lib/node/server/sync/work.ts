@@ -7,7 +7,7 @@ import { cardById } from '#lib/node/course/cards.ts';
 import { lessonAsking, lessonBySlug } from '#lib/node/course/lessons.ts';
 import { judgeAnswer } from '#lib/node/course/quiz/bank.ts';
 import { appendEvent } from '../cards/reviews.ts';
-import { storeLessonRead } from '../progress/progress.ts';
+import { storeLessonRead } from '../lessons/reading.ts';
 import { storePrediction } from '../quiz/predictions.ts';
 import { answerFault, storeAnswer } from '../quiz/quiz-answers.ts';
 import { action } from '../session/action.ts';

@@ -3,8 +3,8 @@ import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { TemplateAttack } from '#components/practice/interview/interview.tsx';
 import { questionById } from '#lib/node/course/practice/questions.ts';
-import { attemptOf } from '#lib/node/server/practice/attempts.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
+import { findAttempt } from '#lib/node/store/attempts.ts';
 import { addressOf, savedInterview } from '../../interview-props.ts';
 
 export const metadata: Metadata = { title: 'Attack on your design' };
@@ -12,7 +12,7 @@ export const metadata: Metadata = { title: 'Attack on your design' };
 export default async function AttackPage({ params }: { params: Promise<{ id: string; attempt: string }> }) {
   const { id, attempt: attemptId } = await params;
   const who = await viewer();
-  const attempt = who && questionById(id) ? await attemptOf(who.id, id, attemptId) : null;
+  const attempt = who && questionById(id) ? await findAttempt(who.id, id, attemptId) : null;
   if (!attempt) notFound();
   if (attempt.isSpoken) redirect(addressOf(attempt));
   return <TemplateAttack saved={savedInterview(attempt)} />;

@@ -13,9 +13,10 @@ import {
   type TestCard,
 } from '#lib/node/anki/read/package.fixture.ts';
 import { readFile } from '#lib/node/anki/reader/file.ts';
+import { findLog } from '#lib/node/store/review-log.ts';
+import { memoryOf } from '#lib/node/store/rows.fixture.ts';
+import { mergeGuest } from '../../account/merge-guest.ts';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
-import { carryLogs, logOf } from '../card-log.ts';
-import { memoryOf } from '../card-rows.ts';
 import { ownCardId } from '../cards.ts';
 import { appendEvent } from '../reviews.ts';
 import { importFile } from './import.fixture.ts';
@@ -49,7 +50,7 @@ const forget = (days: number, id = cardId): Promise<unknown> =>
 
 async function expectState(expected: object): Promise<void> {
   const row = await site.db.cardState.findFirstOrThrow({ where: { userId, cardId } });
-  const log = logOf(site.db.direct.read, { userId, cardId });
+  const log = await findLog(userId, cardId);
   expect([memoryOf(row), row.version]).toEqual([fold(cardId, log, standardRules), log.length]);
   expect({ ...row, ...memoryOf(row) }).toMatchObject(expected);
 }
@@ -96,7 +97,7 @@ test('a card is suspended, restored or moved only by a newer change in Anki', as
 test('a file imported as a guest and in the account counts once after signing in', async () => {
   const [guest, file] = [await site.newUser(), fileWith(studied([1, 5]))];
   for (const who of [guest, userId]) await importFile(who, file);
-  await carryLogs(site.db, guest, userId);
+  await mergeGuest(guest, userId);
   await expectState({ due: on(35.5), version: 3 });
 });
 

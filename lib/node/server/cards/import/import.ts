@@ -8,8 +8,10 @@ import { mostOwnCards } from '#lib/cards/own-card.ts';
 import type { FileNote } from '#lib/node/anki/read/file-note.ts';
 import { type Job, pathIn, type Read } from '#lib/node/anki/reader/job.ts';
 import { readInProcess } from '#lib/node/anki/reader/process.ts';
-import { database } from '../../db.ts';
-import { makeMutex, withMutex } from '../../mutex.ts';
+import { makeMutex } from '#lib/node/mutex.ts';
+import type { Owner } from '#lib/node/store/database.ts';
+import { transact } from '#lib/node/store/database.ts';
+import { countOwnCards } from '#lib/node/store/own-cards.ts';
 import { mediaPlan, storeMedia } from '../media.ts';
 import { planBatch, type Run } from './plan.ts';
 import { storedFor, storePlan } from './store.ts';
@@ -25,7 +27,7 @@ export type Upload = Omit<Job, 'folder'> & {
 
 export const mostUploads = 8;
 let uploads = 0;
-const [takeReadingTurn, takeWritingTurn] = [makeMutex(), makeMutex()];
+const inTurn = makeMutex();
 
 /** False as soon as the body passes the limit. */
 async function saveUpload(body: Upload['body'], path: string): Promise<boolean> {
@@ -43,22 +45,29 @@ async function saveUpload(body: Upload['body'], path: string): Promise<boolean> 
   }
 }
 
+const roomFor = async (owner: Owner): Promise<number> => mostOwnCards - (await countOwnCards(owner));
+
 async function takeCards(job: Job, { batches, ...read }: Read, upload: Upload): Promise<ImportResult> {
-  const [db, userId, { write, now }] = [await database(), await upload.userId(), upload];
+  const { write, now } = upload;
+  const userId = await upload.userId();
   const media = await mediaPlan(userId, pathIn(job, 'media'));
-  if (!media) return refused(`Your pictures and sounds would pass ${largest.allMedia} MB. Export without media.`);
-  if (write) await storeMedia(userId, media);
+  if (!media || (write && !(await storeMedia(userId, media))))
+    return refused(`Your pictures and sounds would pass ${largest.allMedia} MB. Export without media.`);
   const counts = { added: 0, updated: 0, unchanged: 0, reviews: 0, media: media.added.length };
   const report: ImportReport = { ...read, ...counts, kind: 'report', samples: [] };
-  const run: Run = { userId, write, now, report, room: mostOwnCards - (await db.ownCard.count({ where: { userId } })) };
+  const run: Run = { userId, write, now, report, room: await roomFor(userId) };
   for (let batch = 0; batch < batches; batch += 1) {
     upload.signal?.throwIfAborted();
     const notes = JSON.parse(await readFile(pathIn(job, `batch-${batch}`), 'utf8')) as FileNote[];
-    await db.$transaction(async (transaction) => {
-      const stored = await storedFor(transaction, userId, notes);
-      const plan = planBatch(notes, stored, run);
-      if (write) await storePlan(transaction, userId, plan, stored.rules);
-    });
+    if (!write) planBatch(notes, await storedFor(userId, notes), run);
+    else {
+      await transact(userId, async (tx) => {
+        // Another import may have used some of it.
+        run.room = await roomFor(tx);
+        const stored = await storedFor(tx, notes);
+        await storePlan(tx, planBatch(notes, stored, run), stored.rules);
+      });
+    }
   }
   return report;
 }
@@ -66,10 +75,8 @@ async function takeCards(job: Job, { batches, ...read }: Read, upload: Upload): 
 async function importIn(folder: string, upload: Upload): Promise<ImportResult> {
   const job = { folder, chosen: upload.chosen, now: upload.now };
   if (!(await saveUpload(upload.body, pathIn(job, 'upload')))) return refused(fileTooLarge);
-  const read = await withMutex(takeReadingTurn, () => readInProcess(job, upload.signal));
-  if (read.kind === 'refused') return read;
-  // Two imports at once could both use the last room in a deck.
-  return upload.write ? withMutex(takeWritingTurn, () => takeCards(job, read, upload)) : takeCards(job, read, upload);
+  const read = await inTurn(() => readInProcess(job, upload.signal));
+  return read.kind === 'refused' ? read : takeCards(job, read, upload);
 }
 
 export async function importUpload(upload: Upload): Promise<ImportResult> {

@@ -11,8 +11,11 @@ import { newGrades, otherEvents } from '#lib/node/anki/read/merge.ts';
 import { courseGuidPrefix } from '#lib/node/anki/round-trip.ts';
 import { cardById } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
-import type { Note, OwnCard } from '#prisma/generated/client.ts';
-import { cardOfRow, ownCardId } from '../cards.ts';
+import type { NoteRow } from '#lib/node/store/notes.ts';
+import type { OwnCardRow } from '#lib/node/store/own-cards.ts';
+import { cardOfRow } from '#lib/node/store/own-cards.ts';
+import type { LogChange } from '../card-log.ts';
+import { ownCardId } from '../cards.ts';
 
 export type Run = {
   readonly userId: string;
@@ -24,24 +27,19 @@ export type Run = {
 };
 
 export type Stored = {
-  readonly texts: readonly OwnCard[];
+  readonly texts: readonly OwnCardRow[];
   readonly logs: ReadonlyMap<string, readonly CardEvent[]>;
   /** What the learner has a note about. */
   readonly noted: ReadonlySet<string>;
-  readonly lessonsRead: ReadonlySet<string>;
+  readonly lessonsRead: ReadonlyMap<string, number>;
   readonly rules: Rules;
 };
 
-export type LogChange = {
-  readonly cardId: string;
-  readonly log: readonly CardEvent[];
-  readonly added: readonly CardEvent[];
-};
 export type Plan = {
-  readonly texts: OwnCard[];
+  readonly texts: OwnCardRow[];
   readonly removed: string[];
   readonly logs: LogChange[];
-  readonly notes: Note[];
+  readonly notes: NoteRow[];
 };
 
 type Context = { readonly stored: Stored; readonly run: Run; readonly plan: Plan };
@@ -69,10 +67,10 @@ function planLog(card: Card, note: FileNote, isInDeck: boolean, { stored, run, p
 }
 
 /** Returns whether a note is added. One that the learner has here is never replaced. */
-function planNote(card: Card, note: FileNote, { stored, run, plan }: Context): boolean {
+function planNote(card: Card, note: FileNote, { stored, plan }: Context): boolean {
   const [about, text] = [aboutCard(card.id), note.notes?.[positionOf(card.own?.gap ?? 0)]];
   if (!text || stored.noted.has(about)) return false;
-  plan.notes.push({ userId: run.userId, about, text, changedAt: new Date(note.changedAt) });
+  plan.notes.push({ about, text, changedAt: new Date(note.changedAt) });
   return true;
 }
 
@@ -95,20 +93,19 @@ function planCourseCard(id: string, note: FileNote, context: Context): void {
 }
 
 /** At the same date the file wins, since its template may have changed, unless it was exported without its media. */
-function replaces(note: FileNote, here: OwnCard, { omitted }: ImportReport): boolean {
+function replaces(note: FileNote, here: OwnCardRow, { omitted }: ImportReport): boolean {
   if (note.front === here.front && note.back === here.back && JSON.stringify(note.tags) === here.tags) return false;
   const lead = note.changedAt - here.changedAt.getTime();
   if (lead < 0) leaveOut(omitted, 'Text that is newer here', nameOf(note));
   return lead > 0 || (lead === 0 && mediaIn(note).length >= mediaIn(here).length);
 }
 
-function rowsOf(note: FileNote, here: OwnCard | undefined, { userId, now, room }: Run): readonly OwnCard[] {
+function rowsOf(note: FileNote, here: OwnCardRow | undefined, { now, room }: Run): readonly OwnCardRow[] {
   const { guid, front, back } = note;
   const lesson = note.lesson && lessonBySlug(note.lesson) ? note.lesson : (here?.lesson ?? null);
   // New cards are asked in the order of `createdAt`, which so follows the file.
   const createdAt = here?.createdAt ?? new Date(now - room);
   const text = {
-    userId,
     guid,
     front,
     back,
@@ -120,11 +117,11 @@ function rowsOf(note: FileNote, here: OwnCard | undefined, { userId, now, room }
   return cardGaps(front).map((gap) => ({ ...text, gap, id: ownCardId(guid, gap) }));
 }
 
-const lacking = (rows: readonly OwnCard[], others: readonly OwnCard[]): readonly OwnCard[] =>
+const lacking = (rows: readonly OwnCardRow[], others: readonly OwnCardRow[]): readonly OwnCardRow[] =>
   rows.filter(({ id }) => !others.some((other) => other.id === id));
 
 /** A text that drops a gap deletes that card. It must not take reviews with it that are newer than the edit. */
-function dropsNewerReviews(note: FileNote, here: readonly OwnCard[], { stored, run }: Context): boolean {
+function dropsNewerReviews(note: FileNote, here: readonly OwnCardRow[], { stored, run }: Context): boolean {
   const gaps = cardGaps(note.front);
   const logs = here.flatMap(({ id, gap }) => (gaps.includes(gap) ? [] : (stored.logs.get(id) ?? [])));
   const drops = logs.some(({ kind, at }) => kind === 'grade' && at > note.changedAt);

@@ -7,9 +7,8 @@ import { type Backing, backingOf } from '#lib/node/course/backing.ts';
 import { facesOf } from '#lib/node/course/card-faces.ts';
 import { leechParagraphs } from '#lib/node/course/card-paragraph.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
-import { reader } from '../../reader.ts';
-import { notesOf } from '../notes.ts';
-import { weightsOf } from '../rule-change.ts';
+import { findWeights } from '#lib/node/store/fits.ts';
+import { findNotes } from '#lib/node/store/notes.ts';
 
 /** Finding a backing reads every card of the course. */
 const backings = new WeakMap<Card, Backing>();
@@ -30,7 +29,7 @@ export async function extrasOf(userId: string, queued: SessionProps['cards']): P
     faces: facesOf(cards),
     lessonTitles: Object.fromEntries(allLessons().map(({ slug, title }) => [slug, title])),
     paragraphs: leechParagraphs(queued),
-    notes: await notesOf(userId, abouts),
-    weights: weightsOf(await reader(), userId),
+    notes: await findNotes(userId, abouts),
+    weights: await findWeights(userId),
   };
 }

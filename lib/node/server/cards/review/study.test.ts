@@ -5,8 +5,8 @@ import { dayAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
+import { storeLessonRead } from '../../lessons/reading.ts';
 import { deckOf } from '../../plan/due-cards.ts';
-import { storeLessonRead } from '../../progress/progress.ts';
 import { appendEvent, type NewEvent } from '../reviews.ts';
 import { studyOf } from './study.ts';
 

@@ -7,15 +7,16 @@ import { preview } from '#lib/cards/schedule/schedule.ts';
 import { sampleInterval } from '#lib/cards/stats/fit.ts';
 import { forgetful, simulate } from '#lib/cards/stats/learner.fixture.ts';
 import type { Series } from '#lib/cards/stats/series.ts';
+import { findFit } from '#lib/node/store/fits.ts';
+import { findLogsIn } from '#lib/node/store/review-log.ts';
+import { memoryOf } from '#lib/node/store/rows.fixture.ts';
+import { findRules } from '#lib/node/store/rule-changes.ts';
 import { cardIds, storeReviews } from '#prisma/reviews.fixture.ts';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
-import { logsOf } from '../card-log.ts';
-import { memoryOf } from '../card-rows.ts';
 import { appendEvent } from '../reviews.ts';
-import { rulesOf } from '../rule-change.ts';
 import { fitParameters, resetParameters } from './fit.ts';
 import { betterWeights, train } from './search.ts';
-import { fitOf, storeFit } from './store.ts';
+import { storeFit } from './store.ts';
 
 const day = 86_400_000;
 const now = Date.UTC(2027, 5, 20, 20);
@@ -37,7 +38,7 @@ async function learnerWith(log: readonly Series[]): Promise<string> {
 }
 
 async function expectStatesAreFolds(userId: string): Promise<void> {
-  const [logs, rules] = [await logsOf(site.db, userId), rulesOf(site.db.direct.read, userId)];
+  const [logs, rules] = [await findLogsIn(userId, { first: '', last: '~' }), await findRules(userId)];
   const states = await site.db.cardState.findMany({ where: { userId } });
   expect(states.map(memoryOf)).toEqual(states.map((row) => fold(row.cardId, logs.get(row.cardId)!, rules)));
 }
@@ -47,7 +48,7 @@ test('a forgetful learner gets shorter intervals from one of two presses, and go
   const before = await site.everything();
   const results = await Promise.all([fitParameters(userId, now), fitParameters(userId, now)]);
   expect(results).toEqual([{ kind: 'applied' }, { kind: 'busy' }]);
-  const fit = (await fitOf(site.db, userId))!;
+  const fit = (await findFit(userId))!;
   expect(fit.lossAfter).toBeLessThan(fit.lossBefore);
   expect(sampleInterval(fit.weights)).toBeLessThan(sampleInterval(null));
   await expectStatesAreFolds(userId);

@@ -2,10 +2,10 @@
 import 'server-only';
 import type { FitResult } from '#lib/cards/stats/fit.ts';
 import { reviewCount } from '#lib/cards/stats/series.ts';
-import { database } from '../../db.ts';
-import { allSeries } from './log.ts';
+import { findFit } from '#lib/node/store/fits.ts';
+import { allSeries } from './history.ts';
 import { betterWeights } from './search.ts';
-import { fitOf, storeFit } from './store.ts';
+import { storeFit } from './store.ts';
 
 const mostAtOnce = 2;
 /** The learners whose parameters are being changed. One process serves the site. */
@@ -20,9 +20,8 @@ async function unlessBusy(userId: string, work: () => Promise<FitResult>): Promi
 
 export function fitParameters(userId: string, now: number): Promise<FitResult> {
   return unlessBusy(userId, async () => {
-    const db = await database();
-    const all = await allSeries(db, userId);
-    const found = await betterWeights(all, await fitOf(db, userId));
+    const all = await allSeries(userId);
+    const found = await betterWeights(all, await findFit(userId));
     if (found.kind !== 'trained') return found;
     const { weights, lossBefore, lossAfter } = found;
     await storeFit(userId, { weights, lossBefore, lossAfter, reviews: reviewCount(all), at: now });
@@ -32,7 +31,7 @@ export function fitParameters(userId: string, now: number): Promise<FitResult> {
 
 export function resetParameters(userId: string): Promise<FitResult> {
   return unlessBusy(userId, async () => {
-    if (await fitOf(await database(), userId)) await storeFit(userId, null);
+    if (await findFit(userId)) await storeFit(userId, null);
     return { kind: 'standard' };
   });
 }

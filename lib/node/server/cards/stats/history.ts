@@ -1,12 +1,18 @@
-// What happened to one card of a learner.
+// What happened to a learner's cards.
 import 'server-only';
 import { type HistoryStep, historyOf } from '#lib/cards/schedule/fold.ts';
-import { reader } from '../../reader.ts';
-import { logOf } from '../card-log.ts';
-import { rulesOf } from '../rule-change.ts';
+import { type Series, seriesOf } from '#lib/cards/stats/series.ts';
+import { findLog } from '#lib/node/store/review-log.ts';
+import { findRules } from '#lib/node/store/rule-changes.ts';
+import { eachLog } from '../card-log.ts';
 
 /** Oldest first, without undone grades. */
 export async function cardHistory(userId: string, cardId: string): Promise<readonly HistoryStep[]> {
-  const read = await reader();
-  return historyOf(cardId, logOf(read, { userId, cardId }), rulesOf(read, userId));
+  return historyOf(cardId, await findLog(userId, cardId), await findRules(userId));
+}
+
+export async function allSeries(userId: string): Promise<readonly Series[]> {
+  const all: Series[] = [];
+  for await (const [, log] of eachLog(userId)) all.push(...seriesOf(log));
+  return all;
 }

@@ -5,13 +5,13 @@ import { type CardEvent, standardRules } from '#lib/cards/schedule/fold.ts';
 import { graded, newMemory } from '#lib/cards/schedule/schedule.ts';
 import { dayAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
+import { transact } from '#lib/node/store/database.ts';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
 import { dueCount } from '../../plan/due-cards.ts';
 import { storeSettings } from '../../plan/plan.ts';
 import { storeEvents } from '../card-log.ts';
 import { appendEvent } from '../reviews.ts';
-import { cardHistory } from './history.ts';
-import { allSeries } from './log.ts';
+import { allSeries, cardHistory } from './history.ts';
 import { statisticsOf } from './stats.ts';
 
 const day = 86_400_000;
@@ -29,8 +29,12 @@ afterAll(() => site.close());
 async function importCard(userId: string, cardId: string, due: number, lapses = 0): Promise<void> {
   const at = now - 30 * day;
   const memory = { ...graded(cardId, newMemory(at), 4, at), due, lapses };
-  await site.db.direct.write((sql) =>
-    storeEvents(sql, { userId, cardId }, [], [{ id: randomUUID(), at, seen: 0, kind: 'set', memory }], standardRules),
+  await transact(userId, (tx) =>
+    storeEvents(
+      tx,
+      [{ cardId, log: [], added: [{ id: randomUUID(), at, seen: 0, kind: 'set', memory }] }],
+      standardRules,
+    ),
   );
 }
 
@@ -45,12 +49,12 @@ test('the statistics see the same grades as a card’s history, in whatever orde
   const property = fc.asyncProperty(fc.array(step), async (steps) => {
     const userId = await site.newUser();
     const events = steps.map((one, at): CardEvent => ({ ...one, id: userId + at, undoes: userId + one.target }));
-    await site.db.direct.write((sql) => storeEvents(sql, { userId, cardId }, [], events, standardRules));
+    await transact(userId, (tx) => storeEvents(tx, [{ cardId, log: [], added: events }], standardRules));
     const history = await cardHistory(userId, cardId);
     const grades = history.flatMap(({ event }) =>
       event.kind === 'grade' ? [{ at: event.at, grade: event.grade }] : [],
     );
-    expect((await allSeries(site.db, userId)).flatMap(({ reviews }) => reviews)).toEqual(grades);
+    expect((await allSeries(userId)).flatMap(({ reviews }) => reviews)).toEqual(grades);
   });
   await fc.assert(property, { numRuns: 40 });
 });

@@ -2,6 +2,7 @@
 import 'server-only';
 import { type Card, isOwnId } from '#lib/cards/card.ts';
 import { reviewOf } from '#lib/cards/schedule/review.ts';
+import type { Memory } from '#lib/cards/schedule/schedule.ts';
 import { type StudyDays, studyDays } from '#lib/cards/stats/days.ts';
 import type { Fit } from '#lib/cards/stats/fit.ts';
 import { type Forecast, forecastOf } from '#lib/cards/stats/forecast.ts';
@@ -9,14 +10,13 @@ import { reviewCount } from '#lib/cards/stats/series.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { cardById } from '#lib/node/course/cards.ts';
 import { namedLevels } from '#lib/node/course/path.ts';
-import { type Database, database } from '../../db.ts';
+import { findAllStates } from '#lib/node/store/card-states.ts';
+import { findFit } from '#lib/node/store/fits.ts';
+import { findSettings } from '#lib/node/store/plans.ts';
 import { dayPlan } from '../../plan/day-plan.ts';
 import { todayOf } from '../../plan/due-cards.ts';
-import { settingsOf } from '../../plan/plan.ts';
-import { inMs, reader } from '../../reader.ts';
 import { findCard } from '../cards.ts';
-import { allSeries } from './log.ts';
-import { fitOf } from './store.ts';
+import { allSeries } from './history.ts';
 
 type Statistics = {
   readonly forecast: Forecast;
@@ -25,29 +25,31 @@ type Statistics = {
   readonly hardest: readonly { readonly card: Card; readonly lapses: number }[];
   readonly fit: Fit | null;
 };
-type Seen = readonly [cardId: string, due: number, lapses: number];
+type Seen = Memory & { readonly id: string };
 
 const hardestShown = 5;
 
 /** The reviewed cards that are still asked, hardest first. */
 async function seenCards(userId: string): Promise<readonly Seen[]> {
-  const sql = `SELECT cardId, ${inMs('due')}, lapses FROM CardState
-    WHERE userId = :userId AND state > 0 AND NOT aside ORDER BY lapses DESC, difficulty DESC`;
-  return (await reader())<Seen>(sql, { userId }).filter(([id]) => isOwnId(id) || cardById(id));
+  return [...(await findAllStates(userId))]
+    .flatMap(([id, { memory, aside }]) =>
+      memory.state > 0 && !aside && (isOwnId(id) || cardById(id)) ? { ...memory, id } : [],
+    )
+    .sort((one, other) => other.lapses - one.lapses || other.difficulty - one.difficulty);
 }
 
 async function forecastFor(userId: string, seen: readonly Seen[], today: LocalDay): Promise<Forecast> {
   const { entries, learner } = await todayOf(userId, today);
   const asked = new Set(reviewOf(entries, learner, today).cards.map(({ card }) => card.id));
-  const dues = seen.flatMap(([id, due]) => (asked.has(id) ? [] : [due]));
-  const settings = await settingsOf(userId);
+  const dues = seen.flatMap(({ id, due }) => (asked.has(id) ? [] : [due]));
+  const settings = await findSettings(userId);
   const later = settings ? (await dayPlan(userId, today, settings, namedLevels)).later : [];
   return forecastOf(asked.size, dues, (day) => later[day - 1]?.cards ?? learner.minutes, today);
 }
 
-async function hardestOf(db: Database, userId: string, seen: readonly Seen[]): Promise<Statistics['hardest']> {
-  const found = seen.slice(0, hardestShown).map(async ([id, , lapses]) => {
-    const card = lapses > 0 && findCard(db.direct.read, userId, id);
+async function hardestOf(userId: string, seen: readonly Seen[]): Promise<Statistics['hardest']> {
+  const found = seen.slice(0, hardestShown).map(async ({ id, lapses }) => {
+    const card = lapses > 0 && (await findCard(userId, id));
     return card ? [{ card, lapses }] : [];
   });
   return (await Promise.all(found)).flat();
@@ -55,14 +57,13 @@ async function hardestOf(db: Database, userId: string, seen: readonly Seen[]): P
 
 /** Null before the first review. */
 export async function statisticsOf(userId: string, today: LocalDay): Promise<Statistics | null> {
-  const db = await database();
-  const [all, seen, fit] = [await allSeries(db, userId), await seenCards(userId), await fitOf(db, userId)];
+  const [all, seen, fit] = [await allSeries(userId), await seenCards(userId), await findFit(userId)];
   if (all.length === 0 && seen.length === 0 && !fit) return null;
   return {
     forecast: await forecastFor(userId, seen, today),
     days: studyDays(all, today),
     reviews: reviewCount(all),
-    hardest: await hardestOf(db, userId, seen),
+    hardest: await hardestOf(userId, seen),
     fit,
   };
 }

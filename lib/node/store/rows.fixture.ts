@@ -1,5 +1,4 @@
-// Converts between the rows of CardState and ReviewLog and the values of lib/study.
-import 'server-only';
+// Converts Prisma's rows of CardState and ReviewLog, so that tests can check the store's own SQL against them.
 import type { CardEvent } from '#lib/cards/schedule/fold.ts';
 import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
 import type { CardState, ReviewLog } from '#prisma/generated/client.ts';
@@ -38,17 +37,4 @@ export function eventOf(row: LogRow): CardEvent {
   if (row.kind === 'undo') return { ...base, kind: 'undo', undoes: row.undoes ?? '' };
   if (row.kind === 'set') return { ...base, kind: 'set', memory: JSON.parse(row.memory ?? '') as Memory };
   return { ...base, kind: row.kind as 'bring' | 'aside' | 'back' };
-}
-
-export function rowOf(event: CardEvent, version: number): LogRow {
-  return {
-    id: event.id,
-    version,
-    kind: event.kind,
-    grade: event.kind === 'grade' ? event.grade : null,
-    undoes: event.kind === 'undo' ? event.undoes : null,
-    memory: event.kind === 'set' ? JSON.stringify(event.memory) : null,
-    seen: event.seen === version - 1 ? null : event.seen,
-    at: new Date(event.at),
-  };
 }

@@ -5,24 +5,22 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import Sqlite from 'better-sqlite3';
-import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { fold, isAside } from '#lib/cards/schedule/fold.ts';
 import { dayAt } from '#lib/day.ts';
-import { columnsOf, eventOf, memoryOf } from './cards/card-rows.ts';
-import { deckCards } from './cards/deck.ts';
-import { weightsOf } from './cards/rule-change.ts';
-import { type Database, openDatabase } from './db.ts';
-import { eveningsOf } from './plan/evenings.ts';
-import { planOf } from './plan/plan.ts';
+import { deckCards } from '#lib/node/server/cards/deck.ts';
+import { planOf } from '#lib/node/server/plan/plan.ts';
+import { closeDatabase, setDatabase } from './database.ts';
+import { listEvenings } from './evenings.ts';
+import { findWeights } from './fits.ts';
+import { columnsOf, eventOf, memoryOf } from './rows.fixture.ts';
+import { openSqlite } from './sqlite/open.ts';
+import { prismaOn } from './sqlite/prisma.fixture.ts';
 
 const samples = path.join('prisma', 'formats');
 const formats = readdirSync(samples).map((file) => path.basename(file, '.sql'));
 
-let db: Database;
-vi.mock('./db.ts', async (original) => {
-  const real = await original<typeof import('./db.ts')>();
-  return { ...real, database: async () => db };
-});
+let db: ReturnType<typeof prismaOn>;
 
 type Rows = Readonly<Record<string, readonly unknown[]>>;
 
@@ -56,10 +54,12 @@ describe.each(formats)('a database of %s', (format) => {
     execFileSync(process.execPath, [path.join('prisma', 'migrate.mjs'), file], {
       stdio: ['ignore', 'ignore', 'inherit'],
     });
-    db = await openDatabase(`file:${file}`);
+    setDatabase(() => openSqlite(file));
+    db = prismaOn(file);
   });
   afterAll(async () => {
     await db.$disconnect();
+    await closeDatabase();
     rmSync(folder, { recursive: true, force: true });
   });
 
@@ -82,7 +82,7 @@ describe.each(formats)('a database of %s', (format) => {
       const today = dayAt(now, 'UTC');
       const begun = (await deckCards(id, today)).filter(({ memory }) => memory !== null);
       expect(begun.length).toBe(_count.cardStates);
-      expect((await eveningsOf(id)).length).toBe(_count.evenings);
+      expect((await listEvenings(id)).length).toBe(_count.evenings);
       expect((await planOf(id, now, today)).plan.tonight.length).toBeGreaterThan(0);
     }
   });
@@ -96,7 +96,7 @@ describe.each(formats)('a database of %s', (format) => {
         const log = await db.reviewLog.findMany({ where: { userId, cardId }, orderBy: { version: 'asc' } });
         const events = log.map(eventOf);
         return {
-          ...columnsOf(fold(cardId, events, { ...times, weights: weightsOf(db.direct.read, userId) })!),
+          ...columnsOf(fold(cardId, events, { ...times, weights: await findWeights(userId) })!),
           aside: isAside(events),
         };
       }),

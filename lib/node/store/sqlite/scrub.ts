@@ -1,9 +1,8 @@
 // Removes the last traces of deleted rows from the database's files. SQLite overwrites a deleted row, but older copies of it stay in the
 // write-ahead log, and in pages from which it was once moved. So the file is rewritten, in a thread of its own, while saves wait.
-import 'server-only';
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
-import { reportFailure } from '../health.ts';
+import { adviceFor } from '#prisma/advice.mjs';
 
 /** The log cannot be emptied while another program reads. Waiting for that would block saves, so the thread tries again every second. */
 const program = `
@@ -36,7 +35,9 @@ async function rewrite(file: string): Promise<void> {
   const start = performance.now();
   // An earlier thread may still be trying to empty the log.
   await worker?.terminate();
-  worker = new Worker(program, { eval: true, execArgv: [], workerData: file }).on('error', reportFailure);
+  worker = new Worker(program, { eval: true, execArgv: [], workerData: file }).on('error', (error) =>
+    console.error(`fencepost: ${adviceFor(error, file) ?? error.message}`),
+  );
   await once(worker, 'message').catch(() => {});
   worker.unref();
   const workMs = performance.now() - start;

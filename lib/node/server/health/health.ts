@@ -1,11 +1,13 @@
 // Whether a review could be saved now, and advice in the log when it could not.
 import 'server-only';
+import type { Transaction } from '#lib/node/store/database.ts';
+import { database, transact } from '#lib/node/store/database.ts';
+import { deleteUser, findProfile, saveUser } from '#lib/node/store/users.ts';
 import { adviceFor } from '#prisma/advice.mjs';
-import { type Database, database } from './db.ts';
 
 export type Health = 'answers' | 'cannot save' | 'does not answer';
 
-const patienceMs = 3_000;
+const maxWaitMs = 3_000;
 /** More than a review writes. */
 const probeBytes = 40_000;
 const quietMs = 60_000;
@@ -21,21 +23,21 @@ export function reportFailure(error: unknown): void {
 }
 
 /** A write that is rolled back never reaches the disk. This one is committed, and leaves no row. */
-async function trySaving({ direct: { isInPlace, write } }: Database): Promise<void> {
-  if (!isInPlace()) throw Object.assign(new Error(), { code: 'DATABASE_GONE' });
-  await write(({ run }) => {
-    run("INSERT INTO User (id, name) VALUES ('health', hex(zeroblob(:half)))", { half: probeBytes / 2 });
-    run("DELETE FROM User WHERE id = 'health'", {});
-  }, patienceMs);
+async function trySaving(): Promise<void> {
+  await (await database()).checkStorage();
+  const probe = async (tx: Transaction): Promise<void> => {
+    await saveUser(tx, { name: '0'.repeat(probeBytes) });
+    await deleteUser(tx);
+  };
+  await transact('health', probe, { maxWaitMs });
 }
 
 async function examine(): Promise<Health> {
   let ifItFails: Health = 'does not answer';
   try {
-    const db = await database();
-    db.direct.read('SELECT id FROM User LIMIT 1', {});
+    await findProfile('health');
     ifItFails = 'cannot save';
-    await trySaving(db);
+    await trySaving();
     return 'answers';
   } catch (error) {
     reportFailure(error);

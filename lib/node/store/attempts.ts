@@ -1,0 +1,136 @@
+// The table Attempt: saved answers to practice questions. The paragraph is stored, so an old attempt still reads the
+// same after the template changes.
+import type { Interview } from '#lib/practice/interview/interview.ts';
+import type { Score } from '#lib/practice/interview/score.ts';
+import { parseBlanks } from '#lib/practice/template/blanks-url.ts';
+import type { Blanks } from '#lib/practice/template/template.ts';
+import type { Attempt as Row } from '#prisma/generated/client.ts';
+import { connect, type Owner, type Transaction } from './database.ts';
+import { storedTime } from './sql.ts';
+
+export type DatedScore = Score & { readonly questionId: string; readonly at: Date };
+
+export type Attempt = DatedScore & {
+  readonly id: string;
+  readonly blanks: Blanks;
+  readonly paragraph: string;
+  readonly seconds: number;
+  /** Given in free words, and not in the template. */
+  readonly isSpoken: boolean;
+  readonly interview: Interview | null;
+};
+
+export const isUnfinished = (attempt: Attempt): boolean => attempt.isSpoken && attempt.interview?.stage !== 'end';
+
+/** The stored blanks of a spoken answer. The template always stores the names of its blanks. */
+const noBlanks = '{}';
+
+function toJson(blanks: Blanks): string {
+  const { useCase, cost, check, outage, lock, reason, ttlSeconds, heartbeatSeconds, fencing, notes } = blanks;
+  // The same names as in the address, so that one parser reads both; always in this order, so that equal answers are equal text.
+  return JSON.stringify({
+    useCase,
+    lock,
+    reason,
+    ttl: ttlSeconds,
+    heartbeat: heartbeatSeconds,
+    fencing,
+    notes,
+    cost,
+    check,
+    outage,
+  });
+}
+
+function fromJson(text: string): Blanks {
+  const kept = JSON.parse(text) as Record<string, unknown>;
+  return parseBlanks(
+    Object.fromEntries(
+      Object.entries(kept).map(([name, value]) => [name, typeof value === 'number' ? String(value) : value]),
+    ),
+  );
+}
+
+function fromRow({ userId: _, blanks, ticked, createdAt, interview, ...row }: Row): Attempt {
+  return {
+    ...row,
+    blanks: fromJson(blanks),
+    ticked: JSON.parse(ticked) as number[],
+    at: createdAt,
+    isSpoken: blanks === noBlanks,
+    interview: JSON.parse(interview ?? 'null') as Interview | null,
+  };
+}
+
+export async function findAttempt(owner: Owner, questionId: string, id: string): Promise<Attempt | null> {
+  const { prisma, userId } = await connect(owner);
+  const row = await prisma.attempt.findFirst({ where: { id, userId, questionId } });
+  return row && fromRow(row);
+}
+
+/** The latest 20 attempts at one question or at all of them, newest first. */
+export async function listAttempts(owner: Owner, questionId?: string): Promise<readonly Attempt[]> {
+  const { prisma, userId } = await connect(owner);
+  const where = { userId, ...(questionId !== undefined && { questionId }) };
+  return (await prisma.attempt.findMany({ where, orderBy: [{ createdAt: 'desc' }, { id: 'asc' }], take: 20 })).map(
+    fromRow,
+  );
+}
+
+const selectAnySince = 'SELECT 1 FROM Attempt WHERE userId = :userId AND createdAt >= :since LIMIT 1';
+
+/** Oldest first. */
+export async function listAttemptsSince(owner: Owner, since: number): Promise<readonly Attempt[]> {
+  const { prisma, query, userId } = await connect(owner);
+  // Most visits to the review come before the evening's first answer, and so need no Prisma.
+  if ((await query(selectAnySince, { userId, since: storedTime(since) })).length === 0) return [];
+  const where = { userId, createdAt: { gte: new Date(since) } };
+  return (await prisma.attempt.findMany({ where, orderBy: { createdAt: 'asc' } })).map(fromRow);
+}
+
+/** Of all attempts, oldest first. */
+export async function listScores(owner: Owner): Promise<readonly DatedScore[]> {
+  const { prisma, userId } = await connect(owner);
+  const select = { questionId: true, ticked: true, mistakes: true, createdAt: true };
+  const rows = await prisma.attempt.findMany({
+    where: { userId },
+    orderBy: [{ createdAt: 'asc' }, { id: 'asc' }],
+    select,
+  });
+  return rows.map(({ ticked, createdAt: at, ...row }) => ({ ...row, at, ticked: JSON.parse(ticked) as number[] }));
+}
+
+/** `blanks` is null for a spoken answer. */
+type NewAttempt = Omit<Attempt, 'isSpoken' | 'blanks'> & { readonly blanks: Blanks | null };
+
+/** Adding an id again changes nothing. False if the id belongs to another answer. */
+export async function addAttempt(
+  { prisma, userId }: Transaction,
+  { blanks, at, ...attempt }: NewAttempt,
+): Promise<boolean> {
+  const create = {
+    ...attempt,
+    userId,
+    blanks: blanks ? toJson(blanks) : noBlanks,
+    ticked: JSON.stringify(attempt.ticked),
+    interview: attempt.interview && JSON.stringify(attempt.interview),
+    createdAt: at,
+  };
+  const row = await prisma.attempt.upsert({ where: { id: attempt.id }, create, update: {} });
+  const isSame = blanks ? toJson(fromJson(row.blanks)) === create.blanks : row.paragraph === attempt.paragraph;
+  return isSame && row.userId === userId && row.questionId === attempt.questionId;
+}
+
+export async function updateAttempt(
+  { prisma, userId }: Transaction,
+  id: string,
+  { interview, ticked, mistakes }: Partial<Pick<Attempt, 'interview' | 'ticked' | 'mistakes'>>,
+): Promise<void> {
+  // `JSON.stringify` keeps undefined, and Prisma leaves such a column as it is.
+  const data = { interview: JSON.stringify(interview), ticked: JSON.stringify(ticked), mistakes };
+  await prisma.attempt.updateMany({ where: { id, userId }, data });
+}
+
+export async function moveAttempts({ prisma, userId }: Transaction, to: Transaction): Promise<void> {
+  await prisma.attempt.updateMany({ where: { userId }, data: { userId: to.userId } });
+}

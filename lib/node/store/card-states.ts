@@ -1,0 +1,98 @@
+// The table CardState: the fold of each card's log.
+import { ownPrefix } from '#lib/cards/card.ts';
+import type { Memory } from '#lib/cards/schedule/schedule.ts';
+import { connect, type Owner, type Transaction } from './database.ts';
+import { idList, inChunks, inMs, insertRows, storedTime } from './sql.ts';
+
+export type State = { readonly memory: Memory | null; readonly version: number; readonly aside: boolean };
+export type StoredState = State & { readonly memory: Memory };
+/** By card. */
+export type States = ReadonlyMap<string, StoredState>;
+export type CardRange = { readonly first: string; readonly last: string };
+
+export const unstarted: State = { memory: null, version: 0, aside: false };
+
+type Row = [id: string, lastReview: number | null, decay: number | null, ...numbers: Ten<number>];
+type Ten<T> = [T, T, T, T, T, T, T, T, T, T];
+
+const select = `SELECT cardId, ${inMs('lastReview')}, decay, version, aside, ${inMs('due')}, stability, difficulty,
+  scheduledDays, learningSteps, reps, lapses, state FROM CardState WHERE userId = :userId`;
+
+function fromRow(row: Row): [string, StoredState] {
+  const [id, lastReview, decay, version, aside, due, stability, difficulty, ...counts] = row;
+  const [scheduledDays, learningSteps, reps, lapses, state] = counts;
+  const memory = { due, stability, difficulty, scheduledDays, learningSteps, reps, lapses, state, lastReview };
+  return [id, { memory: decay === null ? memory : { ...memory, decay }, version, aside: aside === 1 }];
+}
+
+async function selectStates(owner: Owner, sql: string, ids: readonly string[] = []): Promise<States> {
+  const { query, userId } = await connect(owner);
+  return new Map((await query<Row>(sql, { userId, ids: JSON.stringify(ids) })).map(fromRow));
+}
+
+const selectByIds = `${select} AND cardId IN ${idList}`;
+// Two ranges of the key, so that thousands of own cards between them are never visited.
+const selectOfCourse = `${select} AND cardId < '${ownPrefix}' UNION ALL ${select} AND cardId > '${ownPrefix}~'`;
+
+export const findStates = (owner: Owner, ids: readonly string[]): Promise<States> =>
+  selectStates(owner, selectByIds, ids);
+export const findCourseStates = (owner: Owner): Promise<States> => selectStates(owner, selectOfCourse);
+export const findAllStates = (owner: Owner): Promise<States> => selectStates(owner, select);
+
+const byDue = (part: string): string => `SELECT * FROM (SELECT cardId FROM CardState INDEXED BY CardState_userId_due_idx
+  WHERE userId = :userId AND NOT aside AND cardId GLOB '${ownPrefix}*' AND ${part} LIMIT :count)`;
+
+const selectNearDue = ['due < :end ORDER BY due DESC', 'due < :end ORDER BY due', 'due >= :end ORDER BY due']
+  .map(byDue)
+  .join(' UNION ');
+
+/** Up to `count` own cards of each kind: those that fell due last before `end`, the oldest, and the next ones. */
+export async function listOwnNearDue(owner: Owner, end: number, count: number): Promise<readonly string[]> {
+  const { query, userId } = await connect(owner);
+  return (await query<[string]>(selectNearDue, { userId, end: storedTime(end), count })).flat();
+}
+
+/** All cards, in ranges of ids that have about `events` events each. A state's version is the length of its log. */
+export async function listCardRanges(owner: Owner, events: number): Promise<readonly CardRange[]> {
+  const { prisma, userId } = await connect(owner);
+  const select = { cardId: true, version: true };
+  const ranges: CardRange[] = [];
+  let [first, size] = ['', 0];
+  const rows = await prisma.cardState.findMany({ where: { userId }, select, orderBy: { cardId: 'asc' } });
+  for (const row of rows) {
+    if (size === 0) first = row.cardId;
+    size += row.version;
+    if (size < events && row !== rows.at(-1)) continue;
+    ranges.push({ first, last: row.cardId });
+    size = 0;
+  }
+  return ranges;
+}
+
+const replaceState = `ON CONFLICT (userId, cardId) DO UPDATE SET ${[
+  ...['version', 'aside', 'due', 'stability', 'difficulty', 'scheduledDays'],
+  ...['learningSteps', 'reps', 'lapses', 'state', 'lastReview', 'decay'],
+].map((column) => `${column} = excluded.${column}`)}`;
+
+export async function saveStates(tx: Transaction, states: States): Promise<void> {
+  const rows = [...states].map(([cardId, { version, aside, memory }]) => ({
+    userId: tx.userId,
+    cardId,
+    version,
+    aside: Number(aside),
+    ...memory,
+    due: storedTime(memory.due),
+    lastReview: memory.lastReview === null ? null : storedTime(memory.lastReview),
+    decay: memory.decay ?? null,
+  }));
+  await insertRows(tx, 'CardState', rows, replaceState);
+}
+
+export async function deleteStates({ prisma, userId }: Transaction, cardIds: readonly string[]): Promise<void> {
+  for (const ids of inChunks(cardIds)) await prisma.cardState.deleteMany({ where: { userId, cardId: { in: ids } } });
+}
+
+/** The two users must have no card in common. */
+export async function moveStates({ prisma, userId }: Transaction, to: Transaction): Promise<void> {
+  await prisma.cardState.updateMany({ where: { userId }, data: { userId: to.userId } });
+}

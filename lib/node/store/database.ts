@@ -1,0 +1,82 @@
+// The way into the database: `transact` to write, and `connect` for the tables of this folder to read.
+import 'server-only';
+import { perProcess } from '#lib/node/per-process.ts';
+import type { Prisma } from '#prisma/generated/client.ts';
+
+type SqlValue = string | number | null;
+/** By name for `:userId`, or in order for `?`. */
+export type SqlValues = Readonly<Record<string, SqlValue>> | readonly SqlValue[];
+
+export type Connection = {
+  readonly prisma: Prisma.TransactionClient;
+  /** Runs prepared SQL, where Prisma's own work would cost too much. Each row is a list of its columns. */
+  readonly query: <Row extends readonly unknown[]>(sql: string, values: SqlValues) => Promise<Row[]>;
+};
+
+/** The right to write one user's rows. */
+export type Transaction = Connection & { readonly userId: string };
+
+/** Whose rows to read: a user's id for what is committed, or a transaction for what it sees. */
+export type Owner = string | Transaction;
+
+export type TransactOptions = {
+  /** The work needs no Prisma, whose transaction alone would cost a third of a grade. */
+  readonly onlyPrepared?: boolean;
+  /** How long to wait while another program holds the lock. */
+  readonly maxWaitMs?: number;
+};
+
+/** What a kind of database provides. */
+export type Database = {
+  readonly reader: Connection;
+  transact<Result>(
+    userId: string,
+    work: (connection: Connection) => Promise<Result>,
+    options: TransactOptions,
+  ): Promise<Result>;
+  /** Throws if writes would succeed and yet be lost. */
+  checkStorage(): Promise<void>;
+  /** Removes what is left of deleted rows. */
+  scrub(): Promise<void>;
+  close(): Promise<void>;
+};
+
+type Slot = { open?: () => Promise<Database>; opened?: Promise<Database> | undefined };
+const slot = perProcess<Slot>('database', () => ({}));
+
+/** Says how to open the database, which happens at its first use. */
+export function setDatabase(open: () => Promise<Database>): void {
+  slot.open = open;
+}
+
+export function database(): Promise<Database> {
+  if (!slot.open) return Promise.reject(new Error('There is no database. Start the site with npm start.'));
+  slot.opened ??= slot.open().catch((error) => {
+    // The next call tries again, so the site recovers when the database does.
+    slot.opened = undefined;
+    throw error;
+  });
+  return slot.opened;
+}
+
+export async function closeDatabase(): Promise<void> {
+  const { opened } = slot;
+  slot.opened = undefined;
+  await (await opened?.catch(() => null))?.close();
+}
+
+export async function connect(owner: Owner): Promise<Connection & { readonly userId: string }> {
+  return typeof owner === 'string' ? { ...(await database()).reader, userId: owner } : owner;
+}
+
+/**
+ * The only way to write. It locks the user's row first, so one user's transactions take turns, and what `work` reads
+ * through `tx` stays true until it ends. Other users' transactions may run meanwhile. Transactions do not nest.
+ */
+export async function transact<Result>(
+  userId: string,
+  work: (tx: Transaction) => Promise<Result>,
+  options: TransactOptions = {},
+): Promise<Result> {
+  return (await database()).transact(userId, (connection) => work({ ...connection, userId }), options);
+}

@@ -1,0 +1,65 @@
+// The table Evening: the steps of each evening that a learner has begun.
+import { z } from 'zod';
+import { type Step, weaknesses } from '#lib/plan/types.ts';
+import { connect, type Owner, type Transaction } from './database.ts';
+import { inMs } from './sql.ts';
+
+export type Outcome = 'done' | 'moved';
+/** `moved`: postponed to another evening. Without an outcome, the learner's progress decides. */
+export type StoredStep = Step & { readonly outcome?: Outcome | undefined };
+
+export type StoredEvening = {
+  readonly date: string;
+  readonly startedAt: number;
+  readonly steps: readonly StoredStep[];
+};
+
+const text = z.string().max(100);
+const common = { minutes: z.number().nonnegative(), outcome: z.enum(['done', 'moved']).optional() };
+const stepSchema = z.discriminatedUnion('kind', [
+  z.object({ ...common, kind: z.literal('cards'), cards: z.array(text) }),
+  z.object({ ...common, kind: z.literal('lesson'), slug: text, from: text.nullable(), until: text.nullable() }),
+  z.object({ ...common, kind: z.literal('answer'), question: text, weakness: z.enum(weaknesses).optional() }),
+  z.object({ ...common, kind: z.literal('level'), level: text }),
+]);
+const stepsSchema = z.array(stepSchema);
+
+const select = `SELECT date, steps, ${inMs('startedAt')} FROM Evening WHERE userId = :userId`;
+
+async function selectEvenings(owner: Owner, sql: string, date = ''): Promise<readonly StoredEvening[]> {
+  const { query, userId } = await connect(owner);
+  const rows = await query<[string, string, number]>(sql, { userId, date });
+  return rows.map(([date, steps, startedAt]) => ({ date, startedAt, steps: stepsSchema.parse(JSON.parse(steps)) }));
+}
+
+export const listEvenings = (owner: Owner): Promise<readonly StoredEvening[]> =>
+  selectEvenings(owner, `${select} ORDER BY date`);
+
+export async function findEvening(owner: Owner, date: string): Promise<StoredEvening | null> {
+  return (await selectEvenings(owner, `${select} AND date = :date`, date))[0] ?? null;
+}
+
+/** A new evening starts `now`, and an evening whose steps all have an outcome ends now. */
+export async function saveEvening(
+  { prisma, userId }: Transaction,
+  date: string,
+  steps: readonly StoredStep[],
+  now: number,
+): Promise<void> {
+  const update = {
+    steps: JSON.stringify(steps),
+    endedAt: steps.every(({ outcome }) => outcome) ? new Date(now) : null,
+  };
+  const create = { userId, date, startedAt: new Date(now), ...update };
+  await prisma.evening.upsert({ where: { userId_date: { userId, date } }, create, update });
+}
+
+export async function deleteEvening({ prisma, userId }: Transaction, date: string): Promise<void> {
+  await prisma.evening.deleteMany({ where: { userId, date } });
+}
+
+/** A user keeps their own evening of a date. */
+export async function moveEvenings({ prisma, userId }: Transaction, to: Transaction): Promise<void> {
+  const notIn = (await listEvenings(to)).map(({ date }) => date);
+  await prisma.evening.updateMany({ where: { userId, date: { notIn } }, data: { userId: to.userId } });
+}

@@ -1,0 +1,29 @@
+// The table LevelResult: the levels that a learner has won, and how well.
+import { connect, type Owner, type Transaction } from './database.ts';
+
+type LevelBest = { readonly level: string; readonly best: number };
+
+const select = 'SELECT levelId, best FROM LevelResult WHERE userId = :userId ORDER BY at, levelId';
+
+export async function listLevelsWon(owner: Owner): Promise<readonly LevelBest[]> {
+  const { query, userId } = await connect(owner);
+  return (await query<[string, number]>(select, { userId })).map(([level, best]) => ({ level, best }));
+}
+
+/** A better result replaces the number and keeps the date; any other changes nothing. */
+export async function saveWin(
+  { prisma, userId }: Transaction,
+  levelId: string,
+  best: number,
+  at: number,
+): Promise<void> {
+  const create = { userId, levelId, best, at: new Date(at) };
+  await prisma.levelResult.upsert({ where: { userId_levelId: { userId, levelId } }, create, update: {} });
+  await prisma.levelResult.updateMany({ where: { userId, levelId, best: { gt: best } }, data: { best } });
+}
+
+export async function moveWins({ prisma, userId }: Transaction, to: Transaction): Promise<void> {
+  for (const { levelId, best, at } of await prisma.levelResult.findMany({ where: { userId } })) {
+    await saveWin(to, levelId, best, at.getTime());
+  }
+}

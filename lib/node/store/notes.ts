@@ -1,0 +1,51 @@
+// The table Note: what a learner wrote on a card or a lesson.
+import type { Notes } from '#lib/cards/note.ts';
+import type { Note } from '#prisma/generated/client.ts';
+import { connect, type Owner, type Transaction } from './database.ts';
+import { idList, inChunks } from './sql.ts';
+
+export type NoteRow = Omit<Note, 'userId'>;
+
+const select = 'SELECT about, text FROM Note WHERE userId = :userId';
+
+/** All notes, or only those about the given things. */
+export async function findNotes(owner: Owner, abouts?: readonly string[]): Promise<Notes> {
+  const { query, userId } = await connect(owner);
+  const sql = abouts ? `${select} AND about IN ${idList}` : select;
+  return Object.fromEntries(await query<[string, string]>(sql, { userId, ids: JSON.stringify(abouts ?? []) }));
+}
+
+export async function findNoteRows(owner: Owner): Promise<ReadonlyMap<string, NoteRow>> {
+  const { prisma, userId } = await connect(owner);
+  const rows = await prisma.note.findMany({ where: { userId }, omit: { userId: true } });
+  return new Map(rows.map((row) => [row.about, row]));
+}
+
+export async function deleteNotes({ prisma, userId }: Transaction, abouts: readonly string[]): Promise<void> {
+  for (const some of inChunks(abouts)) await prisma.note.deleteMany({ where: { userId, about: { in: some } } });
+}
+
+/** Replaces the notes about the same things. */
+export async function saveNotes(tx: Transaction, rows: readonly NoteRow[]): Promise<void> {
+  await deleteNotes(
+    tx,
+    rows.map(({ about }) => about),
+  );
+  if (rows.length > 0) await tx.prisma.note.createMany({ data: rows.map((row) => ({ ...row, userId: tx.userId })) });
+}
+
+export async function renameNote({ prisma, userId }: Transaction, from: string, to: string): Promise<void> {
+  await prisma.note.updateMany({ where: { userId, about: from }, data: { about: to } });
+}
+
+/** Two notes on the same thing are joined. */
+export async function moveNotes(from: Transaction, to: Transaction): Promise<void> {
+  const kept = await findNoteRows(to);
+  const rows = [...(await findNoteRows(from)).values()].flatMap((moved) => {
+    const own = kept.get(moved.about);
+    if (!own) return moved;
+    const changedAt = new Date(Math.max(+moved.changedAt, +own.changedAt));
+    return own.text === moved.text ? [] : { ...own, text: `${own.text}\n\n${moved.text}`, changedAt };
+  });
+  await saveNotes(to, rows);
+}

@@ -1,0 +1,126 @@
+// The table OwnCard: the cards that a learner wrote or imported.
+import type { Card } from '#lib/cards/card.ts';
+import { mediaAddress, mediaIn } from '#lib/cards/import.ts';
+import { makeMemo } from '#lib/memo.ts';
+import type { OwnCard } from '#prisma/generated/client.ts';
+import { connect, type Owner, type Transaction } from './database.ts';
+import { idList, inChunks } from './sql.ts';
+
+export type OwnCardRow = Omit<OwnCard, 'userId'>;
+type CardColumns = Pick<OwnCard, 'id' | 'gap' | 'front' | 'back' | 'tags' | 'lesson'>;
+
+const omit = { userId: true } as const;
+
+export function cardOfRow({ id, gap, front, back, tags, lesson }: CardColumns): Card {
+  return {
+    id,
+    kind: gap > 0 ? 'cloze' : 'question',
+    question: front,
+    answer: back,
+    cites: [],
+    depth: 'mid',
+    tags: JSON.parse(tags) as readonly string[],
+    lesson: lesson ?? '',
+    heading: null,
+    own: { gap },
+  };
+}
+
+async function selectCards(owner: Owner, where: string, values: Record<string, string>): Promise<readonly Card[]> {
+  const { query, userId } = await connect(owner);
+  const sql = `SELECT id, gap, front, back, tags, lesson FROM OwnCard WHERE userId = :userId AND ${where}`;
+  const rows = await query<[string, number, string, string, string, string | null]>(sql, { userId, ...values });
+  return rows.map(([id, gap, front, back, tags, lesson]) => cardOfRow({ id, gap, front, back, tags, lesson }));
+}
+
+export const findOwnCards = async (owner: Owner, ids: readonly string[]): Promise<readonly Card[]> =>
+  ids.length === 0 ? [] : selectCards(owner, `id IN ${idList}`, { ids: JSON.stringify(ids) });
+
+/** Oldest first: all, or those of one lesson. */
+export const listOwnCards = (owner: Owner, lesson = ''): Promise<readonly Card[]> =>
+  selectCards(owner, `:lesson IN ('', lesson) ORDER BY createdAt, id`, { lesson });
+
+const selectExisting = `SELECT OwnCard.id FROM json_each(:ids) CROSS JOIN OwnCard
+  ON userId = :userId AND OwnCard.id = value ORDER BY createdAt, OwnCard.id`;
+
+/** Those of the ids that name own cards of this learner, oldest first. */
+export async function filterOwnIds(owner: Owner, ids: readonly string[]): Promise<readonly string[]> {
+  const { query, userId } = await connect(owner);
+  return (await query<[string]>(selectExisting, { userId, ids: JSON.stringify([...new Set(ids)]) })).flat();
+}
+
+const selectUnstarted = `SELECT id FROM OwnCard WHERE userId = :userId
+  AND NOT EXISTS (SELECT 1 FROM CardState WHERE userId = :userId AND cardId = id) ORDER BY createdAt, id LIMIT :count`;
+
+const selectStamp = `SELECT count(*), (SELECT count(*) FROM CardState WHERE userId = :userId),
+  (SELECT id || createdAt FROM OwnCard ORDER BY rowid DESC LIMIT 1) FROM OwnCard WHERE userId = :userId`;
+
+/** No index has the order of new cards, so finding them reads every card. */
+const unstartedIds = makeMemo<Promise<[string][]>>(200);
+
+/** The oldest `count` cards that were never asked, and the number of all own cards. */
+export async function listUnstarted(userId: string, count: number): Promise<{ ids: readonly string[]; total: number }> {
+  const { query } = await connect(userId);
+  const stamp = (await query<[total: number, begun: number, newest: string]>(selectStamp, { userId }))[0]!;
+  if (stamp[0] === 0) return { ids: [], total: 0 };
+  const rows = await unstartedIds(`${userId} ${count} ${stamp}`, () => query(selectUnstarted, { userId, count }));
+  return { ids: rows.flat(), total: stamp[0] };
+}
+
+export async function countOwnCards(owner: Owner): Promise<number> {
+  const { prisma, userId } = await connect(owner);
+  return prisma.ownCard.count({ where: { userId } });
+}
+
+/** The rows of these texts, in the order of their gaps. */
+export async function findTexts(owner: Owner, guids: readonly string[]): Promise<readonly OwnCardRow[]> {
+  const { prisma, userId } = await connect(owner);
+  const rows = await prisma.ownCard.findMany({ where: { userId, guid: { in: [...guids] } }, omit });
+  return rows.sort((one, other) => one.gap - other.gap);
+}
+
+/** The guid of a card that has these values. */
+export async function findGuid(owner: Owner, values: Partial<Omit<OwnCardRow, 'lesson'>>): Promise<string | null> {
+  const { prisma, userId } = await connect(owner);
+  return (await prisma.ownCard.findFirst({ where: { userId, ...values }, select: { guid: true } }))?.guid ?? null;
+}
+
+/** The guid and the last change of each card, by its id. */
+export async function findRevisions(owner: Owner): Promise<ReadonlyMap<string, Pick<OwnCard, 'guid' | 'changedAt'>>> {
+  const { prisma, userId } = await connect(owner);
+  const rows = await prisma.ownCard.findMany({ where: { userId }, select: { id: true, guid: true, changedAt: true } });
+  return new Map(rows.map((row) => [row.id, row]));
+}
+
+/** The names of the pictures and sounds that the cards show. */
+export async function findMediaInUse(owner: Owner): Promise<ReadonlySet<string>> {
+  const { prisma, userId } = await connect(owner);
+  const where = { userId, OR: [{ front: { contains: mediaAddress } }, { back: { contains: mediaAddress } }] };
+  return new Set((await prisma.ownCard.findMany({ where, select: { front: true, back: true } })).flatMap(mediaIn));
+}
+
+export async function deleteOwnRows({ prisma, userId }: Transaction, cardIds: readonly string[]): Promise<void> {
+  for (const ids of inChunks(cardIds)) await prisma.ownCard.deleteMany({ where: { userId, id: { in: ids } } });
+}
+
+/** Replaces the rows that have the same ids. */
+export async function saveOwnRows(tx: Transaction, rows: readonly OwnCardRow[]): Promise<void> {
+  await deleteOwnRows(
+    tx,
+    rows.map(({ id }) => id),
+  );
+  if (rows.length > 0) await tx.prisma.ownCard.createMany({ data: rows.map((row) => ({ ...row, userId: tx.userId })) });
+}
+
+/** Of a card that both users have, the newer text stays. */
+export async function moveOwnCards(from: Transaction, to: Transaction): Promise<void> {
+  const [moved, kept] = [await findRevisions(from), await findRevisions(to)];
+  const shared = [...moved.keys()].filter((id) => kept.has(id));
+  const isNewer = (id: string): boolean => moved.get(id)!.changedAt > kept.get(id)!.changedAt;
+  await deleteOwnRows(to, shared.filter(isNewer));
+  await deleteOwnRows(
+    from,
+    shared.filter((id) => !isNewer(id)),
+  );
+  await from.prisma.ownCard.updateMany({ where: { userId: from.userId }, data: { userId: to.userId } });
+}

@@ -1,0 +1,136 @@
+// The table ReviewLog: all that happened to each card.
+import type { CardEvent } from '#lib/cards/schedule/fold.ts';
+import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
+import type { Day } from '#lib/day.ts';
+import type { CardRange } from './card-states.ts';
+import { connect, type Owner, type SqlValues, type Transaction } from './database.ts';
+import { idList, inChunks, inMs, insertRows, storedTime } from './sql.ts';
+
+/** By card, each in the order of arrival. */
+export type Logs = ReadonlyMap<string, readonly CardEvent[]>;
+
+type Row = [
+  cardId: string,
+  id: string,
+  kind: CardEvent['kind'],
+  at: number,
+  seen: number,
+  grade: GradeNumber,
+  undoes: string,
+  memory: string,
+];
+
+const selectLogs = (where: string): string => `SELECT cardId, id, kind, ${inMs('at')}, coalesce(seen, version - 1),
+  grade, undoes, memory FROM ReviewLog WHERE userId = :userId AND ${where} ORDER BY cardId, version`;
+
+function fromRow([, id, kind, at, seen, grade, undoes, memory]: Row): CardEvent {
+  if (kind === 'grade') return { id, at, seen, kind, grade };
+  if (kind === 'undo') return { id, at, seen, kind, undoes };
+  return kind === 'set' ? { id, at, seen, kind, memory: JSON.parse(memory) as Memory } : { id, at, seen, kind };
+}
+
+async function readLogs(owner: Owner, sql: string, values: SqlValues): Promise<Logs> {
+  const { query, userId } = await connect(owner);
+  const logs = new Map<string, CardEvent[]>();
+  for (const row of await query<Row>(sql, { ...values, userId } as SqlValues)) {
+    const log = logs.get(row[0]) ?? [];
+    log.push(fromRow(row));
+    logs.set(row[0], log);
+  }
+  return logs;
+}
+
+const selectByIds = selectLogs(`cardId IN ${idList}`);
+const selectByRange = selectLogs('cardId BETWEEN :first AND :last');
+
+export const findLogs = (owner: Owner, cardIds: readonly string[]): Promise<Logs> =>
+  readLogs(owner, selectByIds, { ids: JSON.stringify(cardIds) });
+
+export const findLogsIn = (owner: Owner, range: CardRange): Promise<Logs> => readLogs(owner, selectByRange, range);
+
+export async function findLog(owner: Owner, cardId: string): Promise<readonly CardEvent[]> {
+  return (await findLogs(owner, [cardId])).get(cardId) ?? [];
+}
+
+type LogEnd = {
+  readonly length: number;
+  readonly newestAt: number;
+  /** The undo of the new event has arrived before it. */
+  readonly isUndone: boolean;
+  /** Where an event with the new id is stored already. */
+  readonly storedFor: 'this card' | 'another' | null;
+};
+
+const selectEnd = `SELECT count(*), ${inMs('max(at)')}, total(undoes = :id),
+  (SELECT userId = :userId AND cardId = :cardId FROM ReviewLog WHERE id = :id)
+  FROM ReviewLog WHERE userId = :userId AND cardId = :cardId`;
+
+/** What there is to know before the event `id` is added, without reading a long log. */
+export async function findLogEnd({ query, userId }: Transaction, cardId: string, id: string): Promise<LogEnd> {
+  const rows = await query<[number, number | null, number, number | null]>(selectEnd, { userId, cardId, id });
+  const [length, newestAt, undos, isHere] = rows[0]!;
+  const storedFor = isHere === null ? null : isHere ? 'this card' : 'another';
+  return { length, newestAt: newestAt ?? 0, isUndone: undos > 0, storedFor };
+}
+
+const notUndoneSince = `FROM ReviewLog INDEXED BY ReviewLog_userId_at_idx WHERE userId = :userId AND at >= :since
+  AND id NOT IN (SELECT undoes FROM ReviewLog WHERE userId = :userId AND at >= :since AND undoes IS NOT NULL)`;
+
+export const notImported = `id NOT GLOB 'import-*'`;
+
+export type Activity = readonly [id: string, grades: number, firstGrade: number | null, lastBring: number | null];
+
+const selectActivity = `SELECT cardId, sum(kind = 'grade'), ${inMs(`min(at) FILTER (WHERE kind = 'grade')`)},
+  ${inMs(`max(at) FILTER (WHERE kind = 'bring')`)} ${notUndoneSince} AND at <= :until
+  AND kind IN ('grade', 'bring') AND ${notImported} GROUP BY cardId`;
+
+/** The cards that the learner graded or brought on this day. */
+export async function findActivity(owner: Owner, { start, end }: Day): Promise<ReadonlyMap<string, Activity>> {
+  const { query, userId } = await connect(owner);
+  const rows = await query<Activity>(selectActivity, { userId, since: storedTime(start), until: storedTime(end) });
+  return new Map(rows.map((row) => [row[0], row]));
+}
+
+/** The cards that got the grade Again since then. */
+export async function findForgotten(owner: Owner, since: number): Promise<ReadonlySet<string>> {
+  const { query, userId } = await connect(owner);
+  const sql = `SELECT cardId ${notUndoneSince} AND grade = 1`;
+  return new Set((await query<[string]>(sql, { userId, since: storedTime(since) })).flat());
+}
+
+/** With `before`, events other than grades count only if they are older. */
+export async function hasEvents(owner: Owner, before?: number): Promise<boolean> {
+  const { prisma, userId } = await connect(owner);
+  const filter = before === undefined ? {} : { OR: [{ kind: 'grade' }, { at: { lt: new Date(before) } }] };
+  return (await prisma.reviewLog.findFirst({ where: { userId, ...filter }, select: { id: true } })) !== null;
+}
+
+/** `length` is that of the card's log before. */
+export type NewEvents = { readonly cardId: string; readonly length: number; readonly added: readonly CardEvent[] };
+
+export async function addEvents(tx: Transaction, cards: readonly NewEvents[]): Promise<void> {
+  const rows = cards.flatMap(({ cardId, length, added }) =>
+    added.map((event, at) => ({
+      userId: tx.userId,
+      cardId,
+      id: event.id,
+      version: length + at + 1,
+      kind: event.kind,
+      grade: event.kind === 'grade' ? event.grade : null,
+      undoes: event.kind === 'undo' ? event.undoes : null,
+      memory: event.kind === 'set' ? JSON.stringify(event.memory) : null,
+      seen: event.seen === length + at ? null : event.seen,
+      at: storedTime(event.at),
+    })),
+  );
+  await insertRows(tx, 'ReviewLog', rows);
+}
+
+export async function deleteLogs({ prisma, userId }: Transaction, cardIds: readonly string[]): Promise<void> {
+  for (const ids of inChunks(cardIds)) await prisma.reviewLog.deleteMany({ where: { userId, cardId: { in: ids } } });
+}
+
+/** The two users must have no card in common. */
+export async function moveLogs({ prisma, userId }: Transaction, to: Transaction): Promise<void> {
+  await prisma.reviewLog.updateMany({ where: { userId }, data: { userId: to.userId } });
+}

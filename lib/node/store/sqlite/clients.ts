@@ -1,0 +1,95 @@
+// The two kinds of connection to a SQLite file. A connection has one transaction at a time, so callers take turns.
+import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
+import Sqlite from 'better-sqlite3';
+import { type Prisma, PrismaClient } from '#prisma/generated/client.ts';
+import type { Connection, SqlValues } from '../database.ts';
+
+type Work<Result> = (connection: Connection) => Promise<Result>;
+
+type PreparedClient = Pick<Connection, 'query'> & {
+  transact<Result>(work: Work<Result>): Promise<Result>;
+  close(): void;
+};
+
+const noPrisma = new Proxy({} as Prisma.TransactionClient, {
+  get(): never {
+    throw new Error('A transaction with `onlyPrepared` cannot use Prisma.');
+  },
+});
+
+export function openPrepared(file: string, pragmas: readonly string[]): PreparedClient {
+  const db = new Sqlite(file, { fileMustExist: true });
+  try {
+    if (db.pragma('journal_mode = WAL', { simple: true }) !== 'wal') {
+      throw new Error(`${file} cannot use SQLite's write-ahead log. Put it on a local disk.`);
+    }
+    for (const pragma of pragmas) db.pragma(pragma);
+  } catch (error) {
+    db.close();
+    throw error;
+  }
+  const statements = new Map<string, Sqlite.Statement>();
+  async function query<Row>(sql: string, values: SqlValues = []): Promise<Row[]> {
+    const statement = statements.get(sql) ?? db.prepare(sql);
+    statements.set(sql, statement);
+    if (statement.reader) return statement.raw().all(values) as Row[];
+    statement.run(values);
+    return [];
+  }
+  async function transact<Result>(work: Work<Result>): Promise<Result> {
+    await query('BEGIN IMMEDIATE');
+    try {
+      const result = await work({ prisma: noPrisma, query });
+      await query('COMMIT');
+      return result;
+    } finally {
+      if (db.inTransaction) await query('ROLLBACK');
+    }
+  }
+  return { query, transact, close: () => void db.close() };
+}
+
+type PrismaConnection = Pick<Connection, 'prisma'> & {
+  transact<Result>(userId: string, work: Work<Result>): Promise<Result>;
+  close(): Promise<void>;
+};
+
+/** Moving thousands of reviews takes a second or two, and much longer on a slow machine. */
+const maxTransactionMs = 60_000;
+
+/** Runs a statement inside Prisma's transaction, and gives the rows as a prepared one does. */
+async function rawQuery<Row>(prisma: Prisma.TransactionClient, sql: string, values: SqlValues): Promise<Row[]> {
+  const ordered: unknown[] = Array.isArray(values) ? values : [];
+  const named = values as Readonly<Record<string, unknown>>;
+  const text = sql.replace(/:(\w+)/g, (_, name: string) => {
+    ordered.push(named[name]);
+    return '?';
+  });
+  const rows = await prisma.$queryRawUnsafe<object[]>(text, ...ordered);
+  const plain = (value: unknown): unknown =>
+    typeof value === 'bigint' || typeof value === 'boolean' ? Number(value) : value;
+  return rows.map((row) => Object.values(row).map(plain) as Row);
+}
+
+export async function openPrisma(file: string, pragmas: readonly string[]): Promise<PrismaConnection> {
+  const client = new PrismaClient({
+    adapter: new PrismaBetterSqlite3({ url: `file:${file}`, fileMustExist: true }),
+    transactionOptions: { maxWait: maxTransactionMs, timeout: maxTransactionMs },
+    errorFormat: 'minimal',
+  });
+  for (const pragma of pragmas) await client.$queryRawUnsafe(`PRAGMA ${pragma}`);
+  async function transact<Result>(userId: string, work: Work<Result>): Promise<Result> {
+    try {
+      return await client.$transaction(async (prisma) => {
+        // BEGIN takes no lock, and a transaction that has read cannot wait for one.
+        await prisma.$executeRaw`UPDATE User SET name = name WHERE id = ${userId}`;
+        return work({ prisma, query: (sql, values) => rawQuery(prisma, sql, values) });
+      });
+    } catch (error) {
+      // A COMMIT that failed may leave the transaction open. Otherwise this fails, and does no harm.
+      await client.$executeRaw`ROLLBACK`.catch(() => {});
+      throw error;
+    }
+  }
+  return { prisma: client, transact, close: () => client.$disconnect() };
+}

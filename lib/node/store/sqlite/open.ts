@@ -1,0 +1,74 @@
+// The site's database as one SQLite file. Prisma's adapter keeps its connection to itself, so prepared statements have
+// their own. Each kind has one connection that writes and one that reads, which in WAL mode waits for no writer.
+import { realpathSync, statSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { makeMutex } from '#lib/node/mutex.ts';
+import { codeOfError } from '#prisma/advice.mjs';
+import type { Database } from '../database.ts';
+import { openPrepared, openPrisma } from './clients.ts';
+import { scrub } from './scrub.ts';
+
+/** A proxy gives up after a minute. */
+const defaultMaxWaitMs = 40_000;
+const firstPauseMs = 5;
+const maxPauseMs = 200;
+
+const readerPragmas = ['query_only = ON'];
+const writerPragmas = [
+  // A review is on the disk before the browser is told that it is saved.
+  'synchronous = FULL',
+  'foreign_keys = ON',
+  'secure_delete = ON',
+  // SQLite's own waiting would block the whole server, so `transact` waits instead.
+  'busy_timeout = 0',
+];
+
+const inodesOf = (file: string): string =>
+  [file, `${file}-wal`].map((name) => statSync(name, { throwIfNoEntry: false })?.ino).join();
+
+export async function openSqlite(file: string): Promise<Database> {
+  const opened: { close(): unknown }[] = [];
+  function kept<Client extends { close(): unknown }>(client: Client): Client {
+    opened.push(client);
+    return client;
+  }
+  /** The last connection to close moves the log into the file and deletes it. */
+  async function close(): Promise<void> {
+    for (const client of opened.toReversed()) await client.close();
+  }
+  try {
+    const preparedWriter = kept(openPrepared(file, writerPragmas));
+    const preparedReader = kept(openPrepared(file, readerPragmas));
+    const prismaWriter = kept(await openPrisma(file, writerPragmas));
+    const prismaReader = kept(await openPrisma(file, readerPragmas));
+    const realFile = realpathSync(file);
+    const inodes = inodesOf(realFile);
+    const inTurn = makeMutex();
+    return {
+      reader: { prisma: prismaReader.prisma, query: preparedReader.query },
+      async transact(userId, work, { onlyPrepared, maxWaitMs = defaultMaxWaitMs }) {
+        const giveUpAt = performance.now() + maxWaitMs;
+        for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(2 * pauseMs, maxPauseMs)) {
+          try {
+            return await inTurn(() =>
+              onlyPrepared ? preparedWriter.transact(work) : prismaWriter.transact(userId, work),
+            );
+          } catch (error) {
+            // Only taking the lock can fail in this way, so the work has not begun.
+            if (!codeOfError(error).startsWith('SQLITE_BUSY') || performance.now() >= giveUpAt) throw error;
+            await sleep(pauseMs);
+          }
+        }
+      },
+      async checkStorage() {
+        if (inodesOf(realFile) !== inodes) throw Object.assign(new Error(), { code: 'DATABASE_GONE' });
+      },
+      scrub: () => scrub(realFile),
+      close: () => inTurn(close),
+    };
+  } catch (error) {
+    // A monitor may call the health check every few seconds. Each failed call would leave a file open.
+    await close();
+    throw error;
+  }
+}

@@ -1,0 +1,77 @@
+// The table User: guests and accounts.
+import type { Prisma, User } from '#prisma/generated/client.ts';
+import { connect, database, type Owner, type Transaction } from './database.ts';
+
+export type Login = Pick<User, 'id' | 'email' | 'passwordHash' | 'sessionVersion'>;
+export type UserChange = Partial<Omit<User, 'id' | 'createdAt'>>;
+export type Profile = Pick<User, 'email' | 'name' | 'sessionVersion'> & { readonly guest: boolean };
+
+const selectProfile = `SELECT email, name, sessionVersion,
+  email IS NULL AND NOT EXISTS (SELECT 1 FROM OAuthAccount WHERE userId = :userId) FROM User WHERE id = :userId`;
+
+export async function findProfile(owner: Owner): Promise<Profile | null> {
+  const { query, userId } = await connect(owner);
+  const [row] = await query<[string | null, string | null, number, number]>(selectProfile, { userId });
+  return row ? { email: row[0], name: row[1], sessionVersion: row[2], guest: row[3] === 1 } : null;
+}
+
+async function findLogin(where: Prisma.UserWhereInput): Promise<Login | null> {
+  const select = { id: true, email: true, passwordHash: true, sessionVersion: true };
+  return (await database()).reader.prisma.user.findFirst({ where, select });
+}
+
+export const findLoginByEmail = (email: string): Promise<Login | null> => findLogin({ email });
+
+export const findLoginByReset = (resetHash: string, now: number): Promise<Login | null> =>
+  findLogin({ resetHash, resetUntil: { gt: new Date(now) } });
+
+export const findLoginByIdentity = (provider: string, providerAccountId: string): Promise<Login | null> =>
+  findLogin({ accounts: { some: { provider, providerAccountId } } });
+
+/** Changes the user, or creates one. */
+export async function saveUser({ prisma, userId: id }: Transaction, change: UserChange = {}): Promise<void> {
+  await prisma.user.upsert({ where: { id }, create: { id, ...change }, update: change, select: { id: true } });
+}
+
+/** Whether saving a user failed because another one has that e-mail. */
+export const isEmailTaken = (error: unknown): boolean => (error as { code?: string }).code === 'P2002';
+
+/** Every table refers to its user with ON DELETE CASCADE. */
+export async function deleteUser({ prisma, userId }: Transaction): Promise<void> {
+  await prisma.user.deleteMany({ where: { id: userId } });
+}
+
+/** Locks a second user's row, and returns the right to write their rows in the same transaction. */
+export async function lockOtherUser(tx: Transaction, userId: string): Promise<Transaction> {
+  await tx.prisma.user.updateMany({ where: { id: userId }, data: { sessionVersion: { increment: 0 } } });
+  return { ...tx, userId };
+}
+
+const none = { none: {} };
+/** The type asks for every table that belongs to a user. */
+const hasNoRows: Required<Pick<Prisma.UserWhereInput, Exclude<keyof Prisma.UserInclude, '_count'>>> = {
+  accounts: none,
+  attempts: none,
+  cardStates: none,
+  evenings: none,
+  fit: null,
+  lessonsRead: none,
+  levelResults: none,
+  media: none,
+  notes: none,
+  ownCards: none,
+  plan: null,
+  predictions: none,
+  quizAnswers: none,
+  reviewLogs: none,
+};
+
+export async function listEmptyGuests(createdBefore: number): Promise<readonly string[]> {
+  const where = { email: null, createdAt: { lt: new Date(createdBefore) }, ...hasNoRows };
+  return (await (await database()).reader.prisma.user.findMany({ where, select: { id: true } })).map(({ id }) => id);
+}
+
+/** Returns 1, or 0 if the guest has saved something meanwhile. */
+export async function deleteEmptyGuest({ prisma, userId }: Transaction): Promise<number> {
+  return (await prisma.user.deleteMany({ where: { id: userId, email: null, ...hasNoRows } })).count;
+}
