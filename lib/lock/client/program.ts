@@ -10,7 +10,6 @@ import type {
   DataOp,
   DataResult,
   Deadline,
-  Fence,
   Input,
   Json,
   Line,
@@ -26,36 +25,18 @@ import type {
   Program,
   Reaction,
 } from '../types/index.ts';
+import type { Disk, Over, ProgramMemory, Running } from './program-memory.ts';
 
-type Running = {
-  readonly over: false;
-  /** How often the client has been started. It ignores answers to requests from before a crash. */
-  readonly life: number;
-  /** The number of acquisitions, including those before a crash. It makes lock values unique. */
-  readonly tries: number;
-  readonly line: number;
-  readonly waiting: LockOp['op'] | 'data' | 'store' | null;
-  readonly lock: Json;
-  /** Does the client believe that it holds the lock? */
-  readonly believes: boolean;
-  readonly fence: Fence;
-  readonly validUntil: Deadline | null;
-  readonly value: number | null;
-  /** The outcome if the program ends now. A jump sets it; the lines after the jump still run. */
-  readonly outcome: Outcome;
-  /** Set while the lock is in jeopardy; the client runs no line then. `due`: a line is ready to run afterwards. */
-  readonly jeopardy?: { readonly due: boolean };
-  /** With a session that outlives its locks: the client has acquired a lock and not released it yet. */
-  readonly holds?: boolean;
-  /** With `minHold`: the lock stays taken until then. */
-  readonly keepUntil?: Deadline;
+/** The parts of a client that stay the same during a run. */
+type Client = {
+  readonly program: Program;
+  readonly lock: LockClient;
+  readonly self: NodeId;
+  /** The data is in the lock server, so reads and writes go through the lock client. */
+  readonly dataInside: boolean;
 };
-/** `lock` is set while the process lives on with a session that still matters. */
-type Over = { readonly over: true; readonly outcome: Outcome; readonly lock?: Json };
-type ProgramMemory = Running | Over;
-type Disk = { readonly life: number; readonly tries: number };
-
-type Doing = { readonly state: ProgramMemory; readonly commands: Command[] };
+type Grant = Extract<LockResult, { readonly ok: true }>;
+type Reply = { readonly state: ProgramMemory; readonly commands: Command[] };
 
 /** The timer of a program with `stopBefore`. */
 const STOP = 'stop before the lease ends';
@@ -78,234 +59,248 @@ export function programActor(
   self: NodeId,
   dataInside = false,
 ): Actor<ProgramMemory> {
-  const { lines, onLost = 'stop', stopBefore, minHold } = program;
-
-  const proceed = (state: Running, line: number, commands: Command[]): Doing => {
-    const next = lines[line];
-    if (!next) return end(state, state.outcome, commands);
-    commands.push({ do: 'nextLine', name: lineName(next.run), after: null });
-    return { state: { ...state, line, waiting: null }, commands };
-  };
-
-  // Keep only the outcome, so that runs with the same result end in the same world.
-  const end = (state: Running, outcome: Outcome, commands: Command[]): Doing => {
-    leave(state, commands);
-    commands.push({ do: 'note', event: { kind: 'finished', who: self, outcome } });
-    const session = lock.finish?.(state.lock, state.holds === true);
-    commands.push(...(session?.commands ?? []));
-    return { state: session?.state ? { over: true, outcome, lock: session.state } : { over: true, outcome }, commands };
-  };
-
-  const liveOn = (state: Over, input: Input, clock: LocalClock): Doing => {
-    const isForLock = input.kind === 'message' ? input.from !== RESOURCE : input.kind !== 'line';
-    if (state.lock === undefined || !isForLock) return { state, commands: [] };
-    const { state: after, commands } = lock.on(state.lock, input, clock);
-    return { state: { ...state, lock: after }, commands: [...commands] };
-  };
-
-  const leave = (state: Running, commands: Command[]): Running => {
-    if (!state.believes) return state;
-    if (stopBefore !== undefined) commands.push({ do: 'cancelTimer', key: STOP });
-    commands.push({ do: 'note', event: { kind: 'left', who: self } });
-    return { ...state, believes: false };
-  };
-
-  const start = (disk: Disk | null): Doing => {
-    const life = (disk?.life ?? 0) + 1;
-    const tries = disk?.tries ?? 0;
-    const state: Running = {
-      over: false,
-      life,
-      tries,
-      line: 0,
-      waiting: null,
-      lock: null,
-      believes: false,
-      fence: 0,
-      validUntil: null,
-      value: null,
-      outcome: 'done',
-    };
-    return proceed(state, 0, [{ do: 'save', disk: { life, tries } }]);
-  };
-
-  const runLine = (state: Running, line: Line, clock: LocalClock): Doing => {
-    const commands: Command[] = [];
-    switch (line.op) {
-      case 'acquire': {
-        const tries = state.tries + 1;
-        commands.push({ do: 'save', disk: { life: state.life, tries } });
-        return ask({ ...state, tries }, line, clock, commands);
-      }
-      case 'extend':
-        return ask(state, line, clock, commands);
-      case 'release':
-        return release(state, line, clock, commands);
-      case 'stillMine': {
-        const needed = line.atLeast ? later(clock.monotonic, line.atLeast) : clock.monotonic;
-        const lapsed = state.validUntil !== null && isOver(state.validUntil, needed);
-        if (!lapsed) return proceed(state, state.line + 1, commands);
-        return proceed({ ...leave(state, commands), outcome: 'lost' }, line.else, commands);
-      }
-      case 'ifFree':
-        return state.value === 0
-          ? proceed(state, state.line + 1, commands)
-          : proceed({ ...state, outcome: 'taken' }, line.else, commands);
-      case 'read':
-      case 'write':
-      case 'compareAndWrite': {
-        const known = state.value ?? 0;
-        if (dataInside) return access(state, { op: line.op, known }, clock, commands);
-        const expires = line.op === 'write' && line.within !== undefined ? later(clock.wall, line.within) : null;
-        commands.push(storeRequest(line.op, known, state.fence, state.life, expires));
-        return { state: { ...state, waiting: 'store' }, commands };
-      }
-      case 'work': {
-        const next = lines[state.line + 1];
-        if (!next) return end(state, state.outcome, commands);
-        commands.push({ do: 'nextLine', name: lineName(next.run), after: line.takes });
-        return { state: { ...state, line: state.line + 1 }, commands };
-      }
-      case 'goto':
-        return proceed(state, line.line, commands);
-    }
-  };
-
-  const release = (before: Running, line: LockOp, clock: LocalClock, commands: Command[]): Doing => {
-    // The critical section ends here, before the message is sent.
-    const { keepUntil, ...state } = leave(before, commands);
-    const keep = keepUntil === undefined ? 0 : instantOf(keepUntil).$at - clock.monotonic.$at;
-    if (keep <= 0) return ask(state, line, clock, commands);
-    if (lock.keeps) return ask(state, { op: 'release', keep }, clock, commands);
-    commands.push({ do: 'nextLine', name: lineName(line), after: [keep, keep] });
-    return { state, commands };
-  };
-
-  // 'A1', but 'r1-1': without the dash, the 11th value of r1 would equal the first of r11.
-  const uniqueValue = ({ tries }: Running) => (/\d$/.test(self) ? `${self}-${tries}` : `${self}${tries}`);
-
-  const ask = (state: Running, op: LockOp, clock: LocalClock, commands: Command[]): Doing => {
-    commands.push({ do: 'note', event: { kind: 'asked', who: self, op: op.op } });
-    const reaction = lock.call(state.lock, op, clock, uniqueValue(state));
-    return hear({ ...state, waiting: op.op }, reaction, clock, commands);
-  };
-
-  const access = (state: Running, op: DataOp, clock: LocalClock, commands: Command[]): Doing => {
-    const reaction = lock.call(state.lock, op, clock, uniqueValue(state));
-    return hear({ ...state, waiting: 'data' }, reaction, clock, commands);
-  };
-
-  /** Handles a reaction of the lock client: news, a result, or only commands. */
-  const hear = (state: Running, reaction: LockReaction, clock: LocalClock, commands: Command[]): Doing => {
-    commands.push(...reaction.commands);
-    const heard: Running = { ...state, lock: reaction.state };
-    const op = state.waiting;
-    if (reaction.news) return learn(heard, reaction.news, clock, commands);
-    if (op === 'data' && reaction.data) return accessed(heard, reaction.data, commands);
-    if (!reaction.result || op === null || op === 'store' || op === 'data') return { state: heard, commands };
-    return settle(heard, op, withoutEndlessLease(reaction.result), clock, commands);
-  };
-
-  const settle = (
-    state: Running,
-    op: LockOp['op'],
-    result: LockResult,
-    clock: LocalClock,
-    commands: Command[],
-  ): Doing => {
-    commands.push({ do: 'note', event: { kind: 'answered', who: self, op, result } });
-    const next = state.line + 1;
-    // If the release fails, the lock had been lost earlier, but the work is done. If the release is a commit, a failure means
-    // that nothing was done.
-    if (op === 'release' && dataInside && !result.ok) return end(withoutLock(state), result.why, commands);
-    if (op === 'release') return proceed(withoutLock(state), next, commands);
-    if (!result.ok) {
-      const line = lines[state.line]?.run;
-      const instead = line?.op === 'acquire' ? line.else : undefined;
-      if (instead === undefined) return end(state, result.why, commands);
-      return proceed({ ...withoutLock(state), outcome: result.why }, instead, commands);
-    }
-    const fence = op === 'acquire' ? result.fence : state.fence;
-    const validUntil = result.validUntil && deadline(result.validUntil);
-    stopInTime(validUntil, clock, commands);
-    const { jeopardy: _over, ...safe } = state;
-    const outcome = GAVE_UP.includes(state.outcome) ? 'done' : state.outcome;
-    const keeps = minHold && op === 'acquire' ? { keepUntil: deadline(later(clock.monotonic, minHold)) } : {};
-    const holding: Running = { ...safe, believes: true, fence, validUntil, outcome, ...keeps };
-    return proceed(lock.finish ? { ...holding, holds: true } : holding, next, commands);
-  };
-
-  const withoutLock = (state: Running): Running => {
-    const session = lock.finish ? { holds: false } : { lock: null };
-    return { ...state, ...session, fence: 0, validUntil: null };
-  };
-
-  const stopInTime = (validUntil: Deadline | null, clock: LocalClock, commands: Command[]): void => {
-    if (stopBefore === undefined || validUntil === null) return;
-    const left: Ms = Math.max(0, instantOf(validUntil).$at - clock.monotonic.$at - stopBefore);
-    commands.push({ do: 'setTimer', key: STOP, after: [left, left] });
-  };
-
-  /** Ignores news about a lock that the client has stopped believing in. In jeopardy, the client runs no line. */
-  const learn = (state: Running, news: News, clock: LocalClock, commands: Command[]): Doing => {
-    if (!state.believes && !state.jeopardy) return { state, commands };
-    if (news.kind === 'jeopardy') {
-      const doubts = state.believes && onLost !== 'ignore';
-      return { state: doubts ? { ...leave(state, commands), jeopardy: { due: false } } : state, commands };
-    }
-    if (news.kind === 'lost') {
-      return onLost === 'ignore' ? { state, commands } : end(state, 'lost', commands);
-    }
-    const { jeopardy, ...safe } = state;
-    const result: LockResult = { ok: true, fence: state.fence, validUntil: news.validUntil };
-    commands.push({ do: 'note', event: { kind: 'answered', who: self, op: jeopardy ? 'acquire' : 'extend', result } });
-    const validUntil = news.validUntil && deadline(news.validUntil);
-    stopInTime(validUntil, clock, commands);
-    const line = lines[state.line];
-    if (jeopardy?.due && line) commands.push({ do: 'nextLine', name: lineName(line.run), after: null });
-    return { state: { ...safe, believes: true, validUntil }, commands };
-  };
-
-  /** A failed access ends the program, except for a conflict in a `compareAndWrite` that says where to go on. */
-  const accessed = (state: Running, result: DataResult, commands: Command[]): Doing => {
-    if (result.ok) return proceed({ ...state, value: result.value }, state.line + 1, commands);
-    const line = lines[state.line]?.run;
-    const retry = line?.op === 'compareAndWrite' && result.why === 'conflict' ? line.else : undefined;
-    return retry === undefined ? end(state, result.why, commands) : proceed(state, retry, commands);
-  };
-
-  const react = (state: Running, input: Input, clock: LocalClock): Doing => {
-    switch (input.kind) {
-      case 'line': {
-        if (state.jeopardy) return { state: { ...state, jeopardy: { due: true } }, commands: [] };
-        const line = lines[state.line];
-        return line ? runLine(state, line.run, clock) : { state, commands: [] };
-      }
-      case 'message': {
-        if (input.from !== RESOURCE) return hear(state, lock.on(state.lock, input, clock), clock, []);
-        const reply = input.body as StoreReply;
-        if (state.waiting !== 'store' || reply.life !== state.life) return { state, commands: [] };
-        return accessed(
-          state,
-          reply.why === null ? { ok: true, value: reply.value } : { ok: false, why: reply.why },
-          [],
-        );
-      }
-      case 'timer':
-        if (input.key === STOP) return state.believes ? end(state, 'lost', []) : { state, commands: [] };
-        return hear(state, lock.on(state.lock, input, clock), clock, []);
-      default:
-        return hear(state, lock.on(state.lock, input, clock), clock, []);
-    }
-  };
-
+  const client: Client = { program, lock, self, dataInside };
   return {
     on(state, input, clock): Reaction<ProgramMemory> {
-      if (input.kind === 'start') return start(input.disk as Disk | null);
+      if (input.kind === 'start') return start(client, input.disk as Disk | null);
       if (state === null) return { state: { over: true, outcome: 'lost' }, commands: [] };
-      return state.over ? liveOn(state, input, clock) : react(state, input, clock);
+      return state.over ? onInputAfterEnd(client, state, input, clock) : onInput(client, state, input, clock);
     },
   };
+}
+
+// ---- inputs
+
+function start(client: Client, disk: Disk | null): Reply {
+  const life = (disk?.life ?? 0) + 1;
+  const tries = disk?.tries ?? 0;
+  const state: Running = {
+    over: false,
+    life,
+    tries,
+    line: 0,
+    waiting: null,
+    lock: null,
+    believes: false,
+    fence: 0,
+    validUntil: null,
+    value: null,
+    outcome: 'done',
+  };
+  return goToLine(client, state, 0, [{ do: 'save', disk: { life, tries } }]);
+}
+
+function onInput(client: Client, state: Running, input: Input, clock: LocalClock): Reply {
+  if (input.kind === 'line') {
+    if (state.jeopardy) return { state: { ...state, jeopardy: { due: true } }, commands: [] };
+    const line = client.program.lines[state.line];
+    return line ? runLine(client, state, line.run, clock) : { state, commands: [] };
+  }
+  if (input.kind === 'message' && input.from === RESOURCE) return onStoreReply(client, state, input.body as StoreReply);
+  if (input.kind === 'timer' && input.key === STOP) {
+    return state.believes ? endProgram(client, state, 'lost', []) : { state, commands: [] };
+  }
+  return onReaction(client, state, client.lock.on(state.lock, input, clock), clock, []);
+}
+
+/** A session may outlive the program, so its lock client still gets messages and timers. */
+function onInputAfterEnd({ lock }: Client, state: Over, input: Input, clock: LocalClock): Reply {
+  const isForLock = input.kind === 'message' ? input.from !== RESOURCE : input.kind !== 'line';
+  if (state.lock === undefined || !isForLock) return { state, commands: [] };
+  const { state: after, commands } = lock.on(state.lock, input, clock);
+  return { state: { ...state, lock: after }, commands: [...commands] };
+}
+
+// ---- run the lines
+
+function runLine(client: Client, state: Running, line: Line, clock: LocalClock): Reply {
+  const commands: Command[] = [];
+  switch (line.op) {
+    case 'acquire': {
+      const tries = state.tries + 1;
+      commands.push({ do: 'save', disk: { life: state.life, tries } });
+      return callLock(client, { ...state, tries }, line, clock, commands);
+    }
+    case 'extend':
+      return callLock(client, state, line, clock, commands);
+    case 'release':
+      return release(client, state, line, clock, commands);
+    case 'stillMine': {
+      const needed = line.atLeast ? later(clock.monotonic, line.atLeast) : clock.monotonic;
+      const lapsed = state.validUntil !== null && isOver(state.validUntil, needed);
+      if (!lapsed) return goToLine(client, state, state.line + 1, commands);
+      return goToLine(client, { ...stopBelieving(client, state, commands), outcome: 'lost' }, line.else, commands);
+    }
+    case 'ifFree':
+      return state.value === 0
+        ? goToLine(client, state, state.line + 1, commands)
+        : goToLine(client, { ...state, outcome: 'taken' }, line.else, commands);
+    case 'read':
+    case 'write':
+    case 'compareAndWrite': {
+      const known = state.value ?? 0;
+      if (client.dataInside) return accessData(client, state, { op: line.op, known }, clock, commands);
+      const expires = line.op === 'write' && line.within !== undefined ? later(clock.wall, line.within) : null;
+      commands.push(storeRequest(line.op, known, state.fence, state.life, expires));
+      return { state: { ...state, waiting: 'store' }, commands };
+    }
+    case 'work': {
+      const next = client.program.lines[state.line + 1];
+      if (!next) return endProgram(client, state, state.outcome, commands);
+      commands.push({ do: 'nextLine', name: lineName(next.run), after: line.takes });
+      return { state: { ...state, line: state.line + 1 }, commands };
+    }
+    case 'goto':
+      return goToLine(client, state, line.line, commands);
+  }
+}
+
+function goToLine(client: Client, state: Running, line: number, commands: Command[]): Reply {
+  const next = client.program.lines[line];
+  if (!next) return endProgram(client, state, state.outcome, commands);
+  commands.push({ do: 'nextLine', name: lineName(next.run), after: null });
+  return { state: { ...state, line, waiting: null }, commands };
+}
+
+/** Keeps only the outcome, so that runs with the same result end in the same world. */
+function endProgram(client: Client, state: Running, outcome: Outcome, commands: Command[]): Reply {
+  stopBelieving(client, state, commands);
+  commands.push({ do: 'note', event: { kind: 'finished', who: client.self, outcome } });
+  const session = client.lock.finish?.(state.lock, state.holds === true);
+  commands.push(...(session?.commands ?? []));
+  return { state: session?.state ? { over: true, outcome, lock: session.state } : { over: true, outcome }, commands };
+}
+
+function stopBelieving({ program, self }: Client, state: Running, commands: Command[]): Running {
+  if (!state.believes) return state;
+  if (program.stopBefore !== undefined) commands.push({ do: 'cancelTimer', key: STOP });
+  commands.push({ do: 'note', event: { kind: 'left', who: self } });
+  return { ...state, believes: false };
+}
+
+// ---- call the lock client
+
+function release(client: Client, before: Running, line: LockOp, clock: LocalClock, commands: Command[]): Reply {
+  // The critical section ends here, before the message is sent.
+  const { keepUntil, ...state } = stopBelieving(client, before, commands);
+  const keep = keepUntil === undefined ? 0 : instantOf(keepUntil).$at - clock.monotonic.$at;
+  if (keep <= 0) return callLock(client, state, line, clock, commands);
+  if (client.lock.keeps) return callLock(client, state, { op: 'release', keep }, clock, commands);
+  commands.push({ do: 'nextLine', name: lineName(line), after: [keep, keep] });
+  return { state, commands };
+}
+
+function callLock(client: Client, state: Running, op: LockOp, clock: LocalClock, commands: Command[]): Reply {
+  commands.push({ do: 'note', event: { kind: 'asked', who: client.self, op: op.op } });
+  const reaction = client.lock.call(state.lock, op, clock, uniqueValue(client, state));
+  return onReaction(client, { ...state, waiting: op.op }, reaction, clock, commands);
+}
+
+function accessData(client: Client, state: Running, op: DataOp, clock: LocalClock, commands: Command[]): Reply {
+  const reaction = client.lock.call(state.lock, op, clock, uniqueValue(client, state));
+  return onReaction(client, { ...state, waiting: 'data' }, reaction, clock, commands);
+}
+
+/** 'A1', but 'r1-1': without the dash, the 11th value of r1 would equal the first of r11. */
+function uniqueValue({ self }: Client, { tries }: Running): string {
+  return /\d$/.test(self) ? `${self}-${tries}` : `${self}${tries}`;
+}
+
+// ---- handle results and news
+
+/** Handles a reaction of the lock client: news, a result, or only commands. */
+function onReaction(
+  client: Client,
+  before: Running,
+  reaction: LockReaction,
+  clock: LocalClock,
+  commands: Command[],
+): Reply {
+  commands.push(...reaction.commands);
+  const state: Running = { ...before, lock: reaction.state };
+  const op = state.waiting;
+  if (reaction.news) return onNews(client, state, reaction.news, clock, commands);
+  if (op === 'data' && reaction.data) return onDataResult(client, state, reaction.data, commands);
+  if (!reaction.result || op === null || op === 'store' || op === 'data') return { state, commands };
+  const result = withoutEndlessLease(reaction.result);
+  commands.push({ do: 'note', event: { kind: 'answered', who: client.self, op, result } });
+  if (op === 'release') return onReleased(client, state, result, commands);
+  return result.ok ? onGranted(client, state, result, clock, commands) : onFailed(client, state, result.why, commands);
+}
+
+/** An acquisition or an extension has succeeded. */
+function onGranted(client: Client, state: Running, grant: Grant, clock: LocalClock, commands: Command[]): Reply {
+  const { minHold } = client.program;
+  const acquired = state.waiting === 'acquire';
+  const fence = acquired ? grant.fence : state.fence;
+  const validUntil = grant.validUntil && deadline(grant.validUntil);
+  setStopTimer(client, validUntil, clock, commands);
+  const { jeopardy: _over, ...safe } = state;
+  const outcome = GAVE_UP.includes(state.outcome) ? 'done' : state.outcome;
+  const keeps = minHold && acquired ? { keepUntil: deadline(later(clock.monotonic, minHold)) } : {};
+  const holding: Running = { ...safe, believes: true, fence, validUntil, outcome, ...keeps };
+  return goToLine(client, client.lock.finish ? { ...holding, holds: true } : holding, state.line + 1, commands);
+}
+
+/** A failed acquisition or extension ends the program, except for an `acquire` that says where to go on. */
+function onFailed(client: Client, state: Running, outcome: Outcome, commands: Command[]): Reply {
+  const line = client.program.lines[state.line]?.run;
+  const instead = line?.op === 'acquire' ? line.else : undefined;
+  if (instead === undefined) return endProgram(client, state, outcome, commands);
+  return goToLine(client, { ...withoutLock(client, state), outcome }, instead, commands);
+}
+
+function onReleased(client: Client, state: Running, result: LockResult, commands: Command[]): Reply {
+  // If the release fails, the lock had been lost earlier, but the work is done. If the release is a commit, a failure
+  // means that nothing was done.
+  if (client.dataInside && !result.ok) return endProgram(client, withoutLock(client, state), result.why, commands);
+  return goToLine(client, withoutLock(client, state), state.line + 1, commands);
+}
+
+/** Ignores news about a lock that the client has stopped believing in. In jeopardy, the client runs no line. */
+function onNews(client: Client, state: Running, news: News, clock: LocalClock, commands: Command[]): Reply {
+  const { program, self } = client;
+  if (!state.believes && !state.jeopardy) return { state, commands };
+  if (news.kind === 'jeopardy') {
+    if (!state.believes || program.onLost === 'ignore') return { state, commands };
+    return { state: { ...stopBelieving(client, state, commands), jeopardy: { due: false } }, commands };
+  }
+  if (news.kind === 'lost') {
+    return program.onLost === 'ignore' ? { state, commands } : endProgram(client, state, 'lost', commands);
+  }
+  const { jeopardy, ...safe } = state;
+  const result: LockResult = { ok: true, fence: state.fence, validUntil: news.validUntil };
+  commands.push({ do: 'note', event: { kind: 'answered', who: self, op: jeopardy ? 'acquire' : 'extend', result } });
+  const validUntil = news.validUntil && deadline(news.validUntil);
+  setStopTimer(client, validUntil, clock, commands);
+  const line = program.lines[state.line];
+  if (jeopardy?.due && line) commands.push({ do: 'nextLine', name: lineName(line.run), after: null });
+  return { state: { ...safe, believes: true, validUntil }, commands };
+}
+
+function onStoreReply(client: Client, state: Running, { life, why, value }: StoreReply): Reply {
+  if (state.waiting !== 'store' || life !== state.life) return { state, commands: [] };
+  return onDataResult(client, state, why === null ? { ok: true, value } : { ok: false, why }, []);
+}
+
+/** A failed access ends the program, except for a conflict in a `compareAndWrite` that says where to go on. */
+function onDataResult(client: Client, state: Running, result: DataResult, commands: Command[]): Reply {
+  if (result.ok) return goToLine(client, { ...state, value: result.value }, state.line + 1, commands);
+  const line = client.program.lines[state.line]?.run;
+  const retry = line?.op === 'compareAndWrite' && result.why === 'conflict' ? line.else : undefined;
+  if (retry === undefined) return endProgram(client, state, result.why, commands);
+  return goToLine(client, state, retry, commands);
+}
+
+function setStopTimer({ program }: Client, validUntil: Deadline | null, clock: LocalClock, commands: Command[]): void {
+  if (program.stopBefore === undefined || validUntil === null) return;
+  const left: Ms = Math.max(0, instantOf(validUntil).$at - clock.monotonic.$at - program.stopBefore);
+  commands.push({ do: 'setTimer', key: STOP, after: [left, left] });
+}
+
+function withoutLock({ lock }: Client, state: Running): Running {
+  const session = lock.finish ? { holds: false } : { lock: null };
+  return { ...state, ...session, fence: 0, validUntil: null };
 }
 
 function withoutEndlessLease(result: LockResult): LockResult {
