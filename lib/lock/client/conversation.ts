@@ -10,8 +10,7 @@ import type {
   BackendOptions,
   Command,
   DataOp,
-  Deadline,
-  Instant,
+  Input,
   Json,
   LocalClock,
   LockClient,
@@ -22,6 +21,7 @@ import type {
   NodeId,
   Reaction,
 } from '../types/index.ts';
+import type { Call, ClientState, Own } from './conversation-state.ts';
 import type { Acquire, Ask, Context, Next, Recipe, Update } from './recipe.ts';
 
 export type * from './recipe.ts';
@@ -41,269 +41,287 @@ const PATIENCE = 'patience is over';
 const RENEW = 'renew';
 const ALARM = 'alarm';
 
-type Call = {
-  readonly op: LockOp | DataOp;
-  readonly tag: string;
-  readonly sentAt: Instant;
-  readonly patientUntil: Deadline;
-  readonly inDoubt: boolean;
-  /** Set while a release cleans up after an acquisition that has failed with this result. */
-  readonly failed?: LockResult;
+type Envelope = { readonly tag: string | null; readonly [key: string]: Json };
+/** The parts of a lock client that stay the same during a run. */
+type Client = {
+  readonly recipe: Recipe<Own>;
+  readonly options: BackendOptions;
+  readonly hasTimeout: boolean;
+  /** The session outlives its locks. */
+  readonly keepsSession: boolean;
+  /** After an operation with an unknown result, the client releases until it gets an answer. */
+  readonly cleansUp: boolean;
 };
-type Talk<S> = {
-  readonly own: S | null;
-  readonly unique: string;
-  readonly call: Call | null;
-  /**
-   * How many requests had no answer when the client stopped waiting for one. Only these can be answered too late, so only they
-   * need a new tag. Counting every request would give equal worlds different states.
-   */
-  readonly late: number;
-  readonly ttl: Ms;
-  /** The period of the renewals; null if there are none. */
-  readonly renewing: Ms | null;
-  /** The last renewal and the servers that have not answered it. Answers to older renewals are ignored. */
-  readonly renewal: { readonly tag: string; readonly sentAt: Instant; readonly from: readonly NodeId[] } | null;
-  /** A request of this session got no answer, so the server may have a lock that the client does not know of. */
-  readonly unsure?: true;
-};
-
-type Envelope = { readonly tag: string | null };
+type Reply = LockReaction<Json>;
 
 /** Makes a lock client from a recipe. */
 export function conversation<S extends Json, B extends Json>(
   recipe: Recipe<S, B>,
   options: BackendOptions,
 ): LockClient {
-  const timed = options.timeout < FOREVER;
-  const kept = recipe.endSession !== undefined && keepsSession(options);
-  const cleansUp = recipe.endSession !== undefined && options.guaranteedDelete;
-
-  const contextOf = (talk: Talk<S>, call: Call, clock: LocalClock): Context => {
-    const { op, sentAt, patientUntil, inDoubt } = call;
-    return { op, clock, unique: talk.unique, sentAt, patientUntil, inDoubt };
+  const client: Client = {
+    recipe: recipe as Recipe<Json> as Recipe<Own>,
+    options,
+    hasTimeout: options.timeout < FOREVER,
+    keepsSession: recipe.endSession !== undefined && keepsSession(options),
+    cleansUp: recipe.endSession !== undefined && options.guaranteedDelete,
   };
-
-  const send = (ask: Ask, tag: string | null): Command => ({ ...ask, do: 'send', body: { ...ask.body, tag } });
-
-  const proceed = (talk: Talk<S>, call: Call, next: Next<S>, clock: LocalClock, commands: Command[]): Reply => {
-    for (const ask of next.tell ?? []) commands.push(send(ask, null));
-    let state: Talk<S> = { ...talk, own: next.own };
-    if (next.newSession && talk.renewal) state = { ...state, renewal: null, late: (talk.late + 1) % TAGS };
-    if (next.keepAlive) state = keepAlive(state, call.op, commands);
-    if (next.alarm !== undefined) commands.push(alarmIn(next.alarm));
-    switch (next.do) {
-      case 'ask': {
-        const tag = `${talk.unique} ${next.step ?? call.op.op}${talk.late === 0 ? '' : ` ${talk.late}`}`;
-        // The client counts a lease from here: it may begin as soon as the request is sent. If it counted from the answer, a slow
-        // answer would make it believe in the lock for longer than the server does.
-        const asked: Call = { ...call, tag, sentAt: clock.monotonic };
-        commands.push(...next.asks.map((ask) => send(ask, tag)));
-        if (timed && next.queued) commands.push({ do: 'cancelTimer', key: ANSWER });
-        if (timed && !next.queued) commands.push(timer(ANSWER, options.timeout + (next.longer ?? 0)));
-        return { state: { ...state, call: asked }, commands };
-      }
-      case 'await-answers':
-        return { state: { ...state, call }, commands };
-      case 'await-message':
-        if (timed) commands.push({ do: 'cancelTimer', key: ANSWER });
-        return { state: { ...state, call }, commands };
-      case 'again': {
-        if (timed) commands.push({ do: 'cancelTimer', key: ANSWER });
-        if (isOver(call.patientUntil, clock.monotonic)) {
-          for (const ask of next.farewell ?? []) commands.push(send(ask, null));
-          return end(state, next.refused ?? HELD, call, clock, commands);
-        }
-        const after = next.after === undefined ? options.retry : ([next.after, next.after] as const);
-        commands.push({ do: 'setTimer', key: AGAIN, after });
-        return { state: { ...state, call }, commands };
-      }
-      case 'end':
-        return { ...end(state, next.result, call, clock, commands), ...(next.endsBoth ? { endsBoth: true } : {}) };
-      case 'answer':
-        if (timed) commands.push({ do: 'cancelTimer', key: ANSWER });
-        return { state: { ...state, call: null }, commands, data: next.data };
-    }
-  };
-
-  const end = (talk: Talk<S>, result: LockResult, call: Call, clock: LocalClock, commands: Command[]): Reply => {
-    const { op } = call;
-    if (timed) commands.push({ do: 'cancelTimer', key: ANSWER });
-    if (op.op === 'acquire' && recipe.onPatienceOver && op.patience < FOREVER) {
-      // Patience may run out between two attempts.
-      commands.push({ do: 'cancelTimer', key: PATIENCE }, { do: 'cancelTimer', key: AGAIN });
-    }
-    const isUnknown = !result.ok && !result.definite && op.op !== 'extend';
-    if (isUnknown && cleansUp) {
-      const release: Call = { ...call, op: { op: 'release' }, ...(op.op === 'acquire' ? { failed: result } : {}) };
-      return proceed(talk, release, recipe.begin(talk.own, contextOf(talk, release, clock)), clock, commands);
-    }
-    let state: Talk<S> = { ...(isUnknown ? unsure(talk) : talk), call: null };
-    if (op.op === 'acquire' && result.ok) state = keepAlive(state, op, commands);
-    if (call.failed || (op.op === 'acquire' && !result.ok)) state = letGo(state, commands);
-    return { state, commands, result: call.failed ?? result };
-  };
-
-  const unsure = (talk: Talk<S>): Talk<S> => (kept ? { ...talk, unsure: true } : talk);
-
-  /** The client no longer wants the lock. A session that is kept goes on. */
-  const letGo = (talk: Talk<S>, commands: Command[]): Talk<S> => {
-    if (!kept) return stopRenewing(talk, commands);
-    if (recipe.onAlarm) commands.push({ do: 'cancelTimer', key: ALARM });
-    return talk;
-  };
-
-  /**
-   * The process lives on, and so does its session. That matters only if the session may still have a lock. Otherwise the session
-   * ends here, so that the run ends too.
-   */
-  const finish = (state: Json, holds: boolean): Reaction => {
-    const talk = state as Talk<S> | null;
-    if (talk === null || talk.own === null) return { state: null, commands: [] };
-    if (talk.unsure && !holds && talk.renewing !== null) return { state: talk, commands: [] };
-    // Other threads may still need a shared session, and a session without heartbeats expires.
-    const ends = options.session === 'per-client' && talk.renewing !== null;
-    const commands = (ends ? (recipe.endSession?.(talk.own) ?? []) : []).map((ask) => send(ask, null));
-    stopRenewing(talk, commands);
-    return { state: null, commands };
-  };
-
-  const keepAlive = (talk: Talk<S>, op: LockOp | DataOp, commands: Command[]): Talk<S> => {
-    if (op.op !== 'acquire' || op.renew === undefined || talk.renewing !== null) return talk;
-    commands.push(timer(RENEW, op.renew));
-    return { ...talk, renewing: op.renew };
-  };
-
-  const stopRenewing = (talk: Talk<S>, commands: Command[]): Talk<S> => {
-    if (recipe.onAlarm) commands.push({ do: 'cancelTimer', key: ALARM });
-    if (talk.renewing === null) return talk;
-    commands.push({ do: 'cancelTimer', key: RENEW });
-    return { ...talk, renewing: null, renewal: null };
-  };
-
-  const renew = (talk: Talk<S>, clock: LocalClock): Reply => {
-    if (talk.renewing === null || talk.own === null || !recipe.renewalRequests) return { state: talk, commands: [] };
-    const late = talk.renewal === null ? talk.late : (talk.late + 1) % TAGS;
-    const tag = `${talk.unique}+${late === 0 ? '' : ` ${late}`}`;
-    const asks = recipe.renewalRequests(talk.own, talk.ttl, talk.unique, clock);
-    const commands = [...asks.map((ask) => send(ask, tag)), timer(RENEW, talk.renewing)];
-    const renewal = { tag, sentAt: clock.monotonic, from: asks.map(({ to }) => to) };
-    return { state: { ...talk, late, renewal: asks.length === 0 ? null : renewal }, commands };
-  };
-
-  const learn = (talk: Talk<S>, said: Update<S>): Reply => {
-    const commands: Command[] = [];
-    if (said.alarm !== undefined) commands.push(alarmIn(said.alarm));
-    const known: Talk<S> = { ...talk, own: said.own };
-    const state = said.news?.kind === 'lost' ? stopRenewing(known, commands) : known;
-    return said.news ? { state, commands, news: said.news } : { state, commands };
-  };
-
-  const handleUnsolicited = (talk: Talk<S>, clock: LocalClock, said: Next<S> | Update<S>): Reply => {
-    if (!('do' in said)) return learn(talk, said);
-    if (talk.call === null) throw new Error('a recipe went on with an operation that never began');
-    return proceed(talk, talk.call, said, clock, []);
-  };
-
-  /** `own` is what the acquisition knows of a session; `earlier` is the conversation that goes on with it. */
-  const acquire = (own: S | null, earlier: Talk<S> | null, op: Acquire, clock: LocalClock, unique: string): Reply => {
-    const call = callOf(op, clock);
-    const fresh: Talk<S> = { own, unique, call, late: 0, ttl: op.ttl, renewing: null, renewal: null };
-    const talk: Talk<S> = earlier ? { ...earlier, own, unique, call } : fresh;
-    const commands = recipe.onPatienceOver && op.patience < FOREVER ? [timer(PATIENCE, op.patience)] : [];
-    return proceed(talk, call, recipe.begin(own, contextOf(talk, call, clock)), clock, commands);
-  };
-
-  const carriedOver = (talk: Talk<S> | null, op: Acquire): S | null =>
-    talk?.own ? (recipe.carryOver?.(talk.own, op) ?? null) : null;
-
   const callBeside = (first: Json, op: Acquire, clock: LocalClock, unique: string): Reply =>
-    acquire(carriedOver(first as Talk<S>, op), null, op, clock, unique);
-
+    acquire(client, carriedOver(client, first as ClientState, op), null, op, clock, unique);
   return {
-    ...(kept ? { finish } : {}),
+    ...(client.keepsSession ? { finish: (state, holds) => finish(client, state as ClientState | null, holds) } : {}),
     ...(recipe.keeps ? { keeps: true } : {}),
-    ...(kept || recipe.sharesConnection ? { callBeside } : {}),
-
-    call(state, op, clock, unique) {
-      const before = state as Talk<S> | null;
-      if (op.op === 'acquire') {
-        const earlier = kept ? before : null;
-        return acquire(carriedOver(earlier, op), earlier, op, clock, unique);
-      }
-      const call = callOf(op, clock);
-      const commands: Command[] = [];
-      // With a solution that needs no lock, the client reads and writes without an acquisition.
-      const known: Talk<S> = before ?? { own: null, unique, call, late: 0, ttl: 0, renewing: null, renewal: null };
-      // Renewals stop before the release, so that no renewal takes the lock again.
-      const talk = op.op === 'release' ? letGo(known, commands) : known;
-      const ready = op.op === 'extend' ? { ...talk, ttl: op.ttl } : talk;
-      return proceed(ready, call, recipe.begin(talk.own, contextOf(ready, call, clock)), clock, commands);
-    },
-
-    on(state, input, clock) {
-      const talk = state as Talk<S> | null;
-      if (talk === null) return { state: talk, commands: [] };
-      const { call, own } = talk;
-      const context = call && contextOf(talk, call, clock);
-      const unchanged: Reply = { state: talk, commands: [] };
-      switch (input.kind) {
-        case 'message': {
-          const { tag, ...body } = input.body as Envelope & { readonly [key: string]: Json };
-          const message = body as Json as B;
-          if (own === null) return unchanged;
-          if (call && context && tag === call.tag) {
-            return proceed(talk, call, recipe.onAnswer(own, message, input.from, context), clock, []);
-          }
-          if (
-            talk.renewal &&
-            tag === talk.renewal.tag &&
-            talk.renewal.from.includes(input.from) &&
-            recipe.onRenewalAnswer
-          ) {
-            const from = talk.renewal.from.filter((id) => id !== input.from);
-            const settled: Talk<S> = { ...talk, renewal: from.length === 0 ? null : { ...talk.renewal, from } };
-            const renewal = { sentAt: talk.renewal.sentAt, ttl: talk.ttl, clock };
-            return handleUnsolicited(
-              settled,
-              clock,
-              recipe.onRenewalAnswer(own, message, input.from, renewal, context),
-            );
-          }
-          if (tag === null && recipe.onMessage)
-            return handleUnsolicited(talk, clock, recipe.onMessage(own, message, input.from, context));
-          return unchanged;
-        }
-        case 'closed': {
-          if (own === null || !recipe.onClosed) return unchanged;
-          const next = recipe.onClosed(own, input.from, context);
-          const asksAgain = 'do' in next && (next.do === 'ask' || next.do === 'again');
-          return handleUnsolicited(asksAgain ? { ...talk, late: (talk.late + 1) % TAGS } : talk, clock, next);
-        }
-        case 'timer':
-          break;
-        default:
-          return unchanged;
-      }
-      if (input.key === RENEW) return renew(talk, clock);
-      if (input.key === ALARM && recipe.onAlarm && own !== null)
-        return handleUnsolicited(talk, clock, recipe.onAlarm(own, context));
-      if (!call || !context) return unchanged;
-      if (input.key === AGAIN) return proceed(talk, call, recipe.begin(own, context), clock, []);
-      if (input.key === PATIENCE && recipe.onPatienceOver && own !== null) {
-        return proceed(talk, call, recipe.onPatienceOver(own, context), clock, []);
-      }
-      if (input.key !== ANSWER || own === null) return unchanged;
-      // The server may or may not have got the request, so the operation is in doubt.
-      const doubtful: Call = { ...call, inDoubt: true };
-      const late: Talk<S> = { ...unsure(talk), late: (talk.late + 1) % TAGS, call: doubtful };
-      const next: Next<S> = recipe.onNoAnswer?.(own, contextOf(late, doubtful, clock)) ?? inDoubt(own, call.op);
-      return proceed(late, doubtful, next, clock, []);
-    },
+    ...(client.keepsSession || recipe.sharesConnection ? { callBeside } : {}),
+    call: (state, op, clock, unique) => begin(client, state as ClientState | null, op, clock, unique),
+    on: (state, input, clock) => onInput(client, state as ClientState | null, input, clock),
   };
 }
 
-type Reply = LockReaction<Json>;
+// ---- calls from the program
+
+function begin(client: Client, before: ClientState | null, op: Call['op'], clock: LocalClock, unique: string): Reply {
+  if (op.op === 'acquire') {
+    const earlier = client.keepsSession ? before : null;
+    return acquire(client, carriedOver(client, earlier, op), earlier, op, clock, unique);
+  }
+  const call = callOf(op, clock);
+  const commands: Command[] = [];
+  // With a solution that needs no lock, the client reads and writes without an acquisition.
+  let state: ClientState = before ?? { own: null, unique, call, late: 0, ttl: 0, renewing: null, renewal: null };
+  // Renewals stop before the release, so that no renewal takes the lock again.
+  if (op.op === 'release') state = giveUpLock(client, state, commands);
+  if (op.op === 'extend') state = { ...state, ttl: op.ttl };
+  return proceed(client, state, call, client.recipe.begin(state.own, contextOf(state, call, clock)), clock, commands);
+}
+
+/** `own` is what the acquisition knows of a session; `earlier` is the conversation that goes on with it. */
+function acquire(
+  client: Client,
+  own: Own | null,
+  earlier: ClientState | null,
+  op: Acquire,
+  clock: LocalClock,
+  unique: string,
+): Reply {
+  const call = callOf(op, clock);
+  const fresh: ClientState = { own, unique, call, late: 0, ttl: op.ttl, renewing: null, renewal: null };
+  const state: ClientState = earlier ? { ...earlier, own, unique, call } : fresh;
+  const commands = client.recipe.onPatienceOver && op.patience < FOREVER ? [timer(PATIENCE, op.patience)] : [];
+  return proceed(client, state, call, client.recipe.begin(own, contextOf(state, call, clock)), clock, commands);
+}
+
+function carriedOver({ recipe }: Client, state: ClientState | null, op: Acquire): Own | null {
+  return state?.own ? (recipe.carryOver?.(state.own, op) ?? null) : null;
+}
+
+/**
+ * The process lives on, and so does its session. That matters only if the session may still have a lock. Otherwise the
+ * session ends here, so that the run ends too.
+ */
+function finish(client: Client, state: ClientState | null, holds: boolean): Reaction {
+  if (state === null || state.own === null) return { state: null, commands: [] };
+  if (state.unsure && !holds && state.renewing !== null) return { state, commands: [] };
+  // Other threads may still need a shared session, and a session without heartbeats expires.
+  const ends = client.options.session === 'per-client' && state.renewing !== null;
+  const commands = (ends ? (client.recipe.endSession?.(state.own) ?? []) : []).map((ask) => send(ask, null));
+  stopRenewing(client, state, commands);
+  return { state: null, commands };
+}
+
+// ---- messages, closed connections and timers
+
+function onInput(client: Client, state: ClientState | null, input: Input, clock: LocalClock): Reply {
+  if (state === null) return { state, commands: [] };
+  if (input.kind === 'message') return onMessage(client, state, input.from, input.body as Envelope, clock);
+  if (input.kind === 'closed') return onClosed(client, state, input.from, clock);
+  if (input.kind === 'timer') return onTimer(client, state, input.key, clock);
+  return { state, commands: [] };
+}
+
+/** The tag says whether a message answers the last request, the last renewal or no request. Any other is too late. */
+function onMessage(client: Client, state: ClientState, from: NodeId, envelope: Envelope, clock: LocalClock): Reply {
+  const { recipe } = client;
+  const { call, own, renewal } = state;
+  const { tag, ...body } = envelope;
+  if (own === null) return { state, commands: [] };
+  const context = call && contextOf(state, call, clock);
+  if (call && context && tag === call.tag) {
+    return proceed(client, state, call, recipe.onAnswer(own, body, from, context), clock, []);
+  }
+  if (renewal && tag === renewal.tag && renewal.from.includes(from) && recipe.onRenewalAnswer) {
+    const awaited = renewal.from.filter((id) => id !== from);
+    const answered: ClientState = { ...state, renewal: awaited.length === 0 ? null : { ...renewal, from: awaited } };
+    const next = recipe.onRenewalAnswer(own, body, from, { sentAt: renewal.sentAt, ttl: state.ttl, clock }, context);
+    return proceedOrUpdate(client, answered, next, clock);
+  }
+  if (tag !== null || !recipe.onMessage) return { state, commands: [] };
+  return proceedOrUpdate(client, state, recipe.onMessage(own, body, from, context), clock);
+}
+
+function onClosed(client: Client, state: ClientState, from: NodeId, clock: LocalClock): Reply {
+  if (state.own === null || !client.recipe.onClosed) return { state, commands: [] };
+  const next = client.recipe.onClosed(state.own, from, state.call && contextOf(state, state.call, clock));
+  const asksAgain = 'do' in next && (next.do === 'ask' || next.do === 'again');
+  return proceedOrUpdate(client, asksAgain ? { ...state, late: (state.late + 1) % TAGS } : state, next, clock);
+}
+
+function onTimer(client: Client, state: ClientState, key: string, clock: LocalClock): Reply {
+  if (key === RENEW) return renew(client, state, clock);
+  const { recipe } = client;
+  const { call, own } = state;
+  const context = call && contextOf(state, call, clock);
+  if (key === ALARM && recipe.onAlarm && own !== null) {
+    return proceedOrUpdate(client, state, recipe.onAlarm(own, context), clock);
+  }
+  if (!call || !context) return { state, commands: [] };
+  if (key === AGAIN) return proceed(client, state, call, recipe.begin(own, context), clock, []);
+  if (key === PATIENCE && recipe.onPatienceOver && own !== null) {
+    return proceed(client, state, call, recipe.onPatienceOver(own, context), clock, []);
+  }
+  return key === ANSWER && own !== null ? onTimeout(client, state, own, call, clock) : { state, commands: [] };
+}
+
+/** The server may or may not have got the request, so the operation is in doubt. */
+function onTimeout(client: Client, before: ClientState, own: Own, unanswered: Call, clock: LocalClock): Reply {
+  const call: Call = { ...unanswered, inDoubt: true };
+  const state: ClientState = { ...markUnsure(client, before), late: (before.late + 1) % TAGS, call };
+  const next = client.recipe.onNoAnswer?.(own, contextOf(state, call, clock)) ?? inDoubt(own, call.op);
+  return proceed(client, state, call, next, clock, []);
+}
+
+// ---- do what the recipe says
+
+function proceedOrUpdate(client: Client, state: ClientState, next: Next<Own> | Update<Own>, clock: LocalClock): Reply {
+  if (!('do' in next)) return applyUpdate(client, state, next);
+  if (state.call === null) throw new Error('a recipe went on with an operation that never began');
+  return proceed(client, state, state.call, next, clock, []);
+}
+
+function applyUpdate(client: Client, before: ClientState, { own, news, alarm }: Update<Own>): Reply {
+  const commands: Command[] = [];
+  if (alarm !== undefined) commands.push(alarmIn(alarm));
+  const updated: ClientState = { ...before, own };
+  const state = news?.kind === 'lost' ? stopRenewing(client, updated, commands) : updated;
+  return news ? { state, commands, news } : { state, commands };
+}
+
+function proceed(
+  client: Client,
+  before: ClientState,
+  call: Call,
+  next: Next<Own>,
+  clock: LocalClock,
+  commands: Command[],
+): Reply {
+  const { hasTimeout, options } = client;
+  for (const ask of next.tell ?? []) commands.push(send(ask, null));
+  let state: ClientState = { ...before, own: next.own };
+  if (next.newSession && before.renewal) state = { ...state, renewal: null, late: (before.late + 1) % TAGS };
+  if (next.keepAlive) state = startRenewing(state, call.op, commands);
+  if (next.alarm !== undefined) commands.push(alarmIn(next.alarm));
+  switch (next.do) {
+    case 'ask': {
+      const tag = `${before.unique} ${next.step ?? call.op.op}${before.late === 0 ? '' : ` ${before.late}`}`;
+      // The client counts a lease from here: it may begin as soon as the request is sent. If it counted from the
+      // answer, a slow answer would make it believe in the lock for longer than the server does.
+      const asked: Call = { ...call, tag, sentAt: clock.monotonic };
+      commands.push(...next.asks.map((ask) => send(ask, tag)));
+      if (hasTimeout && next.queued) commands.push({ do: 'cancelTimer', key: ANSWER });
+      if (hasTimeout && !next.queued) commands.push(timer(ANSWER, options.timeout + (next.longer ?? 0)));
+      return { state: { ...state, call: asked }, commands };
+    }
+    case 'await-answers':
+      return { state: { ...state, call }, commands };
+    case 'await-message':
+      if (hasTimeout) commands.push({ do: 'cancelTimer', key: ANSWER });
+      return { state: { ...state, call }, commands };
+    case 'again': {
+      if (hasTimeout) commands.push({ do: 'cancelTimer', key: ANSWER });
+      if (isOver(call.patientUntil, clock.monotonic)) {
+        for (const ask of next.farewell ?? []) commands.push(send(ask, null));
+        return endCall(client, state, call, next.refused ?? HELD, clock, commands);
+      }
+      const after = next.after === undefined ? options.retry : ([next.after, next.after] as const);
+      commands.push({ do: 'setTimer', key: AGAIN, after });
+      return { state: { ...state, call }, commands };
+    }
+    case 'end': {
+      const reply = endCall(client, state, call, next.result, clock, commands);
+      return next.endsBoth ? { ...reply, endsBoth: true } : reply;
+    }
+    case 'answer':
+      if (hasTimeout) commands.push({ do: 'cancelTimer', key: ANSWER });
+      return { state: { ...state, call: null }, commands, data: next.data };
+  }
+}
+
+function endCall(
+  client: Client,
+  before: ClientState,
+  call: Call,
+  result: LockResult,
+  clock: LocalClock,
+  commands: Command[],
+): Reply {
+  const { op } = call;
+  if (client.hasTimeout) commands.push({ do: 'cancelTimer', key: ANSWER });
+  if (op.op === 'acquire' && client.recipe.onPatienceOver && op.patience < FOREVER) {
+    // Patience may run out between two attempts.
+    commands.push({ do: 'cancelTimer', key: PATIENCE }, { do: 'cancelTimer', key: AGAIN });
+  }
+  const isUnknown = !result.ok && !result.definite && op.op !== 'extend';
+  if (isUnknown && client.cleansUp) {
+    const release: Call = { ...call, op: { op: 'release' }, ...(op.op === 'acquire' ? { failed: result } : {}) };
+    const next = client.recipe.begin(before.own, contextOf(before, release, clock));
+    return proceed(client, before, release, next, clock, commands);
+  }
+  let state: ClientState = { ...(isUnknown ? markUnsure(client, before) : before), call: null };
+  if (op.op === 'acquire' && result.ok) state = startRenewing(state, op, commands);
+  if (call.failed || (op.op === 'acquire' && !result.ok)) state = giveUpLock(client, state, commands);
+  return { state, commands, result: call.failed ?? result };
+}
+
+function markUnsure(client: Client, state: ClientState): ClientState {
+  return client.keepsSession ? { ...state, unsure: true } : state;
+}
+
+// ---- renewals
+
+function startRenewing(state: ClientState, op: LockOp | DataOp, commands: Command[]): ClientState {
+  if (op.op !== 'acquire' || op.renew === undefined || state.renewing !== null) return state;
+  commands.push(timer(RENEW, op.renew));
+  return { ...state, renewing: op.renew };
+}
+
+function renew({ recipe }: Client, state: ClientState, clock: LocalClock): Reply {
+  if (state.renewing === null || state.own === null || !recipe.renewalRequests) return { state, commands: [] };
+  const late = state.renewal === null ? state.late : (state.late + 1) % TAGS;
+  const tag = `${state.unique}+${late === 0 ? '' : ` ${late}`}`;
+  const asks = recipe.renewalRequests(state.own, state.ttl, state.unique, clock);
+  const commands = [...asks.map((ask) => send(ask, tag)), timer(RENEW, state.renewing)];
+  const renewal = { tag, sentAt: clock.monotonic, from: asks.map(({ to }) => to) };
+  return { state: { ...state, late, renewal: asks.length === 0 ? null : renewal }, commands };
+}
+
+function stopRenewing({ recipe }: Client, state: ClientState, commands: Command[]): ClientState {
+  if (recipe.onAlarm) commands.push({ do: 'cancelTimer', key: ALARM });
+  if (state.renewing === null) return state;
+  commands.push({ do: 'cancelTimer', key: RENEW });
+  return { ...state, renewing: null, renewal: null };
+}
+
+/** The client no longer wants the lock. A session that is kept goes on. */
+function giveUpLock(client: Client, state: ClientState, commands: Command[]): ClientState {
+  if (!client.keepsSession) return stopRenewing(client, state, commands);
+  if (client.recipe.onAlarm) commands.push({ do: 'cancelTimer', key: ALARM });
+  return state;
+}
+
+// ---- contexts and commands
+
+function contextOf({ unique }: ClientState, { op, sentAt, patientUntil, inDoubt }: Call, clock: LocalClock): Context {
+  return { op, clock, unique, sentAt, patientUntil, inDoubt };
+}
 
 function callOf(op: LockOp | DataOp, { monotonic: now }: LocalClock): Call {
   const patientUntil = deadline(op.op === 'acquire' ? later(now, op.patience) : now);
@@ -323,4 +341,8 @@ function alarmIn(after: Ms | null): Command {
 
 function timer(key: string, after: Ms): Command {
   return { do: 'setTimer', key, after: [after, after] };
+}
+
+function send(ask: Ask, tag: string | null): Command {
+  return { ...ask, do: 'send', body: { ...ask.body, tag } };
 }
