@@ -58,176 +58,22 @@ type Own = {
   readonly reconnects?: number;
 };
 
+/** The options that the client reads. */
+type Settings = Pick<BackendOptions, 'onTimeout' | 'timeout' | 'reconnect'> & { readonly keepsSession: boolean };
+
 function recipe(options: BackendOptions): Recipe<Own, ZookeeperAnswer | WatchEvent> {
   const { onTimeout, timeout, reconnect } = options;
-  const kept = keepsSession(options);
-  const looksForItsOwn = onTimeout === 'ask-whose' || reconnect !== 'same-session';
-  /** Closing a session cannot leave a node behind, but a lost delete can. */
-  const unconfirmed = kept ? { ...HELD, definite: false } : HELD;
-  const expired = (own: Own): Own => (kept ? { ...own, expired: true } : own);
-
-  const connect = (before: Own, context: Context): Next<Own> => {
-    const session = sessionOf(before, context.unique);
-    const own: Own = { ...before, step: 'connect', ...(kept ? { session } : {}) };
-    const body = { call: 'connect', timeout: own.timeout };
-    return { ...ask(own, context, `connect ${session} ${own.timeout}`, body), newSession: true };
-  };
-
-  const connectAnew = (own: Own, context: Context) => {
-    const reconnects = (own.reconnects ?? 0) + 1;
-    const session = `${context.unique}:${reconnects + 1}`;
-    return connect({ ...own, mine: null, czxid: 0, session, reconnects }, context);
-  };
-
-  const create = (own: Own, context: Context) => {
-    const path = `${own.folder}/${context.unique}-`;
-    return ask({ ...own, step: 'create' }, context, `create ${path} -e -s`, { call: 'create', path });
-  };
-
-  const list = (own: Own, context: Context): Next<Own> => {
-    const body = { call: 'getChildren', path: own.folder };
-    return { ...ask({ ...own, step: 'list', before: null }, context, `getChildren ${own.folder}`, body), alarm: null };
-  };
-
-  const listed = (own: Own, children: readonly string[], context: Context): Next<Own> => {
-    const queue = children.toSorted((a, b) => numberOf(a) - numberOf(b));
-    const cleansUp = context.op.op === 'release';
-    const looks = looksForItsOwn || cleansUp;
-    const found = looks ? queue.find((name) => name.startsWith(`${context.unique}-`)) : undefined;
-    const mine = found === undefined ? own.mine : `${own.folder}/${found}`;
-    if (cleansUp) return mine === null ? { do: 'end', own, result: LOST } : remove({ ...own, mine }, context);
-    if (mine === null) return create(own, context);
-    const known: Own = { ...own, mine, czxid: mine === own.mine ? own.czxid : 0 };
-    const place = queue.findIndex((name) => `${own.folder}/${name}` === mine);
-    if (place < 0) return { do: 'end', own, result: LOST };
-    if (place === 0) return known.czxid === 0 ? stat(known, context) : hold(known, context);
-    if (own.hurried) return withdraw(known, context);
-    return watch(known, `${own.folder}/${queue[place - 1]}`, context);
-  };
-
-  const stat = (own: Own, context: Context) => {
-    const path = own.mine ?? '';
-    const body = { call: 'exists', path, watch: false, ...(reconnect === 'check-owner' ? { owner: true } : {}) };
-    return ask({ ...own, step: 'stat' }, context, `exists ${path}`, body);
-  };
-
-  const watch = (own: Own, before: string, context: Context) => {
-    const body = { call: 'exists', path: before, watch: true };
-    return ask({ ...own, step: 'watch', before }, context, `exists ${before}, watch`, body);
-  };
-
-  const queueUp = (own: Own, context: Context): Next<Own> => {
-    // After a silence the real library reconnects and sets its watch again. Here the client lists the nodes again instead.
-    // That is not needed if it sends pings, unless a single message can get lost, which a real connection rules out.
-    const alarm = renews(context) && timeout >= FOREVER ? {} : { alarm: silence(own) };
-    return { do: 'await-message', own: { ...own, step: 'queue' }, ...alarm };
-  };
-
-  const hold = (own: Own, context: Context): Next<Own> => {
-    const validUntil = later(context.clock.monotonic, silence(own));
-    const held: Own = { ...own, step: 'held', before: null };
-    // Without heartbeats there are no answers that could stop.
-    const alarm = renews(context) ? { alarm: silence(own) } : {};
-    return { do: 'end', own: held, result: { ok: true, fence: own.czxid, validUntil }, ...alarm };
-  };
-
-  const remove = (own: Own, context: Context, step: Step = 'delete') => {
-    const path = own.mine ?? '';
-    return ask({ ...own, step }, context, `delete ${path}`, { call: 'delete', path });
-  };
-
-  /** Closing a session deletes its node. */
-  const withdraw = (own: Own, context: Context) => {
-    if (kept) return remove(own, context, 'withdraw');
-    const { name } = close(sessionOf(own, context.unique));
-    return ask({ ...own, step: 'withdraw' }, context, name, { call: 'closeSession' });
-  };
-
-  /** The server may or may not have carried out the request. */
-  const connectionLost = (own: Own, context: Context): Next<Own> => {
-    if (own.step === 'withdraw') return { do: 'end', own, result: unconfirmed };
-    if (onTimeout === 'give-up' || context.op.op === 'extend') return { do: 'end', own, result: IN_DOUBT };
-    const mayHaveNode = context.op.op === 'acquire' && own.step !== 'connect';
-    if (reconnect !== 'same-session' && mayHaveNode) return connectAnew(own, context);
-    switch (own.step) {
-      case 'connect':
-        return connect(own, context);
-      case 'create':
-        return looksForItsOwn ? list(own, context) : create(own, context);
-      case 'list':
-      case 'watch':
-        return list(own, context);
-      case 'stat':
-        return stat(own, context);
-      case 'delete':
-        return remove(own, context);
-      default:
-        return { do: 'await-answers', own };
-    }
-  };
-
+  const settings: Settings = { onTimeout, timeout, reconnect, keepsSession: keepsSession(options) };
   return {
-    begin(own, context) {
-      const { op } = context;
-      if (op.op === 'acquire') {
-        return own === null ? connect(ownOf(op.key, op.ttl), context) : { ...create(own, context), keepAlive: true };
-      }
-      if (own === null || (op.op !== 'extend' && op.op !== 'release')) {
-        throw new Error(`ZooKeeper cannot ${op.op} before it is asked for a lock`);
-      }
-      if (op.op === 'release') return own.mine === null ? list(own, context) : remove(own, context);
-      return { do: 'ask', own, asks: [ping(sessionOf(own, context.unique))] };
-    },
+    begin: (own, context) => begin(settings, own, context),
 
     carryOver({ session, step, expired }, { key, ttl }) {
       return session && !expired && step !== 'connect' ? { ...ownOf(key, ttl), session } : null;
     },
 
     endSession: ({ session, expired }) => (session && !expired ? [close(session)] : []),
-
-    onAnswer(own, said, _from, context) {
-      const { op, clock, unique, inDoubt } = context;
-      const answer = said as ZookeeperAnswer;
-      if (answer.error === EXPIRED)
-        return { do: 'end', own: expired(own), result: own.step === 'withdraw' ? HELD : LOST };
-      if (op.op === 'extend') {
-        const validUntil = later(clock.monotonic, silence(own));
-        return { do: 'end', own, result: { ok: true, fence: own.czxid, validUntil } };
-      }
-      // By now the library has closed the connection. A Java client may still read the answer after a pause; this one does not.
-      const tooLate = isOver(deadline(later(context.sentAt, silence(own))), clock.monotonic);
-      if (op.op === 'acquire' && tooLate) return connectionLost(own, context);
-      switch (own.step) {
-        case 'connect':
-          return { ...(own.reconnects ? list(own, context) : create(own, context)), keepAlive: true };
-        case 'create':
-          return list({ ...own, mine: answer.path, czxid: answer.czxid }, context);
-        case 'list':
-          return listed(own, answer.children, context);
-        case 'stat':
-          if (answer.error === NO_NODE) return list(own, context);
-          if (answer.owner !== undefined && answer.owner !== sessionOf(own, unique))
-            return remove(own, context, 'discard');
-          return hold({ ...own, czxid: answer.czxid }, context);
-        case 'discard':
-          return list({ ...own, mine: null }, context);
-        case 'watch':
-          if (answer.error === NO_NODE) return list(own, context);
-          return own.hurried ? withdraw(own, context) : queueUp(own, context);
-        case 'delete': {
-          // An earlier try may have deleted the node already.
-          if (answer.error === NO_NODE && !inDoubt) return { do: 'end', own, result: LOST };
-          const tell = kept ? [] : [close(sessionOf(own, unique))];
-          return { do: 'end', own, tell, result: { ok: true, fence: own.czxid, validUntil: null } };
-        }
-        case 'withdraw':
-          return { do: 'end', own, result: HELD };
-        default:
-          return { do: 'await-answers', own };
-      }
-    },
-
-    onNoAnswer: connectionLost,
+    onAnswer: (own, answer, _from, context) => onAnswer(settings, own, answer as ZookeeperAnswer, context),
+    onNoAnswer: (own, context) => onConnectionLost(settings, own, context),
 
     onMessage(own, said, _from, context) {
       const { deleted } = said as Partial<WatchEvent>;
@@ -237,12 +83,13 @@ function recipe(options: BackendOptions): Recipe<Own, ZookeeperAnswer | WatchEve
     },
 
     onAlarm(own, context) {
-      if (own.step === 'held') return { own: expired(own), news: { kind: 'lost' } };
+      if (own.step === 'held') return { own: markExpired(settings, own), news: { kind: 'lost' } };
       return context && own.step === 'queue' ? list(own, context) : { own };
     },
 
     onPatienceOver(own, context) {
-      return own.step === 'queue' ? withdraw(own, context) : { do: 'await-answers', own: { ...own, hurried: true } };
+      if (own.step === 'queue') return withdraw(settings, own, context);
+      return { do: 'await-answers', own: { ...own, hurried: true } };
     },
 
     // ZooKeeper would answer that a session has expired which it has not opened yet.
@@ -250,14 +97,182 @@ function recipe(options: BackendOptions): Recipe<Own, ZookeeperAnswer | WatchEve
 
     onRenewalAnswer(own, said, _from, { clock }, context) {
       if ((said as ZookeeperAnswer).error === EXPIRED) {
-        if (context?.op.op === 'acquire') return { do: 'end', own: expired(own), result: LOST };
-        return { own: expired(own), news: { kind: 'lost' } };
+        if (context?.op.op === 'acquire') return { do: 'end', own: markExpired(settings, own), result: LOST };
+        return { own: markExpired(settings, own), news: { kind: 'lost' } };
       }
       if (own.step !== 'held') return { own };
       const validUntil = later(clock.monotonic, silence(own));
       return { own, news: { kind: 'renewed', validUntil }, alarm: silence(own) };
     },
   };
+}
+
+function begin(settings: Settings, own: Own | null, context: Context): Next<Own> {
+  const { op } = context;
+  if (op.op === 'acquire') {
+    if (own === null) return connect(settings, ownOf(op.key, op.ttl), context);
+    return { ...create(own, context), keepAlive: true };
+  }
+  if (own === null || (op.op !== 'extend' && op.op !== 'release')) {
+    throw new Error(`ZooKeeper cannot ${op.op} before it is asked for a lock`);
+  }
+  if (op.op === 'release') return own.mine === null ? list(own, context) : remove(own, context);
+  return { do: 'ask', own, asks: [ping(sessionOf(own, context.unique))] };
+}
+
+function onAnswer(settings: Settings, own: Own, answer: ZookeeperAnswer, context: Context): Next<Own> {
+  const { op, clock, unique, inDoubt } = context;
+  if (answer.error === EXPIRED)
+    return { do: 'end', own: markExpired(settings, own), result: own.step === 'withdraw' ? HELD : LOST };
+  if (op.op === 'extend') {
+    const validUntil = later(clock.monotonic, silence(own));
+    return { do: 'end', own, result: { ok: true, fence: own.czxid, validUntil } };
+  }
+  // By now the library has closed the connection. A Java client may still read the answer after a pause; this one
+  // does not.
+  const tooLate = isOver(deadline(later(context.sentAt, silence(own))), clock.monotonic);
+  if (op.op === 'acquire' && tooLate) return onConnectionLost(settings, own, context);
+  switch (own.step) {
+    case 'connect':
+      return { ...(own.reconnects ? list(own, context) : create(own, context)), keepAlive: true };
+    case 'create':
+      return list({ ...own, mine: answer.path, czxid: answer.czxid }, context);
+    case 'list':
+      return onChildren(settings, own, answer.children, context);
+    case 'stat':
+      if (answer.error === NO_NODE) return list(own, context);
+      if (answer.owner !== undefined && answer.owner !== sessionOf(own, unique)) return remove(own, context, 'discard');
+      return hold({ ...own, czxid: answer.czxid }, context);
+    case 'discard':
+      return list({ ...own, mine: null }, context);
+    case 'watch':
+      if (answer.error === NO_NODE) return list(own, context);
+      return own.hurried ? withdraw(settings, own, context) : queueUp(settings, own, context);
+    case 'delete': {
+      // An earlier try may have deleted the node already.
+      if (answer.error === NO_NODE && !inDoubt) return { do: 'end', own, result: LOST };
+      const tell = settings.keepsSession ? [] : [close(sessionOf(own, unique))];
+      return { do: 'end', own, tell, result: { ok: true, fence: own.czxid, validUntil: null } };
+    }
+    case 'withdraw':
+      return { do: 'end', own, result: HELD };
+    default:
+      return { do: 'await-answers', own };
+  }
+}
+
+/** The server may or may not have carried out the request. */
+function onConnectionLost(settings: Settings, own: Own, context: Context): Next<Own> {
+  if (own.step === 'withdraw') {
+    // Closing a session cannot leave a node behind, but a lost delete can.
+    return { do: 'end', own, result: settings.keepsSession ? { ...HELD, definite: false } : HELD };
+  }
+  if (settings.onTimeout === 'give-up' || context.op.op === 'extend') return { do: 'end', own, result: IN_DOUBT };
+  const mayHaveNode = context.op.op === 'acquire' && own.step !== 'connect';
+  if (settings.reconnect !== 'same-session' && mayHaveNode) return openNewSession(settings, own, context);
+  switch (own.step) {
+    case 'connect':
+      return connect(settings, own, context);
+    case 'create':
+      return looksForOwnNode(settings) ? list(own, context) : create(own, context);
+    case 'list':
+    case 'watch':
+      return list(own, context);
+    case 'stat':
+      return stat(settings, own, context);
+    case 'delete':
+      return remove(own, context);
+    default:
+      return { do: 'await-answers', own };
+  }
+}
+
+// ---- the steps of the recipe
+
+function connect(settings: Settings, before: Own, context: Context): Next<Own> {
+  const session = sessionOf(before, context.unique);
+  const own: Own = { ...before, step: 'connect', ...(settings.keepsSession ? { session } : {}) };
+  const body = { call: 'connect', timeout: own.timeout };
+  return { ...ask(own, context, `connect ${session} ${own.timeout}`, body), newSession: true };
+}
+
+function openNewSession(settings: Settings, own: Own, context: Context): Next<Own> {
+  const reconnects = (own.reconnects ?? 0) + 1;
+  const session = `${context.unique}:${reconnects + 1}`;
+  return connect(settings, { ...own, mine: null, czxid: 0, session, reconnects }, context);
+}
+
+function create(own: Own, context: Context): Next<Own> {
+  const path = `${own.folder}/${context.unique}-`;
+  return ask({ ...own, step: 'create' }, context, `create ${path} -e -s`, { call: 'create', path });
+}
+
+function list(own: Own, context: Context): Next<Own> {
+  const body = { call: 'getChildren', path: own.folder };
+  return { ...ask({ ...own, step: 'list', before: null }, context, `getChildren ${own.folder}`, body), alarm: null };
+}
+
+function onChildren(settings: Settings, own: Own, children: readonly string[], context: Context): Next<Own> {
+  const queue = children.toSorted((a, b) => numberOf(a) - numberOf(b));
+  const cleansUp = context.op.op === 'release';
+  const looks = looksForOwnNode(settings) || cleansUp;
+  const found = looks ? queue.find((name) => name.startsWith(`${context.unique}-`)) : undefined;
+  const mine = found === undefined ? own.mine : `${own.folder}/${found}`;
+  if (cleansUp) return mine === null ? { do: 'end', own, result: LOST } : remove({ ...own, mine }, context);
+  if (mine === null) return create(own, context);
+  const known: Own = { ...own, mine, czxid: mine === own.mine ? own.czxid : 0 };
+  const place = queue.findIndex((name) => `${own.folder}/${name}` === mine);
+  if (place < 0) return { do: 'end', own, result: LOST };
+  if (place === 0) return known.czxid === 0 ? stat(settings, known, context) : hold(known, context);
+  if (own.hurried) return withdraw(settings, known, context);
+  return watch(known, `${own.folder}/${queue[place - 1]}`, context);
+}
+
+function stat(settings: Settings, own: Own, context: Context): Next<Own> {
+  const path = own.mine ?? '';
+  const body = { call: 'exists', path, watch: false, ...(settings.reconnect === 'check-owner' ? { owner: true } : {}) };
+  return ask({ ...own, step: 'stat' }, context, `exists ${path}`, body);
+}
+
+function watch(own: Own, before: string, context: Context): Next<Own> {
+  const body = { call: 'exists', path: before, watch: true };
+  return ask({ ...own, step: 'watch', before }, context, `exists ${before}, watch`, body);
+}
+
+function queueUp(settings: Settings, own: Own, context: Context): Next<Own> {
+  // After a silence the real library reconnects and sets its watch again. Here the client lists the nodes again
+  // instead. That is not needed if it sends pings, unless a single message can get lost, which a real connection rules
+  // out.
+  const alarm = renews(context) && settings.timeout >= FOREVER ? {} : { alarm: silence(own) };
+  return { do: 'await-message', own: { ...own, step: 'queue' }, ...alarm };
+}
+
+function hold(own: Own, context: Context): Next<Own> {
+  const validUntil = later(context.clock.monotonic, silence(own));
+  const held: Own = { ...own, step: 'held', before: null };
+  // Without heartbeats there are no answers that could stop.
+  const alarm = renews(context) ? { alarm: silence(own) } : {};
+  return { do: 'end', own: held, result: { ok: true, fence: own.czxid, validUntil }, ...alarm };
+}
+
+function remove(own: Own, context: Context, step: Step = 'delete'): Next<Own> {
+  const path = own.mine ?? '';
+  return ask({ ...own, step }, context, `delete ${path}`, { call: 'delete', path });
+}
+
+/** Closing a session deletes its node. */
+function withdraw(settings: Settings, own: Own, context: Context): Next<Own> {
+  if (settings.keepsSession) return remove(own, context, 'withdraw');
+  const { name } = close(sessionOf(own, context.unique));
+  return ask({ ...own, step: 'withdraw' }, context, name, { call: 'closeSession' });
+}
+
+function markExpired(settings: Settings, own: Own): Own {
+  return settings.keepsSession ? { ...own, expired: true } : own;
+}
+
+function looksForOwnNode({ onTimeout, reconnect }: Settings): boolean {
+  return onTimeout === 'ask-whose' || reconnect !== 'same-session';
 }
 
 function ownOf(key: string, timeout: Ms): Own {
