@@ -14,7 +14,15 @@
 // hands it on while it still has a lock. Each of them then gets the lock.
 // Two locks of a client are in one transaction. The deadlock timeout is 1 s in PostgreSQL and 10 ms here.
 // Left out: a pool with several connections, where an unlock may go to another connection than the lock.
-import { type Acquire, type Context, conversation, LOST, type Next, type Recipe } from '../client/conversation.ts';
+import {
+  type Acquire,
+  type Ask,
+  type Context,
+  conversation,
+  LOST,
+  type Next,
+  type Recipe,
+} from '../client/conversation.ts';
 import { SHARED_SESSION } from '../model/options.ts';
 import { FOREVER } from '../model/time.ts';
 import { postgresServer } from '../servers/postgres.ts';
@@ -38,175 +46,192 @@ type Own = {
 };
 
 function recipe(options: BackendOptions): Recipe<Own, Answer> {
-  const { data, rowLock, whenLocked, token, onTimeout } = options;
-  const givesUp = onTimeout === 'give-up';
-  const isPooled = options.session === 'shared';
-
-  const locking = ({ key, ofTwo }: Acquire, patient: boolean, { second }: Own): readonly Statement[] => {
-    const row = data === 'inside' && ofTwo !== 'other' ? ROW : key;
-    const begin: readonly Statement[] = second ? [] : [{ run: 'begin' }];
-    const named = ofTwo ? { named: true as const } : {};
-    const how = whenLocked === 'wait' && !patient ? 'nowait' : whenLocked;
-    const numbered: readonly Statement[] =
-      token === 'counter' ? [{ run: 'nextval' }] : token === 'record-version' ? [{ run: 'raise version', row }] : [];
-    switch (rowLock) {
-      case 'for-update':
-        return [...begin, { run: 'select for update', row, as: key, whenLocked: how, ...named }, ...numbered];
-      case 'advisory-transaction':
-        return [...begin, { run: 'lock', key, scope: 'transaction', waits: how === 'wait' }, ...numbered];
-      case 'advisory-session':
-        return [{ run: 'lock', key, scope: 'session', waits: how === 'wait' }, ...numbered];
-    }
-  };
-
-  const accessing = ({ op }: Context): Statement => {
-    switch (op.op) {
-      case 'read':
-        return { run: 'select', row: ROW };
-      case 'write':
-        return { run: 'update', row: ROW, to: op.known + 1, where: null, by: null };
-      case 'compareAndWrite':
-        return { run: 'update', row: ROW, to: op.known + 1, where: { column: 'n', is: op.known }, by: null };
-      default:
-        return { run: 'ping' };
-    }
-  };
-
-  const giveUp = (own: Own) => [close(own.connection, own.line === 'new')];
-  const reconnect = (own: Own, unique: string): Own => {
-    const left = (own.left % CONNECTIONS) + 1;
-    return { ...own, connection: `${unique}.${left}`, line: 'off', left };
-  };
-
-  /** A second lock cannot be tried again alone, so the client closes the connection and loses the first too. */
-  const abandon = (own: Own, why: 'held' | 'lost' | 'timeout' | 'deadlock'): Next<Own> => {
-    const result = { ok: false, why, definite: why !== 'timeout' } as const;
-    return { do: 'end', own: { ...own, line: 'lost' }, tell: giveUp(own), result, endsBoth: true };
-  };
-
-  /** The connection is broken. The client can repeat its request only if no transaction was open. */
-  const broken = (own: Own, context: Context, why: 'timeout' | 'lost', definite: boolean): Next<Own> => {
-    const { op, unique } = context;
-    const tell = own.line === 'off' ? [] : giveUp(own);
-    const lost: Own = { ...own, line: 'lost' };
-    switch (op.op) {
-      case 'acquire':
-        if (own.second) return abandon(own, why);
-        if (givesUp) return { do: 'end', own: lost, tell, result: { ok: false, why, definite } };
-        return { do: 'again', own: reconnect(own, unique), tell };
-      case 'extend':
-      case 'release':
-        return { do: 'end', own: lost, tell, result: { ok: false, why, definite: false } };
-      default: {
-        if (own.lock !== null || givesUp) return { do: 'answer', own: lost, tell, data: { ok: false, why } };
-        const again = { ...reconnect(own, unique), line: 'new' as const };
-        return { do: 'ask', own: again, tell, asks: [query(again.connection, [accessing(context)], true, true)] };
-      }
-    }
-  };
-
-  const base: Recipe<Own, Answer> = {
-    begin(before, context) {
+  return {
+    begin(own, context) {
       const { op, unique } = context;
-      if (op.op === 'acquire') {
-        const connection = isPooled ? SHARED_SESSION : unique;
-        const known: Own = before ?? { lock: op.key, connection, line: 'off', left: 0, fence: 0 };
-        const own: Own = known.line === 'off' ? { ...known, line: 'new' } : known;
-        const patient = op.patience > 0;
-        const asks = [query(own.connection, locking(op, patient, own), true, own.line === 'new' && own.left > 0)];
-        // A client in the queue cannot know whether it must wait or whether the answer was lost. If it may ask again, it uses a
-        // timeout and then loses its place.
-        return patient && whenLocked === 'wait' && givesUp
-          ? { do: 'ask', own, asks, queued: true }
-          : { do: 'ask', own, asks };
-      }
-      const own: Own = before ?? { lock: null, connection: unique, line: 'new', left: 0, fence: 0 };
-      if (own.line === 'lost' && own.lock !== null) {
-        if (op.op === 'extend' || op.op === 'release') return { do: 'end', own, result: LOST };
-        return { do: 'answer', own, data: { ok: false, why: 'lost' } };
-      }
-      const unlock: Statement =
-        rowLock === 'advisory-session' ? { run: 'unlock', key: own.lock ?? '' } : { run: 'commit' };
-      const statement = op.op === 'release' ? unlock : accessing(context);
-      return { do: 'ask', own, asks: [query(own.connection, [statement], own.lock === null || isPooled)] };
+      return op.op === 'acquire' ? requestLock(options, own, op, unique) : sendStatement(options, own, context);
     },
-
     sharesConnection: true,
     carryOver: (own, { key }) => ({ ...own, lock: key, second: true }),
-
-    onAnswer(before, { connection, code, results }, _from, { op, unique }) {
-      // Ignore answers over a connection that the client has given up.
-      if (connection !== before.connection || before.line === 'off') return { do: 'await-answers', own: before };
-      const own: Own = { ...before, line: 'open' };
-      const last = results.at(-1);
-      switch (op.op) {
-        case 'acquire': {
-          if (own.second && code !== null)
-            return abandon(own, code === '40P01' ? 'deadlock' : code === '55P03' ? 'held' : 'lost');
-          if (code === '08003') return { do: 'again', own: reconnect(own, unique) };
-          if (last?.value === 'ROLLBACK') return { do: 'again', own };
-          const locked = rowLock === 'advisory-session' || own.second ? results[0] : results[1];
-          if (code === null && locked?.rows === 1 && locked.value !== false) {
-            const fence = token === 'none' ? 0 : Number(last?.value);
-            return { do: 'end', own: { ...own, fence }, result: { ok: true, fence, validUntil: null } };
-          }
-          if (own.second) return abandon(own, 'held');
-          if (rowLock === 'advisory-session') return { do: 'again', own };
-          // The lock is taken and the client does not wait, so end the transaction.
-          return { do: 'ask', own, step: 'rollback', asks: [query(own.connection, [{ run: 'rollback' }], false)] };
-        }
-        case 'extend': {
-          const result: LockResult = code === null ? { ok: true, fence: own.fence, validUntil: null } : LOST;
-          return { do: 'end', own, result };
-        }
-        case 'release': {
-          const freed = code === null && (last?.value === 'COMMIT' || last?.value === true);
-          const result: LockResult = freed ? { ok: true, fence: own.fence, validUntil: null } : LOST;
-          return {
-            do: 'end',
-            own,
-            result,
-            ...(own.second && rowLock !== 'advisory-session' ? { endsBoth: true } : {}),
-          };
-        }
-        case 'read': {
-          const row = last?.value as { readonly n: number } | undefined;
-          const data: DataResult = code === null && row ? { ok: true, value: row.n } : { ok: false, why: 'lost' };
-          return { do: 'answer', own, data };
-        }
-        default: {
-          const why = code === null ? 'conflict' : 'lost';
-          const done = code === null && last?.rows === 1;
-          return { do: 'answer', own, data: done ? { ok: true, value: Number(last.value) } : { ok: false, why } };
-        }
-      }
-    },
-
-    onNoAnswer: (own, context) => broken(own, context, 'timeout', false),
+    onAnswer: (own, answer, _from, context) => onAnswer(options, own, answer, context),
+    onNoAnswer: (own, context) => onBroken(options, own, context, 'timeout', false),
     // When a connection ends, the server rolls back. But a COMMIT that was on its way may have been carried out.
     onClosed(own, _from, context) {
       if (context !== null)
-        return own.line === 'off' ? { do: 'await-answers', own } : broken(own, context, 'lost', true);
+        return own.line === 'off' ? { do: 'await-answers', own } : onBroken(options, own, context, 'lost', true);
       if (own.lock === null || own.line === 'lost') return { own };
       return { own: { ...own, line: 'lost' }, news: { kind: 'lost' } };
     },
     onMessage(own, { connection }, _from, context) {
       if (connection !== own.connection || own.line === 'lost') return { own };
-      if (context !== null) return broken(own, context, 'lost', true);
+      if (context !== null) return onBroken(options, own, context, 'lost', true);
       return { own: { ...own, line: 'lost' }, news: { kind: 'lost' } };
     },
+    ...(options.whenLocked === 'wait' ? { onPatienceOver } : {}),
   };
+}
 
-  if (whenLocked !== 'wait') return base;
-  return {
-    ...base,
-    onPatienceOver(own, { op }) {
-      if (op.op === 'acquire' && op.patience === 0) return { do: 'await-answers', own };
-      if (own.second) return abandon(own, 'held');
-      const tell = own.line === 'off' ? [] : giveUp(own);
-      return { do: 'end', own: { ...own, line: 'lost' }, tell, result: { ok: false, why: 'held', definite: true } };
-    },
-  };
+// ---- requests
+
+function requestLock(options: BackendOptions, before: Own | null, op: Acquire, unique: string): Next<Own> {
+  const connection = options.session === 'shared' ? SHARED_SESSION : unique;
+  const known: Own = before ?? { lock: op.key, connection, line: 'off', left: 0, fence: 0 };
+  const own: Own = known.line === 'off' ? { ...known, line: 'new' } : known;
+  const asks = [query(own.connection, lockStatements(options, op, own), true, own.line === 'new' && own.left > 0)];
+  // A client in the queue cannot know whether it must wait or whether the answer was lost. If it may ask again, it uses
+  // a timeout and then loses its place.
+  const queued = op.patience > 0 && options.whenLocked === 'wait' && options.onTimeout === 'give-up';
+  return queued ? { do: 'ask', own, asks, queued } : { do: 'ask', own, asks };
+}
+
+/** Every operation other than an acquisition is one statement. */
+function sendStatement(options: BackendOptions, before: Own | null, context: Context): Next<Own> {
+  const { op, unique } = context;
+  const isPooled = options.session === 'shared';
+  const own: Own = before ?? { lock: null, connection: unique, line: 'new', left: 0, fence: 0 };
+  if (own.line === 'lost' && own.lock !== null) {
+    if (op.op === 'extend' || op.op === 'release') return { do: 'end', own, result: LOST };
+    return { do: 'answer', own, data: { ok: false, why: 'lost' } };
+  }
+  const unlock: Statement =
+    options.rowLock === 'advisory-session' ? { run: 'unlock', key: own.lock ?? '' } : { run: 'commit' };
+  const statement = op.op === 'release' ? unlock : dataStatement(context);
+  return { do: 'ask', own, asks: [query(own.connection, [statement], own.lock === null || isPooled)] };
+}
+
+function lockStatements(options: BackendOptions, { key, ofTwo, patience }: Acquire, own: Own): readonly Statement[] {
+  const { data, rowLock, whenLocked, token } = options;
+  const row = data === 'inside' && ofTwo !== 'other' ? ROW : key;
+  const begin: readonly Statement[] = own.second ? [] : [{ run: 'begin' }];
+  const named = ofTwo ? { named: true as const } : {};
+  const how = whenLocked === 'wait' && patience <= 0 ? 'nowait' : whenLocked;
+  const numbered: readonly Statement[] =
+    token === 'counter' ? [{ run: 'nextval' }] : token === 'record-version' ? [{ run: 'raise version', row }] : [];
+  switch (rowLock) {
+    case 'for-update':
+      return [...begin, { run: 'select for update', row, as: key, whenLocked: how, ...named }, ...numbered];
+    case 'advisory-transaction':
+      return [...begin, { run: 'lock', key, scope: 'transaction', waits: how === 'wait' }, ...numbered];
+    case 'advisory-session':
+      return [{ run: 'lock', key, scope: 'session', waits: how === 'wait' }, ...numbered];
+  }
+}
+
+function dataStatement({ op }: Context): Statement {
+  switch (op.op) {
+    case 'read':
+      return { run: 'select', row: ROW };
+    case 'write':
+      return { run: 'update', row: ROW, to: op.known + 1, where: null, by: null };
+    case 'compareAndWrite':
+      return { run: 'update', row: ROW, to: op.known + 1, where: { column: 'n', is: op.known }, by: null };
+    default:
+      return { run: 'ping' };
+  }
+}
+
+// ---- answers
+
+function onAnswer(options: BackendOptions, before: Own, answer: Answer, { op, unique }: Context): Next<Own> {
+  const { connection, code, results } = answer;
+  // Ignore answers over a connection that the client has given up.
+  if (connection !== before.connection || before.line === 'off') return { do: 'await-answers', own: before };
+  const own: Own = { ...before, line: 'open' };
+  const last = results.at(-1);
+  switch (op.op) {
+    case 'acquire':
+      return onLockAnswer(options, own, answer, unique);
+    case 'extend': {
+      const result: LockResult = code === null ? { ok: true, fence: own.fence, validUntil: null } : LOST;
+      return { do: 'end', own, result };
+    }
+    case 'release': {
+      const freed = code === null && (last?.value === 'COMMIT' || last?.value === true);
+      const result: LockResult = freed ? { ok: true, fence: own.fence, validUntil: null } : LOST;
+      const endsBoth = own.second && options.rowLock !== 'advisory-session';
+      return { do: 'end', own, result, ...(endsBoth ? { endsBoth } : {}) };
+    }
+    case 'read': {
+      const row = last?.value as { readonly n: number } | undefined;
+      const data: DataResult = code === null && row ? { ok: true, value: row.n } : { ok: false, why: 'lost' };
+      return { do: 'answer', own, data };
+    }
+    default: {
+      const why = code === null ? 'conflict' : 'lost';
+      const done = code === null && last?.rows === 1;
+      return { do: 'answer', own, data: done ? { ok: true, value: Number(last.value) } : { ok: false, why } };
+    }
+  }
+}
+
+function onLockAnswer(options: BackendOptions, own: Own, { code, results }: Answer, unique: string): Next<Own> {
+  const { rowLock, token } = options;
+  const last = results.at(-1);
+  if (own.second && code !== null)
+    return abandon(own, code === '40P01' ? 'deadlock' : code === '55P03' ? 'held' : 'lost');
+  if (code === '08003') return { do: 'again', own: reconnect(own, unique) };
+  if (last?.value === 'ROLLBACK') return { do: 'again', own };
+  const locked = rowLock === 'advisory-session' || own.second ? results[0] : results[1];
+  if (code === null && locked?.rows === 1 && locked.value !== false) {
+    const fence = token === 'none' ? 0 : Number(last?.value);
+    return { do: 'end', own: { ...own, fence }, result: { ok: true, fence, validUntil: null } };
+  }
+  if (own.second) return abandon(own, 'held');
+  if (rowLock === 'advisory-session') return { do: 'again', own };
+  // The lock is taken and the client does not wait, so end the transaction.
+  return { do: 'ask', own, step: 'rollback', asks: [query(own.connection, [{ run: 'rollback' }], false)] };
+}
+
+function onPatienceOver(own: Own, { op }: Context): Next<Own> {
+  if (op.op === 'acquire' && op.patience === 0) return { do: 'await-answers', own };
+  if (own.second) return abandon(own, 'held');
+  const tell = own.line === 'off' ? [] : closeConnection(own);
+  return { do: 'end', own: { ...own, line: 'lost' }, tell, result: { ok: false, why: 'held', definite: true } };
+}
+
+// ---- broken connections
+
+function closeConnection(own: Own): readonly Ask[] {
+  return [close(own.connection, own.line === 'new')];
+}
+
+function reconnect(own: Own, unique: string): Own {
+  const left = (own.left % CONNECTIONS) + 1;
+  return { ...own, connection: `${unique}.${left}`, line: 'off', left };
+}
+
+/** A second lock cannot be tried again alone, so the client closes the connection and loses the first too. */
+function abandon(own: Own, why: 'held' | 'lost' | 'timeout' | 'deadlock'): Next<Own> {
+  const result = { ok: false, why, definite: why !== 'timeout' } as const;
+  return { do: 'end', own: { ...own, line: 'lost' }, tell: closeConnection(own), result, endsBoth: true };
+}
+
+/** The connection is broken. The client can repeat its request only if no transaction was open. */
+function onBroken(
+  options: BackendOptions,
+  own: Own,
+  context: Context,
+  why: 'timeout' | 'lost',
+  definite: boolean,
+): Next<Own> {
+  const { op, unique } = context;
+  const givesUp = options.onTimeout === 'give-up';
+  const tell = own.line === 'off' ? [] : closeConnection(own);
+  const lost: Own = { ...own, line: 'lost' };
+  switch (op.op) {
+    case 'acquire':
+      if (own.second) return abandon(own, why);
+      if (givesUp) return { do: 'end', own: lost, tell, result: { ok: false, why, definite } };
+      return { do: 'again', own: reconnect(own, unique), tell };
+    case 'extend':
+    case 'release':
+      return { do: 'end', own: lost, tell, result: { ok: false, why, definite: false } };
+    default: {
+      if (own.lock !== null || givesUp) return { do: 'answer', own: lost, tell, data: { ok: false, why } };
+      const again = { ...reconnect(own, unique), line: 'new' as const };
+      return { do: 'ask', own: again, tell, asks: [query(again.connection, [dataStatement(context)], true, true)] };
+    }
+  }
 }
 
 export const sql: Backend = {
