@@ -2,15 +2,15 @@
 import { spawn } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
-import { root } from '../lib/node/command/installation.mjs';
+import { root } from '../lib/node/install/installation.mjs';
 
-const deleteData = () => fs.rmSync(process.env.E2E_DATA, { recursive: true, force: true });
+const deleteData = () => fs.rmSync(process.env.E2E_DATA ?? '', { recursive: true, force: true });
 deleteData();
 const server = spawn(process.execPath, [path.join(root, 'prisma', 'setup.mjs'), 'start'], {
   cwd: root,
   stdio: 'inherit',
 });
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => server.kill(signal));
+for (const signal of /** @type {const} */ (['SIGINT', 'SIGTERM'])) process.on(signal, () => server.kill(signal));
 server.once('exit', (code) => {
   deleteData();
   process.exit(code ?? 1);

@@ -18,7 +18,8 @@ export const isolated = [
   'lib/node/server/cards/import/import.test.ts',
   'lib/node/server/account/password.test.ts',
   'lib/node/server/cards/rule-change.test.ts',
-  '{prisma,lib/testing}/*.test.ts',
+  'lib/node/store/sqlite/*.test.ts',
+  'lib/testing/*.test.ts',
 ];
 
 export default defineConfig({
@@ -39,10 +40,10 @@ export default defineConfig({
         extends: true,
         test: {
           name: 'shared',
-          include: ['{app,components,content,lib,prisma}/**/*.test.{ts,tsx}'],
+          include: ['{app,components,content,lib}/**/*.test.{ts,tsx}'],
           exclude: isolated,
           isolate: false,
-          execArgv: ['--import', path.join(import.meta.dirname, 'node/typescript/register.mjs')],
+          execArgv: ['--import', path.join(import.meta.dirname, 'node/install/typescript.mjs')],
           experimental: { viteModuleRunner: false, nodeLoader: false },
         },
       },

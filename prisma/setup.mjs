@@ -1,16 +1,15 @@
-// The command behind `npm start`, `npm run dev`, `npm run prepare-site` and `npm pack`. It runs in a bare clone, so everything that it
-// imports at the start uses only Node's built-ins.
-import { checkNode } from '../lib/node/command/installation.mjs';
-import { isPacking, pack } from '../lib/node/command/pack.mjs';
-import { prepare } from '../lib/node/command/prepare.mjs';
-import { stop } from '../lib/node/command/report.mjs';
-import { withAdvice } from '../lib/node/command/run.mjs';
-import { develop, start } from '../lib/node/command/start.mjs';
+// `npm start`, `npm run dev`, `npm run prepare-site` and `npm pack`. It runs in a bare clone.
+import { checkNode } from '../lib/node/install/installation.mjs';
+import { buildDriver, buildSite, pack, prepareCommand } from '../lib/node/install/prepare.mjs';
+import { stop } from '../lib/node/install/report.mjs';
 
 checkNode();
-const command = process.argv[2];
-if (command === 'start') await withAdvice(start);
-else if (command === 'dev') await withAdvice(develop);
-else if (command === 'prepare') prepare();
-else if (command !== 'pack') stop('usage: node prisma/setup.mjs start | dev | prepare | pack');
-else if (isPacking()) await pack();
+const [command] = process.argv.slice(2);
+if (command === 'start' || command === 'dev') {
+  process.argv.length = 3;
+  await import('../lib/node/install/fencepost.mjs');
+} else if (command === 'pack') await pack();
+else if (command === 'prepare' || command === 'build') {
+  await prepareCommand();
+  await Promise.all([buildDriver(), command === 'build' && buildSite()]);
+} else stop('usage: node prisma/setup.mjs start | dev | prepare | build | pack');

@@ -33,7 +33,7 @@ function thisBuild(): Build {
 export async function GET(): Promise<Response> {
   if (process.env.NODE_ENV !== 'production') return new Response(null, { status: 404 });
   // Imported here, because a server loads this file too, and a package has no bundler.
-  const { build: bundle } = await import('esbuild');
+  const { build: bundle } = await import(/* turbopackIgnore: true */ 'esbuild');
   const { outputFiles } = await bundle({
     entryPoints: ['./lib/browser/worker/main.ts'],
     define: { FENCEPOST_BUILD: JSON.stringify(thisBuild()) },

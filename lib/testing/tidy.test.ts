@@ -13,7 +13,7 @@ function filesUnder(folder: string): string[] {
   return readdirSync(path.join(root, folder), { withFileTypes: true, recursive: true })
     .filter((entry) => entry.isFile() && code.test(entry.name))
     .map((entry) => path.relative(root, path.join(entry.parentPath, entry.name)))
-    .filter((file) => !file.startsWith('prisma/generated'));
+    .filter((file) => !file.startsWith('lib/node/store/generated'));
 }
 
 const sources = ['app', 'components', 'content', 'lib', 'prisma', 'e2e'].flatMap(filesUnder);
@@ -175,7 +175,7 @@ describe('registries equal their folders', () => {
 
   test('the top level holds only these files and folders', () => {
     const allowed = new Set([
-      ...['app', 'content', 'components', 'lib', 'prisma', 'e2e', 'next.config.mjs', 'instrumentation.ts'],
+      ...['app', 'content', 'components', 'lib', 'prisma', 'e2e', 'next.config.mjs'],
       ...[
         'package.json',
         'package-lock.json',

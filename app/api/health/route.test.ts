@@ -43,7 +43,7 @@ const lessons = readdirSync('content/lessons').length;
 const well = { status: 200, cache: 'no-store', body: { ok: true, version: '1.2.3', database: 'answers', lessons } };
 
 test('a migrated database answers: 200 with the version, and no cache stores the answer', async () => {
-  const ask = await server(`file:${migratedFile(folder)}`);
+  const ask = await server(`file:${await migratedFile(folder)}`);
   expect(await ask()).toEqual(well);
   expect(await ask()).toEqual(well);
 });
@@ -71,7 +71,7 @@ test('a file that is no database is 503, and repeated requests leave no open fil
 });
 
 test('a full disk is 503 with advice in the log, until there is room again', async () => {
-  const ask = await server(`file:${migratedFile(mkdtempSync(`${folder}/`))}`);
+  const ask = await server(`file:${await migratedFile(mkdtempSync(`${folder}/`))}`);
   const limitPages = (count: number) => transact('', ({ query }) => query(`PRAGMA max_page_count = ${count}`, {}));
   await limitPages(1);
   for (let at = 0; at < 2; at += 1) expect(await ask()).toEqual(cannotSave);
@@ -82,7 +82,7 @@ test('a full disk is 503 with advice in the log, until there is room again', asy
 });
 
 test.each(['', '-wal'])('deleting test.db%s under the site is 503', async (ending) => {
-  const file = migratedFile(mkdtempSync(`${folder}/`));
+  const file = await migratedFile(mkdtempSync(`${folder}/`));
   const ask = await server(`file:${file}`);
   expect(await ask()).toEqual(well);
   rmSync(file + ending);
@@ -95,7 +95,7 @@ test('a missing folder is 503, and the site recovers when the folder exists', as
   const ask = await server(`file:${path.join(missing, 'test.db')}`);
   expect(await ask()).toEqual(ill);
   mkdirSync(missing);
-  migratedFile(missing);
+  await migratedFile(missing);
   expect(await ask()).toEqual(well);
 });
 

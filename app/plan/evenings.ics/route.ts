@@ -2,11 +2,11 @@
 import { addDays } from '#lib/day.ts';
 import { namedLevels } from '#lib/node/course/path.ts';
 import { namesOfCourse } from '#lib/node/course/plan-names.ts';
-import { env } from '#lib/node/env.ts';
 import { calendarFile, isTimeOfDay, startsAt, usualTime } from '#lib/node/server/plan/calendar.ts';
 import { tonightOf } from '#lib/node/server/plan/tonight.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
+import { env } from '#lib/node/settings/schema.ts';
 import { postsOf, purposeOf } from '#lib/plan/posts.ts';
 
 export const dynamic = 'force-dynamic';

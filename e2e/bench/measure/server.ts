@@ -20,7 +20,7 @@ export function measured({ process: child }: Running, address: string): Server {
 }
 
 export function buildSite(): void {
-  execFileSync(process.execPath, ['e2e/build.mjs'], { cwd: root, stdio: ['ignore', 'ignore', 'inherit'] });
+  execFileSync(process.execPath, ['prisma/setup.mjs', 'build'], { cwd: root, stdio: ['ignore', 'ignore', 'inherit'] });
 }
 
 /** The production server on a database of its own, on the disk. */

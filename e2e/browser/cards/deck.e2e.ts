@@ -4,7 +4,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons, lessonBySlug } from '#lib/node/course/lessons.ts';
-import { PrismaClient } from '#prisma/generated/client.ts';
+import { PrismaClient } from '#lib/node/store/generated/client.ts';
 import { data } from '../../playwright.config.ts';
 import { objections, objectionsInBothThemes } from '../../support/axe.ts';
 import { allSent, gradeCard, reveal } from '../../support/keys.ts';

@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
-import { PrismaClient } from '#prisma/generated/client.ts';
+import { PrismaClient } from '#lib/node/store/generated/client.ts';
 import { data } from '../../playwright.config.ts';
 import { objections } from '../../support/axe.ts';
 

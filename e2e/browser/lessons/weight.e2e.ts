@@ -136,18 +136,6 @@ test('before the reader scrolls, only visible demos are fetched; after the first
   expect((await demos(page).first().boundingBox())?.y).toBeGreaterThan(640);
 });
 
-test('the framework’s scripts ask the browser to compile all functions while they load', async ({ page }) => {
-  const long: Promise<string>[] = [];
-  page.on('response', (response) => {
-    if (response.url().endsWith('.js')) long.push(response.text());
-  });
-  await page.goto(plain, { waitUntil: 'networkidle' });
-  const framework = (await Promise.all(long)).filter((text) => text.length > 100_000);
-  // React and Next.
-  expect(framework.length).toBeGreaterThanOrEqual(2);
-  for (const text of framework) expect(text.slice(0, 30)).toMatch(/^\/\/# allFunctionsCalledOnLoad\n/);
-});
-
 test('the search is fetched when its fold is opened', async ({ page }) => {
   await page.goto(lesson, { waitUntil: 'networkidle' });
   await readToTheEnd(page);

@@ -5,7 +5,7 @@ import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { expect, type Page, type Request, test } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
-import { PrismaClient } from '#prisma/generated/client.ts';
+import { PrismaClient } from '#lib/node/store/generated/client.ts';
 import { gradeCard } from '../../support/keys.ts';
 import { root, startSite } from '../../support/site/own-site.ts';
 

@@ -20,7 +20,7 @@ const running = new Set<ClientProcess>();
 export async function startClient(): Promise<ClientProcess> {
   const child = fork(path.join(import.meta.dirname, 'client.ts'), {
     cwd: path.resolve(import.meta.dirname, '../../..'),
-    execArgv: ['--import', './lib/node/typescript/register.mjs'],
+    execArgv: ['--import', './lib/node/install/typescript.mjs'],
   });
   const { signal, stop, exited } = supervise(child);
   const waiting = new Map<number, { resolve(answer: unknown): void; reject(error: Error): void }>();

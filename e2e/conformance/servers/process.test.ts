@@ -27,7 +27,7 @@ describeWith(['redis'], 'a server', () => {
       setInterval(() => {}, 1000);`;
     const child = spawn(
       process.execPath,
-      ['--import', './lib/node/typescript/register.mjs', '--input-type=module', '--eval', program],
+      ['--import', './lib/node/install/typescript.mjs', '--input-type=module', '--eval', program],
       { cwd: root, stdio: ['ignore', 'pipe', 'inherit'] },
     );
     const [bytes] = await once(child.stdout, 'data');

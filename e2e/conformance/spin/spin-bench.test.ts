@@ -14,7 +14,7 @@ import { settingsOf, whySpinIsMissing } from './spin.ts';
 const root = path.resolve(import.meta.dirname, '../../..');
 
 function bench(args: readonly string[], env: NodeJS.ProcessEnv = process.env) {
-  const command = ['--import', './lib/node/typescript/register.mjs', 'e2e/bench/bench.ts', ...args];
+  const command = ['--import', './lib/node/install/typescript.mjs', 'e2e/bench/bench.ts', ...args];
   return spawnSync(process.execPath, command, { cwd: root, encoding: 'utf8', env });
 }
 

@@ -6,7 +6,7 @@ import path from 'node:path';
 import { siteSecret } from './stored-learner.ts';
 
 export const root = path.resolve(import.meta.dirname, '../../..');
-export const commandFile = path.join(root, 'lib', 'node', 'command', 'fencepost.mjs');
+export const commandFile = path.join(root, 'lib', 'node', 'install', 'fencepost.mjs');
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 

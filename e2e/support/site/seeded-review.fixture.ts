@@ -3,7 +3,7 @@ import path from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import type { Memory } from '#lib/cards/schedule/schedule.ts';
-import { PrismaClient } from '#prisma/generated/client.ts';
+import { PrismaClient } from '#lib/node/store/generated/client.ts';
 import { data } from '../../playwright.config.ts';
 import { hydrated } from '../scripts.ts';
 

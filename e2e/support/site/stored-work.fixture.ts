@@ -1,6 +1,6 @@
 // Reads what the server and the browser have stored of a learner's work.
 import { type BrowserContext, expect, type Page } from '@playwright/test';
-import type { ReviewLog } from '#prisma/generated/client.ts';
+import type { ReviewLog } from '#lib/node/store/generated/client.ts';
 import { gradeCard } from '../keys.ts';
 import { hydrated } from '../scripts.ts';
 import { withDatabase } from './seeded-review.fixture.ts';

@@ -1,14 +1,14 @@
 // Gives a test file its own migrated database in a temporary folder, and no cookies.
 import 'server-only';
-import { execFileSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { closeDatabase, database, setDatabase } from '#lib/node/store/database.ts';
+import type { PrismaClient } from '#lib/node/store/generated/client.ts';
+import { migrate } from '#lib/node/store/sqlite/apply-migrations.ts';
 import { openSqlite } from '#lib/node/store/sqlite/open.ts';
 import { prismaOn } from '#lib/node/store/sqlite/prisma.fixture.ts';
-import type { PrismaClient } from '#prisma/generated/client.ts';
 import { jar } from './request/next-headers.fixture.ts';
 
 export const sessionCookie = 'next-auth.session-token';
@@ -24,11 +24,9 @@ export type Site = {
 };
 
 /** Creates a database as `npm start` does. */
-export function migratedFile(folder: string): string {
+export async function migratedFile(folder: string): Promise<string> {
   const file = path.join(folder, 'test.db');
-  execFileSync(process.execPath, [path.join('prisma', 'migrate.mjs'), file], {
-    stdio: ['ignore', 'ignore', 'inherit'],
-  });
+  await migrate(file);
   return file;
 }
 
@@ -41,7 +39,7 @@ export async function openSite(): Promise<Site> {
   mkdirSync(folder);
   const file = path.join(folder, 'test.db');
   if (migrated) writeFileSync(file, migrated);
-  else migrated = readFileSync(migratedFile(folder));
+  else migrated = readFileSync(await migratedFile(folder));
   process.env.DATABASE_URL = `file:${file}`;
   process.env.NEXTAUTH_SECRET = 'a secret that only the tests know';
   process.env.NEXTAUTH_URL = 'http://localhost:3000';

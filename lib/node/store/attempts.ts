@@ -4,8 +4,8 @@ import type { Interview } from '#lib/practice/interview/interview.ts';
 import type { Score } from '#lib/practice/interview/score.ts';
 import { parseBlanks } from '#lib/practice/template/blanks-url.ts';
 import type { Blanks } from '#lib/practice/template/template.ts';
-import type { Attempt as Row } from '#prisma/generated/client.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
+import type { Attempt as Row } from './generated/client.ts';
 import { storedTime } from './sql.ts';
 
 export type DatedScore = Score & { readonly questionId: string; readonly at: Date };

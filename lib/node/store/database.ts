@@ -1,7 +1,7 @@
 // The way into the database: `transact` to write, and `connect` for the tables of this folder to read.
 import 'server-only';
 import { perProcess } from '#lib/node/per-process.ts';
-import type { Prisma } from '#prisma/generated/client.ts';
+import type { Prisma } from './generated/client.ts';
 
 type SqlValue = string | number | null;
 /** By name for `:userId`, or in order for `?`. */

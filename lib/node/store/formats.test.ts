@@ -1,6 +1,5 @@
 // Databases of earlier releases open with all their rows. `prisma/formats` has a small one of each format as SQL, named after the commit
 // that wrote it. When you change the format, add one.
-import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
@@ -14,6 +13,7 @@ import { closeDatabase, setDatabase } from './database.ts';
 import { listEvenings } from './evenings.ts';
 import { findWeights } from './fits.ts';
 import { columnsOf, eventOf, memoryOf } from './rows.fixture.ts';
+import { migrate } from './sqlite/apply-migrations.ts';
 import { openSqlite } from './sqlite/open.ts';
 import { prismaOn } from './sqlite/prisma.fixture.ts';
 
@@ -51,9 +51,7 @@ describe.each(formats)('a database of %s', (format) => {
     made.exec(readFileSync(path.join(samples, `${format}.sql`), 'utf8'));
     made.close();
     before = rowsIn(file);
-    execFileSync(process.execPath, [path.join('prisma', 'migrate.mjs'), file], {
-      stdio: ['ignore', 'ignore', 'inherit'],
-    });
+    await migrate(file);
     setDatabase(() => openSqlite(file));
     db = prismaOn(file);
   });

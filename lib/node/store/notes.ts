@@ -1,7 +1,7 @@
 // The table Note: what a learner wrote on a card or a lesson.
 import type { Notes } from '#lib/cards/note.ts';
-import type { Note } from '#prisma/generated/client.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
+import type { Note } from './generated/client.ts';
 import { idList, inChunks } from './sql.ts';
 
 export type NoteRow = Omit<Note, 'userId'>;

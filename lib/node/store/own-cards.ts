@@ -2,8 +2,8 @@
 import type { Card } from '#lib/cards/card.ts';
 import { mediaAddress, mediaIn } from '#lib/cards/import.ts';
 import { makeMemo } from '#lib/memo.ts';
-import type { OwnCard } from '#prisma/generated/client.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
+import type { OwnCard } from './generated/client.ts';
 import { idList, inChunks } from './sql.ts';
 
 export type OwnCardRow = Omit<OwnCard, 'userId'>;

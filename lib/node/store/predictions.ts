@@ -1,7 +1,7 @@
 // The table Prediction: what a learner expected of a demo before it ran.
 import type { Predicted, Sureness } from '#lib/quiz/calibration.ts';
-import type { Prediction } from '#prisma/generated/client.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
+import type { Prediction } from './generated/client.ts';
 import { inMs } from './sql.ts';
 
 export type StoredPrediction = Predicted & { readonly demo: string; readonly question: string; readonly given: string };

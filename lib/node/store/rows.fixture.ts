@@ -1,7 +1,7 @@
 // Converts Prisma's rows of CardState and ReviewLog, so that tests can check the store's own SQL against them.
 import type { CardEvent } from '#lib/cards/schedule/fold.ts';
 import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
-import type { CardState, ReviewLog } from '#prisma/generated/client.ts';
+import type { CardState, ReviewLog } from './generated/client.ts';
 
 type MemoryColumns = Omit<CardState, 'userId' | 'cardId' | 'version' | 'aside'>;
 

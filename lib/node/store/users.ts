@@ -1,6 +1,6 @@
 // The table User: guests and accounts.
-import type { Prisma, User } from '#prisma/generated/client.ts';
 import { connect, database, type Owner, type Transaction } from './database.ts';
+import type { Prisma, User } from './generated/client.ts';
 
 export type Login = Pick<User, 'id' | 'email' | 'passwordHash' | 'sessionVersion'>;
 export type UserChange = Partial<Omit<User, 'id' | 'createdAt'>>;

@@ -1,5 +1,5 @@
 // Writes rows into an SQLite file with the tables of Anki's schema 11, which the current Anki and other programs all read.
-import Sqlite from 'better-sqlite3';
+import type Sqlite from 'better-sqlite3';
 
 const columns = {
   col: 'id crt mod scm ver dty usn ls conf models decks dconf tags',
@@ -29,11 +29,15 @@ function addTable(db: Sqlite.Database, table: Table): Insert {
   return (row) => insert.run(names.map((name) => row[name] ?? (textColumns.has(name) ? '' : 0)));
 }
 
+/** Next would refer to the driver through a link in its build, and npm packs no links. */
+const driver = (): typeof Sqlite =>
+  process.getBuiltinModule('node:module').createRequire(`${process.cwd()}/`)('better-sqlite3');
+
 type Collection = { add(tables: Tables): void; finish(): Uint8Array };
 
 /** The rows wait on disk: without a name, SQLite makes a temporary file, and deletes it when the connection is closed or collected. */
 export function newCollection(): Collection {
-  const db = new Sqlite('').exec('BEGIN');
+  const db = new (driver())('').exec('BEGIN');
   const inserts = (Object.keys(columns) as Table[]).map((table) => [table, addTable(db, table)] as const);
   return {
     add(tables): void {

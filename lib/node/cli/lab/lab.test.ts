@@ -375,7 +375,7 @@ describe('as a separate process', () => {
   const start = (...words: readonly string[]) =>
     spawnSync(
       process.execPath,
-      ['--import', './lib/node/typescript/register.mjs', 'lib/node/cli/lab/main.ts', ...words],
+      ['--import', './lib/node/install/typescript.mjs', 'lib/node/cli/lab/main.ts', ...words],
       {
         cwd: root,
         encoding: 'utf8',

@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 
 // Installing packages empties this folder, so a tree never outlives the parser that made it.
-const projectFolder = path.join(/* turbopackIgnore: true */ process.cwd(), 'node_modules', '.fencepost', 'trees');
+const projectFolder = path.join(/* turbopackIgnore: true */ process.cwd(), 'dist', 'trees');
 
 function read(file: string): unknown {
   try {

@@ -1,7 +1,7 @@
 // Creates accounts. Signing up adds an e-mail and a password to the guest's own user, so no rows move.
 import 'server-only';
 import { randomUUID } from 'node:crypto';
-import { env } from '#lib/node/env.ts';
+import { env } from '#lib/node/settings/schema.ts';
 import { transact } from '#lib/node/store/database.ts';
 import type { Identity } from '#lib/node/store/oauth-accounts.ts';
 import { addIdentity } from '#lib/node/store/oauth-accounts.ts';

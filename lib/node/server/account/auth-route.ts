@@ -2,8 +2,9 @@
 import 'server-only';
 import { NextRequest } from 'next/server';
 import NextAuth from 'next-auth';
-import { env } from '#lib/node/env.ts';
+import { env } from '#lib/node/settings/schema.ts';
 import { textOf } from '../request/posted-json.ts';
+import { thisRequest } from '../request/this-request.ts';
 import { viewer } from '../session/viewer.ts';
 import { authOptions, pathOnSite } from './auth.ts';
 
@@ -34,7 +35,7 @@ async function readable(request: NextRequest): Promise<NextRequest | null> {
 async function atVisitorsHost(response: Response, { headers: asked }: NextRequest): Promise<Response> {
   const site = new URL(env().NEXTAUTH_URL);
   const host = asked.get('x-forwarded-host') ?? asked.get('host') ?? '';
-  const theirs = `${asked.get('x-forwarded-proto') === 'https' ? 'https' : 'http'}://${host}`;
+  const theirs = `${thisRequest()?.isHttps ? 'https' : 'http'}://${host}`;
   if (site.hostname !== 'localhost' || !/^[\w.:[\]-]+$/.test(host)) return response;
   const headers = new Headers(response.headers);
   const location = headers.get('location');

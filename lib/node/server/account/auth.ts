@@ -6,7 +6,7 @@ import { decode, type JWT } from 'next-auth/jwt';
 import Credentials from 'next-auth/providers/credentials';
 import GitHub from 'next-auth/providers/github';
 import Google from 'next-auth/providers/google';
-import { env } from '#lib/node/env.ts';
+import { env } from '#lib/node/settings/schema.ts';
 import { maySignUp } from '../session/limits.ts';
 import { claimsOf, type Session, sessionIn, sessionSeconds } from '../session/session.ts';
 import { userOf } from '../session/viewer.ts';

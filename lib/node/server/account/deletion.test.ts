@@ -4,7 +4,7 @@ import path from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { transact } from '#lib/node/store/database.ts';
-import { fillTables } from '#prisma/fill-tables.fixture.ts';
+import { fillTables } from '#lib/node/store/sqlite/fill-tables.fixture.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { newAccount } from './account.fixture.ts';
 import { eraseUser, removeEmptyGuests } from './deletion.ts';

@@ -3,7 +3,7 @@
 // Source: https://owasp.org/www-community/Slow_Down_Online_Guessing_Attacks_with_Device_Cookies
 import 'server-only';
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
-import { env } from '#lib/node/env.ts';
+import { env } from '#lib/node/settings/schema.ts';
 import { cookieJar } from '../request/this-request.ts';
 import { sessionSeconds, setCookie } from '../session/session.ts';
 

@@ -1,7 +1,7 @@
 // A new password for a user who has forgotten theirs. The link comes by mail, or from the operator if the site sends none.
 import 'server-only';
 import { createHash, randomBytes } from 'node:crypto';
-import { env } from '#lib/node/env.ts';
+import { env } from '#lib/node/settings/schema.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { findLoginByEmail, findLoginByReset, findProfile, saveUser } from '#lib/node/store/users.ts';
 import { mayMail } from '../session/limits.ts';

@@ -2,8 +2,8 @@
 import 'server-only';
 import type { Transaction } from '#lib/node/store/database.ts';
 import { database, transact } from '#lib/node/store/database.ts';
+import { adviceFor } from '#lib/node/store/sqlite/advice.ts';
 import { deleteUser, findProfile, saveUser } from '#lib/node/store/users.ts';
-import { adviceFor } from '#prisma/advice.mjs';
 
 export type Health = 'answers' | 'cannot save' | 'does not answer';
 

@@ -8,8 +8,6 @@ import type { PlainRequest } from '../request/posted-json.ts';
 import type { CookieJar, ThisRequest } from '../request/this-request.ts';
 
 export type DirectRoute = (request: PlainRequest) => Promise<Response>;
-/** By method and path, such as `POST /api/reviews`. */
-export type DirectRoutes = ReadonlyMap<string, DirectRoute>;
 
 const smallestCompressed = 1024;
 

@@ -4,13 +4,20 @@ import 'server-only';
 import { randomBytes } from 'node:crypto';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import path from 'node:path';
-import { env } from '#lib/node/env.ts';
-import { securityHeaders } from '#lib/node/security-headers.mjs';
+import { env } from '#lib/node/settings/schema.ts';
+import { loadStudy } from '../cards/review/study-route.ts';
 import { type ThisRequest, withRequest } from '../request/this-request.ts';
-import { readBuiltPages, sendBuiltPage } from './built-pages.ts';
+import { saveOperations } from '../sync/reviews-route.ts';
+import { builtPages, sendBuiltPage } from './built-pages.ts';
 import { addressFinder } from './client-address.ts';
-import { answerDirectly, type DirectRoutes } from './direct.ts';
-import { policyWith } from './policy.ts';
+import { answerDirectly, type DirectRoute } from './direct.ts';
+import { policyWith, securityHeaders } from './policy.ts';
+
+/** Next's own work for a request costs more than a grade may. */
+const directRoutes = new Map<string, DirectRoute>([
+  ['POST /api/reviews', saveOperations],
+  ['GET /api/study', loadStudy],
+]);
 
 const badAddressPage = '/bad-address';
 /** Next fails on these if it cannot read or meet them. */
@@ -50,10 +57,12 @@ function statusOfFailure({ method, headers }: IncomingMessage, pathname: string,
   return (isAction || hasOddHeader) && !context.hasBegun ? 400 : 500;
 }
 
-export function front(next: RequestListener, routes: DirectRoutes): RequestListener {
+export function front(next: RequestListener, dev: boolean): RequestListener {
   const site = new URL(env().NEXTAUTH_URL);
   const addressOf = addressFinder(env().TRUSTED_PROXIES);
-  const pages = readBuiltPages(path.join(/* turbopackIgnore: true */ process.cwd(), '.next', 'server', 'app'));
+  const builtPage = dev ? () => undefined : builtPages(path.join('.next', 'server', 'app'));
+  // React's development build needs it to show where an error was thrown.
+  const forReact = dev ? ["'unsafe-eval'"] : [];
   const always = Object.entries({
     ...securityHeaders,
     ...(site.protocol === 'https:' && { 'Strict-Transport-Security': 'max-age=31536000' }),
@@ -71,6 +80,8 @@ export function front(next: RequestListener, routes: DirectRoutes): RequestListe
     }
     // Next takes the nonce from the request.
     request.headers['content-security-policy'] = `script-src ${nonce}`;
+    // Next fetches pages from this server, which has no TLS, by the protocol that this header names.
+    request.headers['x-forwarded-proto'] = 'http';
     // This header rebuilds a page, with a key that everyone who installs the package has.
     delete request.headers['x-prerender-revalidate'];
     beforeHead(response, () => {
@@ -79,7 +90,8 @@ export function front(next: RequestListener, routes: DirectRoutes): RequestListe
       const mayBePage = !pathname.startsWith('/_next/static/') || response.statusCode >= 400;
       // Any address may answer with the page for “not found”, which also has the scripts of the layout.
       const possible = ['/_not-found', pathname, ...(response.statusCode >= 400 ? ['/_global-error'] : [])];
-      const scripts = mayBePage ? [nonce, ...new Set(possible.flatMap((page) => pages.get(page)?.hashes ?? []))] : [];
+      const hashes = new Set(possible.flatMap((page) => builtPage(page)?.originalHashes ?? []));
+      const scripts = mayBePage ? [nonce, ...hashes, ...forReact] : [];
       response.setHeader('Content-Security-Policy', policyWith(scripts));
       // Next allows a proxy to keep a static page for a year, and so over an update.
       if (`${response.getHeader('Cache-Control')}`.includes('s-maxage'))
@@ -90,15 +102,18 @@ export function front(next: RequestListener, routes: DirectRoutes): RequestListe
 
   return (request, response) => {
     const { headers, method, socket } = request;
-    const context = { address: addressOf(socket.remoteAddress ?? '', headers['x-forwarded-for']?.toString()) };
+    const address = addressOf(socket.remoteAddress ?? '', headers['x-forwarded-for']?.toString());
+    const context = { address, isHttps: headers['x-forwarded-proto'] === 'https' };
     // A proxy may send its own idea of the host, and a save is refused unless that is the host of the page.
     if (headers.origin === site.origin) headers['x-forwarded-host'] = site.host;
     for (const [name, value] of always) response.setHeader(name, value);
     closeIfUnread(request, response);
-    const page = method === 'GET' && !headers.rsc && !request.url?.startsWith('/_') && pages.get(request.url ?? '');
-    if (page) return sendBuiltPage(page, request, response);
     const pathname = pathOf(request);
-    const route = request.url?.startsWith('/') && routes.get(`${method} ${pathname}`);
+    // The query of /review may choose another page: see next.config.mjs.
+    const mayBeBuilt = method === 'GET' && !headers.rsc && !/^\/(_|review\?)/.test(request.url ?? '');
+    const page = mayBeBuilt && builtPage(request.url?.replace(/\?.*/, '') ?? '');
+    if (page) return sendBuiltPage(page, request, response);
+    const route = request.url?.startsWith('/') && directRoutes.get(`${method} ${pathname}`);
     withRequest(context, () =>
       route ? answerDirectly(route, request, response, context) : throughNext(request, response, context, pathname),
     );

@@ -1,8 +1,15 @@
-// The Content-Security-Policy. A page that is rendered on request marks its scripts with a nonce. A page that was built ahead cannot, so
+// The security headers, and the Content-Security-Policy. A page that is rendered on request marks its scripts with a nonce. A page that was built ahead cannot, so
 // the policy names the hashes of its scripts, which are read from the build and never from an answer.
 import 'server-only';
 import { createHash } from 'node:crypto';
-import { securityHeaders } from '#lib/node/security-headers.mjs';
+
+export const securityHeaders = {
+  'X-Content-Type-Options': 'nosniff',
+  'X-Frame-Options': 'DENY',
+  'Referrer-Policy': 'strict-origin-when-cross-origin',
+  // Only practice uses the microphone, but the router keeps the policy of the page that was loaded first.
+  'Permissions-Policy': 'camera=(), microphone=(self), geolocation=()',
+};
 
 export function policyWith(scripts: readonly string[]): string {
   return [
@@ -11,7 +18,7 @@ export function policyWith(scripts: readonly string[]): string {
     // React writes style attributes. A style cannot run code, or load anything from another host.
     "style-src 'self' 'unsafe-inline'",
     "img-src 'self' data: blob:",
-    securityHeaders['Content-Security-Policy'],
+    "frame-ancestors 'none'; object-src 'none'; base-uri 'self'; form-action 'self'",
   ].join('; ');
 }
 

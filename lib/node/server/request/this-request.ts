@@ -1,9 +1,7 @@
-// What the front of the server (http/front.ts) knows about the request that is being answered. Without that front, as in development,
-// there is no address, and so no limit by address.
+// What the front of the server (http/front.ts) knows about the request that is being answered.
 import 'server-only';
 import { AsyncLocalStorage } from 'node:async_hooks';
 import type { CookieSerializeOptions } from 'cookie';
-import { cookies } from 'next/headers';
 import { perProcess } from '#lib/node/per-process.ts';
 
 export type CookieJar = {
@@ -18,6 +16,8 @@ export type CookieJar = {
 export type ThisRequest = {
   /** The visitor's, also behind a proxy. */
   readonly address: string;
+  /** A proxy says that the visitor came by HTTPS. */
+  readonly isHttps?: boolean;
   /** Set for a request that does not go through Next. */
   jar?: CookieJar;
   /** An action has begun, or a page has asked who sends it. An error before that is Next's, about a request that it could not read. */
@@ -39,5 +39,5 @@ export function noteBegun(): void {
 
 export async function cookieJar(): Promise<CookieJar> {
   noteBegun();
-  return thisRequest()?.jar ?? cookies();
+  return thisRequest()?.jar ?? (await import('next/headers')).cookies();
 }

@@ -1,7 +1,7 @@
 // How often a visitor may guess a password, sign up, become a guest or ask for a mail.
 import 'server-only';
-import { env } from '#lib/node/env.ts';
 import { perProcess } from '#lib/node/per-process.ts';
+import { env } from '#lib/node/settings/schema.ts';
 import { thisRequest } from '../request/this-request.ts';
 import { makeThrottle } from './throttle.ts';
 

@@ -4,7 +4,7 @@ import 'server-only';
 import { randomInt } from 'node:crypto';
 import { decode, encode, type JWT } from 'next-auth/jwt';
 import { makeMemo } from '#lib/memo.ts';
-import { env } from '#lib/node/env.ts';
+import { env } from '#lib/node/settings/schema.ts';
 import { cookieJar } from '../request/this-request.ts';
 
 /** Half a year, in seconds: preparing for an interview takes weeks, and a guest has no other access to their progress. */

@@ -1,8 +1,8 @@
 // The two kinds of connection to a SQLite file. A connection has one transaction at a time, so callers take turns.
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import Sqlite from 'better-sqlite3';
-import { type Prisma, PrismaClient } from '#prisma/generated/client.ts';
 import type { Connection, SqlValues } from '../database.ts';
+import { type Prisma, PrismaClient } from '../generated/client.ts';
 
 type Work<Result> = (connection: Connection) => Promise<Result>;
 

@@ -3,8 +3,8 @@
 import { realpathSync, statSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { makeMutex } from '#lib/node/mutex.ts';
-import { codeOfError } from '#prisma/advice.mjs';
 import type { Database } from '../database.ts';
+import { codeOfError } from './advice.ts';
 import { openPrepared, openPrisma } from './clients.ts';
 import { scrub } from './scrub.ts';
 

@@ -2,7 +2,7 @@
 // write-ahead log, and in pages from which it was once moved. So the file is rewritten, in a thread of its own, while saves wait.
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
-import { adviceFor } from '#prisma/advice.mjs';
+import { adviceFor } from './advice.ts';
 
 /** The log cannot be emptied while another program reads. Waiting for that would block saves, so the thread tries again every second. */
 const program = `

@@ -29,7 +29,7 @@ const trainerOutput = z.array(z.number()).length(21).nullable();
 
 /** The weights are clamped as the scheduler clamps them. */
 export async function train(set: TrainingSet): Promise<Trained | FitRefusal> {
-  const script = path.join(process.cwd(), 'lib', 'node', 'fit', 'train.mjs');
+  const script = path.join(/* turbopackIgnore: true */ process.cwd(), 'dist', 'trainer.js');
   try {
     const run = promisify(execFile)(process.execPath, [script], { timeout: longestTrainingMs });
     // The pipe breaks if the trainer dies early, which `run` reports.

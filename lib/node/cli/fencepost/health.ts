@@ -1,0 +1,17 @@
+// `fencepost health` asks the running site, for monitors and containers that have no curl.
+import { isIPv6 } from 'node:net';
+import { stop } from '#lib/node/install/report.mjs';
+
+/** Where this machine reaches a server that listens at this address, or at all addresses. */
+export const localHost = (address = '0.0.0.0'): string => (['0.0.0.0', '::'].includes(address) ? '127.0.0.1' : address);
+
+export async function health({ PORT, LISTEN_ADDRESS }: import('#lib/node/settings/read.ts').Settings): Promise<void> {
+  const host = localHost(LISTEN_ADDRESS);
+  const url = `http://${isIPv6(host) ? `[${host}]` : host}:${PORT}`;
+  const answer = await fetch(`${url}/api/health`, { signal: AbortSignal.timeout(10_000) })
+    .then((response) => response.json())
+    .catch(() => null);
+  if (!answer?.database) stop(`Fencepost does not answer at ${url}.`);
+  if (!answer.ok) stop(`The database ${answer.database}. The site's log says why.`);
+  console.log(`Fencepost ${answer.version} at ${url} can save.`);
+}

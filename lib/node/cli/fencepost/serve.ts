@@ -1,0 +1,52 @@
+// Runs the site in this process: Next as a custom server, behind the front.
+import { once } from 'node:events';
+import http from 'node:http';
+import { front } from '#lib/node/server/http/front.ts';
+import { startMaintenance } from '#lib/node/server/http/maintenance.ts';
+import type { Settings } from '#lib/node/settings/read.ts';
+import { closeDatabase, setDatabase } from '#lib/node/store/database.ts';
+import { openSqlite } from '#lib/node/store/sqlite/open.ts';
+import { localHost } from './health.ts';
+
+const maxStopMs = 3_000;
+/** Longer than a proxy keeps an idle connection, or it would send a request on one that is being closed. */
+const keepAliveTimeout = 125_000;
+
+async function startNext({ PORT, LISTEN_ADDRESS }: Settings, dev: boolean): Promise<http.RequestListener> {
+  const { default: next } = await import('next');
+  // After an action that redirects, Next fetches the new page from this host and port.
+  const app = next({ dev, hostname: localHost(LISTEN_ADDRESS), port: PORT, quiet: !dev });
+  const [ours, { log }] = [{ ...process.env }, console];
+  // Next reports how long it took to read its settings. Its errors go elsewhere.
+  console.log = () => {};
+  await app.prepare().finally(() => Object.assign(console, { log }));
+  // Next reads `.env` too, and cuts a value at a `$`.
+  Object.assign(process.env, ours);
+  return app.getRequestHandler();
+}
+
+/** Lets running requests end, and closes the database. */
+function closeOnSignal(server: http.Server): void {
+  const exit = (): void => void closeDatabase().finally(() => process.exit(0));
+  function close(): void {
+    server.close(exit);
+    setInterval(() => server.closeIdleConnections(), 20);
+    setTimeout(exit, maxStopMs);
+    setTimeout(() => process.exit(0), maxStopMs + 1_000);
+  }
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, close);
+  // npx and npm start end without passing a signal on.
+  const { ppid, env } = process;
+  if (/^(['"]?fencepost['"]?|node prisma\/setup\.mjs (start|dev))$/.test(env.npm_lifecycle_script ?? '')) {
+    setInterval(() => process.ppid === ppid || close(), 500).unref();
+  }
+}
+
+export async function serve(settings: Settings, dev: boolean): Promise<void> {
+  setDatabase(() => openSqlite(settings.databaseFile));
+  const server = http.createServer({ keepAliveTimeout });
+  closeOnSignal(server);
+  server.on('request', front(await startNext(settings, dev), dev));
+  await once(server.listen(settings.PORT, settings.LISTEN_ADDRESS), 'listening');
+  startMaintenance();
+}

@@ -1,0 +1,31 @@
+// What stops a start before the database is opened.
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import net from 'node:net';
+import { expect, onTestFinished, test } from 'vitest';
+import { freePort } from '../../../../e2e/support/site/own-site.ts';
+import { expectOneLine, installed } from './command.fixture.ts';
+
+const { newFolder, fencepost } = installed();
+
+test('a port that is taken is named, with the command that chooses another', async () => {
+  const server = net.createServer();
+  await once(server.listen(0), 'listening');
+  onTestFinished(() => void server.close());
+  const { port } = server.address() as net.AddressInfo;
+  expectOneLine(
+    fencepost(newFolder(), [], { PORT: port }),
+    new RegExp(`Port ${port} is taken.*PORT=3001 fencepost\\n`),
+  );
+});
+
+test.each(['', 'deep/er/'])('a data folder with a file in its way is named (%s)', async (below) => {
+  const file = `${newFolder()}/in-the-way`;
+  writeFileSync(file, 'a regular file');
+  const result = fencepost(newFolder(), [], {
+    DATABASE_URL: `file:${file}/${below}fencepost.db`,
+    PORT: await freePort(),
+  });
+  expectOneLine(result, 'Cannot write to the data folder');
+  expect(result.stderr).toContain(file);
+});

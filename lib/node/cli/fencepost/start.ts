@@ -1,0 +1,55 @@
+// Everything between the settings and a site that answers.
+import { existsSync } from 'node:fs';
+import net from 'node:net';
+import path from 'node:path';
+import { isInstalled, root } from '#lib/node/install/installation.mjs';
+import { buildDriver, buildSite } from '#lib/node/install/prepare.mjs';
+import { codeOf, stop, warn } from '#lib/node/install/report.mjs';
+import { openDataFolder, sessionSecret } from '#lib/node/settings/data-folder.ts';
+import type { Settings } from '#lib/node/settings/read.ts';
+import { isDriverBuilt } from '#lib/node/store/sqlite/connections.ts';
+import { prepareFile } from '#lib/node/store/sqlite/prepare-file.ts';
+
+async function checkPort({ PORT: port, LISTEN_ADDRESS: listenAddress }: Settings, again: string): Promise<void> {
+  const error = await new Promise((resolve) => {
+    const probe = net.createServer();
+    probe.once('error', (problem) => resolve(codeOf(problem)));
+    probe.listen(port, listenAddress, () => probe.close(() => resolve(null)));
+  });
+  const retry = `PORT=${port === 3001 ? 3002 : 3001} ${again}`;
+  if (error === 'EADDRINUSE') stop(`Port ${port} is taken. Stop the program that uses it, or choose another: ${retry}`);
+  if (error === 'EADDRNOTAVAIL') stop(`LISTEN_ADDRESS must be an address of this machine; it is "${listenAddress}".`);
+  if (error) stop(`Port ${port} cannot be used (${error}). Choose another: ${retry}`);
+}
+
+/** npm may have skipped the driver's install script, or Node may have been upgraded since. */
+export async function prepareDriver(): Promise<void> {
+  if (!isInstalled) await buildDriver();
+  if (isDriverBuilt()) return;
+  const folder = existsSync(path.join(root, 'node_modules', 'better-sqlite3')) ? root : path.resolve(root, '../..');
+  stop(
+    `The SQLite driver is not built for this Node. In ${folder}, run: npm rebuild better-sqlite3 --ignore-scripts=false`,
+  );
+}
+
+export async function start(settings: Settings, dev: boolean): Promise<void> {
+  const { databaseFile, envFiles, NEXTAUTH_URL } = settings;
+  await checkPort(settings, isInstalled ? 'fencepost' : dev ? 'npm run dev' : 'npm start');
+  openDataFolder(databaseFile);
+  await Promise.all([prepareDriver(), isInstalled || dev || buildSite()]);
+  for (const file of envFiles) console.log(`Settings: ${file}`);
+  await prepareFile(databaseFile);
+  if (settings.SMTP_URL && !process.env.NEXTAUTH_URL) warn(`Mails will link to ${NEXTAUTH_URL}. Set NEXTAUTH_URL.`);
+  Object.assign(process.env, {
+    DATABASE_URL: `file:${databaseFile}`,
+    NEXTAUTH_SECRET: sessionSecret(databaseFile),
+    NEXTAUTH_URL,
+    NEXT_TELEMETRY_DISABLED: '1',
+    NODE_ENV: dev ? 'development' : 'production',
+  });
+  // The site reads the course from here.
+  process.chdir(root);
+  // Loaded only now, since its modules read the environment and the folder.
+  await (await import('./serve.ts')).serve(settings, dev);
+  console.log(`Fencepost is at ${NEXTAUTH_URL}`);
+}

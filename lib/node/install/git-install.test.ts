@@ -1,0 +1,33 @@
+// The state that npm leaves during a global install from git, with a stand-in for npm.
+import { lstatSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import path from 'node:path';
+import { expect, test } from 'vitest';
+import { installed } from '#lib/node/cli/fencepost/command.fixture.ts';
+
+const { root, newFolder, node } = installed();
+
+function globalFolderAfter(env: object): string {
+  const prefix = newFolder();
+  const folder = path.join(prefix, 'lib', 'node_modules', 'fencepost');
+  mkdirSync(path.dirname(folder), { recursive: true });
+  symlinkSync(root, folder);
+  writeFileSync(path.join(root, 'package-lock.json'), '{}');
+  const npm = path.join(prefix, 'npm.js');
+  writeFileSync(
+    npm,
+    "require('node:fs').mkdirSync(process.argv.join().match(/--prefix=([^,]+)/)[1] + '/node_modules')",
+  );
+  const program = `await (await import('${root}/lib/node/install/git-install.mjs')).undoGlobalLink()`;
+  const settings = { ...env, npm_config_global_prefix: prefix, npm_execpath: npm };
+  expect(node(prefix, ['--input-type=module', '-e', program], settings)).toMatchObject({ status: 0, stderr: '' });
+  return folder;
+}
+
+test('the link to npm’s temporary clone becomes a folder with the dependencies', () => {
+  const folder = globalFolderAfter({ _PACOTE_NO_PREPARE_: 'git+file:///fencepost' });
+  expect([lstatSync(folder).isDirectory(), readdirSync(folder)]).toEqual([true, ['node_modules']]);
+});
+
+test('a link that a developer made to their checkout stays', () => {
+  expect(lstatSync(globalFolderAfter({})).isSymbolicLink()).toBe(true);
+});

@@ -1,0 +1,86 @@
+// The steps that turn a bare clone into a site that can be served.
+import fs from 'node:fs';
+import path from 'node:path';
+import { isGitInstall, undoGlobalLink } from './git-install.mjs';
+import { root } from './installation.mjs';
+import { installFromLockFile, runNode, runNpm, step } from './steps.mjs';
+
+const packages = ['package-lock.json'];
+const schema = ['prisma/schema.prisma', ...packages];
+
+export const installPackages = () =>
+  step({ title: 'Installing packages', stamp: 'node_modules/.fencepost/install', input: packages }, () => {
+    // It has results of the old packages.
+    fs.rmSync(path.join(root, 'dist'), { recursive: true, force: true });
+    return installFromLockFile(root, '--include=dev');
+  });
+
+export const buildDriver = () =>
+  step({ title: 'Preparing the SQLite driver', stamp: 'node_modules/.fencepost/driver', input: packages }, () =>
+    runNpm(
+      ['rebuild', 'better-sqlite3', '--ignore-scripts=false', '--loglevel=error'],
+      'The SQLite driver could not be built. On Linux install g++, make and python3, then run the command again.',
+      // Where it cannot be downloaded, it is compiled. With its own -O3 that takes twice as long.
+      { CFLAGS: process.env.CFLAGS ?? '-O1', CXXFLAGS: process.env.CXXFLAGS ?? '-O1' },
+    ),
+  );
+
+const generateClient = () =>
+  step({ title: 'Generating the database client', stamp: 'lib/node/store/generated/.stamp', input: schema }, () =>
+    runNode(
+      ['node_modules/prisma/build/index.js', 'generate', '--config', 'prisma/prisma.config.ts'],
+      'The database client could not be generated.',
+      // Prisma downloads its schema engine unless this names a file. Generating does not run it, so any file will do.
+      { PRISMA_SCHEMA_ENGINE_BINARY: process.execPath, CHECKPOINT_DISABLE: '1' },
+    ),
+  );
+
+/** The programs that run outside Next, since Node 20 cannot run TypeScript. */
+const programs = {
+  fencepost: 'lib/node/cli/fencepost/main.ts',
+  'import-reader': 'lib/node/anki/reader/main.ts',
+  trainer: 'lib/node/server/cards/stats/trainer.ts',
+};
+
+const bundlePrograms = () =>
+  step({ title: 'Bundling the command', stamp: 'dist/.stamp', input: ['lib', 'content', ...schema] }, async () => {
+    const { build } = await import('esbuild');
+    await build({
+      absWorkingDir: root,
+      entryPoints: programs,
+      outdir: 'dist',
+      bundle: true,
+      platform: 'node',
+      format: 'esm',
+      // With this, `server-only` is an empty module.
+      conditions: ['react-server', 'module'],
+      external: ['#lib/node/install/*', 'next', 'better-sqlite3', '@open-spaced-repetition/binding'],
+      // For the CommonJS packages in the bundle.
+      banner: { js: "const require = (await import('node:module')).createRequire(import.meta.url);" },
+      logLevel: 'error',
+    });
+  });
+
+export async function prepareCommand() {
+  await installPackages();
+  await generateClient();
+  await bundlePrograms();
+}
+
+export function buildSite() {
+  const input = ['app', 'components', 'content', 'lib', 'next.config.mjs', 'package.json', 'tsconfig.json', ...schema];
+  return step({ title: 'Building the site', stamp: '.next/fencepost-build', input }, () =>
+    runNode(['node_modules/next/dist/bin/next', 'build'], 'The build failed; see above.', {
+      NODE_ENV: 'production',
+      NEXT_TELEMETRY_DISABLED: '1',
+    }),
+  );
+}
+
+/** Makes what `files` in package.json names. npm also calls this after `npm install`, where it does nothing. */
+export async function pack() {
+  if (!['pack', 'publish'].includes(process.env.npm_command ?? '') && !isGitInstall()) return;
+  await undoGlobalLink();
+  await prepareCommand();
+  await buildSite();
+}

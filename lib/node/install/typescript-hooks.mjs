@@ -1,0 +1,35 @@
+// Node calls these for each import, in a thread of their own.
+import { existsSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { transformSync } from 'oxc-transform';
+
+/**
+ * Tests also import parts of the server, which have modules that only Next provides.
+ *
+ * @type {import('node:module').ResolveHook}
+ */
+export function resolve(specifier, context, next) {
+  if (specifier === 'server-only') return { url: 'data:text/javascript,', shortCircuit: true };
+  if (specifier === 'next/headers') return next('#lib/node/server/request/next-headers.fixture.ts', context);
+  // Most imports name a TypeScript file by its relative path. Node would also look for links and for a package.json.
+  if (/^\.\.?\/.*\.tsx?$/.test(specifier) && context.parentURL?.startsWith('file:')) {
+    const url = new URL(specifier, context.parentURL);
+    if (existsSync(url)) return { url: url.href, shortCircuit: true };
+  }
+  // Next has no `exports` in its package.json, so Node needs the name of the file.
+  return next(/^next\/[\w-]+$/.test(specifier) ? `${specifier}.js` : specifier, context);
+}
+
+/** @type {import('node:module').LoadHook} */
+export function load(url, context, next) {
+  // Vitest adds a query to the address of a test file.
+  const address = url.replace(/\?.*/, '');
+  if (!/\.tsx?$/.test(address)) return next(url, context);
+  const file = fileURLToPath(address);
+  // The main thread waits for this file anyway, and an asynchronous read takes several turns of the event loop.
+  const { code, map, errors } = transformSync(file, readFileSync(file, 'utf8'), { sourcemap: true });
+  if (errors.length > 0) throw new SyntaxError(`${file}: ${errors[0]?.message}`);
+  const inline = Buffer.from(JSON.stringify(map)).toString('base64');
+  const source = `${code}\n//# sourceMappingURL=data:application/json;base64,${inline}`;
+  return { format: 'module', shortCircuit: true, source };
+}

@@ -1,0 +1,31 @@
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import { openSite, type Site } from '../../fresh-site.fixture.ts';
+import { storeLessonRead } from '../../lessons/reading.ts';
+import { startSession } from '../../session/session.ts';
+import { loadStudy } from './study-route.ts';
+
+let site: Site;
+beforeAll(async () => {
+  site = await openSite();
+});
+afterAll(() => site.close());
+
+const get = (query = ''): Promise<Response> => loadStudy(new Request(`http://localhost/api/study?${query}`));
+
+test('a visitor gets an empty deck and does not become a guest', async () => {
+  const response = await get();
+  expect(response.headers.get('cache-control')).toBe('private, no-store');
+  expect(await response.json()).toMatchObject({ kind: 'empty' });
+  expect(await site.db.user.count()).toBe(0);
+});
+
+test('a learner gets their own cards, and a message for a query that cannot be used', async () => {
+  const [viewerId, other] = [await site.newUser(), await site.newUser()];
+  await storeLessonRead(viewerId, 'fencing', Date.now());
+  await storeLessonRead(other, 'leases', Date.now());
+  await startSession(viewerId);
+  const { cards } = await (await get()).json();
+  expect(cards.length).toBeGreaterThan(0);
+  for (const { card } of cards) expect(card.lesson).toBe('fencing');
+  expect(await (await get('q=a&q=%')).json()).toMatchObject({ cards, trouble: 'The link contains a setting twice.' });
+});

@@ -1,0 +1,114 @@
+import { randomUUID } from 'node:crypto';
+import fc from 'fast-check';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { startSession } from '../session/session.ts';
+import { saveOperations } from './reviews-route.ts';
+
+let site: Site;
+let userId: string;
+beforeAll(async () => {
+  site = await openSite();
+});
+afterAll(() => site.close());
+beforeEach(async () => {
+  userId = await site.newUser();
+  await startSession(userId);
+});
+
+const day = 86_400_000;
+const cardId = lessonBySlug('fencing')!.cards[0]!.id;
+const grade = (fields: object = {}): object => ({
+  reviewId: randomUUID(),
+  cardId,
+  seenVersion: 0,
+  kind: 'grade',
+  grade: 4,
+  waited: true,
+  ...fields,
+});
+const post = (body: string, headers: HeadersInit = {}): Promise<Response> =>
+  saveOperations(new Request('http://localhost/api/reviews', { method: 'POST', body, headers }));
+
+async function send(operations: readonly unknown[], viewerId = userId): Promise<string[] | string> {
+  const { kind, answers } = await (await post(JSON.stringify({ viewerId, operations }))).json();
+  return answers?.map((answer: { kind: string }) => answer.kind) ?? kind;
+}
+
+test('grades that waited are merged once at their time, and an outdated live one is refused', async () => {
+  const now = Date.now();
+  const times = [now - 3 * day, now + 9 * day, 0, 1e300, null, undefined];
+  const batch = [...times.map((at) => grade({ at })), grade({ waited: false })];
+  for (const _ of [1, 2]) expect(await send(batch)).toEqual([...times.map(() => 'saved'), 'stale']);
+  const rows = await site.db.reviewLog.findMany({ where: { userId }, orderBy: { version: 'asc' } });
+  expect(rows.map(({ at }) => Math.round((at.getTime() - now) / day))).toEqual([-3, 0, 0, 0, 0, 0]);
+});
+
+test('a damaged operation does not block the next one', async () => {
+  const junk = fc
+    .sample(fc.jsonValue(), 12)
+    .flatMap((value) => [value, grade({ reviewId: value }), grade({ kind: 'answer', input: value })]);
+  junk.push(grade({ grade: 5 }), grade({ seenVersion: 2 ** 40 }), grade({ kind: 'set' }));
+  expect(await send([...junk, grade({ cardId: 'nowhere' }), grade()])).toEqual([
+    ...junk.map(() => 'bad-input'),
+    'no-such-card',
+    'saved',
+  ]);
+});
+
+test('nothing is written for another user, another site, or a body that is too large', async () => {
+  const before = await site.everything();
+  const body = (count: number): string => JSON.stringify({ viewerId: userId, operations: Array(count).fill(grade()) });
+  const refused = [
+    post(body(1), { origin: 'http://localhost:1', host: 'localhost' }),
+    post(body(1), { 'sec-fetch-site': 'same-site' }),
+    post(body(5_000)),
+    post(body(51)),
+    post('{'),
+  ];
+  expect((await Promise.all(refused)).map(({ status }) => status)).toEqual([403, 403, 413, 400, 400]);
+  expect(await send([grade()], randomUUID())).toBe('somebody-else');
+  site.cookies.clear();
+  expect(await send([grade()])).toBe('somebody-else');
+  expect(await send([grade({ cardId: 'nowhere' })], 'visitor')).toEqual(['no-such-card']);
+  expect(await site.everything()).toEqual(before);
+});
+
+test('a visitor’s work makes one guest, and a card kept before its grade is not due again', async () => {
+  site.cookies.clear();
+  const [at, users] = [Date.now() - day, await site.db.user.count()];
+  const work = (kind: string, input: object): object => ({ reviewId: randomUUID(), kind, input, at });
+  await send(
+    [work('read', { slug: 'fencing' }), grade({ at: at + 1 }), work('keep', { id: randomUUID(), cardId })],
+    'visitor',
+  );
+  expect(await site.db.user.count()).toBe(users + 1);
+  const read = await site.db.lessonRead.findFirstOrThrow({ where: { at: new Date(at) } });
+  const state = await site.db.cardState.findFirstOrThrow({ where: { userId: read.userId, version: 2 } });
+  expect(state.due.getTime()).toBeGreaterThan(Date.now());
+});
+
+test('every kind of work that is sent twice is stored once', async () => {
+  const work = (kind: string, input: object) => ({ kind, input, reviewId: randomUUID(), waited: true });
+  const batch = [
+    grade(),
+    work('read', { slug: 'clocks' }),
+    work('keep', { id: randomUUID(), cardId: 'clocks-wall' }),
+    work('answer', { id: randomUUID(), quizId: 'fencing-quiz-source', given: [0] }),
+    work('prediction', {
+      id: randomUUID(),
+      demo: 'crash-holder',
+      question: 'after-crash',
+      given: 'after-lease',
+      sureness: 3,
+    }),
+    work('miss', { kind: 'quiz', id: 'fencing-quiz-source' }),
+    work('miss', { kind: 'quiz', id: 'fencing-quiz-source' }),
+    work('miss', { kind: 'point', id: 'conditional-update', of: 'booking' }),
+  ];
+  expect(await send(batch)).toEqual(batch.map(() => 'saved'));
+  const stored = await site.everything();
+  expect(await send(batch)).toEqual(batch.map(() => 'saved'));
+  expect(await site.everything()).toEqual(stored);
+});

@@ -1,0 +1,102 @@
+// Reads the settings from the environment and `.env`.
+import fs from 'node:fs';
+import os from 'node:os';
+import path from 'node:path';
+import { isInstalled, root } from '#lib/node/install/installation.mjs';
+import { codeOf, stop, warn } from '#lib/node/install/report.mjs';
+import { mixesEncodings, parseEnvFile } from './env-file.ts';
+import { type Environment, minSecretLength, parseEnvironment, variables } from './schema.ts';
+
+export type Settings = Environment & {
+  readonly databaseFile: string;
+  /** The files that were read. */
+  readonly envFiles: readonly string[];
+};
+
+export function userDataFolder(
+  platform: string = process.platform,
+  env: Record<string, string | undefined> = process.env,
+  home = os.homedir(),
+): string {
+  if (platform === 'win32') return path.join(env.LOCALAPPDATA || path.join(home, 'AppData', 'Local'), 'fencepost');
+  if (platform === 'darwin') return path.join(home, 'Library', 'Application Support', 'fencepost');
+  const chosen = env.XDG_DATA_HOME ?? '';
+  return path.join(path.isAbsolute(chosen) ? chosen : path.join(home, '.local', 'share'), 'fencepost');
+}
+
+export const dataFolder = (): string => (isInstalled ? userDataFolder() : path.join(root, 'data'));
+
+const mostBytes = 100_000;
+
+function bytesOf(file: string): Buffer | null {
+  try {
+    if (fs.statSync(file).size > mostBytes) stop(`${file} is too large for settings: over ${mostBytes} bytes.`);
+    return fs.readFileSync(file);
+  } catch (error) {
+    if (codeOf(error) === 'EISDIR') stop(`${file} is a folder. It must be a text file with lines such as PORT=3000.`);
+    if (!['ENOENT', 'ENOTDIR'].includes(codeOf(error))) stop(`Cannot read ${file} (${codeOf(error)}).`);
+    if (fs.existsSync(`${file}.txt`)) warn(`${file}.txt is not read. Rename it to .env.`);
+    return null;
+  }
+}
+
+/** Next expands `$NAME` in a value from a file, so existing sessions are signed with the expanded key. */
+function expanded(secret: string): string {
+  const text = secret
+    .replace(/(?<!\\)\$\{?(\w+)(?::-([^}\\]*))?\}?/g, (_, name, fallback) => process.env[name] || fallback || '')
+    .replaceAll('\\$', '$');
+  return text.length >= minSecretLength ? text : secret;
+}
+
+function valuesIn(file: string, bytes: Buffer): Map<string, string> {
+  if (mixesEncodings(bytes)) stop(`${file} is partly UTF-16, as after PowerShell's >>. Save it as UTF-8.`);
+  const values = new Map<string, string>();
+  for (const { line, name, value } of parseEnvFile(bytes)) {
+    const [place, known] = [`${file}, line ${line}`, name.toUpperCase()];
+    const isKnown = Object.hasOwn(variables, known);
+    // Going on without a setting could open a new, empty database.
+    if (value === null && isKnown) stop(`${place}: write it as ${known}=value.`);
+    if (value === null) warn(`${place} is skipped: it is not NAME=value.`);
+    else if (!isKnown) warn(`${place}: ${name} is not a setting of Fencepost.`);
+    // An unknown name may be meant for Node, such as TZ.
+    if (value !== null) values.set(isKnown ? known : name, known === 'NEXTAUTH_SECRET' ? expanded(value) : value);
+  }
+  return values;
+}
+
+function fileOf(url: string, folder: string): string {
+  const given = url.slice('file:'.length);
+  const literal = path.resolve(folder, given);
+  // Earlier releases took `~` and `?` literally, and the database that they made must still open.
+  if (fs.existsSync(literal)) return literal;
+  const name = given.replace(/\?.*/s, '').replace(/^\/+(?=[a-z]:[\\/])/i, '');
+  return path.resolve(
+    folder,
+    name.replace(/^~(?=[\\/])/, () => os.homedir()),
+  );
+}
+
+/** Adds the values of `.env` to the environment, which goes first. */
+export function readSettings(): Settings {
+  const here = isInstalled ? process.cwd() : root;
+  const envFiles: string[] = [];
+  const sources = new Map<string, string>();
+  for (const folder of new Set(isInstalled ? [here, dataFolder()] : [here])) {
+    const file = path.join(folder, '.env');
+    const bytes = bytesOf(file);
+    if (bytes) envFiles.push(file);
+    for (const [name, value] of bytes ? valuesIn(file, bytes) : []) {
+      if (process.env[name] !== undefined) continue;
+      process.env[name] = value;
+      sources.set(name, file);
+    }
+  }
+  const settings = parseEnvironment(process.env, sources);
+  const { NEXTAUTH_URL, DATABASE_URL } = settings;
+  if (!/^\/(api\/auth\/?)?$/.test(new URL(NEXTAUTH_URL).pathname)) {
+    warn('NEXTAUTH_URL has a path, but Fencepost needs a host of its own. Signing in may fail.');
+  }
+  const folder = path.dirname(sources.get('DATABASE_URL') ?? path.join(here, '.env'));
+  const databaseFile = DATABASE_URL ? fileOf(DATABASE_URL, folder) : path.join(dataFolder(), 'fencepost.db');
+  return { ...settings, databaseFile, envFiles };
+}

@@ -1,0 +1,48 @@
+// The environment is either valid, or one sentence names a setting that is wrong.
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { parseEnvironment, variables } from './schema.ts';
+
+test('nothing has to be set, and an empty value counts as not set', () => {
+  const empty = Object.fromEntries(Object.keys(variables).map((name) => [name, '']));
+  expect(parseEnvironment(empty)).toEqual(parseEnvironment({}));
+  expect(parseEnvironment({ PORT: '4000', SIGN_UP: 'Closed', TRUSTED_PROXIES: '10.0.0.0/8, ::1' })).toEqual({
+    PORT: 4000,
+    NEXTAUTH_URL: 'http://localhost:4000',
+    TRUSTED_PROXIES: ['10.0.0.0/8', '::1'],
+    SIGN_UP: 'closed',
+    SIGN_UPS_PER_HOUR: 20,
+    GUESTS_PER_HOUR: 60,
+  });
+});
+
+test.each([
+  ...['abc', '0', '65536', '-1', '3000x', '80.5'].map((value) => ['PORT', value, 'be a number from 1 to 65535']),
+  ...['postgres://localhost/fencepost', 'file:', 'fencepost.db'].map((value) => [
+    'DATABASE_URL',
+    value,
+    'be a SQLite file',
+  ]),
+  ...['localhost:3000', 'example.com', 'ftp://x', 'javascript:alert(1)'].map((value) => [
+    'NEXTAUTH_URL',
+    value,
+    'be an address',
+  ]),
+  ['NEXTAUTH_SECRET', 'short', 'have at least 16'],
+])('%s is not “%s”', (name, value, must) => {
+  expect(() => parseEnvironment({ [name]: value })).toThrow(`${name} must ${must}`);
+});
+
+test('any input gives settings, or an error that names a variable and repeats no secret', () => {
+  const environments = fc.dictionary(fc.constantFrom(...Object.keys(variables)), fc.string());
+  fc.assert(
+    fc.property(environments, fc.constantFrom('NEXTAUTH_SECRET', 'SMTP_URL', 'GITHUB_SECRET'), (from, secret) => {
+      try {
+        parseEnvironment({ ...from, [secret]: 'hunter2' });
+      } catch (error) {
+        expect(String(error)).toMatch(/^Error: [A-Z_]+ (must|needs) /);
+        expect(String(error)).not.toContain('hunter2');
+      }
+    }),
+  );
+});

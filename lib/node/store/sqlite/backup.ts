@@ -1,0 +1,97 @@
+// A backup is one SQLite file: the database, and one more table with the key that signs sessions. Without that key, every guest would
+// lose their progress.
+import fs from 'node:fs';
+import Sqlite from 'better-sqlite3';
+import { codeOf, stop, warn } from '#lib/node/install/report.mjs';
+import { existingSecret } from '#lib/node/settings/data-folder.ts';
+import { checkWhole, readDatabase } from './connections.ts';
+import { hasUsers } from './safety-copy.ts';
+
+export const keyTable = '_fencepost_backup';
+
+export const hasTable = (db: Sqlite.Database, table: string): boolean =>
+  db.prepare('SELECT 1 FROM sqlite_master WHERE name = ?').get(table) !== undefined;
+
+export function contentsOf(file: string): string {
+  function counted(db: Sqlite.Database, table: string, name: string): string {
+    const count = Number(db.prepare(`SELECT count(*) FROM ${table}`).pluck().get());
+    return `${count.toLocaleString('en')} ${name}${count === 1 ? '' : 's'}`;
+  }
+  return readDatabase(file, (db) => `${counted(db, 'User', 'user')} and ${counted(db, 'ReviewLog', 'review')}`);
+}
+
+export function syncToDisk(file: string): void {
+  const descriptor = fs.openSync(file, 'r+');
+  fs.fsyncSync(descriptor);
+  fs.closeSync(descriptor);
+}
+
+/**
+ * Copies a database as it is at one moment, with what its write-ahead log holds and without deleted rows. Only its owner can read the copy.
+ */
+export function copyDatabase(from: string, to: string): void {
+  fs.rmSync(to, { force: true });
+  fs.writeFileSync(to, '', { mode: 0o600 });
+  const db = new Sqlite(from, { fileMustExist: true });
+  try {
+    db.prepare('VACUUM INTO ?').run(to);
+  } finally {
+    db.close();
+  }
+}
+
+/** The backup appears whole or not at all. */
+export function writeBackup(databaseFile: string, file: string): void {
+  const unfinished = `${file}.${process.pid}.part`;
+  // A copy of a damaged database may lack rows, and would replace a good backup.
+  checkWhole(databaseFile);
+  try {
+    copyDatabase(databaseFile, unfinished);
+    const copy = new Sqlite(unfinished);
+    copy.exec(`DROP TABLE IF EXISTS ${keyTable}; CREATE TABLE ${keyTable} (secret TEXT)`);
+    copy.prepare(`INSERT INTO ${keyTable} VALUES (?)`).run(existingSecret(databaseFile));
+    copy.close();
+    syncToDisk(unfinished);
+    fs.renameSync(unfinished, file);
+  } finally {
+    if (fs.existsSync(unfinished)) fs.rmSync(unfinished);
+  }
+}
+
+function isBackup(file: string): boolean {
+  try {
+    return readDatabase(file, (db) => hasTable(db, keyTable));
+  } catch {
+    return false;
+  }
+}
+
+export function checkExists(databaseFile: string): void {
+  if (!fs.existsSync(databaseFile) || !readDatabase(databaseFile, (db) => hasTable(db, 'ReviewLog'))) {
+    stop(`There is no Fencepost database at ${databaseFile}. Use the same DATABASE_URL as the site.`);
+  }
+}
+
+export function backup(databaseFile: string, file: string): void {
+  checkExists(databaseFile);
+  const existing = fs.existsSync(file) ? fs.statSync(file) : null;
+  if (existing?.isDirectory()) stop(`${file} is a folder. Name a file in it.`);
+  const isOwn = file.startsWith(databaseFile) && /^(|-wal|-shm|-journal|\.lock)$/.test(file.slice(databaseFile.length));
+  if (isOwn) stop(`${file} belongs to the database itself. Choose another name.`);
+  if (existing && !(existing.isFile() && (existing.size === 0 || isBackup(file)))) {
+    stop(`${file} exists and is not a backup. Choose another name.`);
+  }
+  if (existing && !readDatabase(databaseFile, hasUsers) && readDatabase(file, hasUsers)) {
+    stop(`${databaseFile} has no users, so it does not replace ${file}. Is this the right database?`);
+  }
+  try {
+    writeBackup(databaseFile, file);
+  } catch (error) {
+    const code = codeOf(error);
+    if (code === 'ENOENT') stop(`Cannot write ${file}: its folder does not exist.`);
+    if (/^(E[A-Z]+|SQLITE_(FULL|IOERR.*))$/.test(code)) stop(`Cannot write ${file} (${code}). Check space and rights.`);
+    throw error;
+  }
+  if (!existingSecret(databaseFile)) warn('The backup has no session key. Set NEXTAUTH_SECRET as for the site.');
+  console.log(`Backed up ${contentsOf(file)} from ${databaseFile} to ${file}`);
+}

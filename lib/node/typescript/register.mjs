@@ -1,6 +1,0 @@
-// Lets Node run the project's TypeScript: node --import ./lib/node/typescript/register.mjs FILE
-import { register } from 'node:module';
-
-register('./hooks.mjs', import.meta.url);
-// An error names the line of the TypeScript file.
-process.setSourceMapsEnabled(true);
