@@ -17,12 +17,13 @@ export default {
     isrFlushToDisk: false,
     // Loading every page at the start would take seconds.
     preloadEntriesOnStart: false,
+    // Neither is read often enough to be worth its time in the first build.
+    turbopackFileSystemCacheForBuild: false,
+    turbopackSourceMaps: false,
   },
   reactStrictMode: true,
   // Types are checked by npm test; checking them again would only make the first npm start slower.
   typescript: { ignoreBuildErrors: true },
-  // The matrix of demos is searched in the build, some seconds for a page; on a busy machine that may be minutes.
-  staticPageGenerationTimeout: 300,
   turbopack: { root: import.meta.dirname },
   async rewrites() {
     // The keys that choose cards, as in lib/cards/deck/choice-address.ts.

@@ -6,7 +6,7 @@ import { ExperimentAtFullWidth } from '#components/demo/demo-by-id.tsx';
 import { AimedLink } from '#components/ui/aimed-link.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import type { DemoQuery } from '#lib/demo/demo-url.ts';
-import { cellOf } from '#lib/demo/matrix/found.ts';
+import { cellOf } from '#lib/node/course/matrix/found.ts';
 
 type Props = { searchParams: Promise<DemoQuery> };
 

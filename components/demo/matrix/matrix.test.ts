@@ -3,8 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { choicesFromQuery } from '#lib/demo/choices-url.ts';
 import { fromQuery } from '#lib/demo/demo-url.ts';
-import { markOf, rowFor } from '#lib/demo/matrix/answers.ts';
-import { addressOf, FIRST, type Mark, QUESTIONS, type Row } from '#lib/demo/matrix/cell.ts';
+import { addressOf, FIRST, type Mark, QUESTIONS, type Row } from '#lib/demo/matrix-cell.ts';
 import {
   drawn,
   linesOf,
@@ -15,7 +14,7 @@ import {
   USUAL_VIEW,
   type View,
   viewFrom,
-} from '#lib/demo/matrix/view.ts';
+} from '#lib/demo/matrix-view.ts';
 import {
   ASKED,
   answer,
@@ -31,6 +30,7 @@ import {
   TROUBLES,
   USUAL,
 } from '#lib/lock/index.ts';
+import { markOf, rowFor } from '#lib/node/course/matrix/answers.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 

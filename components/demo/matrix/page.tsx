@@ -1,9 +1,9 @@
 // The whole page of one property of the matrix: the table, how to read it, and what it is based on.
 import Link from 'next/link';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { rowsFor } from '#lib/demo/matrix/answers.ts';
-import { QUESTIONS } from '#lib/demo/matrix/cell.ts';
+import { QUESTIONS } from '#lib/demo/matrix-cell.ts';
 import { type PropertyId, TROUBLES } from '#lib/lock/index.ts';
+import { rowsFor } from '#lib/node/course/matrix/answers.ts';
 import { Bounds, Guide } from './guide.tsx';
 import { MatrixTable } from './table.tsx';
 

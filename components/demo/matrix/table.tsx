@@ -3,7 +3,7 @@
 // shown in the order of the course. With it, the reader chooses fencing and order, and the address changes with them.
 import Link from 'next/link';
 import { type CSSProperties, useCallback, useEffect, useId, useState } from 'react';
-import { addressOf, type Mark, QUESTIONS, type Row } from '#lib/demo/matrix/cell.ts';
+import { addressOf, type Mark, QUESTIONS, type Row } from '#lib/demo/matrix-cell.ts';
 import {
   type Drawn,
   drawn,
@@ -17,7 +17,7 @@ import {
   USUAL_VIEW,
   type View,
   viewFrom,
-} from '#lib/demo/matrix/view.ts';
+} from '#lib/demo/matrix-view.ts';
 import { listed } from '#lib/lock/index.ts';
 
 type MatrixProps = {

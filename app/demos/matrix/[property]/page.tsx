@@ -1,7 +1,7 @@
 // The matrix of one property. All are made in the build; an unknown property is not found instead of being searched.
 import type { Metadata } from 'next';
 import { Matrix } from '#components/demo/matrix/page.tsx';
-import { QUESTIONS } from '#lib/demo/matrix/cell.ts';
+import { QUESTIONS } from '#lib/demo/matrix-cell.ts';
 
 type Props = { params: Promise<{ property: string }> };
 

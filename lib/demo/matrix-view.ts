@@ -1,6 +1,6 @@
 // The view of the matrix: which rows it shows, and in which order. The address holds it (`?fencing=on&order=by-1`), and unknown values
 // there are ignored.
-import type { Mark, Row } from './cell.ts';
+import type { Mark, Row } from './matrix-cell.ts';
 
 export type Fencing = 'both' | 'off' | 'on';
 /** As the locks are listed, by name, fewest or most broken first, or by what one trouble does: `by-3`. */

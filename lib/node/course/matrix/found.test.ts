@@ -1,7 +1,7 @@
 // An opened cell of the matrix is recognised by its address alone.
 import { describe, expect, test } from 'vitest';
+import { choicesToQuery, experimentLink } from '#lib/demo/choices-url.ts';
 import { answer, cells, choicesOf } from '#lib/lock/index.ts';
-import { choicesToQuery, experimentLink } from '../choices-url.ts';
 import { cellOf } from './found.ts';
 
 const queryOf = (text: string) => Object.fromEntries(new URLSearchParams(text));

@@ -1,23 +1,17 @@
-// The rows of the matrix for one property: over 400 searches, about fifteen seconds of processor time. They run when the site is built, and the
-// process keeps their results for its other pages.
-import { type Answer, answer, cells, matrixRows, type PropertyId } from '#lib/lock/index.ts';
-import { experimentLink } from '../choices-url.ts';
-import type { Mark, Row } from './cell.ts';
+// The rows of the matrix for one property.
+import { experimentLink } from '#lib/demo/choices-url.ts';
+import type { Mark, Row } from '#lib/demo/matrix-cell.ts';
+import { type Answer, cells, matrixRows, type PropertyId } from '#lib/lock/index.ts';
+import { knownAnswer } from './verdicts.ts';
 
-const known = new Map<PropertyId, readonly Row[]>();
-
-export function rowsFor(property: PropertyId): readonly Row[] {
-  const rows = known.get(property) ?? matrixRows().map(({ row }) => rowFor(row, property));
-  known.set(property, rows);
-  return rows;
-}
+export const rowsFor = (property: PropertyId): readonly Row[] => matrixRows().map(({ row }) => rowFor(row, property));
 
 /** One row. Exported for the tests. */
 export function rowFor(name: string, property: PropertyId): Row {
   const marks = (fenced: boolean) =>
     cells()
       .filter((cell) => cell.row === name && cell.property === property && cell.fenced === fenced)
-      .map((cell) => markOf(answer(cell)));
+      .map((cell) => markOf(knownAnswer(cell)));
   return { lock: name, title: titleOf(name), off: marks(false), on: oneReason(marks(true)) };
 }
 
