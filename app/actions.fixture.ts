@@ -1,6 +1,8 @@
-// Finds the server actions by reading the folders, so that tests cover new ones too.
+// Finds the server actions by reading the folders, so that tests cover new ones too. The outbox's savers count as actions.
+import { randomUUID } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';
+import { saversFor } from '#lib/node/server/sync/work.ts';
 
 export type Action = (...inputs: unknown[]) => Promise<unknown>;
 
@@ -13,4 +15,8 @@ export const allActions: { readonly file: string; readonly name: string; readonl
 for (const file of files) {
   for (const [name, run] of Object.entries<Action>(await import(path.join(here, file))))
     allActions.push({ file, name, run });
+}
+for (const name of Object.keys(saversFor('', 0, false))) {
+  const run: Action = (input) => saversFor(randomUUID(), Date.now(), false)[name](input);
+  allActions.push({ file: 'outbox', name, run });
 }

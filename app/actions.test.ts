@@ -96,17 +96,7 @@ describe.each(actions)('%s', (_, run) => {
 
 test('the actions of every journey are among those found', () => {
   const names = actions.map(([title]) => title.split(' ')[1]);
-  const known = [
-    'createAccount',
-    'markRead',
-    'saveAnswer',
-    'keepCard',
-    'bringCards',
-    'postAside',
-    'savePrediction',
-    'saveAttempt',
-    'tickPoints',
-  ];
+  const known = ['createAccount', 'read', 'answer', 'keep', 'postAside', 'prediction', 'saveAttempt', 'ticks'];
   expect(names).toEqual(expect.arrayContaining(known));
 });
 
@@ -119,11 +109,10 @@ const quiz = allLessons()
 const id = randomUUID();
 
 const right: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
-  markRead: { slug: 'fencing' },
-  saveAnswer: { id, quizId: quiz.id, given: [0] },
-  keepCard: { id, cardId: card },
-  bringCards: { cardIds: [card] },
-  savePrediction: { id, demo: 'crash-holder', question: 'after-crash', given: 'never', sureness: 2 },
+  read: { slug: 'fencing' },
+  answer: { id, quizId: quiz.id, given: [0] },
+  keep: { id, cardId: card },
+  prediction: { id, demo: 'crash-holder', question: 'after-crash', given: 'never', sureness: 2 },
 };
 const almost: readonly unknown[] = [
   ...[undefined, null, true, '', 'nowhere', '__proto__', 'constructor', long, `${id} `, `' OR '1'='1`],
@@ -148,7 +137,7 @@ describe('an input with one wrong field is refused, and nothing is written', () 
 
   test.each(Object.keys(right))('%s is saved when nothing is wrong with it, and makes a guest', async (name) => {
     const users = await site.db.user.count();
-    const fresh = name === 'bringCards' || name === 'markRead' ? {} : { id: randomUUID() };
+    const fresh = name === 'read' ? {} : { id: randomUUID() };
     expect(await named(name)({ ...right[name], ...fresh })).toMatchObject({ kind: 'saved' });
     expect(site.cookies.size).toBe(1);
     expect(await site.db.user.count()).toBe(users + 1);
@@ -161,13 +150,13 @@ test('the server decides what was right, and refuses questions and options that 
   const { options, right: truth } = pose(scenarioById(demo)!, question);
   const wrong = options.find(({ id }) => id !== truth)!.id;
   const said = (given: string) => ({ id: randomUUID(), demo, question, given, sureness: 1 });
-  expect(await named('savePrediction')(said(truth))).toMatchObject({ kind: 'saved', correct: true });
-  expect(await named('savePrediction')(said(wrong))).toMatchObject({ kind: 'saved', correct: false });
+  expect(await named('prediction')(said(truth))).toMatchObject({ kind: 'saved', correct: true });
+  expect(await named('prediction')(said(wrong))).toMatchObject({ kind: 'saved', correct: false });
   site.cookies.clear();
-  await expectRefused(named('savePrediction'), [{ ...said(truth), correct: true }]);
-  await expectRefused(named('savePrediction'), [said('none-of-these')]);
-  await expectRefused(named('savePrediction'), [{ ...said(truth), demo: 'seat-14a-fenced' }]);
-  await expectRefused(named('savePrediction'), [{ ...said(truth), question: '__proto__' }]);
+  await expectRefused(named('prediction'), [{ ...said(truth), correct: true }]);
+  await expectRefused(named('prediction'), [said('none-of-these')]);
+  await expectRefused(named('prediction'), [{ ...said(truth), demo: 'seat-14a-fenced' }]);
+  await expectRefused(named('prediction'), [{ ...said(truth), question: '__proto__' }]);
 });
 
 test('an unknown practice question is refused before a guest is created', async () => {
@@ -206,8 +195,4 @@ describe('signing up', () => {
       errors: { form: expect.stringMatching(/already signed in/) },
     });
   });
-});
-
-test('a list with an unknown card adds none of its cards', async () => {
-  await expectRefused(named('bringCards'), [{ cardIds: [card, 'nowhere'] }]);
 });

@@ -11,7 +11,7 @@ export default function ErrorPage({ error, reset }: { error: Error & { digest?: 
   return (
     <article className="page">
       <PageHeader title="This page could not be shown">
-        <p>Something went wrong. Your saved progress is safe.</p>
+        <p>If you just sent a form, it was not saved. Your earlier progress is safe.</p>
       </PageHeader>
       <Button variant="primary" onClick={reset}>
         Try again

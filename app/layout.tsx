@@ -3,18 +3,17 @@ import type { Metadata, Viewport } from 'next';
 import localFont from 'next/font/local';
 import type { ReactNode } from 'react';
 import { AppStatus } from '#components/offline/app-status.tsx';
-import { SessionBar } from '#components/plan/evening-bar.tsx';
+import { EveningBar } from '#components/plan/evening-bar.tsx';
 import { ReplayEarlyInput } from '#components/shell/replay-early-input.tsx';
 import { SiteHeader } from '#components/shell/site-header.tsx';
 import { ThemeButton } from '#components/shell/theme.tsx';
-import { RefusalNotice } from '#components/sync/refusal-notice.tsx';
+import { SaveNotice } from '#components/sync/save-notice.tsx';
 import { Sync } from '#components/sync/sync.tsx';
 import { AimedLink } from '#components/ui/aimed-link.tsx';
 import { reviewScript } from '#lib/browser/early-request.ts';
 import { installScript } from '#lib/browser/offline/install-offer.ts';
 import { tonightScript } from '#lib/browser/storage/evening-script.ts';
 import { depthScript, foldScript, themeScript, zoneScript } from '#lib/browser/storage/head-scripts.ts';
-import { endStep } from './plan/step-actions.ts';
 
 // Until a font arrives, text is shown in a fallback font that globals.css scales to the same size, so few lines move. The fallbacks that
 // Next makes do not know the fonts of Linux. Latin only: arrows and ticks come from the reader's own fonts. Two weights are smaller than a
@@ -108,9 +107,9 @@ export default function RootLayout({ children }: { children: ReactNode }) {
         >
           Skip to the content
         </a>
-        <RefusalNotice />
+        <SaveNotice />
         <SiteHeader />
-        <SessionBar endStep={endStep} />
+        <EveningBar />
         <main id="main" tabIndex={-1} className="flex-1 outline-none">
           {children}
         </main>

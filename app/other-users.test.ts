@@ -32,26 +32,27 @@ const inputs: Readonly<Record<string, readonly unknown[]>> = {
   'reset-password askForLink': form(credentials),
   'reset-password resetPassword': form({ token: owner!, password: newPassword }),
   'sign-up createAccount': form(credentials),
-  'demos keepBreak': [{ level: 'open-seat', script: [] }],
-  'demos keepClaim': [{ level: 'open-seat' }],
-  'demos keepRepair': [{ level: 'fix-paused-holder', picks: [0] }],
-  'lessons markRead': [{ slug: 'fencing' }],
-  'lessons saveAnswer': [{ id: answerId, quizId: quiz?.id, given: [0] }],
-  'lessons keepCard': [{ id: eventId, cardId: 'fencing-who-checks' }],
-  'lessons savePrediction': [
+  'outbox break': [{ level: 'open-seat', script: [] }],
+  'outbox claim': [{ level: 'open-seat' }],
+  'outbox repair': [{ level: 'fix-paused-holder', picks: [0] }],
+  'outbox read': [{ slug: 'fencing' }],
+  'outbox answer': [{ id: answerId, quizId: quiz?.id, given: [0] }],
+  'outbox keep': [{ id: eventId, cardId: 'fencing-who-checks' }],
+  'outbox prediction': [
     { id: predictionId, demo: 'crash-holder', question: 'after-crash', given: 'never', sureness: 2 },
   ],
   'plan savePlan': form({ skip: '1' }),
   'plan startEvening': [],
-  'plan endStep': [{ date: today.date, at: 0, outcome: 'done' }],
+  'outbox step': [{ date: today.date, at: 0, outcome: 'done' }],
   'practice saveAttempt': [attempt],
   'practice postAttempt': form(attempt),
-  'practice tickPoints': [{ id: attemptId, questionId, ticked: [0] }],
+  'outbox ticks': [{ id: attemptId, questionId, ticked: [0] }],
   'practice postTicks': [formOf({ id: attemptId!, questionId, ticked: '0' })],
   'practice saveAnswer': [{ ...interview, seconds: 1 }],
   'practice postAnswer': form(interview),
-  'practice saveMove': [{ questionId, attemptId: interviewId, id: 'move', version: 0, move: { kind: 'finish' } }],
-  'review bringCards': [{ cardIds: [cardId] }],
+  'outbox move': [{ questionId, attemptId: interviewId, id: 'move', version: 0, move: { kind: 'finish' } }],
+  'outbox miss': [{ kind: 'point', id: 'conditional-update', of: questionId }],
+  'outbox note': [{ about: 'lesson:fencing', text: 'A note', seen: [''] }],
   'review saveCard': [card],
   'review deleteCard': [{ viewerId: owner, cardId }],
   'review deleteListed': [{ viewerId: owner, address: '/review/deck?of=own', count: 1 }],
@@ -69,12 +70,13 @@ let site: Site;
 beforeAll(async () => {
   site = await openSite();
   await newAccount(site, owner);
-  const own = ['markRead', 'saveAnswer', 'keepCard', 'savePrediction'].map((name) => `lessons ${name}`);
+  const own = ['read', 'answer', 'keep', 'prediction'].map((name) => `outbox ${name}`);
   for (const [name, input] of [
     ...own.map((name) => [name, inputs[name]![0]] as const),
     ['practice saveAttempt', { ...attempt, reason: secret }],
     ['practice saveAnswer', { ...interview, text: `${spoken} ${secret}`, seconds: 1 }],
     ['review saveCard', { ...card, front: secret }],
+    ['outbox note', { about: 'lesson:fencing', text: secret, seen: [''] }],
   ] as const) {
     expect(await call(name, [input]), name).toMatchObject({ kind: 'saved' });
   }

@@ -22,7 +22,6 @@ import { findSettings, type StoredSettings } from '#lib/node/store/plans.ts';
 import { currentStep } from '#lib/plan/shown.ts';
 import { startEvening } from './plan/actions.ts';
 import { Setup } from './plan/setup.tsx';
-import { bringCards } from './review/actions.ts';
 
 export const dynamic = 'force-dynamic';
 
@@ -123,7 +122,7 @@ function Newcomer() {
       <PageHeader title="Seat 14A has been sold 47 times.">
         <p>Distributed locks for your system-design interview. Watch each one break.</p>
       </PageHeader>
-      <FirstMinute cards={cards} demos={demos} bring={bringCards} />
+      <FirstMinute cards={cards} demos={demos} />
     </article>
   );
 }

@@ -4,8 +4,9 @@ import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { attacked } from '#lib/practice/attack/attack.fixture.ts';
+import { designIn } from '#lib/practice/attack/hear.ts';
 import type { Rubric } from '#lib/practice/rubric.ts';
-import { hearDesign, targetOf } from './attacks.ts';
+import { targetOf } from './attacks.ts';
 
 const read = (file: string): string => readFileSync(path.join(import.meta.dirname, file), 'utf8');
 const idsIn = (folder: string): string[] =>
@@ -18,8 +19,8 @@ test.each(idsIn('questions'))('the strong answer of %s holds, and its weak answe
   const weak = rest.match(/^> .*/gm)?.join(' ') ?? '';
   const points = idsOf(rubricOf(question).points);
   expect(weak).not.toBe('');
-  expect(attacked(question, hearDesign(question, strong, { points, mistakes: [] })).kind).toBe('holds');
-  expect(attacked(question, hearDesign(question, weak, { points: [], mistakes: [] })).kind).toBe('broken');
+  expect(attacked(question, designIn(targetOf(question), strong, { points, mistakes: [] })).kind).toBe('holds');
+  expect(attacked(question, designIn(targetOf(question), weak, { points: [], mistakes: [] })).kind).toBe('broken');
 });
 
 describe.each(idsIn('rubrics'))('%s', (question) => {
@@ -32,8 +33,8 @@ describe.each(idsIn('rubrics'))('%s', (question) => {
     return { isStrong: Number(mark) >= 75, isWrong, heard, text: line.replaceAll(/\[[^|]+\||\]/g, '') };
   });
   const share = (some: typeof answers, kind: string): number =>
-    some.filter(({ text, heard }) => attacked(question, hearDesign(question, text, heard)).kind === kind).length /
-    some.length;
+    some.filter(({ text, heard }) => attacked(question, designIn(targetOf(question), text, heard)).kind === kind)
+      .length / some.length;
 
   test('names only ids of its rubric', () => {
     const { means, cancels } = targetOf(question);

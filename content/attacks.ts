@@ -1,6 +1,4 @@
 // How the answer to each practice question is attacked. The ids in `means` and `cancels` are those of content/rubrics.
-import type { Design } from '#lib/practice/attack/design.ts';
-import { designIn, type HeardIds } from '#lib/practice/attack/hear.ts';
 import type { Target, ThreatId } from '#lib/practice/attack/target.ts';
 
 /** The threats to a read that is followed by a write. */
@@ -421,9 +419,4 @@ export function targetOf(questionId: string): Target {
   const target = Object.hasOwn(targets, questionId) ? targets[questionId] : undefined;
   if (!target) throw new Error(`content/attacks.ts has no question '${questionId}'`);
   return target;
-}
-
-/** `heard` has the ids that the grader found in `text`. With `before`, the text mends that design. */
-export function hearDesign(questionId: string, text: string, heard: HeardIds, before?: Design): Design {
-  return designIn(targetOf(questionId), text, heard, before);
 }

@@ -1,10 +1,13 @@
 'use server';
+
 // Saves an answer and the ticks of its rubric. Each action has two forms: called by script, which shows a failure beside the form, and
 // posted by a plain form, which redirects to the attempt's page.
+
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { questionById } from '#lib/node/course/practice/questions.ts';
-import { storeAttempt, storeTicks } from '#lib/node/server/practice/attempts.ts';
+import { storeAttempt } from '#lib/node/server/practice/attempts.ts';
+import { saveTicks } from '#lib/node/server/practice/inputs.ts';
 import { action } from '#lib/node/server/session/action.ts';
 import {
   longestNotes,
@@ -97,22 +100,11 @@ export async function postAttempt(_before: Posted | null, form: FormData): Promi
   return { message, typed: parseBlanks(given) };
 }
 
-const ticks = z.strictObject({
-  id: z.uuid(),
-  questionId: z.string().regex(/^[a-z0-9-]{1,80}$/),
-  ticked: z.array(z.int().nonnegative().max(50)).max(50),
-});
-const runTick = action(ticks, (viewer, input) => storeTicks(viewer.id, input, Date.now()));
-
-export async function tickPoints(input: { id: string; questionId: string; ticked: number[] }) {
-  return runTick(input);
-}
-
 /** The rubric as a plain form, which sends only the ticked boxes. */
 export async function postTicks(form: FormData): Promise<void> {
   if (!(form instanceof FormData)) return;
   const ticked = form.getAll('ticked').map(Number);
   const [id, questionId] = [String(form.get('id')), String(form.get('questionId'))];
-  const result = await runTick({ id, questionId, ticked });
+  const result = await saveTicks({ id, questionId, ticked });
   if (result.kind === 'saved') redirect(`/practice/${questionId}/${id}`);
 }

@@ -6,10 +6,10 @@ import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
 import { beginEvening, eveningNow } from '#lib/node/server/plan/evenings.ts';
 import { storeAttempt } from '#lib/node/server/practice/attempts.ts';
 import { viewerOrGuest } from '#lib/node/server/session/viewer.ts';
+import { saversFor } from '#lib/node/server/sync/work.ts';
 import type { Move } from '#lib/practice/interview/moves.ts';
 import { emptyBlanks } from '#lib/practice/template/template.ts';
-import { endStep } from '../plan/step-actions.ts';
-import { postAnswer, saveAnswer, saveMove } from './interview-actions.ts';
+import { postAnswer, saveAnswer } from './interview-actions.ts';
 
 let site: Site;
 beforeAll(async () => {
@@ -21,8 +21,9 @@ beforeEach(() => site.cookies.clear());
 const questionId = 'booking';
 const text = 'I use one update that takes the seat only if it is still free, and check how many rows changed.';
 const row = (id: string) => site.db.attempt.findUniqueOrThrow({ where: { id } });
-const send = (attemptId: string, version: number, move: Move, id: string = randomUUID()) =>
-  saveMove({ questionId, attemptId, id, version, move });
+const savers = () => saversFor(randomUUID(), Date.now(), false);
+const send = (attemptId: string, version: number, move: Move, id: string = randomUUID(), follows?: string) =>
+  savers().move({ questionId, attemptId, id, version, move, follows });
 const cardsOf = async (id: string) =>
   (await site.db.cardState.findMany({ where: { userId: (await row(id)).userId } })).map(({ cardId }) => cardId).join();
 
@@ -77,6 +78,25 @@ test('a repeated move counts once, and of two moves on one version only one is s
   expect(both.map(({ kind }) => kind).sort()).toEqual(['saved', 'stale']);
 });
 
+test('a batch of moves that is sent again counts once', async () => {
+  const id = await answer();
+  const batch = async () => [
+    await send(id, 0, { kind: 'correct', id: 'expiring-hold', said: true }, 'first'),
+    await send(id, 1, { kind: 'next' }, 'second', 'first'),
+  ];
+  await batch();
+  const before = await row(id);
+  expect(await batch()).toMatchObject([{ kind: 'saved' }, { kind: 'saved' }]);
+  expect(await row(id)).toEqual(before);
+});
+
+test('a move is refused if the move before it lost against another window', async () => {
+  const id = await answer();
+  await send(id, 0, { kind: 'next' }, 'other window');
+  expect(await send(id, 0, { kind: 'next' }, 'first')).toMatchObject({ kind: 'stale' });
+  expect(await send(id, 1, { kind: 'finish' }, 'second', 'first')).toMatchObject({ kind: 'stale' });
+});
+
 test.each(['finishes', 'moves on'])(
   'tonight’s step stays open until the learner %s, which brings the cards',
   async (how) => {
@@ -85,7 +105,9 @@ test.each(['finishes', 'moves on'])(
     await beginEvening(userId, day, [{ kind: 'answer', question: questionId, minutes: 8 }], day.start);
     const id = await answer();
     expect(await state()).toBe('open');
-    await (how === 'finishes' ? send(id, 0, { kind: 'finish' }) : endStep({ date: day.date, at: 0, outcome: 'moved' }));
+    await (how === 'finishes'
+      ? send(id, 0, { kind: 'finish' })
+      : savers().step({ date: day.date, at: 0, outcome: 'moved' }));
     expect(await state()).toBe('done');
     expect(await cardsOf(id)).toContain('unique-constraint');
   },

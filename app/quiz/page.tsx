@@ -14,7 +14,6 @@ import { viewer } from '#lib/node/server/session/viewer.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import type { Query } from '#lib/query.ts';
 import { COUNTS, fromAddress, MAX_ROUND_SEED, type RoundAddress, toAddress } from '#lib/quiz/address.ts';
-import { saveAnswer } from '../lessons/actions.ts';
 
 export const metadata: Metadata = {
   title: 'Quiz',
@@ -64,7 +63,6 @@ export default async function QuizPage({ searchParams }: Props) {
           only: null,
           count: Math.max(round.count, COUNTS[0]),
         })}
-        saveAnswer={saveAnswer}
       />
     </article>
   );

@@ -1,7 +1,7 @@
 // Checks the wizard's advice with answer practice. The filled-in blanks must arrive in the form, and pass the rules, the grader and
 // the attack. The test is in this folder because wizard and practice do not import each other.
 import { describe, expect, it } from 'vitest';
-import { hearDesign } from '#content/attacks.ts';
+import { targetOf } from '#content/attacks.ts';
 import { wizard } from '#content/wizard.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';
@@ -9,6 +9,7 @@ import { judgeTemplate } from '#lib/node/course/practice/judge-template.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { attacked } from '#lib/practice/attack/attack.fixture.ts';
 import { designOfBlanks } from '#lib/practice/attack/blanks.ts';
+import { designIn } from '#lib/practice/attack/hear.ts';
 import { parseBlanks, serialiseBlanks } from '#lib/practice/template/blanks-url.ts';
 import { isFault } from '#lib/practice/template/rules.ts';
 import { assemble, gap, type LockId, lockKind, lockWords, writtenText } from '#lib/practice/template/template.ts';
@@ -44,7 +45,12 @@ describe.each([...links].map(([href, name]) => [name, href]))('%s', (_, href) =>
 
   it('survives the attack', () => {
     const { points } = judgeTemplate(question, blanks);
-    const design = hearDesign(question.id, writtenText(blanks), { points, mistakes: [] }, designOfBlanks(blanks));
+    const design = designIn(
+      targetOf(question.id),
+      writtenText(blanks),
+      { points, mistakes: [] },
+      designOfBlanks(blanks),
+    );
     expect(attacked(question.id, design).kind, JSON.stringify(design)).toBe('holds');
   });
 });

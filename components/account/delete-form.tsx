@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { forgetCopy } from '#lib/browser/deck-copy.ts';
 import { forgetMedia } from '#lib/browser/offline/media.ts';
 import { THEME_KEY } from '#lib/browser/storage/head-scripts.ts';
-import { localKeys, writeLocal } from '#lib/browser/storage/local-store.ts';
+import { localKeys, removeKeys, writeLocal } from '#lib/browser/storage/local-store.ts';
 import { AccountForm, type FormField, type Submit } from './account-form.tsx';
 import { currentPasswordField } from './form-fields.ts';
 
@@ -18,7 +18,7 @@ const wordField: FormField = {
 async function forgetEverything(): Promise<void> {
   await Promise.all([forgetCopy(), forgetMedia()]);
   for (const key of localKeys('fencepost')) if (key !== THEME_KEY) writeLocal(key, null);
-  sessionStorage.clear();
+  removeKeys('fencepost', 'sessionStorage');
 }
 
 type Props = { readonly remove: Submit; readonly viewerId: string; readonly hasPassword: boolean };
@@ -27,8 +27,7 @@ export function DeleteForm({ remove, viewerId, hasPassword }: Props): ReactNode 
   const submit: Submit = async (before, form) => {
     const state = await remove(before, form);
     if (Object.keys(state.errors).length > 0) return state;
-    // Storage may be forbidden, and then holds nothing.
-    await forgetEverything().catch(() => {});
+    await forgetEverything();
     window.location.replace('/account/delete?done=1');
     return state;
   };

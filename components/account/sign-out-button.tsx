@@ -3,14 +3,13 @@
 import { signOut } from 'next-auth/react';
 import { type ReactNode, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
-import { sendNotes } from '#lib/browser/outbox/note-store.ts';
-import { outboxOf } from '#lib/browser/outbox/page-outbox.ts';
-import { browserUser, visitor } from '#lib/browser/storage/browser-user.ts';
+import { outbox } from '#lib/browser/outbox/outbox.ts';
+import { visitor } from '#lib/browser/storage/browser-user.ts';
 import { dropAllDrafts } from '#lib/browser/storage/draft.ts';
 import { switchUser } from '#lib/browser/switch-user.ts';
 
 async function leave(): Promise<void> {
-  await Promise.all([outboxOf(browserUser().id).flush(), sendNotes()]);
+  await outbox.flush();
   await signOut({ redirect: false });
   dropAllDrafts();
   await switchUser(visitor);

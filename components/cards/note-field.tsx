@@ -4,23 +4,15 @@ import { type ReactNode, useId, useRef, useState, useSyncExternalStore } from 'r
 import { flushSync } from 'react-dom';
 import { Button } from '#components/ui/button.tsx';
 import { keyOf } from '#components/ui/shortcut.ts';
-import {
-  type NoteStatus,
-  sendNotes,
-  statusOf,
-  watchNotes,
-  writeNote,
-  writtenText,
-} from '#lib/browser/outbox/note-store.ts';
-import type { NoteKey } from '#lib/browser/outbox/unsent-notes.ts';
+import { type NoteKey, statusOf, writeNote, writtenText } from '#lib/browser/notes.ts';
+import { outbox } from '#lib/browser/outbox/outbox.ts';
 import { longestNote } from '#lib/cards/note.ts';
 
-const STATUS_WORDS: Readonly<Record<NoteStatus, string>> = {
-  saving: '',
+const STATUS_WORDS: Readonly<Record<string, string>> = {
   saved: 'Saved',
-  waiting: 'Kept on this device until you are online',
+  offline: 'Kept on this device until you are online',
   'too-long': 'Not saved: shorten it',
-  'somebody-else': 'Kept on this device until you sign in again',
+  'wrong-user': 'Kept on this device until you sign in again',
   'no-such-subject': 'Not saved: this card was deleted',
 };
 
@@ -28,8 +20,8 @@ const onServer = (): undefined => undefined;
 
 /** `text` is the note as the server knew it. */
 export function NoteField({ text, ...key }: NoteKey & { text: string }): ReactNode {
-  const shown = useSyncExternalStore(watchNotes, () => writtenText(key), onServer) ?? text;
-  const status = useSyncExternalStore(watchNotes, () => statusOf(key), onServer);
+  const shown = useSyncExternalStore(outbox.subscribe, () => writtenText(key.about), onServer) ?? text;
+  const status = useSyncExternalStore(outbox.subscribe, () => statusOf(key.about), onServer);
   const [openFor, setOpenFor] = useState<string | null>(null);
   const field = useRef<HTMLTextAreaElement>(null);
   const id = useId();
@@ -66,7 +58,7 @@ export function NoteField({ text, ...key }: NoteKey & { text: string }): ReactNo
         className="field block max-h-80 field-sizing-content text-base"
         onFocus={() => setOpenFor(key.about)}
         onChange={({ target }) => writeNote(key, shown, target.value)}
-        onBlur={sendNotes}
+        onBlur={() => outbox.flush()}
         // Gives the keys back to the review.
         onKeyDown={(event) => keyOf(event.nativeEvent) === 'Escape' && event.currentTarget.blur()}
       />

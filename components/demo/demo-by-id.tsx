@@ -3,27 +3,17 @@ import { scenarioById, searchedScenario } from '#content/scenarios/index.ts';
 import { comparedFromQuery } from '#lib/demo/choices-url.ts';
 import type { DemoQuery } from '#lib/demo/demo-url.ts';
 import { FIRST_EXPERIMENT, type Setting, scenarioOf, settingFromQuery } from '#lib/demo/knobs-setting.ts';
-import { asNth, pose, type SavePrediction } from '#lib/demo/prediction.ts';
+import { asNth, pose } from '#lib/demo/prediction.ts';
 import type { Scenario } from '#lib/lock/index.ts';
 import type { SearchedAnswer } from './knobs/tuned-demo.tsx';
 import { LazyDemo } from './lazy-demo.tsx';
 
 /** A demo in a lesson. `predict` names the question asked before it runs; `nth` counts the questions of a page. */
-export function Demo({
-  id,
-  predict,
-  nth,
-  save,
-}: {
-  id: string;
-  predict?: string | undefined;
-  nth?: number | undefined;
-  save: SavePrediction;
-}) {
+export function Demo({ id, predict, nth }: { id: string; predict?: string | undefined; nth?: number | undefined }) {
   const scenario = scenarioById(id);
   if (!scenario) return <p>There is no demo called “{id}”.</p>;
-  const predicting = predict === undefined ? undefined : { posed: asNth(pose(scenario, predict), nth), save };
-  return <LazyDemo scenario={scenario} model={modelOf(scenario)} predicting={predicting} />;
+  const posed = predict === undefined ? undefined : asNth(pose(scenario, predict), nth);
+  return <LazyDemo scenario={scenario} model={modelOf(scenario)} posed={posed} />;
 }
 
 /** A demo on its own page. `query` is the address's: it can set knobs, a run and a moment. */

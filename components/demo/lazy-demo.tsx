@@ -13,14 +13,14 @@ import {
   useState,
   useSyncExternalStore,
 } from 'react';
+import type { Posed } from '#lib/demo/prediction.ts';
 import { hasBackend } from '#lib/lock/index.ts';
 import { controls, Handover } from './handover.tsx';
 import type { TunedProps } from './knobs/tuned-demo.tsx';
 import { loadAllBackends, loadBackend } from './load-backend.ts';
 import type { DemoProps } from './player/demo-view.tsx';
-import type { Predicting } from './prediction-demo.tsx';
 
-type BodyProps = DemoProps & TunedProps & { readonly predicting?: Predicting | undefined };
+type BodyProps = DemoProps & TunedProps & { readonly posed?: Posed | undefined };
 type Body = ComponentType<BodyProps>;
 type Kind = 'plain' | 'tuned';
 

@@ -5,12 +5,11 @@
 import Link from 'next/link';
 import { type FormEvent, type ReactNode, useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { MissButton } from '#components/sync/miss-button.tsx';
-import { SaveFailed, useSave } from '#components/sync/use-save.tsx';
+import { useSave } from '#components/sync/use-save.ts';
 import { Button } from '#components/ui/button.tsx';
 import { Verdict } from '#components/ui/verdict.tsx';
-import { saveOrQueue } from '#lib/browser/outbox/save-or-queue.ts';
 import { newId } from '#lib/browser/storage/id.ts';
-import type { Posed, Prediction, SavePrediction } from '#lib/demo/prediction.ts';
+import type { Posed, Prediction } from '#lib/demo/prediction.ts';
 import { firstTrace, replayScript } from '#lib/demo/trace-of.ts';
 import { assemble, rowsOf, scriptOf } from '#lib/lock/index.ts';
 import { SURENESS_THEN, SURENESS_WORDS, type Sureness } from '#lib/quiz/calibration.ts';
@@ -20,15 +19,12 @@ import { type DemoProps, Figure, type RunProgress } from './player/demo-view.tsx
 import { Fold } from './player/panels.tsx';
 import type { DemoAction, DemoState } from './player/use-demo.ts';
 
-export type Predicting = { readonly posed: Posed; readonly save: SavePrediction };
-
 /** A demo, with a question before it where it has one. */
-export function DemoBody({ predicting, ...demo }: DemoProps & { predicting?: Predicting | undefined }) {
-  return predicting ? <PredictedDemo predicting={predicting} {...demo} /> : <DemoFigure {...demo} />;
+export function DemoBody({ posed, ...demo }: DemoProps & { posed?: Posed | undefined }) {
+  return posed ? <PredictedDemo posed={posed} {...demo} /> : <DemoFigure {...demo} />;
 }
 
-function PredictedDemo({ predicting, ...demo }: DemoProps & { predicting: Predicting }) {
-  const { posed, save } = predicting;
+function PredictedDemo({ posed, ...demo }: DemoProps & { posed: Posed }) {
   /** `skipped`: shown without a prediction. */
   const [prediction, setPrediction] = useState<Prediction | 'skipped' | null>(null);
   // Once shown, the outcome stays, even if the reader steps back.
@@ -45,7 +41,7 @@ function PredictedDemo({ predicting, ...demo }: DemoProps & { predicting: Predic
       from={posed.until}
       veiled={{ title: posed.title, point: posed.setup, seen }}
       lead={(at: RunProgress) => (
-        <Result posed={posed} prediction={prediction} save={save} at={at} seen={seen} onSeen={() => setSeen(true)} />
+        <Result posed={posed} prediction={prediction} at={at} seen={seen} onSeen={() => setSeen(true)} />
       )}
     />
   );
@@ -205,21 +201,19 @@ function Choices({
 function Result({
   posed,
   prediction,
-  save,
   at,
   seen,
   onSeen,
 }: {
   posed: Posed;
   prediction: Prediction;
-  save: SavePrediction;
   at: RunProgress;
   seen: boolean;
   onSeen: () => void;
 }) {
   const right = prediction.given === posed.right;
-  const [brought, setBrought] = useState(0);
-  const saving = useSave((answer: Awaited<ReturnType<SavePrediction>>) => setBrought(answer.brought ?? 0));
+  const saving = useSave();
+  const brought = (saving.receipt && 'brought' in saving.receipt && saving.receipt.brought) || 0;
   const box = useRef<HTMLDivElement>(null);
   const sent = useRef(false);
   useEffect(() => {
@@ -232,7 +226,7 @@ function Result({
     // The pressed button is gone, so the focus moves to the result above the picture.
     box.current?.focus({ preventScroll: true });
     box.current?.scrollIntoView({ block: 'nearest' });
-    saving.save(() => saveOrQueue({ kind: 'prediction', input: prediction }, save));
+    void saving.save({ kind: 'prediction', input: prediction });
   });
 
   const given = posed.options.find(({ id }) => id === prediction.given)?.text ?? prediction.given;
@@ -290,7 +284,6 @@ function Result({
           </div>
         </div>
       </div>
-      <SaveFailed saving={saving} />
     </div>
   );
 }

@@ -1,27 +1,23 @@
 'use client';
+
 // Three cards on what the runs have shown. Each hides its answer until the reader asks for it. Keeping them leads to the interview date.
+
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
-import { SaveFailed, type SaveResult, useSave } from '#components/sync/use-save.tsx';
+import { useSave } from '#components/sync/use-save.ts';
 import { AimedLink } from '#components/ui/aimed-link.tsx';
 import { Button, buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
+import { keeping } from '#lib/browser/save.ts';
 import type { Card } from '#lib/cards/card.ts';
 
-export function KeepThree({
-  cards,
-  bring,
-  again,
-}: {
-  cards: readonly Card[];
-  bring: (input: { cardIds: string[] }) => Promise<SaveResult>;
-  again: () => void;
-}) {
+export function KeepThree({ cards, again }: { cards: readonly Card[]; again: () => void }) {
   const router = useRouter();
-  const saving = useSave(() => router.push('/plan'));
-  const { state } = saving;
-  const keep = () => saving.save(() => bring({ cardIds: cards.map((card) => card.id) }));
+  const { state, save } = useSave();
+  async function keep(): Promise<void> {
+    if (await save(...cards.map(({ id }) => keeping(id)))) router.push('/plan');
+  }
   return (
     <div className="mt-1.5 max-w-[42rem]" {...pressOnce}>
       <p>They come back tonight.</p>
@@ -36,9 +32,8 @@ export function KeepThree({
             Keep them, and plan tonight
           </Button>
         )}
-        <p role="status" className={state === 'saved' || state === 'failed' ? '' : 'sr-only'}>
+        <p role="status" className={state === 'saved' ? '' : 'sr-only'}>
           {state === 'saved' && 'Kept.'}
-          <SaveFailed saving={saving} tryAgain />
         </p>
         <AimedLink
           href="/plan"

@@ -2,24 +2,16 @@
 // The end of a lesson. Scrolling here after a minute marks the lesson as read; so does the button.
 import Link from 'next/link';
 import { useCallback, useEffect, useRef } from 'react';
-import { SaveFailed, type SaveResult, useSave } from '#components/sync/use-save.tsx';
+import { useSave } from '#components/sync/use-save.ts';
 import { Button } from '#components/ui/button.tsx';
 import { useMe } from '#lib/browser/me.ts';
-import { saveOrQueue } from '#lib/browser/outbox/save-or-queue.ts';
 
 /** Scrolling to the end sooner than this is skimming. */
 const MIN_READING_MS = 60_000;
 
-export function ReadMarker({
-  slug,
-  markRead,
-}: {
-  slug: string;
-  markRead: (input: { slug: string }) => Promise<SaveResult>;
-}) {
+export function ReadMarker({ slug }: { slug: string }) {
   const me = useMe(slug);
-  const saving = useSave();
-  const { state, save } = saving;
+  const { state, save } = useSave();
   const end = useRef<HTMLDivElement>(null);
   const changed = me?.changed[slug];
   const isRead = state === 'saved' || (!changed && me?.read.includes(slug) === true);
@@ -32,10 +24,7 @@ export function ReadMarker({
       });
   }, [changed]);
 
-  const mark = useCallback(
-    () => save(() => saveOrQueue({ kind: 'read', input: { slug } }, markRead)),
-    [save, markRead, slug],
-  );
+  const mark = useCallback(() => save({ kind: 'read', input: { slug } }), [save, slug]);
 
   useEffect(() => {
     if (isRead || !end.current) return;
@@ -61,8 +50,7 @@ export function ReadMarker({
             Mark as read
           </Button>
           <span className="text-sm text-muted">
-            <SaveFailed saving={saving} tryAgain />
-            {state !== 'failed' && (changed ? 'It has changed since you read it.' : 'Adds its cards to your deck.')}
+            {changed ? 'It has changed since you read it.' : 'Adds its cards to your deck.'}
           </span>
         </span>
       )}

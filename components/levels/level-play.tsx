@@ -1,7 +1,9 @@
 'use client';
+
 // A level that the learner plays. It opens at the start of a quiet run that breaks nothing; the learner steps to a moment and
 // makes another move. Only the run up to the break counts: undone moves cost nothing. The picture, the moves and the player
 // stand side by side on a wide screen. On a phone, the picture stays at the top and the player at the bottom.
+
 import { useDeferredValue, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { CopyLink } from '#components/demo/export/copy-link.tsx';
 import { DownloadSvg } from '#components/demo/export/download-svg.tsx';
@@ -13,9 +15,9 @@ import { Fold } from '#components/demo/player/panels.tsx';
 import { ProgramPane } from '#components/demo/player/program-pane.tsx';
 import { isOver } from '#components/demo/player/use-demo.ts';
 import { MissButton } from '#components/sync/miss-button.tsx';
-import { SaveFailed, type SaveResult, useSave } from '#components/sync/use-save.tsx';
 import { Button } from '#components/ui/button.tsx';
 import type { BreakLevel } from '#content/levels/level.ts';
+import { save } from '#lib/browser/save.ts';
 import { traceText } from '#lib/demo/copy-text.ts';
 import { worldAt } from '#lib/demo/trace-of.ts';
 import { moves, rowsOf, scriptOf, sentence, type Trace } from '#lib/lock/index.ts';
@@ -34,8 +36,6 @@ type LevelProps = {
   /** The moves of the shortest break; null if nothing breaks it. */
   readonly par: number | null;
   readonly next: NextLevel | null;
-  readonly keepBreak: (input: { level: string; script: string[] }) => Promise<SaveResult>;
-  readonly keepClaim: (input: { level: string }) => Promise<SaveResult>;
 };
 
 /**
@@ -61,7 +61,7 @@ const board = {
   share: 'mt-2 min-w-0 lg:row-start-4',
 } as const;
 
-export function LevelPlay({ level, par, next, keepBreak, keepClaim }: LevelProps) {
+export function LevelPlay({ level, par, next }: LevelProps) {
   const { scenario, breaks } = level;
   const path = `/demos/break/${level.id}`;
   const { system, state, send, fromLink, trouble } = useLevelRun(level);
@@ -86,15 +86,13 @@ export function LevelPlay({ level, par, next, keepBreak, keepClaim }: LevelProps
   const over = ending !== null || held !== null;
 
   const best = useBestResult(level.id);
-  const saving = useSave();
-  const { save } = saving;
   const sent = useRef(Number.MAX_SAFE_INTEGER);
   // A run that came with a link is not saved, since the learner did not make it. Any move of their own makes it a new run.
   useEffect(() => {
     if (used === null || fromLink || used >= sent.current) return;
     sent.current = used;
-    save(() => keepBreak({ level: level.id, script: script.slice(0, used) }));
-  }, [used, fromLink, script, save, keepBreak, level.id]);
+    void save({ kind: 'break', input: { level: level.id, script: script.slice(0, used) } });
+  }, [used, fromLink, script, level.id]);
 
   const choice = useRef<HTMLElement>(null);
   useInSight(choice, over, !fromLink);
@@ -132,7 +130,6 @@ export function LevelPlay({ level, par, next, keepBreak, keepClaim }: LevelProps
             ) : (
               held && <HeldWords words={held} />
             )}
-            <SaveFailed saving={saving} />
           </div>
           {over ? (
             <p className="mt-4 flex flex-wrap gap-2">
@@ -175,7 +172,7 @@ export function LevelPlay({ level, par, next, keepBreak, keepClaim }: LevelProps
           level={level}
           won={(words) => {
             setHeld(words);
-            save(() => keepClaim({ level: level.id }));
+            void save({ kind: 'claim', input: { level: level.id } });
           }}
         />
       </div>

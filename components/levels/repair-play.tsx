@@ -1,12 +1,14 @@
 'use client';
+
 // “Fix it”: change the settings until the search finds no break. The cost comes from the quiet run and shows at once; whether
 // the promises hold needs the search.
+
 import { useDeferredValue, useMemo, useState } from 'react';
 import { CopyLink } from '#components/demo/export/copy-link.tsx';
 import { DownloadSvg } from '#components/demo/export/download-svg.tsx';
 import { MissButton } from '#components/sync/miss-button.tsx';
-import { SaveFailed, type SaveResult, useSave } from '#components/sync/use-save.tsx';
 import { Button } from '#components/ui/button.tsx';
+import { save } from '#lib/browser/save.ts';
 import { traceText } from '#lib/demo/copy-text.ts';
 import type { LevelAnswer } from '#lib/levels/level-protocol.ts';
 import type { Picks, RepairLevel } from '#lib/levels/repair.ts';
@@ -25,17 +27,15 @@ type RepairProps = {
   /** The cost of the cheapest repair. */
   readonly best: number;
   readonly next: NextLevel | null;
-  readonly keepRepair: (input: { level: string; picks: number[] }) => Promise<SaveResult>;
 };
 
 type SearchResult = { readonly picks: Picks; readonly answer: LevelAnswer };
 
-export function RepairPlay({ level, best, next, keepRepair }: RepairProps) {
+export function RepairPlay({ level, best, next }: RepairProps) {
   const repair = useRepair(level);
   const { picks, refused, fromLink, trouble, system, state, send } = repair;
   const [result, setResult] = useState<SearchResult | null>(null);
   const { busy, progress, ask, stop } = useLevelWorker();
-  const saving = useSave();
   const ownBest = useBestResult(level.id);
   // Lets the radio button respond before the run is computed.
   const calm = useDeferredValue(picks);
@@ -52,7 +52,7 @@ export function RepairPlay({ level, best, next, keepRepair }: RepairProps) {
     ask({ ask: 'repair', level, picks }, (found) => {
       setResult({ picks, answer: found });
       if (found.kind === 'repair' && found.judged.kind === 'holds' && !fromLink) {
-        saving.save(() => keepRepair({ level: level.id, picks: [...picks] }));
+        void save({ kind: 'repair', input: { level: level.id, picks } });
       }
     });
   };
@@ -99,7 +99,6 @@ export function RepairPlay({ level, best, next, keepRepair }: RepairProps) {
       <div role="status" className="mt-3 min-h-24 max-w-[44rem]">
         {answer?.kind === 'failed' && <p>{answer.why}</p>}
         {judged && <Verdict judged={judged} cost={cost} best={best} fromLink={fromLink} />}
-        <SaveFailed saving={saving} />
       </div>
       {judged?.kind === 'holds' && (
         <p className="mt-3">

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect } from 'react';
 import { SkipStep } from '#components/plan/skip-step.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { useSession } from '#lib/browser/evening.ts';
+import { useEvening } from '#lib/browser/evening.ts';
 import { useMe } from '#lib/browser/me.ts';
 import { canReachServer } from '#lib/browser/offline/reach-server.ts';
 import { cardsOf } from '#lib/cards/card.ts';
@@ -61,7 +61,7 @@ function Offers({ offers }: { offers: readonly Offer[] }): ReactNode {
 export function OfflineHome({ lessons }: { lessons: Lessons }): ReactNode {
   const path = useAskedPath();
   const offers = useOffers(lessons);
-  const evening = useSession()?.evening;
+  const evening = useEvening();
   const step = evening?.steps[currentStep(evening)];
   const isHome = path === null || path === '/' || path === '/offline';
   useReloadWhenOnline(path !== null && path !== '/offline');

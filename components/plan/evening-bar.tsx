@@ -1,24 +1,26 @@
 'use client';
+
 // Replaces the site's header during an evening: shows the current step and the time left, and leads to the next step or out.
+
 import Link from 'next/link';
 import { usePathname, useRouter } from 'next/navigation';
-import { useEffect, useRef } from 'react';
+import { useEffect, useRef, useSyncExternalStore } from 'react';
+import { useOutboxState } from '#components/sync/use-save.ts';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { isShortcut, keyOf } from '#components/ui/shortcut.ts';
 import {
-  type EndStep,
   endCurrentStep,
-  leaveSession,
-  sendStepsBy,
+  hasUnsentSteps,
+  leaveEvening,
   showProgress,
   takeOver,
-  useHasUnsentSteps,
-  useSession,
+  useEvening,
+  useStageName,
 } from '#lib/browser/evening.ts';
+import { outbox } from '#lib/browser/outbox/outbox.ts';
 import { goToPlace, keepPlace } from '#lib/browser/storage/reading-place.ts';
 import { currentStep, minutesLeft, type ShownEvening, type ShownStep } from '#lib/plan/shown.ts';
-import { useStepStatus } from './step-status.ts';
 import { offlineWords, useGoOn } from './use-go-on.ts';
 
 /** A reader who reaches the end sooner has only scrolled. */
@@ -70,7 +72,8 @@ function useReadingProgress(step: ShownStep | undefined, here: string): void {
 }
 
 /** Steps that were ended offline reach the server after it has rendered the home page. */
-function useRefreshHomeWhenSent(isHome: boolean, hasUnsent: boolean): void {
+function useRefreshHomeWhenSent(isHome: boolean): void {
+  const hasUnsent = useSyncExternalStore(outbox.subscribe, hasUnsentSteps, () => false);
   const router = useRouter();
   const wasStale = useRef(false);
   useEffect(() => {
@@ -79,28 +82,26 @@ function useRefreshHomeWhenSent(isHome: boolean, hasUnsent: boolean): void {
   }, [isHome, hasUnsent, router]);
 }
 
-export function SessionBar({ endStep }: { endStep: EndStep }) {
+export function EveningBar() {
   const here = usePathname();
-  const session = useSession();
-  const status = useStepStatus();
+  const evening = useEvening();
+  const stage = useStageName();
+  const { trouble } = useOutboxState();
   const { goOn, busy, isOffline } = useGoOn();
   const openedAt = useRef(0);
   useEffect(() => {
     if (here) openedAt.current = Date.now();
   }, [here]);
-  const evening = session?.evening;
   const at = evening ? currentStep(evening) : -1;
   const step = evening?.steps[at];
-  const isShown = evening !== undefined && here !== '/';
+  const isShown = evening !== null && here !== '/';
   useReadingProgress(step, here);
-  useRefreshHomeWhenSent(here === '/', useHasUnsentSteps());
-
-  useEffect(() => sendStepsBy(endStep), [endStep]);
+  useRefreshHomeWhenSent(here === '/');
 
   // The browser's back button can lead to the home page in the middle of an evening. Only a finished evening ends there.
-  const isOver = evening !== undefined && at < 0;
+  const isOver = evening !== null && at < 0;
   useEffect(() => {
-    if (here === '/' && isOver) leaveSession();
+    if (here === '/' && isOver) leaveEvening();
   }, [here, isOver]);
 
   useEffect(() => {
@@ -147,7 +148,7 @@ export function SessionBar({ endStep }: { endStep: EndStep }) {
     ? offlineWords
     : busy
       ? 'Opening…'
-      : session?.failing || status?.failing
+      : trouble === 'offline'
         ? 'Not saved yet. Keep going.'
         : `${evening ? minutesLeft(evening) : 0} min left`;
 
@@ -158,18 +159,18 @@ export function SessionBar({ endStep }: { endStep: EndStep }) {
           <div className="mx-auto flex min-h-[2.875rem] max-w-[72rem] items-center gap-4 px-[1.125rem] text-[0.9375rem]">
             <Link
               href="/"
-              onClick={leaveSession}
+              onClick={leaveEvening}
               className="inline-flex min-h-11 items-center text-muted no-underline hover:text-ink"
             >
               Leave
             </Link>
-            <p className="flex min-w-0 flex-1 justify-center gap-1.5" role="status">
+            <p className="flex min-w-0 flex-1 justify-center gap-1.5" role="status" data-save-status="">
               {isOffline ? null : isAway ? (
                 <Link href={step.href} className="truncate font-[560]">
                   Back to {step.kind === 'cards' ? 'your cards' : step.name}
                 </Link>
               ) : (
-                <span className="truncate font-[560]">{status?.name ?? step?.name ?? 'Done'}</span>
+                <span className="truncate font-[560]">{stage ?? step?.name ?? 'Done'}</span>
               )}{' '}
               <span className={`shrink-0 text-muted tabular-nums ${isAway ? 'max-sm:hidden' : ''}`}>{words}</span>
             </p>

@@ -4,6 +4,7 @@ import { type FormEvent, type ReactNode, useActionState, useEffect, useMemo, use
 import { Button } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
+import { takeLevel, useDepth } from '#lib/browser/depth.ts';
 import { refreshMe } from '#lib/browser/me.ts';
 import { type Depth, depths } from '#lib/cards/card.ts';
 import { depthNames } from '#lib/cards/depth.ts';
@@ -12,7 +13,6 @@ import { type Names, postsOf } from '#lib/plan/posts.ts';
 import { type Progress, planFor } from '#lib/plan/progress.ts';
 import { dateFault, longestDays, minutesOffered } from '#lib/plan/settings.ts';
 import type { Settings } from '#lib/plan/types.ts';
-import { takeLevel, useDepth } from './depth.tsx';
 import { EveningPosts } from './evening-posts.tsx';
 
 export type PlanFault = { readonly field: 'interview' | 'form'; readonly message: string };

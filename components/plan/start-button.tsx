@@ -4,10 +4,10 @@ import { useFormStatus } from 'react-dom';
 import { Button, type ButtonVariant } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
-import { enterSession } from '#lib/browser/evening.ts';
+import { followLevel } from '#lib/browser/depth.ts';
+import { enterEvening } from '#lib/browser/evening.ts';
 import type { Depth } from '#lib/cards/card.ts';
 import type { ShownEvening } from '#lib/plan/shown.ts';
-import { followLevel } from './depth.tsx';
 
 function SubmitButton({ words, look }: { words: string; look: ButtonVariant }) {
   const { pending } = useFormStatus();
@@ -45,7 +45,7 @@ export function StartButton({
 }) {
   function enter() {
     followLevel(level);
-    enterSession(evening);
+    enterEvening(evening);
   }
   return (
     <form action={start} onSubmit={enter} className="mt-6">

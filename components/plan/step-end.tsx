@@ -2,7 +2,7 @@
 // The button to the next step, at the end of the current one. It only shows on the page of the current step.
 import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
-import { endCurrentStep, useSession } from '#lib/browser/evening.ts';
+import { endCurrentStep, useEvening } from '#lib/browser/evening.ts';
 import { currentStep, type ShownStep } from '#lib/plan/shown.ts';
 import { offlineWords, useGoOn } from './use-go-on.ts';
 
@@ -10,9 +10,8 @@ const words = (step: ShownStep | undefined) => (step ? `Next: ${step.title}` : '
 
 /** `id` names the lesson, question or level that the page is about; cards have none. Enter presses the button if it `isMain`. */
 export function StepEnd({ kind, id = '', isMain = false }: { kind: ShownStep['kind']; id?: string; isMain?: boolean }) {
-  const session = useSession();
+  const evening = useEvening();
   const { goOn, busy, isOffline } = useGoOn();
-  const evening = session?.evening;
   const at = evening ? currentStep(evening) : -1;
   const step = evening?.steps[at];
   // The server may count the cards or the answer as done before this page does.

@@ -2,7 +2,7 @@
 // The button at the end of tonight's part of a lesson, before the heading where the next evening continues.
 import { useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { useSession } from '#lib/browser/evening.ts';
+import { useEvening } from '#lib/browser/evening.ts';
 import { currentStep } from '#lib/plan/shown.ts';
 import { StepEnd } from './step-end.tsx';
 
@@ -13,8 +13,8 @@ function blockOf(anchor: string): HTMLElement | null {
 }
 
 export function StopHere({ slug }: { slug: string }) {
-  const session = useSession();
-  const step = session?.evening.steps[currentStep(session.evening)];
+  const evening = useEvening();
+  const step = evening?.steps[currentStep(evening)];
   const until = step?.kind === 'lesson' && step.id === slug ? step.until : null;
   const [place, setPlace] = useState<HTMLElement | null>(null);
   useEffect(() => {

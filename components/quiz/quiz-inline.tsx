@@ -1,27 +1,26 @@
 'use client';
+
 // One question of a lesson. The page judges the answer at once and explains every option; the answer is saved in the background.
+
 import Link from 'next/link';
 import { useEffect, useId, useRef, useState } from 'react';
-import { SaveFailed, useSave } from '#components/sync/use-save.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { keyOf } from '#components/ui/shortcut.ts';
 import { useMe } from '#lib/browser/me.ts';
-import { saveOrQueue } from '#lib/browser/outbox/save-or-queue.ts';
+import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { fitsQuestion, type Given, isCorrect, type Quiz } from '#lib/quiz/quiz.ts';
 import { AnswerFields } from './answer-fields.tsx';
 import { startingOrder } from './order-answer.tsx';
 import { QuestionFrame } from './question-frame.tsx';
-import type { SaveQuizAnswer } from './use-save-answers.ts';
 
-export function QuizInline({ quiz, lesson, saveAnswer }: { quiz: Quiz; lesson: string; saveAnswer: SaveQuizAnswer }) {
+export function QuizInline({ quiz, lesson }: { quiz: Quiz; lesson: string }) {
   const me = useMe(lesson);
   const savedAnswer = me?.answers.find((answer) => answer.quizId === quiz.id)?.given;
   const [chosen, setChosen] = useState<Given | null>(null);
   /** `undefined`: nothing checked in this visit, so the saved answer is shown; `null`: trying again. */
   const [checked, setChecked] = useState<Given | null | undefined>(undefined);
-  const saving = useSave();
   const titleId = useId();
   const verdict = useRef<HTMLElement>(null);
   const fields = useRef<HTMLDivElement>(null);
@@ -41,14 +40,13 @@ export function QuizInline({ quiz, lesson, saveAnswer }: { quiz: Quiz; lesson: s
     // The field shows why it cannot be checked.
     if (!isReady || given === null) return void fields.current?.querySelector('input')?.reportValidity();
     setChecked(given);
-    const input = { id: newId(), quizId: quiz.id, given: typeof given === 'number' ? given : [...given] };
-    saving.save(() => saveOrQueue({ kind: 'answer', input }, saveAnswer));
+    const input = { id: newId(), quizId: quiz.id, given };
+    void save({ kind: 'answer', input });
   }
 
   function tryAgain() {
     setChecked(null);
     setChosen(null);
-    saving.reset();
   }
 
   return (
@@ -89,7 +87,6 @@ export function QuizInline({ quiz, lesson, saveAnswer }: { quiz: Quiz; lesson: s
       {answer !== null && (
         <p role="status" className="mt-3 flex min-h-9 flex-wrap items-center gap-x-5 pointer-coarse:min-h-11">
           {quiz.kind === 'predict' && quiz.demo && <Link href={`/demos/${quiz.demo}`}>Run it and see</Link>}
-          <SaveFailed saving={saving} />
         </p>
       )}
     </QuestionFrame>

@@ -3,7 +3,6 @@
 import Link from 'next/link';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { MissButton } from '#components/sync/miss-button.tsx';
-import type { Saving } from '#components/sync/use-save.tsx';
 import { Button, buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Verdict } from '#components/ui/verdict.tsx';
@@ -25,7 +24,6 @@ type Props = {
   readonly questions: readonly RoundQuestion[];
   readonly state: RoundState;
   readonly focus: boolean;
-  readonly saving: Saving;
   readonly another: string;
   readonly depth: Depth;
   readonly again: () => void;
@@ -33,7 +31,7 @@ type Props = {
 
 const cell = 'py-2.5 pr-6 text-left align-baseline';
 
-export function RoundEnd({ questions, state, focus, saving, depth, another, again }: Props) {
+export function RoundEnd({ questions, state, focus, depth, another, again }: Props) {
   const title = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     if (focus) title.current?.focus();
@@ -49,14 +47,6 @@ export function RoundEnd({ questions, state, focus, saving, depth, another, agai
       <p className="mt-1 font-serif text-xl leading-snug">{certaintyWords(state)}</p>
       {late > 0 && (
         <p className="mt-1 text-muted">{late === 1 ? 'One answer' : `${late} answers`} came after time ran out.</p>
-      )}
-      {saving.state === 'failed' && (
-        <p className="mt-2" role="status">
-          Some answers were not saved: the server did not answer.{' '}
-          <Button variant="plain" size="small" className="px-0!" onClick={saving.retry}>
-            Save them now
-          </Button>
-        </p>
       )}
       <p className="mt-5 flex flex-wrap items-center gap-x-4 gap-y-2">
         {missed.length > 0 && (

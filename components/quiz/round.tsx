@@ -1,11 +1,15 @@
 'use client';
+
 // A round of mixed questions, one at a time. The lesson of a question is named only after the answer, since it would give part
 // of it away. The page judges the answers and saves them in the background.
+
 import Link from 'next/link';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
+import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
+import { readText, writeText } from '#lib/browser/storage/local-store.ts';
 import type { Depth } from '#lib/cards/card.ts';
 import type { Sureness } from '#lib/quiz/calibration.ts';
 import { fitsQuestion, type Given } from '#lib/quiz/quiz.ts';
@@ -26,7 +30,6 @@ import { QuestionFrame } from './question-frame.tsx';
 import { limitOf, RoundClock } from './round-clock.tsx';
 import { RoundEnd } from './round-end.tsx';
 import { SurenessChoice } from './sureness-choice.tsx';
-import { type SaveQuizAnswer, useSaveAnswers } from './use-save-answers.ts';
 
 const key = 'fencepost-round';
 
@@ -36,10 +39,9 @@ type Props = {
   /** The address of another round of the same kind. */
   readonly another: string;
   readonly depth: Depth;
-  readonly saveAnswer: SaveQuizAnswer;
 };
 
-export function Round({ questions, clock, depth, another, saveAnswer }: Props) {
+export function Round({ questions, clock, depth, another }: Props) {
   const [state, setState] = useState<RoundState>(emptyRound);
   const [ticking, setTicking] = useState(clock);
   /** Once the reader has done something in this visit, the focus follows what is shown. */
@@ -53,27 +55,25 @@ export function Round({ questions, clock, depth, another, saveAnswer }: Props) {
   useLayoutEffect(() => {
     if (loaded.current) return;
     loaded.current = true;
-    setState(fromStore(questions, stored()));
+    setState(fromStore(questions, readText(key, 'sessionStorage')));
   }, [questions]);
   useEffect(() => {
     if (!loaded.current || (state === emptyRound && !touched.current)) return;
-    try {
-      sessionStorage.setItem(key, toStore(questions, state));
-    } catch {
-      // Without storage, the round lasts as long as the page.
-    }
+    writeText(key, toStore(questions, state), 'sessionStorage');
   }, [questions, state]);
 
   const change = (to: (before: RoundState) => RoundState) => {
     touched.current = true;
     setState(to);
   };
-  const markSaved = (id: string) =>
-    setState((before) => ({
-      ...before,
-      answers: before.answers.map((one) => (one.id === id ? { ...one, kept: true } : one)),
-    }));
-  const saving = useSaveAnswers(questions, state.answers, saveAnswer, markSaved);
+  // The stored round of an older release may also have answers that are not in the outbox yet.
+  useEffect(() => {
+    if (state.answers.every(({ kept }) => kept)) return;
+    for (const [at, { id, given, sureness, kept }] of state.answers.entries()) {
+      if (!kept) void save({ kind: 'answer', input: { id, quizId: questions[at]!.quiz.id, given, sureness } });
+    }
+    setState((before) => ({ ...before, answers: before.answers.map((one) => ({ ...one, kept: true })) }));
+  }, [questions, state.answers]);
 
   if (!question) {
     return (
@@ -81,7 +81,6 @@ export function Round({ questions, clock, depth, another, saveAnswer }: Props) {
         questions={questions}
         state={state}
         focus={touched.current}
-        saving={saving}
         depth={depth}
         another={another}
         again={() => change(() => emptyRound)}
@@ -101,14 +100,6 @@ export function Round({ questions, clock, depth, another, saveAnswer }: Props) {
       next={() => change((before) => ({ ...before, explaining: false }))}
     />
   );
-}
-
-function stored(): string | null {
-  try {
-    return sessionStorage.getItem(key);
-  } catch {
-    return null;
-  }
 }
 
 type AskedProps = {

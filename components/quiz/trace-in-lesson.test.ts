@@ -17,9 +17,7 @@ const quiz: Quiz = {
   options: [],
   depth: 'mid',
 };
-const save = async () => ({ kind: 'saved' });
-const drawn = (asked: Quiz) =>
-  renderToStaticMarkup(createElement(TraceInLesson, { quiz: asked, lesson: 'fencing', saveAnswer: save }));
+const drawn = (asked: Quiz) => renderToStaticMarkup(createElement(TraceInLesson, { quiz: asked, lesson: 'fencing' }));
 
 test('a lesson shows its first history with every line, its two answers and a link that repeats it', () => {
   const html = drawn(quiz);

@@ -5,9 +5,8 @@ import { traceQuestionOf } from '#lib/node/course/quiz/judge.ts';
 import { MAX_SEED } from '#lib/quiz/history.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
 import { TraceInline } from './trace-inline.tsx';
-import type { SaveQuizAnswer } from './use-save-answers.ts';
 
-export function TraceInLesson(props: { quiz: Quiz; lesson: string; saveAnswer: SaveQuizAnswer }) {
+export function TraceInLesson(props: { quiz: Quiz; lesson: string }) {
   const { quiz } = props;
   const first = traceQuestionOf(quiz, seedOf(quiz.id));
   const scenario = scenarioById(quiz.demo ?? '');

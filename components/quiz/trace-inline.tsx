@@ -1,19 +1,19 @@
 'use client';
+
 // A question about a generated run. The server draws the first run; “Another history” generates the next one in the page, from a
 // seed that its link repeats. A run that the reader answered on an earlier visit is replaced.
+
 import Link from 'next/link';
 import { useEffect, useId, useRef, useState } from 'react';
-import { SaveFailed, useSave } from '#components/sync/use-save.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { useMe } from '#lib/browser/me.ts';
-import { saveOrQueue } from '#lib/browser/outbox/save-or-queue.ts';
+import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import type { Scenario } from '#lib/lock/index.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
 import type { TraceQuestion } from '#lib/quiz/trace-question.ts';
 import { HistoryAnswer } from './history-answer.tsx';
 import { QuestionFrame } from './question-frame.tsx';
-import type { SaveQuizAnswer } from './use-save-answers.ts';
 
 type Props = {
   readonly quiz: Quiz;
@@ -22,20 +22,18 @@ type Props = {
   readonly scenario: Scenario;
   /** Left out on the question’s own page, whose address names the history. */
   readonly lesson?: string;
-  readonly saveAnswer: SaveQuizAnswer;
 };
 
 function historyAddress({ id }: Quiz, { seed }: TraceQuestion): string {
   return `/quiz/history?q=${id}&seed=${seed}`;
 }
 
-export function TraceInline({ quiz, first, scenario, lesson, saveAnswer }: Props) {
+export function TraceInline({ quiz, first, scenario, lesson }: Props) {
   const me = useMe(lesson);
   const [history, setHistory] = useState(first);
   const [chosen, setChosen] = useState<number | null>(null);
   const [answered, setAnswered] = useState(false);
   const [making, setMaking] = useState<'idle' | 'busy' | 'failed'>('idle');
-  const saving = useSave();
   const titleId = useId();
   const section = useRef<HTMLElement>(null);
   const verdict = useRef<HTMLElement>(null);
@@ -61,7 +59,6 @@ export function TraceInline({ quiz, first, scenario, lesson, saveAnswer }: Props
       setHistory(made);
       setChosen(null);
       setAnswered(false);
-      saving.reset();
       setMaking('idle');
       if (lesson === undefined) window.history.replaceState(null, '', historyAddress(quiz, made));
       return true;
@@ -98,7 +95,7 @@ export function TraceInline({ quiz, first, scenario, lesson, saveAnswer }: Props
           touched.current = true;
           setAnswered(true);
           const input = { id: newId(), quizId: quiz.id, given: [history.seed, chosen] };
-          saving.save(() => saveOrQueue({ kind: 'answer', input }, saveAnswer));
+          void save({ kind: 'answer', input });
         }}
       >
         <HistoryAnswer
@@ -132,7 +129,6 @@ export function TraceInline({ quiz, first, scenario, lesson, saveAnswer }: Props
           <span role="status" className="text-sm text-muted">
             {making === 'failed' && 'The next history could not be loaded. Try again.'}
           </span>
-          <SaveFailed saving={saving} />
         </p>
       </form>
     </QuestionFrame>

@@ -1,16 +1,20 @@
 'use client';
-// The button for the light or dark theme. The browser keeps the choice, and a script in the head (chosen.ts) applies it.
+
+// The button for the light or dark theme. The browser keeps the choice, and a script in the head applies it.
+
 import { useSyncExternalStore } from 'react';
 import { THEME_KEY } from '#lib/browser/storage/head-scripts.ts';
+import { writeText } from '#lib/browser/storage/local-store.ts';
+import { makeSignal } from '#lib/browser/storage/signal.ts';
 
-const listeners = new Set<() => void>();
+const changed = makeSignal();
 
 function subscribe(listener: () => void): () => void {
   const system = window.matchMedia('(prefers-color-scheme: dark)');
-  listeners.add(listener);
+  const unsubscribe = changed.subscribe(listener);
   system.addEventListener('change', listener);
   return () => {
-    listeners.delete(listener);
+    unsubscribe();
     system.removeEventListener('change', listener);
   };
 }
@@ -26,12 +30,8 @@ export function ThemeButton() {
   const next = theme === 'dark' ? 'light' : 'dark';
   function change() {
     document.documentElement.dataset.theme = next;
-    try {
-      localStorage.setItem(THEME_KEY, next);
-    } catch {
-      // Storage may be forbidden; the theme then lasts as long as the page.
-    }
-    for (const listener of listeners) listener();
+    writeText(THEME_KEY, next);
+    changed.emit();
   }
   return (
     <button

@@ -1,9 +1,10 @@
 'use client';
+
 // Offered after any miss: makes a card of it for today's review.
+
 import { type ReactNode, useState } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
-import { refreshMe } from '#lib/browser/me.ts';
-import { saveOrQueue } from '#lib/browser/outbox/save-or-queue.ts';
+import { save } from '#lib/browser/save.ts';
 import type { Miss } from '#lib/cards/miss.ts';
 
 /** `label` tells several buttons apart for a screen reader. */
@@ -18,19 +19,9 @@ const WORDS = {
 } as const;
 type State = keyof typeof WORDS | 'full';
 
-async function post(miss: Miss): Promise<{ readonly kind: string; readonly ids?: readonly string[] }> {
-  const response = await fetch('/api/misses', {
-    method: 'POST',
-    headers: { 'Content-Type': 'application/json' },
-    body: JSON.stringify(miss),
-  });
-  return response.json();
-}
-
-async function save(miss: Miss): Promise<State> {
-  const result = await saveOrQueue({ kind: 'miss', input: miss }, post);
-  if (result.kind === 'saved') return 'ids' in result ? 'saved' : 'waiting';
-  return result.kind === 'full' ? 'full' : 'failed';
+async function saveMiss(miss: Miss): Promise<State> {
+  const { kind = 'waiting' } = (await save({ kind: 'miss', input: miss })) ?? {};
+  return kind === 'saved' || kind === 'waiting' || kind === 'full' ? kind : 'failed';
 }
 
 export function MissButton({ miss, label }: Props): ReactNode {
@@ -42,8 +33,7 @@ export function MissButton({ miss, label }: Props): ReactNode {
   async function press(): Promise<void> {
     if (isDone) return;
     setPressed({ body, state: 'saving' });
-    setPressed({ body, state: await save(miss) });
-    refreshMe();
+    setPressed({ body, state: await saveMiss(miss) });
   }
 
   if (state === 'full')

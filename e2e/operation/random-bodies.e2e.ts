@@ -68,15 +68,16 @@ test('random bodies get no 500 and no foreign data, and write nothing', async ()
           }),
       ]),
     ];
-    expect(targets.length).toBeGreaterThan(30);
+    expect(targets.length).toBeGreaterThan(20);
     const faults: string[] = [];
-    for (const [seed, [name, send]] of targets.entries()) {
+    const sendAll = async ([name, send]: [string, Send], seed: number) => {
       for (const [at, one] of fc.sample(body, { seed, numRuns: 200 }).entries()) {
         const response = await send(one, at % 2 ? { cookie: `${sessionCookie}=${token}` } : {});
         const isLeak = (await response.text()).includes(secret);
         if (response.status >= 500 || isLeak) faults.push(`${name} answers ${response.status} to ${one}`);
       }
-    }
+    };
+    await Promise.all(targets.map(sendAll));
     expect(faults).toEqual([]);
     expect(rowsIn(site.file)).toEqual(before);
   } finally {

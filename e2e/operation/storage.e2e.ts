@@ -16,19 +16,21 @@ test('locked for seconds, saves wait, reading goes on, and the health check says
   site = await startSite(path.join(newFolder('site'), 'site.db'));
   const cookie = cookiesOf(await grade(site.address));
   const other = new Sqlite(site.file).exec('BEGIN IMMEDIATE');
+  const text = 'I use one update that takes the seat only if it is still free, and check how many rows changed.';
+  const answer = { id: crypto.randomUUID(), questionId: 'booking', text, seconds: 1 };
   const saves = [
     grade(site.address, { cookie }),
-    callAction(site.address, actionNamed('markRead'), '[{"slug":"leases"}]', { cookie }),
+    callAction(site.address, actionNamed('saveAnswer'), JSON.stringify([answer]), { cookie }),
   ];
   // It waits for three seconds itself.
   expect(await health()).toBe(503);
   expect(await (await fetch(`${site.address}/api/me`, { headers: { cookie } })).json()).toMatchObject({ read: [] });
   other.exec('COMMIT').close();
-  for (const answer of await Promise.all(saves)) expect(await answer.text()).toContain('"saved"');
+  for (const one of await Promise.all(saves)) expect(await one.text()).toContain('"saved"');
   expect(await health()).toBe(200);
   expect(await site.stop('SIGINT')).toBe(0);
   expect(existsSync(`${site.file}-wal`), 'the log is gone after a stop').toBe(false);
-  expect(rowsIn(site.file)).toMatchObject({ ReviewLog: { length: 2 }, LessonRead: { length: 1 } });
+  expect(rowsIn(site.file)).toMatchObject({ ReviewLog: { length: 2 }, Attempt: { length: 1 } });
 });
 
 test('when the disk takes no more, a grade is refused, the health check says no, and the log says why', async () => {

@@ -1,7 +1,8 @@
 // Updates the page when work that waited has reached the server, from this tab or another.
+import { addsCards } from '#lib/sync/operation.ts';
 import { askAgain } from './me.ts';
 import type { Answered } from './outbox/outbox.ts';
-import { outboxOf } from './outbox/page-outbox.ts';
+import { outbox } from './outbox/outbox.ts';
 import { readLocal, writeLocal } from './storage/local-store.ts';
 
 /** The time of the last arrival, by this browser's clock. */
@@ -23,11 +24,10 @@ function showArrival(refreshPage: () => void): void {
 /** A review keeps its first cards, and the server chose those before it knew of this work. */
 function reviewLacks(arrived: readonly Answered[]): boolean {
   const isFromServer = location.pathname === '/review' && !document.querySelector('[data-from-copy]');
-  return isFromServer && arrived.some((one) => 'input' in one && one.kind !== 'answer');
+  return isFromServer && arrived.some(addsCards);
 }
 
-export function watchArrivals(viewerId: string, refreshPage: () => void, signal: AbortSignal): void {
-  const outbox = outboxOf(viewerId);
+export function watchArrivals(refreshPage: () => void, signal: AbortSignal): void {
   const arrived: Answered[] = [];
   const unsubscribe = outbox.subscribe((answered) => {
     arrived.push(...answered.filter(({ waited }) => waited));

@@ -1,19 +1,19 @@
 // On every page: sends what waits, updates the page afterwards, and keeps the copy of the deck current.
+import { answered } from './outbox/operation-store.ts';
+import './notes.ts';
 import { watchArrivals } from './arrivals.ts';
 import { refreshCopy, storedCopy } from './deck-copy.ts';
 import { SAVED_EVENT } from './me.ts';
-import { sendNotes } from './outbox/note-store.ts';
-import { answeredOf } from './outbox/operation-store.ts';
-import { outboxOf } from './outbox/page-outbox.ts';
-import { type BrowserUser, browserUser } from './storage/browser-user.ts';
+import { outbox } from './outbox/outbox.ts';
+import type { BrowserUser } from './storage/browser-user.ts';
 import { switchUser } from './switch-user.ts';
 
 const QUIET_MS = 1_000;
 
 /** Only a copy of the deck needs the answers of earlier pages. */
-async function dropOldAnswers(viewerId: string): Promise<void> {
-  const old = answeredOf(viewerId).load();
-  if (old.length > 0 && !(await storedCopy())) answeredOf(viewerId).remove(old);
+async function dropOldAnswers(): Promise<void> {
+  const old = answered.load();
+  if (old.length > 0 && !(await storedCopy())) answered.remove(old);
 }
 
 /** `user` is null unless the server has just said who is signed in. */
@@ -24,10 +24,9 @@ export async function keepInSync(
 ): Promise<void> {
   if (user) await switchUser(user);
   if (signal.aborted) return;
-  const { id } = browserUser();
   let timer: ReturnType<typeof setTimeout> | undefined;
   async function sync(): Promise<void> {
-    await outboxOf(id).flush();
+    await outbox.flush();
     clearTimeout(timer);
     // Without a service worker no page opens offline, so a copy would be of no use.
     timer = setTimeout(
@@ -35,12 +34,10 @@ export async function keepInSync(
       QUIET_MS,
     );
   }
-  // One after the other, or a visitor would become two guests.
-  const syncAll = (): void => void sync().then(sendNotes);
-  watchArrivals(id, refreshPage, signal);
+  watchArrivals(refreshPage, signal);
   window.addEventListener(SAVED_EVENT, sync, { signal });
-  window.addEventListener('online', syncAll, { signal });
-  document.addEventListener('visibilitychange', syncAll, { signal });
-  syncAll();
-  await dropOldAnswers(id);
+  window.addEventListener('online', sync, { signal });
+  document.addEventListener('visibilitychange', sync, { signal });
+  void sync();
+  await dropOldAnswers();
 }

@@ -6,7 +6,7 @@ import type { Backing } from '#lib/node/course/backing.ts';
 import type { StoredDeck } from '#lib/sync/stored-deck.ts';
 import { keepMedia } from './offline/media.ts';
 import { READY_EVENT } from './offline/register.ts';
-import { answeredOf } from './outbox/operation-store.ts';
+import { answered, ownedBy } from './outbox/operation-store.ts';
 import { browserUser, visitor } from './storage/browser-user.ts';
 import { newId } from './storage/id.ts';
 
@@ -57,9 +57,8 @@ function ownTexts({ deck }: DeckCopy): readonly string[] {
 }
 
 async function download(): Promise<void> {
-  const answered = answeredOf(browserUser().id);
   // Read before the request: the new copy may lack any later answer.
-  const included = answered.load();
+  const included = ownedBy(browserUser().id, answered);
   const old = await storedCopy();
   const response = await fetch('/api/deck', {
     headers: old ? { 'If-None-Match': old.tag } : {},

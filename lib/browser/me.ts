@@ -2,8 +2,8 @@
 // The learner's own marks on a page (name, cards due, lessons read). Pages are rendered ahead of time and the same for all users, so
 // the browser fetches these once for all components of the page.
 import { useCallback, useSyncExternalStore } from 'react';
-import { followLevel } from '#components/plan/depth.tsx';
 import type { Me } from '#lib/sync/me.ts';
+import { followLevel } from './depth.ts';
 import { noteServerTime } from './storage/server-time.ts';
 
 type Entry = {
@@ -109,8 +109,15 @@ export function showDue(due: number): void {
 
 export const SAVED_EVENT = 'fencepost-saved';
 
-/** To call after something was saved. Also renews the copy of the deck. */
+let isRefreshDue = false;
+
+/** To call after something was saved. Also renews the copy of the deck. Calls in the same moment count as one. */
 export function refreshMe(): void {
-  void askAgain();
-  globalThis.dispatchEvent?.(new Event(SAVED_EVENT));
+  if (isRefreshDue) return;
+  isRefreshDue = true;
+  queueMicrotask(() => {
+    isRefreshDue = false;
+    void askAgain();
+    globalThis.dispatchEvent?.(new Event(SAVED_EVENT));
+  });
 }

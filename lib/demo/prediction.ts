@@ -28,7 +28,6 @@ export type Prediction = {
   readonly given: string;
   readonly sureness: Sureness;
 };
-export type SavePrediction = (prediction: Prediction) => Promise<{ readonly kind: string; readonly brought?: number }>;
 
 /** A run with 47 clients takes a while to compute, and the questions are few. */
 const cache = new WeakMap<Scenario, Map<string, Posed>>();

@@ -1,8 +1,16 @@
-// What a browser sends to the server, possibly days later. Browsers store these, so the names of the fields are permanent.
+// What a browser sends to the server, possibly days later. Browsers store these, so the names of the fields are
+// permanent. In a request, `id` is called `reviewId`.
+import type { Miss } from '#lib/cards/miss.ts';
+import type { NoteEdit } from '#lib/cards/note.ts';
 import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
+import type { Prediction } from '#lib/demo/prediction.ts';
+import type { Interview } from '#lib/practice/interview/interview.ts';
+import type { AddressedMove } from '#lib/practice/interview/moves.ts';
+import type { Sureness } from '#lib/quiz/calibration.ts';
+import type { Given } from '#lib/quiz/quiz.ts';
 
 type Stamp = {
-  readonly reviewId: string;
+  readonly id: string;
   /** When the learner pressed, by the server's clock. Older releases stored no time. */
   readonly at?: number;
 };
@@ -10,40 +18,60 @@ type Stamp = {
 export type CardOperation = Stamp & { readonly cardId: string; readonly seenVersion: number } & (
     | { readonly kind: 'grade'; readonly grade: GradeNumber }
     | { readonly kind: 'aside' }
-    /** `restores` is the memory before the step that is undone. Only the browser uses it, since it has no log to fold. */
+    /** `restores` is the memory before the undone step. Only the browser uses it, since it has no log to fold. */
     | { readonly kind: 'undo'; readonly undoes?: string; readonly restores?: Memory }
   );
 
-/** Something done in a lesson, with the input of its server action. */
-export type LessonWork =
-  | { readonly kind: 'read'; readonly input: { readonly slug: string } }
-  | { readonly kind: 'keep'; readonly input: { readonly id: string; readonly cardId: string } }
-  | { readonly kind: 'answer' | 'prediction' | 'miss'; readonly input: { readonly id: string } };
+/** All that a learner does outside a review. lib/node/server/sync/work.ts saves each kind. */
+export type WorkInputs = {
+  read: { slug: string };
+  keep: { id: string; cardId: string };
+  answer: { id: string; quizId: string; given: Given; sureness?: Sureness };
+  prediction: Prediction;
+  miss: Miss;
+  note: NoteEdit & { about: string };
+  /** `at` is the step's place in the evening. */
+  step: { date: string; at: number; outcome: 'done' | 'moved' };
+  move: AddressedMove;
+  ticks: { id: string; questionId: string; ticked: readonly number[] };
+  /** A level is won by a run that breaks it, by the right claim that none does, or by a repair. */
+  break: { level: string; script: readonly string[] };
+  claim: { level: string };
+  repair: { level: string; picks: readonly number[] };
+};
 
-export type Operation = CardOperation | (Stamp & LessonWork);
+export type Work = {
+  [Kind in keyof WorkInputs]: { readonly kind: Kind; readonly input: WorkInputs[Kind] };
+}[keyof WorkInputs];
+
+export type Operation = CardOperation | (Stamp & Work);
 
 export type CardState = { readonly version: number; readonly memory: Memory | null; readonly aside?: boolean };
 
-export type Answer =
+/** `saved`, or why not. The other fields depend on the operation. */
+export type Receipt =
   | ({ readonly kind: 'saved' | 'stale' } & CardState)
-  | { readonly kind: 'no-such-card' | 'nothing-to-undo' | 'bad-input' };
+  | { readonly kind: string; readonly brought?: number; readonly text?: string; readonly interview?: Interview };
 
-/** An operation, with the server's answer once there is one. */
-export type Change = Operation & { readonly answer?: Answer };
+/** An operation, with the server's receipt once there is one. */
+export type Change = Operation & { readonly answer?: Receipt };
 
 export function cardIdOf(operation: Operation): string | null {
   if (operation.kind === 'keep') return operation.input.cardId;
   return 'cardId' in operation ? operation.cardId : null;
 }
 
+/** Whether this work may put cards into today's review. */
+export const addsCards = ({ kind }: Operation): boolean =>
+  ['read', 'keep', 'prediction', 'miss', 'step', 'move', 'ticks'].includes(kind);
+
 export function withoutUndone(changes: readonly Change[]): readonly Change[] {
   const undone = new Set(changes.map((change) => change.kind === 'undo' && change.undoes));
-  return changes.filter(({ reviewId }) => !undone.has(reviewId));
+  return changes.filter(({ id }) => !undone.has(id));
 }
 
 /** Stands for a learner who has saved nothing yet. Their first operation makes them a guest. */
 export const visitorId = 'visitor';
-/** Operations in one request. */
-export const largestBatch = 50;
-/** Characters of JSON. No real operation is half as long. */
-export const longestOperation = 2_000;
+
+/** The limits of one request. */
+export const maxBatch = { operations: 50, bytes: 400_000 } as const;

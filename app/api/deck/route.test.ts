@@ -31,9 +31,10 @@ const today = dayAt(Date.now(), 'UTC');
 const get = (headers: HeadersInit = {}): Promise<Response> =>
   GET(new Request('http://localhost/api/deck', { headers }));
 const copy = async (): Promise<DeckCopy> => (await get()).json();
-const save = (change: Change): Promise<unknown> => saveOperation(null, { ...change, waited: true }, Date.now());
-const read = (slug: string): Change => ({ reviewId: randomUUID(), kind: 'read', input: { slug } });
-const easy = (cardId: string): Change => ({ reviewId: randomUUID(), kind: 'grade', grade: 4, cardId, seenVersion: 0 });
+const save = (change: Change): Promise<unknown> =>
+  saveOperation(null, { ...change, reviewId: change.id, waited: true }, Date.now());
+const read = (slug: string): Change => ({ id: randomUUID(), kind: 'read', input: { slug } });
+const easy = (cardId: string): Change => ({ id: randomUUID(), kind: 'grade', grade: 4, cardId, seenVersion: 0 });
 
 function asked(stored: DeckCopy, changes: readonly Change[]): DeckCopy['deck'] {
   const { deck, learner } = caughtUp(stored, changes, Date.now(), today);
@@ -65,14 +66,14 @@ function study(stored: DeckCopy, presses: readonly (GradeNumber | 'aside' | 'und
   const changes = ['leases', 'fencing', 'clocks'].map(read);
   for (const [place, press] of presses.entries()) {
     const { card, version, memory } = asked(stored, changes)[0]!;
-    const base = { reviewId: randomUUID(), cardId: card.id, seenVersion: version, at: today.start + place };
+    const base = { id: randomUUID(), cardId: card.id, seenVersion: version, at: today.start + place };
     changes.push(
       press === 'aside' ? { ...base, kind: press } : { ...base, kind: 'grade', grade: press === 'undone' ? 4 : press },
     );
     const undo = {
-      reviewId: randomUUID(),
+      id: randomUUID(),
       seenVersion: version + 1,
-      undoes: base.reviewId,
+      undoes: base.id,
       restores: memory ?? newMemory(base.at),
     };
     if (press === 'undone') changes.push({ ...base, ...undo, kind: 'undo' });

@@ -4,6 +4,7 @@ import { postedJson } from '#lib/node/server/request/posted-json.ts';
 
 const mostBytes = 1000;
 
+/** For tabs of older releases. */
 export async function POST(request: Request): Promise<Response> {
   const miss = await postedJson(request, z.looseObject({}), mostBytes);
   if (miss instanceof Response) return miss;

@@ -1,22 +1,15 @@
-// Reads and saves one note. A route and not an action, because a note written offline may be sent to a later version of the site.
+// Reads one note. Tabs of older releases also save theirs here.
 import { z } from 'zod';
-import { canHaveNote, storeNote } from '#lib/node/server/cards/notes.ts';
+import { noteSchema, saveNote } from '#lib/node/server/cards/notes.ts';
 import { postedJson } from '#lib/node/server/request/posted-json.ts';
 import { refuseOthers } from '#lib/node/server/session/action.ts';
-import { viewer, viewerOrGuest } from '#lib/node/server/session/viewer.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
 import { findNotes } from '#lib/node/store/notes.ts';
-import { visitorId } from '#lib/sync/operation.ts';
+import { maxBatch, visitorId } from '#lib/sync/operation.ts';
 
 export const dynamic = 'force-dynamic';
 
-const name = z.string().min(1).max(100);
-const edit = z.strictObject({
-  viewerId: name,
-  about: name,
-  text: z.string(),
-  seen: z.array(z.string()).max(3),
-});
-const mostBytes = 400_000;
+const edit = noteSchema.extend({ viewerId: z.string().min(1).max(100) });
 
 export async function GET(request: Request): Promise<Response> {
   const about = new URL(request.url).searchParams.get('about') ?? '';
@@ -26,11 +19,8 @@ export async function GET(request: Request): Promise<Response> {
 }
 
 export async function POST(request: Request): Promise<Response> {
-  const input = await postedJson(request, edit, mostBytes);
+  const input = await postedJson(request, edit, maxBatch.bytes);
   if (input instanceof Response) return input;
-  const who = await viewer();
-  const refused = refuseOthers(input, who);
-  if (refused) return Response.json(refused);
-  if (!(await canHaveNote(who?.id, input.about))) return Response.json({ kind: 'no-such-subject' });
-  return Response.json(await storeNote((await viewerOrGuest()).id, input.about, input, Date.now()));
+  const { viewerId: _, ...note } = input;
+  return Response.json(refuseOthers(input, await viewer()) ?? (await saveNote(note)));
 }

@@ -24,7 +24,6 @@ import { allLessons, lessonBySlug } from '#lib/node/course/lessons.ts';
 import { render } from '#lib/node/course/mdx/mdx.ts';
 import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
 import { placeOf } from '#lib/node/course/path.ts';
-import { keepCard, markRead, saveAnswer, savePrediction } from '../actions.ts';
 
 type Props = { params: Promise<{ slug: string }> };
 
@@ -46,7 +45,7 @@ export default async function LessonPage({ params }: Props) {
   const { onPath, number, of, before, next } = placeOf(lesson.slug);
   const place = onPath ? `Lesson ${number} of ${of}` : 'In depth';
   const backing = (card: Card) => backingOf(card, lessons, lesson.slug);
-  const parts = { ...lesson, backing, keepCard, saveAnswer, savePrediction };
+  const parts = { ...lesson, backing };
   const Body = await render(lesson.body);
   return (
     <article className="page">
@@ -77,7 +76,7 @@ export default async function LessonPage({ params }: Props) {
         <LazyNote key={lesson.slug} about={aboutLesson(lesson.slug)} />
       </div>
       <LessonLevels levels={levelsOfLesson(lesson.slug)} />
-      <ReadMarker slug={lesson.slug} markRead={markRead} />
+      <ReadMarker slug={lesson.slug} />
       <StepEnd kind="lesson" id={lesson.slug} />
       <StopHere slug={lesson.slug} />
       <nav

@@ -1,20 +1,20 @@
 // Turns stored attempts into what the interview's screens need.
 import type { ListedAttempt } from '#components/practice/interview/attempt-list.tsx';
-import { subjectOf } from '#components/practice/interview/subject.ts';
 import type { SavedInterview } from '#components/practice/interview/use-interview.ts';
+import { targetOf } from '#content/attacks.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { interviewOf } from '#lib/node/server/practice/interviews.ts';
 import { learnerZone } from '#lib/node/server/session/zone.ts';
 import type { Attempt } from '#lib/node/store/attempts.ts';
-import { saveMove } from '../interview-actions.ts';
+import { subjectOf } from '#lib/practice/interview/interview.ts';
 
 export const addressOf = ({ questionId, id }: Attempt): string => `/practice/${questionId}/${id}`;
 
 export function savedInterview(attempt: Attempt): SavedInterview {
   const { id, questionId } = attempt;
   const rubric = rubricOf(questionId);
-  const interview = interviewOf(subjectOf(questionId, rubric), attempt);
-  return { questionId, attemptId: id, rubric, interview, save: saveMove };
+  const interview = interviewOf(subjectOf(rubric, targetOf(questionId)), attempt);
+  return { questionId, attemptId: id, rubric, interview };
 }
 
 /** Without their words, which would give the next answer away. */

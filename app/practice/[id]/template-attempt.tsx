@@ -15,7 +15,7 @@ import type { findAttempt } from '#lib/node/store/attempts.ts';
 import { aboutSeconds, clock } from '#lib/practice/clock.ts';
 import { serialiseBlanks } from '#lib/practice/template/blanks-url.ts';
 import { assemble, blanksAddedSince, speakingSeconds } from '#lib/practice/template/template.ts';
-import { postTicks, tickPoints } from '../actions.ts';
+import { postTicks } from '../actions.ts';
 
 type Props = { question: Question; attempt: NonNullable<Awaited<ReturnType<typeof findAttempt>>> };
 
@@ -84,7 +84,6 @@ export async function TemplateAttempt({ question, attempt }: Props) {
             points={question.points}
             ticked={attempt.ticked}
             titles={titles}
-            tick={tickPoints}
             post={postTicks}
           />
         </div>

@@ -12,7 +12,6 @@ import { traceQuestionOf } from '#lib/node/course/quiz/judge.ts';
 import type { Query } from '#lib/query.ts';
 import { numberIn } from '#lib/quiz/address.ts';
 import { MAX_SEED } from '#lib/quiz/history.ts';
-import { saveAnswer } from '../../lessons/actions.ts';
 
 type Props = { searchParams: Promise<Query> };
 
@@ -38,7 +37,7 @@ export default async function HistoryPage({ searchParams }: Props) {
         <p>A history lists the events of one run in order. Read it and check it against the claim.</p>
       </PageHeader>
       {question && first && scenario ? (
-        <TraceInline key={question.id} quiz={question.quiz} {...{ first, scenario }} saveAnswer={saveAnswer} />
+        <TraceInline key={question.id} quiz={question.quiz} {...{ first, scenario }} />
       ) : (
         <p role="alert">
           {question

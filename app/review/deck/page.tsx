@@ -26,7 +26,6 @@ import { dueCount } from '#lib/node/server/plan/due-cards.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import type { Query } from '#lib/query.ts';
-import { bringCards } from '../actions.ts';
 import { deleteListed } from '../cards/actions.ts';
 import { postAside } from './actions.ts';
 
@@ -170,7 +169,7 @@ function NoDeck({ children }: { children: ReactNode }) {
         {children}
       </PageHeader>
       <DeckLinks />
-      <EmptyDeck starter={recallTable().map(({ id }) => id)} bring={bringCards} />
+      <EmptyDeck starter={recallTable().map(({ id }) => id)} />
     </article>
   );
 }

@@ -14,7 +14,6 @@ import { render } from '#lib/node/course/mdx/mdx.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { allUseCases, findUseCase, type UseCase } from '#lib/node/course/use-cases.ts';
 import { wizardHref } from '#lib/wizard/address.ts';
-import { keepCard, saveAnswer, savePrediction } from '../../lessons/actions.ts';
 
 type Props = { params: Promise<{ slug: string }> };
 
@@ -55,7 +54,7 @@ export default async function UseCasePage({ params }: Props) {
         <dd>{useCase.decides}</dd>
       </dl>
       <div className="prose mt-6">
-        <Body components={registry({ ...parts, keepCard, saveAnswer, savePrediction })} />
+        <Body components={registry(parts)} />
       </div>
       <WaysOn useCase={useCase} />
       <nav aria-label="Previous and next use case" className="mt-5 grid gap-4 border-t border-line pt-6 sm:grid-cols-2">

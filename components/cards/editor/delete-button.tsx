@@ -1,11 +1,14 @@
 'use client';
 // Deletes own cards after asking once. The first button stays in place, so a double click cannot confirm.
 import { type ReactNode, useState } from 'react';
-import type { SaveResult } from '#components/sync/use-save.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { cardsOf } from '#lib/cards/card.ts';
 
-type Props = { readonly count: number; readonly remove: () => Promise<SaveResult>; readonly children: ReactNode };
+type Props = {
+  readonly count: number;
+  readonly remove: () => Promise<{ readonly kind: string }>;
+  readonly children: ReactNode;
+};
 
 export function DeleteButton({ count, remove, children }: Props): ReactNode {
   const [isAsking, setAsking] = useState(false);

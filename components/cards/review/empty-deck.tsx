@@ -1,32 +1,29 @@
 'use client';
+
 // An empty deck: says where cards come from, and offers a first set.
+
 import Link from 'next/link';
 import { useRouter } from 'next/navigation';
-import { SaveFailed, type SaveResult, useSave } from '#components/sync/use-save.tsx';
+import { useSave } from '#components/sync/use-save.ts';
 import { Button, buttonClass } from '#components/ui/button.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
+import { keeping } from '#lib/browser/save.ts';
 import { minutesFor } from '#lib/cards/schedule/effort.ts';
 import { DeckLinks } from './deck-links.tsx';
 
-export function EmptyDeck({
-  starter,
-  bring,
-  refresh,
-}: {
-  starter: readonly string[];
-  bring: (input: { cardIds: string[] }) => Promise<SaveResult>;
-  refresh?: (() => void) | undefined;
-}) {
+export function EmptyDeck({ starter, refresh }: { starter: readonly string[]; refresh?: (() => void) | undefined }) {
   const router = useRouter();
-  const saving = useSave(() => (refresh ?? router.refresh)());
-  const start = () => saving.save(() => bring({ cardIds: [...starter] }));
+  const saving = useSave();
+  async function start(): Promise<void> {
+    if (await saving.save(...starter.map(keeping))) (refresh ?? router.refresh)();
+  }
   return (
     <section aria-label="No cards yet" className="border-t border-ink pt-6">
       <p className="text-lg">
         Your deck is empty. Cards come from the lessons you read and from single cards you keep. Or start with the
         essentials: {starter.length} cards, about {minutesFor(starter.length)} min.
       </p>
-      <p className="mt-6 flex flex-wrap gap-3">
+      <p className="mt-6 mb-9 flex flex-wrap gap-3">
         <Button
           variant="primary"
           {...pressOnce}
@@ -38,9 +35,6 @@ export function EmptyDeck({
         <Link href="/lessons" className={buttonClass('quiet')}>
           Read a lesson
         </Link>
-      </p>
-      <p role="status" className="mt-3 min-h-6 text-sm">
-        <SaveFailed saving={saving} tryAgain />
       </p>
       <DeckLinks isEmpty />
     </section>

@@ -4,7 +4,6 @@ import { Fragment, type ReactNode } from 'react';
 import { NewDay } from '#components/plan/new-day.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import type { ReviewData } from '#lib/node/server/cards/review/review-data.ts';
-import { bringCards } from '../../../app/review/actions.ts';
 import { StudyHead } from '../deck/study-head.tsx';
 import { EmptyDeck } from './empty-deck.tsx';
 import { Session } from './session.tsx';
@@ -15,7 +14,7 @@ export function ReviewScreen({ data, refresh }: { data: ReviewData; refresh?: ()
     return (
       <>
         <PageHeader title="Review" />
-        <EmptyDeck starter={data.starter} bring={bringCards} refresh={refresh} />
+        <EmptyDeck starter={data.starter} refresh={refresh} />
       </>
     );
   }

@@ -2,9 +2,8 @@
 import type { ReactNode } from 'react';
 import type { Review } from './use-session.ts';
 
-function statusWords({ sending: { waiting, foreign, failing }, state }: Review): string {
-  if (foreign) return `${waiting} not saved: a different account is now signed in. Reload the page.`;
-  if (failing) return `${waiting} not saved yet, but kept on this device`;
+function statusWords({ sending: { waiting, trouble, isDurable }, state }: Review): string {
+  if (trouble) return `${waiting} not saved yet${isDurable ? ', but kept on this device' : ''}`;
   if (waiting > 0) return 'Saving…';
   const last = state.done.at(-1);
   if (!last) return '';
@@ -12,5 +11,9 @@ function statusWords({ sending: { waiting, foreign, failing }, state }: Review):
 }
 
 export function SaveStatus(review: Review): ReactNode {
-  return <p role="status">{statusWords(review)}</p>;
+  return (
+    <p role="status" data-save-status="">
+      {statusWords(review)}
+    </p>
+  );
 }

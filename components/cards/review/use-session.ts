@@ -63,12 +63,12 @@ function useNow(madeAt: number, state: SessionState): number {
   return now;
 }
 
-type Stamp = Pick<CardOperation, 'reviewId' | 'cardId' | 'seenVersion'> & { readonly at: number };
+type Stamp = Pick<CardOperation, 'id' | 'cardId' | 'seenVersion'> & { readonly at: number };
 
 function stampFor({ id, version, memory }: SessionCard, madeAt: number): Stamp {
   // The log is folded in order of time, so a slow clock must not put a grade before the last one.
   const at = Math.max(serverTime(madeAt), memory.lastReview ?? 0);
-  return { reviewId: newId(), cardId: id, seenVersion: version, at };
+  return { id: newId(), cardId: id, seenVersion: version, at };
 }
 
 export function useSession(page: SessionProps): Review {
@@ -77,7 +77,7 @@ export function useSession(page: SessionProps): Review {
   const now = useNow(page.now, state);
   const { push, sending } = useOutbox(
     page.viewerId,
-    ({ reviewId: id, cardId }, answer) =>
+    ({ id, cardId }, answer) =>
       store.dispatch(
         'version' in answer ? { ...answer, id, cardId, now: serverTime(page.now) } : { kind: 'refused', cardId },
       ),
@@ -89,7 +89,7 @@ export function useSession(page: SessionProps): Review {
 
   function send(operation: CardOperation & Stamp): void {
     push(operation);
-    store.dispatch({ ...operation, id: operation.reviewId, now: operation.at });
+    store.dispatch({ ...operation, now: operation.at });
   }
 
   return {

@@ -1,36 +1,21 @@
 'use client';
+
 // A recall card in a lesson, beside the paragraph that answers it. Reading a lesson puts its cards into the review; “Keep” puts a
 // single card there earlier.
+
 import type { ReactNode } from 'react';
-import { SaveFailed, type SaveResult, useSave } from '#components/sync/use-save.tsx';
+import { useSave } from '#components/sync/use-save.ts';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { useMe } from '#lib/browser/me.ts';
-import { saveOrQueue } from '#lib/browser/outbox/save-or-queue.ts';
-import { newId } from '#lib/browser/storage/id.ts';
+import { keeping } from '#lib/browser/save.ts';
 import type { Card } from '#lib/cards/card.ts';
 
-export type AddCard = (input: { id: string; cardId: string }) => Promise<SaveResult>;
-
 /** `kind` goes above the question and `children` under the answer. The server renders both, so they need no script. */
-export function CardInline({
-  card,
-  kind,
-  addCard,
-  children,
-}: {
-  card: Card;
-  kind: string;
-  addCard: AddCard;
-  children: ReactNode;
-}) {
+export function CardInline({ card, kind, children }: { card: Card; kind: string; children: ReactNode }) {
   const me = useMe(card.lesson);
   const saving = useSave();
   const inDeck = saving.state === 'saved' || me?.kept.includes(card.id);
-  function press() {
-    const id = newId();
-    saving.save(() => saveOrQueue({ kind: 'keep', input: { cardId: card.id, id } }, addCard));
-  }
   return (
     <div
       id={card.id}
@@ -68,14 +53,13 @@ export function CardInline({
         ) : (
           <button
             type="button"
-            onClick={press}
+            onClick={() => saving.save(keeping(card.id))}
             disabled={saving.state === 'saving'}
             className="min-h-6 text-accent underline underline-offset-4 hover:decoration-2 pointer-coarse:min-h-11"
           >
             Keep<span className="sr-only"> this card: {card.question}</span>
           </button>
         )}
-        <span className="block max-w-48">{!inDeck && <SaveFailed saving={saving} tryAgain />}</span>
       </p>
     </div>
   );

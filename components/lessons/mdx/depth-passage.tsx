@@ -1,8 +1,8 @@
 'use client';
 // A passage for senior or staff interviews: open for readers of that level, and folded under its heading for the others.
 import type { ReactNode } from 'react';
-import { useDepth } from '#components/plan/depth.tsx';
 import { Fold } from '#components/ui/fold.tsx';
+import { useDepth } from '#lib/browser/depth.ts';
 import type { Depth } from '#lib/cards/card.ts';
 import { defaultDepth, depthNames, isBeyond } from '#lib/cards/depth.ts';
 

@@ -3,28 +3,25 @@ import { CardBacking } from '#components/cards/card-backing.tsx';
 import { LazyNote } from '#components/cards/lazy-note.tsx';
 import { QuizInline } from '#components/quiz/quiz-inline.tsx';
 import { TraceInLesson } from '#components/quiz/trace-in-lesson.tsx';
-import type { SaveQuizAnswer } from '#components/quiz/use-save-answers.ts';
 import { Fold } from '#components/ui/fold.tsx';
 import type { Card } from '#lib/cards/card.ts';
 import { cardKindWords } from '#lib/cards/card-kind.ts';
 import { aboutCard } from '#lib/cards/note.ts';
 import type { Backing } from '#lib/node/course/backing.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
-import { type AddCard, CardInline } from './card-inline.tsx';
+import { CardInline } from './card-inline.tsx';
 
 export type Exercises = {
   readonly slug: string;
   readonly cards: readonly Card[];
   readonly quizzes: readonly Quiz[];
   readonly backing?: (card: Card) => Backing;
-  readonly keepCard: AddCard;
-  readonly saveAnswer: SaveQuizAnswer;
 };
 
 export function LessonCard({ card, lesson }: { card: Card; lesson: Exercises }) {
   const backing = lesson.backing?.(card);
   return (
-    <CardInline card={card} kind={cardKindWords(card)} addCard={lesson.keepCard}>
+    <CardInline card={card} kind={cardKindWords(card)}>
       {backing && <CardBacking {...backing} />}
       <LazyNote about={aboutCard(card.id)} />
     </CardInline>
@@ -33,7 +30,7 @@ export function LessonCard({ card, lesson }: { card: Card; lesson: Exercises }) 
 
 export function LessonQuiz({ quiz, lesson }: { quiz: Quiz; lesson: Exercises }) {
   const Question = quiz.kind === 'trace' ? TraceInLesson : QuizInline;
-  return <Question quiz={quiz} lesson={lesson.slug} saveAnswer={lesson.saveAnswer} />;
+  return <Question quiz={quiz} lesson={lesson.slug} />;
 }
 
 export function MoreExercises({ lesson }: { lesson: Exercises }) {

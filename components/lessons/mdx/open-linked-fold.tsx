@@ -1,7 +1,7 @@
 'use client';
 // Opens the fold that a link leads into. Browsers do not do so for a fold's own heading, nor for links of the router.
 import { useEffect } from 'react';
-import { useDepth } from '#components/plan/depth.tsx';
+import { useDepth } from '#lib/browser/depth.ts';
 
 function openFold(): void {
   const target = document.getElementById(window.location.hash.slice(1));

@@ -5,7 +5,6 @@ import { Demo } from '#components/demo/demo-by-id.tsx';
 import { Cite, CiteNotes } from '#components/sources/cite.tsx';
 import { sourceByKey } from '#content/sources.ts';
 import type { Depth } from '#lib/cards/card.ts';
-import type { SavePrediction } from '#lib/demo/prediction.ts';
 import { Claim } from './claim.tsx';
 import { DepthPassage } from './depth-passage.tsx';
 import { type Exercises, LessonCard, LessonQuiz } from './exercises.tsx';
@@ -18,7 +17,6 @@ type LessonParts = Exercises & {
   readonly moved?: Readonly<Record<string, string>>;
   /** The predictions that its demos ask for, in the order of the text. */
   readonly predictions?: readonly { readonly demo: string; readonly question: string }[];
-  readonly savePrediction: SavePrediction;
 };
 
 /** The first child is the heading. */
@@ -59,7 +57,7 @@ export function registry(parts: LessonParts): Record<string, ComponentType<never
     Claim,
     Demo: ({ id, predict }: { id: string; predict?: string }) => (
       <div className="font-sans text-base leading-normal [--guess:75rem]">
-        <Demo id={id} predict={predict} nth={nthOf(id, predict)} save={parts.savePrediction} />
+        <Demo id={id} predict={predict} nth={nthOf(id, predict)} />
       </div>
     ),
     Cite: ({ of }: { of: string }) => <Cite {...lookUp(of)} />,

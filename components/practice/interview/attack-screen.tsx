@@ -2,17 +2,18 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { MissButton } from '#components/sync/miss-button.tsx';
 import { Button } from '#components/ui/button.tsx';
+import { targetOf } from '#content/attacks.ts';
 import { type Design, describeDesign } from '#lib/practice/attack/design.ts';
 import type { AttackResult, Broken } from '#lib/practice/attack/result.ts';
 import { designOfTurn } from '#lib/practice/interview/designs.ts';
 import { secondsToReply } from '#lib/practice/interview/gaps.ts';
 import type { Round } from '#lib/practice/interview/interview.ts';
+import { subjectOf } from '#lib/practice/interview/interview.ts';
 import { AttackPicture } from '../attack/attack-picture.tsx';
 import { DesignLine } from '../attack/design-line.tsx';
 import { useAttack } from '../attack/use-attack.ts';
 import { AnswerField } from './answer-field.tsx';
 import { Actions, Heading, MainButton, Quote } from './screen.tsx';
-import { subjectOf } from './subject.ts';
 import type { LiveInterview } from './use-interview.ts';
 
 const SLOW_MS = 500;
@@ -148,7 +149,7 @@ function AttackFirstAnswer({
   live: LiveInterview;
   round: Round;
 }) {
-  const design = designOfTurn(subjectOf(questionId, rubric), interview.answer);
+  const design = designOfTurn(subjectOf(rubric, targetOf(questionId)), interview.answer);
   if (round.source !== 'heard' || describeDesign(design) === describeDesign(round.design)) return null;
   return (
     <Button

@@ -1,11 +1,12 @@
 'use client';
+
 // Shows the screen for the stage that a saved interview has reached.
+
 import { type ReactNode, useEffect } from 'react';
-import { useShowInBar } from '#components/plan/step-status.ts';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
-import { showProgress, useSession } from '#lib/browser/evening.ts';
+import { showProgress, showStage, useEvening } from '#lib/browser/evening.ts';
 import { currentStep } from '#lib/plan/shown.ts';
 import { gapById } from '#lib/practice/interview/gaps.ts';
 import { progressOf, type Stage } from '#lib/practice/interview/interview.ts';
@@ -83,9 +84,11 @@ function Frame({
   live: LiveInterview;
   children: ReactNode;
 }) {
-  const hasBar = useSession() !== null;
-  useShowInBar(stageNames[interview.stage] ?? null, trouble === 'offline');
-  const message = trouble === 'offline' ? !hasBar && 'Not saved yet. Keep going.' : trouble && refusals[trouble];
+  useEffect(() => {
+    showStage(stageNames[interview.stage] ?? null);
+    return () => showStage(null);
+  }, [interview.stage]);
+  const message = trouble && refusals[trouble];
   return (
     <article className="page page-wide group/interview" data-saved={isSaved}>
       <EnterClicksMainButton />
@@ -99,9 +102,9 @@ function Frame({
 
 /** Whether this question is, or was, the current step of tonight. While it is, the bar shows the interview's progress. */
 function useTonight({ questionId, interview }: LiveInterview): boolean {
-  const evening = useSession()?.evening;
+  const evening = useEvening();
   const own = evening?.steps.findLast(({ kind, id }) => kind === 'answer' && id === questionId);
-  const isCurrent = evening !== undefined && own !== undefined && own === evening.steps[currentStep(evening)];
+  const isCurrent = evening !== null && own !== undefined && own === evening.steps[currentStep(evening)];
   const progress = progressOf(interview);
   useEffect(() => {
     if (isCurrent) showProgress('answer', progress);

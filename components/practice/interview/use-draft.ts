@@ -1,6 +1,7 @@
 // The text of a field and the time spent on it. Both stay in the browser until the text is saved or the learner signs out.
 import { type RefObject, useEffect, useRef, useState } from 'react';
 import { draftKey, dropDraft } from '#lib/browser/storage/draft.ts';
+import { readLocal, writeLocal } from '#lib/browser/storage/local-store.ts';
 import { useStopwatch } from '../stopwatch.ts';
 
 type Stored = { readonly text: string; readonly seconds: number };
@@ -15,21 +16,11 @@ type Draft = {
 };
 
 function read(name: string): Stored | null {
-  try {
-    const { text, seconds } = JSON.parse(localStorage.getItem(draftKey(name)) ?? '{}') as Record<string, unknown>;
-    return typeof text === 'string' && text !== '' && typeof seconds === 'number' ? { text, seconds } : null;
-  } catch {
-    return null;
-  }
+  const { text, seconds } = (readLocal(draftKey(name)) ?? {}) as Record<string, unknown>;
+  return typeof text === 'string' && text !== '' && typeof seconds === 'number' ? { text, seconds } : null;
 }
 
-function store(name: string, draft: Stored): void {
-  try {
-    localStorage.setItem(draftKey(name), JSON.stringify(draft));
-  } catch {
-    // Storage may be full or forbidden. The field still has the text.
-  }
-}
+const store = (name: string, draft: Stored): void => writeLocal(draftKey(name), draft);
 
 export function useDraft(name: string, initial: string, field: RefObject<HTMLTextAreaElement | null>): Draft {
   const [text, setText] = useState(initial);

@@ -1,14 +1,14 @@
 'use client';
+
 // The points of a strong answer, ticked where they were heard; the learner can correct them.
 // A missing point links to its lesson. Each tick is saved at once.
+
 import Link from 'next/link';
 import { useState } from 'react';
 import { MissButton } from '#components/sync/miss-button.tsx';
-import { SaveFailed, type SaveResult, useSave } from '#components/sync/use-save.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
+import { save } from '#lib/browser/save.ts';
 import type { LessonTitles } from './findings.tsx';
-
-type TickPoints = (input: { id: string; questionId: string; ticked: number[] }) => Promise<SaveResult>;
 
 export function Rubric({
   attempt,
@@ -16,7 +16,6 @@ export function Rubric({
   points,
   ticked: kept,
   titles,
-  tick,
   post,
 }: {
   attempt: string;
@@ -24,17 +23,15 @@ export function Rubric({
   points: readonly { readonly id: string; readonly label: string; readonly text: string; readonly lesson: string }[];
   ticked: readonly number[];
   titles: LessonTitles;
-  tick: TickPoints;
   post: (form: FormData) => Promise<void>;
 }) {
   const [ticked, setTicked] = useState<ReadonlySet<number>>(new Set(kept));
-  const saving = useSave();
 
   function press(at: number) {
     const next = new Set(ticked);
     if (!next.delete(at)) next.add(at);
     setTicked(next);
-    saving.save(() => tick({ id: attempt, questionId, ticked: [...next].sort((a, b) => a - b) }));
+    void save({ kind: 'ticks', input: { id: attempt, questionId, ticked: [...next] } });
   }
 
   return (
@@ -87,9 +84,6 @@ export function Rubric({
       </ul>
       <p role="status" className="mt-2 border-t border-line pt-3">
         {ticked.size} of {points.length} points
-        <span className="block">
-          <SaveFailed saving={saving} />
-        </span>
       </p>
       <noscript>
         <button type="submit" className="field mt-3">

@@ -2,7 +2,6 @@
 // turns. Each run has a fixed number of requests, all on loopback, and the client shares the machine.
 import { randomUUID } from 'node:crypto';
 import { recallTable } from '#lib/node/course/cards.ts';
-import { actionNamed, callAction } from '../../support/site/server-actions.ts';
 import { spread } from '../measure/rows.ts';
 import { buildSite, withServer } from '../measure/server.ts';
 import { type Case, casesOf, gradesPerEvening, mostConnections } from './cases.ts';
@@ -59,15 +58,13 @@ async function rowsAt(
 }
 
 const cardIds = recallTable().map(({ id }) => id);
-const firstGrade = { kind: 'grade', grade: 3, cardId: cardIds[0], seenVersion: 0, reviewId: randomUUID() };
+const operation = (fields: object): object => ({ ...fields, reviewId: randomUUID() });
+const post = (address: string, operations: readonly object[]): Promise<Response> =>
+  fetch(`${address}/api/reviews`, { method: 'POST', body: JSON.stringify({ viewerId: 'visitor', operations }) });
+const keep = (cardId: string): object => operation({ kind: 'keep', input: { id: randomUUID(), cardId } });
 const firstSaves: Readonly<Record<string, (address: string) => Promise<Response>>> = {
-  'a grade': (address) =>
-    fetch(`${address}/api/reviews`, {
-      method: 'POST',
-      body: JSON.stringify({ viewerId: 'visitor', operations: [firstGrade] }),
-    }),
-  'the first cards, with the home page': (address) =>
-    callAction(address, actionNamed('bringCards'), JSON.stringify([{ cardIds: cardIds.slice(0, 3) }])),
+  'a grade': (address) => post(address, [operation({ kind: 'grade', grade: 3, cardId: cardIds[0], seenVersion: 0 })]),
+  'the first three cards': (address) => post(address, cardIds.slice(0, 3).map(keep)),
 };
 
 /** A visitor's save as the very first request to a new server with an empty database. */

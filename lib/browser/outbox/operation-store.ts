@@ -1,53 +1,60 @@
-// A learner's operations in this browser. Each has a key of its own, so tabs that write at the same moment lose nothing. A key holds a
-// list, because older releases kept the whole outbox under the bare prefix.
-import { type Change, longestOperation } from '#lib/sync/operation.ts';
-import { localKeys, readLocal, writeLocal } from '../storage/local-store.ts';
+// Operations in this browser's storage. Each has a key of its own, so tabs that write at the same moment lose nothing.
+import type { Change } from '#lib/sync/operation.ts';
+import { isUnstored, localKeys, readLocal, writeLocal } from '../storage/local-store.ts';
 
-export type OperationStore = {
+/** `owner` is the user who did it. */
+export type Entry = Change & { readonly owner: string };
+
+type OperationStore = {
   /** Oldest first. */
-  load(): readonly Change[];
-  add(changes: readonly Change[]): void;
-  remove(changes: readonly Change[]): void;
+  load(): readonly Entry[];
+  add(entries: readonly Entry[]): void;
+  remove(entries: readonly Pick<Entry, 'id'>[]): void;
+  /** Gives one user's operations to another, in their order. */
+  transfer(from: string, to: string): void;
+  /** False if some will be lost with the page. */
+  isDurable(): boolean;
 };
 
-function isChange(value: Partial<Change> | null): value is Change {
-  if (typeof value?.reviewId !== 'string' || JSON.stringify(value).length > longestOperation) return false;
-  return !((value.kind === 'read' || value.kind === 'keep') && !value.input);
-}
+/** What storage holds may be damaged. */
+export const isWhole = (entry: Entry | null): entry is Entry =>
+  typeof entry?.id === 'string' && typeof entry.owner === 'string' && ('cardId' in entry || Boolean(entry.input));
 
-function listAt(key: string): readonly Change[] {
-  const found = readLocal(key);
-  return Array.isArray(found) ? found.filter(isChange) : [];
+function entryAt(key: string): Entry | null {
+  const entry = readLocal(key) as Entry | null;
+  return isWhole(entry) ? entry : null;
 }
 
 function storeAt(prefix: string): OperationStore {
   return {
-    load: () => localKeys(prefix).flatMap(listAt),
-    add(changes) {
-      const last = Number(localKeys(prefix).at(-1)?.split(' ')[1]) || 0;
-      for (const [at, change] of changes.entries()) {
-        writeLocal(`${prefix} ${String(last + at + 1).padStart(9, '0')} ${change.reviewId}`, [change]);
+    load: () => localKeys(prefix).flatMap((key) => entryAt(key) ?? []),
+    add(entries) {
+      const last = Number.parseInt(localKeys(prefix).at(-1)?.slice(prefix.length) ?? '', 10) || 0;
+      for (const [at, entry] of entries.entries()) {
+        writeLocal(`${prefix}${String(last + at + 1).padStart(9, '0')} ${entry.id}`, entry);
       }
     },
-    remove(changes) {
-      const ids = new Set(changes.map(({ reviewId }) => reviewId));
+    remove(entries) {
+      const ids = new Set(entries.map(({ id }) => id));
+      for (const key of localKeys(prefix)) if (ids.has(key.slice(key.indexOf(' ') + 1))) writeLocal(key, null);
+    },
+    transfer(from, owner) {
       for (const key of localKeys(prefix)) {
-        const list = listAt(key);
-        const rest = list.filter(({ reviewId }) => !ids.has(reviewId));
-        if (rest.length === 0) writeLocal(key, null);
-        else if (rest.length < list.length) writeLocal(key, rest);
+        const entry = entryAt(key);
+        if (entry?.owner === from) writeLocal(key, { ...entry, owner });
       }
     },
+    isDurable: () => !isUnstored(prefix),
   };
 }
 
-export const unsentOf = (viewerId: string): OperationStore => storeAt(`fencepost-outbox-${viewerId}`);
+export const unsent = storeAt('fencepost-outbox.');
 
-/** Operations that the server has answered since the deck was last copied. */
-export const answeredOf = (viewerId: string): OperationStore => storeAt(`fencepost-answered-${viewerId}`);
+/** What the server has answered about cards and lessons since the deck was last copied. */
+export const answered = storeAt('fencepost-answered.');
+
+export const ownedBy = (owner: string, store: OperationStore): readonly Entry[] =>
+  store.load().filter((entry) => entry.owner === owner);
 
 /** All that the copy of the deck may lack, oldest first. */
-export const changesOf = (viewerId: string): readonly Change[] => [
-  ...answeredOf(viewerId).load(),
-  ...unsentOf(viewerId).load(),
-];
+export const changesOf = (owner: string): readonly Change[] => [...ownedBy(owner, answered), ...ownedBy(owner, unsent)];

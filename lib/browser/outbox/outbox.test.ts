@@ -1,31 +1,14 @@
 // The outbox with a server that can fail and a fake clock: no operation is lost, sent under two ids, or sent out of order.
 import fc from 'fast-check';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { Operation } from '#lib/sync/operation.ts';
-import { answeredOf, unsentOf } from './operation-store.ts';
-import { idle, Outbox, type Send, type Sent } from './outbox.ts';
+import { emptyStorage } from '../browser.fixture.ts';
+import { answered, unsent } from './operation-store.ts';
+import { idle, Outbox } from './outbox.ts';
+import type { Send, Sent } from './post.ts';
 
-function emptyStorage(): void {
-  const items: Record<string, string> = Object.create({
-    getItem: (key: string) => items[key] ?? null,
-    setItem: (key: string, value: string) => Object.assign(items, { [key]: value }),
-    removeItem: (key: string) => delete items[key],
-  });
-  vi.stubGlobal('localStorage', items);
-}
-
-beforeEach(() => {
-  vi.useFakeTimers({ now: 0 });
-  vi.stubGlobal('window', globalThis);
-  emptyStorage();
-});
-afterEach(() => {
-  vi.useRealTimers();
-  vi.unstubAllGlobals();
-});
-
-const grade = (reviewId: string, cardId = reviewId): Operation => ({
-  reviewId,
+const grade = (id: string, cardId = id): Operation => ({
+  id,
   cardId,
   seenVersion: 0,
   kind: 'grade',
@@ -44,7 +27,7 @@ type Server = {
 function serverOf(...fates: Fate[]): Server {
   const batches: (readonly Sent[])[] = [];
   const seconds: number[] = [];
-  const send: Send = async (batch) => {
+  const send: Send = async (_, batch) => {
     seconds.push(Date.now() / 1_000);
     const fate = fates.shift() ?? 'ok';
     if (fate === 'odd') return [];
@@ -52,82 +35,93 @@ function serverOf(...fates: Fate[]): Server {
     if (fate !== 'ok') throw new TypeError('Failed to fetch');
     return batch.map(() => ({ kind: 'saved', version: 1, memory: null }));
   };
-  return { send, batches, seconds, written: () => [...new Set(batches.flat().map(({ reviewId }) => reviewId))] };
+  return { send, batches, seconds, written: () => [...new Set(batches.flat().map(({ id }) => id))] };
 }
 
-const fenced = ({ batches }: Server): string[] =>
-  batches.flat().flatMap(({ reviewId, waited }) => (waited ? [] : [reviewId]));
+const fenced = ({ batches }: Server): string[] => batches.flat().flatMap(({ id, waited }) => (waited ? [] : [id]));
+
+const signIn = (id: string): void => localStorage.setItem('fencepost-user', JSON.stringify({ id, guest: false }));
 
 test('operations wait for their owner while another user is signed in', async () => {
-  const outbox = new Outbox('ada', async () => 'somebody-else');
-  outbox.push(grade('a'), true);
+  const outbox = new Outbox(async () => 'wrong-user');
+  outbox.push(grade('a'));
   await vi.runAllTimersAsync();
-  expect(outbox.state).toEqual({ waiting: 1, failing: false, foreign: true });
+  expect(outbox.state).toEqual({ waiting: 1, trouble: 'wrong-user', isDurable: true });
   const server = serverOf();
-  await new Outbox('bob', server.send).flush();
+  signIn('bob');
+  await new Outbox(server.send).flush();
   expect(server.written()).toEqual([]);
-  await new Outbox('ada', server.send).flush();
+  signIn('ada');
+  await new Outbox(server.send).flush();
   expect(server.written()).toEqual(['a']);
 });
 
 test('a failure is reported, and retried with growing delays', async () => {
   const server = serverOf(...Array<Fate>(6).fill('down'));
-  const outbox = new Outbox('ada', server.send);
-  outbox.push(grade('a'), true);
+  const outbox = new Outbox(server.send);
+  outbox.push(grade('a'));
   await Promise.all([outbox.flush(), outbox.flush()]);
-  expect(outbox.state).toEqual({ waiting: 1, failing: true, foreign: false });
+  expect(outbox.state).toEqual({ waiting: 1, trouble: 'offline', isDurable: true });
   await vi.runAllTimersAsync();
   expect(server.seconds).toEqual([0, 1, 3, 7, 15, 30, 45]);
   expect(outbox.state).toEqual(idle);
-  expect(answeredOf('ada').load()).toMatchObject([{ reviewId: 'a', answer: { version: 1 } }]);
+  expect(answered.load()).toMatchObject([{ id: 'a', answer: { version: 1 } }]);
 });
 
 test('only a first try from a current page is fenced, and not while its card is being merged', async () => {
   const server = serverOf('down');
-  const outbox = new Outbox('ada', server.send);
-  outbox.push(grade('retried'), true);
-  outbox.push(grade('behind a failure'), true);
+  const outbox = new Outbox(server.send);
+  outbox.push(grade('retried'));
+  outbox.push(grade('behind a failure'));
   await vi.runAllTimersAsync();
-  outbox.push(grade('from the copy', 'x'), false);
-  outbox.push(grade('during the merge', 'x'), true);
-  outbox.push(grade('another card'), true);
+  outbox.push(grade('from the copy', 'x'), { isFromCopy: true });
+  outbox.push(grade('during the merge', 'x'));
+  outbox.push(grade('another card'));
   await outbox.flush();
-  outbox.push(grade('after the merge', 'x'), true);
+  outbox.push(grade('after the merge', 'x'));
   expect(server.written()).toHaveLength(6);
   expect(fenced(server)).toEqual(['another card', 'after the merge']);
   await outbox.flush();
 });
 
-test('the outbox of an older release is merged first, in batches, and leaves no key', async () => {
+test('the queues of an older release are sent first, in batches, and leave no key', async () => {
   const ids = Array.from({ length: 120 }, (_, at) => `old-${at}`);
-  const junk = [null, 7, { reviewId: 7 }, { reviewId: 'k', kind: 'keep' }, grade('x'.repeat(5_000))];
-  localStorage.setItem('fencepost-outbox-ada', JSON.stringify([...junk, ...ids.map((id) => grade(id))]));
+  const junk = [null, 7, { reviewId: 7 }, { reviewId: 'k', kind: 'keep' }];
+  const old = ids.map((reviewId) => ({ reviewId, kind: 'grade', cardId: reviewId, seenVersion: 0, grade: 3 }));
+  const note = { about: 'lesson:fencing', text: 'Mine', seen: [''] };
+  const step = { date: '2026-12-18', at: 0, outcome: 'done' };
+  localStorage.setItem('fencepost-outbox-ada', JSON.stringify([...junk, ...old]));
   localStorage.setItem('fencepost-outbox-ada 1', 'not json');
+  localStorage.setItem('fencepost.note.ada.lesson:fencing', JSON.stringify({ ...note, viewerId: 'ada' }));
+  localStorage.setItem('fencepost-tonight', JSON.stringify({ evening: null, unsent: [step] }));
   const server = serverOf();
-  new Outbox('ada', server.send).push(grade('new'), true);
+  new Outbox(server.send).push(grade('new'));
   await vi.runAllTimersAsync();
-  expect(server.written()).toEqual([...ids, 'new']);
-  expect(server.batches.map(({ length }) => length)).toEqual([50, 50, 21]);
+  await new Outbox(server.send).flush();
+  expect(server.batches.flat().map(({ id, input }) => input ?? id)).toEqual([...ids, note, step, 'new']);
+  expect(server.batches.map(({ length }) => length)).toEqual([50, 50, 23]);
   expect(fenced(server)).toEqual(['new']);
-  expect(Object.keys(localStorage).filter((key) => key.includes('outbox'))).toEqual([]);
+  expect(Object.keys(localStorage).filter((key) => /outbox|note/.test(key))).toEqual([]);
 });
 
-test('without storage, operations last as long as the page', async () => {
+test('without storage, operations last as long as the page, and the state says so', async () => {
   vi.stubGlobal('localStorage', undefined);
-  unsentOf('eve').add([grade('a')]);
   const server = serverOf('down');
-  new Outbox('eve', server.send).push(grade('b'), true);
+  const outbox = new Outbox(server.send);
+  outbox.push(grade('a'));
+  await outbox.flush();
+  expect(outbox.state).toEqual({ waiting: 1, trouble: 'offline', isDurable: false });
   await vi.runAllTimersAsync();
-  expect(server.written()).toEqual(['a', 'b']);
-  expect(unsentOf('eve').load()).toEqual([]);
+  expect(server.written()).toEqual(['a']);
+  answered.remove(answered.load());
 });
 
 type Tab = { readonly outbox: Outbox; readonly unanswered: Set<string>; isClosed: boolean };
 
 function openTab({ send }: Server): Tab {
-  const outbox = new Outbox('ada', (batch) => (tab.isClosed ? new Promise(() => {}) : send(batch)));
+  const outbox = new Outbox((...sent) => (tab.isClosed ? new Promise(() => {}) : send(...sent)));
   const tab: Tab = { outbox, unanswered: new Set(), isClosed: false };
-  outbox.subscribe((answered) => answered.map(({ reviewId }) => tab.unanswered.delete(reviewId)));
+  outbox.subscribe((done) => done.map(({ id }) => tab.unanswered.delete(id)));
   void outbox.flush();
   return tab;
 }
@@ -150,13 +144,13 @@ test('with any failures and reloads in two tabs, all is written in order, and ea
       else {
         pushed.push(id);
         tab.unanswered.add(id);
-        tab.outbox.push(grade(id), true);
+        tab.outbox.push(grade(id));
       }
     }
     await vi.runAllTimersAsync();
     expect(server.written()).toEqual(pushed);
     expect(tabs.flatMap(({ unanswered }) => [...unanswered])).toEqual([]);
-    expect(unsentOf('ada').load()).toEqual([]);
+    expect(unsent.load()).toEqual([]);
   });
   await fc.assert(property, { numRuns: 200 });
 });

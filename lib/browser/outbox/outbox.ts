@@ -1,111 +1,161 @@
-// Sends operations to the server. Grading never waits for the network: each operation is stored, sent in order, and repeated until the
+// Sends all that a learner does to the server. Each operation is stored first, sent in order, and repeated until the
 // server answers. Repeating is safe, also from several tabs, since each operation has its own id.
-import { type Answer, cardIdOf, largestBatch, type Operation } from '#lib/sync/operation.ts';
-import { answeredOf, unsentOf } from './operation-store.ts';
+import { cardIdOf, maxBatch, type Operation, type Receipt, visitorId } from '#lib/sync/operation.ts';
+import { browserUser } from '../storage/browser-user.ts';
+import { makeSignal } from '../storage/signal.ts';
+import { moveOldKeys } from './old-keys.ts';
+import { answered, type Entry, unsent } from './operation-store.ts';
+import { post, type Send, type Sent } from './post.ts';
 
-/** The server merges an operation that `waited`. It refuses any other if the card has changed since. */
-export type Sent = Operation & { readonly waited: boolean };
-export type Answered = Sent & { readonly answer: Answer };
-/** One answer for each operation. `somebody-else`: another user is signed in, so the operations wait for their owner. */
-export type Send = (batch: readonly Sent[]) => Promise<readonly Answer[] | 'somebody-else'>;
-export type OutboxState = { readonly waiting: number; readonly failing: boolean; readonly foreign: boolean };
-type Listener = (answered: readonly Answered[]) => void;
+/** `isOwn`: this page pushed it. */
+export type Answered = Sent & { readonly answer: Receipt; readonly isOwn: boolean };
 
-export const idle: OutboxState = { waiting: 0, failing: false, foreign: false };
-const FIRST_RETRY_MS = 1_000;
-const LONGEST_RETRY_MS = 15_000;
+export type OutboxState = {
+  readonly waiting: number;
+  /** `wrong-user`: some operations wait until their owner signs in again. */
+  readonly trouble: 'offline' | 'wrong-user' | null;
+  /** False if the browser could not store what waits. */
+  readonly isDurable: boolean;
+};
+
+type PushOptions = {
+  readonly owner?: string;
+  /** The page has its cards from the stored copy, whose versions may be days old. */
+  readonly isFromCopy?: boolean;
+  /** Stores it at once, and sends it after this time. */
+  readonly delayMs?: number;
+};
+
+export const idle: OutboxState = { waiting: 0, trouble: null, isDurable: true };
+
+const firstRetryMs = 1_000;
+const maxRetryMs = 15_000;
+
+/** A character takes at most three bytes. */
+const maxBatchLength = maxBatch.bytes / 4;
+
+/** The oldest operations of one owner that fit into a request. */
+function nextBatch(entries: readonly Entry[]): readonly Entry[] {
+  let length = 0;
+  const end = entries.findIndex((entry, at) => {
+    length += JSON.stringify(entry).length;
+    return at > 0 && (at === maxBatch.operations || length > maxBatchLength || entry.owner !== entries[0]?.owner);
+  });
+  return end < 0 ? entries : entries.slice(0, end);
+}
 
 export class Outbox {
   state = idle;
-  readonly #viewerId: string;
   readonly #send: Send;
-  /** An operation stays here even if another tab sends it, because this page needs the answer too. */
-  readonly #pending = new Map<string, Operation>();
-  /** The operations that have not waited. */
-  readonly #live = new Set<Operation>();
-  readonly #listeners = new Set<Listener>();
+  readonly #changed = makeSignal<readonly Answered[]>();
+  #pending = new Map<string, Entry>();
+  /** The ids of what this page has pushed, and of those the ones that it has not tried to send. */
+  readonly #own = new Set<string>();
+  readonly #untried = new Set<string>();
+  /** The ids of the operations that have not waited. */
+  readonly #live = new Set<string>();
+  #hasReadOldKeys = false;
   #sending: Promise<void> | null = null;
-  #delayMs = FIRST_RETRY_MS;
+  #retryMs = firstRetryMs;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(viewerId: string, send: Send) {
-    this.#viewerId = viewerId;
+  constructor(send: Send) {
     this.#send = send;
   }
 
-  /** The listener is called whenever the state changes. */
-  readonly subscribe = (listener: Listener): (() => void) => {
-    this.#listeners.add(listener);
-    return () => this.#listeners.delete(listener);
-  };
+  /** The listener is called whenever the state changes, with the operations that were just answered. */
+  readonly subscribe = this.#changed.subscribe;
 
-  /** `isCurrent`: the page has its cards from the server, not from the stored copy. */
-  push(operation: Operation, isCurrent: boolean): void {
-    this.#load();
+  push(operation: Operation, { owner = browserUser().id, isFromCopy = false, delayMs }: PushOptions = {}): void {
+    const cardId = cardIdOf(operation);
     // A merge gives the card a version that this page cannot know yet.
-    const followsMerge = [...this.#pending.values()].some(
-      (one) => !this.#live.has(one) && cardIdOf(one) === cardIdOf(operation),
-    );
-    if (isCurrent && !this.state.failing && !followsMerge) this.#live.add(operation);
-    this.#pending.set(operation.reviewId, operation);
-    unsentOf(this.#viewerId).add([operation]);
-    void this.#start();
+    const followsMerge = this.waiting().some((one) => cardId && cardIdOf(one) === cardId && !this.#live.has(one.id));
+    if (!isFromCopy && this.state.trouble !== 'offline' && !followsMerge) this.#live.add(operation.id);
+    this.#own.add(operation.id);
+    this.#untried.add(operation.id);
+    unsent.add([{ ...operation, owner }]);
+    if (delayMs === undefined) void this.flush();
+    else this.#flushIn(delayMs);
   }
 
-  /** Sends what any tab has stored. Resolves when all is answered or a request has failed. */
-  flush(): Promise<void> {
-    this.#load();
-    return this.#start();
+  /** Takes back an operation that a newer one replaces. Returns whether the server may have it all the same. */
+  withdraw(id: string): boolean {
+    unsent.remove([{ id }]);
+    this.#pending.delete(id);
+    return !this.#untried.delete(id);
   }
 
-  #load(): void {
-    for (const one of unsentOf(this.#viewerId).load()) {
-      if (!this.#pending.has(one.reviewId)) this.#pending.set(one.reviewId, one);
-    }
+  /** What any tab has stored for this browser's user, and what this page has pushed. Oldest first. */
+  waiting(): readonly Entry[] {
+    if (!this.#hasReadOldKeys) moveOldKeys();
+    this.#hasReadOldKeys = true;
+    const owners = [visitorId, browserUser().id];
+    const stored = unsent.load().filter(({ id, owner }) => owners.includes(owner) || this.#own.has(id));
+    const ids = new Set(stored.map(({ id }) => id));
+    // Another tab has sent these, but this page needs their receipts too. A note may have been replaced there.
+    const needsReceipt = (one: Entry): boolean => 'cardId' in one || (this.#own.has(one.id) && one.kind !== 'note');
+    const gone = [...this.#pending.values()].filter((one) => !ids.has(one.id) && needsReceipt(one));
+    this.#pending = new Map([...gone, ...stored].map((one) => [one.id, one]));
+    return [...this.#pending.values()];
   }
 
-  async #start(): Promise<void> {
-    if (this.#pending.size === 0) return;
+  /** Sends what waits. Resolves when all is answered or a request has failed. */
+  async flush(): Promise<void> {
     clearTimeout(this.#timer);
-    this.#report(this.state);
-    this.#sending ??= this.#sendAll();
+    this.#report(this.state.trouble);
+    if (this.state.waiting > 0) this.#sending ??= this.#sendAll();
     await this.#sending;
   }
 
-  #report(state: OutboxState, answered: readonly Answered[] = []): void {
-    this.state = { ...state, waiting: this.#pending.size };
-    for (const listener of this.#listeners) listener(answered);
+  #flushIn(delayMs: number): void {
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(() => this.flush(), delayMs);
+    this.#report(this.state.trouble);
+  }
+
+  #report(trouble: OutboxState['trouble'], done: readonly Answered[] = []): void {
+    const waiting = this.waiting().length;
+    this.state = { waiting, trouble: waiting > 0 ? trouble : null, isDurable: unsent.isDurable() };
+    this.#changed.emit(done);
   }
 
   async #sendAll(): Promise<void> {
+    const refusedOwners = new Set<string>();
+    const sendable = (): readonly Entry[] => this.waiting().filter(({ owner }) => !refusedOwners.has(owner));
     try {
-      while (this.#pending.size > 0) {
-        const batch = [...this.#pending.values()]
-          .slice(0, largestBatch)
-          .map((one) => ({ ...one, waited: !this.#live.delete(one) }));
-        const answers = await this.#send(batch).catch(() => null);
-        if (answers === 'somebody-else' || answers?.length !== batch.length)
-          return this.#fail(answers === 'somebody-else');
-        this.#settle(batch.map((one, at) => ({ ...one, answer: answers[at]! })));
+      // The first turn always waits, so that `flush` has set `#sending` before this resets it.
+      for (let entries: readonly Entry[] = [...this.#pending.values()]; entries[0]; entries = sendable()) {
+        const batch = nextBatch(entries).map((one) => ({ ...one, waited: !this.#live.delete(one.id) }));
+        for (const { id } of batch) this.#untried.delete(id);
+        const receipts = await this.#send(entries[0].owner, batch).catch(() => null);
+        if (receipts === 'wrong-user') refusedOwners.add(entries[0].owner);
+        else if (receipts?.length === batch.length) this.#settle(batch, receipts);
+        else return this.#retryLater();
       }
+      if (refusedOwners.size > 0) this.#report('wrong-user');
     } finally {
       this.#sending = null;
     }
   }
 
-  #settle(answered: readonly Answered[]): void {
-    answeredOf(this.#viewerId).add(answered);
-    unsentOf(this.#viewerId).remove(answered);
-    for (const { reviewId } of answered) this.#pending.delete(reviewId);
-    this.#delayMs = FIRST_RETRY_MS;
-    this.#report(idle, answered);
+  #settle(batch: readonly Sent[], receipts: readonly Receipt[]): void {
+    const done = batch.map((one, at) => ({ ...one, answer: receipts[at]!, isOwn: this.#own.has(one.id) }));
+    // The visitor may have become a guest meanwhile.
+    const forDeck = done.filter((one) => one.kind === 'read' || cardIdOf(one));
+    answered.add(forDeck.map((one) => ({ ...one, owner: one.owner === visitorId ? browserUser().id : one.owner })));
+    for (const { id } of done) this.#pending.delete(id);
+    unsent.remove(done);
+    this.#retryMs = firstRetryMs;
+    this.#report(null, done);
   }
 
-  #fail(foreign: boolean): void {
+  #retryLater(): void {
     this.#live.clear();
-    this.#report({ ...idle, failing: !foreign, foreign });
-    if (foreign) return;
-    this.#timer = setTimeout(() => this.flush(), this.#delayMs);
-    this.#delayMs = Math.min(this.#delayMs * 2, LONGEST_RETRY_MS);
+    this.state = { ...this.state, trouble: 'offline' };
+    this.#flushIn(this.#retryMs);
+    this.#retryMs = Math.min(this.#retryMs * 2, maxRetryMs);
   }
 }
+
+/** On the server, nothing is ever pushed. */
+export const outbox = new Outbox(post);

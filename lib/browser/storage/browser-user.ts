@@ -1,6 +1,7 @@
 // Whom the server last named as the user of this browser. Without a network, work is stored for them.
 import { visitorId } from '#lib/sync/operation.ts';
-import { readLocal } from './local-store.ts';
+import { newId } from './id.ts';
+import { readLocal, readText, writeText } from './local-store.ts';
 
 /** A visitor counts as a guest. */
 export type BrowserUser = { readonly id: string; readonly guest: boolean };
@@ -11,4 +12,12 @@ export const visitor: BrowserUser = { id: visitorId, guest: true };
 export function browserUser(): BrowserUser {
   const stored = readLocal(USER_KEY) as BrowserUser | null;
   return typeof stored?.id === 'string' ? stored : visitor;
+}
+
+export const GUEST_KEY = 'fencepost-guest-key';
+
+/** Names the guest that a visitor becomes, so that two tabs, or a repeat after a lost answer, make only one. */
+export function guestKey(): string {
+  if (!readText(GUEST_KEY)) writeText(GUEST_KEY, newId());
+  return readText(GUEST_KEY) ?? newId();
 }

@@ -1,6 +1,7 @@
 // Keeps the unfinished answer to each question in the browser. Drafts do not name their user, so signing out deletes them all.
 import { currentLockId, type TypedAnswer } from '#lib/practice/template/blanks-url.ts';
 import { blankNames } from '#lib/practice/template/template.ts';
+import { readLocal, removeKeys, writeLocal } from './local-store.ts';
 
 export type Draft = {
   /** The id of the attempt. Saving it twice saves one attempt. */
@@ -21,43 +22,16 @@ function isTypedAnswer(value: unknown): value is TypedAnswer {
 }
 
 export function readDraft(questionId: string): Draft | null {
-  try {
-    const stored: unknown = JSON.parse(localStorage.getItem(draftKey(questionId)) ?? 'null');
-    if (typeof stored !== 'object' || stored === null) return null;
-    const { id, typed: kept, seconds } = stored as Record<string, unknown>;
-    // Older drafts lack these blanks.
-    const typed: unknown = Object.assign({ cost: '', check: '', outage: '' }, kept);
-    return typeof id === 'string' && isTypedAnswer(typed) && typeof seconds === 'number'
-      ? { id, typed: { ...typed, lock: currentLockId(typed.lock) }, seconds }
-      : null;
-  } catch {
-    return null;
-  }
+  const { id, typed: kept, seconds } = (readLocal(draftKey(questionId)) ?? {}) as Record<string, unknown>;
+  // Older drafts lack these blanks.
+  const typed: unknown = Object.assign({ cost: '', check: '', outage: '' }, kept);
+  return typeof id === 'string' && isTypedAnswer(typed) && typeof seconds === 'number'
+    ? { id, typed: { ...typed, lock: currentLockId(typed.lock) }, seconds }
+    : null;
 }
 
-export function writeDraft(questionId: string, draft: Draft): void {
-  try {
-    localStorage.setItem(draftKey(questionId), JSON.stringify(draft));
-  } catch {
-    // Storage may be full or forbidden. The form still has the answer.
-  }
-}
-
-export function dropDraft(questionId: string): void {
-  try {
-    localStorage.removeItem(draftKey(questionId));
-  } catch {
-    // Without storage there is no draft.
-  }
-}
+export const writeDraft = (questionId: string, draft: Draft): void => writeLocal(draftKey(questionId), draft);
+export const dropDraft = (questionId: string): void => writeLocal(draftKey(questionId), null);
 
 /** Also deletes the drafts of questions that no longer exist. */
-export function dropAllDrafts(): void {
-  try {
-    for (const key of Object.keys(localStorage)) {
-      if (key.startsWith(prefix)) localStorage.removeItem(key);
-    }
-  } catch {
-    // Without storage there is no draft.
-  }
-}
+export const dropAllDrafts = (): void => removeKeys(prefix);

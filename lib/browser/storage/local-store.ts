@@ -1,34 +1,60 @@
-// JSON in localStorage. If that is full or forbidden, values last as long as the page.
-const unstored = new Map<string, unknown>();
+// The only way to the browser's storage. If that is full or forbidden, values last as long as the page.
 
-export function readLocal(key: string): unknown {
+type Area = 'localStorage' | 'sessionStorage';
+
+const unstored = new Map<string, string>();
+
+export function readText(key: string, area: Area = 'localStorage'): string | null {
   try {
-    return unstored.get(key) ?? JSON.parse(localStorage.getItem(key) ?? 'null');
+    return unstored.get(key) ?? globalThis[area].getItem(key);
   } catch {
     return null;
   }
 }
 
 /** Null removes the key. */
-export function writeLocal(key: string, value: unknown): void {
+export function writeText(key: string, text: string | null, area: Area = 'localStorage'): void {
   unstored.delete(key);
   try {
-    if (value === null) localStorage.removeItem(key);
-    else localStorage.setItem(key, JSON.stringify(value));
+    if (text === null) globalThis[area].removeItem(key);
+    else globalThis[area].setItem(key, text);
   } catch {
-    if (value !== null) unstored.set(key, value);
+    if (text === null) return;
+    // The next page must not find an older value.
+    writeText(key, null, area);
+    unstored.set(key, text);
   }
 }
 
-function storedKeys(): readonly string[] {
+/** As JSON; null if there is none, or it is damaged. */
+export function readLocal(key: string, area?: Area): unknown {
   try {
-    return typeof window === 'undefined' ? [] : Object.keys(localStorage);
+    return JSON.parse(readText(key, area) ?? 'null');
+  } catch {
+    return null;
+  }
+}
+
+export function writeLocal(key: string, value: unknown, area?: Area): void {
+  writeText(key, value === null ? null : JSON.stringify(value), area);
+}
+
+/** Whether a key that starts like this will be lost with the page. */
+export const isUnstored = (prefix: string): boolean => [...unstored.keys()].some((key) => key.startsWith(prefix));
+
+function storedKeys(area: Area): readonly string[] {
+  try {
+    return typeof window === 'undefined' ? [] : Object.keys(globalThis[area]);
   } catch {
     return [];
   }
 }
 
 /** Sorted. */
-export function localKeys(prefix: string): readonly string[] {
-  return [...new Set([...storedKeys(), ...unstored.keys()])].filter((key) => key.startsWith(prefix)).sort();
+export function localKeys(prefix: string, area: Area = 'localStorage'): readonly string[] {
+  return [...new Set([...storedKeys(area), ...unstored.keys()])].filter((key) => key.startsWith(prefix)).sort();
+}
+
+export function removeKeys(prefix: string, area?: Area): void {
+  for (const key of localKeys(prefix, area)) writeText(key, null, area);
 }

@@ -1,28 +1,9 @@
 // What the browser stores of a review: the steps that can be undone, which a learner's tabs share, and the open answer of each tab.
-// If storage is full or forbidden, the review works without it.
 import type { Done, SessionState } from '#lib/cards/review/session-state.ts';
+import { readLocal, writeLocal } from './local-store.ts';
 
 /** This many grades are stored, and as many cards that were set aside. */
 const mostSteps = 30;
-
-type Area = 'localStorage' | 'sessionStorage';
-
-function read(area: Area, key: string): unknown {
-  try {
-    return JSON.parse(globalThis[area].getItem(key) ?? 'null');
-  } catch {
-    return null;
-  }
-}
-
-function write(area: Area, key: string, value: unknown): void {
-  try {
-    globalThis[area].setItem(key, JSON.stringify(value));
-  } catch {
-    // An outdated list would undo the wrong grade.
-    if (value !== null) write(area, key, null);
-  }
-}
 
 export const undoKey = (viewerId: string): string => `fencepost-undo-${viewerId}`;
 
@@ -33,7 +14,7 @@ function isDone(value: Partial<Done> | null): value is Done {
 }
 
 export function storedSteps(viewerId: string): readonly Done[] {
-  const found = read('localStorage', undoKey(viewerId));
+  const found = readLocal(undoKey(viewerId));
   return Array.isArray(found) ? found.filter(isDone) : [];
 }
 
@@ -46,8 +27,7 @@ export function storeSteps(viewerId: string, before: readonly Done[], after: rea
   const newest = [true, false].flatMap((isAside) =>
     all.filter(({ grade }) => (grade === null) === isAside).slice(-mostSteps),
   );
-  write(
-    'localStorage',
+  writeLocal(
     undoKey(viewerId),
     all.filter((done) => newest.includes(done)),
   );
@@ -63,9 +43,9 @@ export type OpenAnswer = Pick<SessionState, 'typed'> & {
 const answerKey = (viewerId: string): string => `fencepost-open-answer-${viewerId}`;
 
 export function storedAnswer(viewerId: string): Partial<OpenAnswer> {
-  return read('sessionStorage', answerKey(viewerId)) ?? {};
+  return readLocal(answerKey(viewerId), 'sessionStorage') ?? {};
 }
 
 export function storeAnswer(viewerId: string, answer: OpenAnswer | null): void {
-  write('sessionStorage', answerKey(viewerId), answer);
+  writeLocal(answerKey(viewerId), answer, 'sessionStorage');
 }

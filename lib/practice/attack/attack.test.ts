@@ -1,9 +1,10 @@
 import fc from 'fast-check';
 import { assert, expect, test } from 'vitest';
-import { hearDesign, targetOf, targets } from '#content/attacks.ts';
+import { targetOf, targets } from '#content/attacks.ts';
 import { attacked } from './attack.fixture.ts';
 import { attack } from './attack.ts';
 import { checks, type Design, emptyDesign, isLeased, locks } from './design.ts';
+import { designIn } from './hear.ts';
 import type { Broken } from './result.ts';
 
 function broken(question: string, design: Partial<Design>): Broken {
@@ -87,7 +88,7 @@ test.each(Object.keys(targets))('in %s, any design holds after at most three fix
           ({ from, to, client }) => !(client >= 0 && from >= 0 && from <= to && to <= 1),
         ),
       ).toEqual([]);
-      design = isSaid ? hearDesign(question, fix.words, { points: [], mistakes: [] }, design) : fix.design;
+      design = isSaid ? designIn(targetOf(question), fix.words, { points: [], mistakes: [] }, design) : fix.design;
       result = attacked(question, design);
     }
     expect(result.kind).toBe('holds');

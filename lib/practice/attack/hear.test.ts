@@ -1,12 +1,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { hearDesign } from '#content/attacks.ts';
+import { targetOf } from '#content/attacks.ts';
 import { designOfBlanks } from './blanks.ts';
 import { type Design, describeDesign } from './design.ts';
 import { designSchema } from './design-schema.ts';
+import { designIn } from './hear.ts';
 
 const hear = (text: string, before?: Design): Design =>
-  hearDesign('booking', text, { points: [], mistakes: [] }, before);
+  designIn(targetOf('booking'), text, { points: [], mistakes: [] }, before);
 
 test.each([
   ['SET seat NX PX 30000', 'Redis lock, 30 s, no check'],

@@ -1,11 +1,11 @@
 // Interviews about booking a seat, with a hearing that the test dictates.
-import { hearDesign } from '#content/attacks.ts';
+import { targetOf } from '#content/attacks.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import type { Hearing } from '../rubric.ts';
-import type { Subject } from './interview.ts';
+import { type Subject, subjectOf } from './interview.ts';
 
 export const rubric = rubricOf('booking');
-export const subject: Subject = { rubric, hearDesign: (...given) => hearDesign('booking', ...given) };
+export const subject: Subject = subjectOf(rubric, targetOf('booking'));
 
 /** An id that ends with a question mark is doubtful. */
 export function hearing(...ids: string[]): Hearing {

@@ -1,6 +1,8 @@
 // One attempt at a question, from the first answer to the strong one. Attempts store it as JSON, so these names are permanent.
 import type { Design } from '../attack/design.ts';
 import type { HeardIds } from '../attack/hear.ts';
+import { designIn } from '../attack/hear.ts';
+import type { Target } from '../attack/target.ts';
 import type { Heard, Hearing, Rubric } from '../rubric.ts';
 
 /** An answer or a reply. Its hearing is stored, so it reads the same after the grader changes. */
@@ -26,9 +28,10 @@ export type Round = {
 export type Stage = 'findings' | 'follow-up' | 'reply' | 'attack' | 'end';
 
 export type Interview = {
-  /** The number of moves so far, and the id of the last one. */
+  /** The number of moves so far. */
   readonly version: number;
-  readonly lastMove: string | null;
+  /** The ids of the latest moves, so that a repeated one is known. Older attempts have none. */
+  readonly moveIds?: readonly string[];
   readonly stage: Stage;
   readonly answer: Turn;
   readonly followUps: readonly FollowUp[];
@@ -45,7 +48,7 @@ export type Subject = {
 
 export function beginInterview(text: string, hearing: Hearing): Interview {
   const answer: Turn = { text, hearing, corrections: {} };
-  return { version: 0, lastMove: null, stage: 'findings', answer, followUps: [], rounds: [], cards: null };
+  return { version: 0, stage: 'findings', answer, followUps: [], rounds: [], cards: null };
 }
 
 /** What counts in a turn: the learner's word, or else what the grader is sure of. */
@@ -63,4 +66,8 @@ export function repliesOf({ followUps }: Interview): readonly Turn[] {
 export function progressOf({ stage, followUps }: Interview): number {
   if (stage === 'end') return 0.95;
   return stage === 'attack' ? 0.8 : 0.4 + 0.1 * followUps.length;
+}
+
+export function subjectOf(rubric: Rubric, target: Target): Subject {
+  return { rubric, hearDesign: (text, heard, before) => designIn(target, text, heard, before) };
 }

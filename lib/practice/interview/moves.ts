@@ -15,6 +15,12 @@ export type Move = Press | Speech;
 export type HeardMove = Press | (Speech & { readonly hearing: Hearing });
 
 export type SentMove = { readonly id: string; readonly version: number; readonly move: Move };
+/** `follows` is the id of the move before, so that moves that were made on a refused one are refused too. */
+export type AddressedMove = SentMove & {
+  readonly questionId: string;
+  readonly attemptId: string;
+  readonly follows?: string | undefined;
+};
 
 export type MoveResult =
   /** `stale`: the move was based on another version, and changed nothing. */

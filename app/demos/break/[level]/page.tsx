@@ -8,7 +8,6 @@ import { PageHeader } from '#components/ui/page-header.tsx';
 import { breakLevelById, breakLevels } from '#content/levels/index.ts';
 import { parOf } from '#lib/levels/judgement.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
-import { keepBreak, keepClaim } from '../actions.ts';
 
 type Props = { params: Promise<{ level: string }> };
 
@@ -55,8 +54,6 @@ export default async function LevelPage({ params }: Props) {
         level={level}
         par={parOf(level)}
         next={next ? { href: `/demos/break/${next.id}`, title: next.title } : null}
-        keepBreak={keepBreak}
-        keepClaim={keepClaim}
       />
       <StepEnd kind="level" id={level.id} />
       {lesson && (

@@ -8,7 +8,6 @@ import { repairLevelById, repairLevels } from '#content/levels/index.ts';
 import { bestRepair } from '#lib/levels/repair-judgement.ts';
 import { propertyById } from '#lib/lock/index.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
-import { keepRepair } from '../actions.ts';
 
 type Props = { params: Promise<{ level: string }> };
 
@@ -55,7 +54,6 @@ export default async function RepairPage({ params }: Props) {
         level={level}
         best={best.cost.total}
         next={next ? { href: `/demos/fix/${next.id}`, title: next.title } : null}
-        keepRepair={keepRepair}
       />
       {lesson && (
         <p className="mt-8">

@@ -1,13 +1,15 @@
 // Saves a learner's notes on cards and lessons.
 import 'server-only';
+import { z } from 'zod';
 import { longestJoinedNote, mergedNote, type NoteEdit } from '#lib/cards/note.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { deleteNotes, findNotes, saveNotes } from '#lib/node/store/notes.ts';
+import { action } from '../session/action.ts';
 import { findCard } from './cards.ts';
 
 /** Whether `about` names a lesson, a card of the course or one of this learner's own. */
-export async function canHaveNote(userId: string | undefined, about: string): Promise<boolean> {
+async function canHaveNote(userId: string | undefined, about: string): Promise<boolean> {
   const [, kind, id = ''] = /^(card|lesson):(.+)$/.exec(about) ?? [];
   return Boolean(kind === 'lesson' ? lessonBySlug(id) : await findCard(userId ?? '', id));
 }
@@ -23,3 +25,15 @@ export function storeNote(userId: string, about: string, edit: NoteEdit, now: nu
     return { kind: 'saved', text };
   });
 }
+
+export const noteSchema = z.strictObject({
+  about: z.string().min(1).max(100),
+  text: z.string(),
+  seen: z.array(z.string()).max(4),
+});
+
+export const saveNote = action(
+  noteSchema,
+  (viewer, { about, ...edit }) => storeNote(viewer.id, about, edit, Date.now()),
+  async ({ about }, who) => ((await canHaveNote(who?.id, about)) ? null : ({ kind: 'no-such-subject' } as const)),
+);

@@ -11,12 +11,13 @@ import { transact } from '#lib/node/store/database.ts';
 import { designOfBlanks } from '#lib/practice/attack/blanks.ts';
 import { designOfTurn } from '#lib/practice/interview/designs.ts';
 import { beginInterview, type Interview, type Subject } from '#lib/practice/interview/interview.ts';
-import { advance, type HeardMove, type Move, type MoveResult, type SentMove } from '#lib/practice/interview/moves.ts';
+import type { AddressedMove } from '#lib/practice/interview/moves.ts';
+import { advance, type HeardMove, type Move, type MoveResult } from '#lib/practice/interview/moves.ts';
 import { scoreOf } from '#lib/practice/interview/score.ts';
+import { maxBatch } from '#lib/sync/operation.ts';
 import { bringPointCards } from './point-cards.ts';
 
 type Answer = { readonly id: string; readonly questionId: string; readonly text: string; readonly seconds: number };
-export type AddressedMove = SentMove & { readonly questionId: string; readonly attemptId: string };
 
 /** Returns the attempt's id. A repeat changes nothing. Another answer under a taken id, as after the back button, gets a new id. */
 export async function startInterview(userId: string, answer: Answer, now: number): Promise<string> {
@@ -57,14 +58,16 @@ export async function storeMove(
     const attempt = await findAttempt(tx, sent.questionId, sent.attemptId);
     if (!attempt) return { kind: 'no-such-attempt' };
     const before = attempt.interview ?? first;
-    if (before.lastMove === sent.id) return { kind: 'saved', interview: before };
-    if (before.version !== sent.version || first.version !== sent.version) return { kind: 'stale', interview: before };
+    const { moveIds = [] } = before;
+    if (moveIds.includes(sent.id)) return { kind: 'saved', interview: before };
+    const isCurrent = before.version === sent.version && first.version === sent.version;
+    if (!isCurrent || (sent.follows && sent.follows !== moveIds.at(-1))) return { kind: 'stale', interview: before };
     // To an attack, “nothing” and “a token” are whole replies.
     if (move.kind === 'say' && move.hearing.tooLittle && before.stage !== 'attack') return { kind: 'too-little' };
     const after = advance(subject, before, move);
     if (!after || (!attempt.isSpoken && after.stage !== 'attack')) return { kind: 'bad-input' };
     const cards = after.cards ?? (after.stage === 'findings' ? null : await bringMissed(tx, attempt, now));
-    const interview = { ...after, cards, lastMove: sent.id };
+    const interview = { ...after, cards, moveIds: [...moveIds, sent.id].slice(-maxBatch.operations) };
     await updateAttempt(tx, attempt.id, {
       interview,
       ...(attempt.isSpoken && scoreOf(subject.rubric, interview.answer)),

@@ -18,6 +18,8 @@ export type ThisRequest = {
   readonly address: string;
   /** A proxy says that the visitor came by HTTPS. */
   readonly isHttps?: boolean;
+  /** From a visitor's browser. All requests with the same key make the same guest. */
+  guestKey?: string | undefined;
   /** Set for a request that does not go through Next. */
   jar?: CookieJar;
   /** An action has begun, or a page has asked who sends it. An error before that is Next's, about a request that it could not read. */
@@ -37,7 +39,13 @@ export function noteBegun(): void {
   if (request) request.hasBegun = true;
 }
 
+/** Loaded when first needed, since only Next's own bundle can use it. */
+let nextHeaders: Promise<typeof import('next/headers')> | undefined;
+
 export async function cookieJar(): Promise<CookieJar> {
   noteBegun();
-  return thisRequest()?.jar ?? (await import('next/headers')).cookies();
+  const jar = thisRequest()?.jar;
+  if (jar) return jar;
+  nextHeaders ??= import('next/headers');
+  return (await nextHeaders).cookies();
 }

@@ -15,7 +15,7 @@ type BadInput = { readonly kind: 'bad-input'; readonly message: string };
 export function action<S extends z.ZodType, R, F = never>(
   schema: S,
   work: (who: Viewer, input: z.output<S>) => Promise<R>,
-  refuse: (input: z.output<S>, who: Viewer | null) => F | null = () => null,
+  refuse: (input: z.output<S>, who: Viewer | null) => F | null | Promise<F | null> = () => null,
 ): (input: z.input<S>) => Promise<R | F | BadInput> {
   return async (input) => {
     noteBegun();
@@ -27,7 +27,7 @@ export function action<S extends z.ZodType, R, F = never>(
         message: `${issue?.path.join('.') || 'input'}: ${issue?.message ?? 'not understood'}`,
       };
     }
-    const refused = refuse(parsed.data, await viewer());
+    const refused = await refuse(parsed.data, await viewer());
     if (refused !== null) return refused;
     return work(await viewerOrGuest(), parsed.data);
   };

@@ -1,6 +1,6 @@
 // The user who sends the request. Every read and every write starts here.
 import 'server-only';
-import { randomUUID } from 'node:crypto';
+import { createHash, randomUUID } from 'node:crypto';
 import { cache } from 'react';
 import { transact } from '#lib/node/store/database.ts';
 import { findProfile, saveUser } from '#lib/node/store/users.ts';
@@ -36,6 +36,13 @@ function refuseGuest(): never {
   throw Object.assign(new Error(reason), { stack: reason });
 }
 
+/** The key leads to its guest only until that guest signs up. The id is a hash, since pages and exports show it. */
+async function newGuestId(): Promise<string> {
+  const key = thisRequest()?.guestKey;
+  const id = key ? createHash('sha256').update(key).digest('hex').slice(0, 32) : randomUUID();
+  return (await findProfile(id))?.guest === false ? randomUUID() : id;
+}
+
 /** The viewer. A visitor becomes a guest when they first save something. */
 export async function viewerOrGuest(): Promise<Viewer> {
   const known = await viewer();
@@ -43,9 +50,11 @@ export async function viewerOrGuest(): Promise<Viewer> {
     await renewSession(Date.now());
     return known;
   }
-  if (!mayBecomeGuest(Date.now())) refuseGuest();
-  const id = randomUUID();
-  await transact(id, (tx) => saveUser(tx));
+  const id = await newGuestId();
+  if (!(await findProfile(id))) {
+    if (!mayBecomeGuest(Date.now())) refuseGuest();
+    await transact(id, (tx) => saveUser(tx));
+  }
   await startSession(id);
   return { id, email: null, name: null, guest: true };
 }

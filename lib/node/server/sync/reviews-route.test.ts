@@ -3,7 +3,9 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { withRequest } from '../request/this-request.ts';
 import { startSession } from '../session/session.ts';
+import { viewer } from '../session/viewer.ts';
 import { saveOperations } from './reviews-route.ts';
 
 let site: Site;
@@ -87,6 +89,20 @@ test('a visitor’s work makes one guest, and a card kept before its grade is no
   const read = await site.db.lessonRead.findFirstOrThrow({ where: { at: new Date(at) } });
   const state = await site.db.cardState.findFirstOrThrow({ where: { userId: read.userId, version: 2 } });
   expect(state.due.getTime()).toBeGreaterThan(Date.now());
+});
+
+test('a visitor whose first answer was lost stays one guest, but the key does not open an account', async () => {
+  const body = JSON.stringify({ viewerId: 'visitor', guestKey: randomUUID(), operations: [grade()] });
+  async function userAfterPost(): Promise<string> {
+    site.cookies.clear();
+    await withRequest({ address: 'here' }, () => post(body));
+    return (await viewer())!.id;
+  }
+  const id = await userAfterPost();
+  expect(await userAfterPost()).toBe(id);
+  expect(await site.db.reviewLog.count({ where: { userId: id } })).toBe(1);
+  await site.db.user.update({ where: { id }, data: { email: 'ada@example.org', passwordHash: 'hash' } });
+  expect(await userAfterPost()).not.toBe(id);
 });
 
 test('every kind of work that is sent twice is stored once', async () => {

@@ -1,25 +1,31 @@
 // POST /api/reviews: what the outbox of a browser sends.
 import 'server-only';
 import { z } from 'zod';
-import { largestBatch, longestOperation } from '#lib/sync/operation.ts';
+import { maxBatch } from '#lib/sync/operation.ts';
 import { type PlainRequest, postedJson } from '../request/posted-json.ts';
+import { thisRequest } from '../request/this-request.ts';
 import { refuseOthers } from '../session/action.ts';
 import { renewSession } from '../session/session.ts';
 import { viewer } from '../session/viewer.ts';
 import { saveOperation } from './save-operation.ts';
 
 // Operations are parsed one by one, so that a damaged one does not block the rest.
-const batch = z.object({ viewerId: z.string().min(1).max(80), operations: z.array(z.unknown()).max(largestBatch) });
-const mostBytes = largestBatch * longestOperation * 4;
+const batch = z.object({
+  viewerId: z.string().min(1).max(80),
+  guestKey: z.uuid().optional(),
+  operations: z.array(z.unknown()).max(maxBatch.operations),
+});
 
 /** Saves operations in order and answers each. A route, because the id of a server action changes with each build. */
 export async function saveOperations(request: PlainRequest): Promise<Response> {
-  const posted = await postedJson(request, batch, mostBytes);
+  const posted = await postedJson(request, batch, maxBatch.bytes);
   if (posted instanceof Response) return posted;
   const who = await viewer();
   const refused = refuseOthers(posted, who);
   if (refused) return Response.json(refused);
   if (who) await renewSession(Date.now());
+  const context = thisRequest();
+  if (context) context.guestKey = posted.guestKey;
   const answers = [];
   for (const operation of posted.operations) answers.push(await saveOperation(who, operation, Date.now()));
   return Response.json({ kind: 'answered', answers });

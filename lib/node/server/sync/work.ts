@@ -1,13 +1,22 @@
-// Saves what a learner does in a lesson: reading it, answering its questions, adding cards to the deck.
+// Checks and saves each kind of work that a learner does outside a review.
 import 'server-only';
 import { z } from 'zod';
 import { scenarioById } from '#content/scenarios/index.ts';
+import { isDate } from '#lib/day.ts';
 import { type Posed, pose } from '#lib/demo/prediction.ts';
 import { cardById } from '#lib/node/course/cards.ts';
 import { lessonAsking, lessonBySlug } from '#lib/node/course/lessons.ts';
 import { judgeAnswer } from '#lib/node/course/quiz/bank.ts';
+import { transact } from '#lib/node/store/database.ts';
+import type { WorkInputs } from '#lib/sync/operation.ts';
+import { saveNote } from '../cards/notes.ts';
 import { appendEvent } from '../cards/reviews.ts';
+import { saveMiss } from '../cards/save-miss.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
+import { saveBreak, saveClaim, saveRepair } from '../levels/levels.ts';
+import { endStep } from '../plan/evenings.ts';
+import { saveMove, saveTicks } from '../practice/inputs.ts';
+import { addMissedPointCards } from '../practice/interviews.ts';
 import { storePrediction } from '../quiz/predictions.ts';
 import { answerFault, storeAnswer } from '../quiz/quiz-answers.ts';
 import { action } from '../session/action.ts';
@@ -30,9 +39,35 @@ function predictionQuestion({ demo, question, given }: z.output<typeof predictio
   return posed?.options.some((option) => option.id === given) ? posed : null;
 }
 
-/** The actions for work that was done at this time. Work that `waited` for the network may be older than a card's reviews. */
-export function lessonWorkAt(at: number, waited = false) {
+const step = z.strictObject({
+  date: z.string().refine(isDate),
+  at: z.int().min(0).max(100),
+  outcome: z.enum(['done', 'moved']),
+});
+
+/** Each parses its own input. */
+type Savers = Readonly<Record<keyof WorkInputs, (input: never) => Promise<{ readonly kind: string }>>>;
+
+/** Work that `waited` for the network may be older than a card's reviews. */
+export function saversFor(operationId: string, at: number, waited: boolean): Savers {
   return {
+    miss: (input) => saveMiss(input, operationId, at),
+    note: saveNote,
+    move: saveMove,
+    ticks: saveTicks,
+    break: saveBreak,
+    claim: saveClaim,
+    repair: saveRepair,
+    step: action(
+      step,
+      async (viewer, input) => {
+        const result = await endStep(viewer.id, input, at);
+        if (result.kind === 'saved') await transact(viewer.id, (tx) => addMissedPointCards(tx, at));
+        return result;
+      },
+      // Without a viewer there is no evening.
+      (_, who) => (who ? null : ({ kind: 'no-such-step' } as const)),
+    ),
     read: action(
       reading,
       (viewer, { slug }) => storeLessonRead(viewer.id, slug, at),
@@ -57,5 +92,3 @@ export function lessonWorkAt(at: number, waited = false) {
     ),
   };
 }
-
-export type LessonActions = ReturnType<typeof lessonWorkAt>;

@@ -1,0 +1,104 @@
+'use client';
+// Tells the learner about every save that fails, on any page.
+import { type ReactNode, useEffect, useState } from 'react';
+import { Button, buttonClass } from '#components/ui/button.tsx';
+import { type Answered, outbox } from '#lib/browser/outbox/outbox.ts';
+import { watchPosts } from '#lib/browser/watch-posts.ts';
+import type { Operation } from '#lib/sync/operation.ts';
+import { useOutboxState } from './use-save.ts';
+
+const names: Readonly<Record<Operation['kind'], string>> = {
+  grade: 'A grade',
+  undo: 'An undo',
+  aside: 'Setting a card aside',
+  read: 'Your reading',
+  keep: 'A card',
+  miss: 'A card',
+  answer: 'A quiz answer',
+  prediction: 'A prediction',
+  note: 'A note',
+  step: 'A step of your evening',
+  move: 'A step of your interview',
+  ticks: 'A tick',
+  break: 'Your win',
+  claim: 'Your win',
+  repair: 'Your repair',
+};
+
+const reasons: Readonly<Record<string, string>> = {
+  full: 'your deck is full',
+  'too-long': 'it is too long',
+  'too-little': 'it says too little',
+  stale: 'you went on in another window',
+};
+
+/** A screen that is still open explains an outdated press and a short reply by itself. */
+const isUntold = ({ answer: { kind }, isOwn, waited }: Answered): boolean =>
+  kind !== 'saved' && !(isOwn && !waited && ['stale', 'too-little'].includes(kind));
+
+function refusalText({ kind, answer }: Answered): string {
+  const reason = answer.kind.startsWith('no-such-') ? 'what it belongs to is gone' : reasons[answer.kind];
+  return `${names[kind] ?? 'Something'} was not saved: ${reason ?? 'the server refused it'}.`;
+}
+
+function Notice({
+  text,
+  className = '',
+  children,
+}: {
+  text: string;
+  className?: string;
+  children?: ReactNode;
+}): ReactNode {
+  return (
+    <div role="alert" className={`sticky top-0 z-20 border-b border-ink bg-raised print:hidden ${className}`}>
+      <p className="mx-auto flex max-w-[72rem] items-center justify-between gap-x-4 px-[1.125rem] py-2 text-sm">
+        {text}
+        {children}
+      </p>
+    </div>
+  );
+}
+
+const signIn = (
+  <a href="/sign-in" className={`${buttonClass('quiet', 'small')} shrink-0`}>
+    Sign in
+  </a>
+);
+
+export function SaveNotice(): ReactNode {
+  const { trouble, isDurable } = useOutboxState();
+  const [failure, setFailure] = useState<'outdated' | 'limited' | null>(null);
+  const [refused, setRefused] = useState<Answered | null>(null);
+  useEffect(() => watchPosts((found) => setFailure((before) => (before === 'outdated' ? before : found))), []);
+  useEffect(() => outbox.subscribe((done) => setRefused((before) => done.find(isUntold) ?? before)), []);
+  if (failure === 'outdated') {
+    return (
+      <Notice text="Fencepost was updated. Reload the page to save again.">
+        <Button size="small" onClick={() => window.location.reload()}>
+          Reload
+        </Button>
+      </Notice>
+    );
+  }
+  if (failure)
+    return (
+      <Notice text="Not saved yet: too many new visitors from your network. Wait an hour, or sign in.">{signIn}</Notice>
+    );
+  if (refused) {
+    return (
+      <Notice text={refusalText(refused)}>
+        <Button size="small" onClick={() => setRefused(null)}>
+          Close
+        </Button>
+      </Notice>
+    );
+  }
+  if (!trouble) return null;
+  if (!isDurable) return <Notice text="Not saved yet, and this browser cannot store it. Keep this page open." />;
+  if (trouble === 'wrong-user')
+    return <Notice text="Not saved yet: sign in to the account that did this work.">{signIn}</Notice>;
+  // A review and an evening have their own line for this.
+  const unlessShown = '[body:has([data-save-status])_&]:hidden';
+  return <Notice text="Not saved yet, but kept on this device." className={unlessShown} />;
+}

@@ -1,0 +1,88 @@
+// The browser's copy of an interview. A press shows at once. Speech shows when the server has heard it.
+import type { Interview, Subject } from '#lib/practice/interview/interview.ts';
+import { type AddressedMove, advance, type Move, type MoveResult, type Press } from '#lib/practice/interview/moves.ts';
+import { refusals } from '#lib/practice/interview/wording.ts';
+import type { Receipt } from '#lib/sync/operation.ts';
+import { outbox } from './outbox/outbox.ts';
+import { save } from './save.ts';
+import { newId } from './storage/id.ts';
+import { makeSignal } from './storage/signal.ts';
+
+export type Address = Pick<AddressedMove, 'questionId' | 'attemptId'>;
+type Trouble = Exclude<MoveResult['kind'], 'saved'>;
+
+export type Snapshot = { readonly interview: Interview; readonly isSaved: boolean; readonly trouble: Trouble | null };
+
+export type InterviewStore = {
+  readonly read: () => Snapshot;
+  readonly subscribe: (listener: () => void) => () => void;
+  readonly press: (press: Press) => void;
+  /** Resolves to null once the text is saved, or else to the reason. */
+  readonly say: (text: string, threat?: string) => Promise<string | null>;
+};
+
+/** The grader may have to learn first. */
+const maxSpeechWaitMs = 20_000;
+
+const troubleIn = ({ kind }: Receipt): Trouble | null =>
+  kind === 'saved' ? null : kind in refusals ? (kind as Trouble) : 'bad-input';
+
+/** `first` is the server's state. Moves that wait in the outbox, also from an earlier visit, are shown on top of it. */
+export function openInterview(subject: Subject, first: Interview, address: Address): InterviewStore {
+  const changed = makeSignal();
+  const unsent = (): readonly AddressedMove[] =>
+    outbox
+      .waiting()
+      .flatMap((one) => (one.kind === 'move' && one.input.attemptId === address.attemptId ? one.input : []));
+  let isSaying = false;
+  let snapshot = snapshotOn(first, null);
+
+  function snapshotOn(saved: Interview, trouble: Trouble | null): Snapshot {
+    const moves = unsent();
+    const interview = moves.reduce((before, { version, move }) => {
+      return (version === before.version && move.kind !== 'say' && advance(subject, before, move)) || before;
+    }, saved);
+    return { interview, isSaved: moves.length === 0, trouble };
+  }
+
+  function show(interview: Interview, trouble: Trouble | null): void {
+    snapshot = snapshotOn(interview, trouble);
+    changed.emit();
+  }
+
+  outbox.subscribe((done) => {
+    const last = done.findLast((one) => one.kind === 'move' && one.input.attemptId === address.attemptId)?.answer;
+    if (!last) return;
+    const trouble = troubleIn(last);
+    // The field of a reply says itself that it was too short.
+    show(
+      ('interview' in last && last.interview) || snapshot.interview,
+      isSaying && trouble === 'too-little' ? null : trouble,
+    );
+  });
+
+  /** A reply that still waits gives way to the learner's next move. The same reply keeps its id. */
+  function send(move: Move, maxWaitMs?: number): Promise<Receipt | null> {
+    const speech = unsent().find((one) => one.move.kind === 'say');
+    if (speech) outbox.withdraw(speech.id);
+    const id = speech && JSON.stringify(speech.move) === JSON.stringify(move) ? speech.id : newId();
+    const input = { ...address, id, version: snapshot.interview.version, follows: unsent().at(-1)?.id, move };
+    const receipt = save({ kind: 'move', input }, maxWaitMs, id);
+    show(snapshot.interview, null);
+    return receipt;
+  }
+
+  function press(move: Press): void {
+    if (!isSaying && advance(subject, snapshot.interview, move)) void send(move);
+  }
+
+  async function say(text: string, threat: string | null = null): Promise<string | null> {
+    isSaying = true;
+    const receipt = await send({ kind: 'say', text, threat }, maxSpeechWaitMs);
+    isSaying = false;
+    const trouble = receipt ? troubleIn(receipt) : 'waiting';
+    return trouble && refusals[trouble];
+  }
+
+  return { read: () => snapshot, subscribe: changed.subscribe, press, say };
+}

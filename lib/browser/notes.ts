@@ -1,0 +1,56 @@
+// The notes written on this page. Every keystroke is kept in the outbox, and sent when typing pauses.
+import type { WorkInputs } from '#lib/sync/operation.ts';
+import { refreshMe } from './me.ts';
+import type { Entry } from './outbox/operation-store.ts';
+import { outbox } from './outbox/outbox.ts';
+import { draftKey } from './storage/draft.ts';
+import { newId } from './storage/id.ts';
+import { readLocal, writeLocal } from './storage/local-store.ts';
+
+/** `viewerId` is `visitorId` for a visitor, who becomes a guest when the note arrives. */
+export type NoteKey = { readonly viewerId: string; readonly about: string };
+type Edit = WorkInputs['note'];
+
+const pauseMs = 600;
+
+/** By what they are about. Newer than the texts that the page came with. */
+const written = new Map<string, string>();
+const receipts = new Map<string, string>();
+
+/** A note that the server refused as too long stays in the browser until it is shortened. */
+const refusedKey = (about: string): string => draftKey(`note.${about}`);
+
+const unsentNote = (about: string): (Entry & { input: Edit }) | undefined =>
+  outbox.waiting().findLast((one): one is Entry & { input: Edit } => one.kind === 'note' && one.input.about === about);
+
+outbox.subscribe((done) => {
+  for (const one of done) {
+    if (one.kind !== 'note' || unsentNote(one.input.about)) continue;
+    const { input, answer } = one;
+    written.set(input.about, ('text' in answer && answer.text) || input.text);
+    receipts.set(input.about, answer.kind);
+    writeLocal(refusedKey(input.about), answer.kind === 'too-long' ? input : null);
+    refreshMe();
+  }
+});
+
+const openEdit = (about: string): Edit | null =>
+  unsentNote(about)?.input ?? (readLocal(refusedKey(about)) as Edit | null);
+
+export const writtenText = (about: string): string | undefined => openEdit(about)?.text ?? written.get(about);
+
+/** `saving`, the outbox's trouble, or the kind of the last receipt. */
+export function statusOf(about: string): string | undefined {
+  if (unsentNote(about)) return outbox.state.trouble ?? 'saving';
+  return openEdit(about) ? 'too-long' : receipts.get(about);
+}
+
+export function writeNote({ viewerId, about }: NoteKey, before: string, text: string): void {
+  const earlier = unsentNote(about);
+  let seen = openEdit(about)?.seen ?? [before];
+  // Its answer may get lost, so this edit has to replace that draft too. The first text and the first draft stay named.
+  if (earlier && outbox.withdraw(earlier.id))
+    seen = [...seen.slice(0, 2), ...seen.slice(2).slice(-1), earlier.input.text];
+  written.set(about, text);
+  outbox.push({ kind: 'note', input: { about, text, seen }, id: newId() }, { owner: viewerId, delayMs: pauseMs });
+}

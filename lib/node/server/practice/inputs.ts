@@ -1,0 +1,61 @@
+// Checks and saves the moves of an interview and the ticks of a rubric.
+import 'server-only';
+import { z } from 'zod';
+import { targetOf } from '#content/attacks.ts';
+import { questionById } from '#lib/node/course/practice/questions.ts';
+import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { designSchema } from '#lib/practice/attack/design-schema.ts';
+import { subjectOf } from '#lib/practice/interview/interview.ts';
+import { longestAnswer } from '#lib/practice/rubric.ts';
+import { action } from '../session/action.ts';
+import { storeTicks } from './attempts.ts';
+import { storeMove } from './interviews.ts';
+
+const name = z.string().min(1).max(80);
+export const questionIdSchema = name.refine((id) => questionById(id) !== undefined);
+// The database would change half a surrogate pair, and the text would no longer equal its stored copy.
+export const textSchema = z
+  .string()
+  .trim()
+  .max(longestAnswer)
+  .overwrite((given) => given.replace(/[\p{Surrogate}\0]/gu, ' '));
+
+const threat = name.nullable();
+const round = z.strictObject({
+  source: z.enum(['heard', 'chosen', 'mended', 'shown']),
+  design: designSchema,
+  text: textSchema,
+  threat,
+});
+const move = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.literal('correct'), id: name, said: z.boolean() }),
+  z.strictObject({ kind: z.enum(['next', 'finish']) }),
+  z.strictObject({ kind: z.literal('attack'), round }),
+  z.strictObject({ kind: z.literal('say'), text: textSchema, threat }),
+]);
+
+/** A visitor has no attempts, and must not become a guest here. */
+const refuseVisitors = (_: unknown, who: unknown) => (who ? null : ({ kind: 'no-such-attempt' } as const));
+
+export const saveMove = action(
+  z.strictObject({
+    questionId: questionIdSchema,
+    attemptId: z.uuid(),
+    id: name,
+    follows: name.optional(),
+    version: z.int().min(0),
+    move,
+  }),
+  ({ id }, sent) => storeMove(id, subjectOf(rubricOf(sent.questionId), targetOf(sent.questionId)), sent, Date.now()),
+  refuseVisitors,
+);
+
+export const saveTicks = action(
+  z.strictObject({
+    id: z.uuid(),
+    questionId: questionIdSchema,
+    ticked: z.array(z.int().nonnegative().max(50)).max(50),
+  }),
+  ({ id }, input) => storeTicks(id, input, Date.now()),
+  refuseVisitors,
+);
