@@ -3,11 +3,11 @@ import { randomUUID } from 'node:crypto';
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { scenarioById } from '#content/scenarios/index.ts';
-import { pose } from '#lib/demo/prediction.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
 import { startSession } from '#lib/node/server/session/session.ts';
+import { pose } from '#lib/quiz/prediction.ts';
 import { type Action, allActions } from './actions.fixture.ts';
 
 const actions = allActions.map(({ file, name, run }) => [`${file} ${name}`, run] as const);

@@ -1,8 +1,9 @@
 // Compares the drills with answers that were calculated by hand, and checks them with other numbers.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { otherNumbers, sumOf } from '#lib/quiz/drill.ts';
 import { CONSTANTS } from './constants.ts';
-import { drills, otherNumbers, sumOf } from './drills.ts';
+import { drills } from './drills.ts';
 import { sourceByKey } from './sources.ts';
 
 /** Calculated by hand. */

@@ -1,6 +1,6 @@
 // Numeric drills: calculations that an interviewer may ask for, with the working. Each can be repeated with other numbers, so that the
 // answer cannot be learnt by heart. Without a seed it is the course's own example.
-import { type Drill, ms, type Sum, s } from '#lib/quiz/drill.ts';
+import { type Drill, ms, s } from '#lib/quiz/drill.ts';
 import { CONSTANTS } from './constants.ts';
 import { formulaDrills } from './drills-by-formula.ts';
 
@@ -276,22 +276,3 @@ export const drills: readonly Drill[] = [...all].sort(
 );
 
 export const drillById = (id: string): Drill | undefined => drills.find((drill) => drill.id === id);
-
-/** The sum of a drill: its own example for null, otherwise other numbers. The same seed gives the same numbers. */
-export function sumOf(drill: Drill, seed: number | null): Sum {
-  let state = seed ?? 0;
-  return drill.make((first, ...others) => {
-    if (seed === null) return first;
-    const all = [first, ...others];
-    state = (Math.imul(state ^ (state >>> 15), 0x2c1b3c6d) + 0x9e3779b9) >>> 0;
-    return all[(state >>> 8) % all.length] ?? first;
-  });
-}
-
-/** The next seed that gives the drill other numbers. */
-export function otherNumbers(drill: Drill, seed: number | null): number {
-  const now = sumOf(drill, seed).question;
-  let next = (seed ?? -1) + 1;
-  while (sumOf(drill, next).question === now) next += 1;
-  return next;
-}

@@ -197,3 +197,10 @@ export const beyondTheEngine: readonly { readonly id: FailureId; readonly why: s
     why: 'A torn update needs two objects, but the simulated store holds only one value.',
   },
 ];
+
+/** The choices of a failure from content/failures.ts. */
+export function choicesOf(id: FailureId): Choices {
+  const found = failures.find((failure) => failure.id === id);
+  if (!found) throw new Error(`there is no failure '${id}'`);
+  return found.choices;
+}

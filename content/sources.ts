@@ -1,5 +1,4 @@
 // The sources that <Cite> and cards name.
-
 import { alternativesAndIncidents } from './sources/alternatives-and-incidents.ts';
 import { coordinationServices } from './sources/coordination-services.ts';
 import { platformsAndDatabases } from './sources/platforms-and-databases.ts';
@@ -25,4 +24,8 @@ export const sources: readonly Source[] = sourceGroups.flatMap((group) => group.
 
 export function sourceByKey(key: string): Source | undefined {
   return sources.find((source) => source.key === key);
+}
+
+export function sourceName(source: Source): string {
+  return [source.author, source.title, source.year].filter(Boolean).join(', ');
 }

@@ -3,8 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { cardById, quizById, recallTable } from '#lib/node/course/cards.ts';
 import { allLessons, lessonBySlug } from '#lib/node/course/lessons.ts';
 import { allQuestions, questionById } from '#lib/node/course/practice/questions.ts';
+import { topicOf, topicOfQuiz } from '#lib/node/course/topics.ts';
 import { path, pathQuestions } from './path.ts';
-import { topicOf, topicOfQuiz, topics } from './topics.ts';
+import { topics } from './topics.ts';
 
 const parts = topics.flatMap((topic) => topic.parts);
 const onPath = allLessons().filter(({ slug }) => path.includes(slug));

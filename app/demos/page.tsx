@@ -8,6 +8,8 @@ import { PageHeader } from '#components/ui/page-header.tsx';
 import { firstDemos } from '#content/scenarios/catalogue/catalogue.ts';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import type { DemoQuery } from '#lib/demo/demo-url.ts';
+import { FAULTS, LOCK_TITLES } from '#lib/demo/knobs-words.ts';
+import { count, type FaultKind, type Scenario } from '#lib/lock/index.ts';
 import {
   BREAKS,
   type Chosen,
@@ -19,9 +21,7 @@ import {
   NOTHING,
   USES,
   valuesOf,
-} from '#lib/demo/facets.ts';
-import { FAULTS, LOCK_TITLES } from '#lib/demo/knobs-words.ts';
-import { count, type FaultKind, type Scenario } from '#lib/lock/index.ts';
+} from '#lib/node/course/demo-facets.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 
 export const metadata: Metadata = {

@@ -13,7 +13,6 @@ import { PageHeader } from '#components/ui/page-header.tsx';
 import { breakLevels, repairLevels } from '#content/levels/index.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { dayName } from '#lib/day.ts';
-import { pose } from '#lib/demo/prediction.ts';
 import { lessonAsking } from '#lib/node/course/lessons.ts';
 import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
@@ -31,6 +30,7 @@ import { listPredictions, type StoredPrediction } from '#lib/node/store/predicti
 import type { Course } from '#lib/plan/readiness.ts';
 import type { Plan, Step } from '#lib/plan/types.ts';
 import { calibrationOf, firstOfEach } from '#lib/quiz/calibration.ts';
+import { pose } from '#lib/quiz/prediction.ts';
 
 export const metadata: Metadata = {
   title: 'Progress',

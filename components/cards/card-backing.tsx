@@ -2,7 +2,7 @@
 import { Fragment } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import type { Backing } from '#lib/node/course/backing.ts';
+import type { Backing } from '#lib/cards/backing.ts';
 
 export function CardBacking({ sources, confused, run }: Backing) {
   return (

@@ -3,8 +3,8 @@ import { scenarioById, searchedScenario } from '#content/scenarios/index.ts';
 import { comparedFromQuery } from '#lib/demo/choices-url.ts';
 import type { DemoQuery } from '#lib/demo/demo-url.ts';
 import { FIRST_EXPERIMENT, type Setting, scenarioOf, settingFromQuery } from '#lib/demo/knobs-setting.ts';
-import { asNth, pose } from '#lib/demo/prediction.ts';
 import type { Scenario } from '#lib/lock/index.ts';
+import { asNth, pose } from '#lib/quiz/prediction.ts';
 import type { SearchedAnswer } from './knobs/tuned-demo.tsx';
 import { LazyDemo } from './lazy-demo.tsx';
 

@@ -13,8 +13,8 @@ import {
   useState,
   useSyncExternalStore,
 } from 'react';
-import type { Posed } from '#lib/demo/prediction.ts';
 import { hasBackend } from '#lib/lock/index.ts';
+import type { Posed } from '#lib/quiz/prediction.ts';
 import { controls, Handover } from './handover.tsx';
 import type { TunedProps } from './knobs/tuned-demo.tsx';
 import { loadAllBackends, loadBackend } from './load-backend.ts';

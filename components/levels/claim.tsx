@@ -4,8 +4,8 @@
 import { useState } from 'react';
 import { MissButton } from '#components/sync/miss-button.tsx';
 import { Button } from '#components/ui/button.tsx';
-import type { BreakLevel } from '#content/levels/level.ts';
 import { budgetWords } from '#lib/levels/fault-words.ts';
+import type { BreakLevel } from '#lib/levels/level.ts';
 import type { LevelAnswer } from '#lib/levels/level-protocol.ts';
 import { count, faultWords, propertyById } from '#lib/lock/index.ts';
 import { useLevelWorker } from './use-level-worker.ts';

@@ -4,8 +4,8 @@
 import { useEffect, useRef, useState } from 'react';
 import { MissButton } from '#components/sync/miss-button.tsx';
 import { Button } from '#components/ui/button.tsx';
-import type { BreakLevel } from '#content/levels/level.ts';
 import type { Advice } from '#lib/levels/judgement.ts';
+import type { BreakLevel } from '#lib/levels/level.ts';
 import { count, type Move } from '#lib/lock/index.ts';
 import { moveWords } from '#lib/timeline/words.ts';
 import { useLevelWorker } from './use-level-worker.ts';

@@ -1,6 +1,6 @@
 // The levels that belong to a lesson, at its end. The list is static; the marks load afterwards.
 import Link from 'next/link';
-import type { ListedLevel } from '#content/levels/of-lesson.ts';
+import type { ListedLevel } from '#lib/levels/level.ts';
 import { LevelMark } from './level-mark.tsx';
 
 export function LessonLevels({ levels }: { levels: readonly ListedLevel[] }) {

@@ -3,10 +3,10 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type DemoState, firstState } from '#components/demo/player/use-demo.ts';
 import { breakLevelById, breakLevels } from '#content/levels/index.ts';
-import type { BreakLevel } from '#content/levels/level.ts';
 import { toQuery } from '#lib/demo/demo-url.ts';
 import { worldAt } from '#lib/demo/trace-of.ts';
 import { verdictOn } from '#lib/levels/judgement.ts';
+import type { BreakLevel } from '#lib/levels/level.ts';
 import { compile, moves, replay, type System, scriptOf } from '#lib/lock/index.ts';
 import { breakIn, isBroken, type LevelAction, levelQuery, levelReducer, placeFromUrl } from './level-run.ts';
 

@@ -1,6 +1,6 @@
 // The moves made so far, and the faults left.
-import type { BreakLevel } from '#content/levels/level.ts';
 import { faultName } from '#lib/levels/fault-words.ts';
+import type { BreakLevel } from '#lib/levels/level.ts';
 import type { FaultKind, World } from '#lib/lock/index.ts';
 
 export function Score({

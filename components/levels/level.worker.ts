@@ -1,7 +1,7 @@
 // Searches the schedules of a level away from the page: to judge a claim that it holds, to find the next move, or to judge a
 // repair.
-import type { BreakLevel } from '#content/levels/level.ts';
 import { adviceFor } from '#lib/levels/judgement.ts';
+import type { BreakLevel } from '#lib/levels/level.ts';
 import type { LevelMessage, LevelRequest } from '#lib/levels/level-protocol.ts';
 import { judgeWith } from '#lib/levels/repair-judgement.ts';
 import {

@@ -3,7 +3,7 @@
 // in the browser.
 import { useEffectEvent, useLayoutEffect, useMemo, useReducer, useState } from 'react';
 import { type DemoAction, type DemoState, firstState, usePlayer } from '#components/demo/player/use-demo.ts';
-import type { BreakLevel } from '#content/levels/level.ts';
+import type { BreakLevel } from '#lib/levels/level.ts';
 import { compile, type System, type Trace } from '#lib/lock/index.ts';
 import { levelReducer, placeFromUrl } from './level-run.ts';
 

@@ -3,8 +3,9 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { traceQuestionOf } from '#lib/node/course/quiz/judge.ts';
+import { seedOf } from '#lib/quiz/history.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
-import { seedOf, TraceInLesson } from './trace-in-lesson.tsx';
+import { TraceInLesson } from './trace-in-lesson.tsx';
 
 const quiz: Quiz = {
   id: 'fencing-history',

@@ -2,7 +2,7 @@
 // static.
 import { scenarioById } from '#content/scenarios/index.ts';
 import { traceQuestionOf } from '#lib/node/course/quiz/judge.ts';
-import { MAX_SEED } from '#lib/quiz/history.ts';
+import { seedOf } from '#lib/quiz/history.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
 import { TraceInline } from './trace-inline.tsx';
 
@@ -16,11 +16,4 @@ export function TraceInLesson(props: { quiz: Quiz; lesson: string }) {
     );
   }
   return <TraceInline {...props} first={first} scenario={scenario} />;
-}
-
-/** The same seed for this question in every build. */
-export function seedOf(id: string): number {
-  let sum = 7;
-  for (const letter of id) sum = (sum * 31 + letter.charCodeAt(0)) % (MAX_SEED + 1);
-  return sum;
 }

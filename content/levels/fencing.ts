@@ -1,9 +1,9 @@
 // Levels about the resource: it compares tokens on writes, which leaves a gap, and there are two ways to close it.
+import { levelOf, levelOn } from '#lib/levels/level.ts';
 import { USUAL } from '#lib/lock/index.ts';
 import { pauseFenceSeal } from '../scenarios/leases/pause-fence-seal.ts';
 import { pauseFenceWrites } from '../scenarios/leases/pause-fence-writes.ts';
 import { twoPausesFenceWrites } from '../scenarios/leases/two-pauses-fence-writes.ts';
-import { levelOf, levelOn } from './level.ts';
 
 export const fencing = [
   levelOn(pauseFenceWrites, {

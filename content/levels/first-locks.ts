@@ -1,11 +1,12 @@
 // The first levels: a seat without a lock, a seat with one, and a holder that is paused. They teach a newcomer that the whole game is to
 // choose what happens next.
+import { levelOf, levelOn } from '#lib/levels/level.ts';
 import type { Program, Scenario } from '#lib/lock/index.ts';
+import { choicesOf } from '../failures.ts';
 import { pauseNoFence } from '../scenarios/leases/pause-no-fence.ts';
 import { bookingOutcomes } from '../scenarios/programs/booking.ts';
 import { seat14aLockedTwo } from '../scenarios/use-cases/seat-14a-locked-two.ts';
 import { seat14aTwo } from '../scenarios/use-cases/seat-14a-two.ts';
-import { choicesOf, levelOf, levelOn } from './level.ts';
 
 /** B clicks at a time when A would be done if nothing delayed it. */
 const twoClicks: Scenario = {

@@ -1,9 +1,9 @@
 // The registry of the campaign, in playing order.
+import type { BreakLevel } from '#lib/levels/level.ts';
 import type { RepairLevel } from '#lib/levels/repair.ts';
 import { fencing } from './fencing.ts';
 import { firstLocks } from './first-locks.ts';
 import { leases } from './leases.ts';
-import type { BreakLevel } from './level.ts';
 import { lockServices, redlocks } from './lock-services.ts';
 import { releases } from './releases.ts';
 import { repairLevels } from './repairs.ts';

@@ -1,6 +1,7 @@
 // Levels about leases. A lease is a time limit that one clock measures and another one relies on. Each level shows a way in which the two
 // can differ; the last one asks what the lease was for.
-import { choicesOf, levelOf } from './level.ts';
+import { levelOf } from '#lib/levels/level.ts';
+import { choicesOf } from '../failures.ts';
 
 export const leases = [
   levelOf(choicesOf('F3'), {

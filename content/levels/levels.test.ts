@@ -4,8 +4,8 @@ import path from 'node:path';
 import { describe, expect, test, vi } from 'vitest';
 import { movesToBreak, parOf, verdictOn } from '#lib/levels/judgement.ts';
 import { compile, moves, natural, propertyById, replay, run } from '#lib/lock/index.ts';
+import { levelsOfLesson } from '#lib/node/course/lesson-levels.ts';
 import { breakLevels, repairLevels } from './index.ts';
-import { levelsOfLesson } from './of-lesson.ts';
 
 vi.setConfig({ testTimeout: 240_000 });
 

@@ -1,5 +1,6 @@
 // Levels about the lock service, which is a distributed system too: it fails over, loses contact with its clients, and forgets.
-import { choicesOf, levelOf } from './level.ts';
+import { levelOf } from '#lib/levels/level.ts';
+import { choicesOf } from '../failures.ts';
 
 export const lockServices = [
   levelOf(choicesOf('F4'), {

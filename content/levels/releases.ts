@@ -1,5 +1,6 @@
 // Levels about releases. A release is a write like any other: it can be late, be lost, or hit a lock that now belongs to another client.
-import { choicesOf, levelOf } from './level.ts';
+import { levelOf } from '#lib/levels/level.ts';
+import { choicesOf } from '../failures.ts';
 
 export const releases = [
   levelOf(choicesOf('F9'), {

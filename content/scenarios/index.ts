@@ -1,6 +1,6 @@
 // The registry of scenarios: one file and one line for each, in the order of the course. One test compares this list with the folder, and
 // another one checks each `expect`.
-import { check, type PropertyId, type Scenario, type Verdict } from '#lib/lock/index.ts';
+import type { Scenario } from '#lib/lock/index.ts';
 import { databaseTransaction } from './databases/database-transaction.ts';
 import { deadlockDetected } from './databases/deadlock-detected.ts';
 import { deadlockUndetected } from './databases/deadlock-undetected.ts';
@@ -135,16 +135,4 @@ export function scenarioById(id: string): Scenario | undefined {
 export function searchedScenario(id: string): Scenario | undefined {
   const scenario = scenarioById(id);
   return scenario?.searchOn ? scenarioById(scenario.searchOn) : scenario;
-}
-
-/**
- * Runs a complete search and returns the result. For tests: it takes up to a few seconds, so call it once and keep the result. An unknown
- * id is an author's mistake and throws, with a list of the existing ids.
- */
-export function checkClaim(scenarioId: string, property: PropertyId): Verdict {
-  const scenario = searchedScenario(scenarioId);
-  if (!scenario) {
-    throw new Error(`there is no scenario '${scenarioId}'; there are ${scenarios.map(({ id }) => id).join(', ')}`);
-  }
-  return check(scenario, property);
 }

@@ -17,8 +17,9 @@ import {
   type Scenario,
   type Trace,
 } from '#lib/lock/index.ts';
+import { checkClaim } from './claims.fixture.ts';
 import { oppositeOrder } from './databases/deadlock-undetected.ts';
-import { checkClaim, scenarioById, scenarios, searchedScenario } from './index.ts';
+import { scenarioById, scenarios, searchedScenario } from './index.ts';
 import { longLease } from './leases/long-ttl.ts';
 import { twoReplicas } from './redis/wait-one-of-two.ts';
 import { lockDelay } from './services/consul-lock-delay.ts';

@@ -170,16 +170,19 @@ test('a visitor who came by another address stays there after signing out, and t
   await page.close();
 });
 
-test('a tab from before an update asks for a reload, and its work arrives', async ({ page }) => {
-  await page.route('/lessons/leases', (route) => {
+test('a form from before an update asks for a reload, and keeps its text', async ({ page }) => {
+  await page.route('/practice/booking', (route) => {
     const headers = route.request().headers();
     return route.continue({
       headers: { ...headers, ...(headers['next-action'] && { 'next-action': '4'.repeat(42) }) },
     });
   });
-  await page.goto('/lessons/leases');
-  await page.getByRole('button', { name: 'Mark as read' }).click();
+  await page.goto('/practice/booking');
+  const field = page.getByRole('main').getByRole('textbox');
+  await hydrated(field);
+  await field.fill('I take a redis lock on the seat and then write the booking.');
+  await page.getByRole('button', { name: /^Done/ }).click();
   await expect(page.getByRole('alert').filter({ hasText: 'Fencepost was updated' })).toBeInViewport();
-  await page.getByRole('button', { name: 'Reload' }).click();
-  await expect.poll(async () => (await (await page.request.get('/api/me')).json()).read).toEqual(['leases']);
+  await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: 'Reload' }).click()]);
+  await expect(field).toHaveValue(/redis lock/);
 });

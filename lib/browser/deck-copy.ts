@@ -1,8 +1,8 @@
 // The copy of the deck in IndexedDB, from which the review works without a network.
 import { delMany, get, setMany } from 'idb-keyval';
+import type { Backing } from '#lib/cards/backing.ts';
 import type { Faces } from '#lib/cards/card-face.ts';
 import type { Notes } from '#lib/cards/note.ts';
-import type { Backing } from '#lib/node/course/backing.ts';
 import type { StoredDeck } from '#lib/sync/stored-deck.ts';
 import { keepMedia } from './offline/media.ts';
 import { READY_EVENT } from './offline/register.ts';

@@ -1,5 +1,5 @@
 // Asks for the cards of a review before the page's scripts have loaded.
-import type { ReviewData } from '#lib/node/server/cards/review/review-data.ts';
+import type { ReviewData } from '#lib/cards/review/session-props.ts';
 
 export const TIMEOUT_MS = 10_000;
 

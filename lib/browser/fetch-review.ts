@@ -1,5 +1,5 @@
 // Fetches the cards of a review in the browser.
-import type { ReviewData } from '#lib/node/server/cards/review/review-data.ts';
+import type { ReviewData } from '#lib/cards/review/session-props.ts';
 import { addsCards } from '#lib/sync/operation.ts';
 import { TIMEOUT_MS, takeEarlyRequest } from './early-request.ts';
 import { outbox } from './outbox/outbox.ts';

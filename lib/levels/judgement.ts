@@ -1,6 +1,5 @@
 // Computes the answers for a level with the engine. Par is the length of the shortest schedule that the search finds. A break counts if it
 // replays, and a claim that a level holds is checked by a complete search.
-import type { BreakLevel } from '#content/levels/level.ts';
 import {
   check,
   compile,
@@ -12,6 +11,7 @@ import {
   type Verdict,
   type World,
 } from '#lib/lock/index.ts';
+import type { BreakLevel } from './level.ts';
 
 /** Much longer than any run that a learner plays by hand. */
 export const LONGEST = 1000;

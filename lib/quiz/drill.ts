@@ -29,3 +29,22 @@ export type Drill = {
 /** Formats a length of time for a question and its working. */
 export const ms = (value: number) => `${value} ms`;
 export const s = (value: number) => `${value} s`;
+
+/** The sum of a drill: its own example for null, otherwise other numbers. The same seed gives the same numbers. */
+export function sumOf(drill: Drill, seed: number | null): Sum {
+  let state = seed ?? 0;
+  return drill.make((first, ...others) => {
+    if (seed === null) return first;
+    const all = [first, ...others];
+    state = (Math.imul(state ^ (state >>> 15), 0x2c1b3c6d) + 0x9e3779b9) >>> 0;
+    return all[(state >>> 8) % all.length] ?? first;
+  });
+}
+
+/** The next seed that gives the drill other numbers. */
+export function otherNumbers(drill: Drill, seed: number | null): number {
+  const now = sumOf(drill, seed).question;
+  let next = (seed ?? -1) + 1;
+  while (sumOf(drill, next).question === now) next += 1;
+  return next;
+}

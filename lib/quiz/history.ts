@@ -156,3 +156,10 @@ function shortText(who: string | null, what: string): string {
   const said = (kept.length > 0 ? kept : clauses).join('; ');
   return `${who === null ? said : `${who} ${said}`}.`;
 }
+
+/** The same seed for this question in every build. */
+export function seedOf(id: string): number {
+  let sum = 7;
+  for (const letter of id) sum = (sum * 31 + letter.charCodeAt(0)) % (MAX_SEED + 1);
+  return sum;
+}

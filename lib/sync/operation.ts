@@ -3,10 +3,10 @@
 import type { Miss } from '#lib/cards/miss.ts';
 import type { NoteEdit } from '#lib/cards/note.ts';
 import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
-import type { Prediction } from '#lib/demo/prediction.ts';
 import type { Interview } from '#lib/practice/interview/interview.ts';
 import type { AddressedMove } from '#lib/practice/interview/moves.ts';
 import type { Sureness } from '#lib/quiz/calibration.ts';
+import type { Prediction } from '#lib/quiz/prediction.ts';
 import type { Given } from '#lib/quiz/quiz.ts';
 
 type Stamp = {

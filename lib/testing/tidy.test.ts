@@ -1,34 +1,11 @@
-// The rules for the structure of the code: which folder may import which, registries that name every file of their folder, and code
-// that a folder may not contain, each with what to write instead.
+// Registries that name every file of their folder, and code that a folder may not contain, each with what to write
+// instead.
 import { execFileSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { isolated } from '#lib/vitest.config.ts';
-
-const root = path.resolve(import.meta.dirname, '../..');
-const code = /\.(ts|tsx|mjs)$/;
-
-function filesUnder(folder: string): string[] {
-  return readdirSync(path.join(root, folder), { withFileTypes: true, recursive: true })
-    .filter((entry) => entry.isFile() && code.test(entry.name))
-    .map((entry) => path.relative(root, path.join(entry.parentPath, entry.name)))
-    .filter((file) => !file.startsWith('lib/node/store/generated'));
-}
-
-const sources = ['app', 'components', 'content', 'lib', 'prisma', 'e2e'].flatMap(filesUnder);
-const read = (file: string) => readFileSync(path.join(root, file), 'utf8');
-const isTest = (file: string) => /\.(test|e2e|fixture)\.tsx?$/.test(file);
-
-/** What a file imports under this name, as a path from the root. */
-const fromRoot = (file: string, target: string) =>
-  target.startsWith('#') ? target.slice(1) : path.join(path.dirname(file), target).replaceAll('\\', '/');
-
-/** The project files that a file imports, as paths from the root. */
-function importsOf(file: string): string[] {
-  const found = [...read(file).matchAll(/(?:from|import)\s*\(?\s*'([.#][^']+)'/g)].map((match) => match[1]!);
-  return found.map((target) => fromRoot(file, target));
-}
+import { filesUnder, fromRoot, importsOf, isTest, read, root, sources } from './sources.fixture.ts';
 
 /** The names that a file imports from files of the project, types left out. */
 function importsNamed(file: string): { target: string; name: string }[] {
@@ -37,39 +14,13 @@ function importsNamed(file: string): { target: string; name: string }[] {
   );
 }
 
-describe('imports', () => {
-  test('no files import each other in a circle', () => {
-    const circles: string[] = [];
-    const done = new Set<string>();
-    const walk = (file: string, trail: readonly string[]) => {
-      if (trail.includes(file)) circles.push([...trail.slice(trail.indexOf(file)), file].join(' → '));
-      if (done.has(file) || trail.includes(file)) return;
-      for (const target of importsOf(file)) if (sources.includes(target)) walk(target, [...trail, file]);
-      done.add(file);
-    };
-    for (const file of sources) walk(file, []);
-    expect(circles).toEqual([]);
-  });
-
-  test('files outside lib/lock import only its index', () => {
-    const inside = sources.flatMap((file) =>
-      file.startsWith('lib/lock/')
-        ? []
-        : importsOf(file)
-            .filter((target) => target.startsWith('lib/lock/') && target !== 'lib/lock/index.ts')
-            // A lesson fetches single backends.
-            .filter((target) => !(file.endsWith('/load-backend.ts') && target.startsWith('lib/lock/backends/')))
-            .map((target) => `${file} → ${target}`),
-    );
-    expect(inside).toEqual([]);
-  });
-});
-
 describe('the rules of each folder', () => {
   test('a test that replaces modules is on the list of those that run on their own', () => {
-    const replacing = sources.filter((file) => isTest(file) && /^ *vi\.(mock|resetModules)\(/m.test(read(file)));
+    const replacing = sources.filter(
+      (file) => /\.test\./.test(file) && /^ *vi\.(mock|resetModules)\(/m.test(read(file)),
+    );
     expect(replacing.length).toBeGreaterThan(0);
-    expect(replacing.filter((file) => !isolated.includes(file))).toEqual([]);
+    expect(replacing.filter((file) => !isolated.some((pattern) => path.matchesGlob(file, pattern)))).toEqual([]);
   });
 
   test('every file of lib/node/server starts with server-only', () => {
@@ -147,7 +98,7 @@ describe('the rules of each folder', () => {
     const bare = sources.filter((file) => {
       const text = read(file);
       const small = text.split('\n').length < 25 || file.startsWith('app/');
-      return !small && !isTest(file) && !/^(#!.*\n)?('use (client|server)';\n)?(\/\/|\/\*)/.test(text);
+      return !small && !isTest(file) && !/^(#!.*\n)?('use (client|server)';\n+)?(\/\/|\/\*)/.test(text);
     });
     expect(bare).toEqual([]);
   });

@@ -1,3 +1,4 @@
+import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
 import { saveMiss } from '#lib/node/server/cards/save-miss.ts';
 import { postedJson } from '#lib/node/server/request/posted-json.ts';
@@ -8,6 +9,6 @@ const mostBytes = 1000;
 export async function POST(request: Request): Promise<Response> {
   const miss = await postedJson(request, z.looseObject({}), mostBytes);
   if (miss instanceof Response) return miss;
-  const result = await saveMiss(miss, crypto.randomUUID(), Date.now());
+  const result = await saveMiss(miss, randomUUID(), Date.now());
   return Response.json(result, { status: result.kind === 'no-such-miss' ? 404 : 200 });
 }

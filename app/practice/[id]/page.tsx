@@ -16,8 +16,8 @@ import { type Attempt, isUnfinished, listAttempts } from '#lib/node/store/attemp
 import { isEmpty, parseBlanks } from '#lib/practice/template/blanks-url.ts';
 import type { Query } from '#lib/query.ts';
 import { postAnswer, saveAnswer } from '../interview-actions.ts';
-import BuildPage from './build/page.tsx';
 import { addressOf, listedAttempts } from './interview-props.ts';
+import { TemplatePage } from './template-form.tsx';
 
 type Props = {
   params: Promise<{ id: string }>;
@@ -40,7 +40,7 @@ export default async function QuestionPage({ params, searchParams }: Props) {
   const question = questionById((await params).id);
   if (!question) notFound();
   const query = await searchParams;
-  if (!isEmpty(parseBlanks(query))) return <BuildPage params={params} searchParams={searchParams} />;
+  if (!isEmpty(parseBlanks(query))) return <TemplatePage question={question} query={query} />;
   const { id, asks, prompt, seconds, points } = question;
   const who = await viewer();
   const attempts = who ? await listAttempts(who.id, id) : [];

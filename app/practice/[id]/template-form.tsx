@@ -1,7 +1,10 @@
 // The template's form for one question, filled from the address.
 import { randomUUID } from 'node:crypto';
+import Link from 'next/link';
 import { after } from 'next/server';
+import type { ReactNode } from 'react';
 import { Editor } from '#components/practice/template/editor.tsx';
+import { PageHeader } from '#components/ui/page-header.tsx';
 import { prepareGrader } from '#lib/node/course/practice/grader.ts';
 import { publicPart, type Question } from '#lib/node/course/practice/questions.ts';
 import { isEmpty, parseBlanks } from '#lib/practice/template/blanks-url.ts';
@@ -22,5 +25,24 @@ export function TemplateForm({ question, query }: { question: Question; query: Q
       save={saveAttempt}
       post={postAttempt}
     />
+  );
+}
+
+export function TemplatePage({ question, query }: { question: Question; query: Query }): ReactNode {
+  return (
+    <article className="page page-wide">
+      <PageHeader
+        eyebrow={
+          <Link href="/practice" className="text-muted hover:text-ink">
+            Answer practice
+          </Link>
+        }
+        title={question.title}
+      />
+      <blockquote className="mb-10 max-w-[46rem] border-l-2 border-ink pl-5 font-serif text-xl leading-normal">
+        <p>{question.prompt}</p>
+      </blockquote>
+      <TemplateForm question={question} query={query} />
+    </article>
   );
 }

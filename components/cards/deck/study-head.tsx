@@ -1,22 +1,13 @@
 'use client';
+
 // The header of a review. If the learner chose the cards, it describes the choice and links back to the deck. It keeps its first values,
 // since the server may render the page again during the review, when fewer cards match.
+
 import Link from 'next/link';
 import { useState } from 'react';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { cardsOf } from '#lib/cards/card.ts';
-
-export type Chosen = {
-  readonly words: string;
-  /** The address of the list that they were chosen from. */
-  readonly back: string;
-  /** How many cards match. A session has at most fifty of them. */
-  readonly total: number;
-  /** How many cards of this session are not due yet. */
-  readonly ahead: number;
-  /** How many other cards are due. */
-  readonly othersDue: number;
-};
+import type { Chosen } from '#lib/cards/review/pick-study.ts';
 
 type Props = { readonly chosen: Chosen | null; readonly trouble: string | null; readonly cards: number };
 

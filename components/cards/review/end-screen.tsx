@@ -5,8 +5,8 @@ import { useEffect, useRef } from 'react';
 import { StepEnd } from '#components/plan/step-end.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { cardsOf } from '#lib/cards/card.ts';
+import type { Chosen } from '#lib/cards/review/pick-study.ts';
 import { dayName } from '#lib/day.ts';
-import type { Chosen } from '../deck/study-head.tsx';
 
 /** `today`, `tomorrow`, `on Thursday`, `on 15 October`. */
 function onDay(date: string, today: string): string {

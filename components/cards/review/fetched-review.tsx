@@ -4,7 +4,7 @@ import { useSearchParams } from 'next/navigation';
 import { type ReactNode, Suspense, useEffect, useReducer, useState } from 'react';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { fetchReview } from '#lib/browser/fetch-review.ts';
-import type { ReviewData } from '#lib/node/server/cards/review/review-data.ts';
+import type { ReviewData } from '#lib/cards/review/session-props.ts';
 import { ReviewScreen } from './review-screen.tsx';
 import { StoredReview } from './stored-review.tsx';
 

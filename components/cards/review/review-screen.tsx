@@ -3,7 +3,7 @@
 import { Fragment, type ReactNode } from 'react';
 import { NewDay } from '#components/plan/new-day.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import type { ReviewData } from '#lib/node/server/cards/review/review-data.ts';
+import type { ReviewData } from '#lib/cards/review/session-props.ts';
 import { StudyHead } from '../deck/study-head.tsx';
 import { EmptyDeck } from './empty-deck.tsx';
 import { Session } from './session.tsx';

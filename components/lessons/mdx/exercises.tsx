@@ -4,10 +4,10 @@ import { LazyNote } from '#components/cards/lazy-note.tsx';
 import { QuizInline } from '#components/quiz/quiz-inline.tsx';
 import { TraceInLesson } from '#components/quiz/trace-in-lesson.tsx';
 import { Fold } from '#components/ui/fold.tsx';
+import type { Backing } from '#lib/cards/backing.ts';
 import type { Card } from '#lib/cards/card.ts';
 import { cardKindWords } from '#lib/cards/card-kind.ts';
 import { aboutCard } from '#lib/cards/note.ts';
-import type { Backing } from '#lib/node/course/backing.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
 import { CardInline } from './card-inline.tsx';
 

@@ -2,7 +2,8 @@
 // All numeric drills on one page, with a count of those solved on this visit.
 import Link from 'next/link';
 import { useState } from 'react';
-import { drills, otherNumbers } from '#content/drills.ts';
+import { drills } from '#content/drills.ts';
+import { otherNumbers } from '#lib/quiz/drill.ts';
 import { DrillForm } from './drill.tsx';
 
 export function Drills({ titles }: { titles: Readonly<Record<string, string>> }) {

@@ -78,7 +78,7 @@ test('a visitor’s note and miss, made offline, are sent by the next page', asy
   await page.close();
   await context.setOffline(false);
   const next = await context.newPage();
-  await Promise.all([next.waitForResponse('**/api/notes'), next.goto('/review/deck')]);
+  await Promise.all([next.waitForResponse('**/api/reviews'), next.goto('/review/deck')]);
   await expect(region(next, 'Found')).toContainText('reliable fencing token');
   await next.evaluate(() => localStorage.clear());
   await next.goto('/lessons/fencing');

@@ -2,9 +2,9 @@
 // review.
 import { expect, type Page, test } from '@playwright/test';
 import { scenarioById } from '#content/scenarios/index.ts';
-import { pose } from '#lib/demo/prediction.ts';
 import { facesOf } from '#lib/node/course/card-faces.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { pose } from '#lib/quiz/prediction.ts';
 import { objections } from '../../support/axe.ts';
 import { expectVerdict } from '../../support/verdict.ts';
 

@@ -1,12 +1,17 @@
 // The cards of one review: those that the plan asks for tonight, else the due ones, or those that the address chooses from the learner's
 // own deck, due or not. An address cannot add a card to the deck.
-import type { Chosen } from '#components/cards/deck/study-head.tsx';
 import type { LocalDay } from '#lib/day.ts';
-import type { Deck } from '#lib/node/server/plan/due-cards.ts';
+import type { Card } from '../card.ts';
 import { type Choice, chosenCards, type DeckCard, withoutAside } from '../deck/choice.ts';
 import { type Asked, listAddress, studyAddress } from '../deck/choice-address.ts';
 import { choiceWords } from '../deck/choice-words.ts';
 import { isDue } from '../schedule/queue.ts';
+import type { Review } from '../schedule/review.ts';
+import type { Memory } from '../schedule/schedule.ts';
+
+export type DueCard = { readonly card: Card; readonly memory: Memory | null; readonly version: number };
+/** `inDeck` counts the cards that are set aside too. */
+export type Deck = Review<DueCard> & { readonly inDeck: number };
 
 export type Study = Deck & {
   /** Differs for each choice, because each has its own session. Does not depend on the cards found, because grading must not change it. */
@@ -56,3 +61,15 @@ export function chosenStudy(
     },
   };
 }
+
+export type Chosen = {
+  readonly words: string;
+  /** The address of the list that they were chosen from. */
+  readonly back: string;
+  /** How many cards match. A session has at most fifty of them. */
+  readonly total: number;
+  /** How many cards of this session are not due yet. */
+  readonly ahead: number;
+  /** How many other cards are due. */
+  readonly othersDue: number;
+};

@@ -1,10 +1,10 @@
 // What a page gives to a review.
-import type { Chosen } from '#components/cards/deck/study-head.tsx';
 import type { LocalDay } from '#lib/day.ts';
-import type { Backing } from '#lib/node/course/backing.ts';
+import type { Backing } from '../backing.ts';
 import type { Faces } from '../card-face.ts';
 import type { Notes } from '../note.ts';
 import type { Weights } from '../schedule/schedule.ts';
+import type { Chosen, Study } from './pick-study.ts';
 import type { QueuedCard } from './session-state.ts';
 
 export type SessionProps = {
@@ -30,3 +30,7 @@ export type SessionProps = {
   readonly now: number;
   readonly today: LocalDay;
 };
+
+export type ReviewData =
+  | { readonly kind: 'empty'; readonly starter: readonly string[] }
+  | ({ readonly kind: 'cards' } & SessionProps & Pick<Study, 'key' | 'trouble'>);

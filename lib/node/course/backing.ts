@@ -1,17 +1,9 @@
 // What supports a card: its sources, a run that shows it, and cards that are easily confused with it. Computed on the
 // server, since the confusable cards may belong to other lessons.
-import { sourceName } from '#components/sources/cite.tsx';
 import { scenarioById } from '#content/scenarios/index.ts';
-import { sourceByKey } from '#content/sources.ts';
+import { sourceByKey, sourceName } from '#content/sources.ts';
+import type { Backing, BackingLink } from '#lib/cards/backing.ts';
 import type { Card } from '#lib/cards/card.ts';
-
-type BackingLink = { readonly words: string; readonly href: string };
-export type Backing = {
-  readonly sources: readonly BackingLink[];
-  readonly confused: readonly BackingLink[];
-  /** For a card without a run of its own: one from its section, or else from its lesson. */
-  readonly run?: BackingLink;
-};
 
 type LessonOfCards = {
   readonly slug: string;

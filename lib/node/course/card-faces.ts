@@ -1,8 +1,9 @@
 // Cards of kind `sum`. A numeric drill makes their question and answer: with the course's own example in a lesson, and with other
 // numbers in each review.
-import { drillById, sumOf } from '#content/drills.ts';
+import { drillById } from '#content/drills.ts';
 import type { Card } from '#lib/cards/card.ts';
 import type { CardFace, Faces } from '#lib/cards/card-face.ts';
+import { sumOf } from '#lib/quiz/drill.ts';
 
 /** More repetitions than a learner has in years. */
 const mostFaces = 12;

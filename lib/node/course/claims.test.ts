@@ -1,6 +1,6 @@
 // What lessons and use cases claim is what the engine's search finds.
 import { expect, test } from 'vitest';
-import { checkClaim } from '#content/scenarios/index.ts';
+import { checkClaim } from '#content/scenarios/claims.fixture.ts';
 import { lessons } from './course.fixture.ts';
 import { allUseCases } from './use-cases.ts';
 

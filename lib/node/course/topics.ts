@@ -1,6 +1,7 @@
 // The topics of the interview with the cards and questions of the path for each. Lessons that are not on the path are for reference, so a
 // learner is never behind on them.
-import { topicOf, topicOfQuiz, topics } from '#content/topics.ts';
+import type { Topic } from '#content/topics.ts';
+import { topics } from '#content/topics.ts';
 import type { Depth } from '#lib/cards/card.ts';
 import type { Course } from '#lib/plan/readiness.ts';
 import { recallTable } from './cards.ts';
@@ -47,4 +48,18 @@ export function interviewCourse(level: Depth): Course {
         })),
     })),
   };
+}
+
+const byPart = new Map(topics.flatMap((topic) => topic.parts.map((part) => [part, topic] as const)));
+
+/** A card with its lesson and heading. */
+export type Place = { readonly id: string; readonly lesson: string; readonly heading: string | null };
+
+export function topicOf({ id, lesson, heading }: Place): Topic | undefined {
+  return byPart.get(id) ?? byPart.get(`${lesson}#${heading}`) ?? byPart.get(lesson);
+}
+
+/** The topic of its card, unless a topic names the question itself. */
+export function topicOfQuiz(id: string, card: Place): Topic | undefined {
+  return byPart.get(id) ?? topicOf(card);
 }

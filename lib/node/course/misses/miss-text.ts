@@ -1,6 +1,6 @@
 // Writes the card for a miss. It carries its own context, because it is asked days later and far from its page.
 import { targetOf } from '#content/attacks.ts';
-import { drillById, sumOf } from '#content/drills.ts';
+import { drillById } from '#content/drills.ts';
 import { breakLevelById, repairLevelById } from '#content/levels/index.ts';
 import { attackQuestions } from '#content/misses/attacks.ts';
 import { levelCards } from '#content/misses/levels.ts';
@@ -8,9 +8,10 @@ import { situations } from '#content/misses/predictions.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
 import type { Miss } from '#lib/cards/miss.ts';
 import { asMarkdown, type EditedText } from '#lib/cards/own-card.ts';
-import { pose } from '#lib/demo/prediction.ts';
 import { remedyFor } from '#lib/practice/attack/fix.ts';
 import { gapById } from '#lib/practice/interview/gaps.ts';
+import { sumOf } from '#lib/quiz/drill.ts';
+import { pose } from '#lib/quiz/prediction.ts';
 import { type Quiz, shownOrder } from '#lib/quiz/quiz.ts';
 import { QUIZ_KINDS } from '#lib/quiz/quiz-kind.ts';
 import type { TraceQuestion } from '#lib/quiz/trace-question.ts';

@@ -1,7 +1,7 @@
 // Chooses the questions of a round on the server: from the lessons in its address, no deeper than asked, mixed by its seed. So a page
 // contains only its own questions.
-import { seedOf } from '#components/quiz/trace-in-lesson.tsx';
 import type { RoundAddress } from '#lib/quiz/address.ts';
+import { seedOf } from '#lib/quiz/history.ts';
 import { mix, upTo } from '#lib/quiz/mix.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
 import type { RoundQuestion } from '#lib/quiz/round-state.ts';

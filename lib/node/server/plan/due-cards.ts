@@ -2,8 +2,8 @@
 // Every page that shows or counts them asks here.
 import 'server-only';
 import { type Card, isOwnId } from '#lib/cards/card.ts';
-import { type Learner, type Review, reviewOf } from '#lib/cards/schedule/review.ts';
-import type { Memory } from '#lib/cards/schedule/schedule.ts';
+import type { Deck } from '#lib/cards/review/pick-study.ts';
+import { type Learner, reviewOf } from '#lib/cards/schedule/review.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { namedLevels } from '#lib/node/course/path.ts';
 import { findOwnCards } from '#lib/node/store/own-cards.ts';
@@ -12,9 +12,6 @@ import { cardsIn } from '#lib/plan/types.ts';
 import { type Candidates, candidatesOf } from './candidates.ts';
 import { dayPlan, stepsLeft } from './day-plan.ts';
 import { eveningNow, isOpen } from './evenings.ts';
-
-type DueCard = { readonly card: Card; readonly memory: Memory | null; readonly version: number };
-export type Deck = Review<DueCard> & Pick<Candidates, 'inDeck'>;
 
 /** `tonight` has the cards of each open step. */
 type Today = Candidates & { readonly learner: Learner; readonly tonight: readonly (readonly string[])[] };

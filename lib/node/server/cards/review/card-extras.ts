@@ -1,9 +1,10 @@
 // What a review shows beside its cards.
 import 'server-only';
+import type { Backing } from '#lib/cards/backing.ts';
 import type { Card } from '#lib/cards/card.ts';
 import { aboutCard } from '#lib/cards/note.ts';
 import type { SessionProps } from '#lib/cards/review/session-props.ts';
-import { type Backing, backingOf } from '#lib/node/course/backing.ts';
+import { backingOf } from '#lib/node/course/backing.ts';
 import { facesOf } from '#lib/node/course/card-faces.ts';
 import { leechParagraphs } from '#lib/node/course/card-paragraph.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';

@@ -1,17 +1,12 @@
 // Everything that the review shows to the viewer of this request.
 import 'server-only';
-import type { Study } from '#lib/cards/review/pick-study.ts';
-import type { SessionProps } from '#lib/cards/review/session-props.ts';
+import type { ReviewData } from '#lib/cards/review/session-props.ts';
 import { recallTable } from '#lib/node/course/cards.ts';
 import type { Query } from '#lib/query.ts';
 import { viewer } from '../../session/viewer.ts';
 import { learnerDay } from '../../session/zone.ts';
 import { extrasOf } from './card-extras.ts';
 import { studyOf } from './study.ts';
-
-export type ReviewData =
-  | { readonly kind: 'empty'; readonly starter: readonly string[] }
-  | ({ readonly kind: 'cards' } & SessionProps & Pick<Study, 'key' | 'trouble'>);
 
 export async function reviewData(query: Query): Promise<ReviewData> {
   const who = await viewer();

@@ -1,14 +1,7 @@
 // The levels that belong to a lesson, as its page lists them. This file never searches: the server renders a lesson again when a new reader
 // saves something, and a search would delay all other requests.
-import { breakLevels, repairLevels } from './index.ts';
-
-export type ListedLevel = {
-  readonly id: string;
-  readonly title: string;
-  /** What the learner should do. */
-  readonly goal: string;
-  readonly href: string;
-};
+import { breakLevels, repairLevels } from '#content/levels/index.ts';
+import type { ListedLevel } from '#lib/levels/level.ts';
 
 export function levelsOfLesson(slug: string): readonly ListedLevel[] {
   return [

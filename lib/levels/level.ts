@@ -1,8 +1,6 @@
-// The levels of the campaign. A break level names a property and asks for a run that breaks it. A repair level names a system that breaks
-// and asks for settings with which nothing does. The engine computes the best answer. Levels are made on the server and in tests, which
-// have every lock; a page gets the finished level as plain data.
+// A break level names a property and asks for a run that breaks it. The engine computes the best answer. Levels are
+// made on the server and in tests, which have every lock; a page gets the finished level as plain data.
 import { type Choices, experiment, type PropertyId, type Scenario } from '#lib/lock/index.ts';
-import { type FailureId, failures } from '../failures.ts';
 
 export type BreakLevel = {
   readonly id: string;
@@ -36,9 +34,10 @@ export function levelOf(choices: Choices, level: LevelText): BreakLevel {
   return levelOn(asked.scenario, level);
 }
 
-/** The choices of a failure from content/failures.ts. */
-export function choicesOf(id: FailureId): Choices {
-  const found = failures.find((failure) => failure.id === id);
-  if (!found) throw new Error(`there is no failure '${id}'`);
-  return found.choices;
-}
+export type ListedLevel = {
+  readonly id: string;
+  readonly title: string;
+  /** What the learner should do. */
+  readonly goal: string;
+  readonly href: string;
+};

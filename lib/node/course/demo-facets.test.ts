@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarios } from '#content/scenarios/index.ts';
-import { BREAKS, chosenFrom, FACETS, facetsOf, matches, NOTHING, USES, valuesOf } from './facets.ts';
+import { BREAKS, chosenFrom, FACETS, facetsOf, matches, NOTHING, USES, valuesOf } from './demo-facets.ts';
 
 const ids = (chosen: Parameters<typeof matches>[1]) =>
   scenarios.filter((scenario) => matches(scenario, chosen)).map(({ id }) => id);

@@ -1,11 +1,11 @@
 // The right prediction is computed from the run, so it changes with the scenario.
 import { describe, expect, test } from 'vitest';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
+import { firstTrace } from '#lib/demo/trace-of.ts';
 import { compile, type Scenario } from '#lib/lock/index.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { asNth, type Posed, pose } from './prediction.ts';
 import { questions } from './prediction-questions.ts';
-import { firstTrace } from './trace-of.ts';
 
 const demo = (id: string): Scenario => {
   const found = scenarioById(id);

@@ -1,0 +1,96 @@
+// All that a learner does outlasts its tab while the server is away, and a save that fails says so.
+import { type BrowserContext, expect, type Page, test } from '@playwright/test';
+import { hydrated } from '../../support/scripts.ts';
+import { withDatabase } from '../../support/site/seeded-review.fixture.ts';
+import { startDeck, viewerOf } from '../../support/site/stored-work.fixture.ts';
+
+const button = (page: Page, name: RegExp | string) => page.getByRole('button', { name }).first();
+const notice = (page: Page, text: string) => page.getByRole('alert').filter({ hasText: text });
+const stopSaves = (context: BrowserContext) => context.route('/api/reviews', (route) => route.abort());
+
+async function press(page: Page, name: RegExp | string): Promise<void> {
+  await button(page, name).scrollIntoViewIfNeeded();
+  await hydrated(button(page, name));
+  await button(page, name).click();
+}
+
+async function comeBack(context: BrowserContext): Promise<Page> {
+  for (const tab of context.pages()) await tab.close();
+  await context.unrouteAll();
+  const page = await context.newPage();
+  await page.goto('/lessons');
+  return page;
+}
+
+test('a step that one tab could not send outlasts the progress of a second tab', async ({ page, context }) => {
+  await page.goto('/plan');
+  await press(page, /^Plan my evenings/);
+  await press(page, /^Start/);
+  await page.waitForURL(/lessons/);
+  const second = await context.newPage();
+  await second.goto(page.url());
+  await hydrated(button(second, /^Next step/));
+  await stopSaves(context);
+  await press(page, /^Next step/);
+  await expect(page.getByRole('region', { name: 'Tonight' })).toContainText('Not saved yet');
+  await second.evaluate(() => window.scrollTo(0, document.body.scrollHeight / 2));
+  const back = await comeBack(context);
+  await expect.poll(async () => (await (await back.request.get('/api/tonight')).json()).steps[0].state).toBe('moved');
+});
+
+test('a quiz answer outlasts its tab', async ({ page, context }) => {
+  const userId = await startDeck(page);
+  await page.goto('/quiz/history?q=history-pause-no-fence-refused&seed=5');
+  await stopSaves(context);
+  await hydrated(page.getByRole('radio').first());
+  await page.getByRole('radio').first().check();
+  await press(page, 'Check');
+  await expect(notice(page, 'Not saved yet, but kept on this device.')).toBeInViewport();
+  await comeBack(context);
+  await expect.poll(() => withDatabase((db) => db.quizAnswer.count({ where: { userId } }))).toBe(1);
+});
+
+test('the moves of an interview outlast their tab', async ({ page, context }) => {
+  await page.goto('/practice/booking');
+  await page.getByRole('main').getByRole('textbox').fill('I take a redis lock on the seat and then write the booking.');
+  await press(page, /^Done/);
+  await expect(button(page, /^First follow-up/)).toBeVisible();
+  await stopSaves(context);
+  await press(page, /^I said this/);
+  await press(page, /^First follow-up/);
+  await expect(notice(page, 'Not saved yet')).toBeVisible();
+  const userId = await viewerOf(page);
+  await comeBack(context);
+  const saved = () => withDatabase((db) => db.attempt.findFirstOrThrow({ where: { userId } }));
+  await expect
+    .poll(async () => JSON.parse((await saved()).interview))
+    .toMatchObject({ version: 2, stage: 'follow-up' });
+});
+
+const failures = [
+  ['an error of the server', { status: 500, body: 'Internal Server Error' }, 'Not saved yet'],
+  ['a page of a proxy', { status: 200, body: '<h1>Sign in to the Wi-Fi</h1>' }, 'Not saved yet'],
+  ['another user’s session', { json: { kind: 'somebody-else' } }, 'sign in to the account'],
+  ['a refusal', { json: { kind: 'answered', answers: [{ kind: 'bad-input' }] } }, 'Your reading was not saved'],
+] as const;
+
+for (const [cause, answer, text] of failures) {
+  test(`a save that meets ${cause} tells the learner`, async ({ page }) => {
+    await page.route('/api/reviews', (route) => route.fulfill(answer));
+    await page.goto('/lessons/leases');
+    await press(page, 'Mark as read');
+    await expect(notice(page, text)).toBeInViewport();
+  });
+}
+
+test('a browser that can neither send nor store a save says so', async ({ page, context }) => {
+  await page.addInitScript(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('full', 'QuotaExceededError');
+    };
+  });
+  await stopSaves(context);
+  await page.goto('/lessons/leases');
+  await press(page, 'Mark as read');
+  await expect(notice(page, 'Keep this page open')).toBeInViewport();
+});

@@ -1,0 +1,10 @@
+// The links that support a card.
+
+export type BackingLink = { readonly words: string; readonly href: string };
+
+export type Backing = {
+  readonly sources: readonly BackingLink[];
+  readonly confused: readonly BackingLink[];
+  /** For a card without a run of its own: one from its section, or else from its lesson. */
+  readonly run?: BackingLink;
+};
