@@ -1,9 +1,10 @@
 // A demo named by the id of its scenario. The server looks it up, so the page carries only the scenarios that it shows.
+import type { ReactNode } from 'react';
 import { scenarioById, searchedScenario } from '#content/scenarios/index.ts';
 import { comparedFromQuery } from '#lib/demo/choices-url.ts';
 import type { DemoQuery } from '#lib/demo/demo-url.ts';
-import { FIRST_EXPERIMENT, type Setting, scenarioOf, settingFromQuery } from '#lib/demo/knobs-setting.ts';
-import type { Scenario } from '#lib/lock/index.ts';
+import { FIRST_EXPERIMENT, pathOf, type Setting, scenarioOf, settingFromQuery } from '#lib/demo/knobs-setting.ts';
+import { type BackendId, backends, type Scenario } from '#lib/lock/index.ts';
 import { asNth, pose } from '#lib/quiz/prediction.ts';
 import type { SearchedAnswer } from './knobs/tuned-demo.tsx';
 import { LazyDemo } from './lazy-demo.tsx';
@@ -33,26 +34,41 @@ export function ExperimentAtFullWidth({ query, answer }: { query: DemoQuery; ans
 /** A query that cannot be read becomes a sentence, and the page opens without it. */
 function Asked({ first, query, answer }: { first: Setting; query: DemoQuery; answer?: SearchedAnswer | undefined }) {
   const read = settingFromQuery(first.kind === 'scenario' ? first : null, query);
-  const locks = comparedFromQuery(query);
   const setting = read.kind === 'setting' ? read.setting : first;
-  const trouble =
-    read.kind === 'bad' ? read.why : locks === null ? 'The link’s list of locks to compare is not valid.' : undefined;
+  const trouble = read.kind === 'bad' ? read.why : undefined;
   const made = scenarioOf(setting);
   const scenario = setting.kind === 'scenario' ? setting.base : made.kind === 'scenario' ? made.scenario : null;
   if (!scenario) return <p>There is no such experiment.</p>;
-  const compare = trouble === undefined ? (locks ?? []) : [];
   return (
-    <LazyDemo
-      eager
-      bare
-      scenario={scenario}
-      model={setting.kind === 'scenario' ? (setting.model ?? undefined) : undefined}
-      setting={setting}
-      compare={compare}
-      trouble={trouble}
-      query={trouble === undefined ? query : {}}
-      answer={trouble === undefined ? answer : undefined}
-    />
+    <>
+      <OtherLocks path={pathOf(setting)} ids={comparedFromQuery(query)} />
+      <LazyDemo
+        eager
+        bare
+        scenario={scenario}
+        model={setting.kind === 'scenario' ? (setting.model ?? undefined) : undefined}
+        setting={setting}
+        trouble={trouble}
+        query={trouble === undefined ? query : {}}
+        answer={trouble === undefined ? answer : undefined}
+      />
+    </>
+  );
+}
+
+/** Saved addresses can name locks to compare with. */
+function OtherLocks({ path, ids }: { path: string; ids: readonly BackendId[] }): ReactNode {
+  if (ids.length === 0) return null;
+  return (
+    <p className="mb-4 flex flex-wrap gap-x-4">
+      Compare with:
+      {ids.map((id) => (
+        <a key={id} href={`${path}?lock=${id}`}>
+          {backends[id]?.title}
+        </a>
+      ))}
+      <a href="/demos/matrix">every lock</a>
+    </p>
   );
 }
 

@@ -2,7 +2,7 @@
 // A demo in a lesson: a scenario to run, step through, change and search. The engine is deterministic, so the server and the
 // page draw the same first picture. The knobs load when the reader opens them (tuned-demo.tsx).
 import { type ComponentProps, type ComponentType, useEffect, useMemo, useRef, useState } from 'react';
-import { assemble, type Scenario, type System } from '#lib/lock/index.ts';
+import { assemble, type Backend, type Scenario, type System } from '#lib/lock/index.ts';
 import type { TunedProps } from './knobs/tuned-demo.tsx';
 import { type DemoProps, DemoView, type Model, openingOf } from './player/demo-view.tsx';
 import { Fetching } from './player/panels.tsx';
@@ -14,8 +14,8 @@ function openAt(system: System, from: number | undefined): DemoState {
   return from === undefined ? state : { ...state, cursor: from };
 }
 
-function modelOf(model: Scenario | undefined): Model | null {
-  return model ? { system: assemble(model), address: `/demos/${model.id}` } : null;
+function modelOf(model: Scenario | undefined, backend: Backend): Model | null {
+  return model ? { system: assemble(model, backend), address: `/demos/${model.id}` } : null;
 }
 
 type VerdictType = typeof VerdictPane;
@@ -28,10 +28,10 @@ export function DemoFigure(props: DemoProps) {
   return <PlainDemo {...props} tune={setTuned} />;
 }
 
-function PlainDemo({ scenario, model, from, tune, ...view }: DemoProps & { tune: (tuned: Tuned) => void }) {
-  const opening = useMemo(() => assemble(scenario), [scenario]);
+function PlainDemo({ scenario, backend, model, from, tune, ...view }: DemoProps & { tune: (tuned: Tuned) => void }) {
+  const opening = useMemo(() => assemble(scenario, backend), [scenario, backend]);
   const { system, state, send } = useRun(opening, (made) => openAt(made, from));
-  const searched = useMemo(() => modelOf(model), [model]);
+  const searched = useMemo(() => modelOf(model, backend), [model, backend]);
   const latest = useRef(state);
   latest.current = state;
   const playsOn = useRef(from !== undefined);

@@ -13,28 +13,40 @@ import {
   useState,
   useSyncExternalStore,
 } from 'react';
-import { hasBackend } from '#lib/lock/index.ts';
 import type { Posed } from '#lib/quiz/prediction.ts';
 import { controls, Handover } from './handover.tsx';
 import type { TunedProps } from './knobs/tuned-demo.tsx';
-import { loadAllBackends, loadBackend } from './load-backend.ts';
-import type { DemoProps } from './player/demo-view.tsx';
+import { loadBackend } from './load-backend.ts';
 
-type BodyProps = DemoProps & TunedProps & { readonly posed?: Posed | undefined };
+type BodyProps = TunedProps & { readonly posed?: Posed | undefined };
 type Body = ComponentType<BodyProps>;
-type Kind = 'plain' | 'tuned';
 
-const fetchBody: { readonly [kind in Kind]: () => Promise<Body> } = {
-  plain: () => import('./prediction-demo.tsx').then(({ DemoBody }) => DemoBody),
-  tuned: () => import('./knobs/tuned-demo.tsx').then(({ TunedDemo }) => TunedDemo),
-};
-/** The components that this page has fetched, so that a demo on the next page shows at once. */
-const fetched: { [kind in Kind]?: Body } = {};
-/** Only the server renders these. It sends nothing before they are loaded. */
-const serverBodies = {
-  plain: lazy(() => Promise.all([fetchBody.plain(), loadAllBackends()]).then(([body]) => ({ default: body }))),
-  tuned: lazy(() => fetchBody.tuned().then((body) => ({ default: body }))),
-};
+/** Demos with the same key have the same body. */
+const keyOf = ({ query, scenario, posed }: BodyProps): string => (query ? 'tuned' : `${scenario.backend} ${!posed}`);
+
+async function fetchBody({ query, scenario, posed }: BodyProps): Promise<Body> {
+  // A demo with knobs has all backends anyway.
+  if (query) return (await import('./knobs/tuned-demo.tsx')).TunedDemo;
+  if (posed) {
+    const [{ PredictedDemo }, backend] = await Promise.all([
+      import('./prediction-demo.tsx'),
+      loadBackend(scenario.backend),
+    ]);
+    return (props) => <PredictedDemo {...props} posed={props.posed ?? posed} backend={backend} />;
+  }
+  const [{ DemoFigure }, backend] = await Promise.all([import('./demo.tsx'), loadBackend(scenario.backend)]);
+  return (props) => <DemoFigure {...props} backend={backend} />;
+}
+
+/** The bodies that this page has fetched, so that a demo on the next page shows at once. */
+const fetched = new Map<string, Body>();
+
+/** The server sends nothing before the body is loaded. */
+function serverBody(props: BodyProps): Body {
+  const body = fetched.get(keyOf(props)) ?? lazy(async () => ({ default: await fetchBody(props) }));
+  fetched.set(keyOf(props), body);
+  return body;
+}
 
 /** Close enough to fetch a demo, once the reader has scrolled. */
 const NEAR = '600px 0px';
@@ -51,13 +63,10 @@ type LazyDemoProps = BodyProps & {
 };
 
 export function LazyDemo({ eager = false, ...props }: LazyDemoProps) {
-  const kind: Kind = props.query === undefined ? 'plain' : 'tuned';
-  const { backend } = props.scenario;
+  const [first] = useState(props);
   const hydrating = useSyncExternalStore(subscribeToNothing, inBrowser, onServer);
   const [fromServer] = useState(hydrating);
-  const [LiveDemo, setLiveDemo] = useState<Body | null>(() =>
-    hydrating || !hasBackend(backend) ? null : (fetched[kind] ?? null),
-  );
+  const [LiveDemo, setLiveDemo] = useState<Body | null>(() => (hydrating ? null : (fetched.get(keyOf(props)) ?? null)));
   const [failed, setFailed] = useState(false);
   const box = useRef<HTMLDivElement>(null);
   const pressed = useRef<number | null>(null);
@@ -68,9 +77,8 @@ export function LazyDemo({ eager = false, ...props }: LazyDemoProps) {
     loading.current = true;
     setFailed(false);
     try {
-      // A demo with knobs has all backends anyway.
-      const [body] = await Promise.all([fetchBody[kind](), kind === 'plain' && loadBackend(backend)]);
-      fetched[kind] = body;
+      const body = fetched.get(keyOf(first)) ?? (await fetchBody(first));
+      fetched.set(keyOf(first), body);
       const show = () => setLiveDemo(() => body);
       // A transition draws a long run without blocking the scrolling.
       if (eager) show();
@@ -79,7 +87,7 @@ export function LazyDemo({ eager = false, ...props }: LazyDemoProps) {
       loading.current = false;
       setFailed(true);
     }
-  }, [kind, eager, backend]);
+  }, [first, eager]);
 
   const live = LiveDemo !== null;
   useEffect(() => {
@@ -93,7 +101,7 @@ export function LazyDemo({ eager = false, ...props }: LazyDemoProps) {
   }, [live, eager, fromServer, load]);
 
   if (typeof window === 'undefined') {
-    const ServerBody = serverBodies[kind];
+    const ServerBody = serverBody(props);
     return (
       <div data-not-hydrated="">
         <ServerBody {...props} />

@@ -1,5 +1,5 @@
 // Fetches the one backend that a demo in a lesson needs. All backends together would be two fifths of the lesson's scripts.
-import { addBackend, type Backend, type BackendId } from '#lib/lock/index.ts';
+import type { Backend, BackendId } from '#lib/lock/index.ts';
 
 const FILES: { readonly [id: BackendId]: (() => Promise<Backend>) | undefined } = {
   chubby: async () => (await import('#lib/lock/backends/chubby.ts')).chubby,
@@ -24,14 +24,6 @@ const FILES: { readonly [id: BackendId]: (() => Promise<Backend>) | undefined } 
   zookeeper: async () => (await import('#lib/lock/backends/zookeeper.ts')).zookeeper,
 };
 
-export async function loadBackend(id: BackendId): Promise<void> {
-  const file = FILES[id];
-  // A new backend works without a line above; its lessons then load all of them.
-  if (file) addBackend(await file());
-  else await loadAllBackends();
-}
-
-export async function loadAllBackends(): Promise<void> {
-  const { backends } = await import('#lib/lock/backends/registry.ts');
-  for (const backend of Object.values(backends)) addBackend(backend);
-}
+/** A new backend works without a line above; its lessons then load all of them. */
+export const loadBackend = async (id: BackendId): Promise<Backend> =>
+  (await FILES[id]?.()) ?? (await import('#lib/lock/backends/registry.ts')).backends[id]!;

@@ -19,12 +19,7 @@ import { type DemoProps, Figure, type RunProgress } from './player/demo-view.tsx
 import { Fold } from './player/panels.tsx';
 import type { DemoAction, DemoState } from './player/use-demo.ts';
 
-/** A demo, with a question before it where it has one. */
-export function DemoBody({ posed, ...demo }: DemoProps & { posed?: Posed | undefined }) {
-  return posed ? <PredictedDemo posed={posed} {...demo} /> : <DemoFigure {...demo} />;
-}
-
-function PredictedDemo({ posed, ...demo }: DemoProps & { posed: Posed }) {
+export function PredictedDemo({ posed, ...demo }: DemoProps & { posed: Posed }) {
   /** `skipped`: shown without a prediction. */
   const [prediction, setPrediction] = useState<Prediction | 'skipped' | null>(null);
   // Once shown, the outcome stays, even if the reader steps back.
@@ -55,19 +50,20 @@ const MISSING: Record<Group, string> = {
 
 function PredictionForm({
   scenario,
+  backend,
   posed,
   predict,
   skip,
 }: DemoProps & { posed: Posed; predict: (given: string, sureness: Sureness) => void; skip: () => void }) {
   const titleId = useId();
-  const system = useMemo(() => assemble(scenario), [scenario]);
+  const system = useMemo(() => assemble(scenario, backend), [scenario, backend]);
   const trace = useMemo(() => {
     const whole = firstTrace(system);
     return replayScript(system, scriptOf(whole).slice(0, posed.until)) ?? whole;
   }, [system, posed.until]);
   const [cursor, setCursor] = useState(trace.steps.length);
   const state: DemoState = { trace, cursor, running: false, undo: [], redo: [] };
-  const rows = useMemo(() => rowsOf(trace, scenario), [trace, scenario]);
+  const rows = useMemo(() => rowsOf(trace, system), [trace, system]);
   const seek = useCallback((action: DemoAction) => action.do === 'seek' && setCursor(action.to), []);
   const [missing, setMissing] = useState<readonly Group[]>([]);
   const [fixed, setFixed] = useState<readonly Group[]>([]);

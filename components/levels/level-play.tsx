@@ -5,8 +5,7 @@
 // stand side by side on a wide screen. On a phone, the picture stays at the top and the player at the bottom.
 
 import { useDeferredValue, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { CopyLink } from '#components/demo/export/copy-link.tsx';
-import { DownloadSvg } from '#components/demo/export/download-svg.tsx';
+import { CopyLink } from '#components/demo/knobs/copy-link.tsx';
 import { RunPicture } from '#components/demo/picture/run-picture.tsx';
 import { AsText } from '#components/demo/player/as-text.tsx';
 import { Controls } from '#components/demo/player/controls.tsx';
@@ -66,7 +65,7 @@ export function LevelPlay({ level, par, next }: LevelProps) {
   const path = `/demos/break/${level.id}`;
   const { system, state, send, fromLink, trouble } = useLevelRun(level);
   const { trace, cursor, running } = state;
-  const rows = useMemo(() => rowsOf(trace, scenario), [trace, scenario]);
+  const rows = useMemo(() => rowsOf(trace, system), [trace, system]);
   const row = rows[cursor] ?? rows[0];
   const moment = row ? sentence(row) : '';
   // The panels may lag a little behind while a run plays; the picture may not.
@@ -153,9 +152,7 @@ export function LevelPlay({ level, par, next }: LevelProps) {
             turned=""
             address={() => `${path}${levelQuery(system, state)}`}
             text={(address) => traceText({ title: level.title, rows, trace, address })}
-          >
-            <DownloadSvg system={system} trace={trace} />
-          </CopyLink>
+          />
         </div>
       </div>
       {/* Hidden instead of removed, so that the hints keep their state when the learner steps back from the end. */}

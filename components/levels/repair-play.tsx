@@ -4,8 +4,7 @@
 // the promises hold needs the search.
 
 import { useDeferredValue, useMemo, useState } from 'react';
-import { CopyLink } from '#components/demo/export/copy-link.tsx';
-import { DownloadSvg } from '#components/demo/export/download-svg.tsx';
+import { CopyLink } from '#components/demo/knobs/copy-link.tsx';
 import { MissButton } from '#components/sync/miss-button.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { save } from '#lib/browser/save.ts';
@@ -127,15 +126,13 @@ export function RepairPlay({ level, best, next }: RepairProps) {
             refused === null
               ? traceText({
                   title: level.title,
-                  rows: rowsOf(state.trace, system.scenario),
+                  rows: rowsOf(state.trace, system),
                   trace: state.trace,
                   address,
                 })
               : `${level.title}\n\n${conflictWords(refused)}\n${address}\n`
           }
-        >
-          {refused === null && <DownloadSvg system={system} trace={state.trace} />}
-        </CopyLink>
+        />
       </div>
     </section>
   );

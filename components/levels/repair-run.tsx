@@ -25,7 +25,7 @@ export function RepairRun({
   const { scenario } = system;
   const { trace, cursor, running } = state;
   const figure = useRef<HTMLElement>(null);
-  const rows = useMemo(() => rowsOf(trace, scenario), [trace, scenario]);
+  const rows = useMemo(() => rowsOf(trace, system), [trace, system]);
   const row = rows[cursor] ?? rows[0];
   const moment = row ? sentence(row) : '';
   return (

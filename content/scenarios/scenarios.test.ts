@@ -98,6 +98,7 @@ describe.each(scenarios)('$id', (scenario) => {
     expect(scenario.searchOn === undefined).toBe(scenario.states !== undefined);
     const searched = searchedScenario(scenario.id);
     expect(searched?.searchOn).toBeUndefined();
+    expect(searched?.backend).toBe(scenario.backend);
     expect(searched).toMatchObject({ backend: scenario.backend, resource: scenario.resource });
     for (const property of Object.keys(scenario.expect)) {
       expect(searched?.expect[property]).toBe(scenario.expect[property]);

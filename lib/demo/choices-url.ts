@@ -134,14 +134,7 @@ function noSuchLock(text: string): string {
   return `The link asks for a lock ${isName ? `called “${text}”, which does not exist` : 'that does not exist'}.`;
 }
 
-/** Besides the demo's own lock. More than four runs would be hard to compare. */
-export const MOST_COMPARED = 3;
-
-/** `compare=redlock,etcd`: the locks besides the demo's own. Null if they cannot be read. */
-export function comparedFromQuery({ compare }: DemoQuery): readonly BackendId[] | null {
-  if (compare === undefined || compare === '') return [];
-  if (typeof compare !== 'string' || compare.length > MOST_CHARS) return null;
-  const locks = compare.split(',');
-  const areKnown = locks.every((id, at) => lockIds.includes(id) && locks.indexOf(id) === at);
-  return areKnown && locks.length <= MOST_COMPARED ? locks : null;
+/** `compare=redlock,etcd`: the known locks among them. */
+export function comparedFromQuery({ compare }: DemoQuery): readonly BackendId[] {
+  return typeof compare === 'string' ? lockIds.filter((id) => compare.split(',').includes(id)) : [];
 }

@@ -7,7 +7,7 @@ import { firstTrace } from './trace-of.ts';
 test('the text of a run has the same lines as the table, and the address of the run', () => {
   for (const scenario of scenarios) {
     const trace = firstTrace(compile(scenario));
-    const rows = rowsOf(trace, scenario);
+    const rows = rowsOf(trace, compile(scenario));
     const text = traceText({ title: scenario.title, rows, trace, address: 'https://example.org/demos/x?at=3' });
     const lines = text.split('\n');
     expect(lines[0]).toBe(scenario.title);

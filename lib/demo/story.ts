@@ -41,12 +41,13 @@ export function storyOf(scenario: Scenario): Story {
 }
 
 function makeStory(scenario: Scenario): Story {
-  const trace = firstTrace(compile(scenario));
+  const system = compile(scenario);
+  const trace = firstTrace(system);
   const { id, title } = scenario;
   if (Object.keys(scenario.clients).length > CROWD) {
     return { id, title, kind: 'crowd', picture: crowdOf(trace, scenario) };
   }
-  const events = chronicle(trace, scenario);
+  const events = chronicle(trace, system);
   const scale = scaleOf(
     trace,
     [...events.leases, ...events.pauses].map(({ until }) => until),

@@ -41,7 +41,6 @@ export {
   withSettings,
 } from './experiment/tuning.ts';
 export { faultKinds } from './faults/index.ts';
-export { addBackend, backendOf, hasBackend } from './model/loaded.ts';
 export { resourceActor } from './model/resource.ts';
 export { FOREVER } from './model/time.ts';
 export { count, faultWords, listed, nameInWords, outcomeWords, verdictWords } from './model/words.ts';

@@ -96,7 +96,7 @@ function shortRun(system: System, property: PropertyId, next: (below: number) =>
   const tooMany = shown[MAX_LINES];
   const trace = tooMany === undefined ? whole : traceOf(system, whole.start, whole.steps.slice(0, tooMany));
   const kept = new Set(shown.slice(0, MAX_LINES));
-  const lines = rowsOf(trace, system.scenario).flatMap(({ position, at, who, what }): Line[] => {
+  const lines = rowsOf(trace, system).flatMap(({ position, at, who, what }): Line[] => {
     const step = position - 1;
     return kept.has(step) ? [{ at, step, text: shortText(who, what) }] : [];
   });

@@ -1,14 +1,6 @@
 // The bars of the picture: leases, beliefs, pauses, partitions and lifelines. They begin and end at steps, since several
 // steps can happen in one millisecond. Colours and strokes are in drawing.ts.
-import {
-  backendOf,
-  type Chronicle,
-  FOREVER,
-  type Ms,
-  type NodeId,
-  type Scenario,
-  type Trace,
-} from '#lib/lock/index.ts';
+import { type Chronicle, FOREVER, type Ms, type NodeId, type System, type Trace } from '#lib/lock/index.ts';
 import type { Spot } from './lanes.ts';
 import { gapPx, type Scale, xAt } from './scale.ts';
 
@@ -54,7 +46,7 @@ export const BEYOND: Ms = 60_000;
 /** What the functions that lay out the parts of a picture need. */
 export type PictureContext = {
   readonly trace: Trace;
-  readonly scenario: Scenario;
+  readonly system: System;
   readonly story: Chronicle;
   readonly spots: ReadonlyMap<NodeId, Spot>;
   readonly spotOf: (id: NodeId) => Spot;
@@ -80,8 +72,8 @@ function leaseSpan(context: PictureContext, lease: Lease): Span {
 }
 
 /** How many clients may hold the lock at once: more than one for a semaphore. */
-export function permitsOf(scenario: Scenario): number {
-  return scenario.options?.holders ?? backendOf(scenario).defaults?.holders ?? 1;
+export function permitsOf({ scenario, backend }: System): number {
+  return scenario.options?.holders ?? backend.defaults?.holders ?? 1;
 }
 
 /** The height that the rows of one server share. */
@@ -90,7 +82,7 @@ const ROWS_H = 38;
 /** A server has a row for each lock and each permit, so that leases which run side by side do not hide each other. */
 export function leaseBars(context: PictureContext): LeaseBar[] {
   const { leases } = context.story;
-  const permits = permitsOf(context.scenario);
+  const permits = permitsOf(context.system);
   /** For each lock on each server: where the last bar of each permit ends. */
   const ends = new Map<string, readonly number[]>();
   return leases.map((lease) => {

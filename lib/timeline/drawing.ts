@@ -1,5 +1,5 @@
-// Turns the layout of a picture into SVG elements. React draws them on the page (svg.tsx), and svg-file.ts writes them to a
-// file. Colours are CSS variables of the site.
+// Turns the layout of a picture into SVG elements. React draws them on the page (svg.tsx).
+// Colours are CSS variables of the site.
 import type { Arrow } from './arrows.ts';
 import type { BeliefBar, CutBar, LeaseBar, PauseBar } from './bars.ts';
 import { hatchOf, ink, shapeOf, soft } from './hues.ts';

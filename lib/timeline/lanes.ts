@@ -2,7 +2,7 @@
 // one that goes down is about the data. If the lock server has the data, its lane has a second line for it. Without a lock,
 // the servers are below the clients. The servers of a cluster share one lane, with a thin row each, until the reader
 // unfolds them.
-import { backendOf, type NodeId, type Scenario } from '#lib/lock/index.ts';
+import type { NodeId, System } from '#lib/lock/index.ts';
 
 type LaneKind = 'server' | 'client' | 'store';
 export type Lane = {
@@ -50,14 +50,14 @@ const ROW_BAR = 8;
 const HEAD = 30;
 
 export function lanesOf(
-  scenario: Scenario,
+  { scenario, backend }: System,
   nodes: readonly NodeId[],
   holdsData: ReadonlySet<NodeId>,
   unfolded: boolean,
 ): Lanes {
   const clients = Object.keys(scenario.clients);
   const servers = nodes.filter((id) => !clients.includes(id) && id !== 'store');
-  const locks = backendOf(scenario).locks !== false;
+  const locks = backend.locks !== false;
   const quorum = locks ? quorumOf(servers) : null;
   const groups = groupsOf({ nodes, clients, servers, locks, folded: unfolded ? null : quorum });
 

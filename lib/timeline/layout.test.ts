@@ -14,7 +14,7 @@ function scenario(id: string): Scenario {
 }
 
 function picture(id: string): Picture {
-  return pictureOf(firstTrace(compile(scenario(id))), scenario(id));
+  return pictureOf(firstTrace(compile(scenario(id))), compile(scenario(id)));
 }
 
 const drawn = scenarios.filter(({ clients }) => Object.keys(clients).length <= CROWD);
@@ -91,7 +91,7 @@ test('the arrow of a message that has not arrived stops on its way', () => {
   const system = compile(paused);
   const trace = replayScript(system, ['A: acquire']);
   if (!trace) throw new Error('the first move is on offer');
-  expect(pictureOf(trace, paused).arrows.map(({ end }) => end)).toEqual(['flying']);
+  expect(pictureOf(trace, compile(paused)).arrows.map(({ end }) => end)).toEqual(['flying']);
 });
 
 test.each(drawn.map(({ id }) => id))('every mark of %s lies inside the picture', (id) => {
@@ -108,8 +108,8 @@ test.each(drawn.map(({ id }) => id))('nothing that is in %s so far moves when th
   const system = compile(scenario(id));
   const whole = firstTrace(system);
   const half = { ...whole, steps: whole.steps.slice(0, 12), violations: [], broken: [] };
-  const before = pictureOf(half, scenario(id)).stepX.slice(0, 5);
-  expect(pictureOf(whole, scenario(id)).stepX.slice(0, 5)).toEqual(before);
+  const before = pictureOf(half, compile(scenario(id))).stepX.slice(0, 5);
+  expect(pictureOf(whole, compile(scenario(id))).stepX.slice(0, 5)).toEqual(before);
 });
 
 test('the number of two believers is where their common time begins, and that of a broken write is above it', () => {

@@ -1,6 +1,7 @@
 // Lays out the picture of a run: lanes, bars, arrows, marks and labels with their positions, as plain data. drawing.ts
 // decides how they look. The layout uses the engine's chronicle, so it needs no knowledge of the locks.
 // A lease on a server and the belief of its client are two bars in two lanes, because the course is about the difference.
+import type { System } from '#lib/lock/index.ts';
 import { chronicle, type Ms, type Scenario, type Trace } from '#lib/lock/index.ts';
 import { type Arrow, unlabelledArrows, withLabels } from './arrows.ts';
 import {
@@ -65,13 +66,13 @@ export type Picture = {
   readonly ticks: readonly { readonly x: number; readonly at: Ms }[];
 };
 
-export function pictureOf(trace: Trace, scenario: Scenario, stretch = 1, unfolded = false): Picture {
-  const story = chronicle(trace, scenario);
+export function pictureOf(trace: Trace, system: System, stretch = 1, unfolded = false): Picture {
+  const story = chronicle(trace, system);
   const nodes = Object.keys(trace.start.nodes);
   const { lanes, spots, height, quorum } = lanesOf(
-    scenario,
+    system,
     nodes,
-    new Set([...story.accesses.map(({ where }) => where), ...serversWithData(nodes, scenario)]),
+    new Set([...story.accesses.map(({ where }) => where), ...serversWithData(nodes, system.scenario)]),
     unfolded,
   );
   const ahead = story.endsAt + BEYOND;
@@ -91,7 +92,7 @@ export function pictureOf(trace: Trace, scenario: Scenario, stretch = 1, unfolde
     if (!spot) throw new Error(`there is no lane for '${id}'`);
     return spot;
   };
-  const context: PictureContext = { trace, scenario, story, spots, spotOf, scale, nowX };
+  const context: PictureContext = { trace, system, story, spots, spotOf, scale, nowX };
 
   const beliefs = beliefBars(context);
   const leases = leaseBars(context);

@@ -54,14 +54,14 @@ export function accessMarks({ story, spotOf, trace, scale }: PictureContext): Ac
 }
 
 /** A dot for each program line. Lines that send no message get a label, since they have no arrow. */
-export function dotsOf({ trace, spotOf, scale, scenario }: PictureContext): Dot[] {
+export function dotsOf({ trace, spotOf, scale, system }: PictureContext): Dot[] {
   return trace.steps.flatMap(({ move, world }, index): Dot[] => {
     if (move.kind !== 'take') return [];
     const before = index === 0 ? trace.start : (trace.steps[index - 1]?.world ?? trace.start);
     const taken = before.pending.find(({ id }) => id === move.id);
     if (!taken || taken.input.kind === 'message') return [];
     const spot = spotOf(taken.to);
-    const client = scenario.clients[taken.to] !== undefined;
+    const client = system.scenario.clients[taken.to] !== undefined;
     const silent = !world.pending.some(({ id, input }) => id >= before.nextId && input.kind === 'message');
     const answer = taken.name.endsWith('?') ? ` ${answerOf(before, world, taken.to)}` : '';
     const text = silent && client ? `${taken.name}${answer}` : '';
@@ -72,7 +72,7 @@ export function dotsOf({ trace, spotOf, scale, scenario }: PictureContext): Dot[
 
 /** Too many believers are shown as a period, any other broken guarantee as a moment. */
 export function bandsOf(
-  { trace, scale, scenario }: PictureContext,
+  { trace, scale, system }: PictureContext,
   lanes: readonly Lane[],
   beliefs: readonly BeliefBar[],
 ): Band[] {
@@ -81,7 +81,7 @@ export function bandsOf(
   const bands: (Span & { y1: number; y2: number; numbers: number[] })[] = [];
   trace.violations.forEach(({ property, step }, index) => {
     const number = index + 1;
-    const both = property === 'one-believer' ? overlaps(beliefs, permitsOf(scenario)) : [];
+    const both = property === 'one-believer' ? overlaps(beliefs, permitsOf(system)) : [];
     for (const { x1, x2 } of both) {
       bands.push({ x1, x2, y1: (clients[0] as Lane).top, y2: (clients.at(-1) as Lane).bottom, numbers: [number] });
     }
@@ -145,6 +145,6 @@ const END = 9;
 export function endingsOf(context: PictureContext): Ending[] {
   return context.story.endings.map(({ who, step, outcome }) => {
     const spot = context.spotOf(who);
-    return { x: xOf(context, step) + END, y: spot.y, text: outcomeWords(context.scenario, outcome), spot };
+    return { x: xOf(context, step) + END, y: spot.y, text: outcomeWords(context.system.scenario, outcome), spot };
   });
 }

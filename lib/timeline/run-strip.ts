@@ -27,7 +27,7 @@ export type Strip = {
   }[];
   readonly breaks: readonly number[];
 };
-export type Compared = {
+export type RunSummary = {
   readonly sentence: string;
   readonly broken: boolean;
   readonly endsAt: Ms;
@@ -39,7 +39,7 @@ export type Compared = {
 
 /** `axis` is the length of the longest run. */
 export function stripOf(system: System, trace: Trace, axis: Ms): Strip {
-  const story = chronicle(trace, system.scenario);
+  const story = chronicle(trace, system);
   const share = (at: Ms) => Math.min(1, Math.max(0, at / Math.max(1, axis)));
   const end = endOf(trace);
   const rows = Object.keys(system.scenario.clients).map((client, index) => {
@@ -65,9 +65,9 @@ export function endOf(trace: Trace): Ms {
 }
 
 /** The summary of a run for a row of the table. */
-export function comparedOf(system: System, trace: Trace): Compared {
+export function runSummary(system: System, trace: Trace): RunSummary {
   const { scenario } = system;
-  const story = chronicle(trace, scenario);
+  const story = chronicle(trace, system);
   const [first] = trace.violations;
   const clients = Object.keys(scenario.clients);
   const done = story.endings.filter(({ outcome }) => outcome === 'done').length;

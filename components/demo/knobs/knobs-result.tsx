@@ -6,7 +6,7 @@ import { isOver } from '#components/demo/player/use-demo.ts';
 import { Button } from '#components/ui/button.tsx';
 import { continueNaturally } from '#lib/demo/trace-of.ts';
 import { count, type System, scriptOf, type Trace } from '#lib/lock/index.ts';
-import { comparedOf, endOf, stripOf } from '#lib/timeline/run-strip.ts';
+import { endOf, runSummary, stripOf } from '#lib/timeline/run-strip.ts';
 
 export function KnobsResult({ system, trace }: { system: System; trace: Trace }) {
   const whole = useMemo(() => (isOver(trace) ? trace : continueNaturally(system, scriptOf(trace))), [system, trace]);
@@ -49,7 +49,7 @@ export type Result = { readonly headline: string; readonly broken: boolean; read
 
 /** The picture's verdict in a few words. */
 export function resultOf(system: System, whole: Trace): Result {
-  const { sentence, broken, endsAt, messages, refused, done, clients } = comparedOf(system, whole);
+  const { sentence, broken, endsAt, messages, refused, done, clients } = runSummary(system, whole);
   const [first] = whole.violations;
   const at = first && whole.steps[first.step]?.at.$at;
   const all = done === clients ? 'and all clients finished' : `and ${done} of ${count(clients, 'client')} finished`;

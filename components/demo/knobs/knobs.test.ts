@@ -239,11 +239,11 @@ describe('every state of every demo is an address', () => {
     );
   });
 
-  test('the locks to compare with are few, known and not repeated', () => {
+  test('the locks to compare with are known and not repeated', () => {
     expect(comparedFromQuery({})).toEqual([]);
-    expect(comparedFromQuery({ compare: 'redlock,etcd,sql' })).toEqual(['redlock', 'etcd', 'sql']);
-    for (const compare of ['a', 'etcd,etcd', 'redlock,etcd,sql,none', ['etcd'], ',', 'constructor']) {
-      expect(comparedFromQuery({ compare })).toBeNull();
+    expect(comparedFromQuery({ compare: 'etcd,a,etcd' })).toEqual(['etcd']);
+    for (const compare of ['a', ['etcd'], ',', 'constructor']) {
+      expect(comparedFromQuery({ compare })).toEqual([]);
     }
   });
 });

@@ -1,28 +1,20 @@
 'use client';
 // A demo with knobs: on its own page, where the address holds the settings, or in a lesson, once the reader opens the knobs. A turned
 // knob changes the run at once and keeps as much of it as possible.
-import { lazy, Suspense, useDeferredValue, useMemo, useState } from 'react';
-import { CopyLink } from '#components/demo/export/copy-link.tsx';
-import { DownloadSvg } from '#components/demo/export/download-svg.tsx';
-import {
-  type DemoProps,
-  DemoView,
-  type DemoViewProps,
-  type Model,
-  openingOf,
-} from '#components/demo/player/demo-view.tsx';
+import { type ReactNode, useDeferredValue, useMemo, useState } from 'react';
+import { type DemoProps, DemoView, type Model, openingOf } from '#components/demo/player/demo-view.tsx';
 import { type DemoState, firstState, useRun } from '#components/demo/player/use-demo.ts';
 import { traceText } from '#lib/demo/copy-text.ts';
 import { type DemoQuery, fromQuery, toQuery } from '#lib/demo/demo-url.ts';
 import { troubleWords } from '#lib/demo/fault-summary.ts';
 import { carriedOver, modelOf, pairsOf, pathOf, type Setting, systemOf } from '#lib/demo/knobs-setting.ts';
 import {
-  type BackendId,
   compile,
   count,
   faultWords,
   type PropertyId,
   propertyById,
+  type Row,
   type Scenario,
   type System,
   type Verdict,
@@ -30,18 +22,15 @@ import {
 } from '#lib/lock/index.ts';
 import { KnownVerdicts } from '../player/use-search.ts';
 import { VerdictPane } from '../player/verdict.tsx';
+import { CopyLink } from './copy-link.tsx';
 import { KnobsPane, KnobsSummary } from './knobs.tsx';
 import { KnobsResult } from './knobs-result.tsx';
 import { useKnobs } from './knobs-state.ts';
 
-const Compare = lazy(() => import('#components/demo/compare/compare.tsx').then((file) => ({ default: file.Compare })));
-
 /** `query` is the address of a demo on its own page. It can select any run and moment, and changes with the demo. */
-export type TunedProps = Omit<DemoProps, 'from'> & {
+export type TunedProps = Omit<DemoProps, 'from' | 'backend'> & {
   /** The settings of the address, if it turns a knob or is about an experiment. By default the original scenario. */
   readonly setting?: Setting | undefined;
-  /** The locks to compare with. */
-  readonly compare?: readonly BackendId[] | undefined;
   /** Why the address could not be read. */
   readonly trouble?: string | undefined;
   readonly query?: DemoQuery | undefined;
@@ -85,7 +74,6 @@ export function TunedDemo(props: TunedProps) {
 function Tuning({
   scenario: base,
   first: asked,
-  compare: comparedFirst = [],
   trouble: misread,
   query,
   opened,
@@ -105,12 +93,8 @@ function Tuning({
   const knobs = useKnobs(setting, system, (made, to, by) =>
     change(made, carriedOver(system, state, made), { setting: to, by }),
   );
-  const [compared, setCompared] = useState(comparedFirst);
   const searched = useMemo(() => searchedFor(setting), [setting]);
-  const pairs = useMemo(
-    () => [...pairsOf(setting), ...(compared.length > 0 ? [`compare=${compared.join(',')}`] : [])],
-    [setting, compared],
-  );
+  const pairs = useMemo(() => pairsOf(setting), [setting]);
   const addressOf = (place: string) => {
     const query = [...pairs, place].filter((pair) => pair !== '').join('&');
     return `${pathOf(setting)}${query && `?${query}`}`;
@@ -140,23 +124,14 @@ function Tuning({
       )}
     </>
   );
-  const wide: DemoViewProps['wide'] = query && {
-    compare: (
-      <Suspense fallback={<p className="text-muted">Loading the comparison.</p>}>
-        <Compare setting={setting} system={system} trace={calm.trace} locks={compared} choose={setCompared} />
-      </Suspense>
-    ),
-    share: (rows) => (
-      <CopyLink
-        state={state}
-        turned={pairs.join('&')}
-        address={() => addressOf(toQuery(system, trace, cursor).slice(1))}
-        text={(address) => traceText({ title: system.scenario.title, rows, trace, address })}
-      >
-        <DownloadSvg system={system} trace={trace} />
-      </CopyLink>
-    ),
-  };
+  const share = (rows: readonly Row[]): ReactNode => (
+    <CopyLink
+      state={state}
+      turned={pairs.join('&')}
+      address={() => addressOf(toQuery(system, trace, cursor).slice(1))}
+      text={(address) => traceText({ title: system.scenario.title, rows, trace, address })}
+    />
+  );
   return (
     <KnownVerdicts value={known ?? null}>
       <DemoView
@@ -174,7 +149,7 @@ function Tuning({
           </>
         }
         unfolded={opened !== undefined}
-        wide={wide}
+        share={query && share}
         above={above}
       />
     </KnownVerdicts>

@@ -15,7 +15,7 @@ export function stretchToFit(system: System, room: number | null): number {
   let stretch = natural;
   // The labels at the right end keep their width, so the gaps must shrink a little more. Rounding can make another try necessary.
   for (let tries = 0; room !== null && tries < 4; tries += 1) {
-    const { width, stepX } = pictureOf(trace, system.scenario, stretch);
+    const { width, stepX } = pictureOf(trace, system, stretch);
     if (width <= room) return stretch;
     if (tries === 0 && width > room * A_LITTLE) return natural;
     const gaps = stepX.at(-1) ?? width;

@@ -7,8 +7,8 @@ import { scenarioOf, type TestRun, testRuns } from '#lib/timeline/runs.fixture.t
 
 const all = testRuns();
 const drawn: readonly { readonly storm: TestRun; readonly picture: Picture }[] = all.flatMap((storm) => {
-  const unfolded = pictureOf(storm.trace, storm.scenario, 1, true);
-  const folded = pictureOf(storm.trace, storm.scenario);
+  const unfolded = pictureOf(storm.trace, compile(storm.scenario), 1, true);
+  const folded = pictureOf(storm.trace, compile(storm.scenario));
   return [{ storm, picture: folded }, ...(folded.quorum ? [{ storm, picture: unfolded }] : [])];
 });
 const eventsOf = ({ trace }: TestRun) => trace.steps.flatMap(({ events }) => events);
@@ -190,11 +190,11 @@ describe('the picture, the chronicle and the table agree', () => {
 
   test('each message has one arrow, which stops on its way if the message is lost', () => {
     for (const { storm, picture } of drawn) {
-      const { messages } = chronicle(storm.trace, storm.scenario);
+      const { messages } = chronicle(storm.trace, compile(storm.scenario));
       expect(picture.arrows.length).toBe(messages.length);
       const lost = messages.filter(({ lostAt }) => lostAt !== null).length;
       expect(picture.arrows.filter(({ end }) => end === 'lost').length, storm.name).toBe(lost);
-      const told = rowsOf(storm.trace, storm.scenario).map(({ what }) => what.match(/ is lost/g)?.length ?? 0);
+      const told = rowsOf(storm.trace, compile(storm.scenario)).map(({ what }) => what.match(/ is lost/g)?.length ?? 0);
       expect(
         told.reduce((sum, n) => sum + n, 0),
         storm.name,
@@ -204,7 +204,7 @@ describe('the picture, the chronicle and the table agree', () => {
 
   test('each grant that a server recorded has one bar, and so does each belief', () => {
     for (const { storm, picture } of drawn) {
-      const story = chronicle(storm.trace, storm.scenario);
+      const story = chronicle(storm.trace, compile(storm.scenario));
       expect(picture.leases.length).toBe(story.leases.length);
       expect(picture.beliefs.length).toBe(story.beliefs.length);
       const grants = eventsOf(storm).filter(({ kind }) => kind === 'granted').length;
@@ -218,7 +218,7 @@ describe('a folded quorum', () => {
   const five = scenarioOf({ lock: 'redlock', options: { replicas: 5 } });
   if (!five) throw new Error('redlock takes five servers');
   const trace = run(compile(five), natural(), 400);
-  const [folded, unfolded] = [pictureOf(trace, five), pictureOf(trace, five, 1, true)];
+  const [folded, unfolded] = [pictureOf(trace, compile(five)), pictureOf(trace, compile(five), 1, true)];
 
   test('has one lane with a row for each node, and says how many of them the holder has', () => {
     expect(folded.lanes.map(({ id }) => id)).toEqual(['redis', 'A', 'B', 'store']);
@@ -238,7 +238,7 @@ test('if the lock server has the data, the accesses are in its own lane, under i
   for (const lock of ['sql', 'spanner']) {
     const scenario = scenarioOf({ lock });
     if (!scenario) throw new Error(`there is an experiment with ${lock}`);
-    const picture = pictureOf(run(compile(scenario), natural(), 400), scenario);
+    const picture = pictureOf(run(compile(scenario), natural(), 400), compile(scenario));
     const [server] = picture.lanes;
     expect(picture.lanes.map(({ kind }) => kind)).toEqual(['server', 'client', 'client']);
     expect(picture.accesses.length).toBeGreaterThan(0);
@@ -252,7 +252,7 @@ test('if the lock server has the data, the accesses are in its own lane, under i
 test('without a lock, all arrows go down from the clients to the data', () => {
   const scenario = scenarioOf({ lock: 'queue' });
   if (!scenario) throw new Error('there is an experiment with a queue');
-  const picture = pictureOf(run(compile(scenario), natural(), 400), scenario);
+  const picture = pictureOf(run(compile(scenario), natural(), 400), compile(scenario));
   expect(picture.lanes.map(({ id }) => id)).toEqual(['A', 'B', 'broker', 'consumer1', 'consumer2', 'database']);
   for (const { y } of picture.accesses) expect(y).toBe(picture.lanes.at(-1)?.y);
 });

@@ -1,13 +1,12 @@
 'use client';
 // The timeline of a run with its own state: the available width, the zoom, and whether the servers of a cluster share a
 // lane. The caller provides the run and the current moment.
-import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
+import { useCallback, useMemo, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import type { System, Trace } from '#lib/lock/index.ts';
 import { pictureOf } from '#lib/timeline/layout.ts';
 import { stretchToFit, useAvailableWidth } from './available-width.ts';
 import { Timeline } from './timeline.tsx';
-import { isUnfolded, setUnfolded } from './unfolded.ts';
 import { clamped, FARTHEST, NEAREST, ZOOM_STEP, type ZoomBy } from './zoom.ts';
 
 export function RunPicture({
@@ -29,20 +28,18 @@ export function RunPicture({
   /** Shows buttons for the zoom. Wheel, fingers and keys always work. */
   tools?: boolean;
 }) {
-  const { scenario } = system;
   const holder = useRef<HTMLDivElement>(null);
   const room = useAvailableWidth(holder);
   const natural = useMemo(() => stretchToFit(system, room), [system, room]);
   const [zoomed, setZoom] = useState(1);
-  const [unfolded, setUnfolding] = useState(() => isUnfolded(system));
-  useEffect(() => setUnfolded(system, unfolded), [system, unfolded]);
+  const [unfolded, setUnfolded] = useState(false);
   const picture = useMemo(
-    () => pictureOf(trace, scenario, natural * zoomed, unfolded),
-    [trace, scenario, natural, zoomed, unfolded],
+    () => pictureOf(trace, system, natural * zoomed, unfolded),
+    [trace, system, natural, zoomed, unfolded],
   );
   const whole = useCallback(
-    () => zoomToFit((zoom) => pictureOf(trace, scenario, natural * zoom, unfolded).width, room),
-    [trace, scenario, natural, unfolded, room],
+    () => zoomToFit((zoom) => pictureOf(trace, system, natural * zoom, unfolded).width, room),
+    [trace, system, natural, unfolded, room],
   );
   const zoom: ZoomBy = useCallback((by) => setZoom((now) => (by === 'fit' ? whole() : clamped(now * by))), [whole]);
   return (
@@ -54,7 +51,7 @@ export function RunPicture({
         label={label}
         over={over}
         zoom={zoom}
-        fold={() => setUnfolding((now) => !now)}
+        fold={() => setUnfolded((now) => !now)}
       />
       {tools && (
         <p className="mt-1 flex justify-end gap-1">

@@ -1,4 +1,4 @@
-// Draws the strip of a run (run-strip.ts), to compare runs with each other or before and after a change of the settings.
+// Draws the strip of a run (run-strip.ts), to compare it before and after a change of the settings.
 import { LIMITS } from '#lib/lock/index.ts';
 import type { Strip } from '#lib/timeline/run-strip.ts';
 import { ClientSign, ink, soft } from './shapes.tsx';

@@ -49,7 +49,7 @@ test('a run that is too wide is shrunk to fit, and one that is not stays as it i
   const scenario = scenarioById('pause-no-fence');
   if (!scenario) throw new Error('the scenario is there');
   const trace = firstTrace(compile(scenario));
-  const widthAt = (zoom: number) => pictureOf(trace, scenario, zoom).width;
+  const widthAt = (zoom: number) => pictureOf(trace, compile(scenario), zoom).width;
   expect(zoomToFit(widthAt, null)).toBe(1);
   expect(zoomToFit(widthAt, 5000)).toBe(1);
   expect(widthAt(zoomToFit(widthAt, 600))).toBeLessThanOrEqual(600);

@@ -1,9 +1,12 @@
 'use client';
+
 // How a demo looks: title, picture, broken guarantees, player, and panels. demo.tsx and tuned-demo.tsx give it a run.
+
 import { type ReactNode, useDeferredValue, useId, useMemo, useRef } from 'react';
 import { RunPicture } from '#components/demo/picture/run-picture.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { worldAt } from '#lib/demo/trace-of.ts';
+import type { Backend } from '#lib/lock/index.ts';
 import { moves, type Row, rowsOf, type Scenario, type System, sentence, tokenNote } from '#lib/lock/index.ts';
 import { CROWD, crowdOf } from '#lib/timeline/crowd.ts';
 import { Crowd } from '../picture/crowd-picture.tsx';
@@ -33,6 +36,8 @@ type Veiled = { readonly title: string; readonly point: string; readonly seen: b
 
 export type DemoProps = {
   readonly scenario: Scenario;
+  /** Of the scenario and its model. */
+  readonly backend: Backend;
   /** The scenario to search in its place. */
   readonly model?: Scenario | undefined;
   readonly lead?: Lead;
@@ -70,7 +75,7 @@ export type DemoViewProps = {
   /** Opens the panel of knobs. */
   readonly unfolded?: boolean;
   /** Only on a page of its own. */
-  readonly wide?: { readonly compare: ReactNode; readonly share: (rows: readonly Row[]) => ReactNode };
+  readonly share?: ((rows: readonly Row[]) => ReactNode) | undefined;
   readonly above?: ReactNode;
   readonly lead?: Lead;
   readonly veiled?: Veiled | undefined;
@@ -88,7 +93,7 @@ export function DemoView({
   address,
   knobs,
   unfolded = false,
-  wide,
+  share,
   above,
   lead,
   veiled,
@@ -101,9 +106,9 @@ export function DemoView({
   // A run that opens at its end has not been watched yet.
   const opened = useRef(state);
   const ended = state !== opened.current && !running && cursor === trace.steps.length && isOver(trace);
-  const rows = useMemo(() => rowsOf(trace, scenario), [trace, scenario]);
+  const rows = useMemo(() => rowsOf(trace, system), [trace, system]);
   const row = rows[cursor] ?? rows[0];
-  const note = tokenNote(rows, scenario);
+  const note = tokenNote(rows, system);
   // The panels may lag a little behind while a run plays; the picture may not.
   const calm = useDeferredValue(state);
   const calmWorld = worldAt(calm);
@@ -159,7 +164,7 @@ export function DemoView({
       aria-labelledby={bare ? undefined : titleId}
       aria-label={bare ? scenario.title : undefined}
       onKeyDown={playerKeys(state, send)}
-      className={`min-w-0 ${wide ? '' : 'my-8 min-[70rem]:[.prose_&]:clear-right min-[70rem]:[.prose_&]:-mr-[15.75rem]'}`}
+      className={`min-w-0 ${share ? '' : 'my-8 min-[70rem]:[.prose_&]:clear-right min-[70rem]:[.prose_&]:-mr-[15.75rem]'}`}
     >
       {!bare && (
         <header className="mb-3">
@@ -200,10 +205,10 @@ export function DemoView({
             </span>{' '}
             {moment}
           </p>
-          {wide?.share(rows)}
+          {share?.(rows)}
         </div>
       </div>
-      {wide ? <WidePanels {...panels} compare={wide.compare} /> : <Panels {...panels} unfolded={unfolded} />}
+      {share ? <WidePanels {...panels} /> : <Panels {...panels} unfolded={unfolded} />}
       <Fold title="As text">
         <AsText title={scenario.title} rows={rows} cursor={cursor} send={send} note={note} />
       </Fold>

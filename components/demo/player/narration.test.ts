@@ -17,14 +17,14 @@ import { moveWords, shortName } from '#lib/timeline/words.ts';
 function rows(id: string) {
   const scenario = scenarioById(id);
   if (!scenario) throw new Error(`no scenario ${id}`);
-  return rowsOf(firstTrace(compile(scenario)), scenario);
+  return rowsOf(firstTrace(compile(scenario)), compile(scenario));
 }
 
 test.each(scenarios.map((scenario) => [scenario.id, scenario] as const))(
   'each step of %s is described in words',
   (_id, scenario) => {
     const trace = firstTrace(compile(scenario));
-    const said = rowsOf(trace, scenario);
+    const said = rowsOf(trace, compile(scenario));
     expect(said).toHaveLength(trace.steps.length + 1);
     for (const [index, row] of said.slice(1).entries()) {
       // A lost message has no actor.

@@ -22,7 +22,7 @@ export function Panels({ moves, program, verdict, knobs, unfolded }: PanelParts 
   );
 }
 
-export function WidePanels({ moves, program, verdict, knobs, compare }: PanelParts & { compare: ReactNode }) {
+export function WidePanels({ moves, program, verdict, knobs }: PanelParts) {
   return (
     <div className="mt-6 mb-8 grid gap-x-12 gap-y-10 lg:grid-cols-2">
       <Part title="Break it: choose what happens next">{moves}</Part>
@@ -32,9 +32,6 @@ export function WidePanels({ moves, program, verdict, knobs, compare }: PanelPar
       </Part>
       <Part title="Turn the knobs" wide>
         {knobs}
-      </Part>
-      <Part title="Compare locks" wide>
-        {compare}
       </Part>
     </div>
   );

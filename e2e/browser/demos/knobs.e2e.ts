@@ -31,30 +31,10 @@ inSharedPage('if turning one knob changes another, the page says so', async ({ p
   await expect(page).toHaveURL(/lock=redlock/);
 });
 
-test('the same pause against four locks, side by side and as a table, from one address', async ({ page, browser }) => {
-  await page.goto('/demos/pause-no-fence');
-  await ready(page);
-  for (const lock of [
-    'Redlock: a majority of independent Redis servers',
-    'PostgreSQL, a lock in the database',
-    'etcd',
-  ]) {
-    await page.getByLabel('Compare with').selectOption({ label: lock });
-    await expect(page.getByRole('heading', { name: lock })).toBeVisible();
-  }
-  await expect(page.getByLabel('Compare with')).toBeHidden();
-  const table = page.getByRole('region', { name: 'The compared runs as a table' });
-  await expect(table.getByRole('row')).toHaveCount(5);
-  await expect(table.getByRole('row', { name: /^Redis, one server/ })).toContainText('Broken');
-  await expect(table.getByRole('row', { name: /^PostgreSQL/ })).toContainText('Not broken');
-  const said = (await table.textContent()) ?? '';
-  const fresh = await (await browser.newContext()).newPage();
-  await expect(page).toHaveURL(/compare=redlock,sql,etcd/);
-  await fresh.goto(page.url());
-  await expect(fresh.getByRole('region', { name: 'The compared runs as a table' })).toHaveText(said);
-  await fresh.context().close();
-  await page.getByRole('button', { name: 'Remove etcd' }).press('Enter');
-  await expect(page).toHaveURL(/compare=redlock,sql(&|$)/);
+inSharedPage('an address that names locks to compare leads to the same demo with each', async ({ page }) => {
+  await page.goto('/demos/pause-no-fence?compare=zookeeper,etcd&at=17');
+  await page.getByRole('link', { name: 'etcd', exact: true }).click();
+  await expect(page.getByLabel('Lock', { exact: true })).toHaveValue('etcd');
 });
 
 inSharedPage('an experiment opens from its address, is broken by the search, and held by fencing', async ({ page }) => {

@@ -1,5 +1,4 @@
 // The picture of a run in a real browser: zoom by keys, wheel and fingers, unfold the nodes of a quorum, and save the picture as a file.
-import { readFile } from 'node:fs/promises';
 import { expect, type Page, test } from '@playwright/test';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { firstTrace } from '#lib/demo/trace-of.ts';
@@ -85,41 +84,6 @@ inSharedPage('the nodes of a Redlock unfold into lanes, by keyboard, and fold ag
   await fold.press('Enter');
   await expect(fold).toHaveAttribute('aria-expanded', 'false');
   expect(await height()).toBe(before);
-});
-
-inSharedPage('the saved picture has its title, its lanes and the broken guarantee', async ({ page }) => {
-  await open(page, 'pause-no-fence');
-  const saving = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Download SVG' }).click();
-  const file = await saving;
-  expect(file.suggestedFilename()).toBe('pause-no-fence.svg');
-  const text = await readFile(await file.path(), 'utf8');
-  await page.setContent(text.slice(text.indexOf('<svg')));
-  await expect(page.locator('svg > title')).toHaveText('A paused holder, no fencing');
-  await expect(page.locator('svg')).toContainText('both believe they hold the lock');
-  await expect(page.getByText('store', { exact: true })).toBeVisible();
-});
-
-inSharedPage('a quorum with unfolded nodes is saved with all of them', async ({ page }) => {
-  await open(page, 'redlock-clock-jump');
-  const saved = async () => {
-    const saving = page.waitForEvent('download');
-    await page.getByRole('button', { name: 'Download SVG' }).click();
-    return readFile(await (await saving).path(), 'utf8');
-  };
-  expect(await saved()).not.toMatch(/>redis3</);
-  await page.getByRole('button', { name: /a lane for each of the \d nodes/ }).press('Enter');
-  expect(await saved()).toMatch(/>redis3</);
-});
-
-inSharedPage('a crowd can be saved as a file too, with the number of tickets', async ({ page }) => {
-  await page.goto('/demos/seat-14a');
-  await hydrated(page.getByRole('button', { name: 'Download SVG' }));
-  const saving = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Download SVG' }).click();
-  const file = await saving;
-  expect(file.suggestedFilename()).toBe('seat-14a.svg');
-  expect(await readFile(await file.path(), 'utf8')).toContain('47 requests, 2 servers, 47 tickets sold');
 });
 
 test('the line at the current moment never covers the number of a broken guarantee, not even at the break', async ({

@@ -71,7 +71,7 @@ test('every accepted experiment runs, and each of its steps can be told', () => 
   fc.assert(
     fc.property(settings, fc.integer(), (choices, seed) => {
       const scenario = accepted(choices, 'nobody-stuck');
-      const rows = rowsOf(run(compile(scenario), seeded(seed, 0.05), 150), scenario);
+      const rows = rowsOf(run(compile(scenario), seeded(seed, 0.05), 150), compile(scenario));
       expect(rows.filter(({ what }) => /^$|undefined|NaN|\[object|1000000000000000/.test(what))).toEqual([]);
     }),
     { seed: SEED, numRuns: 120 },

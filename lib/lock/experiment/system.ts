@@ -1,6 +1,5 @@
 // Checks a scenario and creates its actors, so that a mistake shows here (problems.ts) and not in the middle of a run.
 import { backends } from '../backends/registry.ts';
-import { addBackend } from '../model/loaded.ts';
 import { assemble } from '../run/assemble.ts';
 import type { Backend, Scenario, System } from '../types/index.ts';
 import { problems } from './problems.ts';
@@ -11,6 +10,5 @@ export { boundsOf, start } from '../run/assemble.ts';
 export function compile(scenario: Scenario): System {
   const [problem] = problems(scenario);
   if (problem) throw new Error(`scenario '${scenario.id}': ${problem}`);
-  addBackend(backends[scenario.backend] as Backend);
-  return assemble(scenario);
+  return assemble(scenario, backends[scenario.backend] as Backend);
 }

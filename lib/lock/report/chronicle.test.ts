@@ -124,7 +124,7 @@ function struck(
   const made = experiment({ ...USUAL, lock, clients: 2, options }, 'no-lost-update');
   if (made.kind === 'refused') throw new Error(made.why);
   const scenario: Scenario = { ...made.scenario, faults: rules.map((rule) => ({ ...rule, atMost: 2 })) };
-  return chronicle(struckRun(scenario, faults), scenario);
+  return chronicle(struckRun(scenario, faults), compile(scenario));
 }
 const rule = (kind: FaultKind, targets: readonly NodeId[], more: Partial<FaultRule> = {}) => ({
   kind,

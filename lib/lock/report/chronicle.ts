@@ -1,8 +1,7 @@
 // Turns a run into what a picture shows: messages, leases, beliefs, pauses, accesses and faults. So no picture has to
 // read the state of a world.
-import { backendOf } from '../model/loaded.ts';
 import { optionsOf } from '../model/options.ts';
-import type { NodeId, Scenario, Trace } from '../types/index.ts';
+import type { NodeId, System, Trace } from '../types/index.ts';
 import { leasesOf } from './chronicle-leases.ts';
 import { messagesOf } from './chronicle-messages.ts';
 import type {
@@ -21,14 +20,9 @@ import { ofKind, successorOf, type TimedEvent, timedEvents, wipesDisk } from './
 
 export type * from './chronicle-types.ts';
 
-function expiresByWallClock(scenario: Scenario): boolean {
-  const backend = backendOf(scenario);
-  return backend.expiresByWallClock?.(optionsOf(scenario, backend)) ?? false;
-}
-
-/** Pass the scenario, so that a clock jump moves the end of a lease if the lock uses wall clocks. */
-export function chronicle(trace: Trace, scenario?: Scenario): Chronicle {
-  const byWallClock = scenario !== undefined && expiresByWallClock(scenario);
+/** Pass the system, so that a clock jump moves the end of a lease if the lock uses wall clocks. */
+export function chronicle(trace: Trace, system?: System): Chronicle {
+  const byWallClock = system?.backend.expiresByWallClock?.(optionsOf(system.scenario, system.backend)) ?? false;
   const events = timedEvents(trace);
   const endsAt = (trace.steps.at(-1)?.world ?? trace.start).now.$at;
   return {

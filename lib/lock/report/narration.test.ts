@@ -74,7 +74,7 @@ describe('any run of any lock under any fault', () => {
 
   test('has a row for each step, and the row describes each of its events', () => {
     for (const { scenario, trace } of traces) {
-      const rows = rowsOf(trace, scenario);
+      const rows = rowsOf(trace, compile(scenario));
       expect(rows).toHaveLength(trace.steps.length + 1);
       trace.steps.forEach(({ events, move }, index) => {
         const { what } = rows[index + 1] as Row;
@@ -94,7 +94,7 @@ describe('any run of any lock under any fault', () => {
 
   test('its sentences name the actor once', () => {
     for (const { scenario, trace } of traces) {
-      for (const row of rowsOf(trace, scenario)) {
+      for (const row of rowsOf(trace, compile(scenario))) {
         const said = sentence({ ...row, broken: [] });
         expect(said).toMatch(/\.$/);
         if (row.who === null) expect(said).toMatch(/^[A-Z“]/);
@@ -110,7 +110,8 @@ test('if a step affects several nodes, each is named', () => {
       scenario.backend === 'mutex' && trace.steps.some(({ move }) => move.label.startsWith('pause process')),
   );
   const row =
-    mutex && rowsOf(mutex.trace, mutex.scenario).find(({ who, what }) => who === 'process' && /paused/.test(what));
+    mutex &&
+    rowsOf(mutex.trace, compile(mutex.scenario)).find(({ who, what }) => who === 'process' && /paused/.test(what));
   expect(row?.what).toMatch(/^is paused until .*; [AB] is paused until/);
 });
 
@@ -118,6 +119,7 @@ test('no text says that a server knows the end of a lease if only clients time i
   const timed = traces.filter(({ scenario }) => backends[scenario.backend]?.timedByClients);
   expect(new Set(timed.map(({ scenario }) => scenario.backend)).size).toBeGreaterThan(1);
   for (const { scenario, trace } of timed) {
-    for (const { what } of rowsOf(trace, scenario)) expect(what, scenario.backend).not.toMatch(/leases the lock to/);
+    for (const { what } of rowsOf(trace, compile(scenario)))
+      expect(what, scenario.backend).not.toMatch(/leases the lock to/);
   }
 });

@@ -2,12 +2,12 @@
 // timeline. It uses only moves and events, never the state of a node.
 import { answerOf } from '../client/program-state.ts';
 import { takesTwoLocks } from '../client/two-locks.ts';
-import { backendOf } from '../model/loaded.ts';
 import { optionsOf } from '../model/options.ts';
 import { isMessage } from '../model/pending.ts';
 import { FOREVER } from '../model/time.ts';
 import { nameInWords, outcomeWords } from '../model/words.ts';
 import type {
+  Backend,
   Cut,
   Fault,
   Fence,
@@ -19,6 +19,7 @@ import type {
   Rate,
   Scenario,
   Step,
+  System,
   Trace,
   World,
 } from '../types/index.ts';
@@ -34,21 +35,20 @@ export type Row = {
   readonly broken: readonly { readonly property: PropertyId; readonly words: string }[];
 };
 
-export function rowsOf(trace: Trace, scenario: Scenario): readonly Row[] {
+export function rowsOf(trace: Trace, system: System): readonly Row[] {
   const first: Row = { position: 0, at: trace.start.now.$at, who: null, what: 'Start', token: null, broken: [] };
   return [
     first,
     ...trace.steps.map((step, index) => {
       const before = index === 0 ? trace.start : (trace.steps[index - 1] as Step).world;
       const broken = trace.violations.filter((violation) => violation.step === index);
-      return { position: index + 1, at: step.at.$at, ...tell(step, before, scenario), broken };
+      return { position: index + 1, at: step.at.$at, ...tell(step, before, system), broken };
     }),
   ];
 }
 
 /** Says where the tokens come from if the lock has none of its own, so that readers do not think that Redis has fencing tokens. */
-export function tokenNote(rows: readonly Row[], scenario: Scenario): string | null {
-  const backend = backendOf(scenario);
+export function tokenNote(rows: readonly Row[], { scenario, backend }: System): string | null {
   const counter = backend.ownCounter?.(optionsOf(scenario, backend)) ?? null;
   if (counter === null || rows.every(({ token }) => token === null)) return null;
   return `This lock has no token of its own. The demo adds one with ${counter}.`;
@@ -62,14 +62,14 @@ export function sentence(row: Row): string {
 
 type Clause = { readonly subject: NodeId | null; readonly words: string };
 
-function tell(step: Step, before: World, scenario: Scenario): Pick<Row, 'who' | 'what' | 'token'> {
+function tell(step: Step, before: World, { scenario, backend }: System): Pick<Row, 'who' | 'what' | 'token'> {
   const { move, world, events } = step;
   const taken = move.kind === 'take' ? before.pending.find(({ id }) => id === move.id) : undefined;
   const fault = move.kind === 'fault' ? move.fault : null;
   const who = taken?.to ?? (fault && struckBy(fault));
   const clauses: Clause[] = taken ? [{ subject: who, words: takenWords(taken, before, world) }] : [];
   for (const event of events)
-    clauses.push(...eventClauses(event, { scenario, taken, fault, label: move.label, world }));
+    clauses.push(...eventClauses(event, { scenario, backend, taken, fault, label: move.label, world }));
   for (const message of vanished(before, step)) {
     clauses.push({ subject: null, words: `${quoted(message)} is lost too` });
   }
@@ -139,6 +139,7 @@ function quoted({ name, to, input }: { name: string; to: NodeId; input: { from: 
 
 type StepContext = {
   readonly scenario: Scenario;
+  readonly backend: Backend;
   readonly taken: Pending | undefined;
   readonly fault: Fault | null;
   readonly label: string;
@@ -180,16 +181,16 @@ function eventWords(event: LockEvent, context: StepContext): string | null {
       return 'stops believing that it holds the lock';
     case 'granted':
       if (event.until.$at >= FOREVER) return `gives ${lockName(event.key, context)} to ${event.who}`;
-      if (isTimedByClients(context.scenario)) return `records ${event.who} as the holder and does not time the lease`;
+      if (context.backend.timedByClients) return `records ${event.who} as the holder and does not time the lease`;
       return `leases ${lockName(event.key, context)} to ${event.who} until ${event.until.$at} ms${isOff(context.world, event.server) ? ' on its own clock' : ''}`;
     case 'removed':
       return event.how === 'evict' ? 'runs out of memory' : 'gets an operator’s order to break the lock';
     case 'freed':
       if (context.fault?.kind === 'evict') return `evicts ${event.whose}’s lock`;
       if (context.fault?.kind === 'break') return `drops ${event.whose}’s lock`;
-      if (event.by === null && isTimedByClients(context.scenario))
+      if (event.by === null && context.backend.timedByClients)
         return `lets ${event.whose}’s record be replaced, because it has not changed while the next client waited`;
-      if (event.by === null) return `finds that ${event.whose}’s ${endedWords(context.scenario)}`;
+      if (event.by === null) return `finds that ${event.whose}’s ${endedWords(context)}`;
       return event.rightful
         ? `deletes ${event.whose}’s lock`
         : `deletes ${event.whose}’s lock at ${event.by}’s request`;
@@ -233,12 +234,7 @@ function lockName(key: string, { scenario }: StepContext): string {
   return Object.values(scenario.clients).some(takesTwoLocks) ? `the lock “${key}”` : 'the lock';
 }
 
-function isTimedByClients(scenario: Scenario): boolean {
-  return backendOf(scenario).timedByClients ?? false;
-}
-
-function endedWords(scenario: Scenario): string {
-  const backend = backendOf(scenario);
+function endedWords({ scenario, backend }: StepContext): string {
   const what = backend.endsWith?.(optionsOf(scenario, backend)) ?? 'lease';
   return what === 'lease' ? 'lease has expired' : `${what} has ended`;
 }

@@ -2,12 +2,11 @@
 // the course, so a browser does not have to load the checks for them.
 import { programActor } from '../client/program.ts';
 import { takesTwoLocks, twoLocks } from '../client/two-locks.ts';
-import { backendOf } from '../model/loaded.ts';
 import { optionsOf } from '../model/options.ts';
 import { RESOURCE, resourceActor } from '../model/resource.ts';
 import { ZERO } from '../model/time.ts';
 import { observersOf } from '../properties/index.ts';
-import type { Actor, Bounds, Json, NodeId, NodeState, Scenario, System, World } from '../types/index.ts';
+import type { Actor, Backend, Bounds, Json, NodeId, NodeState, Scenario, System, World } from '../types/index.ts';
 import { begin } from './step.ts';
 
 const DEFAULT_BOUNDS: Bounds = { states: 300_000, depth: 200, timing: 'corners' };
@@ -16,9 +15,8 @@ export function boundsOf(scenario: Scenario): Bounds {
   return { ...DEFAULT_BOUNDS, ...scenario.bounds };
 }
 
-/** Use this only for scenarios of the course whose backend is loaded (loaded.ts). For any other, `compile` finds its mistakes first. */
-export function assemble(scenario: Scenario): System {
-  const backend = backendOf(scenario);
+/** Only for scenarios of the course. For any other, `compile` finds its mistakes first. */
+export function assemble(scenario: Scenario, backend: Backend): System {
   const options = optionsOf(scenario, backend);
   const dataInside = backend.holdsData?.(options) ?? false;
   const actors: { [id: NodeId]: Actor } = {};

@@ -46,7 +46,8 @@ export function* attack(target: Target, design: Design): Generator<Search, Attac
 }
 
 function explain(model: Model, threat: ThreatId, scenario: Scenario, run: Broken['run']): Broken {
-  const story = chronicle(replay(compile(scenario), run.script), scenario);
+  const system = compile(scenario);
+  const story = chronicle(replay(system, run.script), system);
   const finding: Finding = { ...run, target: model.target, threat, story };
   return {
     kind: 'broken',

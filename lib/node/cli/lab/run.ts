@@ -31,7 +31,7 @@ export function runCommand(flags: Flags, print: Print): void {
     const { index, label, why, offered } = trace.stuck;
     throw new Mistake(`move ${index + 1} of the script, '${label}', is ${why}; possible moves: ${offered.join(' | ')}`);
   }
-  const rows = rowsOf(trace, scenario);
+  const rows = rowsOf(trace, system);
   if (flags.json) {
     const { violations } = trace;
     const told = { scenario: scenario.id, hash: traceHash(trace), broken: violations, script: scriptOf(trace), rows };

@@ -1,8 +1,8 @@
 'use client';
 // Keeps the address of the page up to date with the demo, and has buttons to copy the link or the run as text.
-import { type ReactNode, useEffect, useRef, useState } from 'react';
-import type { DemoState } from '#components/demo/player/use-demo.ts';
+import { useEffect, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
+import type { DemoState } from '../player/use-demo.ts';
 
 type Copied = 'nothing' | 'link' | 'text' | 'link failed' | 'text failed';
 
@@ -25,7 +25,6 @@ export function CopyLink({
   turned,
   address,
   text,
-  children,
 }: {
   state: DemoState;
   /** Changes whenever a setting changes. */
@@ -33,8 +32,6 @@ export function CopyLink({
   /** Computes the path and query of the current run. */
   address: () => string;
   text: (address: string) => string;
-  /** Other buttons, such as the one for a download. */
-  children?: ReactNode;
 }) {
   const [copied, setCopied] = useState<Copied>('nothing');
   const { trace, cursor, running } = state;
@@ -69,7 +66,6 @@ export function CopyLink({
       <Button size="small" onClick={() => copy('text')}>
         Copy as text
       </Button>
-      {children}
       <span className="text-muted empty:absolute not-empty:ml-1" aria-live="polite">
         {SAID[copied]}
       </span>

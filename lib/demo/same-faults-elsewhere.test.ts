@@ -1,8 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
-import { baseOf, type Setting, turn } from '#lib/demo/knobs-setting.ts';
-import { sameFaults, scheduleOf } from '#lib/demo/same-faults-elsewhere.ts';
-import { continueNaturally, firstTrace, replayScript } from '#lib/demo/trace-of.ts';
 import {
   compile,
   experiment,
@@ -17,7 +14,10 @@ import {
   traceHash,
   USUAL,
 } from '#lib/lock/index.ts';
-import { comparedOf, endOf, stripOf } from '#lib/timeline/run-strip.ts';
+import { endOf, runSummary, stripOf } from '#lib/timeline/run-strip.ts';
+import { baseOf, type Setting, turn } from './knobs-setting.ts';
+import { sameFaults, scheduleOf } from './same-faults-elsewhere.ts';
+import { continueNaturally, firstTrace, replayScript } from './trace-of.ts';
 
 const paused = scenarioById('pause-no-fence') as Scenario;
 
@@ -140,12 +140,12 @@ describe('a strip', () => {
 
 test('the summary of a run says what happened in it', () => {
   const system = compile(paused);
-  const broken = comparedOf(system, firstTrace(system));
+  const broken = runSummary(system, firstTrace(system));
   expect(broken).toMatchObject({ broken: true, clients: 2, done: 2, refused: 0 });
   expect(broken.sentence).toMatch(/both believe they hold the lock/);
-  const quiet = comparedOf(system, continueNaturally(system, []));
+  const quiet = runSummary(system, continueNaturally(system, []));
   expect(quiet).toMatchObject({ broken: false, done: 2 });
   expect(quiet.sentence).toBe('Nothing is broken.');
   const fenced = compile(scenarioById('pause-fence-seal') as Scenario);
-  expect(comparedOf(fenced, firstTrace(fenced)).refused).toBeGreaterThan(0);
+  expect(runSummary(fenced, firstTrace(fenced)).refused).toBeGreaterThan(0);
 });
