@@ -12,7 +12,7 @@ export function watchPosts(listener: Listener): () => void {
     if (options?.method !== 'POST') return response;
     if (response.ok) listener(null);
     else if (response.status === 429) listener('limited');
-    else if (response.status === 404 && !response.url.includes('/api/')) listener('outdated');
+    else if ([404, 409].includes(response.status) && !response.url.includes('/api/')) listener('outdated');
     return response;
   };
   return () => {

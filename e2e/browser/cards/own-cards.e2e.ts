@@ -70,7 +70,7 @@ test('a visitor’s note and miss, made offline, are sent by the next page', asy
   await page.locator(place).getByRole('button').click();
   await context.setOffline(true);
   await page.keyboard.insertText('The <store> checks.');
-  await expect(page.getByText('Kept on this device')).toBeVisible();
+  await expect(page.getByText('Kept on this device until')).toBeVisible();
   const quiz = page.getByRole('region', { name: 'Which value makes a reliable fencing token?' });
   await quiz.getByRole('radio', { name: /clock/ }).check();
   for (const name of ['Check', 'Make it a card']) await quiz.getByRole('button', { name }).click();
