@@ -14,7 +14,7 @@ import { namedLevels } from '#lib/node/course/path.ts';
 import { namesOfCourse } from '#lib/node/course/plan-names.ts';
 import { changedLessons } from '#lib/node/server/lessons/reading.ts';
 import { dueCount } from '#lib/node/server/plan/due-cards.ts';
-import { type Tonight, tonightOf } from '#lib/node/server/plan/tonight.ts';
+import { loadTonight, type Tonight } from '#lib/node/server/plan/tonight.ts';
 import { isReturning } from '#lib/node/server/progress/progress.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
@@ -39,7 +39,7 @@ export default async function HomePage() {
   const day = await learnerDay(now);
   const changed = await changedLessons(who.id);
   if (settings) {
-    const tonight = await tonightOf(who.id, now, day, namedLevels);
+    const tonight = await loadTonight(who.id, now, day, namedLevels);
     return (
       <>
         <NewDay today={day} />

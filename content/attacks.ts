@@ -2,7 +2,7 @@
 import type { Target, ThreatId } from '#lib/practice/attack/target.ts';
 
 /** The threats to a read that is followed by a write. */
-const WRITES: readonly ThreatId[] = ['race', 'pause', 'overrun', 'crash', 'failover'];
+const writes: readonly ThreatId[] = ['race', 'pause', 'overrun', 'crash', 'failover'];
 
 export const targets: Readonly<Record<string, Target>> = {
   booking: {
@@ -14,7 +14,7 @@ export const targets: Readonly<Record<string, Target>> = {
     guarantee: 'Each seat is sold at most once.',
     property: 'no-double-effect',
     harm: 'seat 14A was sold twice',
-    threats: ['long-hold', ...WRITES],
+    threats: ['long-hold', ...writes],
     accepts: ['conditional', 'unique', 'token'],
     transactional: true,
     workSeconds: 600,
@@ -72,7 +72,7 @@ export const targets: Readonly<Record<string, Target>> = {
     guarantee: 'No coordinator overwrites a newer assignment.',
     property: 'no-lost-update',
     harm: 'one assignment overwrote the other',
-    threats: WRITES,
+    threats: writes,
     accepts: ['token', 'conditional'],
     remedy: {
       words: 'I elect through etcd and send its revision as a fencing token. The store refuses a lower one.',
@@ -158,7 +158,7 @@ export const targets: Readonly<Record<string, Target>> = {
     guarantee: 'No worker overwrites a newer manifest.',
     property: 'no-lost-update',
     harm: 'one manifest overwrote the other',
-    threats: WRITES,
+    threats: writes,
     accepts: ['conditional', 'token'],
     workSeconds: 240,
     remedy: {
@@ -220,7 +220,7 @@ export const targets: Readonly<Record<string, Target>> = {
     guarantee: 'The last room of a night is booked once.',
     property: 'no-double-effect',
     harm: 'two guests got the last room',
-    threats: ['long-hold', ...WRITES],
+    threats: ['long-hold', ...writes],
     accepts: ['conditional', 'unique', 'token'],
     transactional: true,
     workSeconds: 600,
@@ -281,7 +281,7 @@ export const targets: Readonly<Record<string, Target>> = {
     guarantee: 'Each job has one result, and a crash does not block it.',
     property: 'no-double-effect',
     harm: 'the job has two results',
-    threats: WRITES,
+    threats: writes,
     accepts: ['token', 'conditional', 'unique'],
     ambiguous: ['conditional'],
     usualLock: 'lease-row',
@@ -342,7 +342,7 @@ export const targets: Readonly<Record<string, Target>> = {
     guarantee: 'The last item is sold once.',
     property: 'no-double-effect',
     harm: 'the last item was sold twice',
-    threats: ['long-hold', ...WRITES],
+    threats: ['long-hold', ...writes],
     accepts: ['conditional', 'unique', 'token'],
     transactional: true,
     workSeconds: 300,
@@ -369,7 +369,7 @@ export const targets: Readonly<Record<string, Target>> = {
     guarantee: 'No change to a balance is lost.',
     property: 'no-lost-update',
     harm: 'one debit vanished from the balance',
-    threats: WRITES,
+    threats: writes,
     accepts: ['conditional', 'atomic', 'token'],
     transactional: true,
     remedy: {

@@ -22,7 +22,7 @@ const constant = (system: string, what: string, value: number, unit: string, cit
 
 const detail = (...of: Parameters<typeof constant>): Constant => ({ ...constant(...of), detail: true });
 
-export const CONSTANTS = {
+export const constants = {
   redlockNodes: detail('Redlock', 'nodes in the documentation’s example', 5, 'nodes', 'redis-locks'),
   redlockMajority: detail('Redlock', 'majority of five', 3, 'nodes', 'redis-locks'),
   redlockLeastWait: detail('Redlock', 'shortest wait for one node, with a TTL of 10 s', 5, 'ms', 'redis-locks'),

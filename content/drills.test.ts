@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { otherNumbers, sumOf } from '#lib/quiz/drill.ts';
-import { CONSTANTS } from './constants.ts';
+import { constants } from './constants.ts';
 import { drills } from './drills.ts';
 import { sourceByKey } from './sources.ts';
 
@@ -75,7 +75,7 @@ describe('the numeric drills', () => {
   });
 
   test('each names existing sources, and so does each constant', () => {
-    const cites = [...drills.flatMap(({ cites }) => cites), ...Object.values(CONSTANTS).map(({ cite }) => cite)];
+    const cites = [...drills.flatMap(({ cites }) => cites), ...Object.values(constants).map(({ cite }) => cite)];
     expect(cites.filter((key) => !sourceByKey(key))).toEqual([]);
   });
 });

@@ -1,7 +1,7 @@
 // Numeric drills: calculations that an interviewer may ask for, with the working. Each can be repeated with other numbers, so that the
 // answer cannot be learnt by heart. Without a seed it is the course's own example.
 import { type Drill, ms, s } from '#lib/quiz/drill.ts';
-import { CONSTANTS } from './constants.ts';
+import { constants } from './constants.ts';
 import { formulaDrills } from './drills-by-formula.ts';
 
 const mainDrills: readonly Drill[] = [
@@ -120,7 +120,7 @@ const mainDrills: readonly Drill[] = [
     lesson: 'etcd',
     cites: ['etcd-src'],
     make: (pick) => {
-      const ttl = pick(CONSTANTS.etcdSessionTtl.value, 30, 15, 90);
+      const ttl = pick(constants.etcdSessionTtl.value, 30, 15, 90);
       return {
         question: `An etcd session has a TTL of ${s(ttl)}. How long after a reply does the Go client send the next keepalive?`,
         asked: [{ label: 'Period', answer: ttl / 3, unit: 's' }],
@@ -149,8 +149,8 @@ const mainDrills: readonly Drill[] = [
     lesson: 'kubernetes-lease',
     cites: ['clientgo-le'],
     make: (pick) => {
-      const retry = pick(CONSTANTS.clientGoRetry.value, 3, 4, 5);
-      const renew = pick(CONSTANTS.clientGoRenewDeadline.value, 15, 20, 30);
+      const retry = pick(constants.clientGoRetry.value, 3, 4, 5);
+      const renew = pick(constants.clientGoRenewDeadline.value, 15, 20, 30);
       return {
         question: `A client-go leader has a retry period of ${s(retry)} and a renew deadline of ${s(renew)}. Without pauses, how long after its last renewal does it stop, at most?`,
         asked: [{ label: 'Latest stop', answer: retry + renew, unit: 's' }],
@@ -167,7 +167,7 @@ const mainDrills: readonly Drill[] = [
     lesson: 'kubernetes-lease',
     cites: ['clientgo-le'],
     make: (pick) => {
-      const retry = pick(CONSTANTS.clientGoRetry.value, 5, 3, 4);
+      const retry = pick(constants.clientGoRetry.value, 5, 3, 4);
       const most = Number((retry * 2.2).toFixed(1));
       return {
         question: `The retry period is ${s(retry)} with a jitter factor of 1.2: up to 1.2 times the period is added to it. What are a follower’s shortest and longest waits between checks of the Lease?`,
@@ -185,7 +185,7 @@ const mainDrills: readonly Drill[] = [
     lesson: 'leases',
     cites: ['redisson-src'],
     make: (pick) => {
-      const timeout = pick(CONSTANTS.redissonWatchdog.value, 45, 60, 15);
+      const timeout = pick(constants.redissonWatchdog.value, 45, 60, 15);
       return {
         question: `Redisson’s lockWatchdogTimeout is ${s(timeout)}. How often does the watchdog renew the lock?`,
         asked: [{ label: 'Every', answer: timeout / 3, unit: 's' }],
@@ -199,8 +199,8 @@ const mainDrills: readonly Drill[] = [
     lesson: 'consul',
     cites: ['consul-session-ttl', 'consul-sessions'],
     make: (pick) => {
-      const ttl = pick(CONSTANTS.consulLockTtl.value, 10, 30, 20, 40);
-      const delay = pick(CONSTANTS.consulLockDelay.value, 5, 30, 10);
+      const ttl = pick(constants.consulLockTtl.value, 10, 30, 20, 40);
+      const delay = pick(constants.consulLockDelay.value, 5, 30, 10);
       return {
         question: `A Consul session has a ${s(ttl)} TTL and a ${s(delay)} lock-delay. The holder renews, then crashes. If Consul keeps its leader, how long until the lock is free?`,
         asked: [{ label: 'Wait', answer: 2 * ttl + delay, unit: 's' }],
@@ -214,7 +214,7 @@ const mainDrills: readonly Drill[] = [
     lesson: 'dynamodb',
     cites: ['ddb-lock'],
     make: (pick) => {
-      const lease = pick(CONSTANTS.dynamodbLease.value, 10, 30);
+      const lease = pick(constants.dynamodbLease.value, 10, 30);
       const late = pick(0, 5, 12);
       return {
         question:

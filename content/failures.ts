@@ -15,9 +15,9 @@ export type Failure = {
 };
 
 const plain: Choices = { ...USUAL, recheck: false, network: [1, 1], timing: 'corners', maxStates: 600_000 };
-const LEASE = plain.ttl;
+const lease = plain.ttl;
 /** Longer than any lease here. */
-const LONG = 2 * LEASE;
+const long = 2 * lease;
 
 export const failures: readonly Failure[] = [
   {
@@ -32,14 +32,14 @@ export const failures: readonly Failure[] = [
     title: 'Process pause longer than the lease',
     effect: 'A holder wakes up after its lease expires and overwrites the next holder’s update.',
     breaks: 'no-lost-update',
-    choices: { ...plain, faults: [{ kind: 'pause', atMost: 1, lasts: LONG }] },
+    choices: { ...plain, faults: [{ kind: 'pause', atMost: 1, lasts: long }] },
   },
   {
     id: 'F3',
     title: 'Delayed packet',
     effect: 'A write that was sent in time arrives after the next holder’s write.',
     breaks: 'no-lost-update',
-    choices: { ...plain, faults: [{ kind: 'delay', atMost: 1, lasts: LONG }] },
+    choices: { ...plain, faults: [{ kind: 'delay', atMost: 1, lasts: long }] },
   },
   {
     id: 'F4',
@@ -59,7 +59,7 @@ export const failures: readonly Failure[] = [
       ...plain,
       lock: 'redlock',
       options: { replicas: 3 },
-      faults: [{ kind: 'clockJump', atMost: 1, target: 'redis3', lasts: LONG }],
+      faults: [{ kind: 'clockJump', atMost: 1, target: 'redis3', lasts: long }],
     },
   },
   {
@@ -104,7 +104,7 @@ export const failures: readonly Failure[] = [
     effect: 'A holder that overran its lease deletes its successor’s lock.',
     breaks: 'only-owner-releases',
     // It must wake up while its successor is still working.
-    choices: { ...plain, release: 'blind', faults: [{ kind: 'pause', atMost: 1, lasts: LEASE + 3 }] },
+    choices: { ...plain, release: 'blind', faults: [{ kind: 'pause', atMost: 1, lasts: lease + 3 }] },
   },
   {
     id: 'F10',
@@ -118,7 +118,7 @@ export const failures: readonly Failure[] = [
       renew: 'third',
       onLost: 'ignore',
       hold: 50,
-      faults: [{ kind: 'partition', atMost: 1, lasts: LONG }],
+      faults: [{ kind: 'partition', atMost: 1, lasts: long }],
     },
   },
   {
@@ -150,7 +150,7 @@ export const failures: readonly Failure[] = [
     title: 'The fencing gap',
     effect: 'The store accepts an old token, since it has not yet seen the new one.',
     breaks: 'no-lost-update',
-    choices: { ...plain, fence: 'writes', faults: [{ kind: 'pause', atMost: 2, lasts: LONG }] },
+    choices: { ...plain, fence: 'writes', faults: [{ kind: 'pause', atMost: 2, lasts: long }] },
   },
   {
     id: 'F14',
@@ -186,7 +186,7 @@ export const failures: readonly Failure[] = [
       renew: 'third',
       hold: 20,
       options: { recheckOwnKey: false },
-      faults: [{ kind: 'pause', atMost: 1, target: 'B', lasts: LONG }],
+      faults: [{ kind: 'pause', atMost: 1, target: 'B', lasts: long }],
     },
   },
 ];

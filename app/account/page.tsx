@@ -3,7 +3,7 @@ import Link from 'next/link';
 import { redirect } from 'next/navigation';
 import { SignOutButton } from '#components/account/sign-out-button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { countsOf } from '#lib/node/server/progress/progress.ts';
+import { loadCounts } from '#lib/node/server/progress/progress.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
@@ -25,7 +25,7 @@ export default async function AccountPage({ searchParams }: { searchParams: Prom
   if (!who || who.guest) redirect('/sign-in');
   const now = Date.now();
   const [state, settings] = await Promise.all([
-    learnerDay(now).then((day) => countsOf(who.id, day)),
+    learnerDay(now).then((day) => loadCounts(who.id, day)),
     findSettings(who.id),
   ]);
   const news = newsIn(await searchParams);

@@ -4,7 +4,7 @@ import { lockLines } from '#components/lessons/cheat-sheet-locks.ts';
 import { PrintButton } from '#components/lessons/print-button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { CONSTANTS } from '#content/constants.ts';
+import { constants } from '#content/constants.ts';
 import { wizard } from '#content/wizard.ts';
 import { recallTable } from '#lib/node/course/cards.ts';
 import { debateInShort, decisionQuestions, threeMistakes } from '#lib/node/course/cheat-sheet.ts';
@@ -113,7 +113,7 @@ export default function CheatSheetPage() {
         <Part title="Numbers">
           <table>
             <tbody>
-              {Object.values(CONSTANTS)
+              {Object.values(constants)
                 .filter(({ detail }) => !detail)
                 .map(({ system, what, value, unit }) => (
                   <tr key={`${system} ${what}`}>

@@ -8,18 +8,18 @@ import { PageHeader } from '#components/ui/page-header.tsx';
 import { firstDemos } from '#content/scenarios/catalogue/catalogue.ts';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import type { DemoQuery } from '#lib/demo/demo-url.ts';
-import { FAULTS, LOCK_TITLES } from '#lib/demo/knobs-words.ts';
+import { faultTexts, lockTitles } from '#lib/demo/knobs-words.ts';
 import { count, type FaultKind, type Scenario } from '#lib/lock/index.ts';
 import {
-  BREAKS,
+  breakTitles,
   type Chosen,
   chosenFrom,
-  FACETS,
   type Facet,
+  facetNames,
   facetsOf,
   matches,
-  NOTHING,
-  USES,
+  nothing,
+  useTitles,
   valuesOf,
 } from '#lib/node/course/demo-facets.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
@@ -29,14 +29,14 @@ export const metadata: Metadata = {
   description: 'Step through a simulation of each lock and try to break it.',
 };
 
-const OTHERS = [
+const others = [
   ['/demos/break', 'Break it', 'Choose what happens next and try to break a guarantee.'],
   ['/demos/fix', 'Fix it', 'Change a broken lock’s settings until the search finds no failure.'],
   ['/demos/matrix', 'The matrix', 'See which faults break which locks, and how.'],
   ['/demos/experiment', 'Your own experiment', 'Choose a lock, a lease and some faults, then search for a failure.'],
 ] as const;
 
-const ASKED: { readonly [facet in Facet]: { readonly title: string; readonly any: string } } = {
+const asked: { readonly [facet in Facet]: { readonly title: string; readonly any: string } } = {
   lock: { title: 'Lock', any: 'Any lock' },
   use: { title: 'Use case', any: 'Any use case' },
   fault: { title: 'What goes wrong', any: 'Anything' },
@@ -67,7 +67,7 @@ export default async function DemosPage({ searchParams }: { searchParams: Promis
         <h2 id="all" className="mb-3 font-serif text-2xl font-[620]">
           All demos
         </h2>
-        <DemoFilter action="/demos" choices={FACETS.map((facet) => choiceOf(facet, chosen))} />
+        <DemoFilter action="/demos" choices={facetNames.map((facet) => choiceOf(facet, chosen))} />
         <p role="status" className="mt-4 mb-8 min-h-6 text-sm text-muted">
           {some ? (
             <>
@@ -142,7 +142,7 @@ function Others() {
         More to try
       </h2>
       <ul>
-        {OTHERS.map(([href, name, what]) => (
+        {others.map(([href, name, what]) => (
           <li key={href} className="border-b border-line">
             <Link href={href} className="group block py-3 text-ink no-underline">
               <span className="font-semibold text-accent underline-offset-4 group-hover:underline">{name}</span>
@@ -158,7 +158,7 @@ function Others() {
 function Demo({ scenario }: { scenario: Scenario }) {
   const { id, title, point } = scenario;
   const { lock, breaks } = facetsOf(scenario);
-  const holds = breaks.includes(NOTHING);
+  const holds = breaks.includes(nothing);
   return (
     <li className="border-b border-line">
       <Link
@@ -170,11 +170,11 @@ function Demo({ scenario }: { scenario: Scenario }) {
           <span className="font-serif text-xl font-[580] group-hover:underline">{title}</span>
           <span className="mt-0.5 block text-muted">{point}</span>
           <span className="mt-1 block text-sm text-muted">
-            {LOCK_TITLES[lock[0] ?? '']}
+            {lockTitles[lock[0] ?? '']}
             {' · '}
             <span className={holds ? 'text-held' : 'text-broken'}>
               <span aria-hidden="true">{holds ? '✓ ' : '✗ '}</span>
-              {holds ? 'holds' : breaks.map((property) => (BREAKS[property] ?? property).toLowerCase()).join(', ')}
+              {holds ? 'holds' : breaks.map((property) => (breakTitles[property] ?? property).toLowerCase()).join(', ')}
             </span>
           </span>
         </span>
@@ -191,7 +191,7 @@ function choiceOf(facet: Facet, chosen: Chosen) {
   const left = (value: string) => scenarios.filter((one) => matches(one, { ...chosen, [facet]: value })).length;
   return {
     name: facet,
-    ...ASKED[facet],
+    ...asked[facet],
     now: chosen[facet] ?? '',
     values: valuesOf(scenarios, facet).map((value) => ({ value, text: `${nameOf(facet, value)} (${left(value)})` })),
   };
@@ -200,12 +200,12 @@ function choiceOf(facet: Facet, chosen: Chosen) {
 function nameOf(facet: Facet, value: string): string {
   switch (facet) {
     case 'lock':
-      return LOCK_TITLES[value] ?? value;
+      return lockTitles[value] ?? value;
     case 'use':
-      return USES[value as keyof typeof USES];
+      return useTitles[value as keyof typeof useTitles];
     case 'fault':
-      return FAULTS[value as FaultKind][0];
+      return faultTexts[value as FaultKind][0];
     case 'breaks':
-      return BREAKS[value] ?? value;
+      return breakTitles[value] ?? value;
   }
 }

@@ -5,7 +5,7 @@ import { SetupForm } from '#components/plan/setup-form.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { namedLevels } from '#lib/node/course/path.ts';
 import { namesOfCourse } from '#lib/node/course/plan-names.ts';
-import { progressOf } from '#lib/node/server/plan/plan.ts';
+import { loadProgress } from '#lib/node/server/plan/plan.ts';
 import { eveningToPlan } from '#lib/node/server/plan/tonight.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
@@ -29,7 +29,7 @@ export async function Setup() {
   const { kept = [] } = stored ?? {};
   // On the day of the interview the plan stays on that day.
   const from = who && settings.interview !== day.date ? await eveningToPlan(who.id, now, day) : { now, day };
-  const progress = await progressOf(who?.id ?? noUser, from.now, from.day, { kept, levels: namedLevels });
+  const progress = await loadProgress(who?.id ?? noUser, from.now, from.day, { kept, levels: namedLevels });
   return (
     <>
       <NewDay today={day} />

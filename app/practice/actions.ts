@@ -9,19 +9,13 @@ import { questionById } from '#lib/node/course/practice/questions.ts';
 import { storeAttempt } from '#lib/node/server/practice/attempts.ts';
 import { saveTicks } from '#lib/node/server/practice/inputs.ts';
 import { action } from '#lib/node/server/session/action.ts';
-import {
-  longestNotes,
-  longestReason,
-  longestUseCase,
-  parseBlanks,
-  parseSeconds,
-} from '#lib/practice/template/blanks-url.ts';
+import { maxNotes, maxReason, maxUseCase, parseBlanks, parseSeconds } from '#lib/practice/template/blanks-url.ts';
 import { type Blanks, blankNames, costIds, fencingIds, lockIds, outageIds } from '#lib/practice/template/template.ts';
 
 // Every message is a whole sentence for the learner. Input that our forms cannot send gets one message for all cases.
 const odd = 'The server could not read the form. Reload the page and try again.';
 const blank = z.literal('');
-const spoken = (name: string, longest: number) =>
+const textField = (name: string, longest: number) =>
   z.string(odd).max(longest, `${name} can have at most ${longest} characters.`).default('');
 const duration = (name: string, atLeast: number) =>
   z
@@ -38,16 +32,16 @@ const answer = z
     {
       id: z.uuid(odd),
       questionId: z.string(odd).min(1, odd).max(80, odd),
-      useCase: spoken('The use case', longestUseCase),
+      useCase: textField('The use case', maxUseCase),
       cost: z.union([z.enum(costIds), blank], odd).default(''),
-      check: spoken('The check', longestReason),
+      check: textField('The check', maxReason),
       lock: z.union([z.enum(lockIds), blank], odd).default(''),
-      reason: spoken('The reason', longestReason),
+      reason: textField('The reason', maxReason),
       ttl: duration('The TTL', 0.01),
       heartbeat: duration('The heartbeat', 0),
       fencing: z.union([z.enum(fencingIds), blank], odd).default(''),
       outage: z.union([z.enum(outageIds), blank], odd).default(''),
-      notes: spoken('Your notes', longestNotes),
+      notes: textField('Your notes', maxNotes),
       seconds: z.coerce.number().int().min(0).max(86_400).catch(0),
     },
     odd,

@@ -17,10 +17,10 @@ import { lessonAsking } from '#lib/node/course/lessons.ts';
 import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
 import { interviewCourse } from '#lib/node/course/topics.ts';
-import { deckOf } from '#lib/node/server/plan/due-cards.ts';
-import { planOf } from '#lib/node/server/plan/plan.ts';
+import { loadDeck } from '#lib/node/server/plan/due-cards.ts';
+import { loadPlan } from '#lib/node/server/plan/plan.ts';
 import { eveningToPlan } from '#lib/node/server/plan/tonight.ts';
-import { type ReadinessNow, readinessOf } from '#lib/node/server/progress/readiness.ts';
+import { loadReadiness, type ReadinessNow } from '#lib/node/server/progress/readiness.ts';
 import { answersWithSureness } from '#lib/node/server/quiz/quiz-answers.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
@@ -48,11 +48,11 @@ export default async function ProgressPage() {
   const course = interviewCourse(await findDepth(who.id));
   const from = await eveningToPlan(who.id, now, day);
   const [ready, { settings, plan }, predictions, answers, deck, won] = await Promise.all([
-    readinessOf(who.id, course, now, day),
-    planOf(who.id, from.now, from.day),
+    loadReadiness(who.id, course, now, day),
+    loadPlan(who.id, from.now, from.day),
     listPredictions(who.id),
     answersWithSureness(who.id),
-    deckOf(who.id, day),
+    loadDeck(who.id, day),
     listLevelsWon(who.id),
   ]);
   const judged = [...predictions, ...answers];

@@ -13,7 +13,7 @@ import { readSlugs } from '#lib/node/server/progress/progress.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import type { Query } from '#lib/query.ts';
-import { COUNTS, fromAddress, MAX_ROUND_SEED, type RoundAddress, toAddress } from '#lib/quiz/address.ts';
+import { counts, fromAddress, maxRoundSeed, type RoundAddress, toAddress } from '#lib/quiz/address.ts';
 
 export const metadata: Metadata = {
   title: 'Quiz',
@@ -61,7 +61,7 @@ export default async function QuizPage({ searchParams }: Props) {
           seed: null,
           of: round.only ? null : round.of,
           only: null,
-          count: Math.max(round.count, COUNTS[0]),
+          count: Math.max(round.count, counts[0]),
         })}
       />
     </article>
@@ -70,7 +70,7 @@ export default async function QuizPage({ searchParams }: Props) {
 
 /** Fills in the settings that the address leaves open. */
 async function made(round: RoundAddress): Promise<RoundAddress> {
-  const seed = round.seed ?? Math.floor(Math.random() * (MAX_ROUND_SEED + 1));
+  const seed = round.seed ?? Math.floor(Math.random() * (maxRoundSeed + 1));
   if (round.of !== null || round.only !== null) return { ...round, seed };
   const read = await readByViewer();
   const of = read.length === allLessons().length ? 'all' : read.length > 0 ? read : firstLessons();
@@ -94,7 +94,7 @@ async function Start({ trouble }: { trouble: string | null }) {
           {trouble} Start a new round below.
         </p>
       )}
-      <QuizStart hasRead={read.length > 0} lessons={titles} available={questionsOf(of).length} counts={COUNTS} />
+      <QuizStart hasRead={read.length > 0} lessons={titles} available={questionsOf(of).length} counts={counts} />
       <PlaceLinks here="/quiz" />
     </article>
   );

@@ -36,7 +36,7 @@ export async function GET(): Promise<Response> {
   const { build: bundle } = await import(/* turbopackIgnore: true */ 'esbuild');
   const { outputFiles } = await bundle({
     entryPoints: ['./lib/browser/worker/main.ts'],
-    define: { FENCEPOST_BUILD: JSON.stringify(thisBuild()) },
+    define: { fencepostBuild: JSON.stringify(thisBuild()) },
     target: 'es2022',
     bundle: true,
     minify: true,

@@ -13,7 +13,7 @@ import { pageOf } from '#lib/wizard/page.ts';
 
 type Props = { searchParams: Promise<Query> };
 
-async function addressOf({ searchParams }: Props): Promise<Address> {
+async function readAddress({ searchParams }: Props): Promise<Address> {
   const params = new URLSearchParams();
   for (const [key, given] of Object.entries(await searchParams)) {
     for (const value of [given ?? []].flat()) params.append(key, value);
@@ -22,7 +22,7 @@ async function addressOf({ searchParams }: Props): Promise<Address> {
 }
 
 export async function generateMetadata(props: Props): Promise<Metadata> {
-  const page = pageOf(wizard, await addressOf(props));
+  const page = pageOf(wizard, await readAddress(props));
   const title =
     page.kind === 'outcome' ? `Recommended: ${page.candidate.name}` : (page.pending?.simpler ?? page.question).text;
   return {
@@ -33,7 +33,7 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
 }
 
 export default async function WizardPage(props: Props) {
-  const address = await addressOf(props);
+  const address = await readAddress(props);
   const page = pageOf(wizard, address);
   const { answers } = address;
   return (

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import { forgetCopy } from '#lib/browser/deck-copy.ts';
 import { forgetMedia } from '#lib/browser/offline/media.ts';
-import { THEME_KEY } from '#lib/browser/storage/head-scripts.ts';
+import { themeKey } from '#lib/browser/storage/head-scripts.ts';
 import { localKeys, removeKeys, writeLocal } from '#lib/browser/storage/local-store.ts';
 import { AccountForm, type FormField, type Submit } from './account-form.tsx';
 import { currentPasswordField } from './form-fields.ts';
@@ -17,7 +17,7 @@ const wordField: FormField = {
 
 async function forgetEverything(): Promise<void> {
   await Promise.all([forgetCopy(), forgetMedia()]);
-  for (const key of localKeys('fencepost')) if (key !== THEME_KEY) writeLocal(key, null);
+  for (const key of localKeys('fencepost')) if (key !== themeKey) writeLocal(key, null);
   removeKeys('fencepost', 'sessionStorage');
 }
 

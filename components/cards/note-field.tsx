@@ -6,9 +6,9 @@ import { Button } from '#components/ui/button.tsx';
 import { keyOf } from '#components/ui/shortcut.ts';
 import { type NoteKey, statusOf, writeNote, writtenText } from '#lib/browser/notes.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
-import { longestNote } from '#lib/cards/note.ts';
+import { maxNote } from '#lib/cards/note.ts';
 
-const STATUS_WORDS: Readonly<Record<string, string>> = {
+const statusWords: Readonly<Record<string, string>> = {
   saved: 'Saved',
   offline: 'Kept on this device until you are online',
   'too-long': 'Not saved: shorten it',
@@ -45,8 +45,8 @@ export function NoteField({ text, ...key }: NoteKey & { text: string }): ReactNo
           Your note
         </label>
         <span aria-live="polite">
-          {shown.length >= longestNote && `Full at ${longestNote.toLocaleString('en')} characters. `}
-          {status && STATUS_WORDS[status]}
+          {shown.length >= maxNote && `Full at ${maxNote.toLocaleString('en')} characters. `}
+          {status && statusWords[status]}
         </span>
       </p>
       <textarea
@@ -54,7 +54,7 @@ export function NoteField({ text, ...key }: NoteKey & { text: string }): ReactNo
         id={id}
         value={shown}
         rows={3}
-        maxLength={longestNote}
+        maxLength={maxNote}
         className="field block max-h-80 field-sizing-content text-base"
         onFocus={() => setOpenFor(key.about)}
         onChange={({ target }) => writeNote(key, shown, target.value)}

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { scenarioById, searchedScenario } from '#content/scenarios/index.ts';
 import { comparedFromQuery } from '#lib/demo/choices-url.ts';
 import type { DemoQuery } from '#lib/demo/demo-url.ts';
-import { FIRST_EXPERIMENT, pathOf, type Setting, scenarioOf, settingFromQuery } from '#lib/demo/knobs-setting.ts';
+import { firstExperiment, pathOf, type Setting, scenarioOf, settingFromQuery } from '#lib/demo/knobs-setting.ts';
 import { type BackendId, backends, type Scenario } from '#lib/lock/index.ts';
 import { asNth, pose } from '#lib/quiz/prediction.ts';
 import type { SearchedAnswer } from './knobs/tuned-demo.tsx';
@@ -28,7 +28,7 @@ export function DemoAtFullWidth({ id, query }: { id: string; query: DemoQuery })
 
 /** The standard experiment with the settings in the address. `answer` is what a search has found for them. */
 export function ExperimentAtFullWidth({ query, answer }: { query: DemoQuery; answer?: SearchedAnswer | undefined }) {
-  return <Asked first={FIRST_EXPERIMENT} query={query} answer={answer} />;
+  return <Asked first={firstExperiment} query={query} answer={answer} />;
 }
 
 /** A query that cannot be read becomes a sentence, and the page opens without it. */

@@ -49,9 +49,9 @@ function serverBody(props: BodyProps): Body {
 }
 
 /** Close enough to fetch a demo, once the reader has scrolled. */
-const NEAR = '600px 0px';
+const near = '600px 0px';
 /** Before the first scroll, only visible demos are fetched, since the page is still busy. */
-const IN_VIEW = '0px';
+const inView = '0px';
 
 const subscribeToNothing = () => () => {};
 const onServer = () => true;
@@ -157,10 +157,10 @@ function whenNear(element: Element, load: () => void): () => void {
     observer.observe(element);
     return observer;
   };
-  let observer = watch(window.scrollY > 0 ? NEAR : IN_VIEW);
+  let observer = watch(window.scrollY > 0 ? near : inView);
   const watchWider = () => {
     observer.disconnect();
-    observer = watch(NEAR);
+    observer = watch(near);
   };
   window.addEventListener('scroll', watchWider, { once: true, passive: true });
   return () => {

@@ -1,7 +1,7 @@
 // Fetches the one backend that a demo in a lesson needs. All backends together would be two fifths of the lesson's scripts.
 import type { Backend, BackendId } from '#lib/lock/index.ts';
 
-const FILES: { readonly [id: BackendId]: (() => Promise<Backend>) | undefined } = {
+const files: { readonly [id: BackendId]: (() => Promise<Backend>) | undefined } = {
   chubby: async () => (await import('#lib/lock/backends/chubby.ts')).chubby,
   'conditional-update': async () => (await import('#lib/lock/backends/conditional-update.ts')).conditionalUpdate,
   consul: async () => (await import('#lib/lock/backends/consul.ts')).consul,
@@ -26,4 +26,4 @@ const FILES: { readonly [id: BackendId]: (() => Promise<Backend>) | undefined } 
 
 /** A new backend works without a line above; its lessons then load all of them. */
 export const loadBackend = async (id: BackendId): Promise<Backend> =>
-  (await FILES[id]?.()) ?? (await import('#lib/lock/backends/registry.ts')).backends[id]!;
+  (await files[id]?.()) ?? (await import('#lib/lock/backends/registry.ts')).backends[id]!;

@@ -11,7 +11,7 @@ import { Verdict } from '#components/ui/verdict.tsx';
 import { newId } from '#lib/browser/storage/id.ts';
 import { firstTrace, replayScript } from '#lib/demo/trace-of.ts';
 import { assemble, rowsOf, scriptOf } from '#lib/lock/index.ts';
-import { SURENESS_THEN, SURENESS_WORDS, type Sureness } from '#lib/quiz/calibration.ts';
+import { type Sureness, surenessThen, surenessWords } from '#lib/quiz/calibration.ts';
 import type { Posed, Prediction } from '#lib/quiz/prediction.ts';
 import { DemoFigure } from './demo.tsx';
 import { AsText } from './player/as-text.tsx';
@@ -43,7 +43,7 @@ export function PredictedDemo({ posed, ...demo }: DemoProps & { posed: Posed }) 
 }
 
 type Group = 'given' | 'sureness';
-const MISSING: Record<Group, string> = {
+const missingTexts: Record<Group, string> = {
   given: 'Choose the outcome that you expect.',
   sureness: 'Say how sure you are, even if it is a guess.',
 };
@@ -135,7 +135,7 @@ function PredictionForm({
           legend={<span className="text-muted">How sure are you?</span>}
         >
           <div className="flex flex-wrap gap-x-6">
-            {Object.entries(SURENESS_WORDS).map(([value, words]) => (
+            {Object.entries(surenessWords).map(([value, words]) => (
               <label key={value} className="flex min-h-11 items-center gap-2.5">
                 <input type="radio" name="sureness" value={value} required className="size-4 shrink-0 accent-accent" />
                 {words}
@@ -186,7 +186,7 @@ function Choices({
           role="alert"
           className={`mt-1 border-l-2 border-ink pl-2.5 text-[0.9375rem] font-medium ${error === 'fixed' ? 'invisible' : ''}`}
         >
-          {MISSING[name]}
+          {missingTexts[name]}
         </p>
       )}
       {children}
@@ -234,7 +234,7 @@ function Result({
       className="mb-4 max-w-[42rem] scroll-mt-4 border-y border-line py-3 outline-none"
     >
       <p className="text-[0.9375rem] text-muted">
-        {posed.ask} {SURENESS_THEN[prediction.sureness]}: “{given}”.
+        {posed.ask} {surenessThen[prediction.sureness]}: “{given}”.
       </p>
       {/* The progress and the outcome share one place, so that nothing moves. */}
       <div className="mt-1 grid grid-cols-[minmax(0,1fr)] *:[grid-area:1/1]">

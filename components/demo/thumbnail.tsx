@@ -2,14 +2,14 @@
 // something breaks. For a crowd, a square for each client, filled if it got the ticket. The text beside it says the same.
 import { firstTrace } from '#lib/demo/trace-of.ts';
 import { compile, type Scenario } from '#lib/lock/index.ts';
-import { CROWD } from '#lib/timeline/crowd.ts';
+import { maxLaneClients } from '#lib/timeline/crowd.ts';
 import { ink, soft } from '#lib/timeline/hues.ts';
 import { type Strip, stripOf } from '#lib/timeline/run-strip.ts';
 
-const WIDE = 112;
-const HIGH = 40;
+const wide = 112;
+const high = 40;
 /** Room for a mark at either end. */
-const EDGE = 4;
+const edge = 4;
 
 const drawn = new Map<string, Strip>();
 
@@ -17,19 +17,19 @@ export function Thumbnail({ scenario }: { scenario: Scenario }) {
   const strip = drawn.get(scenario.id) ?? stripFor(scenario);
   drawn.set(scenario.id, strip);
   const { rows, breaks } = strip;
-  if (rows.length > CROWD) return <CrowdThumbnail rows={rows} />;
-  const x = (share: number) => round(EDGE + share * (WIDE - 2 * EDGE));
-  const row = HIGH / rows.length;
+  if (rows.length > maxLaneClients) return <CrowdThumbnail rows={rows} />;
+  const x = (share: number) => round(edge + share * (wide - 2 * edge));
+  const row = high / rows.length;
   const bar = Math.min(8, row * 0.7);
   const dot = Math.min(2.5, row * 0.9);
   const [first] = breaks;
   return (
-    <svg width={WIDE} height={HIGH} viewBox={`0 0 ${WIDE} ${HIGH}`} aria-hidden="true" className="block shrink-0">
+    <svg width={wide} height={high} viewBox={`0 0 ${wide} ${high}`} aria-hidden="true" className="block shrink-0">
       {rows.map(({ client, hue, spans, marks }, at) => {
         const y = round(row * (at + 0.5));
         return (
           <g key={client}>
-            <path d={`M0 ${y}H${WIDE}`} stroke="var(--line)" />
+            <path d={`M0 ${y}H${wide}`} stroke="var(--line)" />
             {spans.map(({ kind, from, to }, index) =>
               kind === 'down' ? (
                 <path key={index} d={`M${x(from)} ${y}H${x(to)}`} stroke="var(--paper)" strokeWidth={2} />
@@ -59,28 +59,28 @@ export function Thumbnail({ scenario }: { scenario: Scenario }) {
           </g>
         );
       })}
-      {first !== undefined && <path d={`M${x(first)} 0V${HIGH}`} stroke="var(--broken)" strokeWidth={1.5} />}
+      {first !== undefined && <path d={`M${x(first)} 0V${high}`} stroke="var(--broken)" strokeWidth={1.5} />}
     </svg>
   );
 }
 
-const COLUMNS = 12;
-const STEP = 9;
+const columns = 12;
+const step = 9;
 
 function CrowdThumbnail({ rows }: Pick<Strip, 'rows'>) {
   const served = rows.filter(({ marks }) => marks.some(({ kind }) => kind === 'wrote'));
   return (
-    <svg width={WIDE} height={HIGH} viewBox={`0 0 ${WIDE} ${HIGH}`} aria-hidden="true" className="block shrink-0">
+    <svg width={wide} height={high} viewBox={`0 0 ${wide} ${high}`} aria-hidden="true" className="block shrink-0">
       {rows.map((row, at) => {
         const place = served.indexOf(row);
         const full = place === 0 ? ink(0) : 'var(--broken)';
         return (
           <rect
             key={row.client}
-            x={(at % COLUMNS) * STEP + 3}
-            y={Math.floor(at / COLUMNS) * STEP + 3}
-            width={STEP - 3}
-            height={STEP - 3}
+            x={(at % columns) * step + 3}
+            y={Math.floor(at / columns) * step + 3}
+            width={step - 3}
+            height={step - 3}
             fill={place === -1 ? 'none' : full}
             stroke={place === -1 ? 'var(--muted)' : full}
             strokeWidth={0.75}

@@ -3,16 +3,16 @@ import { ClientSign } from '#components/demo/picture/shapes.tsx';
 import type { LanePicture } from '#lib/demo/story.ts';
 import { ink, soft } from '#lib/timeline/hues.ts';
 
-const LANE = 56;
-const BAR = 26;
+const laneHeight = 56;
+const barHeight = 26;
 const percent = (share: number) => `${(100 * share).toFixed(1)}%`;
 
 export function Lanes({ picture, at, label }: { picture: LanePicture; at: number; label: string }) {
   const { clients, records, beliefs, pauses, accesses } = picture;
-  const middle = (lane: number) => LANE * (lane + 0.5);
+  const middle = (lane: number) => laneHeight * (lane + 0.5);
   const laneOf = (who: string) => middle(1 + clients.indexOf(who));
   const seat = middle(clients.length + 1);
-  const height = LANE * (clients.length + 2);
+  const height = laneHeight * (clients.length + 2);
   const sold = accesses.filter(({ what }) => what === 'sells');
   const hasTokens = records.some(({ token }) => token !== null);
   const tickets = sold.filter((access) => access.at <= at).length;
@@ -62,8 +62,8 @@ export function Lanes({ picture, at, label }: { picture: LanePicture; at: number
                 key={`${y} ${from}`}
                 x={percent(from)}
                 width={percent(to - from)}
-                y={y - BAR / 2}
-                height={BAR}
+                y={y - barHeight / 2}
+                height={barHeight}
                 fill={soft(hue)}
                 stroke={ink(hue)}
                 strokeWidth={1.5}
@@ -79,8 +79,8 @@ export function Lanes({ picture, at, label }: { picture: LanePicture; at: number
                 <rect
                   x={percent(from)}
                   width={percent(to - from)}
-                  y={laneOf(who) - LANE / 2 + 6}
-                  height={LANE - 12}
+                  y={laneOf(who) - laneHeight / 2 + 6}
+                  height={laneHeight - 12}
                   fill="url(#home-pause)"
                   stroke="var(--muted)"
                 />

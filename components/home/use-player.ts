@@ -5,23 +5,23 @@ import type { Story } from '#lib/demo/story.ts';
 /** `cursor` is how far the picture is drawn: a number of steps for a crowd, a share of the width for lanes. */
 type Frame = { readonly cursor: number; readonly words: string };
 
-const CROWD_FRAMES = 75;
+const crowdFrames = 75;
 /** Draws a little further than the mark, so that it can be seen. */
-const PAST = 0.02;
+const past = 0.02;
 
 export function framesOf(story: Story): readonly Frame[] {
   if (story.kind === 'crowd') {
     const { steps } = story.picture;
-    return [...Array(CROWD_FRAMES + 1).keys()].map((frame) => {
-      return { cursor: Math.round((steps * frame) / CROWD_FRAMES), words: '' };
+    return [...Array(crowdFrames + 1).keys()].map((frame) => {
+      return { cursor: Math.round((steps * frame) / crowdFrames), words: '' };
     });
   }
   const { captions } = story.picture;
-  const captioned = captions.map(({ at, words }) => ({ cursor: Math.min(1, at + PAST), words }));
+  const captioned = captions.map(({ at, words }) => ({ cursor: Math.min(1, at + past), words }));
   return [{ cursor: 0, words: '' }, ...captioned, { cursor: 1, words: '' }];
 }
 
-const CROWD_FRAME_MS = 35;
+const crowdFrameMs = 35;
 /** At 230 words a minute. */
 const readingMs = (words: string) => Math.max(1000, 60 * words.length);
 
@@ -34,7 +34,7 @@ export function useStoryPlayer(story: Story) {
   useEffect(() => {
     if (!running) return;
     const next = () => setState({ frame: frame + 1, running: frame + 1 < last });
-    const timer = setTimeout(next, story.kind === 'crowd' ? CROWD_FRAME_MS : readingMs(words));
+    const timer = setTimeout(next, story.kind === 'crowd' ? crowdFrameMs : readingMs(words));
     return () => clearTimeout(timer);
   }, [running, frame, last, story.kind, words]);
   const press = useCallback(() => {

@@ -10,17 +10,17 @@ type LockLine = {
   readonly fenced: string;
 };
 
-const TROUBLE: Trouble = 'client pause';
+const shownFault: Trouble = 'client pause';
 
-const TOKENS = { none: 'none', unordered: 'no order', rising: 'rises' } as const;
-const ENDS = { lease: 'its lease', session: 'its session', transaction: 'its transaction' } as const;
+const tokens = { none: 'none', unordered: 'no order', rising: 'rises' } as const;
+const ends = { lease: 'its lease', session: 'its session', transaction: 'its transaction' } as const;
 
 /** The sheet must fit its printed pages. So it has no special setups, and nothing that is not used to protect an update. */
-const LEFT_OUT: readonly string[] = ['semaphore', 'visibility-timeout'];
+const leftOut: readonly string[] = ['semaphore', 'visibility-timeout'];
 
 export function lockLines(): readonly LockLine[] {
   const rows = matrixRows().filter(
-    ({ row, lock }) => [lock, `${lock}-outside`].includes(row) && !LEFT_OUT.includes(lock),
+    ({ row, lock }) => [lock, `${lock}-outside`].includes(row) && !leftOut.includes(lock),
   );
   return rows.map((row) => {
     const backend = backends[row.lock];
@@ -28,7 +28,7 @@ export function lockLines(): readonly LockLine[] {
     const updateAfterPause = (fenced: boolean) => {
       const cell = cells().find(
         ({ property, trouble, ...cell }) =>
-          cell.row === row.row && property === 'no-lost-update' && trouble === TROUBLE && cell.fenced === fenced,
+          cell.row === row.row && property === 'no-lost-update' && trouble === shownFault && cell.fenced === fenced,
       );
       const found = cell && answer(cell);
       if (!found || found.kind === 'refused') return '–';
@@ -39,14 +39,14 @@ export function lockLines(): readonly LockLine[] {
     return {
       title: row.title,
       token:
-        backend.locks === false ? '–' : counter ? counter.replace(/^an? /, 'own ') : TOKENS[backend.tokens(options)],
+        backend.locks === false ? '–' : counter ? counter.replace(/^an? /, 'own ') : tokens[backend.tokens(options)],
       ends:
         backend.locks === false
           ? 'no lock'
           : backend.expires(options)
-            ? ENDS[backend.endsWith?.(options) ?? 'lease']
+            ? ends[backend.endsWith?.(options) ?? 'lease']
             : backend.endsWith
-              ? ENDS[backend.endsWith(options)]
+              ? ends[backend.endsWith(options)]
               : 'nothing',
       pause: updateAfterPause(false),
       fenced: updateAfterPause(true),

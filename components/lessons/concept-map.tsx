@@ -4,7 +4,7 @@
 import Link from 'next/link';
 import { useState } from 'react';
 import { useMe } from '#lib/browser/me.ts';
-import { type Concept, lines, placed, prerequisitesOf, SIZE } from './placing.ts';
+import { type Concept, lines, placed, prerequisitesOf, size } from './placing.ts';
 
 export function ConceptMap({
   concepts,
@@ -22,9 +22,9 @@ export function ConceptMap({
   const titles = new Map(concepts.map(({ slug, title }) => [slug, title]));
   const highlighted = pointed === null ? null : new Set([pointed, ...prerequisitesOf(pointed, concepts)]);
   const isHighlighted = (slug: string) => highlighted?.has(slug) ?? false;
-  const height = Math.max(...all.map(({ row }) => row + 1)) * SIZE.rowHeight;
-  const width = parts.length * SIZE.columnWidth + (parts.length - 1) * SIZE.columnGap;
-  const pitch = SIZE.columnWidth + SIZE.columnGap;
+  const height = Math.max(...all.map(({ row }) => row + 1)) * size.rowHeight;
+  const width = parts.length * size.columnWidth + (parts.length - 1) * size.columnGap;
+  const pitch = size.columnWidth + size.columnGap;
   return (
     <div
       className="concept-map min-[76rem]:relative min-[76rem]:mx-auto"
@@ -87,7 +87,7 @@ export function ConceptMap({
                   style={
                     {
                       '--map-left': `${column * pitch}px`,
-                      '--map-top': `${40 + lesson.row * SIZE.rowHeight}px`,
+                      '--map-top': `${40 + lesson.row * size.rowHeight}px`,
                     } as never
                   }
                 >

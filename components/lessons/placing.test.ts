@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { type Concept, lines, placed, prerequisitesOf, SIZE } from './placing.ts';
+import { type Concept, lines, placed, prerequisitesOf, size } from './placing.ts';
 
 const parts = ['why', 'how', 'fails'];
 /** Lessons in the order of the parts, each of which may need any earlier one. */
@@ -54,5 +54,5 @@ describe('the concept map', () => {
     );
   });
 
-  test('boxes leave room between rows', () => expect(SIZE.rowHeight).toBeGreaterThan(SIZE.boxHeight));
+  test('boxes leave room between rows', () => expect(size.rowHeight).toBeGreaterThan(size.boxHeight));
 });

@@ -14,7 +14,7 @@ export type Placed = Concept & { readonly column: number; readonly row: number }
 export type Line = { readonly from: string; readonly to: string; readonly d: string };
 
 /** In pixels. The four columns and their gaps fill a wide page. */
-export const SIZE = { columnWidth: 246, columnGap: 44, rowHeight: 58, boxHeight: 50 } as const;
+export const size = { columnWidth: 246, columnGap: 44, rowHeight: 58, boxHeight: 50 } as const;
 
 export function placed(concepts: readonly Concept[], parts: readonly string[]): readonly Placed[] {
   return parts.flatMap((part, column) =>
@@ -22,8 +22,8 @@ export function placed(concepts: readonly Concept[], parts: readonly string[]): 
   );
 }
 
-const left = ({ column }: Placed) => column * (SIZE.columnWidth + SIZE.columnGap);
-const middle = ({ row }: Placed) => row * SIZE.rowHeight + SIZE.boxHeight / 2;
+const left = ({ column }: Placed) => column * (size.columnWidth + size.columnGap);
+const middle = ({ row }: Placed) => row * size.rowHeight + size.boxHeight / 2;
 
 /** A line leads from the right edge of one column to the left edge of another. Within a column it goes round the left side. */
 export function lines(all: readonly Placed[]): readonly Line[] {
@@ -38,7 +38,7 @@ export function lines(all: readonly Placed[]): readonly Line[] {
         const out = x - 10 - Math.min(26, Math.abs(to.row - from.row) * 4);
         return [{ from: need, to: to.slug, d: `M${x} ${y1}C${out} ${y1} ${out} ${y2} ${x} ${y2}` }];
       }
-      const [x1, x2] = [left(from) + SIZE.columnWidth, left(to)];
+      const [x1, x2] = [left(from) + size.columnWidth, left(to)];
       const bend = Math.max(30, (x2 - x1) / 2);
       return [{ from: need, to: to.slug, d: `M${x1} ${y1}C${x1 + bend} ${y1} ${x2 - bend} ${y2} ${x2} ${y2}` }];
     }),

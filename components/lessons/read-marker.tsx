@@ -7,7 +7,7 @@ import { Button } from '#components/ui/button.tsx';
 import { useMe } from '#lib/browser/me.ts';
 
 /** Scrolling to the end sooner than this is skimming. */
-const MIN_READING_MS = 60_000;
+const minReadingMs = 60_000;
 
 export function ReadMarker({ slug }: { slug: string }) {
   const me = useMe(slug);
@@ -30,7 +30,7 @@ export function ReadMarker({ slug }: { slug: string }) {
     if (isRead || !end.current) return;
     const opened = Date.now();
     const observer = new IntersectionObserver((entries) => {
-      if (!entries.some((entry) => entry.isIntersecting) || Date.now() - opened < MIN_READING_MS) return;
+      if (!entries.some((entry) => entry.isIntersecting) || Date.now() - opened < minReadingMs) return;
       observer.disconnect();
       mark();
     });

@@ -14,7 +14,7 @@ import {
   verdictWords,
 } from '#lib/lock/index.ts';
 
-const REPORT_EVERY_MS = 80;
+const reportEveryMs = 80;
 
 const tell = (news: LevelMessage) => postMessage(news);
 
@@ -42,7 +42,7 @@ function searchAll(scenario: Scenario, property: PropertyId): Verdict {
   for (;;) {
     const next = search.next();
     if (next.done) return next.value;
-    if (performance.now() - told < REPORT_EVERY_MS) continue;
+    if (performance.now() - told < reportEveryMs) continue;
     told = performance.now();
     tell({ kind: 'progress', progress: next.value });
   }

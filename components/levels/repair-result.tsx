@@ -1,5 +1,5 @@
 // The cost of a repair, and the verdict of the search.
-import { type Cost, FINISHES, type Judged } from '#lib/levels/repair-judgement.ts';
+import { type Cost, finishes, type Judged } from '#lib/levels/repair-judgement.ts';
 import { propertyById, verdictWords } from '#lib/lock/index.ts';
 
 export function CostTable({ cost, best, own }: { cost: Cost | null; best: number; own: number | null }) {
@@ -55,9 +55,9 @@ export function Verdict({
       <>
         <p>
           Not yet. <q>{propertyById(promise)?.title}</q>{' '}
-          {promise === FINISHES ? verdictWords(verdict, 'sometimes') : ''}
+          {promise === finishes ? verdictWords(verdict, 'sometimes') : ''}
         </p>
-        {verdict.kind === 'violated' && promise !== FINISHES && (
+        {verdict.kind === 'violated' && promise !== finishes && (
           <>
             <p className="font-medium text-broken">{verdict.words}</p>
             <p>{verdictWords(verdict, 'always')} Choose “Show how it breaks” to watch it.</p>
@@ -74,7 +74,7 @@ export function Verdict({
         <p key={promise}>
           <q>{propertyById(promise)?.title}</q>{' '}
           <span className="font-medium text-held">
-            {verdictWords(verdict, promise === FINISHES ? 'sometimes' : 'always')}
+            {verdictWords(verdict, promise === finishes ? 'sometimes' : 'always')}
           </span>
         </p>
       ))}

@@ -6,7 +6,7 @@ import { type DemoAction, type DemoState, firstState, useRun } from '#components
 import { fromQuery, toQuery } from '#lib/demo/demo-url.ts';
 import type { RunPosition } from '#lib/demo/trace-of.ts';
 import { choicesWith, type Picks, type RepairLevel, repaired } from '#lib/levels/repair.ts';
-import { FINISHES } from '#lib/levels/repair-judgement.ts';
+import { finishes } from '#lib/levels/repair-judgement.ts';
 import { picksFromQuery, picksToPairs } from '#lib/levels/repair-url.ts';
 import { compile, type Scenario, type System } from '#lib/lock/index.ts';
 import { queryOf } from './level-run.ts';
@@ -70,7 +70,7 @@ export function useRepair(level: RepairLevel): Repairing {
 
 /** The run shows each promise of the level that it breaks. */
 function scenarioWith(level: RepairLevel, picks: Picks) {
-  const [first = FINISHES] = level.promises;
+  const [first = finishes] = level.promises;
   const asked = repaired(level, picks, first);
   if (asked.kind === 'refused') return asked;
   const expect = Object.fromEntries(level.promises.map((promise) => [promise, 'holds' as const]));

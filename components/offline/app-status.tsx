@@ -3,7 +3,7 @@
 import { usePathname } from 'next/navigation';
 import { type ReactNode, useEffect, useState } from 'react';
 import { earlyOffer, type InstallOffer } from '#lib/browser/offline/install-offer.ts';
-import { keepPage, keepWorkerCurrent, READY_EVENT } from '#lib/browser/offline/register.ts';
+import { keepPage, keepWorkerCurrent, readyEvent } from '#lib/browser/offline/register.ts';
 
 export function AppStatus(): ReactNode {
   const here = usePathname();
@@ -14,7 +14,7 @@ export function AppStatus(): ReactNode {
     const listening = new AbortController();
     const { signal } = listening;
     keepWorkerCurrent(signal);
-    window.addEventListener(READY_EVENT, () => setReady(true), { signal });
+    window.addEventListener(readyEvent, () => setReady(true), { signal });
     setOffer(earlyOffer());
     window.addEventListener('beforeinstallprompt', (event) => setOffer(event as InstallOffer), { signal });
     window.addEventListener('appinstalled', () => setOffer(null), { signal });

@@ -14,18 +14,18 @@ import { useAskedPath } from './use-asked-path.ts';
 type Lessons = readonly { readonly slug: string; readonly title: string }[];
 type Offer = { readonly href: string; readonly words: string };
 
-const RETRY_MS = 5_000;
+const retryMs = 5_000;
 
 function useReloadWhenOnline(isStandIn: boolean): void {
   useEffect(() => {
     if (!isStandIn) return;
     let isWaiting = true;
     async function retry(): Promise<void> {
-      if (document.hidden || !(await canReachServer(RETRY_MS)) || !isWaiting) return;
+      if (document.hidden || !(await canReachServer(retryMs)) || !isWaiting) return;
       isWaiting = false;
       location.reload();
     }
-    const timer = setInterval(retry, RETRY_MS);
+    const timer = setInterval(retry, retryMs);
     window.addEventListener('online', retry);
     return () => {
       isWaiting = false;

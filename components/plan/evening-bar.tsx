@@ -24,7 +24,7 @@ import { currentStep, minutesLeft, type ShownEvening, type ShownStep } from '#li
 import { offlineWords, useGoOn } from './use-go-on.ts';
 
 /** A reader who reaches the end sooner has only scrolled. */
-const SHORTEST_READING_MS = 60_000;
+const minReadingMs = 60_000;
 
 function isInSight(element: HTMLElement): boolean {
   const { top, bottom } = element.getBoundingClientRect();
@@ -127,7 +127,7 @@ export function EveningBar() {
   }, [isShown]);
 
   function next() {
-    const isRead = step?.kind === 'lesson' && step.done >= 0.9 && Date.now() - openedAt.current >= SHORTEST_READING_MS;
+    const isRead = step?.kind === 'lesson' && step.done >= 0.9 && Date.now() - openedAt.current >= minReadingMs;
     void goOn(() => endCurrentStep(isRead ? 'done' : 'moved'));
   }
 

@@ -4,7 +4,7 @@ import { capitalised, type Names } from '#lib/plan/posts.ts';
 import type { Plan } from '#lib/plan/types.ts';
 
 /** Longer lists of lessons are only counted. */
-const MOST_NAMED = 3;
+const maxNamed = 3;
 
 function listed(parts: readonly string[]): string {
   return parts.length < 2 ? parts.join('') : `${parts.slice(0, -1).join(', ')} and ${parts.at(-1)}`;
@@ -25,7 +25,7 @@ export function LeftOut({
   hasKept: boolean;
 }) {
   const parts = [
-    ...(lessons.length > MOST_NAMED ? [counted(lessons.length, 'lesson')] : lessons.map((id) => names[id] ?? id)),
+    ...(lessons.length > maxNamed ? [counted(lessons.length, 'lesson')] : lessons.map((id) => names[id] ?? id)),
     ...(questions.length > 0 ? [counted(questions.length, 'practice answer')] : []),
     ...(cards > 0 ? ['some cards'] : []),
   ];

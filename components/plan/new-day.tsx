@@ -9,7 +9,7 @@ import { serverTime } from '#lib/browser/storage/server-time.ts';
 import { type Day, dayAt, zoneNamed } from '#lib/day.ts';
 
 /** Checked often, since a timer until the end of the day would stop while the computer sleeps. */
-const CHECK_EVERY_MS = 60_000;
+const checkEveryMs = 60_000;
 
 export function NewDay({ today: { end }, refresh }: { today: Day; refresh?: (() => void) | undefined }) {
   const router = useRouter();
@@ -35,7 +35,7 @@ export function NewDay({ today: { end }, refresh }: { today: Day; refresh?: (() 
       isChecking = false;
     }
     void check();
-    const timer = setInterval(check, CHECK_EVERY_MS);
+    const timer = setInterval(check, checkEveryMs);
     document.addEventListener('visibilitychange', check);
     window.addEventListener('online', check);
     return () => {

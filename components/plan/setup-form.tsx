@@ -11,7 +11,7 @@ import { depthNames } from '#lib/cards/depth.ts';
 import { addDays } from '#lib/day.ts';
 import { type Names, postsOf } from '#lib/plan/posts.ts';
 import { type Progress, planFor } from '#lib/plan/progress.ts';
-import { dateFault, longestDays, minutesOffered } from '#lib/plan/settings.ts';
+import { dateFault, maxDays, minutesOffered } from '#lib/plan/settings.ts';
 import type { Settings } from '#lib/plan/types.ts';
 import { EveningPosts } from './evening-posts.tsx';
 
@@ -86,7 +86,7 @@ export function SetupForm({ today, settings, suggested, progress, names, isChang
               name="interview"
               type="date"
               min={today}
-              max={addDays(today, longestDays)}
+              max={addDays(today, maxDays)}
               value={date}
               disabled={hasNone}
               aria-invalid={fault?.field === 'interview' || undefined}

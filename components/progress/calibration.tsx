@@ -1,6 +1,6 @@
 // How often the learner was right, by how sure they were. Each prediction or quiz answer is a mark, oldest first: a filled square was right,
 // a crossed one was wrong.
-import { advice, type Calibrated, rowWords, SURENESS_WORDS } from '#lib/quiz/calibration.ts';
+import { advice, type Calibrated, rowWords, surenessWords } from '#lib/quiz/calibration.ts';
 
 export function Calibration({ rows }: { rows: readonly Calibrated[] }) {
   return (
@@ -25,7 +25,7 @@ export function Calibration({ rows }: { rows: readonly Calibrated[] }) {
           {[...rows].reverse().map((row) => (
             <tr key={row.sureness} className="border-b border-line align-baseline">
               <th scope="row" className="py-3 pr-6 font-[560] whitespace-nowrap">
-                {SURENESS_WORDS[row.sureness]}
+                {surenessWords[row.sureness]}
               </th>
               <td className="py-3 pr-6 whitespace-nowrap tabular-nums">{rowWords(row)}</td>
               <td className="w-full py-3">

@@ -6,7 +6,7 @@ import { MissButton } from '#components/sync/miss-button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Verdict, verdictTint } from '#components/ui/verdict.tsx';
 import type { Quiz } from '#lib/quiz/quiz.ts';
-import { QUIZ_KINDS, quizKindWords } from '#lib/quiz/quiz-kind.ts';
+import { quizKinds, quizKindWords } from '#lib/quiz/quiz-kind.ts';
 
 const small = {
   section: 'scroll-mt-4 border-t border-line pt-5 font-sans text-base leading-normal',
@@ -57,7 +57,7 @@ export function QuestionFrame({
   return (
     <section ref={sectionRef} id={quiz.id} aria-labelledby={titleId} className={section}>
       {above}
-      <p className="text-[0.8125rem] text-muted">{place === 'round' ? QUIZ_KINDS[quiz.kind] : quizKindWords(quiz)}</p>
+      <p className="text-[0.8125rem] text-muted">{place === 'round' ? quizKinds[quiz.kind] : quizKindWords(quiz)}</p>
       <Heading id={titleId} ref={titleRef} tabIndex={-1} className={`outline-none ${title}`}>
         <InlineCode text={quiz.question} />
       </Heading>

@@ -4,13 +4,13 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Quiz } from '#lib/quiz/quiz.ts';
 
-const STEP = 15_000;
-const USUAL = 90_000;
-const WITH_MORE_TO_READ = 150_000;
-const LAST_CALL = 30_000;
+const step = 15_000;
+const usual = 90_000;
+const withMoreToRead = 150_000;
+const lastCall = 30_000;
 
 export function limitOf({ kind }: Pick<Quiz, 'kind'>): number {
-  return kind === 'trace' || kind === 'order' ? WITH_MORE_TO_READ : USUAL;
+  return kind === 'trace' || kind === 'order' ? withMoreToRead : usual;
 }
 
 /** `90000` is “1 min 30 s”. */
@@ -29,7 +29,7 @@ export function RoundClock({ limit, stop, over }: { limit: number; stop: () => v
     const beat = setInterval(() => {
       // Measured, not counted: a sleeping laptop skips intervals.
       const rest = Math.max(0, limit - (performance.now() - began));
-      setLeft(Math.ceil(rest / STEP) * STEP);
+      setLeft(Math.ceil(rest / step) * step);
       if (rest > 0) return;
       clearInterval(beat);
       onOver.current();
@@ -45,7 +45,7 @@ export function RoundClock({ limit, stop, over }: { limit: number; stop: () => v
         Stop the clock
       </button>
       <span role="status" className="sr-only">
-        {left === 0 ? 'Time is up. You can still answer.' : left <= LAST_CALL ? 'Half a minute left.' : ''}
+        {left === 0 ? 'Time is up. You can still answer.' : left <= lastCall ? 'Half a minute left.' : ''}
       </span>
     </span>
   );

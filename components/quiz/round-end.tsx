@@ -7,7 +7,7 @@ import { Button, buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Verdict } from '#components/ui/verdict.tsx';
 import type { Depth } from '#lib/cards/card.ts';
-import { SURENESS_THEN, SURENESS_WORDS } from '#lib/quiz/calibration.ts';
+import { surenessThen, surenessWords } from '#lib/quiz/calibration.ts';
 import {
   byLesson,
   calibrationOfRound,
@@ -93,7 +93,7 @@ export function RoundEnd({ questions, state, focus, depth, another, again }: Pro
           .toReversed()
           .map(({ sureness, came }) => ({
             id: sureness,
-            name: SURENESS_WORDS[sureness],
+            name: surenessWords[sureness],
             right: came.length === 0 ? 'none' : `${came.filter(Boolean).length} of ${came.length}`,
           }))}
       />
@@ -107,7 +107,7 @@ function MissedQuestion({ question, answer }: Missed) {
   return (
     <li className="border-b border-line py-4">
       <p className={`text-[0.8125rem] ${answer.sureness === 3 ? 'font-[560]' : 'text-muted'}`}>
-        {SURENESS_THEN[answer.sureness]}
+        {surenessThen[answer.sureness]}
       </p>
       <p className="font-[560]">
         <InlineCode text={quiz.question} />

@@ -1,6 +1,6 @@
 'use client';
 // Asks how sure the reader is before showing the verdict, because afterwards people remember having known.
-import { SURENESS_WORDS, type Sureness } from '#lib/quiz/calibration.ts';
+import { type Sureness, surenessWords } from '#lib/quiz/calibration.ts';
 
 const levels: readonly Sureness[] = [1, 2, 3];
 
@@ -19,7 +19,7 @@ export function SurenessChoice({ chosen, choose }: { chosen: Sureness | null; ch
             onChange={() => choose(level)}
             className="size-4 shrink-0 accent-accent"
           />
-          {SURENESS_WORDS[level]}
+          {surenessWords[level]}
         </label>
       ))}
     </fieldset>

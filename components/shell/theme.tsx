@@ -3,7 +3,7 @@
 // The button for the light or dark theme. The browser keeps the choice, and a script in the head applies it.
 
 import { useSyncExternalStore } from 'react';
-import { THEME_KEY } from '#lib/browser/storage/head-scripts.ts';
+import { themeKey } from '#lib/browser/storage/head-scripts.ts';
 import { writeText } from '#lib/browser/storage/local-store.ts';
 import { makeSignal } from '#lib/browser/storage/signal.ts';
 
@@ -30,7 +30,7 @@ export function ThemeButton() {
   const next = theme === 'dark' ? 'light' : 'dark';
   function change() {
     document.documentElement.dataset.theme = next;
-    writeText(THEME_KEY, next);
+    writeText(themeKey, next);
     changed.emit();
   }
   return (

@@ -10,14 +10,14 @@ import type { Miss } from '#lib/cards/miss.ts';
 /** `label` tells several buttons apart for a screen reader. */
 type Props = { readonly miss: Miss; readonly label?: string };
 
-const WORDS = {
+const words = {
   idle: 'Make it a card',
   saving: 'Adding…',
   saved: 'In today’s review',
   waiting: 'Will be added when you are online',
   failed: 'Not saved. Try again',
 } as const;
-type State = keyof typeof WORDS | 'full';
+type State = keyof typeof words | 'full';
 
 async function saveMiss(miss: Miss): Promise<State> {
   const { kind = 'waiting' } = (await save({ kind: 'miss', input: miss })) ?? {};
@@ -48,11 +48,11 @@ export function MissButton({ miss, label }: Props): ReactNode {
       type="button"
       aria-live="polite"
       aria-disabled={isDone}
-      aria-label={label && `${WORDS[state]}: ${label}`}
+      aria-label={label && `${words[state]}: ${label}`}
       onClick={press}
       className={`min-h-7 text-left font-sans text-sm pointer-coarse:min-h-11 ${isDone ? 'cursor-default text-muted' : 'text-accent underline underline-offset-4 hover:decoration-2'}`}
     >
-      {WORDS[state]}
+      {words[state]}
     </button>
   );
 }

@@ -3,11 +3,11 @@ import type { ReactNode } from 'react';
 import { withUnits } from '#lib/units.ts';
 
 /** Code up to this length fits into a line of a phone, so it is not broken. */
-const SHORT = 24;
+const maxShortLength = 24;
 
 /** Inline code. A line break at the hyphen of `--option` would look like another option. */
 export function Code({ children, ...rest }: { children?: ReactNode }) {
-  const short = typeof children === 'string' && children.length <= SHORT;
+  const short = typeof children === 'string' && children.length <= maxShortLength;
   return (
     <code {...rest} data-short={short || undefined}>
       {children}

@@ -4,7 +4,7 @@ import type { Engine } from './engines/engine.ts';
 import { engines } from './engines/index.ts';
 import { type Question, questions } from './engines/questions.ts';
 
-export const USAGE = `usage: npm run bench -- [--runs N] [--question ID]… [--engine ID]… [--json] [--page] [--recall] [--grader] [--review] [--load] [--help]
+export const usage = `usage: npm run bench -- [--runs N] [--question ID]… [--engine ID]… [--json] [--page] [--recall] [--grader] [--review] [--load] [--help]
 
 With --page, how a demo's page answers in Chromium while a knob is turned and while a search runs. With --recall, how much
 simulated learners recall on the morning of an interview, by how their cards are chosen (N learners, 20 unless told). With

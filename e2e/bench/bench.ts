@@ -2,7 +2,7 @@
 // changes with each run, so that a machine that warms up or is busy for a while gives none of them an advantage. The bench only measures
 // and prints, without a limit for any result. It fails if engines disagree about a verdict.
 import { cpus } from 'node:os';
-import { readArguments, USAGE } from './arguments.ts';
+import { readArguments, usage } from './arguments.ts';
 import type { Sample } from './engines/engine.ts';
 import { engines } from './engines/index.ts';
 import type { Load } from './load/load.ts';
@@ -23,7 +23,7 @@ function asked(): ReturnType<typeof readArguments> {
 
 const { what, runs, json, ...chosen } = asked();
 if (what === 'help') {
-  console.log(USAGE);
+  console.log(usage);
   process.exit(0);
 }
 if (what === 'page') {

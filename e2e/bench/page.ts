@@ -5,9 +5,9 @@ import { chromium, type Page } from '@playwright/test';
 import { flags } from '../playwright.config.ts';
 import { buildSite, withServer } from './measure/server.ts';
 
-const DEMOS = ['pause-no-fence', 'pause-fence-seal', 'seat-14a'];
+const demos = ['pause-no-fence', 'pause-fence-seal', 'seat-14a'];
 /** Some 250,000 states: the search takes so long that a reader would go on working meanwhile. */
-const LONG_SEARCH = '/demos/experiment?lock=redis&clients=3&fence=writes&faults=pause:1&property=no-stale-write';
+const longSearch = '/demos/experiment?lock=redis&clients=3&fence=writes&faults=pause:1&property=no-stale-write';
 
 type Spread = { readonly median: number; readonly worst: number; readonly count: number };
 
@@ -64,7 +64,7 @@ async function turningKnobs(page: Page, address: string, id: string): Promise<Pa
 }
 
 async function searching(page: Page, address: string): Promise<PageRow> {
-  await page.goto(`${address}${LONG_SEARCH}`);
+  await page.goto(`${address}${longSearch}`);
   await page.getByRole('button', { name: 'Search for a counterexample' }).click();
   const stop = page.getByRole('button', { name: 'Stop' });
   await stop.waitFor();
@@ -95,7 +95,7 @@ export async function benchOfPages(): Promise<readonly PageRow[]> {
       const page = await browser.newPage({ serviceWorkers: 'block' });
       await watched(page);
       const rows: PageRow[] = [];
-      for (const id of DEMOS) rows.push(await turningKnobs(page, address, id));
+      for (const id of demos) rows.push(await turningKnobs(page, address, id));
       rows.push(await searching(page, address));
       return rows;
     } finally {

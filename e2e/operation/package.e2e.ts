@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
 import { freshEmail, signIn, signUp } from '../support/account-forms.ts';
 import { allSent, gradeCard } from '../support/keys.ts';
-import { hearErrors } from '../support/scripts.ts';
+import { collectErrors } from '../support/scripts.ts';
 import { type Environment, freePort, type Running, root, startProgram } from '../support/site/own-site.ts';
 import { rowsIn } from './client.ts';
 
@@ -62,7 +62,7 @@ test('the tarball installs, serves, backs up and restores', async ({ page, brows
 
   const site = await first.start();
   expect(site.log()).toContain(`Database: ${first.file} (new)`);
-  const errors = hearErrors(page);
+  const errors = collectErrors(page);
   await page.goto(`${first.address}/lessons/leases`);
   await page.getByRole('button', { name: 'Mark as read' }).click();
   await expect(page.getByText('You have read this lesson.')).toBeVisible();

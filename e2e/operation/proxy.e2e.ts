@@ -6,7 +6,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { findProgram } from '../conformance/servers/process.ts';
 import { freshEmail, signUp } from '../support/account-forms.ts';
 import { allSent, gradeCard } from '../support/keys.ts';
-import { hearErrors } from '../support/scripts.ts';
+import { collectErrors } from '../support/scripts.ts';
 import { freePort, type OwnSite, type Running, root, startProgram, startSite } from '../support/site/own-site.ts';
 import { grade, newFolder } from './client.ts';
 
@@ -99,7 +99,7 @@ for (const [name, start, takesLargeFiles] of proxies) {
     proxy = await start();
     const baseURL = `https://${host}:${port}`;
     const page = await browser.newPage({ baseURL, ignoreHTTPSErrors: true });
-    const errors = hearErrors(page);
+    const errors = collectErrors(page);
     const lesson = await page.goto('/lessons/fencing');
     expect(lesson?.headers()['strict-transport-security']).toBe('max-age=31536000');
     await page.getByRole('button', { name: 'Mark as read' }).click();

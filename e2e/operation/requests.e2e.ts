@@ -3,7 +3,7 @@ import http from 'node:http';
 import { expect, test } from '@playwright/test';
 import { freshEmail, password, signUp } from '../support/account-forms.ts';
 import { objectionsInBothThemes } from '../support/axe.ts';
-import { hearErrors, hydrated } from '../support/scripts.ts';
+import { collectErrors, hydrated } from '../support/scripts.ts';
 
 test('a malformed address is a 400 with a page that works', async ({ page, request }) => {
   for (const address of [
@@ -19,7 +19,7 @@ test('a malformed address is a 400 with a page that works', async ({ page, reque
       expect([response.status(), response.headers()['x-frame-options']], address).toEqual([400, 'DENY']);
     }
   }
-  const errors = hearErrors(page);
+  const errors = collectErrors(page);
   expect((await page.goto('/lessons/%E0%A4%A'))?.status()).toBe(400);
   await hydrated(page.getByRole('heading', { name: 'This address is malformed' }));
   expect(await objectionsInBothThemes(page)).toEqual([]);

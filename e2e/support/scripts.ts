@@ -22,7 +22,7 @@ export async function hydrated(element: Locator): Promise<void> {
 }
 
 /** Collects the errors that a page logs and those that its scripts throw. */
-export function hearErrors(page: Page): string[] {
+export function collectErrors(page: Page): string[] {
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(error.message));
   page.on('console', (message) => {

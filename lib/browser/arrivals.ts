@@ -6,7 +6,7 @@ import { outbox } from './outbox/outbox.ts';
 import { readLocal, writeLocal } from './storage/local-store.ts';
 
 /** The time of the last arrival, by this browser's clock. */
-const KEY = 'fencepost-arrived';
+const arrivalsKey = 'fencepost-arrived';
 /** Other pages are not rendered again, since a quiz would draw new questions. */
 const pagesWithCounts = ['/', '/progress', '/account', '/review/deck', '/review/stats'];
 
@@ -14,7 +14,7 @@ const pagesWithCounts = ['/', '/progress', '/account', '/review/deck', '/review/
 let currentAt = Date.now() - performance.now();
 
 function showArrival(refreshPage: () => void): void {
-  const arrivedAt = Number(readLocal(KEY));
+  const arrivedAt = Number(readLocal(arrivalsKey));
   // A time in the future is from before the clock was set back.
   if (!(arrivedAt > currentAt && arrivedAt <= Date.now())) return;
   currentAt = arrivedAt;
@@ -32,13 +32,13 @@ export function watchArrivals(refreshPage: () => void, signal: AbortSignal): voi
   const unsubscribe = outbox.subscribe((answered) => {
     arrived.push(...answered.filter(({ waited }) => waited));
     if (arrived.length === 0 || outbox.state.waiting > 0) return;
-    writeLocal(KEY, Date.now());
+    writeLocal(arrivalsKey, Date.now());
     // The clock may have been corrected when the network came back.
     currentAt = 0;
     if (reviewLacks(arrived.splice(0))) location.reload();
     else showArrival(refreshPage);
   });
   signal.addEventListener('abort', unsubscribe);
-  window.addEventListener('storage', ({ key }) => key === KEY && showArrival(refreshPage), { signal });
+  window.addEventListener('storage', ({ key }) => key === arrivalsKey && showArrival(refreshPage), { signal });
   showArrival(refreshPage);
 }

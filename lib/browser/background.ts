@@ -3,12 +3,12 @@ import { answered } from './outbox/operation-store.ts';
 import './notes.ts';
 import { watchArrivals } from './arrivals.ts';
 import { refreshCopy, storedCopy } from './deck-copy.ts';
-import { SAVED_EVENT } from './me.ts';
+import { savedEvent } from './me.ts';
 import { outbox } from './outbox/outbox.ts';
 import type { BrowserUser } from './storage/browser-user.ts';
 import { switchUser } from './switch-user.ts';
 
-const QUIET_MS = 1_000;
+const quietMs = 1_000;
 
 /** Only a copy of the deck needs the answers of earlier pages. */
 async function dropOldAnswers(): Promise<void> {
@@ -31,11 +31,11 @@ export async function keepInSync(
     // Without a service worker no page opens offline, so a copy would be of no use.
     timer = setTimeout(
       () => navigator.serviceWorker?.ready.then(() => (signal.aborted ? undefined : refreshCopy())),
-      QUIET_MS,
+      quietMs,
     );
   }
   watchArrivals(refreshPage, signal);
-  window.addEventListener(SAVED_EVENT, sync, { signal });
+  window.addEventListener(savedEvent, sync, { signal });
   window.addEventListener('online', sync, { signal });
   document.addEventListener('visibilitychange', sync, { signal });
   void sync();

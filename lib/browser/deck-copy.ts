@@ -5,7 +5,7 @@ import type { Faces } from '#lib/cards/card-face.ts';
 import type { Notes } from '#lib/cards/note.ts';
 import type { StoredDeck } from '#lib/sync/stored-deck.ts';
 import { keepMedia } from './offline/media.ts';
-import { READY_EVENT } from './offline/register.ts';
+import { readyEvent } from './offline/register.ts';
 import { answered, ownedBy } from './outbox/operation-store.ts';
 import { browserUser, visitor } from './storage/browser-user.ts';
 import { newId } from './storage/id.ts';
@@ -22,9 +22,9 @@ export type DeckCopy = StoredDeck & {
 };
 type TaggedCopy = DeckCopy & { readonly tag: string };
 
-const KEY = 'fencepost-deck';
-const TAG_KEY = 'fencepost-deck-tag';
-const TIMEOUT_MS = 60_000;
+const key = 'fencepost-deck';
+const tagKey = 'fencepost-deck-tag';
+const timeoutMs = 60_000;
 
 /** Reading thousands of cards blocks the page, so they are read again only if their tag has changed. */
 let lastRead: TaggedCopy | undefined;
@@ -32,7 +32,7 @@ let lastRead: TaggedCopy | undefined;
 /** A visitor's copy holds nothing personal, so it serves a new guest until their own arrives. */
 export async function storedCopy(): Promise<TaggedCopy | null> {
   try {
-    if ((await get<string>(TAG_KEY)) !== lastRead?.tag) lastRead = await get<TaggedCopy>(KEY);
+    if ((await get<string>(tagKey)) !== lastRead?.tag) lastRead = await get<TaggedCopy>(key);
     return lastRead && [browserUser().id, visitor.id].includes(lastRead.viewerId) ? lastRead : null;
   } catch {
     return null;
@@ -41,7 +41,7 @@ export async function storedCopy(): Promise<TaggedCopy | null> {
 
 export async function forgetCopy(): Promise<void> {
   try {
-    await delMany([KEY, TAG_KEY]);
+    await delMany([key, tagKey]);
   } catch {
     // Storage is forbidden, so there is no copy.
   }
@@ -62,7 +62,7 @@ async function download(): Promise<void> {
   const old = await storedCopy();
   const response = await fetch('/api/deck', {
     headers: old ? { 'If-None-Match': old.tag } : {},
-    signal: AbortSignal.timeout(TIMEOUT_MS),
+    signal: AbortSignal.timeout(timeoutMs),
     priority: 'low',
   });
   if (!response.ok && response.status !== 304) return;
@@ -73,8 +73,8 @@ async function download(): Promise<void> {
   if (copy?.viewerId !== browserUser().id) return;
   if (copy !== old)
     await setMany([
-      [KEY, copy],
-      [TAG_KEY, copy.tag],
+      [key, copy],
+      [tagKey, copy.tag],
     ]);
   answered.remove(included);
   if (copy.viewerId === browserUser().id) void keepMedia(ownTexts(copy));
@@ -83,9 +83,9 @@ async function download(): Promise<void> {
 export async function refreshCopy(): Promise<void> {
   try {
     // One tab at a time, so that an older copy never replaces a newer one.
-    await navigator.locks.request(KEY, download);
+    await navigator.locks.request(key, download);
   } catch {
     // No network or no room. The old copy stays, with the changes since.
   }
-  if (await storedCopy()) window.dispatchEvent(new Event(READY_EVENT));
+  if (await storedCopy()) window.dispatchEvent(new Event(readyEvent));
 }

@@ -4,7 +4,7 @@
 import { useSyncExternalStore } from 'react';
 import { type Depth, depths } from '#lib/cards/card.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
-import { DEPTH_KEY } from './storage/head-scripts.ts';
+import { depthKey } from './storage/head-scripts.ts';
 import { readText, writeText } from './storage/local-store.ts';
 import { makeSignal } from './storage/signal.ts';
 
@@ -15,7 +15,7 @@ const current = (): Depth => depths.find((depth) => depth === document.documentE
 
 export function chooseDepth(depth: Depth): void {
   document.documentElement.dataset.depth = depth;
-  writeText(DEPTH_KEY, depth);
+  writeText(depthKey, depth);
   changed.emit();
 }
 

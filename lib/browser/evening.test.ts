@@ -1,14 +1,14 @@
 import { expect, test, vi } from 'vitest';
 import type { ShownEvening, ShownStep } from '#lib/plan/shown.ts';
 import { openTab, server } from './browser.fixture.ts';
-import { TONIGHT_KEY } from './storage/evening-script.ts';
+import { tonightKey } from './storage/evening-script.ts';
 
 const step = (id: string): ShownStep => ({
   ...{ kind: 'lesson', id, title: id, name: id, about: '', href: `/lessons/${id}`, until: null },
   ...{ minutes: 10, isLearnt: false, state: 'open', done: 0 },
 });
 const evening: ShownEvening = { date: '2026-12-18', ends: 3_600_000, steps: [step('one'), step('two')] };
-const states = () => JSON.parse(localStorage.getItem(TONIGHT_KEY))?.evening.steps.map(({ state }) => state);
+const states = () => JSON.parse(localStorage.getItem(tonightKey))?.evening.steps.map(({ state }) => state);
 const received = () => server.received.map(({ input }) => input);
 
 test('a step ends at once, even offline, and is sent when the server answers', async () => {

@@ -7,7 +7,7 @@ import { currentStep, type ShownEvening, type ShownStep, withEnded, withProgress
 import { keepPage } from './offline/register.ts';
 import { outbox } from './outbox/outbox.ts';
 import { save } from './save.ts';
-import { TONIGHT_KEY } from './storage/evening-script.ts';
+import { tonightKey } from './storage/evening-script.ts';
 import { readLocal, readText, writeLocal } from './storage/local-store.ts';
 import { serverTime } from './storage/server-time.ts';
 import { makeSignal } from './storage/signal.ts';
@@ -19,8 +19,8 @@ const changed = makeSignal();
 const parsed = makeMemo<ShownEvening | null>(1);
 
 function underWay(): ShownEvening | null {
-  return parsed(readText(TONIGHT_KEY) ?? '', () => {
-    const { evening } = (readLocal(TONIGHT_KEY) ?? {}) as { evening?: ShownEvening };
+  return parsed(readText(tonightKey) ?? '', () => {
+    const { evening } = (readLocal(tonightKey) ?? {}) as { evening?: ShownEvening };
     return evening && evening.ends > serverTime() ? evening : null;
   });
 }
@@ -28,7 +28,7 @@ function underWay(): ShownEvening | null {
 function set(evening: ShownEvening | null): void {
   // An older release kept unsent steps under this key, and the outbox has to take them first.
   outbox.waiting();
-  writeLocal(TONIGHT_KEY, evening && { evening });
+  writeLocal(tonightKey, evening && { evening });
   changed.emit();
 }
 

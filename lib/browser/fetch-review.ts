@@ -1,7 +1,7 @@
 // Fetches the cards of a review in the browser.
 import type { ReviewData } from '#lib/cards/review/session-props.ts';
 import { addsCards } from '#lib/sync/operation.ts';
-import { TIMEOUT_MS, takeEarlyRequest } from './early-request.ts';
+import { takeEarlyRequest, timeoutMs } from './early-request.ts';
 import { outbox } from './outbox/outbox.ts';
 
 const maxFlushWaitMs = 3_000;
@@ -13,7 +13,7 @@ export async function fetchReview(query: string): Promise<ReviewData | null> {
   const isBehind = outbox.waiting().some((one) => one.kind === 'undo' || addsCards(one));
   if (isBehind) await Promise.race([outbox.flush(), new Promise((resolve) => setTimeout(resolve, maxFlushWaitMs))]);
   else if (early && query === '') return early;
-  return fetch(`/api/study?${query}`, { signal: AbortSignal.timeout(TIMEOUT_MS) })
+  return fetch(`/api/study?${query}`, { signal: AbortSignal.timeout(timeoutMs) })
     .then((response) => (response.ok ? response.json() : null))
     .catch(() => null);
 }

@@ -18,8 +18,8 @@ type Entry = {
 const entries = new Map<string, Entry>();
 
 /** On a network that hangs, the stored marks are shown after this time. */
-const PATIENCE_MS = 2_000;
-const TIMEOUT_MS = 30_000;
+const patienceMs = 2_000;
+const timeoutMs = 30_000;
 
 function show(entry: Entry, value: Me): void {
   entry.value = value;
@@ -37,7 +37,7 @@ async function fetchMe(address: string): Promise<Me | null> {
   const sentAt = Date.now();
   const response = await fetch(address, {
     headers: { Accept: 'application/json' },
-    signal: AbortSignal.timeout(TIMEOUT_MS),
+    signal: AbortSignal.timeout(timeoutMs),
   });
   if (!response.ok) return null;
   const { now, ...value } = (await response.json()) as Me & { readonly now: number };
@@ -50,7 +50,7 @@ async function ask(address: string, entry: Entry): Promise<boolean> {
   entry.asked += 1;
   entry.stale = false;
   const number = entry.asked;
-  const timer = setTimeout(showStored, PATIENCE_MS, entry, number);
+  const timer = setTimeout(showStored, patienceMs, entry, number);
   const value = await fetchMe(address).catch(() => null);
   clearTimeout(timer);
   if (!value) void showStored(entry, number);
@@ -107,7 +107,7 @@ export function showDue(due: number): void {
   }
 }
 
-export const SAVED_EVENT = 'fencepost-saved';
+export const savedEvent = 'fencepost-saved';
 
 let isRefreshDue = false;
 
@@ -118,6 +118,6 @@ export function refreshMe(): void {
   queueMicrotask(() => {
     isRefreshDue = false;
     void askAgain();
-    globalThis.dispatchEvent?.(new Event(SAVED_EVENT));
+    globalThis.dispatchEvent?.(new Event(savedEvent));
   });
 }

@@ -4,7 +4,7 @@ import { leaveEvening } from './evening.ts';
 import { forgetMedia } from './offline/media.ts';
 import { answered, ownedBy, unsent } from './outbox/operation-store.ts';
 import { outbox } from './outbox/outbox.ts';
-import { type BrowserUser, browserUser, GUEST_KEY, USER_KEY, visitor } from './storage/browser-user.ts';
+import { type BrowserUser, browserUser, guestKeyName, userKey, visitor } from './storage/browser-user.ts';
 import { writeLocal } from './storage/local-store.ts';
 import { undoKey } from './storage/review-storage.ts';
 
@@ -21,9 +21,9 @@ export async function switchUser(next: BrowserUser): Promise<void> {
   // What an older release left has to be in the outbox before it changes hands.
   outbox.waiting();
   const former = browserUser();
-  writeLocal(USER_KEY, next.id === visitor.id ? null : next);
+  writeLocal(userKey, next.id === visitor.id ? null : next);
   if (next.id !== visitor.id) {
-    writeLocal(GUEST_KEY, null);
+    writeLocal(guestKeyName, null);
     for (const store of [answered, unsent]) store.transfer(visitor.id, next.id);
   }
   if (former.id === next.id) return;

@@ -2,7 +2,7 @@
 import type { Card, CardKind } from './card.ts';
 import { depthWord } from './depth.ts';
 
-const CARD_KINDS: Readonly<Record<CardKind, string>> = {
+const cardKinds: Readonly<Record<CardKind, string>> = {
   question: 'Recall card',
   cloze: 'Fill the gap',
   number: 'Say the number',
@@ -14,5 +14,5 @@ const CARD_KINDS: Readonly<Record<CardKind, string>> = {
 
 /** With the level of interview that it is for, unless it is for all. */
 export function cardKindWords({ kind, depth }: Pick<Card, 'kind' | 'depth'>): string {
-  return CARD_KINDS[kind] + depthWord(depth);
+  return cardKinds[kind] + depthWord(depth);
 }

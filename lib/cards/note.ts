@@ -7,8 +7,8 @@ export const aboutCard = (id: string): string => `card:${id}`;
 export const aboutLesson = (slug: string): string => `lesson:${slug}`;
 
 /** In characters. Joined notes may be longer than what can be typed. */
-export const longestNote = 10_000;
-export const longestJoinedNote = 3 * longestNote;
+export const maxNote = 10_000;
+export const maxJoinedNote = 3 * maxNote;
 
 export type NoteEdit = {
   readonly text: string;

@@ -1,13 +1,13 @@
 // The text of a learner's own card, and its limits. The editor, the server and the import check the same ones.
 import { gapsIn, withGap } from './gaps.ts';
 
-export const mostOwnCards = 20_000;
+export const maxOwnCards = 20_000;
 /** In characters. */
-export const longestSide = 10_000;
-export const longestTag = 200;
-export const mostTags = 50;
+export const maxSide = 10_000;
+export const maxTag = 200;
+export const maxTags = 50;
 /** Each gap stores the whole text again. */
-export const mostGaps = 100;
+export const maxGaps = 100;
 
 export type OwnText = { readonly front: string; readonly back: string; readonly tags: readonly string[] };
 
@@ -24,17 +24,17 @@ const hidesNothing = (front: string, gap: number): boolean =>
 
 /** Why a typed card cannot be saved, or null. */
 export function problemWith({ front, back, tags }: OwnText): string | null {
-  if (Math.max(front.length, back.length) > longestSide) {
-    return `Shorten the ${front.length > longestSide ? 'question' : 'answer'} to ${longestSide.toLocaleString('en')} characters.`;
+  if (Math.max(front.length, back.length) > maxSide) {
+    return `Shorten the ${front.length > maxSide ? 'question' : 'answer'} to ${maxSide.toLocaleString('en')} characters.`;
   }
   if (!front.trim()) return 'Write a question.';
   const gaps = gapsIn(front);
   if (gaps.length === 0 && !back.trim()) return 'Write an answer, or make a gap.';
-  if (gaps.length > mostGaps) return `Use at most ${mostGaps} gaps.`;
+  if (gaps.length > maxGaps) return `Use at most ${maxGaps} gaps.`;
   const empty = gaps.find((gap) => hidesNothing(front, gap));
   if (empty) return `Gap ${empty} is empty. Fill it or remove it.`;
-  if (tags.length > mostTags) return `Use at most ${mostTags} tags.`;
-  return tags.some((tag) => tag.length > longestTag) ? `Shorten each tag to ${longestTag} characters.` : null;
+  if (tags.length > maxTags) return `Use at most ${maxTags} tags.`;
+  return tags.some((tag) => tag.length > maxTag) ? `Shorten each tag to ${maxTag} characters.` : null;
 }
 
 /** A text as the editor opens and saves it. */
@@ -51,7 +51,7 @@ export type TextResult =
   | { readonly kind: 'stale'; readonly changedAt: number }
   | { readonly kind: 'full' };
 
-export const deckIsFull = `You can have ${mostOwnCards.toLocaleString('en')} cards of your own. Delete some first.`;
+export const deckIsFull = `You can have ${maxOwnCards.toLocaleString('en')} cards of your own. Delete some first.`;
 
 type GapChanges = {
   readonly added: readonly number[];

@@ -25,9 +25,9 @@ type FromChoicesQuery =
   | { readonly kind: 'bad'; readonly why: string };
 
 /** The property for an address that names none. */
-export const FIRST_PROPERTY: PropertyId = 'no-lost-update';
+export const firstProperty: PropertyId = 'no-lost-update';
 
-const MOST_CHARS = 600;
+const maxChars = 600;
 
 /** `lock=…&property=…`, without a question mark. */
 export function choicesToQuery(choices: Choices, property: PropertyId): string {
@@ -46,7 +46,7 @@ export function experimentLink(choices: Choices, property: PropertyId, script: r
 }
 
 export function choicesFromQuery(query: DemoQuery): FromChoicesQuery {
-  const { property = FIRST_PROPERTY } = query;
+  const { property = firstProperty } = query;
   const read = settingsIn(query, Object.keys(settingTexts), USUAL);
   if (read.kind === 'bad') return read;
   if (typeof property === 'object') return { kind: 'bad', why: twice('property') };
@@ -107,7 +107,7 @@ function settingsIn(
     const text = query[name];
     if (typeof text === 'object') return { kind: 'bad', why: twice(name) };
     if (name === 'lock' && text !== undefined && !lockIds.includes(text)) return { kind: 'bad', why: noSuchLock(text) };
-    if (text !== undefined && text.length > MOST_CHARS) {
+    if (text !== undefined && text.length > maxChars) {
       return { kind: 'bad', why: `The link’s value for “${name}” is too long.` };
     }
   }

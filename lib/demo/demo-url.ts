@@ -14,7 +14,7 @@ import {
   traceHash,
   type World,
 } from '#lib/lock/index.ts';
-import { firstTrace, MAX_STEPS, replayScript } from './trace-of.ts';
+import { firstTrace, maxSteps, replayScript } from './trace-of.ts';
 
 export type DemoQuery = { readonly [key: string]: string | readonly string[] | undefined };
 export type FromUrl =
@@ -22,11 +22,11 @@ export type FromUrl =
   | { readonly kind: 'place'; readonly trace: Trace; readonly cursor: number }
   | { readonly kind: 'bad'; readonly why: string };
 
-const MAX_CHARS = 6000;
-const TOO_LONG = 'The link is too long.';
-const UNREADABLE = 'The moves in the link cannot be read.';
-const OTHER_RUN = 'The link is from a different version of the demo, so its moves no longer give the same run.';
-const NO_MOMENT = 'The link points to a step that this run does not have.';
+const maxChars = 6000;
+const tooLong = 'The link is too long.';
+const unreadable = 'The moves in the link cannot be read.';
+const otherRun = 'The link is from a different version of the demo, so its moves no longer give the same run.';
+const noMoment = 'The link points to a step that this run does not have.';
 
 /** `?at=…`, with the moves unless it is the run that the demo opens with. */
 export function toQuery(system: System, trace: Trace, cursor: number): string {
@@ -41,19 +41,19 @@ export function toQuery(system: System, trace: Trace, cursor: number): string {
 export function fromQuery(system: System, query: DemoQuery): FromUrl {
   const [list, sum, at] = [query.moves, query.sum, query.at];
   if (list === undefined && sum === undefined && at === undefined) return { kind: 'nothing' };
-  if (typeof list === 'object' || typeof sum === 'object' || typeof at === 'object') return bad(UNREADABLE);
+  if (typeof list === 'object' || typeof sum === 'object' || typeof at === 'object') return bad(unreadable);
   let trace: Trace | null = null;
   if (list === undefined) trace = firstTrace(system);
   else {
-    if (list.length > MAX_CHARS) return bad(TOO_LONG);
+    if (list.length > maxChars) return bad(tooLong);
     const script = decode(system, list);
-    if (script === null) return bad(UNREADABLE);
+    if (script === null) return bad(unreadable);
     trace = replayScript(system, script);
-    if (trace === null) return bad(UNREADABLE);
-    if (sum !== sumOf(trace)) return bad(OTHER_RUN);
+    if (trace === null) return bad(unreadable);
+    if (sum !== sumOf(trace)) return bad(otherRun);
   }
   if (at === undefined) return { kind: 'place', trace, cursor: trace.steps.length };
-  if (!/^\d{1,5}$/.test(at) || Number(at) > trace.steps.length) return bad(NO_MOMENT);
+  if (!/^\d{1,5}$/.test(at) || Number(at) > trace.steps.length) return bad(noMoment);
   return { kind: 'place', trace, cursor: Number(at) };
 }
 
@@ -98,7 +98,7 @@ function decode(system: System, text: string): readonly string[] | null {
     const quiet = /^([1-9]\d{0,3})n$/.exec(part);
     const chosen = /^(0|[1-9]\d{0,3})(?:~([1-9]\d{0,6}))?$/.exec(part);
     const times = quiet ? Number(quiet[1]) : 1;
-    if ((!quiet && !chosen) || script.length + times > MAX_STEPS) return null;
+    if ((!quiet && !chosen) || script.length + times > maxSteps) return null;
     for (let n = 0; n < times; n += 1) {
       const choice = quiet ? pickNatural(system, world) : pickChosen(system, world, chosen as RegExpExecArray);
       if (!choice) return null;

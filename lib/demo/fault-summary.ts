@@ -1,7 +1,7 @@
 // One line about the faults of a run: those that have happened, or those that still can. Without it, a run without faults
 // could look like a proof that the lock is safe.
 import { type FaultRule, faultKinds, type Scenario, type Trace } from '#lib/lock/index.ts';
-import { FAULTS, lengthWords, timesWords } from './knobs-words.ts';
+import { faultTexts, lengthWords, timesWords } from './knobs-words.ts';
 
 export function troubleWords({ faults }: Scenario, trace: Trace): string {
   const struck = trace.steps.flatMap(({ move }) => (move.kind === 'fault' ? [move.label] : []));
@@ -19,5 +19,5 @@ function mayStrike(rules: readonly FaultRule[]): readonly string[] {
   if (!rule || times === 0) return [];
   const lengths = [...new Set(rules.flatMap(({ lasts = [], by = [] }) => [...lasts, ...by]))];
   const long = lengths.length === 0 ? '' : ` (${lengths.map(lengthWords).join(' or ')})`;
-  return [`${FAULTS[rule.kind][0].toLowerCase()}${long} ${times === 1 ? 'once' : `up to ${timesWords(times)}`}`];
+  return [`${faultTexts[rule.kind][0].toLowerCase()}${long} ${times === 1 ? 'once' : `up to ${timesWords(times)}`}`];
 }

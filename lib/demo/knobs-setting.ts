@@ -19,7 +19,7 @@ import {
 import {
   choicesFromQuery,
   choicesToQuery,
-  FIRST_PROPERTY,
+  firstProperty,
   knobsFromQuery,
   knobsToPairs,
   withKnownFaults,
@@ -44,7 +44,7 @@ type Turned =
   | { readonly kind: 'setting'; readonly setting: Setting; readonly system: System; readonly notes: readonly string[] }
   | { readonly kind: 'refused'; readonly why: string };
 
-export const FIRST_EXPERIMENT: Setting = { kind: 'experiment', choices: USUAL, property: FIRST_PROPERTY };
+export const firstExperiment: Setting = { kind: 'experiment', choices: USUAL, property: firstProperty };
 
 export function scenarioOf(setting: Setting): Experiment {
   if (setting.kind === 'experiment') return experimentOf(setting.choices, setting.property);
@@ -91,13 +91,13 @@ export function turn(setting: Setting, asked: Choices): Turned {
   }
   // Another lock may refuse these options.
   const options = asked.lock === setting.choices.lock ? asked.options : {};
-  const { choices, notes } = nearestPossible({ ...asked, options }, (tried) => experiment(tried, FIRST_PROPERTY));
+  const { choices, notes } = nearestPossible({ ...asked, options }, (tried) => experiment(tried, firstProperty));
   const next = made({ ...setting, choices }, notes);
-  if (next.kind === 'setting' || setting.property === FIRST_PROPERTY) return next;
+  if (next.kind === 'setting' || setting.property === firstProperty) return next;
   // The question may make no sense for another lock. The first one always does.
   const title = propertyById(setting.property)?.title ?? setting.property;
   const note = `“${title}” does not apply here, so the search checks a different guarantee.`;
-  return made({ ...setting, choices, property: FIRST_PROPERTY }, [...notes, note]);
+  return made({ ...setting, choices, property: firstProperty }, [...notes, note]);
 }
 
 function made(setting: Setting, notes: readonly string[]): Turned {

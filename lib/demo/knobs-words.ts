@@ -18,12 +18,12 @@ import {
   type Window,
 } from '#lib/lock/index.ts';
 
-export const LOCK_TITLES: { readonly [id: BackendId]: string } = Object.fromEntries(
+export const lockTitles: { readonly [id: BackendId]: string } = Object.fromEntries(
   Object.values(backends).map(({ id, title }) => [id, title]),
 );
 
 /** The name of each fault, and what it does. */
-export const FAULTS: { readonly [kind in FaultKind]: readonly [name: string, what: string] } = {
+export const faultTexts: { readonly [kind in FaultKind]: readonly [name: string, what: string] } = {
   pause: ['Pause', 'a client freezes for a while without noticing'],
   crash: ['Crash', 'a client dies and stays down'],
   restart: ['Restart', 'a crashed node restarts with the data on its disk'],
@@ -51,7 +51,7 @@ export function summaryOf(scenario: Scenario, base: Choices, choices: Choices): 
   const [renew, renewedBefore] = [renewsEvery(choices), renewsEvery(base)];
   const locks = takesLock(scenario);
   return [
-    said(LOCK_TITLES[lock] ?? lock, lock !== base.lock),
+    said(lockTitles[lock] ?? lock, lock !== base.lock),
     said(count(clients, 'client'), clients !== base.clients),
     ...(locks && (hasLease(scenario) || ttl !== base.ttl) ? [said(`lease ${lengthWords(ttl)}`, ttl !== base.ttl)] : []),
     ...(renew === null && renewedBefore === null
@@ -59,7 +59,7 @@ export function summaryOf(scenario: Scenario, base: Choices, choices: Choices): 
       : [said(renew === null ? 'no heartbeat' : `heartbeat every ${lengthWords(renew)}`, renew !== renewedBefore)]),
     said(hold === 0 ? 'no work' : `work ${lengthWords(hold)}`, hold !== base.hold),
     // Without a lock, the store's own rule is the answer, and the line names it already.
-    ...(!locks && fence === 'none' && base.fence === 'none' ? [] : [said(CHECKED[fence], fence !== base.fence)]),
+    ...(!locks && fence === 'none' && base.fence === 'none' ? [] : [said(checked[fence], fence !== base.fence)]),
     ...(release === 'blind' || base.release === 'blind'
       ? [said(release === 'blind' ? 'released by a bare DEL' : 'released only by its owner', release !== base.release)]
       : []),
@@ -67,12 +67,12 @@ export function summaryOf(scenario: Scenario, base: Choices, choices: Choices): 
     ...(faults.length === 0 ? [said('no faults', false)] : []),
     ...faults.map((kind) => {
       const atMost = faultCount(choices, kind);
-      return said(`${FAULTS[kind][0].toLowerCase()} ${timesWords(atMost)}`, atMost !== faultCount(base, kind));
+      return said(`${faultTexts[kind][0].toLowerCase()} ${timesWords(atMost)}`, atMost !== faultCount(base, kind));
     }),
   ];
 }
 
-const CHECKED: { readonly [policy in FencePolicy]: string } = {
+const checked: { readonly [policy in FencePolicy]: string } = {
   none: 'the store checks nothing',
   writes: 'the store checks tokens on writes',
   'reads-and-writes': 'the store checks tokens on reads and writes',
@@ -87,20 +87,20 @@ export function timesWords(n: number): string {
   return n === 0 ? 'never' : n === 1 ? 'once' : n === 2 ? 'twice' : `${n} times`;
 }
 
-const LENGTHS: readonly Ms[] = [
+const lengths: readonly Ms[] = [
   ...[1, 2, 3, 5, 8, 10, 15, 20, 25, 30, 35, 40, 45, 50, 60, 70, 80, 100, 120, 150, 200, 300, 500],
   ...[1000, 2000, 5000, 10_000, 30_000, 60_000],
 ];
 
 /** The stops of a slider: round lengths within the limits, and the current value. */
 export function stops(now: Ms, least: Ms, most: Ms): readonly Ms[] {
-  const within = [least, ...LENGTHS].filter((length) => least <= length && length <= most);
+  const within = [least, ...lengths].filter((length) => least <= length && length <= most);
   return [...new Set([...within, now])].sort((a, b) => a - b);
 }
 
-export const MOST_WORK: Ms = Math.min(500, LIMITS.lengthMs);
+export const maxWork: Ms = Math.min(500, LIMITS.lengthMs);
 
-const NETWORKS: readonly Window[] = [
+const networkChoices: readonly Window[] = [
   [1, 1],
   [1, 2],
   [2, 3],
@@ -111,8 +111,8 @@ const NETWORKS: readonly Window[] = [
 ];
 
 export function networks(now: Window): readonly Window[] {
-  const known = NETWORKS.some((one) => networkText(one) === networkText(now));
-  return known ? NETWORKS : [...NETWORKS, now].sort((a, b) => a[0] - b[0] || a[1] - b[1]);
+  const known = networkChoices.some((one) => networkText(one) === networkText(now));
+  return known ? networkChoices : [...networkChoices, now].sort((a, b) => a[0] - b[0] || a[1] - b[1]);
 }
 
 export function networkText([from, to]: Window): string {

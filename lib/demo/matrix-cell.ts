@@ -19,15 +19,15 @@ export type Row = {
 };
 
 /** The three questions as headings, in the order of an interview: what clients believe, what they do, how long they wait. */
-export const QUESTIONS: readonly { readonly id: PropertyId; readonly name: string; readonly asks: string }[] = [
+export const questions: readonly { readonly id: PropertyId; readonly name: string; readonly asks: string }[] = [
   { id: 'one-believer', name: 'One believer', asks: 'Can two clients believe they hold the lock at the same time?' },
   { id: 'no-lost-update', name: 'No lost update', asks: 'Can an accepted update be lost?' },
   { id: 'nobody-stuck', name: 'No client stuck', asks: 'Can a client wait longer than the lock promises?' },
 ];
 
 /** The property at /demos/matrix itself: the only one that fencing changes. */
-export const FIRST: PropertyId = 'no-lost-update';
+export const first: PropertyId = 'no-lost-update';
 
 export function addressOf(property: PropertyId): string {
-  return property === FIRST ? '/demos/matrix' : `/demos/matrix/${property}`;
+  return property === first ? '/demos/matrix' : `/demos/matrix/${property}`;
 }

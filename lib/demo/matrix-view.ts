@@ -7,7 +7,7 @@ export type Fencing = 'both' | 'off' | 'on';
 export type Order = 'listed' | 'name' | 'safest' | 'weakest' | `by-${number}`;
 export type View = { readonly fencing: Fencing; readonly order: Order };
 
-export const USUAL_VIEW: View = { fencing: 'both', order: 'listed' };
+export const usualView: View = { fencing: 'both', order: 'listed' };
 
 export function viewFrom(search: string, troubles: number): View {
   const asked = new URLSearchParams(search);

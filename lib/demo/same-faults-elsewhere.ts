@@ -16,7 +16,7 @@ import {
   type Trace,
   type World,
 } from '#lib/lock/index.ts';
-import { MAX_STEPS, onlyRepeats } from './trace-of.ts';
+import { maxSteps, onlyRepeats } from './trace-of.ts';
 
 /** The line at which each client was, as an index; past the last line if its program had ended. */
 type Places = { readonly [client: NodeId]: number };
@@ -63,7 +63,7 @@ export function sameFaults(
       return onlyRepeats(worlds) ? null : known.pick(offered, world);
     },
   };
-  const trace = run(to, scheduler, MAX_STEPS);
+  const trace = run(to, scheduler, maxSteps);
   return { trace, missed: troubles.flatMap((one) => one.left().map(({ fault }) => fault.kind)) };
 }
 

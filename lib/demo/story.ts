@@ -1,7 +1,7 @@
 // The runs of the home page. The server computes them with the engine, and the page only plays them. They show who has the lock, who is
 // paused and which tickets are sold; the page of the demo shows every message.
 import { chronicle, compile, type Fence, type NodeId, type Scenario } from '#lib/lock/index.ts';
-import { CROWD, type CrowdPicture, crowdOf } from '#lib/timeline/crowd.ts';
+import { type CrowdPicture, crowdOf, maxLaneClients } from '#lib/timeline/crowd.ts';
 import { scaleOf, xAt } from '#lib/timeline/scale.ts';
 import { firstTrace } from './trace-of.ts';
 
@@ -44,7 +44,7 @@ function makeStory(scenario: Scenario): Story {
   const system = compile(scenario);
   const trace = firstTrace(system);
   const { id, title } = scenario;
-  if (Object.keys(scenario.clients).length > CROWD) {
+  if (Object.keys(scenario.clients).length > maxLaneClients) {
     return { id, title, kind: 'crowd', picture: crowdOf(trace, scenario) };
   }
   const events = chronicle(trace, system);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { check, experiment, LIMITS, type Scenario, USUAL, type Verdict } from '#lib/lock/index.ts';
-import { MOST_STATES, suggestSearches } from './suggestions.ts';
+import { maxStates, suggestSearches } from './suggestions.ts';
 
 function asked(choices: Partial<typeof USUAL>): Scenario {
   const made = experiment({ ...USUAL, ...choices }, 'no-lost-update');
@@ -63,7 +63,7 @@ describe('suggestions after a search that did not finish', () => {
   });
 
   test('no suggestion exceeds the limit of the browser', () => {
-    expect(MOST_STATES).toBe(LIMITS.states);
+    expect(maxStates).toBe(LIMITS.states);
     const scenario = asked({ timing: 'corners', maxStates: 2_000_000 });
     expect(suggestSearches(scenario, { ...stopped, stoppedBy: 'states', states: 2_000_000 })?.searches).toEqual([]);
   });

@@ -10,7 +10,7 @@ import {
 } from '#lib/lock/index.ts';
 
 /** The highest limit on states for a search in the browser. */
-export const MOST_STATES = 2_000_000;
+export const maxStates = 2_000_000;
 
 type SearchSuggestions = {
   /** Searches of the same scenario that are coarser or longer. Each is a button. */
@@ -25,7 +25,7 @@ export function suggestSearches(scenario: Scenario, verdict: Verdict): SearchSug
   const { timing, states, stoppedBy } = verdict;
   // The limit of that search, which may have been raised above the scenario's own.
   const limit = Math.max(boundsOf(scenario).states, states);
-  const further = Math.min(10 * limit, MOST_STATES);
+  const further = Math.min(10 * limit, maxStates);
   const searches: SearchSuggestions['searches'] = [
     ...(timing === 'every-ms'
       ? [

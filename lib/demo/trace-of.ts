@@ -13,7 +13,7 @@ import {
 } from '#lib/lock/index.ts';
 
 /** Ends a program that loops forever. Runs that people look at are much shorter. */
-export const MAX_STEPS = 3000;
+export const maxSteps = 3000;
 
 /** A run and a moment of it. */
 export type RunPosition = { readonly trace: Trace; readonly cursor: number };
@@ -41,7 +41,7 @@ export function continueNaturally(system: System, script: readonly string[]): Tr
       return scheduled.pick(moves, world) ?? (onlyRepeats(worlds) ? null : quiet.pick(moves, world));
     },
   };
-  return run(system, scheduler, MAX_STEPS);
+  return run(system, scheduler, maxSteps);
 }
 
 /** Have all programs ended, and has the last world occurred before? A session that outlives its program sends heartbeats forever. */
@@ -65,7 +65,7 @@ function fingerprintOf(world: World): string {
 
 /** Follows the script and stops. Null if one of its moves is not on offer. */
 export function replayScript(system: System, script: readonly string[]): Trace | null {
-  if (script.length > MAX_STEPS) return null;
+  if (script.length > maxSteps) return null;
   const trace = replay(system, script);
   return trace.stuck ? null : trace;
 }

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Entry } from './entry.ts';
-import { finderOf } from './finder.ts';
+import { createFinder } from './finder.ts';
 
 const entry = (id: string, kind: Entry['kind'], title: string, text = '', words = ''): Entry => ({
   id,
@@ -19,7 +19,7 @@ const entries: readonly Entry[] = [
   entry('4', 'demo', 'A pause without a fence', ''),
   entry('5', 'question', 'SET NX PX: what does NX mean?', 'Only if there is none.'),
 ];
-const find = await finderOf(entries);
+const find = await createFinder(entries);
 const ids = (query: string) => find(query).entries.map(({ id }) => id);
 
 describe('finding', () => {
@@ -52,13 +52,16 @@ describe('finding', () => {
   });
 
   test('misspellings count only if no entry has the word as typed', async () => {
-    const near = await finderOf([entry('1', 'lesson', 'Strike'), entry('2', 'source', 'Other things', '', 'stripe')]);
+    const near = await createFinder([
+      entry('1', 'lesson', 'Strike'),
+      entry('2', 'source', 'Other things', '', 'stripe'),
+    ]);
     expect(near('stripe').entries.map(({ id }) => id)).toEqual(['2']);
     expect(near('striqe').total).toBe(2);
   });
 
   test('a word in a paragraph ranks below the same word in a title', async () => {
-    const finder = await finderOf([
+    const finder = await createFinder([
       entry('1', 'lesson', 'Clocks', '', 'herd crowd'),
       entry('2', 'source', 'The herd of hosts', ''),
       entry('3', 'drill', 'Waiting', 'a herd'),
@@ -70,12 +73,12 @@ describe('finding', () => {
     const lesson = { ...entry('1', 'lesson', 'Clocks'), href: '/lessons/clocks' };
     const one = { ...entry('2', 'heading', 'Jumps', 'Clocks', 'daemon'), href: '/lessons/clocks#jumps' };
     const two = { ...entry('3', 'heading', 'Rates', 'Clocks', 'quartz'), href: '/lessons/clocks#rates' };
-    const finder = await finderOf([one, two, lesson]);
+    const finder = await createFinder([one, two, lesson]);
     expect(finder('daemon quartz').entries).toEqual([lesson]);
   });
 
   test('counts all matches and shows the first 24', async () => {
-    const finder = await finderOf(Array.from({ length: 61 }, (_, at) => entry(`${at}`, 'card', `Lease ${at}`)));
+    const finder = await createFinder(Array.from({ length: 61 }, (_, at) => entry(`${at}`, 'card', `Lease ${at}`)));
     const many = finder('lease');
     expect(many.entries).toHaveLength(24);
     expect(many.total).toBe(61);

@@ -7,7 +7,7 @@ import { inOurWords, stemOf, wordsOf } from './words.ts';
 export type SearchResult = { readonly entries: readonly Entry[]; readonly total: number };
 export type Finder = (query: string) => SearchResult;
 
-const MOST_SHOWN = 24;
+const maxShown = 24;
 
 /** Finds a word as it is typed, with one letter wrong, missing or added, or with two letters swapped. */
 function orMisspelt(word: string): Query {
@@ -18,7 +18,7 @@ function orMisspelt(word: string): Query {
   return { combineWith: 'OR', queries: [{ fuzzy: 1, queries: [word] }, ...swapped] };
 }
 
-export async function finderOf(entries: readonly Entry[]): Promise<Finder> {
+export async function createFinder(entries: readonly Entry[]): Promise<Finder> {
   /** All words of a lesson, so that it is found by words from different sections. */
   const lessonWords = new Map<string, string>();
   for (const { href, words = '' } of entries) {
@@ -73,6 +73,6 @@ export async function finderOf(entries: readonly Entry[]): Promise<Finder> {
     const found = exact.length > 0 ? exact : search(orMisspelt);
     // An entry comes first if its whole title is typed. A single word is too vague for that.
     found.sort((one, two) => Number(isTitle(two)) - Number(isTitle(one)));
-    return { entries: found.slice(0, MOST_SHOWN).map(({ id }) => entries[id]!), total: found.length };
+    return { entries: found.slice(0, maxShown).map(({ id }) => entries[id]!), total: found.length };
   };
 }

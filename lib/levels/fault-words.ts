@@ -1,7 +1,7 @@
 // Describes the faults of a level: the budget, and what is left of it.
 import type { FaultKind, FaultRule } from '#lib/lock/index.ts';
 
-const NAMES: { readonly [kind in FaultKind]: readonly [one: string, many: string] } = {
+const names: { readonly [kind in FaultKind]: readonly [one: string, many: string] } = {
   pause: ['pause', 'pauses'],
   crash: ['crash', 'crashes'],
   restart: ['restart', 'restarts'],
@@ -21,7 +21,7 @@ const NAMES: { readonly [kind in FaultKind]: readonly [one: string, many: string
 
 /** '2 pauses', 'one crash'. */
 export function faultName(kind: FaultKind, n: number): string {
-  const [one, many] = NAMES[kind];
+  const [one, many] = names[kind];
   return n === 1 ? `one ${one}` : `${n === 0 ? 'no' : n} ${n === 0 ? one : many}`;
 }
 

@@ -35,9 +35,9 @@ export type Judged =
   | { readonly kind: 'refused'; readonly why: string };
 
 /** Without this property, the others could hold just because no client can do anything. */
-export const FINISHES: PropertyId = 'somebody-finishes';
+export const finishes: PropertyId = 'somebody-finishes';
 
-const LONGEST_RUN = 2000;
+const maxRun = 2000;
 
 export function judge(level: RepairLevel, picks: Picks): Judged {
   const name = `${level.id} ${picks}`;
@@ -52,7 +52,7 @@ const judged = new Map<string, Judged>();
 /** `search` runs a complete search: in one call, or with reports of its progress. */
 export function judgeWith(search: typeof check, level: RepairLevel, picks: Picks): Judged {
   const promises: { promise: PropertyId; verdict: Verdict }[] = [];
-  for (const promise of [...level.promises, FINISHES]) {
+  for (const promise of [...level.promises, finishes]) {
     const asked = repaired(level, picks, promise);
     if (asked.kind === 'refused') return asked;
     const verdict = search(asked.scenario, promise);
@@ -64,16 +64,16 @@ export function judgeWith(search: typeof check, level: RepairLevel, picks: Picks
 
 /** Null for settings that conflict, or that never let another client finish after A has died. */
 export function costOf(level: RepairLevel, picks: Picks): Cost | null {
-  const [promise = FINISHES] = level.promises;
+  const [promise = finishes] = level.promises;
   const asked = repaired(level, picks, promise);
   const withCrash = {
     ...choicesWith(level, picks),
     patience: FOREVER,
     faults: [{ kind: 'crash', atMost: 1, target: 'A' }] as const,
   };
-  const dying = experiment(withCrash, FINISHES);
+  const dying = experiment(withCrash, finishes);
   if (asked.kind === 'refused' || dying.kind === 'refused') return null;
-  const quiet = run(compile(asked.scenario), natural(), LONGEST_RUN);
+  const quiet = run(compile(asked.scenario), natural(), maxRun);
   const deadMs = afterDeath(compile(dying.scenario));
   if (deadMs === null) return null;
   const messages = chronicle(quiet).messages.length;
@@ -86,7 +86,7 @@ function afterDeath(system: System): number | null {
   const scheduler = natural();
   let world = start(system);
   let dies = false;
-  for (let step = 0; step < LONGEST_RUN; step += 1) {
+  for (let step = 0; step < maxRun; step += 1) {
     const offered = moves(system, world);
     const crash = dies ? offered.find(({ label }) => label === 'crash A') : undefined;
     const choice = crash ? { move: crash, at: crash.window[0] } : scheduler.pick(offered, world);

@@ -7,7 +7,7 @@ export { smallerQuestions } from './basis/limits.ts';
 export { nearbyBreak } from './basis/nearby.ts';
 export { omissions } from './basis/omissions.ts';
 export { type Note, questionOf } from './basis/question.ts';
-export { faultsWithoutRoom } from './basis/room.ts';
+export { untriggeredFaults } from './basis/room.ts';
 export { programActor } from './client/program.ts';
 export { answerOf, programState } from './client/program-state.ts';
 export { check, countStates } from './experiment/check.ts';
@@ -17,14 +17,14 @@ export { asReleased } from './experiment/experiment-defaults.ts';
 export type { FaultChoice } from './experiment/experiment-faults.ts';
 export { type Outline, renewsEvery, standardOutline } from './experiment/experiment-program.ts';
 export {
-  type Answer,
   ASKED,
   answer,
   type Cell,
+  type CellResult,
   cells,
   choicesOf,
+  MATRIX_FAULTS,
   matrixRows,
-  TROUBLES,
   type Trouble,
 } from './experiment/matrix.ts';
 export { optionTexts } from './experiment/options-text.ts';

@@ -20,11 +20,11 @@ export type Pace = {
 };
 
 /** A backlog leaves the rest of the evening to lessons and answers. */
-const mostForBacklog = 0.6;
+const maxForBacklog = 0.6;
 
 /** `dueMinutes` is given only without a date, where the path can wait for a backlog. */
 export function paceOf(minutes: number, questions: readonly PracticeQuestion[], dueMinutes = 0): Pace {
-  const forCards = Math.max(1, Math.round(minutes / 5), Math.round(Math.min(dueMinutes, minutes * mostForBacklog)));
+  const forCards = Math.max(1, Math.round(minutes / 5), Math.round(Math.min(dueMinutes, minutes * maxForBacklog)));
   const answer = Math.max(0, ...questions.map((question) => question.minutes));
   const answersAnEvening = answer > 0 ? Math.floor((minutes - forCards) / answer) : 0;
   return { minutes, forCards, answer, answersAnEvening };
@@ -53,9 +53,9 @@ export function firstAnswers(pace: Pace, evenings: number, lessons: number, unsa
 }
 
 /** An evening with less time has either a lesson or an answer. */
-export const leastReading = 6;
+export const minReading = 6;
 
-export const fitsBoth = ({ minutes, forCards, answer }: Pace): boolean => minutes - forCards - answer >= leastReading;
+export const fitsBoth = ({ minutes, forCards, answer }: Pace): boolean => minutes - forCards - answer >= minReading;
 
 /**
  * What can be read, and answered for the first time, in this many evenings. The topics that interviews ask least are dropped first. A

@@ -34,9 +34,9 @@ const dayMs = 86_400_000;
 /** Learners miss some evenings, so only a part of the coming time counts. */
 const eveningsKept = 0.85;
 /** Cards recalled for each second. A review that gains less is not worth its time, even on an evening with time left. */
-const leastGain = 1e-4;
+const minGain = 1e-4;
 /** The time until the interview never counts as less than this. */
-const leastDays = 0.05;
+const minDays = 0.05;
 
 /** Seconds for a card tonight, with repetitions. */
 export function secondsOf(card: PlanCard, now: Ms): number {
@@ -85,7 +85,7 @@ function bestFirst(question: CardQuestion, interview: Ms): readonly PlanCard[] {
     now,
     {
       evenings,
-      days: Math.max(leastDays, (interview - now) / dayMs),
+      days: Math.max(minDays, (interview - now) / dayMs),
       seconds: 60 * (minutes + laterMinutes * eveningsKept * (evenings - 1)),
     },
   );
@@ -93,7 +93,7 @@ function bestFirst(question: CardQuestion, interview: Ms): readonly PlanCard[] {
     ...known.map((card, index) => ({ card, gain: worth.known[index]! / secondsOf(card, now) })),
     ...fresh.map((card) => ({ card, gain: worth.fresh / secondsForNew })),
   ]
-    .filter(({ gain }) => gain > leastGain)
+    .filter(({ gain }) => gain > minGain)
     .sort((one, two) => two.gain * (two.card.importance ?? 1) - one.gain * (one.card.importance ?? 1))
     .map(({ card }) => card);
 }

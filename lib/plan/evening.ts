@@ -1,6 +1,6 @@
 // The lessons and answers of one evening: lessons first, with some answers between them; only answers once the lessons are read; fewer on
 // the last evenings, which are mostly for cards.
-import { capacity, firstAnswers, fitsBoth, leastReading, lessonMinutes, type Pace } from './capacity.ts';
+import { capacity, firstAnswers, fitsBoth, lessonMinutes, minReading, type Pace } from './capacity.ts';
 import { minutesOf } from './minutes.ts';
 import { afterAnswers, daysSinceAnswer, isWeakAndDue, needsFirstAnswer, questionsToAsk } from './question-choice.ts';
 import { type Reading, readFor } from './reading.ts';
@@ -46,9 +46,9 @@ export function fillEvening(path: Path, pace: Pace, evening: Evening): { readonl
   const forCards = Math.min(pace.forCards, evening.cards);
   const aim = free - forCards;
   const { read, left: lessons } = readFor(path.lessons, {
-    aim: answers.length > 0 && aim < leastReading ? 0 : aim,
-    pace: answers.length > 0 && aim < leastReading ? 0 : evenPace(path, left),
-    least: leastToRead(path, pace, left, answers),
+    aim: answers.length > 0 && aim < minReading ? 0 : aim,
+    pace: answers.length > 0 && aim < minReading ? 0 : evenPace(path, left),
+    least: minToRead(path, pace, left, answers),
     most: free - forCards / 2,
   });
   const questions = afterAnswers(path.questions, answers, date);
@@ -95,7 +95,7 @@ function firstAnswersTomorrow(path: Path, pace: Pace, left: number, answered: nu
 }
 
 /** Minutes that must be read tonight so that the rest fits into the later evenings. */
-function leastToRead(path: Path, pace: Pace, left: number, answers: readonly PracticeQuestion[]): number {
+function minToRead(path: Path, pace: Pace, left: number, answers: readonly PracticeQuestion[]): number {
   if (!Number.isFinite(left)) return 0;
   const tomorrow = firstAnswersTomorrow(path, pace, left, answers.filter(needsFirstAnswer).length);
   const all = lessonMinutes(path.lessons);
@@ -105,7 +105,7 @@ function leastToRead(path: Path, pace: Pace, left: number, answers: readonly Pra
 /** When lessons need the time, drop answers: repeated and extra ones first, then new ones that can wait. */
 function affordable(path: Path, pace: Pace, left: number, least: number, answers: readonly PracticeQuestion[]) {
   const chosen = [...answers];
-  while (leastToRead(path, pace, left, chosen) > pace.minutes - minutesOf(chosen)) {
+  while (minToRead(path, pace, left, chosen) > pace.minutes - minutesOf(chosen)) {
     const again = chosen.findLastIndex((question) => !needsFirstAnswer(question));
     if (again >= 0) chosen.splice(again, 1);
     else if (chosen.length > least) chosen.pop();

@@ -18,7 +18,7 @@ const hourMs = 3_600_000;
 const afterDayStart = 5 * hourMs;
 const cardsOnTheDay = 10;
 /** The plan looks at most a year ahead. */
-const mostEvenings = 366;
+const maxEvenings = 366;
 
 export function planFrom(input: PlanInput): Plan {
   const { settings, today, now, questions, cards, begunToday } = input;
@@ -27,7 +27,7 @@ export function planFrom(input: PlanInput): Plan {
   const interview = days < 0 ? null : today.start + days * 24 * hourMs + afterDayStart;
   // A learner who starts on the day itself still gets the best use of the time.
   const isLast = days === 0 && !untaught && cards.some((card) => !isNew(card));
-  const evenings = days < 0 ? Number.POSITIVE_INFINITY : Math.min(isLast ? 0 : Math.max(1, days), mostEvenings);
+  const evenings = days < 0 ? Number.POSITIVE_INFINITY : Math.min(isLast ? 0 : Math.max(1, days), maxEvenings);
   const pace = paceOf(settings.minutes, questions, interview === null ? dueMinutes(input) : 0);
   const kept = whatFits(pace, evenings, input, untaught);
   const leftOut = leftOutOf(pace, evenings, input, kept);

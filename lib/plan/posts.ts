@@ -46,11 +46,11 @@ export function postsOf({ tonight, later }: Plan, today: string, names: Names): 
 }
 
 /** With more evenings than this, each post is a week, since the posts would be too thin to see. */
-const MOST_POSTS = 90;
-const MOST_NAMED = 3;
+const maxPosts = 90;
+const maxNamed = 3;
 
 export function drawnPosts(posts: readonly Post[]): { readonly drawn: readonly Post[]; readonly areWeeks: boolean } {
-  if (posts.length <= MOST_POSTS) return { drawn: posts, areWeeks: false };
+  if (posts.length <= maxPosts) return { drawn: posts, areWeeks: false };
   const sum = (week: readonly Post[], kind: 'cards' | 'lesson' | 'answer') =>
     week.reduce((minutes, post) => minutes + post[kind], 0);
   const weeks = Array.from({ length: Math.ceil(posts.length / 7) }, (_, at) => posts.slice(at * 7, at * 7 + 7));
@@ -59,7 +59,7 @@ export function drawnPosts(posts: readonly Post[]): { readonly drawn: readonly P
     return {
       date: week[0]!.date,
       ...{ cards: sum(week, 'cards'), lesson: sum(week, 'lesson'), answer: sum(week, 'answer') },
-      parts: parts.length > MOST_NAMED ? [...parts.slice(0, MOST_NAMED), 'and more'] : parts,
+      parts: parts.length > maxNamed ? [...parts.slice(0, maxNamed), 'and more'] : parts,
     };
   });
   return { drawn, areWeeks: true };

@@ -242,7 +242,7 @@ function readOn(topics: readonly TopicParts[], lessons: readonly PathLesson[], d
 
 /** A single wrong answer may be a slip. */
 const manyWrong = 2;
-const mostAtOnce = 5;
+const maxAtOnce = 5;
 const secondsPerAnswer = 45;
 
 function answerAgain(topics: readonly TopicParts[], done: Done): Suggestion | null {
@@ -253,7 +253,7 @@ function answerAgain(topics: readonly TopicParts[], done: Done): Suggestion | nu
   const worst = wrong.toSorted((one, two) => two.ids.length - one.ids.length)[0];
   if (!worst || worst.ids.length < manyWrong) return null;
   const { inText } = worst;
-  const ids = worst.ids.slice(0, mostAtOnce);
+  const ids = worst.ids.slice(0, maxAtOnce);
   return {
     what: `answer ${ids.length} quiz questions on ${inText} again`,
     why: 'You got them wrong last time.',

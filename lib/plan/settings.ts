@@ -6,7 +6,7 @@ import { defaultDays, defaultMinutes, type Settings } from './types.ts';
 /** The choices on the page. An older plan may have another number. */
 export const minutesOffered = [15, 25, 40, 60] as const;
 
-export const longestDays = 365;
+export const maxDays = 365;
 
 /** The defaults for a learner who skips the questions. */
 export function defaultSettings(today: string): Settings {
@@ -18,5 +18,5 @@ export function dateFault(interview: string, today: string): string | null {
   if (!isDate(interview)) return 'Choose a date, or “No date yet”.';
   const days = daysBetween(today, interview);
   if (days < 0) return 'Choose today or later.';
-  return days > longestDays ? 'Choose a date within a year.' : null;
+  return days > maxDays ? 'Choose a date within a year.' : null;
 }

@@ -51,4 +51,4 @@ export type Hearing = {
   readonly tooLittle: boolean;
 };
 
-export const longestAnswer = 6000;
+export const maxAnswer = 6000;

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { depths } from '#lib/cards/card.ts';
 import type { Query } from '#lib/query.ts';
-import { fromAddress, MAX_ROUND_SEED, numberIn, toAddress } from './address.ts';
+import { fromAddress, maxRoundSeed, numberIn, toAddress } from './address.ts';
 
 const queryOf = (address: string): Query => Object.fromEntries(new URL(address, 'http://x').searchParams);
 const names = fc.uniqueArray(fc.stringMatching(/^[a-z]{1,8}(-[a-z0-9]{1,5})?$/), { minLength: 1, maxLength: 20 });
@@ -12,7 +12,7 @@ test('a round is the same after it was written to an address and read back', () 
   fc.assert(
     fc.property(
       fc.record({
-        seed: fc.option(fc.integer({ min: 0, max: MAX_ROUND_SEED })),
+        seed: fc.option(fc.integer({ min: 0, max: maxRoundSeed })),
         count: fc.integer({ min: 1, max: 20 }),
         depth: fc.constantFrom(...depths),
         of: fc.oneof(fc.constant(null), fc.constant('all' as const), names),

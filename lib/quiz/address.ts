@@ -22,11 +22,11 @@ type FromAddress =
   | { readonly kind: 'round'; readonly round: RoundAddress }
   | { readonly kind: 'bad'; readonly why: string };
 
-export const COUNTS = [5, 10, 20] as const;
-const USUAL = 10;
-const MOST = 20;
-export const MAX_ROUND_SEED = 999_999;
-const MAX_NAMES = 100;
+export const counts = [5, 10, 20] as const;
+const usual = 10;
+const most = 20;
+export const maxRoundSeed = 999_999;
+const maxNames = 100;
 
 /** A whole number between these limits, written in digits; else null. */
 export function numberIn(text: string | readonly string[] | undefined, from: number, to: number): number | null {
@@ -39,11 +39,11 @@ export function numberIn(text: string | readonly string[] | undefined, from: num
 export function fromAddress(query: Query, level: Depth = defaultDepth): FromAddress {
   const { seed, n, depth, of, only, clock } = query;
   if ([seed, n, depth, of, only].every((one) => one === undefined)) return { kind: 'nothing' };
-  const count = n === undefined ? USUAL : numberIn(n, 1, MOST);
-  if (count === null) return bad(`The number of questions in the link must be a whole number from 1 to ${MOST}.`);
-  const number = seed === undefined ? null : numberIn(seed, 0, MAX_ROUND_SEED);
+  const count = n === undefined ? usual : numberIn(n, 1, most);
+  if (count === null) return bad(`The number of questions in the link must be a whole number from 1 to ${most}.`);
+  const number = seed === undefined ? null : numberIn(seed, 0, maxRoundSeed);
   if (seed !== undefined && number === null) {
-    return bad(`The seed in the link must be a whole number from 0 to ${MAX_ROUND_SEED}.`);
+    return bad(`The seed in the link must be a whole number from 0 to ${maxRoundSeed}.`);
   }
   const known = depths.find((one) => one === (depth ?? (seed === undefined ? level : 'staff')));
   if (!known) return bad(`The depth in the link must be one of ${depths.join(', ')}.`);
@@ -69,7 +69,7 @@ export function toAddress({ seed, count, depth, of, only, clock }: RoundAddress)
 function namesIn(text: string | readonly string[]): readonly string[] | undefined {
   if (typeof text !== 'string' || !/^[a-z0-9-]+(\.[a-z0-9-]+)*$/.test(text)) return undefined;
   const names = [...new Set(text.split('.'))];
-  return names.length <= MAX_NAMES ? names : undefined;
+  return names.length <= maxNames ? names : undefined;
 }
 
 function bad(why: string): FromAddress {

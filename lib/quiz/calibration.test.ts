@@ -1,7 +1,7 @@
 // How sure learners were, and how often they were right. The first prediction for each question counts, and few predictions say little.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { advice, calibrationOf, ENOUGH, firstOfEach, type Predicted, rowWords, type Sureness } from './calibration.ts';
+import { advice, calibrationOf, enough, firstOfEach, type Predicted, rowWords, type Sureness } from './calibration.ts';
 
 const predictions = fc.array(
   fc.record({
@@ -64,7 +64,7 @@ describe('in words', () => {
 
   test('there is no judgement before there are enough predictions with one certainty', () => {
     for (const sureness of [1, 2, 3] as const) {
-      expect(advice(calibrationOf(several(sureness, 0, ENOUGH - 1, 'x')))).toMatch(/^Not enough/);
+      expect(advice(calibrationOf(several(sureness, 0, enough - 1, 'x')))).toMatch(/^Not enough/);
     }
     expect(advice(calibrationOf([]))).toMatch(/^Not enough/);
   });

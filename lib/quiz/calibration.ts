@@ -18,16 +18,16 @@ export type Calibrated = {
   readonly came: readonly boolean[];
 };
 
-export const SURENESS_WORDS: Readonly<Record<Sureness, string>> = { 1: 'A guess', 2: 'Fairly sure', 3: 'Certain' };
+export const surenessWords: Readonly<Record<Sureness, string>> = { 1: 'A guess', 2: 'Fairly sure', 3: 'Certain' };
 /** The same, said afterwards. */
-export const SURENESS_THEN: Readonly<Record<Sureness, string>> = {
+export const surenessThen: Readonly<Record<Sureness, string>> = {
   1: 'You guessed',
   2: 'You were fairly sure',
   3: 'You were certain',
 };
 
 /** With fewer predictions a share means nothing. */
-export const ENOUGH = 3;
+export const enough = 3;
 
 /** The first prediction for each question, oldest first. */
 export function firstOfEach<P extends Predicted>(predictions: readonly P[]): readonly P[] {
@@ -61,16 +61,16 @@ export function rowWords({ came }: Calibrated): string {
 /** One or two sentences about the rows, which claim no more than so few predictions allow. */
 export function advice(rows: readonly Calibrated[]): string {
   const [guess, fairly, certain] = [1, 2, 3].map((sureness) => rows.find((row) => row.sureness === sureness));
-  if (certain && certain.came.length >= ENOUGH) {
+  if (certain && certain.came.length >= enough) {
     const words = `When you were certain, you were right ${rightOf(certain)} of ${certain.came.length} times.`;
     if (shareOf(certain) < 0.75)
       return `${words} Before you commit to an answer, ask yourself what would prove it wrong.`;
-    if (fairly && fairly.came.length >= ENOUGH && shareOf(fairly) >= shareOf(certain)) {
+    if (fairly && fairly.came.length >= enough && shareOf(fairly) >= shareOf(certain)) {
       return `${words} You did just as well when you were fairly sure, so give those answers with more confidence.`;
     }
     return `${words} You can trust your confidence.`;
   }
-  if (guess && guess.came.length >= ENOUGH && shareOf(guess) >= 0.75) {
+  if (guess && guess.came.length >= enough && shareOf(guess) >= 0.75) {
     return `Your guesses were right ${rightOf(guess)} of ${guess.came.length} times. You know more than you think.`;
   }
   return 'Not enough answers yet.';

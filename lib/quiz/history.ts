@@ -35,15 +35,15 @@ export type History = {
 };
 
 /** Readers skim a longer list instead of reading it. */
-export const MAX_LINES = 14;
-const MIN_LINES = 4;
-const MAX_STEPS = 160;
+export const maxLines = 14;
+const minLines = 4;
+const maxSteps = 160;
 /** A run takes well under a millisecond. */
-const ATTEMPTS = 80;
+const attempts = 80;
 /** Stops looking after this many suitable runs. */
-const ENOUGH = 5;
+const enough = 5;
 
-export const MAX_SEED = 999_999;
+export const maxSeed = 999_999;
 
 /** A finite run can break an “always” property, but cannot refute that something happens eventually. */
 function canBeJudged(scenario: Scenario, property: PropertyId): boolean {
@@ -66,12 +66,12 @@ export function historyOf(
   const next = chance(seed);
   const wantsBroken = next(2) === 0;
   const [wanted, other]: [History[], History[]] = [[], []];
-  for (let attempt = 0; attempt < ATTEMPTS && wanted.length < ENOUGH; attempt += 1) {
+  for (let attempt = 0; attempt < attempts && wanted.length < enough; attempt += 1) {
     const history = shortRun(system, property, next);
     if (!history || !fits(history)) continue;
     ((history.violation !== null) === wantsBroken ? wanted : other).push(history);
   }
-  const among = wanted.length > 0 ? wanted : other.slice(0, ENOUGH);
+  const among = wanted.length > 0 ? wanted : other.slice(0, enough);
   return among.reduce<History | null>((best, one) => (best && interest(best) >= interest(one) ? best : one), null);
 }
 
@@ -85,17 +85,17 @@ function interest({ trace, lines }: History): number {
 }
 
 function shortRun(system: System, property: PropertyId, next: (below: number) => number): History | null {
-  const whole = run(system, partlyScripted(system.scenario, next), MAX_STEPS);
+  const whole = run(system, partlyScripted(system.scenario, next), maxSteps);
   const shown: number[] = [];
   whole.steps.forEach((step, index) => {
     const breaks = whole.violations.some((one) => one.property === property && one.step === index);
     if (breaks || isShown(step)) shown.push(index);
   });
-  if (shown.length < MIN_LINES) return null;
+  if (shown.length < minLines) return null;
   // Ends after the last line shown, so that the verdict is about what the reader sees.
-  const tooMany = shown[MAX_LINES];
+  const tooMany = shown[maxLines];
   const trace = tooMany === undefined ? whole : traceOf(system, whole.start, whole.steps.slice(0, tooMany));
-  const kept = new Set(shown.slice(0, MAX_LINES));
+  const kept = new Set(shown.slice(0, maxLines));
   const lines = rowsOf(trace, system).flatMap(({ position, at, who, what }): Line[] => {
     const step = position - 1;
     return kept.has(step) ? [{ at, step, text: shortText(who, what) }] : [];
@@ -160,6 +160,6 @@ function shortText(who: string | null, what: string): string {
 /** The same seed for this question in every build. */
 export function seedOf(id: string): number {
   let sum = 7;
-  for (const letter of id) sum = (sum * 31 + letter.charCodeAt(0)) % (MAX_SEED + 1);
+  for (const letter of id) sum = (sum * 31 + letter.charCodeAt(0)) % (maxSeed + 1);
   return sum;
 }

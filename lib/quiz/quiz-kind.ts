@@ -2,7 +2,7 @@
 import { depthWord } from '#lib/cards/depth.ts';
 import type { Quiz, QuizKind } from './quiz.ts';
 
-export const QUIZ_KINDS: Readonly<Record<QuizKind, string>> = {
+export const quizKinds: Readonly<Record<QuizKind, string>> = {
   single: 'Choose one',
   several: 'Choose all that apply',
   order: 'Put in order',
@@ -13,5 +13,5 @@ export const QUIZ_KINDS: Readonly<Record<QuizKind, string>> = {
 
 /** With the level of interview that it is for, unless it is for all. */
 export function quizKindWords({ kind, depth }: Quiz): string {
-  return QUIZ_KINDS[kind] + depthWord(depth);
+  return quizKinds[kind] + depthWord(depth);
 }

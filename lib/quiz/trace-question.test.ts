@@ -8,7 +8,7 @@ import { compile, type Scenario, type Trace } from '#lib/lock/index.ts';
 import { cardById, quizById } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { judge } from '#lib/node/course/quiz/judge.ts';
-import { MAX_LINES, MAX_SEED } from './history.ts';
+import { maxLines, maxSeed } from './history.ts';
 import type { Quiz } from './quiz.ts';
 import { type TraceQuestion, type TraceSpec, traceQuestion } from './trace-question.ts';
 
@@ -36,7 +36,7 @@ function opened(question: TraceQuestion): { readonly trace: Trace; readonly curs
   return read;
 }
 
-const seeds = fc.integer({ min: 0, max: MAX_SEED });
+const seeds = fc.integer({ min: 0, max: maxSeed });
 const anySpec = fc.constantFrom(...specs);
 
 describe('a history made by the engine', () => {
@@ -89,7 +89,7 @@ describe('a history made by the engine', () => {
       fc.property(anySpec, seeds, (spec, seed) => {
         const { lines } = asked(spec, seed);
         expect(lines.length).toBeGreaterThanOrEqual(4);
-        expect(lines.length).toBeLessThanOrEqual(MAX_LINES);
+        expect(lines.length).toBeLessThanOrEqual(maxLines);
         for (const { text } of lines) expect(text).toMatch(/\S.*\.$/);
       }),
       { numRuns: 60 },
@@ -140,7 +140,7 @@ describe('impossible questions', () => {
     ).toBeNull();
   });
 
-  test.each([[[-1, 0]], [[1.5, 0]], [[MAX_SEED + 1, 0]], [[1]], [[1, 2, 3]], [7]])(
+  test.each([[[-1, 0]], [[1.5, 0]], [[maxSeed + 1, 0]], [[1]], [[1, 2, 3]], [7]])(
     '%j is no answer to a history',
     (given) => {
       const quiz = { ...plain, kind: 'trace', demo: 'pause-no-fence', ask: 'safe', property: 'no-lost-update' } as Quiz;

@@ -33,7 +33,7 @@ export type TraceQuestion = TraceSpec & {
   readonly href: string;
 };
 
-export const TRACE_ASKS: Readonly<Record<TraceAsk, string>> = {
+export const traceAsks: Readonly<Record<TraceAsk, string>> = {
   safe: 'Is this history safe?',
   step: 'Which step breaks the claim?',
   refused: 'Which write should have been refused?',
@@ -45,15 +45,15 @@ export function traceQuestion(
   { ask, property }: Omit<TraceSpec, 'demo'>,
   seed: number,
 ): TraceQuestion | null {
-  if (ask === 'refused' && !ABOUT_WRITES.includes(property)) return null;
-  const history = historyOf(scenario, property, seed, FITS[ask]);
+  if (ask === 'refused' && !aboutWrites.includes(property)) return null;
+  const history = historyOf(scenario, property, seed, fits[ask]);
   if (!history) return null;
   const { trace, lines, violation } = history;
   const claim = propertyById(property)?.title ?? '';
   const brokenAt = violation && lines.findIndex(({ step }) => step === violation.step);
   const cursor = violation ? violation.step + 1 : trace.steps.length;
   const told = violation ? violation.words : `No step breaks the claim. ${claim}`;
-  const { options, right } = OPTIONS[ask]({ history, told, brokenAt });
+  const { options, right } = optionsByAsk[ask]({ history, told, brokenAt });
   return {
     demo: scenario.id,
     ask,
@@ -71,18 +71,18 @@ export function traceQuestion(
 }
 
 /** Properties that a write can break. */
-const ABOUT_WRITES: readonly PropertyId[] = ['no-lost-update', 'no-stale-write', 'no-double-effect'];
+const aboutWrites: readonly PropertyId[] = ['no-lost-update', 'no-stale-write', 'no-double-effect'];
 
 type Judged = { readonly history: History; readonly told: string; readonly brokenAt: number | null };
 type Answers = { readonly options: readonly TraceOption[]; readonly right: number };
 
-const FITS: Readonly<Record<TraceAsk, (history: History) => boolean>> = {
+const fits: Readonly<Record<TraceAsk, (history: History) => boolean>> = {
   safe: () => true,
   step: ({ violation, lines }) => violation !== null && lines.length >= 4,
   refused: isAboutWrites,
 };
 
-const OPTIONS: Readonly<Record<TraceAsk, (judged: Judged) => Answers>> = {
+const optionsByAsk: Readonly<Record<TraceAsk, (judged: Judged) => Answers>> = {
   safe: ({ told, brokenAt }) => ({
     options: [
       { text: 'Safe', line: null, why: told },

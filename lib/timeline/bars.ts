@@ -41,7 +41,7 @@ export type CutBar = Span & {
 };
 export type Lifeline = Span & { readonly y: number; readonly kind: 'alive' | 'dead' };
 /** How far past the end of the run a pause or a lease is drawn at most. */
-export const BEYOND: Ms = 60_000;
+export const beyond: Ms = 60_000;
 
 /** What the functions that lay out the parts of a picture need. */
 export type PictureContext = {
@@ -62,7 +62,7 @@ export function xOf({ scale }: Pick<PictureContext, 'scale'>, step: number): num
 /** The position of an end that may lie after the run. */
 function aheadX({ scale, story }: PictureContext, until: Ms): number {
   if (until >= FOREVER) return scale.endX + 20;
-  return until > story.endsAt + BEYOND ? scale.endX + gapPx(BEYOND) : xAt(scale, until);
+  return until > story.endsAt + beyond ? scale.endX + gapPx(beyond) : xAt(scale, until);
 }
 
 function leaseSpan(context: PictureContext, lease: Lease): Span {
@@ -77,7 +77,7 @@ export function permitsOf({ scenario, backend }: System): number {
 }
 
 /** The height that the rows of one server share. */
-const ROWS_H = 38;
+const rowsH = 38;
 
 /** A server has a row for each lock and each permit, so that leases which run side by side do not hide each other. */
 export function leaseBars(context: PictureContext): LeaseBar[] {
@@ -98,7 +98,7 @@ export function leaseBars(context: PictureContext): LeaseBar[] {
     const place =
       folded || rows === 1
         ? { y, h: folded ? bar : bar + 4 }
-        : { y: y + (ROWS_H / rows) * (row + 0.5) - ROWS_H / 2, h: (0.85 * ROWS_H) / rows };
+        : { y: y + (rowsH / rows) * (row + 0.5) - rowsH / 2, h: (0.85 * rowsH) / rows };
     const text = keys.length > 1 ? `${who} · ${key}` : fence === 0 ? who : `${who} · token ${fence}`;
     const level = levelOf(context, lease, span);
     return { ...span, ...place, hue: context.spotOf(who).hue, text, who, level, ended, folded, server, of };
@@ -161,12 +161,12 @@ function unrecorded(context: PictureContext, who: NodeId, fence: number, { x1, x
   return found;
 }
 
-const PAUSE_H = { client: 50, server: 38, store: 34 } as const;
+const pauseH = { client: 50, server: 38, store: 34 } as const;
 
 export function pauseBars(context: PictureContext): PauseBar[] {
   return context.story.pauses.map(({ who, from, until, step }) => {
     const spot = context.spotOf(who);
-    const h = spot.folded ? spot.bar + 3 : PAUSE_H[spot.kind];
+    const h = spot.folded ? spot.bar + 3 : pauseH[spot.kind];
     const x1 = xOf(context, step);
     const x2 = Math.max(x1 + 2, aheadX(context, until));
     return { x1, x2, y: spot.y - h / 2, h, text: `paused ${until - from} ms`, spot };

@@ -4,7 +4,7 @@
 import { chronicle, type Ms, type NodeId, type Scenario, type Trace } from '#lib/lock/index.ts';
 
 /** A run with more clients than this is shown as a crowd. */
-export const CROWD = 8;
+export const maxLaneClients = 8;
 
 /** Each number is the number of steps after which it has happened. */
 export type CrowdRow = {

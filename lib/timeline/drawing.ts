@@ -3,22 +3,22 @@
 import type { Arrow } from './arrows.ts';
 import type { BeliefBar, CutBar, LeaseBar, PauseBar } from './bars.ts';
 import { hatchOf, ink, shapeOf, soft } from './hues.ts';
-import { BAR } from './lanes.ts';
+import { barHeight } from './lanes.ts';
 import type { Picture } from './layout.ts';
-import { type AccessMark, type Badge, type Band, DISC } from './marks.ts';
+import { type AccessMark, type Badge, type Band, discSize } from './marks.ts';
 import type { Sign } from './signs.ts';
 import { type Attributes, type El, el } from './svg-tree.ts';
 import type { Label } from './wording.ts';
 
-const PAPER = 'var(--paper)';
-const INK = 'var(--ink)';
-const MUTED = 'var(--muted)';
-const BROKEN = 'var(--broken)';
+const paperColour = 'var(--paper)';
+const inkColour = 'var(--ink)';
+const mutedColour = 'var(--muted)';
+const brokenColour = 'var(--broken)';
 /** Long enough for lines to reach the right end of any page. */
-const FAR = 20_000;
+const farAway = 20_000;
 
 /** Everything except labels and badges. `hatch` is the id of the pattern for pauses; it must be unique on the page. */
-export function drawingOf(picture: Picture, hatch: string, far = FAR): readonly El[] {
+export function drawingOf(picture: Picture, hatch: string, far = farAway): readonly El[] {
   const lanes = picture.lanes.filter(({ kind }) => kind !== 'client');
   return [
     hatchOf(hatch),
@@ -32,7 +32,7 @@ export function drawingOf(picture: Picture, hatch: string, far = FAR): readonly 
     ...picture.lifelines.map(({ x1, x2, y, kind }) =>
       el('path', {
         d: `M${x1} ${y}H${x2}`,
-        stroke: MUTED,
+        stroke: mutedColour,
         strokeWidth: 1,
         strokeDasharray: kind === 'dead' ? '1 5' : undefined,
       }),
@@ -41,7 +41,7 @@ export function drawingOf(picture: Picture, hatch: string, far = FAR): readonly 
     ...picture.drops.map(({ x, y1, y2, hue }) =>
       el('path', {
         d: `M${x} ${y1}V${y2}`,
-        stroke: hue === null ? INK : ink(hue),
+        stroke: hue === null ? inkColour : ink(hue),
         strokeWidth: 1.25,
         strokeDasharray: '1.5 3.5',
       }),
@@ -55,18 +55,18 @@ export function drawingOf(picture: Picture, hatch: string, far = FAR): readonly 
         cx: x,
         cy: y,
         r: spot.folded ? 1.75 : hue === null ? 2 : 2.5,
-        fill: hue === null ? MUTED : ink(hue),
+        fill: hue === null ? mutedColour : ink(hue),
       }),
     ),
     ...picture.accesses.map(accessEl),
     ...picture.endings.map(({ x, y }) =>
-      el('path', { d: `M${x - 9} ${y - 6}V${y + 6}`, stroke: MUTED, strokeWidth: 1.5 }),
+      el('path', { d: `M${x - 9} ${y - 6}V${y + 6}`, stroke: mutedColour, strokeWidth: 1.5 }),
     ),
     ...picture.signs.map(signEl),
     ...picture.bands.map(bandEl),
     ...picture.ticks.flatMap(({ x, at }) => [
-      el('path', { d: `M${x} ${picture.axisY - 14}v4`, stroke: MUTED }),
-      el('text', { x, y: picture.axisY + 3, textAnchor: 'middle', fontSize: 10.5, fill: MUTED }, `${at}`),
+      el('path', { d: `M${x} ${picture.axisY - 14}v4`, stroke: mutedColour }),
+      el('text', { x, y: picture.axisY + 3, textAnchor: 'middle', fontSize: 10.5, fill: mutedColour }, `${at}`),
     ]),
   ];
 }
@@ -74,7 +74,7 @@ export function drawingOf(picture: Picture, hatch: string, far = FAR): readonly 
 /** A border in the colour of the page, so that text is readable over lines. */
 const halo = (width: number): Attributes => ({
   paintOrder: 'stroke',
-  stroke: PAPER,
+  stroke: paperColour,
   strokeWidth: width,
   strokeLinejoin: 'round',
 });
@@ -90,7 +90,7 @@ function leaseEl({ x1, x2, y, h, hue, level, ended, folded }: LeaseBar): El {
   return el(
     'g',
     {},
-    el('rect', { x: x1, y: top, width: x2 - x1, height: h, fill: PAPER }),
+    el('rect', { x: x1, y: top, width: x2 - x1, height: h, fill: paperColour }),
     el('path', { d: `M${x1} ${bottom}L${outline}L${x2} ${bottom}Z`, fill: ink(hue), opacity: folded ? 0.5 : 0.32 }),
     el('path', {
       d: `M${x1} ${top}H${x2}M${x1} ${bottom}H${x2}M${x1} ${top}V${bottom}`,
@@ -110,7 +110,7 @@ function leaseEl({ x1, x2, y, h, hue, level, ended, folded }: LeaseBar): El {
 
 /** Filled while the client is right; empty and dashed while it is wrong. */
 function beliefEl({ x1, x2, y, hue, falseSpans }: BeliefBar): El {
-  const [top, bottom] = [y - BAR / 2, y + BAR / 2];
+  const [top, bottom] = [y - barHeight / 2, y + barHeight / 2];
   const cuts = [x1, ...falseSpans.flatMap((span) => [span.x1, span.x2]), x2];
   const sides: El[] = [];
   for (let at = 0; at + 1 < cuts.length; at += 1) {
@@ -118,7 +118,7 @@ function beliefEl({ x1, x2, y, hue, falseSpans }: BeliefBar): El {
     const wrong = at % 2 === 1;
     if (to <= from) continue;
     if (!wrong)
-      sides.push(el('rect', { x: from, y: top, width: to - from, height: BAR, fill: soft(hue), stroke: 'none' }));
+      sides.push(el('rect', { x: from, y: top, width: to - from, height: barHeight, fill: soft(hue), stroke: 'none' }));
     sides.push(
       el('path', { d: `M${from} ${top}H${to}M${from} ${bottom}H${to}`, strokeDasharray: wrong ? '4 3' : undefined }),
     );
@@ -127,7 +127,7 @@ function beliefEl({ x1, x2, y, hue, falseSpans }: BeliefBar): El {
   return el(
     'g',
     { stroke: ink(hue), strokeWidth: 1.5, fill: 'none' },
-    el('rect', { x: x1, y: top, width: Math.max(0, x2 - x1), height: BAR, fill: PAPER, stroke: 'none' }),
+    el('rect', { x: x1, y: top, width: Math.max(0, x2 - x1), height: barHeight, fill: paperColour, stroke: 'none' }),
     ...sides,
     el('path', { d: `M${x1} ${top}V${bottom}` }),
     el('path', { d: `M${x2} ${top}V${bottom}`, strokeDasharray: open ? '4 3' : undefined }),
@@ -135,7 +135,15 @@ function beliefEl({ x1, x2, y, hue, falseSpans }: BeliefBar): El {
 }
 
 function pauseEl({ x1, x2, y, h }: PauseBar, hatch: string): El {
-  return el('rect', { x: x1, y, width: x2 - x1, height: h, fill: `url(#${hatch})`, stroke: MUTED, strokeWidth: 1 });
+  return el('rect', {
+    x: x1,
+    y,
+    width: x2 - x1,
+    height: h,
+    fill: `url(#${hatch})`,
+    stroke: mutedColour,
+    strokeWidth: 1,
+  });
 }
 
 /** A line with teeth: above it if the node cannot send, below it if the node cannot receive. */
@@ -147,7 +155,7 @@ function cutEl({ x1, x2, y, side, healed, spot }: CutBar): El {
   for (let x = x1 + 4; x < x2 - 1; x += 7) teeth += `M${tidy(x)} ${y - a}V${y + b}`;
   return el(
     'g',
-    { stroke: INK, fill: 'none' },
+    { stroke: inkColour, fill: 'none' },
     el('path', { d: `M${x1} ${y}H${tidy(x2)}`, strokeWidth: 1.5 }),
     el('path', { d: teeth, strokeWidth: 1.25 }),
     el('path', { d: `M${x1} ${y - 5}V${y + 5}M${tidy(x2)} ${y - 5}V${y + 5}`, strokeWidth: healed ? 2.5 : 1.5 }),
@@ -168,7 +176,7 @@ function arrowEl({ x1, y1, x2, y2, hue, end, late, copy }: Arrow): El {
     marks.push(el('path', { d: head, stroke: 'none' }));
   }
   if (end === 'lost') marks.push(el('path', { d: crossAt(x2, y2, 5), strokeWidth: 2 }));
-  const colour = hue === null ? MUTED : ink(hue);
+  const colour = hue === null ? mutedColour : ink(hue);
   return el('g', { stroke: colour, fill: colour }, ...marks);
 }
 
@@ -177,23 +185,23 @@ function accessEl({ x, y, hue, what, accepted, broken, side }: AccessMark): El {
     ? shapeOf({ hue, x, y, r: 5, hollow: what === 'read' })
     : el('path', { d: `M${x - 8} ${y + side * 11}H${x + 8}`, stroke: ink(hue), strokeWidth: 3 });
   if (!broken) return mark;
-  return el('g', {}, mark, el('circle', { cx: x, cy: y, r: 10, fill: 'none', stroke: BROKEN, strokeWidth: 2 }));
+  return el('g', {}, mark, el('circle', { cx: x, cy: y, r: 10, fill: 'none', stroke: brokenColour, strokeWidth: 2 }));
 }
 
 /** Each kind of sign has its own shape. */
 function signEl({ kind, x, y, hue, spot }: Sign): El {
   const r = spot?.folded ? 4 : 6;
-  const disc = el('circle', { cx: x, cy: y, r, fill: PAPER, stroke: INK, strokeWidth: 1.5 });
-  const stroke = { stroke: INK, strokeWidth: 1.5, fill: 'none' };
+  const disc = el('circle', { cx: x, cy: y, r, fill: paperColour, stroke: inkColour, strokeWidth: 1.5 });
+  const stroke = { stroke: inkColour, strokeWidth: 1.5, fill: 'none' };
   switch (kind) {
     case 'crash':
-      return el('path', { d: crossAt(x, y, r), stroke: INK, strokeWidth: 2.5 });
+      return el('path', { d: crossAt(x, y, r), stroke: inkColour, strokeWidth: 2.5 });
     case 'restart':
       return el(
         'g',
         {},
         disc,
-        el('path', { d: `M${x - r / 3} ${y - r / 2}L${x + r / 2} ${y}L${x - r / 3} ${y + r / 2}Z`, fill: INK }),
+        el('path', { d: `M${x - r / 3} ${y - r / 2}L${x + r / 2} ${y}L${x - r / 3} ${y + r / 2}Z`, fill: inkColour }),
       );
     case 'wipe':
       return el('rect', {
@@ -201,14 +209,14 @@ function signEl({ kind, x, y, hue, spot }: Sign): El {
         y: y - r + 0.5,
         width: 2 * r - 1,
         height: 2 * r - 1,
-        fill: PAPER,
-        ...{ stroke: INK, strokeWidth: 1.5, strokeDasharray: '2.5 2' },
+        fill: paperColour,
+        ...{ stroke: inkColour, strokeWidth: 1.5, strokeDasharray: '2.5 2' },
       });
     case 'failover':
       return el('path', {
         d: `M${x - r} ${y + r}V${y - r}L${x} ${y + 1}L${x + r} ${y - r}V${y + r}Z`,
-        fill: INK,
-        stroke: PAPER,
+        fill: inkColour,
+        stroke: paperColour,
         strokeWidth: 1,
       });
     case 'disconnect':
@@ -241,7 +249,7 @@ function signEl({ kind, x, y, hue, spot }: Sign): El {
         'g',
         {},
         disc,
-        el('text', { x, y: y + 3.5, textAnchor: 'middle', fontSize: 10, fontWeight: 700, fill: INK }, '?'),
+        el('text', { x, y: y + 3.5, textAnchor: 'middle', fontSize: 10, fontWeight: 700, fill: inkColour }, '?'),
       );
     case 'lost-lock':
       return el('g', {}, disc, el('path', { d: `M${x - 3} ${y}H${x + 3}`, ...stroke }));
@@ -252,7 +260,7 @@ function signEl({ kind, x, y, hue, spot }: Sign): El {
 export function labelEl({ x, y, anchor, text, tone, kind }: Label): El {
   const loud =
     kind === 'sign' || kind === 'lease' || kind === 'belief' || kind === 'pause' || kind === 'access' || kind === 'cut';
-  const fill = tone === 'ink' ? INK : tone === 'muted' ? MUTED : ink(tone);
+  const fill = tone === 'ink' ? inkColour : tone === 'muted' ? mutedColour : ink(tone);
   const size = kind === 'line' ? 10.5 : 11;
   return el(
     'text',
@@ -272,16 +280,20 @@ export function labelEl({ x, y, anchor, text, tone, kind }: Label): El {
 /** The edges of a period in which a guarantee is broken. */
 function bandEl({ x1, x2, y1, y2 }: Band): El {
   const d = x2 - x1 > 14 ? `M${x1} ${y1}H${x2}M${x1} ${y2}H${x2}` : '';
-  return el('path', { d, stroke: BROKEN, strokeWidth: 2 });
+  return el('path', { d, stroke: brokenColour, strokeWidth: 2 });
 }
 
 /** The number refers to a sentence under the picture. Draw badges last. */
 export function badgeEl({ x, y, numbers }: Badge): El {
   const discs = numbers.flatMap((number, at) => {
-    const cx = x + (at - (numbers.length - 1) / 2) * DISC;
+    const cx = x + (at - (numbers.length - 1) / 2) * discSize;
     return [
-      el('circle', { cx, cy: y, r: 8, fill: BROKEN }),
-      el('text', { x: cx, y: y + 4, textAnchor: 'middle', fontSize: 11, fontWeight: 700, fill: PAPER }, `${number}`),
+      el('circle', { cx, cy: y, r: 8, fill: brokenColour }),
+      el(
+        'text',
+        { x: cx, y: y + 4, textAnchor: 'middle', fontSize: 11, fontWeight: 700, fill: paperColour },
+        `${number}`,
+      ),
     ];
   });
   return el('g', {}, ...discs);

@@ -2,14 +2,14 @@
 // C triangle, D diamond.
 import { type El, el } from './svg-tree.ts';
 
-const HUES = ['a', 'b', 'c', 'd'] as const;
+const hues = ['a', 'b', 'c', 'd'] as const;
 
 export function ink(hue: number): string {
-  return `var(--client-${HUES[hue] ?? 'a'})`;
+  return `var(--client-${hues[hue] ?? 'a'})`;
 }
 
 export function soft(hue: number): string {
-  return `var(--client-${HUES[hue] ?? 'a'}-soft)`;
+  return `var(--client-${hues[hue] ?? 'a'}-soft)`;
 }
 
 type ShapeAt = {

@@ -7,9 +7,9 @@ export type Anchor = 'start' | 'middle' | 'end';
 export type Placed = { readonly x: number; readonly y: number; readonly anchor: Anchor; readonly text: string };
 export type At = { readonly x: number; readonly y: number; readonly anchor: Anchor };
 
-const HEIGHT = 12;
-const AWAY = 5;
-const GAP = 3;
+const height = 12;
+const away = 5;
+const gap = 3;
 
 const widths = new Map<string, number>();
 
@@ -37,7 +37,7 @@ export function textWidth(text: string, px = 11): number {
 /** The box of a label with its baseline at `y`. */
 export function boxOf({ x, y, anchor, text }: Placed): Box {
   const w = textWidth(text);
-  return { x: anchor === 'start' ? x : anchor === 'end' ? x - w : x - w / 2, y: y - 9.5, w, h: HEIGHT };
+  return { x: anchor === 'start' ? x : anchor === 'end' ? x - w : x - w / 2, y: y - 9.5, w, h: height };
 }
 
 export function overlap(a: Box, b: Box): number {
@@ -54,17 +54,17 @@ export type Page = {
   isCrossed(box: Box): boolean;
 };
 
-const COLUMN = 200;
+const column = 200;
 
 export function emptyPage(lines: readonly Line[] = []): Page {
   const columns = new Map<number, Box[]>();
   const drawn = new Map<number, Line[]>();
   for (const line of lines) {
-    for (let at = Math.floor(line.x1 / COLUMN); at <= Math.floor(line.x2 / COLUMN); at += 1) {
+    for (let at = Math.floor(line.x1 / column); at <= Math.floor(line.x2 / column); at += 1) {
       drawn.set(at, [...(drawn.get(at) ?? []), line]);
     }
   }
-  const span = ({ x, w }: Box) => [Math.floor(x / COLUMN), Math.floor((x + w) / COLUMN)] as const;
+  const span = ({ x, w }: Box) => [Math.floor(x / column), Math.floor((x + w) / column)] as const;
   return {
     isFree(box) {
       const [from, to] = span(box);
@@ -82,7 +82,7 @@ export function emptyPage(lines: readonly Line[] = []): Page {
     },
     put({ x, y, w, h }) {
       // Leave a gap between two labels on one line.
-      const box = { x: x - GAP, y, w: w + 2 * GAP, h };
+      const box = { x: x - gap, y, w: w + 2 * gap, h };
       const [from, to] = span(box);
       for (let at = from; at <= to; at += 1) columns.set(at, [...(columns.get(at) ?? []), box]);
     },
@@ -113,10 +113,10 @@ export function place(page: Page, forms: readonly string[], places: readonly At[
   return crossed;
 }
 
-const ALONG = [0.5, 0.44, 0.56, 0.38, 0.62, 0.32, 0.68, 0.25, 0.75, 0.18, 0.82, 0.12, 0.88];
+const placesAlong = [0.5, 0.44, 0.56, 0.38, 0.62, 0.32, 0.68, 0.25, 0.75, 0.18, 0.82, 0.12, 0.88];
 /** The cost of being crossed by an arrow, and of a shorter form, which is cheaper. */
-const CROSSED = 60;
-const SHORTER = 25;
+const crossingCost = 60;
+const shorter = 25;
 
 /**
  * Places the labels of arrows. Each tries several places along its arrow and takes the one that covers least. A label can
@@ -137,11 +137,11 @@ export function placeLabels(
     let best: { cost: number; box: Box; placed: Placed } | null = null;
     for (const [index, text] of arrow.forms.entries()) {
       if (text === '') continue;
-      for (const along of ALONG) {
+      for (const along of placesAlong) {
         for (const anchor of ['start', 'end'] as const) {
-          const least = Math.abs(along - 0.5) * 6 + (anchor === 'end' ? 1 : 0) + index * SHORTER;
+          const least = Math.abs(along - 0.5) * 6 + (anchor === 'end' ? 1 : 0) + index * shorter;
           if (best && least >= best.cost) continue;
-          const x = arrow.x1 + (arrow.x2 - arrow.x1) * along + (anchor === 'start' ? AWAY : -AWAY);
+          const x = arrow.x1 + (arrow.x2 - arrow.x1) * along + (anchor === 'start' ? away : -away);
           const y = arrow.y1 + (arrow.y2 - arrow.y1) * along + 4;
           const placed: Placed = { x, y, anchor, text };
           const box = boxOf(placed);
@@ -163,7 +163,7 @@ function costOf(box: Box, boxes: readonly Box[], lines: readonly Line[]): number
     const area = overlap(box, other);
     if (area > 0) cost += 30 + area;
   }
-  for (const line of lines) if (crosses(box, line)) cost += CROSSED;
+  for (const line of lines) if (crosses(box, line)) cost += crossingCost;
   return cost;
 }
 

@@ -39,15 +39,15 @@ export type Lanes = {
   readonly quorum: Quorum | null;
 };
 
-export const BAR = 18;
-const HEIGHT = { server: 50, client: 84, store: 46 } as const;
-const WITH_DATA = 88;
-const CHANNEL = 62;
-const CHAIN = 34;
-const TOP = 22;
-const ROW_BAR = 8;
+export const barHeight = 18;
+const height = { server: 50, client: 84, store: 46 } as const;
+const withData = 88;
+const channel = 62;
+const chainHeight = 34;
+const topMargin = 22;
+const rowBar = 8;
 /** The room for two lines of labels above the rows of a folded lane. */
-const HEAD = 30;
+const head = 30;
 
 export function lanesOf(
   { scenario, backend }: System,
@@ -63,25 +63,34 @@ export function lanesOf(
 
   const lanes: Lane[] = [];
   const spots = new Map<NodeId, Spot>();
-  let top = TOP;
+  let top = topMargin;
   groups.forEach((group, index) => {
     const [first] = group.nodes;
     const before = groups[index - 1];
     // Clients do not talk to each other, but servers in a chain do, so these need room for messages.
     const chained = !locks && group.kind === 'server' && before?.kind === 'server';
-    if (before && (before.kind !== group.kind || chained)) top += chained ? CHAIN : CHANNEL;
+    if (before && (before.kind !== group.kind || chained)) top += chained ? chainHeight : channel;
     const several = group.nodes.length > 1;
     const data = group.kind === 'server' && !several && holdsData.has(first as NodeId);
     const pitch = group.nodes.length > 3 ? 12 : 15;
-    const h = several ? HEAD + group.nodes.length * pitch + 4 : data ? WITH_DATA : HEIGHT[group.kind];
-    const y = several ? top + HEAD + (h - HEAD - 4) / 2 : top + (data ? HEIGHT.server : h) / 2;
+    const h = several ? head + group.nodes.length * pitch + 4 : data ? withData : height[group.kind];
+    const y = several ? top + head + (h - head - 4) / 2 : top + (data ? height.server : h) / 2;
     const hue = group.kind === 'client' ? clients.indexOf(first as NodeId) % 4 : 0;
     const lane: Lane = { id: group.name, kind: group.kind, nodes: group.nodes, hue, y, top, bottom: top + h };
     lanes.push(lane);
     group.nodes.forEach((id, row) => {
       const dataY = group.kind === 'store' ? y : data ? top + 66 : null;
-      const rowY = several ? top + HEAD + pitch * (row + 0.5) : y;
-      const spot = { id, kind: group.kind, lane, hue, y: rowY, bar: several ? ROW_BAR : BAR, dataY, folded: several };
+      const rowY = several ? top + head + pitch * (row + 0.5) : y;
+      const spot = {
+        id,
+        kind: group.kind,
+        lane,
+        hue,
+        y: rowY,
+        bar: several ? rowBar : barHeight,
+        dataY,
+        folded: several,
+      };
       spots.set(id, spot);
     });
     top += h;

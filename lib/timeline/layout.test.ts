@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { firstTrace, replayScript } from '#lib/demo/trace-of.ts';
 import { compile, type Scenario } from '#lib/lock/index.ts';
-import { CROWD } from './crowd.ts';
+import { maxLaneClients } from './crowd.ts';
 import { boxOf, crosses } from './labels.ts';
 import { type Picture, pictureOf } from './layout.ts';
 import { overlaps } from './marks.ts';
@@ -17,7 +17,7 @@ function picture(id: string): Picture {
   return pictureOf(firstTrace(compile(scenario(id))), compile(scenario(id)));
 }
 
-const drawn = scenarios.filter(({ clients }) => Object.keys(clients).length <= CROWD);
+const drawn = scenarios.filter(({ clients }) => Object.keys(clients).length <= maxLaneClients);
 
 describe('the picture of a paused holder', () => {
   const paused = picture('pause-no-fence');

@@ -5,9 +5,9 @@ import type { System } from '#lib/lock/index.ts';
 import { chronicle, type Ms, type Scenario, type Trace } from '#lib/lock/index.ts';
 import { type Arrow, unlabelledArrows, withLabels } from './arrows.ts';
 import {
-  BEYOND,
   type BeliefBar,
   beliefBars,
+  beyond,
   type CutBar,
   cutBars,
   type LeaseBar,
@@ -75,7 +75,7 @@ export function pictureOf(trace: Trace, system: System, stretch = 1, unfolded = 
     new Set([...story.accesses.map(({ where }) => where), ...serversWithData(nodes, system.scenario)]),
     unfolded,
   );
-  const ahead = story.endsAt + BEYOND;
+  const ahead = story.endsAt + beyond;
   const ends = [
     ...story.leases.map(({ until }) => until),
     ...story.pauses.map(({ until }) => until),

@@ -34,7 +34,7 @@ export type Badge = {
   readonly since: number;
 };
 /** The distance between two discs. */
-export const DISC = 17;
+export const discSize = 17;
 
 export function accessMarks({ story, spotOf, trace, scale }: PictureContext): AccessMark[] {
   return story.accesses.map(({ who, where, what, step, fence, seen, accepted, value }) => {
@@ -98,14 +98,15 @@ export function bandsOf(
 export function badgesOf(bands: readonly Band[]): Badge[] {
   const badges: Badge[] = [];
   for (const { x1, x2, y1, numbers } of bands) {
-    const half = (numbers.length * DISC) / 2;
+    const half = (numbers.length * discSize) / 2;
     const moment = x2 - x1 <= 14;
     let x = moment ? (x1 + x2) / 2 : x1 + half;
     const taken = () =>
       badges.find(
-        (other) => Math.abs(other.y - y1) < DISC && Math.abs(other.x - x) < half + (other.numbers.length * DISC) / 2,
+        (other) =>
+          Math.abs(other.y - y1) < discSize && Math.abs(other.x - x) < half + (other.numbers.length * discSize) / 2,
       );
-    for (let other = taken(); other; other = taken()) x = other.x + (other.numbers.length * DISC) / 2 + half;
+    for (let other = taken(); other; other = taken()) x = other.x + (other.numbers.length * discSize) / 2 + half;
     badges.push({ x, y: y1, numbers, since: moment ? x1 + 7 : x1 });
   }
   return badges;
@@ -113,7 +114,7 @@ export function badgesOf(bands: readonly Band[]): Badge[] {
 
 /** The box of a badge. */
 export function badgeBox({ x, y, numbers }: Badge): { x: number; y: number; w: number; h: number } {
-  const w = numbers.length * DISC + 1;
+  const w = numbers.length * discSize + 1;
   return { x: x - w / 2, y: y - 9, w, h: 18 };
 }
 
@@ -140,11 +141,11 @@ export function overlaps(bars: readonly Span[], allowed = 1): readonly Span[] {
 }
 
 /** The end of a program, a little to the right of the last step. */
-const END = 9;
+const end = 9;
 
 export function endingsOf(context: PictureContext): Ending[] {
   return context.story.endings.map(({ who, step, outcome }) => {
     const spot = context.spotOf(who);
-    return { x: xOf(context, step) + END, y: spot.y, text: outcomeWords(context.system.scenario, outcome), spot };
+    return { x: xOf(context, step) + end, y: spot.y, text: outcomeWords(context.system.scenario, outcome), spot };
   });
 }

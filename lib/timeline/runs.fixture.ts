@@ -20,7 +20,7 @@ import {
 export type TestRun = { readonly name: string; readonly scenario: Scenario; readonly trace: Trace };
 
 /** Faults that need another fault first. */
-const AFTER: { readonly [kind in FaultKind]?: FaultKind } = { restart: 'crash', wipe: 'crash', heal: 'partition' };
+const after: { readonly [kind in FaultKind]?: FaultKind } = { restart: 'crash', wipe: 'crash', heal: 'partition' };
 
 export function scenarioOf(choices: Partial<Choices>): Scenario | null {
   const made = experiment({ ...USUAL, ...choices }, 'no-lost-update');
@@ -33,7 +33,7 @@ export function scenariosOf(lock: string, kind: FaultKind): readonly Scenario[] 
   const servers = bare ? compile(bare).servers : [];
   return [undefined, ...servers].flatMap((target) => {
     const aim = target === undefined ? {} : { target };
-    const first = AFTER[kind];
+    const first = after[kind];
     const faults: FaultChoice[] = [
       ...(first ? [{ kind: first, atMost: 2, ...aim }] : []),
       { kind, atMost: 2, ...(kind === 'heal' ? {} : aim) },

@@ -12,14 +12,14 @@ export type Scale = {
 /** `step` is null for an instant without a step, such as the end of a lease. */
 export type Point = { readonly at: Ms; readonly x: number; readonly step: number | null };
 
-const LEFT = 18;
+const left = 18;
 /** The distance between two steps in one millisecond. */
-const SAME_TIME = 16;
+const sameTime = 16;
 /** Extra room before a fault, for the labels before it. */
-const FAULT = 26;
+const faultWidth = 26;
 
 export function gapPx(ms: Ms): number {
-  return ms <= 0 ? SAME_TIME : Math.round(6 + 17.5 * Math.sqrt(Math.min(ms, 10_000)));
+  return ms <= 0 ? sameTime : Math.round(6 + 17.5 * Math.sqrt(Math.min(ms, 10_000)));
 }
 
 /** `instants` are other times that need a position, such as the ends of leases. `stretch` widens all gaps. */
@@ -29,12 +29,12 @@ export function scaleOf(trace: Trace, instants: readonly Ms[], stretch = 1): Sca
   const extra = [...new Set(instants)].filter((at) => at > trace.start.now.$at && !known.has(at));
   const all = [...steps, ...extra.map((at) => ({ at, step: null }))].sort((a, b) => a.at - b.at);
 
-  const points: Point[] = [{ at: trace.start.now.$at, x: LEFT, step: null }];
-  const stepX: number[] = [LEFT];
+  const points: Point[] = [{ at: trace.start.now.$at, x: left, step: null }];
+  const stepX: number[] = [left];
   let before = points[0] as Point;
   for (const { at, step } of all) {
     const fault = step !== null && trace.steps[step]?.move.kind === 'fault';
-    const gap = gapPx(at - before.at) + (fault ? FAULT : 0);
+    const gap = gapPx(at - before.at) + (fault ? faultWidth : 0);
     const point = { at, x: before.x + Math.round(gap * stretch), step };
     points.push(point);
     if (step !== null) stepX[step + 1] = point.x;
@@ -64,5 +64,5 @@ export function xAt({ points }: Scale, at: Ms, which: 'first' | 'last' = 'first'
     }
     before = point;
   }
-  return before?.x ?? LEFT;
+  return before?.x ?? left;
 }

@@ -3,8 +3,8 @@ import type { DeckCopy } from '#lib/browser/deck-copy.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { wholeDeck } from '#lib/node/server/cards/deck.ts';
-import { extrasOf } from '#lib/node/server/cards/review/card-extras.ts';
-import { todayOf } from '#lib/node/server/plan/due-cards.ts';
+import { loadExtras } from '#lib/node/server/cards/review/card-extras.ts';
+import { loadToday } from '#lib/node/server/plan/due-cards.ts';
 import { readSlugs } from '#lib/node/server/progress/progress.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
@@ -17,7 +17,7 @@ export const dynamic = 'force-dynamic';
 /** The course can change only with a restart. */
 const processId = randomUUID();
 
-async function copyOf(
+async function loadDeckCopy(
   viewerId: string,
   today: LocalDay,
   { learner, tonight }: Pick<DeckCopy, 'learner' | 'tonight'>,
@@ -30,7 +30,7 @@ async function copyOf(
     ...others.map((card) => ({ card, memory: null, version: 0 })),
   ];
   const [extras, notes, read] = await Promise.all([
-    extrasOf(viewerId, ofCourse),
+    loadExtras(viewerId, ofCourse),
     findNotes(viewerId),
     readSlugs(viewerId),
   ]);
@@ -41,12 +41,12 @@ async function copyOf(
 export async function GET(request: Request): Promise<Response> {
   const viewerId = (await viewer())?.id ?? visitorId;
   const today = await learnerDay(Date.now());
-  const { learner, tonight } = await todayOf(viewerId, today);
+  const { learner, tonight } = await loadToday(viewerId, today);
   const state = JSON.stringify([processId, viewerId, today, learner, tonight, await findDeckStamp(viewerId)]);
   const headers = {
     'Cache-Control': 'private, no-store',
     ETag: `W/"${createHash('sha256').update(state).digest('base64url')}"`,
   };
   if (request.headers.get('if-none-match') === headers.ETag) return new Response(null, { status: 304, headers });
-  return Response.json(await copyOf(viewerId, today, { learner, tonight }), { headers });
+  return Response.json(await loadDeckCopy(viewerId, today, { learner, tonight }), { headers });
 }

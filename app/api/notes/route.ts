@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { noteSchema, saveNote } from '#lib/node/server/cards/notes.ts';
 import { postedJson } from '#lib/node/server/request/posted-json.ts';
-import { refuseOthers } from '#lib/node/server/session/action.ts';
+import { refuseOthers, wrongUserResponse } from '#lib/node/server/session/action.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { findNotes } from '#lib/node/store/notes.ts';
 import { maxBatch, visitorId } from '#lib/sync/operation.ts';
@@ -22,5 +22,5 @@ export async function POST(request: Request): Promise<Response> {
   const input = await postedJson(request, edit, maxBatch.bytes);
   if (input instanceof Response) return input;
   const { viewerId: _, ...note } = input;
-  return Response.json(refuseOthers(input, await viewer()) ?? (await saveNote(note)));
+  return refuseOthers(input, await viewer()) ? wrongUserResponse() : Response.json(await saveNote(note));
 }

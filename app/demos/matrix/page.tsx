@@ -1,7 +1,7 @@
 // Lock × fault × fencing, for the property that fencing changes. Made in the build.
 import type { Metadata } from 'next';
 import { Matrix } from '#components/demo/matrix/page.tsx';
-import { FIRST } from '#lib/demo/matrix-cell.ts';
+import { first } from '#lib/demo/matrix-cell.ts';
 
 export const dynamic = 'force-static';
 
@@ -11,5 +11,5 @@ export const metadata: Metadata = {
 };
 
 export default function MatrixPage() {
-  return <Matrix property={FIRST} />;
+  return <Matrix property={first} />;
 }

@@ -3,7 +3,7 @@ import { addDays } from '#lib/day.ts';
 import { namedLevels } from '#lib/node/course/path.ts';
 import { namesOfCourse } from '#lib/node/course/plan-names.ts';
 import { calendarFile, isTimeOfDay, startsAt, usualTime } from '#lib/node/server/plan/calendar.ts';
-import { tonightOf } from '#lib/node/server/plan/tonight.ts';
+import { loadTonight } from '#lib/node/server/plan/tonight.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { env } from '#lib/node/settings/schema.ts';
@@ -22,7 +22,7 @@ export async function GET(request: Request): Promise<Response> {
   const who = await viewer();
   const now = Date.now();
   const day = await learnerDay(now);
-  const tonight = who && (await tonightOf(who.id, now, day, namedLevels));
+  const tonight = who && (await loadTonight(who.id, now, day, namedLevels));
   const interview = tonight?.settings?.interview ?? null;
   if (!who || !tonight || interview === null || interview < day.date) {
     return sentence(404, 'There are no evenings to add yet. Set the date of your interview first.');

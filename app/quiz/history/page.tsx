@@ -11,7 +11,7 @@ import { allQuestions, type Question } from '#lib/node/course/quiz/bank.ts';
 import { traceQuestionOf } from '#lib/node/course/quiz/judge.ts';
 import type { Query } from '#lib/query.ts';
 import { numberIn } from '#lib/quiz/address.ts';
-import { MAX_SEED } from '#lib/quiz/history.ts';
+import { maxSeed } from '#lib/quiz/history.ts';
 
 type Props = { searchParams: Promise<Query> };
 
@@ -23,12 +23,12 @@ export const metadata: Metadata = {
 export default async function HistoryPage({ searchParams }: Props) {
   const query = await searchParams;
   const all = allQuestions().filter(({ quiz }) => quiz.kind === 'trace');
-  const fresh = Math.floor(Math.random() * (MAX_SEED + 1));
+  const fresh = Math.floor(Math.random() * (maxSeed + 1));
   const some = all[fresh % all.length];
   if (query.q === undefined && some) redirect(`/quiz/history?q=${some.id}&seed=${fresh}`);
   const question = all.find(({ id }) => id === query.q);
   if (question && query.seed === undefined) redirect(`/quiz/history?q=${question.id}&seed=${fresh}`);
-  const seed = numberIn(query.seed, 0, MAX_SEED);
+  const seed = numberIn(query.seed, 0, maxSeed);
   const first = question && seed !== null ? traceQuestionOf(question.quiz, seed) : null;
   const scenario = scenarioById(question?.quiz.demo ?? '');
   return (
@@ -41,7 +41,7 @@ export default async function HistoryPage({ searchParams }: Props) {
       ) : (
         <p role="alert">
           {question
-            ? `The seed in the link must be a whole number from 0 to ${MAX_SEED}.`
+            ? `The seed in the link must be a whole number from 0 to ${maxSeed}.`
             : 'The question in the link does not exist.'}{' '}
           <a href={question ? `/quiz/history?q=${question.id}` : '/quiz/history'}>Show another history</a>
         </p>

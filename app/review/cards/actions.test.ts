@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { aboutCard } from '#lib/cards/note.ts';
-import { type EditedText, mostOwnCards } from '#lib/cards/own-card.ts';
+import { type EditedText, maxOwnCards } from '#lib/cards/own-card.ts';
 import { ownCardId } from '#lib/node/server/cards/cards.ts';
 import { storeNote } from '#lib/node/server/cards/notes.ts';
 import { appendEvent } from '#lib/node/server/cards/reviews.ts';
@@ -86,7 +86,7 @@ test('deleting leaves nothing of a text, and spares shared media and other learn
   await save({ guid: 'kept', back: '![](/api/media/both.png)' });
   const before = await site.everything();
   expect(await textOfCard(userId, idOf(1))).toBeNull();
-  expect(await deleteCard({ viewerId: other, cardId: idOf(1) })).toEqual({ kind: 'somebody-else' });
+  expect(await deleteCard({ viewerId: other, cardId: idOf(1) })).toEqual({ kind: 'wrong-user' });
   await addMedia('one.png');
   await save({ front: '{{c1::a}} {{c2::b}}', back: '![](/api/media/one.png) ![](/api/media/both.png)' });
   await study(idOf(1));
@@ -96,7 +96,7 @@ test('deleting leaves nothing of a text, and spares shared media and other learn
 
 test('a full deck takes edits but no new card, until the confirmed cards of a filter are deleted', async () => {
   await save();
-  const count = mostOwnCards - 1;
+  const count = maxOwnCards - 1;
   await site.db.$executeRaw`
     WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ${count})
     INSERT INTO OwnCard (userId, id, guid, gap, front, back, tags, createdAt, changedAt)

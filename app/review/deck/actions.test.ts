@@ -63,12 +63,12 @@ test('a click on an outdated page is refused with a message, and writes nothing'
 test('a click on another user’s page writes nothing and makes no guest', async () => {
   const ada = await site.newUser();
   const before = await site.everything();
-  expect(await press(ada, `aside 0 ${card}`)).toMatchObject({ kind: 'somebody-else' });
-  expect(await press('visitor', 'aside 0 nowhere')).toMatchObject({ kind: 'somebody-else' });
+  expect(await press(ada, `aside 0 ${card}`)).toMatchObject({ kind: 'wrong-user' });
+  expect(await press('visitor', 'aside 0 nowhere')).toMatchObject({ kind: 'wrong-user' });
   expect(await site.everything()).toEqual(before);
   await signedIn();
   const then = await site.everything();
-  expect(await press(ada, `aside 0 ${card}`)).toMatchObject({ kind: 'somebody-else' });
+  expect(await press(ada, `aside 0 ${card}`)).toMatchObject({ kind: 'wrong-user' });
   expect(await site.everything()).toEqual(then);
 });
 

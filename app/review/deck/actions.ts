@@ -23,7 +23,7 @@ const runAside = action(
     return appendEvent(viewer.id, { id, cardId, kind, seenVersion }, Date.now());
   },
   // A visitor has no deck, and must not become a guest here.
-  (input, who) => (who?.id === input.viewerId ? null : ({ kind: 'somebody-else' } as const)),
+  (input, who) => (who?.id === input.viewerId ? null : ({ kind: 'wrong-user' } as const)),
 );
 
 /** `card` is the value of the clicked button: `aside 3 fencing-who-checks`. */
@@ -45,6 +45,6 @@ function messageOf(outcome: string, kind: string, question: string): string {
     return `Set aside: “${question}” It stays out of your reviews until you restore it.`;
   if (outcome === 'saved') return `Restored: “${question}” You will see it again when it is due.`;
   if (outcome === 'stale') return `Not saved: “${question}” was changed elsewhere. The list is now up to date.`;
-  if (outcome === 'somebody-else') return 'Not saved: a different account is now signed in. Reload the page.';
+  if (outcome === 'wrong-user') return 'Not saved: a different account is now signed in. Reload the page.';
   return 'Not saved: the request could not be read. Reload the page.';
 }

@@ -13,15 +13,15 @@ import { NewDay } from '#components/plan/new-day.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { cardsOf } from '#lib/cards/card.ts';
-import { type Choice, type DeckCard, matches, mostChosen, type State, withoutAside } from '#lib/cards/deck/choice.ts';
-import { STATE_NAMES } from '#lib/cards/deck/choice-words.ts';
+import { type Choice, type DeckCard, matches, maxChosen, type State, withoutAside } from '#lib/cards/deck/choice.ts';
+import { stateNames } from '#lib/cards/deck/choice-words.ts';
 import { pageOf } from '#lib/cards/deck/listing.ts';
 import { countsBy, filtersOf } from '#lib/cards/deck/options.ts';
 import type { Day } from '#lib/day.ts';
 import { recallTable } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { deckCards } from '#lib/node/server/cards/deck.ts';
-import { fromAddress, listAddress, mostLetters, studyAddress } from '#lib/node/server/cards/review/address.ts';
+import { fromAddress, listAddress, maxLetters, studyAddress } from '#lib/node/server/cards/review/address.ts';
 import { dueCount } from '#lib/node/server/plan/due-cards.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
@@ -62,7 +62,7 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
   const ready = (title: string, of: Choice, cards = withoutAside(deck, of, today).length) => ({
     title,
     href: studyAddress(of),
-    cards: Math.min(cards, mostChosen),
+    cards: Math.min(cards, maxChosen),
   });
   return (
     <article className="page">
@@ -81,7 +81,7 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
         choices={[
           { title: 'Today’s review', href: '/review', cards: await dueCount(who.id, today) },
           ready('What you forgot in the last 7 days', { state: 'forgotten' }),
-          ready(STATE_NAMES.soon, { state: 'soon' }),
+          ready(stateNames.soon, { state: 'soon' }),
           ready('Your own cards', { of: 'own' }),
         ]}
         lessons={allLessons().map(({ slug, title }) => ready(title, { lesson: slug }, byLesson.get(slug) ?? 0))}
@@ -90,7 +90,7 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
       <DeckFilter
         key={listAddress(choice)}
         words={choice.words ?? ''}
-        mostLetters={mostLetters}
+        maxLetters={maxLetters}
         filters={filtersOf(deck, choice, allLessons(), today)}
         whole={isWhole ? null : listAddress({})}
       />

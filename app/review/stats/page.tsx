@@ -10,7 +10,7 @@ import { Retention } from '#components/cards/stats/retention.tsx';
 import { NewDay } from '#components/plan/new-day.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { statisticsOf } from '#lib/node/server/cards/stats/stats.ts';
+import { loadStatistics } from '#lib/node/server/cards/stats/stats.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { changeParameters } from './actions.ts';
@@ -28,7 +28,7 @@ const reviewLink = (
 export default async function StatisticsPage(): Promise<ReactNode> {
   const who = await viewer();
   const today = await learnerDay(Date.now());
-  const statistics = who && (await statisticsOf(who.id, today));
+  const statistics = who && (await loadStatistics(who.id, today));
   if (!statistics) return <NothingYet />;
   const { forecast, days, reviews, hardest, fit } = statistics;
   return (

@@ -7,12 +7,12 @@ const field =
 
 export function DeckFilter({
   words,
-  mostLetters,
+  maxLetters,
   filters,
   whole,
 }: {
   words: string;
-  mostLetters: number;
+  maxLetters: number;
   filters: readonly Filter[];
   /** The address of the list without a filter; null if there is no filter. */
   whole: string | null;
@@ -25,14 +25,7 @@ export function DeckFilter({
           <label htmlFor="deck-words" className="block text-muted">
             Words
           </label>
-          <input
-            id="deck-words"
-            type="search"
-            name="q"
-            defaultValue={words}
-            maxLength={mostLetters}
-            className={field}
-          />
+          <input id="deck-words" type="search" name="q" defaultValue={words} maxLength={maxLetters} className={field} />
         </div>
         {filters.map(({ name, title, any, now, options }) => (
           <div key={name} className="min-w-0">

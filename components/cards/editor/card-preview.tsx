@@ -1,12 +1,12 @@
 // The cards that a text makes, one at a time, as the review will show them.
 import { type ReactNode, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
-import { cardGaps, longestSide } from '#lib/cards/own-card.ts';
+import { cardGaps, maxSide } from '#lib/cards/own-card.ts';
 import { OwnText } from '../own-text.tsx';
 
 export function CardPreview({ front, back }: { front: string; back: string }): ReactNode {
   const [turns, setTurns] = useState(0);
-  const [question, answer] = [front.slice(0, longestSide), back.slice(0, longestSide)];
+  const [question, answer] = [front.slice(0, maxSide), back.slice(0, maxSide)];
   const gaps = cardGaps(question);
   const at = turns % gaps.length;
   const card = { question, answer, own: { gap: gaps[at] ?? 0 } };

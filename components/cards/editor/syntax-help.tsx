@@ -1,7 +1,7 @@
 // What can be typed into a card.
 import { Fragment, type ReactNode } from 'react';
 
-const EXAMPLES: Readonly<Record<string, string>> = {
+const examples: Readonly<Record<string, string>> = {
   Bold: '**lease**',
   Code: '`SET key NX`',
   'Code block': '```\nSET key NX\n```',
@@ -14,7 +14,7 @@ export function SyntaxHelp(): ReactNode {
     <details className="text-sm">
       <summary className="py-3 text-muted">Markdown and gaps</summary>
       <dl className="grid grid-cols-[auto_1fr] gap-x-6 gap-y-1">
-        {Object.entries(EXAMPLES).map(([name, typed]) => (
+        {Object.entries(examples).map(([name, typed]) => (
           <Fragment key={name}>
             <dt className="text-muted">{name}</dt>
             <dd className="font-mono whitespace-pre [font-variant-ligatures:none]">{typed}</dd>

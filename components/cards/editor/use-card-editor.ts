@@ -7,7 +7,7 @@ import { cardAddress } from '#lib/cards/card-address.ts';
 import { deckIsFull, type EditedText, problemWith, type TextResult, tagsIn } from '#lib/cards/own-card.ts';
 import { type CardDraft, useCardDraft } from './use-card-draft.ts';
 
-type Result = TextResult | { readonly kind: 'somebody-else' | 'bad-input' | 'unanswered' };
+type Result = TextResult | { readonly kind: 'wrong-user' | 'bad-input' | 'unanswered' };
 
 export type EditorProps = {
   readonly viewerId: string;
@@ -27,11 +27,11 @@ type Editor = CardDraft & {
   readonly submit: () => void;
 };
 
-const TROUBLES: Readonly<Record<Exclude<Result['kind'], 'saved'>, string>> = {
+const troubles: Readonly<Record<Exclude<Result['kind'], 'saved'>, string>> = {
   unanswered: 'Not saved: the server did not answer. Your text is kept. Try again.',
   stale: 'This card was changed elsewhere. Save again to replace that change.',
   full: deckIsFull,
-  'somebody-else': 'Not saved: a different account is now signed in. Reload the page.',
+  'wrong-user': 'Not saved: a different account is now signed in. Reload the page.',
   'bad-input': 'Not saved: the request could not be read. Reload the page.',
 };
 
@@ -69,7 +69,7 @@ export function useCardEditor({ viewerId, cardId, draftName, text, save }: Edito
       const result = await save(input).catch((): Result => ({ kind: 'unanswered' }));
       if (result.kind === 'saved') return finish(result.ids);
       if (result.kind === 'stale') draft.change({ changedAt: result.changedAt });
-      setTrouble(TROUBLES[result.kind]);
+      setTrouble(troubles[result.kind]);
     });
   }
 

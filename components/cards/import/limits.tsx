@@ -1,15 +1,15 @@
 // The limits of an import, folded away until someone asks.
 import type { ReactNode } from 'react';
 import { counted } from '#components/ui/figures.ts';
-import { largest, mostReviews } from '#lib/cards/import.ts';
-import { longestSide, mostOwnCards } from '#lib/cards/own-card.ts';
+import { largest, maxReviews } from '#lib/cards/import.ts';
+import { maxOwnCards, maxSide } from '#lib/cards/own-card.ts';
 
 const limits = {
-  'Anki file': `${largest.file} MB, ${counted(mostReviews, 'review')}`,
+  'Anki file': `${largest.file} MB, ${counted(maxReviews, 'review')}`,
   'Its cards, unpacked': `${largest.collection} MB`,
   'CSV or TSV file': `${largest.text} MB`,
-  'Your own cards': mostOwnCards.toLocaleString('en'),
-  'One side of a card': counted(longestSide, 'character'),
+  'Your own cards': maxOwnCards.toLocaleString('en'),
+  'One side of a card': counted(maxSide, 'character'),
   'Pictures and sounds': `${largest.mediaFile} MB each, ${largest.allMedia} MB in all`,
   'Memory to read a file': `${largest.memory} MB`,
 };

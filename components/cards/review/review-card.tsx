@@ -13,7 +13,7 @@ import { TypedVerdict } from './typed-verdict.tsx';
 import type { Review } from './use-session.ts';
 
 /** A question with more characters than this is set as text, not as a headline. */
-const longestHeadline = 280;
+const maxHeadline = 280;
 
 function Question({ id, shown, takesFocus }: { id: string; shown: SessionCard; takesFocus: boolean }): ReactNode {
   const { card, front } = shown;
@@ -24,7 +24,7 @@ function Question({ id, shown, takesFocus }: { id: string; shown: SessionCard; t
   }, [takesFocus]);
   // An own card has paragraphs and code blocks, which <h2> may not contain.
   const Heading = card.own ? 'div' : 'h2';
-  const size = card.question.length > longestHeadline ? 'text-xl' : 'text-[1.625rem] font-[560] text-balance';
+  const size = card.question.length > maxHeadline ? 'text-xl' : 'text-[1.625rem] font-[560] text-balance';
   return (
     <>
       <Heading

@@ -5,7 +5,7 @@ import { type DeckNow, deckNow } from '#lib/browser/deck-now.ts';
 import { browserUser } from '#lib/browser/storage/browser-user.ts';
 import { serverTime } from '#lib/browser/storage/server-time.ts';
 
-const CHECK_EVERY_MS = 1_000;
+const checkEveryMs = 1_000;
 
 /** Undefined while it is read; null if the browser has none. */
 export function useDeckNow(): DeckNow | null | undefined {
@@ -15,7 +15,7 @@ export function useDeckNow(): DeckNow | null | undefined {
       if (deck?.viewerId !== browserUser().id || serverTime() >= deck.today.end) void deckNow().then(setDeck);
     }
     if (deck === undefined) return check();
-    const timer = setInterval(check, CHECK_EVERY_MS);
+    const timer = setInterval(check, checkEveryMs);
     return () => clearInterval(timer);
   }, [deck]);
   return deck;

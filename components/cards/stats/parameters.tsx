@@ -1,7 +1,7 @@
 // Which parameters schedule the learner's cards, and what personal ones have changed.
 import type { ReactNode } from 'react';
 import { counted, percent, shortDate } from '#components/ui/figures.ts';
-import { type Fit, fewestReviews, sampleInterval } from '#lib/cards/stats/fit.ts';
+import { type Fit, minReviews, sampleInterval } from '#lib/cards/stats/fit.ts';
 import { dateAt, type LocalDay } from '#lib/day.ts';
 import { type ChangeParameters, FitButtons } from './fit-buttons.tsx';
 import { Section } from './section.tsx';
@@ -13,8 +13,7 @@ function explanationOf(fit: Fit | null, reviews: number): string {
     const interval = `${counted(sampleInterval(fit.weights), 'day')} (standard: ${sampleInterval(null)})`;
     return `They predicted your latest reviews with ${error}. After three Good grades, a new card returns in about ${interval}.`;
   }
-  if (reviews < fewestReviews)
-    return `After ${fewestReviews} reviews you can fit them to your memory. You have ${reviews}.`;
+  if (reviews < minReviews) return `After ${minReviews} reviews you can fit them to your memory. You have ${reviews}.`;
   return 'Fit them to your memory. They change only if the fit predicts your latest reviews better. You can go back.';
 }
 
@@ -35,7 +34,7 @@ export function Parameters({
   return (
     <Section id="parameters" title="Personal parameters" finding={finding}>
       <p>{explanationOf(fit, reviews)}</p>
-      {(fit || reviews >= fewestReviews) && <FitButtons isPersonal={fit !== null} change={change} />}
+      {(fit || reviews >= minReviews) && <FitButtons isPersonal={fit !== null} change={change} />}
     </Section>
   );
 }

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { numberText, percent } from '#components/ui/figures.ts';
 import { retentionGoal } from '#lib/cards/schedule/schedule.ts';
 import { matureDays, type StudyDays, type Tally } from '#lib/cards/stats/days.ts';
-import { fewestForShare, retentionByPeriod, retentionOver, verdictOn } from '#lib/cards/stats/retention.ts';
+import { minForShare, retentionByPeriod, retentionOver, verdictOn } from '#lib/cards/stats/retention.ts';
 import { Section } from './section.tsx';
 import { Table } from './table.tsx';
 
@@ -18,7 +18,7 @@ function findingOf(month: Tally): string {
 
 function share({ passed, of }: Tally): ReactNode {
   if (of === 0) return '–';
-  if (of < fewestForShare) return <span className="whitespace-nowrap">{`${passed} of ${of}`}</span>;
+  if (of < minForShare) return <span className="whitespace-nowrap">{`${passed} of ${of}`}</span>;
   return (
     <>
       {percent(passed / of)}{' '}

@@ -6,7 +6,7 @@ import type { DemoState } from '../player/use-demo.ts';
 
 type Copied = 'nothing' | 'link' | 'text' | 'link failed' | 'text failed';
 
-const SAID: { readonly [what in Copied]: string } = {
+const said: { readonly [what in Copied]: string } = {
   nothing: '',
   link: 'Copied a link to this moment of the run.',
   text: 'Copied the run as text.',
@@ -67,7 +67,7 @@ export function CopyLink({
         Copy as text
       </Button>
       <span className="text-muted empty:absolute not-empty:ml-1" aria-live="polite">
-        {SAID[copied]}
+        {said[copied]}
       </span>
     </div>
   );

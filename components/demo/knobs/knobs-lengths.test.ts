@@ -3,7 +3,7 @@ import { choicesFromQuery, choicesToQuery } from '#lib/demo/choices-url.ts';
 import { knobsOfSetting, type Setting, turn } from '#lib/demo/knobs-setting.ts';
 import { stops } from '#lib/demo/knobs-words.ts';
 import { type Choices, experiment, type FaultKind, faultKinds, LIMITS, USUAL } from '#lib/lock/index.ts';
-import { LENGTHS, lengthsOf, withLength } from './knobs-lengths.tsx';
+import { lengths, lengthsOf, withLength } from './knobs-lengths.tsx';
 
 const withFault = (kind: FaultKind): Choices => ({ ...USUAL, faults: [{ kind, atMost: 1 }] });
 
@@ -11,7 +11,7 @@ describe('the length can be chosen for', () => {
   test.each(faultKinds)('%s exactly where the engine takes one', (kind) => {
     const made = experiment({ ...USUAL, faults: [{ kind, atMost: 1, lasts: 45 }] }, 'no-lost-update');
     const refused = made.kind === 'refused' && /has no length|has a rate/.test(made.why);
-    expect(LENGTHS[kind] === undefined).toBe(refused);
+    expect(lengths[kind] === undefined).toBe(refused);
   });
 });
 

@@ -2,13 +2,13 @@
 // course, the author has set it.
 import { useId } from 'react';
 import type { Setting } from '#lib/demo/knobs-setting.ts';
-import { FAULTS, lengthWords, stops } from '#lib/demo/knobs-words.ts';
+import { faultTexts, lengthWords, stops } from '#lib/demo/knobs-words.ts';
 import { backends, type Choices, type FaultKind, LIMITS, type Ms } from '#lib/lock/index.ts';
 
 type Experiment = Extract<Setting, { kind: 'experiment' }>;
 
 /** The name of the length, for each kind of fault that has one. */
-export const LENGTHS: { readonly [kind in FaultKind]?: string } = {
+export const lengths: { readonly [kind in FaultKind]?: string } = {
   pause: 'how long the client is paused',
   partition: 'how long the partition lasts',
   delay: 'how late the message arrives',
@@ -17,7 +17,7 @@ export const LENGTHS: { readonly [kind in FaultKind]?: string } = {
 
 /** The kinds of fault in this experiment that have a length. */
 export function lengthsOf({ faults }: Choices): readonly FaultKind[] {
-  const kinds = faults.flatMap(({ kind, atMost }) => (atMost > 0 && LENGTHS[kind] !== undefined ? [kind] : []));
+  const kinds = faults.flatMap(({ kind, atMost }) => (atMost > 0 && lengths[kind] !== undefined ? [kind] : []));
   return [...new Set(kinds)];
 }
 
@@ -56,7 +56,7 @@ export function FaultLengths({ setting, replace }: { setting: Experiment; replac
   );
 }
 
-const USUALLY = 'usual';
+const usually = 'usual';
 
 function Length({
   kind,
@@ -73,16 +73,16 @@ function Length({
   return (
     <li className="mt-0! flex items-center gap-3 border-t border-line py-1.5">
       <label htmlFor={id} className="min-w-0 flex-1 text-[0.9375rem] leading-snug">
-        <span className="font-medium">{FAULTS[kind][0]}</span>{' '}
-        <span className="block text-sm text-muted">{LENGTHS[kind]}</span>
+        <span className="font-medium">{faultTexts[kind][0]}</span>{' '}
+        <span className="block text-sm text-muted">{lengths[kind]}</span>
       </label>
       <select
         id={id}
-        value={now ?? USUALLY}
-        onChange={({ target }) => choose(target.value === USUALLY ? null : Number(target.value))}
+        value={now ?? usually}
+        onChange={({ target }) => choose(target.value === usually ? null : Number(target.value))}
         className="min-h-11 shrink-0 rounded-[3px] border border-muted bg-paper px-2 text-[0.9375rem] text-ink hover:border-ink"
       >
-        <option value={USUALLY}>{usual}</option>
+        <option value={usually}>{usual}</option>
         {stops(now ?? 1, 1, LIMITS.lengthMs).map((length) => (
           <option key={length} value={length}>
             {lengthWords(length)}

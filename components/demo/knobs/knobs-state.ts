@@ -14,7 +14,7 @@ export type KnobsHook = {
 };
 
 /** A slider passes many stops. */
-const SLIDERS: readonly (keyof Choices)[] = ['clients', 'ttl', 'renew', 'hold'];
+const sliders: readonly (keyof Choices)[] = ['clients', 'ttl', 'renew', 'hold'];
 
 /** `system` is the one on screen, and `setting` has made it. `changed` shows another one; `by` names the slider that was moved. */
 export function useKnobs(
@@ -45,7 +45,7 @@ export function useKnobs(
   const set = useCallback(
     (change: Partial<Choices>) => {
       const { setting: now } = latest.current;
-      const by = SLIDERS.find((name) => Object.keys(change).every((changed) => changed === name));
+      const by = sliders.find((name) => Object.keys(change).every((changed) => changed === name));
       turned(now, { ...knobsOfSetting(now), ...change }, by);
     },
     [turned],

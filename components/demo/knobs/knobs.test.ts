@@ -15,7 +15,7 @@ import {
   systemOf,
   turn,
 } from '#lib/demo/knobs-setting.ts';
-import { FAULTS, networks, networkText, stops } from '#lib/demo/knobs-words.ts';
+import { faultTexts, networks, networkText, stops } from '#lib/demo/knobs-words.ts';
 import { firstTrace, replayScript } from '#lib/demo/trace-of.ts';
 import {
   boundsOf,
@@ -333,7 +333,7 @@ describe('words', () => {
     expect([...list].sort((a, b) => a - b)).toEqual(list);
     expect(networks([7, 9]).map(networkText)).toContain('7 to 9 ms, medium');
     expect(new Set(networks([7, 9]).map(networkText)).size).toBe(networks([7, 9]).length);
-    expect(Object.values(FAULTS).every(([name, what]) => name.length > 0 && what.length > 0)).toBe(true);
+    expect(Object.values(faultTexts).every(([name, what]) => name.length > 0 && what.length > 0)).toBe(true);
   });
 });
 

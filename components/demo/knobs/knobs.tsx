@@ -7,10 +7,10 @@ import { Button } from '#components/ui/button.tsx';
 import { knobsToPairs } from '#lib/demo/choices-url.ts';
 import { baseOf, type Setting, scenarioOf } from '#lib/demo/knobs-setting.ts';
 import {
-  FAULTS,
-  LOCK_TITLES,
+  faultTexts,
   lengthWords,
-  MOST_WORK,
+  lockTitles,
+  maxWork,
   networks,
   networkText,
   stops,
@@ -51,7 +51,7 @@ export function KnobsPane({ setting, knobs, notes, set, replace }: KnobsHook) {
         <Choice
           {...wordsOf('lock')}
           value={knobs.lock}
-          options={lockIds.map((id) => [id, LOCK_TITLES[id] ?? id])}
+          options={lockIds.map((id) => [id, lockTitles[id] ?? id])}
           choose={(id) => set({ lock: id })}
         />
         {setting.kind === 'experiment' && <Question setting={setting} replace={replace} />}
@@ -84,7 +84,7 @@ export function KnobsPane({ setting, knobs, notes, set, replace }: KnobsHook) {
         )}
         <Slider
           {...wordsOf('hold')}
-          values={stops(knobs.hold, 0, MOST_WORK)}
+          values={stops(knobs.hold, 0, maxWork)}
           value={knobs.hold}
           say={lengthWords}
           choose={(hold) => set({ hold })}
@@ -297,7 +297,7 @@ function Faults({
       </ul>
       {missing.length > 0 && (
         <p className="mt-2 text-sm text-muted">
-          Not possible here: {missing.map((kind) => FAULTS[kind][0].toLowerCase()).join(', ')}. A restart or a wipe
+          Not possible here: {missing.map((kind) => faultTexts[kind][0].toLowerCase()).join(', ')}. A restart or a wipe
           needs a crash first, and a heal needs a partition.
         </p>
       )}
@@ -323,7 +323,7 @@ function follows({ faults, clients }: Scenario, kind: FaultKind): boolean {
 
 function Fault({ kind, atMost, choose }: { kind: FaultKind; atMost: number; choose: (atMost: number) => void }) {
   const id = useId();
-  const [name, what] = FAULTS[kind];
+  const [name, what] = faultTexts[kind];
   return (
     <li className="mt-0! flex items-center gap-3 border-t border-line py-1.5">
       <label htmlFor={id} className="min-w-0 flex-1 text-[0.9375rem] leading-snug">

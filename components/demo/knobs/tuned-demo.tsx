@@ -161,7 +161,7 @@ function enough(faults: number): string {
   return faults === 1 ? 'One fault is enough' : `It takes ${faultWords(faults)}`;
 }
 
-const SIGNS = {
+const signs = {
   holds: { sign: '✓', word: 'Holds', look: 'text-held', edge: 'border-held' },
   violated: { sign: '✗', word: 'Broken', look: 'text-broken', edge: 'border-broken' },
   unknown: { sign: '?', word: 'Unknown', look: 'text-muted', edge: 'border-muted' },
@@ -169,7 +169,7 @@ const SIGNS = {
 
 /** The earlier result, above everything else. Once a knob is turned, it says that the result no longer applies. */
 function Answered({ property, verdict, still }: SearchedAnswer & { still: boolean }) {
-  const { sign, word, look, edge } = SIGNS[verdict.kind];
+  const { sign, word, look, edge } = signs[verdict.kind];
   const kind = propertyById(property)?.kind ?? 'always';
   return (
     <p role="status" className={`mb-5 max-w-[42rem] border-l-2 pl-3 ${still ? edge : 'border-ink'}`}>

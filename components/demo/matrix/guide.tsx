@@ -1,5 +1,5 @@
 // How to explain the matrix in an interview, and what it is based on. The lengths come from the experiment itself.
-import { matrixRows, TROUBLES, type Trouble, USUAL } from '#lib/lock/index.ts';
+import { MATRIX_FAULTS, matrixRows, type Trouble, USUAL } from '#lib/lock/index.ts';
 
 export function Guide() {
   return (
@@ -32,17 +32,17 @@ export function Guide() {
 }
 
 const { clients, ttl, hold } = USUAL;
-const LONG = 2 * ttl;
+const long = 2 * ttl;
 
-const MEANINGS: { readonly [trouble in Trouble]: string } = {
+const meanings: { readonly [trouble in Trouble]: string } = {
   'no fault': 'Nothing fails. Only the order of events varies.',
-  'client pause': `One client freezes for ${LONG} ms, then continues without noticing.`,
+  'client pause': `One client freezes for ${long} ms, then continues without noticing.`,
   'holder crash': 'One client crashes at any point and stays down.',
-  'delayed message': `One message to or from a client takes ${LONG} ms longer.`,
+  'delayed message': `One message to or from a client takes ${long} ms longer.`,
   'lost reply': 'One reply from the lock service never arrives.',
   failover: 'The lock service loses its leader, and another takes over.',
-  'clock jump': `One lock server’s clock jumps forward by ${LONG} ms. If the clients time the lease, a client’s clock jumps instead.`,
-  partition: `One client is cut off from the lock service for ${LONG} ms but can still reach the store. Here the work takes ${LONG} ms, and leases are renewed every third of the TTL. The client does not check its lease, and keeps working even if it learns that the lock is lost.`,
+  'clock jump': `One lock server’s clock jumps forward by ${long} ms. If the clients time the lease, a client’s clock jumps instead.`,
+  partition: `One client is cut off from the lock service for ${long} ms but can still reach the store. Here the work takes ${long} ms, and leases are renewed every third of the TTL. The client does not check its lease, and keeps working even if it learns that the lock is lost.`,
 };
 
 export function Bounds() {
@@ -58,10 +58,10 @@ export function Bounds() {
         after being idle for one lease, and its tokens come from a counter.
       </p>
       <dl className="grid grid-cols-[auto_1fr] gap-x-6 gap-y-1 font-sans text-[0.9375rem]">
-        {TROUBLES.map((trouble) => (
+        {MATRIX_FAULTS.map((trouble) => (
           <div key={trouble} className="col-span-2 grid grid-cols-subgrid border-b border-line py-1.5">
             <dt className="font-medium">{trouble}</dt>
-            <dd>{MEANINGS[trouble]}</dd>
+            <dd>{meanings[trouble]}</dd>
           </div>
         ))}
       </dl>

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { choicesFromQuery } from '#lib/demo/choices-url.ts';
 import { fromQuery } from '#lib/demo/demo-url.ts';
-import { addressOf, FIRST, type Mark, QUESTIONS, type Row } from '#lib/demo/matrix-cell.ts';
+import { addressOf, first, type Mark, questions, type Row } from '#lib/demo/matrix-cell.ts';
 import {
   drawn,
   linesOf,
@@ -11,7 +11,7 @@ import {
   ordersOf,
   searchOf,
   sorted,
-  USUAL_VIEW,
+  usualView,
   type View,
   viewFrom,
 } from '#lib/demo/matrix-view.ts';
@@ -25,9 +25,9 @@ import {
   compile,
   experiment,
   FOREVER,
+  MATRIX_FAULTS,
   matrixRows,
   optionsFor,
-  TROUBLES,
   USUAL,
 } from '#lib/lock/index.ts';
 import { markOf, rowFor } from '#lib/node/course/matrix/answers.ts';
@@ -42,7 +42,7 @@ const sample: readonly Cell[] = cells().filter((_, index) => index % 17 === 0);
 describe('a cell says what the engine answers', () => {
   test('the sample has every lock, every fault, every property and both kinds of fencing', () => {
     expect(new Set(sample.map(({ lock }) => lock)).size).toBe(Object.keys(backends).length);
-    expect(new Set(sample.map(({ trouble }) => trouble)).size).toBe(TROUBLES.length);
+    expect(new Set(sample.map(({ trouble }) => trouble)).size).toBe(MATRIX_FAULTS.length);
     expect(new Set(sample.map(({ property }) => property)).size).toBe(ASKED.length);
     expect(new Set(sample.map(({ fenced }) => fenced)).size).toBe(2);
   });
@@ -74,9 +74,9 @@ describe('a cell says what the engine answers', () => {
   test('a lock has one mark for each fault, without and with fencing', () => {
     const row = rowFor('mutex', 'nobody-stuck');
     expect(row.title).toBe(backends.mutex?.title);
-    expect([row.off.length, row.on.length]).toEqual([TROUBLES.length, TROUBLES.length]);
-    expect(row.off[TROUBLES.indexOf('holder crash')]).toMatchObject({ kind: 'broken', faults: 1 });
-    expect(row.off[TROUBLES.indexOf('failover')]).toMatchObject({
+    expect([row.off.length, row.on.length]).toEqual([MATRIX_FAULTS.length, MATRIX_FAULTS.length]);
+    expect(row.off[MATRIX_FAULTS.indexOf('holder crash')]).toMatchObject({ kind: 'broken', faults: 1 });
+    expect(row.off[MATRIX_FAULTS.indexOf('failover')]).toMatchObject({
       why: 'This fault does not apply to this lock.',
     });
     expect(row.on[0]).toMatchObject({ why: expect.stringContaining('no tokens') });
@@ -84,8 +84,8 @@ describe('a cell says what the engine answers', () => {
 });
 
 test('every property that is asked has a page of its own', () => {
-  expect(QUESTIONS.map(({ id }) => id)).toEqual([...ASKED]);
-  expect(QUESTIONS.map(({ id }) => id)).toContain(FIRST);
+  expect(questions.map(({ id }) => id)).toEqual([...ASKED]);
+  expect(questions.map(({ id }) => id)).toContain(first);
   expect(new Set(ASKED.map(addressOf)).size).toBe(ASKED.length);
 });
 
@@ -118,12 +118,12 @@ describe('the view', () => {
         expect(viewFrom(searchOf(view), 4)).toEqual(view);
       }),
     );
-    expect(searchOf(USUAL_VIEW)).toBe('');
+    expect(searchOf(usualView)).toBe('');
   });
 
   test.each(['?order=by-9', '?order=__proto__', '?fencing=maybe&order=', '?order=by--1', '?fencing', '%%%'])(
     'of the address %s nothing is taken',
-    (search) => expect(viewFrom(search, 4)).toEqual(USUAL_VIEW),
+    (search) => expect(viewFrom(search, 4)).toEqual(usualView),
   );
 
   test('an order only rearranges the locks', () => {
@@ -145,7 +145,7 @@ describe('the view', () => {
       { lock: 'b', title: 'b', off: [mark('holds'), no], on: [mark('holds'), no] },
       { lock: 'c', title: 'c', off: [mark('broken'), no], on: [mark('holds'), no] },
     ];
-    const order = (view: Partial<View>) => sorted(rows, { ...USUAL_VIEW, ...view }).map(({ lock }) => lock);
+    const order = (view: Partial<View>) => sorted(rows, { ...usualView, ...view }).map(({ lock }) => lock);
     expect(order({ order: 'by-0' })).toEqual(['c', 'b', 'a']);
     expect(order({ order: 'by-0', fencing: 'on' })).toEqual(['b', 'c', 'a']);
     expect(order({ order: 'safest' })).toEqual(['b', 'a', 'c']);
@@ -186,7 +186,7 @@ describe('repeated answers are merged', () => {
       ['broken', 4],
       ['senseless', 4],
     ]);
-    expect(on.map(({ mark, across }) => [mark.kind, across])).toEqual([['senseless', TROUBLES.length]]);
+    expect(on.map(({ mark, across }) => [mark.kind, across])).toEqual([['senseless', MATRIX_FAULTS.length]]);
   });
 
   test('a solution without a lock has one answer for questions about locks, and more for those about updates', () => {

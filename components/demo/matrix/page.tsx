@@ -1,14 +1,14 @@
 // The whole page of one property of the matrix: the table, how to read it, and what it is based on.
 import Link from 'next/link';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { QUESTIONS } from '#lib/demo/matrix-cell.ts';
-import { type PropertyId, TROUBLES } from '#lib/lock/index.ts';
+import { questions } from '#lib/demo/matrix-cell.ts';
+import { MATRIX_FAULTS, type PropertyId } from '#lib/lock/index.ts';
 import { rowsFor } from '#lib/node/course/matrix/answers.ts';
 import { Bounds, Guide } from './guide.tsx';
 import { MatrixTable } from './table.tsx';
 
 export function Matrix({ property }: { property: PropertyId }) {
-  const question = QUESTIONS.find(({ id }) => id === property);
+  const question = questions.find(({ id }) => id === property);
   return (
     <article className="page page-wide">
       <PageHeader eyebrow={<Link href="/demos">Demos</Link>} title="Every lock against every fault">
@@ -17,7 +17,7 @@ export function Matrix({ property }: { property: PropertyId }) {
           failure. <a href="#guide">How to read it</a>.
         </p>
       </PageHeader>
-      <MatrixTable property={property} rows={rowsFor(property)} troubles={TROUBLES} />
+      <MatrixTable property={property} rows={rowsFor(property)} troubles={MATRIX_FAULTS} />
       <Guide />
       <Bounds />
     </article>

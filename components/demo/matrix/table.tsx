@@ -3,7 +3,7 @@
 // shown in the order of the course. With it, the reader chooses fencing and order, and the address changes with them.
 import Link from 'next/link';
 import { type CSSProperties, useCallback, useEffect, useId, useState } from 'react';
-import { addressOf, type Mark, QUESTIONS, type Row } from '#lib/demo/matrix-cell.ts';
+import { addressOf, type Mark, questions, type Row } from '#lib/demo/matrix-cell.ts';
 import {
   type Drawn,
   drawn,
@@ -14,7 +14,7 @@ import {
   ordersOf,
   searchOf,
   sorted,
-  USUAL_VIEW,
+  usualView,
   type View,
   viewFrom,
 } from '#lib/demo/matrix-view.ts';
@@ -28,7 +28,7 @@ type MatrixProps = {
 
 export function MatrixTable({ property, rows, troubles }: MatrixProps) {
   const [view, look] = useView(troubles.length);
-  const name = QUESTIONS.find(({ id }) => id === property)?.name ?? property;
+  const name = questions.find(({ id }) => id === property)?.name ?? property;
   const shown = sorted(rows, view);
   const asked = shown.filter((row) => onlyWhy(row) === null);
   const idle = shown.filter((row) => onlyWhy(row) !== null);
@@ -80,7 +80,7 @@ export function MatrixTable({ property, rows, troubles }: MatrixProps) {
 
 /** The page is built in advance, so only the browser can read the address. */
 function useView(troubles: number) {
-  const [view, setView] = useState<View>(USUAL_VIEW);
+  const [view, setView] = useState<View>(usualView);
   useEffect(() => setView(viewFrom(location.search, troubles)), [troubles]);
   const look = useCallback((next: View) => {
     setView(next);
@@ -95,7 +95,7 @@ function Properties({ property, search }: { property: string; search: string }) 
       aria-label="Guarantee to check"
       className="mb-5 flex flex-wrap gap-x-4 gap-y-1 border-b border-line text-[0.9375rem] sm:gap-x-6 sm:text-base"
     >
-      {QUESTIONS.map(({ id, name }) => (
+      {questions.map(({ id, name }) => (
         <Link
           key={id}
           href={`${addressOf(id)}${search}`}
@@ -113,7 +113,7 @@ function Properties({ property, search }: { property: string; search: string }) 
 
 type Looking = { readonly view: View; readonly look: (view: View) => void };
 
-const FENCINGS: readonly { readonly value: Fencing; readonly text: string }[] = [
+const fencings: readonly { readonly value: Fencing; readonly text: string }[] = [
   { value: 'both', text: 'without and with' },
   { value: 'off', text: 'without' },
   { value: 'on', text: 'with' },
@@ -132,7 +132,7 @@ function Choosers({ view, look, troubles }: Looking & { troubles: readonly strin
           onChange={({ target }) => look({ ...view, fencing: target.value as Fencing })}
           className={field}
         >
-          {FENCINGS.map(({ value, text }) => (
+          {fencings.map(({ value, text }) => (
             <option key={value} value={value}>
               {text}
             </option>

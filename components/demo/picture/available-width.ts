@@ -6,7 +6,7 @@ import type { System } from '#lib/lock/index.ts';
 import { pictureOf } from '#lib/timeline/layout.ts';
 import { stretchFor } from '#lib/timeline/scale.ts';
 
-const A_LITTLE = 1.12;
+const aLittle = 1.12;
 
 /** Depends on the first run of the demo, like `stretchFor`, so that the scale does not change with each move. */
 export function stretchToFit(system: System, room: number | null): number {
@@ -17,7 +17,7 @@ export function stretchToFit(system: System, room: number | null): number {
   for (let tries = 0; room !== null && tries < 4; tries += 1) {
     const { width, stepX } = pictureOf(trace, system, stretch);
     if (width <= room) return stretch;
-    if (tries === 0 && width > room * A_LITTLE) return natural;
+    if (tries === 0 && width > room * aLittle) return natural;
     const gaps = stepX.at(-1) ?? width;
     stretch *= Math.max(0.5, (gaps - (width - room) - 2) / gaps);
   }

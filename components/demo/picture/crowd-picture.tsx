@@ -3,15 +3,15 @@
 import { memo, type ReactNode } from 'react';
 import type { CrowdPicture, CrowdRow } from '#lib/timeline/crowd.ts';
 
-const ROW = 7;
-const GAP = 14;
+const rowHeight = 7;
+const gap = 14;
 
 /** `row` is the height of a request. `unseen` hides everything after the current moment. */
 export function Crowd({
   picture,
   cursor,
   label,
-  row = ROW,
+  row = rowHeight,
   unseen = false,
 }: {
   picture: CrowdPicture;
@@ -23,7 +23,7 @@ export function Crowd({
   const sold = picture.writes.filter((step) => step <= cursor).length;
   const requests = picture.groups.reduce((sum, { rows }) => sum + rows.length, 0);
   const second = picture.writes[1];
-  const height = picture.groups.reduce((sum, { rows }) => sum + GAP + rows.length * row, 0);
+  const height = picture.groups.reduce((sum, { rows }) => sum + gap + rows.length * row, 0);
   return (
     <div>
       <p className="font-serif text-[1.625rem] leading-tight sm:text-[2.125rem]">
@@ -67,8 +67,8 @@ type Size = { picture: CrowdPicture; height: number; row: number };
 function linesOf({ groups }: CrowdPicture, height: number): readonly number[] {
   let top = 0;
   return groups.flatMap(({ rows }) => {
-    const from = top + GAP / 2;
-    top += GAP + rows.length * height;
+    const from = top + gap / 2;
+    top += gap + rows.length * height;
     return rows.map((_, at) => from + (at + 0.5) * height);
   });
 }
@@ -138,8 +138,8 @@ function Names({ picture, height, row }: Size) {
   return (
     <div aria-hidden="true" className="relative w-15 shrink-0 sm:w-20" style={{ height }}>
       {picture.groups.map(({ name, rows }) => {
-        const y = top + (GAP + rows.length * row) / 2;
-        top += GAP + rows.length * row;
+        const y = top + (gap + rows.length * row) / 2;
+        top += gap + rows.length * row;
         return (
           <span
             key={name}

@@ -155,7 +155,7 @@ describe('for any faults and any lock', () => {
 });
 
 /** The expected number of marks for each kind of event. A renewed lease is one bar with a step in its level. */
-const MARKS: { readonly [kind in LockEvent['kind']]?: (picture: Picture) => number } = {
+const marks: { readonly [kind in LockEvent['kind']]?: (picture: Picture) => number } = {
   accessed: ({ accesses }) => accesses.length,
   committed: ({ signs }) => signs.filter(({ kind }) => kind === 'commit').length,
   finished: ({ endings }) => endings.length,
@@ -171,7 +171,7 @@ const MARKS: { readonly [kind in LockEvent['kind']]?: (picture: Picture) => numb
 };
 
 describe('the picture, the chronicle and the table agree', () => {
-  test.each(Object.entries(MARKS))('each “%s” is one mark', (kind, count) => {
+  test.each(Object.entries(marks))('each “%s” is one mark', (kind, count) => {
     let seen = 0;
     for (const { storm, picture } of drawn) {
       const happened = eventsOf(storm).filter((event) => event.kind === kind).length;

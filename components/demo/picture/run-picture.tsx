@@ -7,7 +7,7 @@ import type { System, Trace } from '#lib/lock/index.ts';
 import { pictureOf } from '#lib/timeline/layout.ts';
 import { stretchToFit, useAvailableWidth } from './available-width.ts';
 import { Timeline } from './timeline.tsx';
-import { clamped, FARTHEST, NEAREST, ZOOM_STEP, type ZoomBy } from './zoom.ts';
+import { clamped, farthest, nearest, type ZoomBy, zoomStep } from './zoom.ts';
 
 export function RunPicture({
   system,
@@ -55,10 +55,10 @@ export function RunPicture({
       />
       {tools && (
         <p className="mt-1 flex justify-end gap-1">
-          <Tool name="Zoom out" by={1 / ZOOM_STEP} zoom={zoom} off={zoomed <= FARTHEST}>
+          <Tool name="Zoom out" by={1 / zoomStep} zoom={zoom} off={zoomed <= farthest}>
             −
           </Tool>
-          <Tool name="Zoom in" by={ZOOM_STEP} zoom={zoom} off={zoomed >= NEAREST}>
+          <Tool name="Zoom in" by={zoomStep} zoom={zoom} off={zoomed >= nearest}>
             +
           </Tool>
           <Tool name="Fit the whole run" by="fit" zoom={zoom}>
@@ -76,7 +76,7 @@ export function zoomToFit(widthAt: (zoom: number) => number, room: number | null
   let zoom = 1;
   for (let tries = 0; tries < 6; tries += 1) {
     const width = widthAt(zoom);
-    if (width <= room || zoom <= FARTHEST) break;
+    if (width <= room || zoom <= farthest) break;
     zoom = clamped(zoom * Math.min(0.97, room / width));
   }
   return zoom;

@@ -10,8 +10,8 @@ import { Svg } from './svg.tsx';
 import { useZoom, type ZoomBy } from './zoom.ts';
 
 /** The opacity of the rectangle over the future, and of labels there. */
-const VEIL = 0.55;
-const LATER = 0.55;
+const veil = 0.55;
+const later = 0.55;
 
 export function Timeline({
   picture,
@@ -57,7 +57,7 @@ export function Timeline({
       >
         <Drawing picture={picture} />
         <g className="transition-transform duration-150 ease-out" style={{ transform: `translateX(${x}px)` }}>
-          {!over && <rect x={1} y={0} width={far} height={picture.axisY - 10} fill="var(--paper)" opacity={VEIL} />}
+          {!over && <rect x={1} y={0} width={far} height={picture.axisY - 10} fill="var(--paper)" opacity={veil} />}
           <path d={`M0 6V${picture.axisY - 6}`} stroke="var(--ink)" strokeWidth={1} />
           <path d="M-4 2H4L0 8Z" fill="var(--ink)" />
         </g>
@@ -107,7 +107,7 @@ const Words = memo(function Words({ picture, until }: { picture: Picture; until:
 const Word = memo(function Word({ label, faint }: { label: Label; faint: boolean }) {
   const { x, slidesTo = x } = label;
   return (
-    <g opacity={faint ? LATER : undefined} data-slide={slidesTo > x ? `${x} ${slidesTo}` : undefined}>
+    <g opacity={faint ? later : undefined} data-slide={slidesTo > x ? `${x} ${slidesTo}` : undefined}>
       <Svg of={[labelEl(label)]} />
     </g>
   );
@@ -116,7 +116,7 @@ const Word = memo(function Word({ label, faint }: { label: Label; faint: boolean
 /** Badges are on top of everything. */
 const Badges = memo(function Badges({ picture, until }: { picture: Picture; until: number }) {
   return picture.badges.map((badge, at) => (
-    <g key={at} opacity={badge.since > until ? LATER : undefined}>
+    <g key={at} opacity={badge.since > until ? later : undefined}>
       <Svg of={[badgeEl(badge)]} />
     </g>
   ));

@@ -5,7 +5,7 @@ import { firstTrace } from '#lib/demo/trace-of.ts';
 import { compile } from '#lib/lock/index.ts';
 import { pictureOf } from '#lib/timeline/layout.ts';
 import { zoomToFit } from './run-picture.tsx';
-import { clamped, FARTHEST, NEAREST, placeAt, xOfPlace, zoomOfKey } from './zoom.ts';
+import { clamped, farthest, nearest, placeAt, xOfPlace, zoomOfKey } from './zoom.ts';
 
 test('a place in a run stays the same at every scale', () => {
   const steps = fc.array(fc.integer({ min: 1, max: 400 }), { minLength: 1, maxLength: 40 });
@@ -41,8 +41,8 @@ test('plus, minus and 0 zoom, with and without shift, and no other key does', ()
 });
 
 test('the scale has a minimum and a maximum', () => {
-  expect(clamped(1000)).toBe(NEAREST);
-  expect(clamped(0)).toBe(FARTHEST);
+  expect(clamped(1000)).toBe(nearest);
+  expect(clamped(0)).toBe(farthest);
 });
 
 test('a run that is too wide is shrunk to fit, and one that is not stays as it is', () => {

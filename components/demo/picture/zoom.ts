@@ -7,9 +7,9 @@ import type { Picture } from '#lib/timeline/layout.ts';
 /** Zooms by a factor, or so that the whole run fits. */
 export type ZoomBy = (by: number | 'fit') => void;
 
-export const ZOOM_STEP = 1.4;
-export const NEAREST = 6;
-export const FARTHEST = 0.15;
+export const zoomStep = 1.4;
+export const nearest = 6;
+export const farthest = 0.15;
 
 /** A place between two steps, and its position on the screen. */
 type Anchor = { readonly step: number; readonly share: number; readonly offset: number };
@@ -32,13 +32,13 @@ export function xOfPlace({ stepX }: Pick<Picture, 'stepX'>, { step, share }: { s
 }
 
 export function zoomOfKey(key: string): number | 'fit' | null {
-  if (key === '+' || key === '=') return ZOOM_STEP;
-  if (key === '-' || key === '_') return 1 / ZOOM_STEP;
+  if (key === '+' || key === '=') return zoomStep;
+  if (key === '-' || key === '_') return 1 / zoomStep;
   return key === '0' ? 'fit' : null;
 }
 
 export function clamped(zoom: number): number {
-  return Math.min(NEAREST, Math.max(FARTHEST, zoom));
+  return Math.min(nearest, Math.max(farthest, zoom));
 }
 
 /** Returns the last picture that was drawn because of a zoom, so that the caller does not scroll it. */

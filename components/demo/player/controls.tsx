@@ -1,7 +1,7 @@
 // The buttons of the player, and a slider over all moments of the run. A button with nothing to do is `aria-disabled` instead of
 // `disabled`, which would drop the focus and the arrow keys.
 import { Button } from '#components/ui/button.tsx';
-import { SPEEDS, useSpeed } from './playing-speed.ts';
+import { speeds, useSpeed } from './playing-speed.ts';
 import type { DemoAction, DemoState } from './use-demo.ts';
 import { isOver } from './use-demo.ts';
 
@@ -97,10 +97,10 @@ function SpeedChoice() {
       Speed
       <select
         value={speed}
-        onChange={({ target }) => choose(SPEEDS.find((one) => one === target.value) ?? 'normal')}
+        onChange={({ target }) => choose(speeds.find((one) => one === target.value) ?? 'normal')}
         className="min-h-9 rounded-[3px] border border-muted bg-paper px-2 text-ink hover:border-ink pointer-coarse:min-h-11"
       >
-        {SPEEDS.map((one) => (
+        {speeds.map((one) => (
           <option key={one}>{one}</option>
         ))}
       </select>

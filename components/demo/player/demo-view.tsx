@@ -8,7 +8,7 @@ import { Button } from '#components/ui/button.tsx';
 import { worldAt } from '#lib/demo/trace-of.ts';
 import type { Backend } from '#lib/lock/index.ts';
 import { moves, type Row, rowsOf, type Scenario, type System, sentence, tokenNote } from '#lib/lock/index.ts';
-import { CROWD, crowdOf } from '#lib/timeline/crowd.ts';
+import { crowdOf, maxLaneClients } from '#lib/timeline/crowd.ts';
 import { Crowd } from '../picture/crowd-picture.tsx';
 import { AsText } from './as-text.tsx';
 import { Controls } from './controls.tsx';
@@ -53,7 +53,7 @@ export type DemoProps = {
 };
 
 function isCrowd(scenario: Scenario): boolean {
-  return Object.keys(scenario.clients).length > CROWD;
+  return Object.keys(scenario.clients).length > maxLaneClients;
 }
 
 /** A timeline opens where it breaks. A crowd opens at its start, since its point is to watch it count up. */

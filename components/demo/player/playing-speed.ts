@@ -3,18 +3,18 @@ import { useSyncExternalStore } from 'react';
 import { readText, writeText } from '#lib/browser/storage/local-store.ts';
 import { makeSignal } from '#lib/browser/storage/signal.ts';
 
-export const SPEEDS = ['slow', 'normal', 'fast'] as const;
-export type Speed = (typeof SPEEDS)[number];
+export const speeds = ['slow', 'normal', 'fast'] as const;
+export type Speed = (typeof speeds)[number];
 /** Multiplies the time between two steps. */
-export const SLOWER: { readonly [speed in Speed]: number } = { slow: 2.5, normal: 1, fast: 0.4 };
+export const slower: { readonly [speed in Speed]: number } = { slow: 2.5, normal: 1, fast: 0.4 };
 
-const KEY = 'demo-speed';
+const key = 'demo-speed';
 const changed = makeSignal();
 
-const read = (): Speed => SPEEDS.find((speed) => speed === readText(KEY)) ?? 'normal';
+const read = (): Speed => speeds.find((speed) => speed === readText(key)) ?? 'normal';
 
 function choose(speed: Speed): void {
-  writeText(KEY, speed);
+  writeText(key, speed);
   changed.emit();
 }
 

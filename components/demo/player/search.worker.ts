@@ -2,9 +2,9 @@
 // terminates the worker.
 import type { SearchMessage, SearchRequest } from '#lib/demo/search-protocol.ts';
 import { firstTrace } from '#lib/demo/trace-of.ts';
-import { boundsOf, compile, explore, faultsWithoutRoom, propertyById, traceHash } from '#lib/lock/index.ts';
+import { boundsOf, compile, explore, propertyById, traceHash, untriggeredFaults } from '#lib/lock/index.ts';
 
-const REPORT_EVERY_MS = 80;
+const reportEveryMs = 80;
 
 const tell = (news: SearchMessage) => postMessage(news);
 
@@ -27,13 +27,13 @@ function search({ scenario, property }: SearchRequest): void {
     if (next.done) {
       tell({ kind: 'verdict', verdict: next.value });
       const isSafe = next.value.kind === 'holds' && propertyById(property)?.kind === 'always';
-      tell({ kind: 'room', notes: isSafe ? faultsWithoutRoom(scenario, property).map(({ text }) => text) : [] });
+      tell({ kind: 'room', notes: isSafe ? untriggeredFaults(scenario, property).map(({ text }) => text) : [] });
       return;
     }
     const { early, ...progress } = next.value;
     if (early && !isBroken) tell({ kind: 'early', verdict: early });
     isBroken = early !== undefined;
-    if (performance.now() - told < REPORT_EVERY_MS) continue;
+    if (performance.now() - told < reportEveryMs) continue;
     told = performance.now();
     tell({ kind: 'progress', progress });
   }

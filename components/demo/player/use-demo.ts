@@ -6,7 +6,7 @@ import type { Setting } from '#lib/demo/knobs-setting.ts';
 import {
   continueNaturally,
   firstTrace,
-  MAX_STEPS,
+  maxSteps,
   onlyRepeats,
   type RunPosition,
   replayScript,
@@ -23,7 +23,7 @@ import {
   type Trace,
   traceOf,
 } from '#lib/lock/index.ts';
-import { SLOWER, useSpeed } from './playing-speed.ts';
+import { slower, useSpeed } from './playing-speed.ts';
 
 /** A system, and the setting of the knobs that made it, if any was turned. */
 type Tuned = { readonly system: System; readonly setting?: Setting | undefined };
@@ -84,7 +84,7 @@ export function demoReducer(system: System) {
         // The panel of moves may lag behind the run, and offer a move that is gone.
         const world = worldAt(state);
         const move = moves(system, world).find(({ label }) => label === action.move.label);
-        if (!move || action.at > move.window[1].$at || cursor >= MAX_STEPS) return state;
+        if (!move || action.at > move.window[1].$at || cursor >= maxSteps) return state;
         const at = Math.max(action.at, move.window[0].$at);
         const steps = [...trace.steps.slice(0, cursor), apply(system, world, move, { $at: at })];
         return replaceRun(state, { trace: traceOf(system, trace.start, steps), cursor: steps.length }, false);
@@ -113,7 +113,7 @@ export function demoReducer(system: System) {
 /** No natural move is left, except those that change nothing. */
 export function isOver(trace: Trace): boolean {
   const world = trace.steps.at(-1)?.world ?? trace.start;
-  return ended(world) || trace.steps.length >= MAX_STEPS || onlyRepeats(trace.steps.map((step) => step.world));
+  return ended(world) || trace.steps.length >= maxSteps || onlyRepeats(trace.steps.map((step) => step.world));
 }
 
 /** One step on. At the end of the learner's own run or of a counterexample, it adds natural moves to the end. */
@@ -180,7 +180,7 @@ export function tunedRunReducer({ system, setting, state, turned }: TunedRun, ac
 export function usePlayer({ trace, running }: DemoState, dispatch: (action: DemoAction) => void): DemoHook['send'] {
   const [speed] = useSpeed();
   const { everyMs, by } = beatOf(trace.steps.length);
-  const beatMs = everyMs * SLOWER[speed];
+  const beatMs = everyMs * slower[speed];
   useEffect(() => {
     if (!running) return;
     const beat = setInterval(() => dispatch({ do: 'tick', by }), beatMs);

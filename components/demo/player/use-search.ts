@@ -29,20 +29,20 @@ type SearchHook = {
   readonly stop: () => void;
 };
 
-const FAILURE = 'The search could not be run in this browser. Reload the page and try again.';
-const OTHER_ENGINE = 'This page is out of date. Reload the page and try again.';
+const failureText = 'The search could not be run in this browser. Reload the page and try again.';
+const otherEngine = 'This page is out of date. Reload the page and try again.';
 
 /** Verdicts that are already known for a scenario. */
 export const KnownVerdicts = createContext<{ readonly scenario: Scenario; readonly found: Verdicts } | null>(null);
 
-const NOTHING: Verdicts = {};
+const nothing: Verdicts = {};
 
 /** `scenario` is the one to search; for a run with many clients, that is a smaller one. */
 export function useSearch(scenario: Scenario): SearchHook {
   const known = useContext(KnownVerdicts);
-  const before = known?.scenario === scenario ? known.found : NOTHING;
+  const before = known?.scenario === scenario ? known.found : nothing;
   const [searching, setSearching] = useState<Searching | null>(null);
-  const [since, setFound] = useState<Verdicts>(NOTHING);
+  const [since, setFound] = useState<Verdicts>(nothing);
   const [withoutRoom, setWithoutRoom] = useState<Notes>({});
   const [failure, setFailure] = useState<string | null>(null);
   const worker = useRef<Worker | null>(null);
@@ -60,7 +60,7 @@ export function useSearch(scenario: Scenario): SearchHook {
       worker.current?.terminate();
       worker.current = null;
       setSearching(null);
-      setFound(NOTHING);
+      setFound(nothing);
       setWithoutRoom({});
       setFailure(null);
     },
@@ -81,7 +81,7 @@ export function useSearch(scenario: Scenario): SearchHook {
       if (data.kind === 'begun') {
         // If the site was updated while the page was open, the worker may have a newer engine, so its verdicts do not apply.
         if (data.hash === traceHash(firstTrace(compile(scenario)))) return;
-        setFailure(OTHER_ENGINE);
+        setFailure(otherEngine);
         return end();
       }
       if (data.kind === 'progress') return setSearching({ property, progress: data.progress });
@@ -92,12 +92,12 @@ export function useSearch(scenario: Scenario): SearchHook {
         return setSearching(null);
       }
       if (data.kind === 'room') setWithoutRoom((known) => ({ ...known, [property]: data.notes }));
-      else setFailure(FAILURE);
+      else setFailure(failureText);
       end();
     };
     made.onerror = () => {
       if (worker.current !== made) return;
-      setFailure(FAILURE);
+      setFailure(failureText);
       end();
     };
     const order: SearchRequest = { scenario: { ...scenario, bounds }, property };

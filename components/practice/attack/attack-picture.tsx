@@ -6,17 +6,17 @@ import { Svg } from '#components/demo/picture/svg.tsx';
 import type { Arrow, Bar, Broken, Sketch } from '#lib/practice/attack/result.ts';
 import { hatchOf } from '#lib/timeline/hues.ts';
 
-const TOP = 38;
-const LANE = 66;
-const BAR = 26;
+const top = 38;
+const lane = 66;
+const bar = 26;
 
 const percent = (share: number): string => `${(100 * share).toFixed(1)}%`;
-const laneOf = (client: number | null): number => (client === null ? TOP : TOP + LANE * (client + 1));
+const laneOf = (client: number | null): number => (client === null ? top : top + lane * (client + 1));
 const boxOf = ({ from, to }: Bar, y: number) => ({
   x: percent(from),
   width: percent(to - from),
-  y: y - BAR / 2,
-  height: BAR,
+  y: y - bar / 2,
+  height: bar,
 });
 
 type Props = { broken: Broken; revealed: boolean; href?: string | null };
@@ -80,7 +80,7 @@ function Lanes({ sketch, revealed }: { sketch: Sketch; revealed: boolean }) {
         </g>
       ))}
       {here && (
-        <svg x={percent(here.at)} y={laneOf(here.client) - BAR / 2} overflow="visible" aria-hidden="true">
+        <svg x={percent(here.at)} y={laneOf(here.client) - bar / 2} overflow="visible" aria-hidden="true">
           <path d="M-6 -10H6L0 -1Z" fill="var(--ink)" />
           <Label x={24} y={-10} text="here" />
         </svg>
@@ -92,7 +92,7 @@ function Lanes({ sketch, revealed }: { sketch: Sketch; revealed: boolean }) {
 
 /** A lease that expires drains along its bar. A narrow bar has room only for its holder's name. */
 function Hold({ hold, name, end }: { hold: Sketch['holds'][number]; name: string; end: number }) {
-  const box = boxOf(hold, TOP);
+  const box = boxOf(hold, top);
   return (
     <g>
       <rect {...box} fill={soft(hold.client)} stroke={ink(hold.client)} strokeWidth={1.5} />
@@ -101,7 +101,7 @@ function Hold({ hold, name, end }: { hold: Sketch['holds'][number]; name: string
           <path d="M0 0L1 1H0Z" fill={ink(hold.client)} opacity={0.25} />
         </svg>
       )}
-      <text x={box.x} dx={6} y={TOP + 4.5} fontSize={13} fontWeight={500} fill="var(--ink)">
+      <text x={box.x} dx={6} y={top + 4.5} fontSize={13} fontWeight={500} fill="var(--ink)">
         {Math.min(hold.to, end) - hold.from < 0.24 ? name : hold.label}
       </text>
     </g>
@@ -110,7 +110,7 @@ function Hold({ hold, name, end }: { hold: Sketch['holds'][number]; name: string
 
 /** A read is labelled to its left and a write below it, so that the two never collide. */
 function Access({ arrow: { client, at, label, isRead } }: { arrow: Arrow }) {
-  const [y, tip, colour] = [laneOf(client), TOP + BAR / 2, ink(client)];
+  const [y, tip, colour] = [laneOf(client), top + bar / 2, ink(client)];
   return (
     <svg x={percent(at)} overflow="visible" aria-hidden="true">
       <path d={`M0 ${y}V${tip}`} stroke={colour} strokeWidth={1.5} strokeDasharray={isRead ? '2 4' : undefined} />
@@ -124,8 +124,8 @@ function Access({ arrow: { client, at, label, isRead } }: { arrow: Arrow }) {
 function Ending({ last, revealed }: { last: Arrow; revealed: boolean }) {
   const colour = revealed ? 'var(--broken)' : ink(last.client);
   return (
-    <svg x={percent(last.at)} y={TOP} overflow="visible" aria-hidden="true">
-      <circle r={BAR / 2} fill="var(--paper)" stroke={colour} strokeWidth={2} />
+    <svg x={percent(last.at)} y={top} overflow="visible" aria-hidden="true">
+      <circle r={bar / 2} fill="var(--paper)" stroke={colour} strokeWidth={2} />
       {revealed ? (
         <path d="M-5 -5L5 5M5 -5L-5 5" stroke={colour} strokeWidth={2.5} />
       ) : (

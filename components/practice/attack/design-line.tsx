@@ -12,14 +12,14 @@ import {
   locks,
 } from '#lib/practice/attack/design.ts';
 
-const LEASES: readonly number[] = [1, 5, 10, 15, 30, 60, 300, 600, 1800, 3600];
+const leaseChoices: readonly number[] = [1, 5, 10, 15, 30, 60, 300, 600, 1800, 3600];
 
 type Props = { lead: string; design: Design; onChange: (design: Design) => void };
 
 export function DesignLine({ lead, design, onChange }: Props) {
   const { lock, leaseSeconds, renews, check } = design;
   const words = describeDesign(design);
-  const leases = [...new Set(typeof leaseSeconds === 'number' ? [...LEASES, leaseSeconds] : LEASES)].sort(
+  const leases = [...new Set(typeof leaseSeconds === 'number' ? [...leaseChoices, leaseSeconds] : leaseChoices)].sort(
     (a, b) => a - b,
   );
   const change = (part: Partial<Design>) => onChange({ ...design, ...part, said: null });

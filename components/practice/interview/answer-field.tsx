@@ -6,7 +6,7 @@ import { Kbd } from '#components/ui/kbd.tsx';
 import { keyOf } from '#components/ui/shortcut.ts';
 import { clock } from '#lib/practice/clock.ts';
 import { refusalOf, refusals } from '#lib/practice/interview/wording.ts';
-import { Actions, HEADING_ID, mainButtonClass } from './screen.tsx';
+import { Actions, headingId, mainButtonClass } from './screen.tsx';
 import { useDraft } from './use-draft.ts';
 import { type Dictation, useSpeech } from './use-speech.ts';
 
@@ -97,7 +97,7 @@ export function AnswerField(props: Props) {
         readOnly={isSending}
         onChange={({ target }) => type(target.value)}
         placeholder={canSpeak || isListening ? 'Speak or type' : 'Type, or use your keyboard’s microphone'}
-        aria-describedby={`${HEADING_ID} ${id}-message`}
+        aria-describedby={`${headingId} ${id}-message`}
         className="field grow px-3.5 py-3 font-serif text-lg/normal -outline-offset-1 placeholder:text-muted max-sm:h-36 sm:text-xl/normal"
       />
       <p id={`${id}-message`} role="alert" className={message ? 'mt-3 border-l-2 border-ink pl-3' : ''}>

@@ -16,7 +16,7 @@ import { AnswerField } from './answer-field.tsx';
 import { Actions, Heading, MainButton, Quote } from './screen.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
-const SLOW_MS = 500;
+const slowMs = 500;
 
 const sourceWords: Record<Round['source'], string> = {
   heard: 'Heard',
@@ -82,7 +82,7 @@ function RoundQuote({ round: { source, text, design } }: { round: Round }) {
 function Searching({ onStop }: { onStop: () => void }) {
   const [isSlow, setSlow] = useState(false);
   useEffect(() => {
-    const timer = setTimeout(() => setSlow(true), SLOW_MS);
+    const timer = setTimeout(() => setSlow(true), slowMs);
     return () => clearTimeout(timer);
   }, []);
   return (

@@ -6,11 +6,11 @@ import { refreshMe } from '#lib/browser/me.ts';
 import { refusals } from '#lib/practice/interview/wording.ts';
 import { AnswerField } from './answer-field.tsx';
 
-type Answer = { id: string; questionId: string; text: string; seconds: number };
+type SpokenAnswer = { id: string; questionId: string; text: string; seconds: number };
 type Posted = { readonly message: string; readonly text: string } | null;
 
-type Props = Omit<Answer, 'text'> & {
-  readonly save: (answer: Answer) => Promise<{ kind: 'saved'; href: string } | { kind: keyof typeof refusals }>;
+type Props = Omit<SpokenAnswer, 'text'> & {
+  readonly save: (answer: SpokenAnswer) => Promise<{ kind: 'saved'; href: string } | { kind: keyof typeof refusals }>;
   readonly post: (before: Posted, form: FormData) => Promise<Posted>;
 };
 

@@ -21,8 +21,8 @@ type Recogniser = {
   install(options: Options): Promise<boolean>;
 };
 
-const LANGUAGE = 'en-US';
-const ON_DEVICE: Options = { langs: [LANGUAGE], processLocally: true };
+const language = 'en-US';
+const onDevice: Options = { langs: [language], processLocally: true };
 const browser = globalThis as unknown as { SpeechRecognition: Recogniser; chrome?: object };
 
 /**
@@ -34,19 +34,19 @@ const isBareChromium = (): boolean =>
 
 export async function speechAvailability(): Promise<Availability> {
   try {
-    return isBareChromium() ? 'unavailable' : await browser.SpeechRecognition.available(ON_DEVICE);
+    return isBareChromium() ? 'unavailable' : await browser.SpeechRecognition.available(onDevice);
   } catch {
     // The browser has no recognition, or cannot promise to run it on the device.
     return 'unavailable';
   }
 }
 
-export const installSpeech = (): Promise<boolean> => browser.SpeechRecognition.install(ON_DEVICE).catch(() => false);
+export const installSpeech = (): Promise<boolean> => browser.SpeechRecognition.install(onDevice).catch(() => false);
 
 /** `onWords` gets all words so far, since later ones can change earlier ones. Returns how to stop; nothing is called after that. */
 export function listen(onWords: (words: string) => void, onEnd: (error: string | null) => void): () => void {
   const recognition = new browser.SpeechRecognition();
-  recognition.lang = LANGUAGE;
+  recognition.lang = language;
   recognition.processLocally = true;
   recognition.continuous = true;
   recognition.interimResults = true;

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 
-export const HEADING_ID = 'interview-heading';
+export const headingId = 'interview-heading';
 
 /** A desktop puts the focus into the field. A phone does not, so that its keyboard stays closed. */
 function takeFocus(heading: HTMLElement | null): void {
@@ -23,7 +23,7 @@ export function Heading({ isLong = false, children }: { isLong?: boolean; childr
   return (
     <h1
       ref={heading}
-      id={HEADING_ID}
+      id={headingId}
       tabIndex={-1}
       className={`max-w-[46rem] font-serif font-[620] text-balance outline-none ${size}`}
     >

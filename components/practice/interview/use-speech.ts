@@ -10,7 +10,7 @@ export type Dictation = {
   readonly stop: () => void;
 };
 
-const TROUBLES: Readonly<Record<string, string>> = {
+const troubles: Readonly<Record<string, string>> = {
   'not-allowed': 'The microphone is blocked. Type, or allow it in the browser.',
   'audio-capture': 'No microphone was found. Type your answer.',
 };
@@ -40,7 +40,7 @@ export function useSpeech(onText: (text: string) => void, onTrouble: (message: s
       (words) => textHandler.current(`${before.trimEnd()} ${words}`.trim()),
       (error) => {
         stop();
-        onTrouble(TROUBLES[error ?? ''] ?? 'The browser stopped listening. Press Speak to go on, or type.');
+        onTrouble(troubles[error ?? ''] ?? 'The browser stopped listening. Press Speak to go on, or type.');
       },
     );
   }

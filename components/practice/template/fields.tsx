@@ -1,13 +1,7 @@
 // The blanks of the template as form fields. They also work without script.
 import type { ReactNode } from 'react';
 import { numberField } from '#components/ui/number-field.ts';
-import {
-  longestNotes,
-  longestReason,
-  longestUseCase,
-  parseSeconds,
-  type TypedAnswer,
-} from '#lib/practice/template/blanks-url.ts';
+import { maxNotes, maxReason, maxUseCase, parseSeconds, type TypedAnswer } from '#lib/practice/template/blanks-url.ts';
 import {
   capitalised,
   costWords,
@@ -106,7 +100,7 @@ export function BlankFields({
   return (
     <div className="space-y-5">
       <Field name="useCase" label="Use case">
-        <input {...text('useCase')} maxLength={longestUseCase} autoComplete="off" />
+        <input {...text('useCase')} maxLength={maxUseCase} autoComplete="off" />
       </Field>
       <Field name="cost" label="Two at once would">
         <select {...text('cost')}>
@@ -117,12 +111,7 @@ export function BlankFields({
         name="check"
         label={`How does the store refuse the second one?${typed.cost === 'waste' ? ' (optional)' : ''}`}
       >
-        <textarea
-          {...text('check')}
-          rows={2}
-          maxLength={longestReason}
-          className="field field-sizing-content min-h-18"
-        />
+        <textarea {...text('check')} rows={2} maxLength={maxReason} className="field field-sizing-content min-h-18" />
       </Field>
       <Field name="lock" label="Lock or alternative">
         <select {...text('lock')}>
@@ -139,12 +128,7 @@ export function BlankFields({
         </select>
       </Field>
       <Field name="reason" label="Because">
-        <textarea
-          {...text('reason')}
-          rows={3}
-          maxLength={longestReason}
-          className="field field-sizing-content min-h-24"
-        />
+        <textarea {...text('reason')} rows={3} maxLength={maxReason} className="field field-sizing-content min-h-24" />
       </Field>
       <div className="grid grid-cols-2 gap-4">
         <Field name="ttl" label="TTL (seconds)" hint={ttl.hint} wrong={ttl.wrong}>
@@ -167,12 +151,7 @@ export function BlankFields({
         </Field>
       )}
       <Field name="notes" label={notesLabel}>
-        <textarea
-          {...text('notes')}
-          rows={2}
-          maxLength={longestNotes}
-          className="field field-sizing-content min-h-18"
-        />
+        <textarea {...text('notes')} rows={2} maxLength={maxNotes} className="field field-sizing-content min-h-18" />
       </Field>
     </div>
   );

@@ -87,16 +87,16 @@ function Rows({ findings, titles, questionId }: Props) {
 }
 
 /** A longer list would bury the most severe findings. */
-const mostShown = 4;
+const maxShown = 4;
 
 export function FindingList({ findings, ...shared }: Props) {
   if (findings.length === 0) {
     return <p className="text-muted">No mistakes found. Compare your reasons with the model answer.</p>;
   }
-  const rest = findings.slice(mostShown);
+  const rest = findings.slice(maxShown);
   return (
     <>
-      <Rows findings={findings.slice(0, mostShown)} {...shared} />
+      <Rows findings={findings.slice(0, maxShown)} {...shared} />
       {rest.length > 0 && (
         <details className="mt-1">
           <summary className="cursor-pointer py-3 text-sm text-muted">{rest.length} more</summary>

@@ -6,7 +6,7 @@ import { keyOf } from '#components/ui/shortcut.ts';
 import { loadFinder } from './load-finder.ts';
 import { Palette } from './palette.tsx';
 
-const PRELOAD_MS = 5_000;
+const preloadMs = 5_000;
 
 /** Ignores a failure: the palette tries again when it opens. */
 function preload(): void {
@@ -23,7 +23,7 @@ export function FindButton() {
     };
     window.addEventListener('keydown', press);
     const savesData = (navigator as { connection?: { saveData?: boolean } }).connection?.saveData === true;
-    const timer = savesData ? undefined : setTimeout(preload, PRELOAD_MS);
+    const timer = savesData ? undefined : setTimeout(preload, preloadMs);
     return () => {
       window.removeEventListener('keydown', press);
       clearTimeout(timer);

@@ -4,9 +4,9 @@ import type { Finder } from '#lib/find/finder.ts';
 let finder: Promise<Finder> | undefined;
 
 async function load(): Promise<Finder> {
-  const [{ finderOf }, response] = await Promise.all([import('#lib/find/finder.ts'), fetch('/find.json')]);
+  const [{ createFinder }, response] = await Promise.all([import('#lib/find/finder.ts'), fetch('/find.json')]);
   if (!response.ok) throw new Error(`find.json answered ${response.status}`);
-  return finderOf(await response.json());
+  return createFinder(await response.json());
 }
 
 /** After a failure, the next call tries again. */

@@ -1,10 +1,10 @@
 // Lock and data in one transaction. The database ends the transaction of a client that has been silent for too long, and the client's later
 // writes fail. The client still believes that it holds the lock, but can do no harm.
 import type { Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 
 export const databaseTransaction: Scenario = standard(
-  { ...PLAIN, lock: 'sql', options: { idleTimeout: 30 }, faults: [{ kind: 'pause', atMost: 1, target: 'A' }] },
+  { ...plain, lock: 'sql', options: { idleTimeout: 30 }, faults: [{ kind: 'pause', atMost: 1, target: 'A' }] },
   {
     id: 'database-transaction',
     title: 'PostgreSQL: lock and data in one transaction',

@@ -1,6 +1,6 @@
 // Two transfers lock the same two rows in opposite order. PostgreSQL sees both waits, so it can find the cycle and abort one transaction.
 import type { Outline, Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 
 export const transfer: Outline = {
   name: 'transfer between two accounts',
@@ -15,7 +15,7 @@ export const transfer: Outline = {
 };
 
 export const deadlockDetected: Scenario = standard(
-  { ...PLAIN, lock: 'sql', twoLocks: 'opposite-order', within: 40, options: { deadlockTimeout: 10 } },
+  { ...plain, lock: 'sql', twoLocks: 'opposite-order', within: 40, options: { deadlockTimeout: 10 } },
   {
     outline: transfer,
     id: 'deadlock-detected',

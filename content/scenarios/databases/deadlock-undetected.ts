@@ -1,10 +1,10 @@
 // The same two transfers with locks in Redis, which knows nothing of who waits. Both clients renew their first lock, so no TTL ends the wait.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 import { transfer } from './deadlock-detected.ts';
 
 export const oppositeOrder: Choices = {
-  ...PLAIN,
+  ...plain,
   twoLocks: 'opposite-order',
   renew: 'third',
   patience: 60,

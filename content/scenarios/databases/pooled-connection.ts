@@ -1,10 +1,10 @@
 // A session-level advisory lock belongs to the connection, and PostgreSQL grants it again to the connection that has it. No fault is needed.
 import { FOREVER, type Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 
 export const pooledConnection: Scenario = standard(
   {
-    ...PLAIN,
+    ...plain,
     lock: 'sql',
     recheck: false,
     options: { rowLock: 'advisory-session', session: 'shared', data: 'outside', idleTimeout: FOREVER },

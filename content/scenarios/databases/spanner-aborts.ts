@@ -1,10 +1,10 @@
 // There is no TrueTime lock. A Spanner transaction takes ordinary locks at a leader. If it is idle for too long, Spanner may abort it so
 // that others can continue, and its commit then fails. TrueTime is about timestamps and has no part in this run.
 import type { Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 
 export const spannerAborts: Scenario = standard(
-  { ...PLAIN, lock: 'spanner', faults: [{ kind: 'pause', atMost: 1, target: 'A' }] },
+  { ...plain, lock: 'spanner', faults: [{ kind: 'pause', atMost: 1, target: 'A' }] },
   {
     id: 'spanner-aborts',
     title: 'Spanner: an idle transaction is aborted',

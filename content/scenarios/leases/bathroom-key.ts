@@ -1,10 +1,10 @@
 // The coffee shop of the course: one key, and staff who open with the master key when the time is up, while the first guest is still
 // inside. A minute of the story is a few milliseconds here, and falling asleep is a pause.
 import type { Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 
 export const bathroomKey: Scenario = standard(
-  { ...PLAIN, recheck: false, faults: [{ kind: 'pause', atMost: 1, target: 'A' }] },
+  { ...plain, recheck: false, faults: [{ kind: 'pause', atMost: 1, target: 'A' }] },
   {
     id: 'bathroom-key',
     title: 'The bathroom key',

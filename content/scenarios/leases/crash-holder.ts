@@ -1,14 +1,14 @@
 // Shows what a lease is for. The holder dies and no other client can tell, but the lock is free when the lease ends. Until then no client
 // gets in, although no client uses the resource.
 import { FOREVER, type Scenario } from '#lib/lock/index.ts';
-import { addOne, QUIET } from '../programs/increment.ts';
+import { addOne, quiet } from '../programs/increment.ts';
 import { standard } from '../programs/standard.ts';
 
 // The lock server never dies here, so every request is answered.
-const patient = { ...QUIET.options, timeout: FOREVER, onTimeout: 'give-up' } as const;
+const patient = { ...quiet.options, timeout: FOREVER, onTimeout: 'give-up' } as const;
 
 export const crashHolder: Scenario = standard(
-  { ...QUIET, options: patient, faults: [{ kind: 'crash', atMost: 1, target: 'A' }] },
+  { ...quiet, options: patient, faults: [{ kind: 'crash', atMost: 1, target: 'A' }] },
   {
     outline: addOne,
     id: 'crash-holder',

@@ -1,11 +1,11 @@
 // An ordinary mutex, for comparison. It never ends by itself, so no client gets in while the holder is paused, nor after it has died. A
 // lease lets others in after both.
 import type { Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 
 export const mutexThread: Scenario = standard(
   {
-    ...PLAIN,
+    ...plain,
     lock: 'mutex',
     recheck: false,
     faults: [

@@ -1,11 +1,11 @@
 // One pause is enough, although the client checks its lease just before it writes: the pause comes after the check.
 // Only A is paused. Both clients run the same program, so pausing B would find the same again.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
-import { addOne, QUIET } from '../programs/increment.ts';
+import { addOne, quiet } from '../programs/increment.ts';
 import { standard } from '../programs/standard.ts';
 
 export const onePause: Choices = {
-  ...QUIET,
+  ...quiet,
   faults: [{ kind: 'pause', atMost: 1, target: 'A', lasts: 60 }],
   maxStates: 1_000_000,
 };

@@ -1,11 +1,11 @@
 // No pause, no crash, no wrong clock: one packet that takes longer than the lease is enough (failure F3).
 // Each client asks once, because a slow request already waits long enough.
 import type { Scenario } from '#lib/lock/index.ts';
-import { addOne, QUIET } from '../programs/increment.ts';
+import { addOne, quiet } from '../programs/increment.ts';
 import { standard } from '../programs/standard.ts';
 
 export const slowPacket: Scenario = standard(
-  { ...QUIET, patience: 40, network: [1, 100], options: { retry: [35, 35] }, timing: 'corners' },
+  { ...quiet, patience: 40, network: [1, 100], options: { retry: [35, 35] }, timing: 'corners' },
   {
     outline: addOne,
     id: 'slow-packet',

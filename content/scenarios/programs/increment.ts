@@ -20,7 +20,7 @@ export const addOne: Outline = {
  * With these numbers a lease of 30 ms is longer than the longest undisturbed critical section (3 + 6 + 2 + 6 = 17 ms). So any break comes
  * from the fault and not from a lease that was too short. The numbers are small enough for a search to try every whole millisecond.
  */
-export const QUIET: Choices = {
+export const quiet: Choices = {
   ...USUAL,
   hold: 2,
   patience: 60,
@@ -31,8 +31,8 @@ export const QUIET: Choices = {
 };
 
 /** The same for clients without a lock. */
-export const UNLOCKED: Choices = {
-  ...QUIET,
+export const unlocked: Choices = {
+  ...quiet,
   lock: 'none',
   hold: 0,
   patience: USUAL.patience,

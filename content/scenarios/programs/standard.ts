@@ -28,7 +28,7 @@ export type Story = Pick<Scenario, 'id' | 'title' | 'lesson' | 'point' | 'expect
   };
 
 /** Small enough to try every whole millisecond. All messages take the same time. */
-export const PLAIN: Choices = { ...USUAL, network: [1, 1], timing: 'every-ms', maxStates: 300_000 };
+export const plain: Choices = { ...USUAL, network: [1, 1], timing: 'every-ms', maxStates: 300_000 };
 
 export function standard(choices: Choices, { does, says = {}, outline: own, names, ...story }: Story): Scenario {
   const [property = 'no-lost-update'] = Object.keys(story.expect);

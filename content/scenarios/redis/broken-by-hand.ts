@@ -1,9 +1,9 @@
 // The lock has no TTL and its holder is only slow. An operator takes it for stuck and deletes the key, which does not stop the holder.
 import { type Choices, FOREVER, type Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 
 const brokenLock: Choices = {
-  ...PLAIN,
+  ...plain,
   ttl: FOREVER,
   hold: 40,
   recheck: false,

@@ -1,9 +1,9 @@
 // A full Redis drops the lock's key like any cache entry. The holder is not told, and its own clock says that the lease still runs.
 import type { Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 
 export const evictedLock: Scenario = standard(
-  { ...PLAIN, hold: 15, options: { retry: [8, 8] }, faults: [{ kind: 'evict', atMost: 1 }] },
+  { ...plain, hold: 15, options: { retry: [8, 8] }, faults: [{ kind: 'evict', atMost: 1 }] },
   {
     id: 'evicted-lock',
     title: 'A lock that is evicted',

@@ -1,10 +1,10 @@
 // Without a TTL a slow holder never loses the lock, and a dead one never gives it back. B stops asking after a while, so that a run ends.
 import { FOREVER, type Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 
 export const noExpiry: Scenario = standard(
   {
-    ...PLAIN,
+    ...plain,
     ttl: FOREVER,
     recheck: false,
     patience: 60,

@@ -1,6 +1,6 @@
 // Each permit is a lease. Redis never counts more than two, but a paused holder still uses the connection of its expired permit.
 import type { Outline, Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 
 const call: Outline = {
   name: 'use one of two connections',
@@ -15,7 +15,7 @@ const call: Outline = {
 
 export const semaphoreOneTooMany: Scenario = standard(
   {
-    ...PLAIN,
+    ...plain,
     lock: 'semaphore',
     clients: 3,
     hold: 20,

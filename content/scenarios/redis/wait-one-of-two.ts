@@ -1,10 +1,10 @@
 // WAIT counts replicas, but does not say which one is promoted. Clients give up after a while: when too few replicas are left, each new
 // attempt takes a new token, and a search would not end.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 
 export const twoReplicas: Choices = {
-  ...PLAIN,
+  ...plain,
   lock: 'redis-replica',
   hold: 10,
   stagger: 6,

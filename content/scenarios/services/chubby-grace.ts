@@ -1,11 +1,11 @@
 // Chubby's client does not give up when its master falls silent. It is in jeopardy: it runs no line and looks for a new master for
 // a grace period. If one is elected in time, the session and the lock are still there.
 import type { Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 
 export const chubbyGrace: Scenario = standard(
   {
-    ...PLAIN,
+    ...plain,
     lock: 'chubby',
     timing: 'corners',
     options: { election: 15, grace: 40 },

@@ -2,10 +2,10 @@
 // That helps only for a while and is no fence, since a pause can be longer than any delay. For a pause of 50 ms this delay is enough; a
 // test shows it.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 
 export const lockDelay: Choices = {
-  ...PLAIN,
+  ...plain,
   lock: 'consul',
   options: { lockDelay: 30, retry: [5, 5] },
   faults: [{ kind: 'pause', atMost: 1, target: 'A', lasts: 90 }],

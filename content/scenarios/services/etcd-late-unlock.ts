@@ -1,7 +1,7 @@
 // A key is named after its session's lease, so each lock of one session has the same key. `Unlock` deletes by name, and a late one removes
 // the next lock (etcd issue 22082).
 import type { Choices, Outline, Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 
 const addTwice: Outline = {
   name: 'add one, twice',
@@ -15,7 +15,7 @@ const addTwice: Outline = {
 };
 
 const lateUnlock: Choices = {
-  ...PLAIN,
+  ...plain,
   lock: 'etcd',
   rounds: 2,
   stagger: 20,

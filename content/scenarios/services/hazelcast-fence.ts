@@ -1,10 +1,10 @@
 // The only widely used lock whose call returns the token. That makes fencing easy, but not automatic: here the store checks the token, so
 // one pause does no harm to the data.
 import type { Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 
 export const hazelcastFence: Scenario = standard(
-  { ...PLAIN, lock: 'hazelcast', fence: 'reads-and-writes', faults: [{ kind: 'pause', atMost: 1, target: 'A' }] },
+  { ...plain, lock: 'hazelcast', fence: 'reads-and-writes', faults: [{ kind: 'pause', atMost: 1, target: 'A' }] },
   {
     id: 'hazelcast-fence',
     title: 'Hazelcast: the lock returns the token',

@@ -1,10 +1,10 @@
 // A session outlives one attempt to lock, so a node that its client has forgotten stays in the queue (Kazoo issue 732). C comes when A has
 // left, and finds B's node before its own.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 
 export const lostDelete: Choices = {
-  ...PLAIN,
+  ...plain,
   lock: 'zookeeper',
   clients: 3,
   stagger: 12,

@@ -1,7 +1,7 @@
 // “Locks solve it” is one of the three mistakes, and a charge shows why. Both workers have the same order to charge. The lock
 // keeps them from charging at the same time, so they charge one after the other.
 import type { Outline, Scenario } from '#lib/lock/index.ts';
-import { QUIET } from '../programs/increment.ts';
+import { quiet } from '../programs/increment.ts';
 import { standard } from '../programs/standard.ts';
 
 const charge: Outline = {
@@ -15,7 +15,7 @@ const charge: Outline = {
 };
 
 export const chargeUnderALock: Scenario = standard(
-  { ...QUIET, lock: 'zookeeper', hold: 0, network: [1, 1] },
+  { ...quiet, lock: 'zookeeper', hold: 0, network: [1, 1] },
   {
     outline: charge,
     id: 'charge-under-a-lock',

@@ -1,7 +1,7 @@
 // The same charge with an idempotency key. The answer is lost, so the worker asks again. Key and effect are one transaction at the
 // provider: a known key gets the stored answer and has no other effect.
 import type { Outline, Scenario } from '#lib/lock/index.ts';
-import { UNLOCKED } from '../programs/increment.ts';
+import { unlocked } from '../programs/increment.ts';
 import { standard } from '../programs/standard.ts';
 
 const charge: Outline = {
@@ -11,11 +11,11 @@ const charge: Outline = {
 
 export const chargeWithKey: Scenario = standard(
   {
-    ...UNLOCKED,
+    ...unlocked,
     lock: 'idempotency-key',
     clients: 1,
     network: [1, 1],
-    options: { ...UNLOCKED.options, timeout: 9, onTimeout: 'ask-again' },
+    options: { ...unlocked.options, timeout: 9, onTimeout: 'ask-again' },
     faults: [{ kind: 'loss', atMost: 1, target: 'A', oneWay: 'in', losesWrites: true }],
   },
   {

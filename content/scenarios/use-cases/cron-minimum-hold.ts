@@ -1,9 +1,9 @@
 // ShedLock's `lockAtLeastFor`: the release of a quick job only shortens the lease. The minimum is longer than the clocks differ.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 import { cronHosts } from './cron-two-clocks.ts';
 
-export const minimumHold: Choices = { ...PLAIN, task: 'charge', recheck: false, stagger: 15, patience: 0, minHold: 20 };
+export const minimumHold: Choices = { ...plain, task: 'charge', recheck: false, stagger: 15, patience: 0, minHold: 20 };
 
 export const cronMinimumHold: Scenario = standard(minimumHold, {
   id: 'cron-minimum-hold',

@@ -1,11 +1,11 @@
 // The same two hosts as in cron-two-clocks, with a row instead of the lock. Its key is the job and the scheduled time. A lock is gone after
 // its release; a row stays, however late the other host comes.
 import type { Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 import { cronHosts } from './cron-two-clocks.ts';
 
 export const cronUniqueRow: Scenario = standard(
-  { ...PLAIN, lock: 'unique-constraint', task: 'add', hold: 1, stagger: 40, faults: [{ kind: 'pause', atMost: 1 }] },
+  { ...plain, lock: 'unique-constraint', task: 'add', hold: 1, stagger: 40, faults: [{ kind: 'pause', atMost: 1 }] },
   {
     id: 'cron-unique-row',
     title: 'A cron job with a unique row',

@@ -1,6 +1,6 @@
 // One purchase in two requests that run at the same time. Both carry the same key, and the key and the effect are one transaction.
 import type { Outline, Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 
 const book: Outline = {
   name: 'make reservation 42',
@@ -8,7 +8,7 @@ const book: Outline = {
 };
 
 export const doubleClick: Scenario = standard(
-  { ...PLAIN, lock: 'idempotency-key', hold: 0, network: [1, 2], options: { key: 'shared' } },
+  { ...plain, lock: 'idempotency-key', hold: 0, network: [1, 2], options: { key: 'shared' } },
   {
     outline: book,
     id: 'double-click',

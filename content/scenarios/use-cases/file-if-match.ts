@@ -1,10 +1,10 @@
 // Two writers, one file and no lock. Each replaces only the version that it has read; the store answers a late one with a
 // conflict. The model is a row with a version column, which is what an ETag is.
 import type { Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 
 export const fileIfMatch: Scenario = standard(
-  { ...PLAIN, lock: 'conditional-update', faults: [{ kind: 'pause', atMost: 1, target: 'A' }] },
+  { ...plain, lock: 'conditional-update', faults: [{ kind: 'pause', atMost: 1, target: 'A' }] },
   {
     id: 'file-if-match',
     title: 'A file protected by a version check',

@@ -1,10 +1,10 @@
 // Commands instead of locks: clients say “one more”, and one consumer applies the commands in order. If it fails, another one takes over
 // with a new epoch. The database checks the epoch, so the first consumer can apply nothing after that.
 import type { Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 
 export const queueOneConsumer: Scenario = standard(
-  { ...PLAIN, lock: 'queue', hold: 0, options: { timeout: 60 }, faults: [{ kind: 'failover', atMost: 1 }] },
+  { ...plain, lock: 'queue', hold: 0, options: { timeout: 60 }, faults: [{ kind: 'failover', atMost: 1 }] },
   {
     id: 'queue-one-consumer',
     title: 'A queue with one consumer',

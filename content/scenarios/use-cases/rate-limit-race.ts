@@ -1,7 +1,7 @@
 // A rate limiter that reads, adds and writes back. Two requests read the same number, so one of them is never counted. The solution is not
 // a lock but one atomic step (INCR).
 import type { Outline, Scenario } from '#lib/lock/index.ts';
-import { UNLOCKED } from '../programs/increment.ts';
+import { unlocked } from '../programs/increment.ts';
 import { standard } from '../programs/standard.ts';
 
 const request: Outline = {
@@ -13,7 +13,7 @@ const request: Outline = {
 };
 
 export const rateLimitRace: Scenario = standard(
-  { ...UNLOCKED, network: [1, 2] },
+  { ...unlocked, network: [1, 2] },
   {
     outline: request,
     id: 'rate-limit-race',

@@ -1,11 +1,11 @@
 // Two requests with the lock: the small model for claims about seat-14a-locked.
 import type { Scenario } from '#lib/lock/index.ts';
 import { bookingOutcomes, bookingWithLock } from '../programs/booking.ts';
-import { UNLOCKED } from '../programs/increment.ts';
+import { unlocked } from '../programs/increment.ts';
 import { standard } from '../programs/standard.ts';
 
 export const seat14aLockedTwo: Scenario = standard(
-  { ...UNLOCKED, lock: 'redis', ttl: 30_000, patience: 0, network: [1, 3] },
+  { ...unlocked, lock: 'redis', ttl: 30_000, patience: 0, network: [1, 3] },
   {
     outline: bookingWithLock,
     names: ['r1', 'r2'],

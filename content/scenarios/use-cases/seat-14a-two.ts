@@ -1,11 +1,11 @@
 // Two requests are enough to show the race, and few enough for a complete search: the small model for claims about seat-14a.
 import type { Scenario } from '#lib/lock/index.ts';
 import { bookingOutcomes, bookingWithoutLock } from '../programs/booking.ts';
-import { UNLOCKED } from '../programs/increment.ts';
+import { unlocked } from '../programs/increment.ts';
 import { standard } from '../programs/standard.ts';
 
 export const seat14aTwo: Scenario = standard(
-  { ...UNLOCKED, network: [1, 3] },
+  { ...unlocked, network: [1, 3] },
   {
     outline: bookingWithoutLock,
     names: ['r1', 'r2'],

@@ -2,7 +2,7 @@
 // however long any client was paused.
 import type { Outline, Scenario } from '#lib/lock/index.ts';
 import { bookingOutcomes } from '../programs/booking.ts';
-import { UNLOCKED } from '../programs/increment.ts';
+import { unlocked } from '../programs/increment.ts';
 import { standard } from '../programs/standard.ts';
 
 const booking: Outline = {
@@ -16,7 +16,7 @@ const booking: Outline = {
 
 export const seat14aUnique: Scenario = standard(
   {
-    ...UNLOCKED,
+    ...unlocked,
     lock: 'unique-constraint',
     network: [1, 2],
     faults: [{ kind: 'pause', atMost: 1, target: 'A', lasts: 60 }],

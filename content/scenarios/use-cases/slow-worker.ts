@@ -1,9 +1,9 @@
 // A visibility timeout is a lease on a message. The job takes longer than the timeout, so the queue hands it to a second worker.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 
 export const longJob: Choices = {
-  ...PLAIN,
+  ...plain,
   lock: 'visibility-timeout',
   task: 'charge',
   hold: 40,

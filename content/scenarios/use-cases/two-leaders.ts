@@ -2,10 +2,10 @@
 // the lease. But a paused leader learns nothing. The library's documentation says so: it does not guarantee that only one client acts as
 // leader. The lengths are scaled down: 30 ms for 15 s.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
-import { PLAIN, standard } from '../programs/standard.ts';
+import { plain, standard } from '../programs/standard.ts';
 
 export const leaders: Choices = {
-  ...PLAIN,
+  ...plain,
   lock: 'kubernetes-lease',
   renew: 10,
   faults: [{ kind: 'pause', atMost: 1, target: 'A' }],

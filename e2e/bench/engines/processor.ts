@@ -2,7 +2,7 @@
 // the answer cost. Linux only, to ten milliseconds; other systems leave it out.
 import { readFileSync } from 'node:fs';
 
-const TICK_MS = 10;
+const tickMs = 10;
 
 /** User and system time of all children that have ended so far, and of their children; null on systems that do not report it. */
 function childrenCpuMs(): number | null {
@@ -10,7 +10,7 @@ function childrenCpuMs(): number | null {
     const stat = readFileSync('/proc/self/stat', 'utf8');
     // The name of the program, in brackets, may contain anything. The numbers come after it.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-    return (Number(fields[13]) + Number(fields[14])) * TICK_MS;
+    return (Number(fields[13]) + Number(fields[14])) * tickMs;
   } catch {
     return null;
   }

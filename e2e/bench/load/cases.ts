@@ -8,7 +8,7 @@ import type { Server, SiteServer } from '../measure/server.ts';
 import { learnersAt, zone } from '../review/learners.ts';
 import type { Peers } from './peers.ts';
 
-export const mostConnections = 20;
+export const maxConnections = 20;
 export const gradesPerEvening = 60;
 const threeWeeks = 21 * gradesPerEvening;
 
@@ -64,10 +64,10 @@ async function storeLearners(file: string, reviews: number, count: number): Prom
 
 /** `runs` counts all runs, because each evening is the first of its learner. */
 export async function casesOf(site: SiteServer, { statement, framework }: Peers, runs: number) {
-  const grading = await storeLearners(site.file, threeWeeks, mostConnections);
-  const reviewing = await storeLearners(site.file, threeWeeks, mostConnections);
+  const grading = await storeLearners(site.file, threeWeeks, maxConnections);
+  const reviewing = await storeLearners(site.file, threeWeeks, maxConnections);
   const veteran = await storeLearners(site.file, 50_000, 1);
-  const newcomer = await storeLearners(site.file, threeWeeks, runs * mostConnections);
+  const newcomer = await storeLearners(site.file, threeWeeks, runs * maxConnections);
   const [grade, gradeVeteran] = [grader(site, threeWeeks), grader(site, 50_000)];
   async function review(learner: StoredLearner): Promise<void> {
     await ask(site, '/review', learner);
@@ -107,6 +107,6 @@ export async function casesOf(site: SiteServer, { statement, framework }: Peers,
     grade: { name: 'a grade', server: site, times: 1000, work: (turn) => grade(grading(turn)) },
     veteran: { name: 'a grade after 50,000', server: site, times: 400, work: () => gradeVeteran(veteran(0)) },
     review: { name: '/review and its cards', server: site, times: 200, work: (turn) => review(reviewing(turn)) },
-    evening: { name: 'an evening', server: site, times: mostConnections, work: evening },
+    evening: { name: 'an evening', server: site, times: maxConnections, work: evening },
   } satisfies Record<string, Case>;
 }

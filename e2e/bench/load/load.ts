@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { recallTable } from '#lib/node/course/cards.ts';
 import { spread } from '../measure/rows.ts';
 import { buildSite, withServer } from '../measure/server.ts';
-import { type Case, casesOf, gradesPerEvening, mostConnections } from './cases.ts';
+import { type Case, casesOf, gradesPerEvening, maxConnections } from './cases.ts';
 import { withPeers } from './peers.ts';
 
 const warmUpRuns = 2;
@@ -89,7 +89,7 @@ export async function benchOfLoad(runs: number): Promise<Load> {
   const rows = await withPeers((peers) =>
     withServer(async (site) => {
       const cases = await casesOf(site, peers, 2 * (warmUpRuns + runs));
-      return [...(await rowsAt(cases, 1, runs)), ...(await rowsAt(cases, mostConnections, runs))];
+      return [...(await rowsAt(cases, 1, runs)), ...(await rowsAt(cases, maxConnections, runs))];
     }),
   );
   const perHour = (name: string): number => 3600 * rows.findLast((row) => row.name === name)!.perSecond;
@@ -114,7 +114,7 @@ export function loadTable({ rows, learners, firstSaveMs: first }: Load): string 
         overPage.toFixed(2),
       ),
     ),
-    `\nLearners with ${gradesPerEvening} grades each, all in the same hour, at the rates of ${mostConnections} connections`,
+    `\nLearners with ${gradesPerEvening} grades each, all in the same hour, at the rates of ${maxConnections} connections`,
     `  ${whole(learners.byEvenings)} with the pages, plan and offline copy of an evening; ${whole(learners.byGrades)} by their grades alone`,
     '\nThe first save on a fresh server',
     ...Object.entries(first).map(

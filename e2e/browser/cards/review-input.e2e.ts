@@ -1,6 +1,6 @@
 // A review does what the learner meant: after a double press, and on any keyboard.
 import { type CDPSession, expect, type Locator, type Page, test } from '@playwright/test';
-import { TONIGHT_KEY } from '#lib/browser/storage/evening-script.ts';
+import { tonightKey } from '#lib/browser/storage/evening-script.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { openReviewOf } from '../../support/site/seeded-review.fixture.ts';
 import { shiftClock } from '../../support/site/stored-work.fixture.ts';
@@ -171,6 +171,6 @@ test('an evening survives a reload with a fast clock, and a double click skips o
   await page.waitForURL((url) => !url.pathname.startsWith('/lessons'));
   await expect(next).toBeEnabled();
   await press(next, [450]);
-  const stored = await page.evaluate((key) => localStorage.getItem(key), TONIGHT_KEY);
+  const stored = await page.evaluate((key) => localStorage.getItem(key), tonightKey);
   expect(stored?.match(/"state":"moved"/g)).toHaveLength(1);
 });

@@ -7,7 +7,7 @@ import { apply, compile, type Move, moves, replay, start } from '#lib/lock/index
 import { moveWords } from '#lib/timeline/words.ts';
 import { moment, movesGroup } from '../../support/demo-page.ts';
 import { listening, tableOf } from '../../support/level-page.ts';
-import { hearErrors } from '../../support/scripts.ts';
+import { collectErrors } from '../../support/scripts.ts';
 import { test as inSharedPage } from '../../support/shared-page.ts';
 
 /** The moves that Tab reaches: each at its earliest instant, and also at its latest if that is another one. */
@@ -32,7 +32,7 @@ async function tabTo(page: Page, name: string): Promise<void> {
 }
 
 inSharedPage('every level opens with the moves that Node computes', async ({ page }) => {
-  const errors = hearErrors(page);
+  const errors = collectErrors(page);
   for (const { id, scenario } of breakLevels) {
     await page.goto(`/demos/break/${id}`);
     const system = compile(scenario);

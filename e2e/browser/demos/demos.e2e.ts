@@ -6,7 +6,7 @@ import { firstTrace } from '#lib/demo/trace-of.ts';
 import { apply, compile, ended, moves, natural, replay, type Scenario, traceHash } from '#lib/lock/index.ts';
 import { moment, momentOf, movesGroup, ready } from '../../support/demo-page.ts';
 import { oneOfEachLock } from '../../support/one-of-each-lock.ts';
-import { hearErrors } from '../../support/scripts.ts';
+import { collectErrors } from '../../support/scripts.ts';
 import { test as inSharedPage } from '../../support/shared-page.ts';
 
 inSharedPage('a run can be reset, stepped, taken back and scrubbed from the keyboard', async ({ page }) => {
@@ -169,7 +169,7 @@ async function hearSearches(page: Page): Promise<() => Promise<readonly string[]
 for (const { id, searchOn = id } of scenarios) {
   inSharedPage(`${id} fits a phone, and is searched from the run that Node computes`, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
-    const errors = hearErrors(page);
+    const errors = collectErrors(page);
     await page.goto(`/demos/${id}`);
     await ready(page);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);

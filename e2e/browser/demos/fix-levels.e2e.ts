@@ -3,11 +3,11 @@ import { expect, type Page, test } from '@playwright/test';
 import { repairLevels } from '#content/levels/index.ts';
 import { bestRepair } from '#lib/levels/repair-judgement.ts';
 import { tableOf } from '../../support/level-page.ts';
-import { hearErrors } from '../../support/scripts.ts';
+import { collectErrors } from '../../support/scripts.ts';
 import { test as inSharedPage } from '../../support/shared-page.ts';
 
 inSharedPage('every level opens with its price', async ({ page }) => {
-  const errors = hearErrors(page);
+  const errors = collectErrors(page);
   for (const level of repairLevels) {
     await page.goto(`/demos/fix/${level.id}`);
     await expect(page.getByText(/^The cheapest repair costs \d+\.$/), level.id).toBeVisible();

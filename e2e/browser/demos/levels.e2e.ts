@@ -2,7 +2,7 @@
 import { expect, test } from '@playwright/test';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { listening } from '../../support/level-page.ts';
-import { hearErrors } from '../../support/scripts.ts';
+import { collectErrors } from '../../support/scripts.ts';
 import { test as inSharedPage } from '../../support/shared-page.ts';
 
 const hostile = [
@@ -14,7 +14,7 @@ const hostile = [
 ] as const;
 for (const [path, query] of hostile) {
   inSharedPage(`${path}${query.slice(0, 60)} gives a message and a way back`, async ({ page }) => {
-    const errors = hearErrors(page);
+    const errors = collectErrors(page);
     await page.goto(path + query);
     const alert = page.getByRole('alert').filter({ hasText: 'The level starts from the beginning.' });
     await expect(alert).toContainText(/^The .+\./);
@@ -42,7 +42,7 @@ inSharedPage('nothing that axe objects to in either theme, and nothing wider tha
 });
 
 test('a level opened by a link and a reloaded one both hydrate without an error', async ({ page }) => {
-  const errors = hearErrors(page);
+  const errors = collectErrors(page);
   await page.goto('/demos/break');
   await page.getByRole('link', { name: /The clock jump/ }).click();
   await listening(page);

@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import { type Browser, expect, type Page, test } from '@playwright/test';
 import { holdScripts } from '../../support/scripts.ts';
 
-const MOST_BYTES = 95_000;
+const maxBytes = 95_000;
 const plain = '/decisions/we-fence-our-own-writes';
 const lesson = '/lessons/lost-replies';
 
@@ -85,7 +85,7 @@ test('a lesson with three demos ships at most 95 kB of JavaScript beyond the fra
   const bytes = `${before} when opened, ${after} at its end, beside ${share} of the framework`;
   test.info().annotations.push({ type: 'bytes', description: bytes });
   expect(before).toBeGreaterThan(1_000);
-  expect(after).toBeLessThanOrEqual(MOST_BYTES);
+  expect(after).toBeLessThanOrEqual(maxBytes);
 });
 
 /** The layout shifts that the reader did not cause: each with its old and its new position, in pixels from the top of the window. */

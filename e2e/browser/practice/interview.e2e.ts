@@ -3,7 +3,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { byKeyboard, byThumb, type Hand } from '../../support/hands.ts';
-import { hearErrors, holdScripts, hydrated } from '../../support/scripts.ts';
+import { collectErrors, holdScripts, hydrated } from '../../support/scripts.ts';
 
 const weak =
   'um so i would take a redis lock on the seat with a ttl of thirty seconds then read the seat and write the booking and the lock ' +
@@ -113,7 +113,7 @@ for (const [name, press, device] of [
       page,
     }) => {
       test.slow();
-      const errors = hearErrors(page);
+      const errors = collectErrors(page);
       for (const part of [answerAndCorrect, replyToFollowUps, mendDesign, compareAndRepeat]) await part(page, press);
       expect(errors).toEqual([]);
     });

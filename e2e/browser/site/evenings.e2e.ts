@@ -5,7 +5,7 @@ import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { insecureHost } from '../../playwright.config.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
 import { byKeyboard, byThumb, type Hand } from '../../support/hands.ts';
-import { hearErrors } from '../../support/scripts.ts';
+import { collectErrors } from '../../support/scripts.ts';
 import { type EveningSite, evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
 
 const port = Number(process.env.E2E_PORT ?? 3210) + 2;
@@ -138,7 +138,7 @@ for (const { title, press, look } of learners) {
     const at = (days: number, hour: number, minute = 0) => evening(days, hour, minute, look.timezoneId);
     await site.moveTo(at(1, 21));
     const page = await learnerAt(browser, site, at(1, 21), look);
-    const errors = hearErrors(page);
+    const errors = collectErrors(page);
     await firstVisit(page, press);
     expect(await page.evaluate(() => isSecureContext)).toBe(press === byKeyboard);
     await readTonight(page, 21);

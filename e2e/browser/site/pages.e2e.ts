@@ -6,7 +6,7 @@ import { allUseCases } from '#lib/node/course/use-cases.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { reveal } from '../../support/keys.ts';
 import { oneOfEachLock } from '../../support/one-of-each-lock.ts';
-import { hearErrors } from '../../support/scripts.ts';
+import { collectErrors } from '../../support/scripts.ts';
 import { test as inSharedPage } from '../../support/shared-page.ts';
 
 const routes = [
@@ -37,7 +37,7 @@ function sidewaysOf(page: Page): Promise<number> {
 // One visit checks everything, since loading a page takes longer than the checks.
 for (const route of routes) {
   inSharedPage(`${route} has nothing that axe objects to in either theme, and fits a phone`, async ({ page }) => {
-    const errors = hearErrors(page);
+    const errors = collectErrors(page);
     await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
     await page.goto(route);
     await expect(page.getByRole('heading', { level: 1 })).toHaveCount(1);
@@ -105,7 +105,7 @@ test('axe finds nothing on the pages of a learner with saved work, and nothing i
   page,
 }) => {
   test.setTimeout(120_000);
-  const errors = hearErrors(page);
+  const errors = collectErrors(page);
   await visitAsLearner(page, async (what) => {
     expect(await objectionsInBothThemes(page, { targets: true }), what).toEqual([]);
     const size = page.viewportSize();

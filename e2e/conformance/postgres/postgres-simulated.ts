@@ -10,7 +10,7 @@ import {
   postgres,
 } from '#lib/lock/index.ts';
 
-export type Answered = Pick<postgres.Answer, 'code' | 'results'>;
+export type Answered = Pick<postgres.PostgresReply, 'code' | 'results'>;
 
 /** The part of the server's state that this file reads. */
 type Memory = {
@@ -41,7 +41,7 @@ export function simulatedPostgres(deadlockTimeout: number = FOREVER) {
       if (command.do === 'setTimer') due.set(command.key, now + command.after[0]);
       if (command.do === 'cancelTimer') due.delete(command.key);
       if (command.do !== 'send') continue;
-      const { connection, code, results } = command.body as unknown as postgres.Answer;
+      const { connection, code, results } = command.body as unknown as postgres.PostgresReply;
       answers.set(connection, { code, results });
     }
   };

@@ -29,7 +29,7 @@ type Player = {
 };
 
 function simulatedPlayer(): Player {
-  const server = simulatedServer<Sayable, redis.Answer>('redis');
+  const server = simulatedServer<Sayable, redis.RedisAnswer>('redis');
   return {
     ask: async (request) => server.ask('client', request).reply,
     breakLock: async () => server.remove('break'),

@@ -43,7 +43,7 @@ function simulatedCluster(): Cluster {
       if (command.do !== 'send') continue;
       const { to, body } = command;
       const isLost = to === crashed || (isCut && server === PRIMARY && to === LAGGING);
-      if (to === 'client') ({ reply } = body as redis.Answer);
+      if (to === 'client') ({ reply } = body as redis.RedisAnswer);
       else if (!isLost) deliver(to, { kind: 'message', from: server, body });
     }
   };

@@ -30,7 +30,7 @@ function simulatedRedis(): Server {
     const { state, commands } = actor.on(memory, { kind: 'message', from: client, body }, at(wall));
     const [said] = commands.filter((command) => command.do === 'send');
     return {
-      reply: (said!.body as unknown as redis.Answer).reply,
+      reply: (said!.body as unknown as redis.RedisAnswer).reply,
       keysLeft: Object.keys((state as { keys: object }).keys).join(),
       keep() {
         memory = state;

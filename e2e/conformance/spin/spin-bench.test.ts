@@ -3,7 +3,7 @@
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { readArguments, USAGE } from '../../bench/arguments.ts';
+import { readArguments, usage } from '../../bench/arguments.ts';
 import type { Engine, Sample } from '../../bench/engines/engine.ts';
 import { engines } from '../../bench/engines/index.ts';
 import { questions } from '../../bench/engines/questions.ts';
@@ -75,7 +75,7 @@ describe('the registries', () => {
 
 describe('the arguments', () => {
   test('the usage names every question and engine', () => {
-    for (const { id } of [...questions, ...engines]) expect(USAGE).toContain(`  ${id} `);
+    for (const { id } of [...questions, ...engines]) expect(usage).toContain(`  ${id} `);
   });
 
   test.each([

@@ -1,12 +1,12 @@
 // Stores the pictures and sounds of a learner's own cards, for the service worker to serve. This is the only personal cache.
-export const MEDIA_CACHE = 'fencepost-media';
+export const mediaCache = 'fencepost-media';
 
-const MOST_BYTES = 500_000_000;
+const maxBytes = 500_000_000;
 
 /** Leaves room for grades that wait to be sent, which matter more. */
 async function hasRoom(): Promise<boolean> {
   const { usage = 0, quota = Number.POSITIVE_INFINITY } = (await navigator.storage.estimate?.()) ?? {};
-  return usage < Math.min(MOST_BYTES, quota / 2);
+  return usage < Math.min(maxBytes, quota / 2);
 }
 
 async function storeOnly(cache: Cache, addresses: readonly string[]): Promise<void> {
@@ -26,13 +26,13 @@ export async function keepMedia(texts: readonly string[]): Promise<void> {
   const addresses = texts.flatMap((text) => text.match(/(?<=\]\()\/api\/media\/[^\s/)]+(?=[\s)])/g) ?? []);
   try {
     // Opened before the wait: after a sign-out, a late download then lands in the deleted cache.
-    const cache = await caches.open(MEDIA_CACHE);
-    await navigator.locks.request(MEDIA_CACHE, () => storeOnly(cache, addresses));
+    const cache = await caches.open(mediaCache);
+    await navigator.locks.request(mediaCache, () => storeOnly(cache, addresses));
   } catch {
     // No network, or storage is full or forbidden. The next call fetches what is missing.
   }
 }
 
 export async function forgetMedia(): Promise<void> {
-  await globalThis.caches?.delete(MEDIA_CACHE).catch(() => false);
+  await globalThis.caches?.delete(mediaCache).catch(() => false);
 }

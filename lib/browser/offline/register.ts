@@ -1,8 +1,8 @@
 // The page's side of the service worker. Browsers offer one only over HTTPS and on localhost.
-const SETTLE_MS = 2_000;
+const settleMs = 2_000;
 
 /** Sent on the window when both the worker and the copy of the deck are there. */
-export const READY_EVENT = 'fencepost-ready-offline';
+export const readyEvent = 'fencepost-ready-offline';
 
 export const worksOffline = (): boolean => Boolean(navigator.serviceWorker?.controller);
 
@@ -24,7 +24,7 @@ async function register(): Promise<void> {
 
 function registerWhenIdle(): void {
   if (document.readyState !== 'complete') return;
-  setTimeout(() => (window.requestIdleCallback ?? setTimeout)(register), SETTLE_MS);
+  setTimeout(() => (window.requestIdleCallback ?? setTimeout)(register), settleMs);
 }
 
 /** Installs the worker after the page has loaded. An installed app stays open for days, so it also checks for updates when it returns. */

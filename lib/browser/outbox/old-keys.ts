@@ -1,7 +1,7 @@
 // Moves the work that the queues of 41f25f4 and earlier releases left in this browser into the outbox.
 import type { WorkInputs } from '#lib/sync/operation.ts';
 import { browserUser } from '../storage/browser-user.ts';
-import { TONIGHT_KEY } from '../storage/evening-script.ts';
+import { tonightKey } from '../storage/evening-script.ts';
 import { newId } from '../storage/id.ts';
 import { localKeys, readLocal, writeLocal } from '../storage/local-store.ts';
 import { answered, type Entry, isWhole, unsent } from './operation-store.ts';
@@ -26,9 +26,9 @@ export function moveOldKeys(): void {
     if (owner) unsent.add([{ kind: 'note', input, id: newId(), owner }]);
     if (unsent.isDurable()) writeLocal(key, null);
   }
-  const { unsent: steps, ...tonight } = (readLocal(TONIGHT_KEY) ?? {}) as { unsent?: unknown };
+  const { unsent: steps, ...tonight } = (readLocal(tonightKey) ?? {}) as { unsent?: unknown };
   if (!steps) return;
   const owner = browserUser().id;
   unsent.add(listIn<WorkInputs['step']>(steps).map((input) => ({ kind: 'step', input, id: newId(), owner })));
-  if (unsent.isDurable()) writeLocal(TONIGHT_KEY, tonight);
+  if (unsent.isDurable()) writeLocal(tonightKey, tonight);
 }

@@ -6,18 +6,18 @@ import { readLocal, readText, writeText } from './local-store.ts';
 /** A visitor counts as a guest. */
 export type BrowserUser = { readonly id: string; readonly guest: boolean };
 
-export const USER_KEY = 'fencepost-user';
+export const userKey = 'fencepost-user';
 export const visitor: BrowserUser = { id: visitorId, guest: true };
 
 export function browserUser(): BrowserUser {
-  const stored = readLocal(USER_KEY) as BrowserUser | null;
+  const stored = readLocal(userKey) as BrowserUser | null;
   return typeof stored?.id === 'string' ? stored : visitor;
 }
 
-export const GUEST_KEY = 'fencepost-guest-key';
+export const guestKeyName = 'fencepost-guest-key';
 
 /** Names the guest that a visitor becomes, so that two tabs, or a repeat after a lost answer, make only one. */
 export function guestKey(): string {
-  if (!readText(GUEST_KEY)) writeText(GUEST_KEY, newId());
-  return readText(GUEST_KEY) ?? newId();
+  if (!readText(guestKeyName)) writeText(guestKeyName, newId());
+  return readText(guestKeyName) ?? newId();
 }

@@ -1,14 +1,14 @@
 // Scripts that run in the head: they put the chosen theme and depth on <html> before the first paint, and tell the server the time
 // zone. This must not be a client file: React would render the texts only when that file has loaded, and draw the document again.
 
-export const THEME_KEY = 'fencepost-theme';
-export const DEPTH_KEY = 'fencepost-depth';
+export const themeKey = 'fencepost-theme';
+export const depthKey = 'fencepost-depth';
 
 /** Without a choice or without script, the system's theme applies. */
-export const themeScript = `try{var t=localStorage.getItem('${THEME_KEY}');if(t==='light'||t==='dark')document.documentElement.dataset.theme=t}catch(e){}`;
+export const themeScript = `try{var t=localStorage.getItem('${themeKey}');if(t==='light'||t==='dark')document.documentElement.dataset.theme=t}catch(e){}`;
 
 /** Without a choice or without script, the level is senior. */
-export const depthScript = `try{var d=localStorage.getItem('${DEPTH_KEY}');if(d==='mid'||d==='staff')document.documentElement.dataset.depth=d}catch(e){}`;
+export const depthScript = `try{var d=localStorage.getItem('${depthKey}');if(d==='mid'||d==='staff')document.documentElement.dataset.depth=d}catch(e){}`;
 
 /** Runs after the page's content. The server opens a lesson's folds for the senior level; this adjusts them before hydration. */
 export const foldScript = `{const d=document.documentElement.dataset.depth;if(d)for(const f of document.querySelectorAll('[data-passage]'))f.open=d==='staff'}`;

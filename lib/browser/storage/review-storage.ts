@@ -3,7 +3,7 @@ import type { Done, SessionState } from '#lib/cards/review/session-state.ts';
 import { readLocal, writeLocal } from './local-store.ts';
 
 /** This many grades are stored, and as many cards that were set aside. */
-const mostSteps = 30;
+const maxSteps = 30;
 
 export const undoKey = (viewerId: string): string => `fencepost-undo-${viewerId}`;
 
@@ -25,7 +25,7 @@ export function storeSteps(viewerId: string, before: readonly Done[], after: rea
   const kept = storedSteps(viewerId).filter((done) => hasStep(after, done) || !hasStep(before, done));
   const all = [...kept, ...after.filter((done) => !hasStep(before, done))];
   const newest = [true, false].flatMap((isAside) =>
-    all.filter(({ grade }) => (grade === null) === isAside).slice(-mostSteps),
+    all.filter(({ grade }) => (grade === null) === isAside).slice(-maxSteps),
   );
   writeLocal(
     undoKey(viewerId),

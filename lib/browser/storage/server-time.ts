@@ -3,27 +3,27 @@
 // how long ago the server last sent its time.
 import { readLocal, writeLocal } from './local-store.ts';
 
-const KEY = 'fencepost-clock';
+const key = 'fencepost-clock';
 
 /** How far the server's clock is ahead of this one; null until the server has sent its time. */
 let aheadMs: number | null = null;
 let isMeasured = false;
 
 /** After a longer round trip, it is unclear when the server read its clock. */
-const LONGEST_TRIP_MS = 10_000;
+const maxTripMs = 10_000;
 
 /** Takes the time from an answer of the server. `sentAt` and `receivedAt` are by this browser's clock. */
 export function noteServerTime(serverTime: number, sentAt: number, receivedAt: number): void {
   const trip = receivedAt - sentAt;
-  if (trip < 0 || trip > LONGEST_TRIP_MS) return;
+  if (trip < 0 || trip > maxTripMs) return;
   aheadMs = serverTime - (sentAt + trip / 2);
   isMeasured = true;
-  writeLocal(KEY, { aheadMs, serverTime });
+  writeLocal(key, { aheadMs, serverTime });
 }
 
 /** The last measurement of any page, for a start without a network. The clock may have been set back since. */
 function storedAheadMs(): number {
-  const stored = readLocal(KEY) as { aheadMs: number; serverTime: number } | null;
+  const stored = readLocal(key) as { aheadMs: number; serverTime: number } | null;
   return (stored && Math.max(stored.aheadMs, stored.serverTime - Date.now())) || 0;
 }
 

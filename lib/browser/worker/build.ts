@@ -10,5 +10,5 @@ export type Build = {
 };
 
 /** Filled in when app/sw.js/route.ts bundles the worker. */
-declare const FENCEPOST_BUILD: Build;
-export const build: Build = FENCEPOST_BUILD;
+declare const fencepostBuild: Build;
+export const build: Build = fencepostBuild;

@@ -1,11 +1,11 @@
 // Tells a dead network from a slow page. While an answer is late, a second, tiny request checks that the server is still there.
 import { canReachServer } from '../offline/reach-server.ts';
 
-const LATE_MS = 1_500;
-const CHECK_MS = 3_500;
+const lateMs = 1_500;
+const checkMs = 3_500;
 /** Soon after a failure the check is short, so that a hanging network does not delay every click by seconds. */
-const QUICK_CHECK_MS = 600;
-const REMEMBER_MS = 30_000;
+const quickCheckMs = 600;
+const rememberMs = 30_000;
 
 let failedAt = Number.NEGATIVE_INFINITY;
 
@@ -13,9 +13,9 @@ const pause = (ms: number): Promise<void> => new Promise((resolve) => setTimeout
 
 /** Resolves when the server is gone, or some time after the request has ended. */
 async function watchServer(isWaiting: () => boolean): Promise<void> {
-  if (Date.now() - failedAt < REMEMBER_MS && !(await canReachServer(QUICK_CHECK_MS))) return;
-  do await pause(LATE_MS);
-  while (isWaiting() && (await canReachServer(CHECK_MS)));
+  if (Date.now() - failedAt < rememberMs && !(await canReachServer(quickCheckMs))) return;
+  do await pause(lateMs);
+  while (isWaiting() && (await canReachServer(checkMs)));
   if (isWaiting()) failedAt = Date.now();
 }
 
@@ -27,7 +27,7 @@ export async function fromNetwork(request: Request): Promise<Response | null> {
   const response = await fetch(request, { signal: giveUp.signal }).catch(() => null);
   isWaiting = false;
   // A proxy answers with 502 and above for a server that is down, but also for a single page that failed.
-  if (!response || (response.status >= 502 && !(await canReachServer(CHECK_MS)))) return null;
+  if (!response || (response.status >= 502 && !(await canReachServer(checkMs)))) return null;
   failedAt = Number.NEGATIVE_INFINITY;
   return response;
 }

@@ -2,8 +2,8 @@
 import { Serwist } from 'serwist';
 import { build } from './build.ts';
 
-const PRECACHE = 'fencepost-precache';
-const OLD_ASSETS = 'fencepost-old-assets';
+const precacheName = 'fencepost-precache';
+const oldAssets = 'fencepost-old-assets';
 
 export const isAsset = (path: string): boolean => path.startsWith('/_next/static/');
 export const isPrivate = ({ headers }: Response): boolean =>
@@ -22,7 +22,7 @@ export const precache = new Serwist({
     ...build.pages.map((url) => ({ url, revision: build.id })),
   ],
   precacheOptions: {
-    cacheName: PRECACHE,
+    cacheName: precacheName,
     // Leaves half of the browser's six connections to the open page.
     concurrency: 3,
     plugins: [{ cacheWillUpdate: async ({ response }) => ((await mayStore(response)) ? response : null) }],
@@ -33,8 +33,8 @@ export const precache = new Serwist({
 
 /** A tab of the previous build may still load its lazy scripts, which the server no longer has. They stay until the next update. */
 export async function keepOldAssets(): Promise<void> {
-  await caches.delete(OLD_ASSETS);
-  const [stored, old] = await Promise.all([caches.open(PRECACHE), caches.open(OLD_ASSETS)]);
+  await caches.delete(oldAssets);
+  const [stored, old] = await Promise.all([caches.open(precacheName), caches.open(oldAssets)]);
   for (const { url } of await stored.keys()) {
     const isOld = isAsset(new URL(url).pathname) && !precache.getPrecacheKeyForUrl(url);
     const response = isOld && (await stored.match(url));

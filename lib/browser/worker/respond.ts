@@ -1,6 +1,6 @@
 // How the service worker answers each kind of request. Pages come from the network first, so an online learner never sees an old build.
 import { createPartialResponse } from 'serwist';
-import { MEDIA_CACHE } from '../offline/media.ts';
+import { mediaCache } from '../offline/media.ts';
 import { build } from './build.ts';
 import { fromNetwork } from './network.ts';
 import { isAsset } from './precache.ts';
@@ -13,7 +13,7 @@ async function asset(request: Request, path: string): Promise<Response> {
 }
 
 async function media(request: Request, path: string): Promise<Response> {
-  const stored = await caches.match(path, { cacheName: MEDIA_CACHE, ignoreVary: true });
+  const stored = await caches.match(path, { cacheName: mediaCache, ignoreVary: true });
   // Kept out of the browser's own cache, which signing out does not clear.
   if (!stored) return fetch(request, { cache: 'no-store' });
   return request.headers.has('Range') ? createPartialResponse(request, stored) : stored;

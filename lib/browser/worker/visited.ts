@@ -2,8 +2,8 @@
 import { build } from './build.ts';
 import { isPrivate, mayStore, precache } from './precache.ts';
 
-const PREFIX = 'fencepost-visited-';
-const cacheName = PREFIX + build.id;
+const prefix = 'fencepost-visited-';
+const cacheName = prefix + build.id;
 
 /** Saves the server from rendering these pages a second time, only to have them refused. */
 const privatePages = new Set<string>();
@@ -27,7 +27,7 @@ export async function storePage(path: string): Promise<void> {
 }
 
 async function oldCaches(): Promise<readonly string[]> {
-  return (await caches.keys()).filter((name) => name.startsWith(PREFIX) && name !== cacheName);
+  return (await caches.keys()).filter((name) => name.startsWith(prefix) && name !== cacheName);
 }
 
 /** Fetches this build's version of the pages that were visited before the update. */

@@ -2,7 +2,7 @@
 // an address by hand, so every value has limits, and a value that cannot be used gives a message.
 import { type Query, withQuery } from '#lib/query.ts';
 import { cardKinds, depths } from '../card.ts';
-import { longestTag } from '../own-card.ts';
+import { maxTag } from '../own-card.ts';
 import { type Choice, origins, states } from './choice.ts';
 
 export type Asked =
@@ -11,7 +11,7 @@ export type Asked =
   | { readonly kind: 'bad'; readonly why: string };
 
 /** The longest search text. */
-export const mostLetters = 100;
+export const maxLetters = 100;
 
 const keys = ['q', 'lesson', 'kind', 'depth', 'tag', 'state', 'of'] as const;
 type Key = (typeof keys)[number];
@@ -27,12 +27,12 @@ export function askedIn(query: Query, isLesson: (slug: string) => boolean): Aske
   const depth = depths.find((one) => one === value('depth'));
   const state = states.find((one) => one === value('state'));
   const of = origins.find((one) => one === value('of'));
-  if (words && words.length > mostLetters)
-    return bad(`The search text in the link has more than ${mostLetters} characters.`);
+  if (words && words.length > maxLetters)
+    return bad(`The search text in the link has more than ${maxLetters} characters.`);
   if (lesson && !isLesson(lesson)) return bad('The lesson in the link does not exist.');
   if (value('kind') && !kind) return bad('The kind of card in the link does not exist.');
   if (value('depth') && !depth) return bad(`The depth in the link must be one of ${depths.join(', ')}.`);
-  if (tag && tag.length > longestTag) return bad('The tag in the link does not exist.');
+  if (tag && tag.length > maxTag) return bad('The tag in the link does not exist.');
   if (value('state') && !state) return bad('The card state in the link does not exist.');
   if (value('of') && !of && value('of') !== 'all') return bad('The link cannot be read.');
   const choice = { words, lesson, kind, depth, tag, state, of };

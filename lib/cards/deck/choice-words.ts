@@ -7,7 +7,7 @@ import type { Choice, State } from './choice.ts';
 export const kindName = (kind: CardKind) => cardKindWords({ kind, depth: 'mid' });
 
 /** As the deck's filter lists them. */
-export const STATE_NAMES: Readonly<Record<State, string>> = {
+export const stateNames: Readonly<Record<State, string>> = {
   new: 'New',
   learning: 'Learning',
   due: 'Due now',

@@ -10,7 +10,7 @@ import {
   chosenCards,
   type DeckCard,
   matches,
-  mostChosen,
+  maxChosen,
   standingOf,
   standings,
   standingWords,
@@ -154,7 +154,7 @@ describe('a session of a choice', () => {
         const chosen = chosenCards(list, limits, today);
         const fit = list.filter((one) => matches(one, limits, today) && !one.aside);
         expect(ids(withoutAside(list, limits, today))).toEqual(ids(fit));
-        expect(chosen.length).toBe(Math.min(fit.length, mostChosen));
+        expect(chosen.length).toBe(Math.min(fit.length, maxChosen));
         expect(ids(fit)).toEqual(expect.arrayContaining([...ids(chosen)]));
       }),
     );

@@ -41,7 +41,7 @@ export type Choice = {
 };
 
 /** The most cards in a session of chosen cards. */
-export const mostChosen = 50;
+export const maxChosen = 50;
 
 export function standingOf({ memory, aside }: DeckCard, today: Day): Standing {
   if (aside) return 'aside';
@@ -111,5 +111,5 @@ export function chosenCards(deck: readonly DeckCard[], choice: Choice, today: Da
   return [
     ...[...due, ...fresh].map((item) => ({ ...item, ahead: false })),
     ...ahead.map((item) => ({ ...item, ahead: true })),
-  ].slice(0, mostChosen);
+  ].slice(0, maxChosen);
 }

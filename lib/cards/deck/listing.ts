@@ -5,7 +5,7 @@ import type { DeckCard } from './choice.ts';
 import type { Lesson } from './options.ts';
 
 const cardsPerPage = 50;
-const longestRow = 200;
+const maxRow = 200;
 
 export type ListPage = { readonly cards: readonly DeckCard[]; readonly number: number; readonly last: number };
 
@@ -26,5 +26,5 @@ export function pageOf(found: readonly DeckCard[], lessons: readonly Lesson[], w
 
 export function shortQuestion(card: Card): string {
   const question = plainQuestion(card) || '(no text)';
-  return card.own && question.length > longestRow ? `${[...question].slice(0, longestRow).join('')}…` : question;
+  return card.own && question.length > maxRow ? `${[...question].slice(0, maxRow).join('')}…` : question;
 }

@@ -2,7 +2,7 @@
 import type { Day } from '#lib/day.ts';
 import { type CardKind, cardKinds, depths } from '../card.ts';
 import { type Choice, type DeckCard, isIn, matches, originOf, origins, states } from './choice.ts';
-import { kindName, STATE_NAMES } from './choice-words.ts';
+import { kindName, stateNames } from './choice-words.ts';
 
 export type Filter = {
   readonly name: 'lesson' | 'kind' | 'depth' | 'tag' | 'state' | 'of';
@@ -18,7 +18,7 @@ export type Lesson = { readonly slug: string; readonly title: string };
 type Name = Filter['name'];
 
 /** An imported deck can have thousands. The search finds the others. */
-const mostTagsOffered = 300;
+const maxTagsOffered = 300;
 
 function valuesOf(item: DeckCard, name: Name, today: Day): readonly string[] {
   if (name === 'state') return states.filter((state) => isIn(state, item, today));
@@ -36,7 +36,7 @@ export function countsBy(cards: readonly DeckCard[], name: Name, today: Day): Re
 }
 
 function tagsOffered(deck: readonly DeckCard[], { tag }: Choice, today: Day): readonly string[] {
-  const frequent = [...countsBy(deck, 'tag', today)].sort((one, two) => two[1] - one[1]).slice(0, mostTagsOffered);
+  const frequent = [...countsBy(deck, 'tag', today)].sort((one, two) => two[1] - one[1]).slice(0, maxTagsOffered);
   return [...new Set([...frequent.map(([name]) => name), ...(tag ? [tag] : [])])].sort();
 }
 
@@ -53,7 +53,7 @@ export function filtersOf(
     ['kind', 'Kind', 'Any kind', cardKinds, (kind: string) => kindName(kind as CardKind)],
     ['depth', 'Level', 'Any level', depths, (depth: string) => depth],
     ['tag', 'Tag', 'Any tag', tagsOffered(deck, choice, today), (tag: string) => tag],
-    ['state', 'Status', 'Any status', states, (state: string) => STATE_NAMES[state as keyof typeof STATE_NAMES]],
+    ['state', 'Status', 'Any status', states, (state: string) => stateNames[state as keyof typeof stateNames]],
     ['of', 'Source', 'Any source', origins, (origin: string) => (origin === 'own' ? 'Your own' : 'The course')],
   ] as const;
   const { words, ...limits } = choice;

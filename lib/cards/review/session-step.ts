@@ -66,14 +66,14 @@ function undo(state: SessionState, id: string): SessionState {
   return { ...keepSteps(next, (done) => done.id !== last.id), shown: card.id, revealed: last.revealed, typed: null };
 }
 
-const longestQuote = 200;
+const maxQuote = 200;
 
 /** A sentence about a card, named by the question that the learner last saw. */
 function noticeOn({ faces, shown, done }: SessionState, now: SessionCard, words: string): string {
   const before = shown === now.id ? undefined : done.findLast(({ cardId }) => cardId === now.id)?.before;
   const { card, memory } = before ?? now;
   const question = plainQuestion(cardAsked(card, faces[card.id], memory.reps));
-  return `“${question.slice(0, longestQuote)}${question.length > longestQuote ? '…' : ''}” ${words}`;
+  return `“${question.slice(0, maxQuote)}${question.length > maxQuote ? '…' : ''}” ${words}`;
 }
 
 const elsewhere = ({ aside }: ServerCard): string =>

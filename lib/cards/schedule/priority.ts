@@ -41,11 +41,11 @@ export function importanceOf({ id, lesson, depth, core, practice }: Entry['card'
 const dayMs = 86_400_000;
 const urgencyPerDayLate = 0.003;
 /** Without a limit, a deck that lay unused for years would push out the cards that were relearned yesterday. */
-const mostDaysLate = 30;
+const maxDaysLate = 30;
 
 /** The risk of forgetting it within a week, plus a little for each day waited. The same all day, so the order holds. */
 export function urgencyOf(memory: Memory, today: Day): number {
-  const daysLate = Math.min(mostDaysLate, (today.end - memory.due) / dayMs);
+  const daysLate = Math.min(maxDaysLate, (today.end - memory.due) / dayMs);
   return 1 - retrievability(memory, memory.due + (daysLate + 7) * dayMs) + urgencyPerDayLate * daysLate;
 }
 

@@ -60,7 +60,7 @@ function schedulerOf(weights: Weights): FSRS {
 const minute = 60_000;
 const hour = 60 * minute;
 const day = 24 * hour;
-const shortestNight = 6 * hour;
+const minNight = 6 * hour;
 
 /** The clocks of two machines differ. A time before the last review would be a negative interval, which the library refuses. */
 const notBefore = (memory: Memory, now: Ms) => Math.max(now, memory.lastReview ?? now);
@@ -68,7 +68,7 @@ const notBefore = (memory: Memory, now: Ms) => Math.max(now, memory.lastReview ?
 /** The days between two reviews: the real distance, rounded, the same everywhere. The next morning is a day later, however short the night. */
 export function elapsedDays(lastReview: Ms, now: Ms): number {
   const passed = now - lastReview;
-  return Math.max(Math.round(passed / day), passed >= shortestNight ? 1 : 0);
+  return Math.max(Math.round(passed / day), passed >= minNight ? 1 : 0);
 }
 
 function toLibrary(cardId: string, memory: Memory) {

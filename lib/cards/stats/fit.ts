@@ -3,13 +3,13 @@ import { State } from 'ts-fsrs';
 import { elapsedDays, graded, newMemory, retrievability, type Weights } from '../schedule/schedule.ts';
 import type { Review, Series } from './series.ts';
 
-export const fewestReviews = 400;
+export const minReviews = 400;
 /** Training and testing each need this many reviews that came at least a day after the card's last one. */
-export const fewestSpaced = 40;
+export const minSpaced = 40;
 const heldOutShare = 0.25;
 /** The trainer gets each review with all earlier ones of its card, so these two limit its time and memory. */
-const longestHistory = 64;
-const mostTargets = 50_000;
+const maxHistory = 64;
+const maxTargets = 50_000;
 const dayMs = 86_400_000;
 
 /** A review with the days since the last one, and the chance of recall that the scheduler predicted. */
@@ -65,21 +65,21 @@ const spacedSince = (cards: TrialsByCard, since: number): readonly Trial[] =>
  */
 export function cutoffOf(cards: TrialsByCard, lastFit: number | null): number | null {
   const times = Float64Array.from(spacedSince(cards, 0), ({ at }) => at).sort();
-  const byShare = times.at(-Math.max(fewestSpaced, Math.round(times.length * heldOutShare))) ?? 0;
+  const byShare = times.at(-Math.max(minSpaced, Math.round(times.length * heldOutShare))) ?? 0;
   const cutoff = Math.max(byShare, (lastFit ?? 0) + 1);
   const earlier = times.filter((at) => at < cutoff).length;
-  return Math.min(earlier, times.length - earlier) >= fewestSpaced ? cutoff : null;
+  return Math.min(earlier, times.length - earlier) >= minSpaced ? cutoff : null;
 }
 
 export function trainingSet(cards: TrialsByCard, cutoff: number): TrainingSet {
-  const earlier = cards.map((trials) => trials.slice(0, longestHistory).filter(({ at }) => at < cutoff));
+  const earlier = cards.map((trials) => trials.slice(0, maxHistory).filter(({ at }) => at < cutoff));
   const targets = earlier
     .flatMap((trials, card) => trials.map(({ at, days }, review) => ({ at, days, card, review })))
     .filter(({ days }) => days > 0)
     .sort((one, two) => one.at - two.at);
   return {
     cards: earlier.map((trials) => trials.map(({ grade, days }) => [grade, days])),
-    targets: targets.slice(-mostTargets).map(({ card, review }) => [card, review]),
+    targets: targets.slice(-maxTargets).map(({ card, review }) => [card, review]),
   };
 }
 

@@ -6,7 +6,7 @@ export type Retention = { readonly young: Tally; readonly mature: Tally; readonl
 export type Verdict = 'too-few' | 'below' | 'near' | 'above';
 
 /** With fewer reviews, one slip moves a percentage by more than five points. */
-export const fewestForShare = 20;
+export const minForShare = 20;
 
 const sum = (tallies: readonly Tally[]): Tally =>
   tallies.reduce((total, { passed, of }) => ({ passed: total.passed + passed, of: total.of + of }), {
@@ -38,7 +38,7 @@ export function retentionByPeriod(days: StudyDays): readonly (readonly [string, 
 
 /** A share is off the goal only if chance does not explain it (two standard errors) and it matters (two points). */
 export function verdictOn({ passed, of }: Tally): Verdict {
-  if (of < fewestForShare) return 'too-few';
+  if (of < minForShare) return 'too-few';
   const distance = passed / of - retentionGoal;
   const margin = Math.max(0.02, 2 * Math.sqrt((retentionGoal * (1 - retentionGoal)) / of));
   if (Math.abs(distance) <= margin) return 'near';

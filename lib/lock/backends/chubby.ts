@@ -46,7 +46,7 @@ export type Request = { readonly tag: string | null; readonly session: string } 
   | { readonly call: 'TryAcquire'; readonly key: string; readonly lockDelay: Ms }
   | { readonly call: 'Release'; readonly key: string }
 );
-export type Answer =
+export type ChubbyReply =
   | { readonly says: 'done' | 'held' | 'no such session' | 'not yours' }
   | { readonly says: 'acquired'; readonly generation: Fence };
 
@@ -85,7 +85,7 @@ function cell(options: BackendOptions): Actor {
   const serve = (state: Cell, from: NodeId, request: Request, clock: LocalClock): Reaction<Cell> => {
     const { tag, session: id } = request;
     const session = state.sessions[id];
-    const answer = (done: Reaction<Cell>, name: string, body: Answer): Reaction<Cell> => {
+    const answer = (done: Reaction<Cell>, name: string, body: ChubbyReply): Reaction<Cell> => {
       if (tag === null) return done;
       return {
         state: done.state,
@@ -196,7 +196,7 @@ type Own = {
   readonly jeopardy: boolean;
 };
 
-function recipe(options: BackendOptions): Recipe<Own, Answer> {
+function recipe(options: BackendOptions): Recipe<Own, ChubbyReply> {
   const { lockDelay, grace, driftAllowance, onTimeout } = options;
   const isKept = keepsSession(options);
   const create = (own: Own, { unique }: Context): Next<Own> => {

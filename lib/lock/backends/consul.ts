@@ -44,7 +44,7 @@ export type Request = { readonly tag: string | null; readonly session: string } 
   | { readonly put: 'session/renew' | 'session/destroy' }
   | { readonly put: 'acquire' | 'release'; readonly key: string }
 );
-export type Answer =
+export type ConsulReply =
   | { readonly says: 'created' | 'renewed' | 'released' | 'false' | 'no such session' }
   | { readonly says: 'acquired'; readonly lockIndex: Fence }
   /** The result of the holder's blocking query. */
@@ -83,7 +83,7 @@ function cluster({ sweep, election }: BackendOptions): Actor {
     const answer = (
       after: Cluster,
       name: string,
-      body: Answer,
+      body: ConsulReply,
       before: readonly Command[] = [],
     ): Reaction<Cluster> => ({
       state: after,
@@ -215,7 +215,7 @@ type Own = {
   readonly held: boolean;
 };
 
-function recipe(options: BackendOptions): Recipe<Own, Answer> {
+function recipe(options: BackendOptions): Recipe<Own, ConsulReply> {
   const { lockDelay, onTimeout } = options;
   const kept = keepsSession(options);
   const farewellOf = (own: Own): readonly Ask[] => (kept ? [] : [putSession('destroy', own)]);

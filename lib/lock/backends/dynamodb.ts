@@ -54,7 +54,7 @@ export type Request = { readonly tag: string | null; readonly key: string } & (
   | { readonly action: 'UpdateItem'; readonly set: Partial<Attributes>; readonly if: Condition }
   | { readonly action: 'DeleteItem'; readonly if: Condition }
 );
-export type Answer =
+export type DynamoReply =
   | { readonly outcome: 'read'; readonly item: Attributes | null }
   | { readonly outcome: 'done'; readonly number: number }
   | { readonly outcome: 'condition failed' };
@@ -78,7 +78,7 @@ function serve(
 ): Reaction<Table> {
   const { tag, key } = request;
   const before = table.items[key];
-  const answer = (after: Table, name: string, body: Answer, notes: readonly Command[] = []): Reaction<Table> => ({
+  const answer = (after: Table, name: string, body: DynamoReply, notes: readonly Command[] = []): Reaction<Table> => ({
     state: after,
     commands: [...notes, { do: 'send', to: from, name, body: { tag, ...body } }],
   });
@@ -171,7 +171,7 @@ type Own = {
   readonly until: Deadline | null;
 };
 
-function recipe(options: BackendOptions): Recipe<Own, Answer> {
+function recipe(options: BackendOptions): Recipe<Own, DynamoReply> {
   const { token, onTimeout } = options;
   const releases = howToRelease(options);
   const get = (own: Own): Next<Own> => ({

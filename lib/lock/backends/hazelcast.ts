@@ -18,7 +18,7 @@ import {
 } from '../client/conversation.ts';
 import { keepsSession } from '../model/options.ts';
 import { deadline, instantOf, later } from '../model/time.ts';
-import { type Answer, GROUP, hazelcastGroup } from '../servers/hazelcast.ts';
+import { GROUP, type HazelcastReply, hazelcastGroup } from '../servers/hazelcast.ts';
 import type { Backend, BackendOptions, Deadline, Fence, Instant, LockResult, Ms } from '../types/index.ts';
 
 type Own = {
@@ -37,7 +37,7 @@ type Own = {
   readonly old: boolean;
 };
 
-function recipe(options: BackendOptions): Recipe<Own, Answer> {
+function recipe(options: BackendOptions): Recipe<Own, HazelcastReply> {
   const { onTimeout, timeout } = options;
   const kept = keepsSession(options);
   const create = (own: Own, { unique }: Pick<Context, 'unique'>): Next<Own> => {

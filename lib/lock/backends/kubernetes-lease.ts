@@ -34,7 +34,7 @@ export type Request = { readonly tag: string | null; readonly key: string } & (
   | ({ readonly verb: 'update'; readonly version: number } & Spec)
 );
 type Seen = Spec & { readonly version: number };
-export type Answer =
+export type ApiReply =
   | { readonly outcome: 'read'; readonly lease: Seen | null }
   | { readonly outcome: 'written'; readonly version: number }
   | { readonly outcome: 'missing' | 'conflict' };
@@ -49,7 +49,7 @@ type Store = { readonly revision: number; readonly leases: { readonly [key: stri
 function serve(store: Store, from: NodeId, request: Request, clock: LocalClock): Reaction<Store> {
   const { tag, key } = request;
   const before = store.leases[key];
-  const answer = (after: Store, name: string, body: Answer, commands: readonly Command[] = []) => ({
+  const answer = (after: Store, name: string, body: ApiReply, commands: readonly Command[] = []) => ({
     state: after,
     commands: [...commands, { do: 'send', to: from, name, body: { tag, ...body } } as Command],
   });
@@ -130,7 +130,7 @@ type Own = {
   readonly transitions: number;
 };
 
-function recipe(options: BackendOptions): Recipe<Own, Answer> {
+function recipe(options: BackendOptions): Recipe<Own, ApiReply> {
   const { renewDeadline } = options;
   const get = (own: Own): Next<Own> => ({ do: 'ask', own, step: 'get', asks: [getOf(own)] });
   const put = (own: Own, ttl: Ms): Next<Own> => ({ do: 'ask', own, step: 'update', asks: [updateOf(own, ttl)] });

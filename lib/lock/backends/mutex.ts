@@ -18,7 +18,7 @@ type Request = { readonly tag: string | null; readonly key: string; readonly uni
   | { readonly call: 'unlock' }
 );
 /** To 'lock': did the thread get the mutex? To 'unlock': was it the owner? */
-type Answer = { readonly yes: boolean };
+type MutexReply = { readonly yes: boolean };
 
 type Thread = { readonly who: NodeId; readonly unique: string; readonly tag: string | null };
 /** For each key the threads in order: the first one has the lock, the others wait. There are no empty lists. */
@@ -135,7 +135,7 @@ function nameIn(unique: string): NodeId {
 
 type Own = { readonly key: string };
 
-function recipe(options: BackendOptions): Recipe<Own, Answer> {
+function recipe(options: BackendOptions): Recipe<Own, MutexReply> {
   // A call has no timeout; it returns when there is an answer.
   const call = (own: Own, unique: string, name: string, body: { readonly [field: string]: Json }): Next<Own> => {
     const to = homeOf(nameIn(unique), processes(options));

@@ -15,9 +15,9 @@ import type { Backend, BackendOptions } from '../types/index.ts';
 /** The number of commands that the client has sent. */
 type Own = { readonly sent: number };
 /** The broker answers with `applied` and `value`, the database with `n`. */
-type Answer = { readonly applied?: boolean; readonly value?: number; readonly n?: number };
+type QueueReply = { readonly applied?: boolean; readonly value?: number; readonly n?: number };
 
-function recipe({ onTimeout }: BackendOptions): Recipe<Own, Answer> {
+function recipe({ onTimeout }: BackendOptions): Recipe<Own, QueueReply> {
   const ask = (own: Own, { op }: Context): Next<Own> => {
     switch (op.op) {
       case 'read':

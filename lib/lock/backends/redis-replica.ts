@@ -18,7 +18,7 @@ import {
   type Recipe,
 } from '../client/conversation.ts';
 import { deadline, FOREVER, instantOf, isOver, later } from '../model/time.ts';
-import { type Answer, counterOf, type Reply, requests } from '../servers/redis-commands.ts';
+import { counterOf, type RedisAnswer, type Reply, requests } from '../servers/redis-commands.ts';
 import { replicatedRedis } from '../servers/redis-replication.ts';
 import type { Backend, BackendOptions, Deadline, Fence, LockOp, LockResult, NodeId } from '../types/index.ts';
 
@@ -49,7 +49,7 @@ function serversOf({ replicas }: BackendOptions): readonly NodeId[] {
   return Array.from({ length: 1 + replicas }, (_, index) => `redis${index + 1}`);
 }
 
-function recipe(options: BackendOptions): Recipe<Own, Answer> {
+function recipe(options: BackendOptions): Recipe<Own, RedisAnswer> {
   const { waitFor, waitTimeout, release, onTimeout, elapsedCheck } = options;
   const servers = serversOf(options);
   const serverAfter = (node: NodeId): NodeId => servers[servers.indexOf(node) + 1] ?? PRIMARY;

@@ -12,7 +12,7 @@
 import { conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../client/conversation.ts';
 import { deadline, instantOf, isOver, later } from '../model/time.ts';
 import { redisServer } from '../servers/redis.ts';
-import { type Answer, counterOf, requests } from '../servers/redis-commands.ts';
+import { counterOf, type RedisAnswer, requests } from '../servers/redis-commands.ts';
 import type { Backend, BackendOptions, Deadline, Fence, Instant, Ms, NodeId } from '../types/index.ts';
 
 const REDIS: NodeId = 'redis';
@@ -24,7 +24,7 @@ type Own = {
   readonly fence: Fence;
 };
 
-function recipe({ release, onTimeout, elapsedCheck }: BackendOptions): Recipe<Own, Answer> {
+function recipe({ release, onTimeout, elapsedCheck }: BackendOptions): Recipe<Own, RedisAnswer> {
   const extend = ({ key }: Own, unique: string, ttl: number) => requests.extend(REDIS, key, unique, ttl);
 
   const releasing = (own: Own, unique: string, keep?: Ms) =>

@@ -11,7 +11,7 @@
 import { type Context, conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../client/conversation.ts';
 import { deadline, FOREVER, isOver, later } from '../model/time.ts';
 import { redisServer } from '../servers/redis.ts';
-import { type Answer, requests } from '../servers/redis-commands.ts';
+import { type RedisAnswer, requests } from '../servers/redis-commands.ts';
 import type { Backend, BackendOptions, Instant, LockOp, LockResult, Ms, NodeId } from '../types/index.ts';
 
 /** Round numbers repeat after this many. No message is delayed for as many back-offs. */
@@ -39,7 +39,7 @@ function majorityOf({ replicas }: BackendOptions): number {
   return Math.floor(replicas / 2) + 1;
 }
 
-function recipe(options: BackendOptions): Recipe<Own, Answer> {
+function recipe(options: BackendOptions): Recipe<Own, RedisAnswer> {
   const { driftAllowance, elapsedCheck, release } = options;
   const nodes = nodesOf(options);
   const majority = majorityOf(options);
@@ -121,7 +121,7 @@ function recipe(options: BackendOptions): Recipe<Own, Answer> {
 }
 
 /** SET answers 'OK', a delete 1. */
-function isYes(reply: Answer['reply']): boolean {
+function isYes(reply: RedisAnswer['reply']): boolean {
   return reply === 'OK' || reply === 1;
 }
 

@@ -17,7 +17,7 @@ export type Request = { readonly tag: string | null; readonly key: string; reado
   | { readonly script: 'acquire' | 'renew'; readonly ttl: Ms }
   | { readonly script: 'release' }
 );
-export type Answer = { readonly reply: 0 | 1 };
+export type SemaphoreReply = { readonly reply: 0 | 1 };
 
 /** `client` is only for events; a real server does not know it. */
 type Permit = { readonly key: string; readonly client: NodeId; readonly until: Deadline };
@@ -75,7 +75,7 @@ function dropped(permits: Permits, goes: (permit: Permit) => boolean, by: NodeId
 
 type Own = { readonly key: string };
 
-function recipe({ onTimeout }: BackendOptions): Recipe<Own, Answer> {
+function recipe({ onTimeout }: BackendOptions): Recipe<Own, SemaphoreReply> {
   const run = (script: Request['script'], { key }: Own, value: string, ttl?: Ms): Ask => {
     const body = { script, key, value, ...(ttl === undefined ? {} : { ttl }) };
     return { to: REDIS, name: `${script} permit ${value} of ${key}`, body };

@@ -10,7 +10,7 @@
 import { type Context, conversation, HELD, IN_DOUBT, LOST, type Next, type Recipe } from '../client/conversation.ts';
 import { deadline, FOREVER, instantOf, later } from '../model/time.ts';
 import { spannerGroup } from '../servers/spanner.ts';
-import { type Answer, ask, type Statement } from '../servers/spanner-requests.ts';
+import { ask, type SpannerReply, type Statement } from '../servers/spanner-requests.ts';
 import type { Backend, BackendOptions, DataResult, Deadline, LockResult, NodeId } from '../types/index.ts';
 
 // ---- the lock is a transaction ------------------------------------------------------------------------------------------
@@ -24,7 +24,7 @@ type Open = {
   readonly buffered: number | null;
 };
 
-function transaction(options: BackendOptions): Recipe<Open, Answer> {
+function transaction(options: BackendOptions): Recipe<Open, SpannerReply> {
   const { onTimeout, beginsFirst, network } = options;
   const givesUp = onTimeout === 'give-up';
   const rpc = ({ key }: Open, id: string) => ({ to: groupOf(key, options), id, key });
@@ -150,7 +150,7 @@ type Owner = {
   readonly askedAt: Deadline | null;
 };
 
-function leaseRow(options: BackendOptions): Recipe<Owner, Answer> {
+function leaseRow(options: BackendOptions): Recipe<Owner, SpannerReply> {
   const run = (key: string, owner: string, statement: Statement) =>
     ask(groupOf(key, options), { id: `${owner} ${statement.run}`, key, rpc: 'run', statement });
 

@@ -26,7 +26,7 @@ import {
 import { SHARED_SESSION } from '../model/options.ts';
 import { FOREVER } from '../model/time.ts';
 import { postgresServer } from '../servers/postgres.ts';
-import { type Answer, close, POSTGRES, query, ROW, type Statement } from '../servers/postgres-statements.ts';
+import { close, POSTGRES, type PostgresReply, query, ROW, type Statement } from '../servers/postgres-statements.ts';
 import type { Backend, BackendOptions, DataResult, Fence, LockResult } from '../types/index.ts';
 
 /** Connection numbers repeat after eight, so that a client that is cut off reaches only finitely many states. */
@@ -45,7 +45,7 @@ type Own = {
   readonly second?: true;
 };
 
-function recipe(options: BackendOptions): Recipe<Own, Answer> {
+function recipe(options: BackendOptions): Recipe<Own, PostgresReply> {
   return {
     begin(own, context) {
       const { op, unique } = context;
@@ -132,7 +132,7 @@ function dataStatement({ op }: Context): Statement {
 
 // ---- answers
 
-function onAnswer(options: BackendOptions, before: Own, answer: Answer, { op, unique }: Context): Next<Own> {
+function onAnswer(options: BackendOptions, before: Own, answer: PostgresReply, { op, unique }: Context): Next<Own> {
   const { connection, code, results } = answer;
   // Ignore answers over a connection that the client has given up.
   if (connection !== before.connection || before.line === 'off') return { do: 'await-answers', own: before };
@@ -164,7 +164,7 @@ function onAnswer(options: BackendOptions, before: Own, answer: Answer, { op, un
   }
 }
 
-function onLockAnswer(options: BackendOptions, own: Own, { code, results }: Answer, unique: string): Next<Own> {
+function onLockAnswer(options: BackendOptions, own: Own, { code, results }: PostgresReply, unique: string): Next<Own> {
   const { rowLock, token } = options;
   const last = results.at(-1);
   if (own.second && code !== null)

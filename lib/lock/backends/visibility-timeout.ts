@@ -16,7 +16,7 @@ export type Request = { readonly tag: string | null; readonly key: string; reado
   | { readonly action: 'ReceiveMessage' | 'ChangeMessageVisibility'; readonly ttl: Ms }
   | { readonly action: 'DeleteMessage' }
 );
-export type Answer = { readonly says: 'OK' | 'job' | 'no visible message' | 'queue is empty' | 'not in flight' };
+export type QueueReply = { readonly says: 'OK' | 'job' | 'no visible message' | 'queue is empty' | 'not in flight' };
 
 /** `until` is null once the queue has noticed that the timeout is over. `worker` is only for events. */
 type Received = { readonly receipt: string; readonly worker: NodeId; readonly until: Deadline | null };
@@ -46,7 +46,12 @@ const queue: Actor<Message, Request> = {
   },
 };
 
-function serve(message: Message, worker: NodeId, request: Request, now: Instant): readonly [Message, Answer['says']] {
+function serve(
+  message: Message,
+  worker: NodeId,
+  request: Request,
+  now: Instant,
+): readonly [Message, QueueReply['says']] {
   const { receipt } = request;
   const isLatest = typeof message === 'object' && message.receipt === receipt;
   if (request.action === 'DeleteMessage') return [isLatest ? 'deleted' : message, 'OK'];
@@ -64,7 +69,7 @@ function freed(key: string, { worker: whose }: Received, by: NodeId | null): Com
 
 type Own = { readonly key: string };
 
-function recipe({ onTimeout }: BackendOptions): Recipe<Own, Answer> {
+function recipe({ onTimeout }: BackendOptions): Recipe<Own, QueueReply> {
   const call = (action: Request['action'], { key }: Own, receipt: string, ttl?: Ms): Ask => {
     const name = action === 'ReceiveMessage' ? `${action}, hide for ${ttl}` : `${action} ${receipt}`;
     return { to: QUEUE, name, body: { action, key, receipt, ...(ttl === undefined ? {} : { ttl }) } };

@@ -7,7 +7,7 @@ import { experiment, SILENCING } from '../experiment/experiment.ts';
 import type { Choices, FaultKind, Ms, PropertyId } from '../types/index.ts';
 import { longWork, type Question, questionOf } from './question.ts';
 
-const MOST_STATES = 10_000;
+const MAX_STATES = 10_000;
 const TIMED: readonly FaultKind[] = ['pause', 'partition', 'delay'];
 
 type Change = Partial<Choices> | false;
@@ -22,7 +22,7 @@ export function nearbyBreak(choices: Choices, property: PropertyId): Choices | n
   for (const change of changes.filter((one) => one !== false)) {
     const options = { ...choices.options, ...change.options };
     const tried: Choices = { ...choices, ...change, options, network: [fastest, fastest] };
-    const made = experiment({ ...tried, timing: 'corners', maxStates: MOST_STATES }, property);
+    const made = experiment({ ...tried, timing: 'corners', maxStates: MAX_STATES }, property);
     const verdict = made.kind === 'scenario' ? check(made.scenario, property) : null;
     // If the question has faults, a break without them would answer another one.
     if (verdict?.kind === 'violated' && (verdict.faults > 0 || choices.faults.length === 0)) return tried;

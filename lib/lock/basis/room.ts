@@ -8,7 +8,7 @@ import { explore } from '../search/explore.ts';
 import type { FaultKind, FaultRule, NodeId, Property, PropertyId, Scenario, Verdict, Window } from '../types/index.ts';
 import { longWork, type Note, type Question, questionOf } from './question.ts';
 
-const MOST_STATES = 50_000;
+const MAX_STATES = 50_000;
 
 /** For each fault that works through time: what no run had. */
 const MISSED: { readonly [kind in FaultKind]?: string } = {
@@ -19,14 +19,14 @@ const MISSED: { readonly [kind in FaultKind]?: string } = {
   clockRate: 'still working',
 };
 
-export function faultsWithoutRoom(scenario: Scenario, property: PropertyId): readonly Note[] {
+export function untriggeredFaults(scenario: Scenario, property: PropertyId): readonly Note[] {
   const question = questionOf(scenario, property);
   return scenario.faults.flatMap((rule) => {
     const isTimed = isAboutTime(question, rule);
     const goal = room(rule, isTimed);
     const search = (network: Window): Verdict['kind'] => {
       const system = { ...compile({ ...scenario, network }), observers: [goal] };
-      return toTheEnd(explore(system, goal.id, { states: MOST_STATES, depth: MOST_STATES, timing: 'corners' })).kind;
+      return toTheEnd(explore(system, goal.id, { states: MAX_STATES, depth: MAX_STATES, timing: 'corners' })).kind;
     };
     // The slowest network keeps a holder at work the longest, and has far fewer runs than a varying one.
     const [fastest, slowest] = scenario.network;

@@ -49,7 +49,7 @@ export const RELEASES: { readonly [release in Choices['release']]: string } = {
   blind: 'A bare DEL: delete any client’s lock',
 };
 
-const MOST = LIMITS.lengthMs;
+const MAX_MS = LIMITS.lengthMs;
 /** The largest number with nine digits. */
 const ANY = 999_999_999;
 
@@ -78,17 +78,17 @@ export const settingTexts: { readonly [name in keyof Choices]-?: SettingText<Exc
   ttl: {
     label: 'Lease (TTL)',
     help: 'The lock expires after this time unless it is renewed.',
-    ...whole('ttl', 1, MOST, { forever: FOREVER }),
+    ...whole('ttl', 1, MAX_MS, { forever: FOREVER }),
   },
-  hold: { label: 'Work', help: 'How long the work between read and write takes.', ...whole('hold', 0, MOST) },
+  hold: { label: 'Work', help: 'How long the work between read and write takes.', ...whole('hold', 0, MAX_MS) },
   minHold: {
     help: 'The lock stays taken for at least this long, even if the work is done sooner.',
-    ...whole('min-hold', 0, MOST),
+    ...whole('min-hold', 0, MAX_MS),
   },
   renew: {
     label: 'Heartbeat',
     help: 'How often the holder renews its lease.',
-    ...whole('renew', 1, MOST, { none: 'none', third: 'third' }),
+    ...whole('renew', 1, MAX_MS, { none: 'none', third: 'third' }),
   },
   release: {
     label: 'Release',
@@ -111,7 +111,7 @@ export const settingTexts: { readonly [name in keyof Choices]-?: SettingText<Exc
   },
   margin: {
     help: 'A client stops when its lease has this much time left, or less.',
-    ...whole('margin', 0, MOST, { none: null }),
+    ...whole('margin', 0, MAX_MS, { none: null }),
   },
   onLost: {
     help: 'What a client does when it learns that it has lost the lock.',
@@ -119,11 +119,11 @@ export const settingTexts: { readonly [name in keyof Choices]-?: SettingText<Exc
   },
   bound: {
     help: 'The store refuses a write that took longer than this to arrive.',
-    ...whole('bound', 1, MOST, { none: null }),
+    ...whole('bound', 1, MAX_MS, { none: null }),
   },
   patience: {
     help: 'How long a client keeps trying to acquire the lock.',
-    ...whole('patience', 0, MOST, { forever: FOREVER }),
+    ...whole('patience', 0, MAX_MS, { forever: FOREVER }),
   },
   network: {
     label: 'Network',
@@ -135,7 +135,7 @@ export const settingTexts: { readonly [name in keyof Choices]-?: SettingText<Exc
       (place) => `a range of milliseconds such as 1-2${place === 'address' ? `, up to ${LIMITS.networkMs}` : ''}`,
     ),
   },
-  stagger: { help: 'How much later each client starts than the one before it.', ...whole('stagger', 0, MOST) },
+  stagger: { help: 'How much later each client starts than the one before it.', ...whole('stagger', 0, MAX_MS) },
   faults: {
     help: 'Which faults can happen, and how many times.',
     flag: 'fault',
@@ -147,7 +147,7 @@ export const settingTexts: { readonly [name in keyof Choices]-?: SettingText<Exc
         ? 'a list such as pause:1@A,crash:1'
         : `one of ${faultKinds.join(', ')}, written like pause:1 or pause:1@A,B=60 with each target once`,
   },
-  within: { help: 'The longest wait that nobody-stuck allows.', ...whole('within', 0, MOST, { none: null }) },
+  within: { help: 'The longest wait that nobody-stuck allows.', ...whole('within', 0, MAX_MS, { none: null }) },
   defaults: {
     help: 'Assume only what that release did: a session for each lock, a key for each client, no client after the others.',
     ...word('defaults', ['7b1ab2b']),
@@ -245,7 +245,8 @@ function readFault(text: string, place: Medium): FaultChoice | undefined {
   if (kind === undefined || targets.includes('')) return undefined;
   // Old addresses may repeat a target, which changes nothing.
   if (place === 'terminal' && new Set(targets).size < targets.length) return undefined;
-  if (place === 'address' && (Number(atMost) > LIMITS.faults || Math.abs(Number(detail ?? 0)) > MOST)) return undefined;
+  if (place === 'address' && (Number(atMost) > LIMITS.faults || Math.abs(Number(detail ?? 0)) > MAX_MS))
+    return undefined;
   return {
     kind,
     atMost: Number(atMost),
@@ -267,7 +268,7 @@ function readOption(text: string, place: Medium): readonly [name: string, value:
   const [, name = '', separator, word] = /^([A-Za-z]{1,24})([:=])([\w-]{1,30})$/.exec(text) ?? [];
   if (word === undefined || separator !== SEPARATORS[place].option) return undefined;
   if (!/^\d/.test(word)) return [name, Object.hasOwn(OPTION_WORDS, word) ? OPTION_WORDS[word] : word];
-  const most = place === 'address' ? MOST : ANY;
+  const most = place === 'address' ? MAX_MS : ANY;
   const value = word.includes('-') ? readRange(word, most) : readWhole(word, 0, most);
   return value === undefined ? undefined : [name, value];
 }

@@ -15,7 +15,7 @@ import { type Choices, experiment, USUAL } from './experiment.ts';
 import { compile } from './system.ts';
 
 const SEED = 7;
-const MOST_STATES = 600;
+const MAX_STATES = 600;
 
 const locks = Object.values(backends).filter(({ id, locks }) => id !== 'none' && locks !== false);
 const withSessions = locks.filter(({ knobs }) => knobs.includes('session'));
@@ -96,11 +96,11 @@ test('the fast search finds the same as the plain one', () => {
   const properties = fc.constantFrom<PropertyId>('one-believer', 'nobody-stuck');
   fc.assert(
     fc.property(settings, properties, (choices, id) => {
-      const scenario = accepted({ ...choices, network: [1, 1], timing: 'earliest', maxStates: MOST_STATES }, id);
+      const scenario = accepted({ ...choices, network: [1, 1], timing: 'earliest', maxStates: MAX_STATES }, id);
       const fast = check(scenario, id);
       fc.pre(fast.kind !== 'unknown');
       const system = compile(scenario);
-      const plain = plainSearch(system, system.properties[0] ?? null, 'earliest', 2 * MOST_STATES);
+      const plain = plainSearch(system, system.properties[0] ?? null, 'earliest', 2 * MAX_STATES);
       fc.pre(plain !== null);
       expect(fast.kind === 'violated' ? { faults: fast.faults, moves: fast.script.length } : null).toEqual(plain.end);
     }),

@@ -18,7 +18,7 @@ export type Experiment =
   { readonly kind: 'scenario'; readonly scenario: Scenario } | { readonly kind: 'refused'; readonly why: string };
 
 const NAMES: readonly NodeId[] = ['A', 'B', 'C', 'D'];
-const MOST_ROUNDS = 9;
+const MAX_ROUNDS = 9;
 
 /** Other clients than those of the standard experiment. */
 type Cast = { readonly outline?: Outline; readonly names?: readonly NodeId[] };
@@ -54,7 +54,7 @@ function firstRefusal(choices: Choices, backend: Backend, property: PropertyId):
   const { clients, ttl, hold, renew, release, fence, rounds = 1 } = choices;
   if (!(isCount(clients) && clients >= 1 && clients <= NAMES.length)) return `clients must be 1 to ${NAMES.length}`;
   if (!(isCount(ttl) && ttl > 0)) return 'ttl must be whole milliseconds above 0';
-  if (!(isCount(rounds) && rounds >= 1 && rounds <= MOST_ROUNDS)) return `rounds must be 1 to ${MOST_ROUNDS}`;
+  if (!(isCount(rounds) && rounds >= 1 && rounds <= MAX_ROUNDS)) return `rounds must be 1 to ${MAX_ROUNDS}`;
   if (rounds > 1 && backend.singleUse) return `'${backend.id}' has one job, so there is no second round`;
   if (!isCount(hold)) return 'hold must be whole milliseconds';
   if (ttl >= FOREVER && (renew !== 'none' || choices.margin !== null)) {

@@ -8,7 +8,7 @@ import { type Choices, experiment, optionsFor, USUAL } from './experiment.ts';
 import type { FaultChoice } from './experiment-faults.ts';
 
 /** What can go wrong, in the order of the columns. */
-export const TROUBLES = [
+export const MATRIX_FAULTS = [
   'no fault',
   'client pause',
   'holder crash',
@@ -18,7 +18,7 @@ export const TROUBLES = [
   'clock jump',
   'partition',
 ] as const;
-export type Trouble = (typeof TROUBLES)[number];
+export type Trouble = (typeof MATRIX_FAULTS)[number];
 
 export const ASKED = ['one-believer', 'no-lost-update', 'nobody-stuck'] as const satisfies readonly PropertyId[];
 
@@ -115,20 +115,20 @@ export type Cell = {
   readonly property: PropertyId;
 };
 /** `choices` describe the experiment that was searched, so that the script can be replayed. */
-export type Answer = Cell & { readonly choices: Choices } & (
+export type CellResult = Cell & { readonly choices: Choices } & (
     | { readonly kind: 'searched'; readonly verdict: Verdict }
     | { readonly kind: 'refused'; readonly why: string }
   );
 
 export function cells(): readonly Cell[] {
   return matrixRows().flatMap(({ row, lock }) =>
-    TROUBLES.flatMap((trouble) =>
+    MATRIX_FAULTS.flatMap((trouble) =>
       [false, true].flatMap((fenced) => ASKED.map((property) => ({ row, lock, trouble, fenced, property }))),
     ),
   );
 }
 
-export function answer(cell: Cell): Answer {
+export function answer(cell: Cell): CellResult {
   const choices = choicesOf(cell);
   const asked = experiment(choices, cell.property);
   if (asked.kind === 'refused') return { ...cell, choices, kind: 'refused', why: asked.why };

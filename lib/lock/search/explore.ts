@@ -22,7 +22,7 @@ import { type Witness, witness } from './witness.ts';
 
 const REPORT_EVERY = 1000;
 /** The limit for the states and their local states. The whole process then stays below 512 MB, which a browser tab can bear. */
-const MOST_BYTES = 192 * 2 ** 20;
+const MAX_BYTES = 192 * 2 ** 20;
 
 /** `early` is the verdict, if it is known before the shortest run is. */
 type Report = Progress & { readonly early?: Verdict };
@@ -78,7 +78,7 @@ export function* search(system: System, property: Property | null, bounds: Bound
       }
       if (round.full) return stopped('states');
       if (round.visited % REPORT_EVERY !== 0) continue;
-      if (bytesOfStates(round.seen) + bytesOfLocals(steps.locals) > (bounds.bytes ?? MOST_BYTES))
+      if (bytesOfStates(round.seen) + bytesOfLocals(steps.locals) > (bounds.bytes ?? MAX_BYTES))
         return stopped('memory');
       if ((yield report()) === 'stop') return stopped('cancel');
     }

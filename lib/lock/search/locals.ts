@@ -59,7 +59,7 @@ export type Locals = {
   readonly awaitedLater: Cache<Locals>;
   readonly sent: Cache<Locals>;
   readonly asleep: Cache<Locals>;
-  /** The results of `leastDifference`. */
+  /** The results of `minDifference`. */
   readonly differences: Cache<Locals>;
   readonly row: Row;
 };
@@ -196,7 +196,7 @@ export function compare(a: Awaited, b: Awaited): number {
  * The id of the first pending thing, by `compare`, that only one of two local states has; negative if `other` has it. Their
  * pending things must differ.
  */
-export function leastDifference(locals: Locals, id: LocalId, other: LocalId): number {
+export function minDifference(locals: Locals, id: LocalId, other: LocalId): number {
   return recall(locals.differences, locals, id, other);
 }
 

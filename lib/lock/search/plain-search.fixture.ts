@@ -6,7 +6,7 @@ import type { Property, System, Timing, World } from '../types/index.ts';
 import { fingerprint } from './fingerprint.ts';
 import { instants } from './witness.ts';
 
-export type Answer = {
+export type SearchResult = {
   readonly states: number;
   /** The number of moves to the most distant state. */
   readonly depth: number;
@@ -15,7 +15,12 @@ export type Answer = {
 };
 
 /** Returns null if there are more than `most` states. */
-export function plainSearch(system: System, property: Property | null, timing: Timing, most: number): Answer | null {
+export function plainSearch(
+  system: System,
+  property: Property | null,
+  timing: Timing,
+  most: number,
+): SearchResult | null {
   const searched: System = { ...system, properties: property ? [property] : [] };
   const endsAt = (world: World) =>
     property !== null &&

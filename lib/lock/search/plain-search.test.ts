@@ -29,7 +29,7 @@ import { instants } from './witness.ts';
 
 vi.setConfig({ testTimeout: 300_000 });
 
-const MOST = 4000;
+const MAX_STATES = 4000;
 
 function fastSearch(scenario: Scenario, property: Property | null, timing: Timing, folds: boolean): Verdict {
   const running = search(compile(scenario), property, { states: 1_000_000, depth: 1_000_000, timing }, folds);
@@ -40,7 +40,7 @@ function fastSearch(scenario: Scenario, property: Property | null, timing: Timin
 }
 
 /** Compares the results of both searches. Returns false if the plain one has given up. */
-function agree(scenario: Scenario, timing: Timing, most = MOST): boolean {
+function agree(scenario: Scenario, timing: Timing, most = MAX_STATES): boolean {
   const system = compile(scenario);
   const all = plainSearch(system, null, timing, most);
   if (!all) return false;

@@ -6,7 +6,7 @@ import { readState, type StateId } from './states.ts';
 import { successors } from './successors.ts';
 
 /** A smaller search is over before a probe pays. */
-const FEWEST_STATES = 10_000;
+const MIN_STATES = 10_000;
 /** So a probe visits at most 3,600 states, and most far fewer. */
 const RUNS = 60;
 const LONGEST = 60;
@@ -16,7 +16,7 @@ export type Probed = { readonly entry: StateId; readonly rows: readonly Row[] };
 
 /** Null if none of the runs ends the search. */
 export function probe(round: Round): Probed | null {
-  if (round.seen.size < FEWEST_STATES) return null;
+  if (round.seen.size < MIN_STATES) return null;
   const entries = round.entries.flat();
   const stride = Math.ceil(entries.length / RUNS);
   for (let index = 0; index < entries.length; index += stride) {

@@ -6,7 +6,7 @@
 // With more than four clients there are too many orders, so they are not exchanged.
 import type { NodeId, Scenario, System } from '../types/index.ts';
 import { FACTS, MISSING, NODES, STATE } from './layout.ts';
-import { awaitedOf, type LocalId, type Locals, leastDifference, localOf } from './locals.ts';
+import { awaitedOf, type LocalId, type Locals, localOf, minDifference } from './locals.ts';
 import { type Renaming, renamed } from './parts.ts';
 import { copy, newRow, type Row, stretch, withRoom } from './rows.ts';
 
@@ -115,7 +115,7 @@ function hasLessPending(locals: Locals, { cells, length }: Row, { cells: other }
   let least = 0;
   for (let slot = NODES; slot < length; slot += 1) {
     if (cells[slot] === other[slot]) continue;
-    const found = leastDifference(locals, cells[slot]!, other[slot]!);
+    const found = minDifference(locals, cells[slot]!, other[slot]!);
     if (least === 0 || awaited[Math.abs(found)]!.what < awaited[Math.abs(least)]!.what) least = found;
   }
   return least > 0;

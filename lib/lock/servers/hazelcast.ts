@@ -29,7 +29,7 @@ export type Request = { readonly tag: string | null; readonly session: string } 
   | { readonly call: 'unlock'; readonly key: string }
 );
 /** Fence 0: the client did not get the lock in time. */
-export type Answer =
+export type HazelcastReply =
   { readonly says: 'done' | 'session expired' | 'not owner' } | { readonly says: 'fence'; readonly fence: Fence };
 
 /** `until` is a time on the leader's wall clock. */
@@ -80,7 +80,7 @@ export function hazelcastGroup(options: BackendOptions): Actor {
     }
     const { tag, session: id } = request;
     const session = draft.state.sessions[id];
-    const answer = (name: string, body: Answer) => {
+    const answer = (name: string, body: HazelcastReply) => {
       if (tag !== null) draft.commands.push({ do: 'send', to: from, name, body: { tag, ...body } });
       return draft;
     };
@@ -233,7 +233,7 @@ function forget(draft: Draft, id: string): void {
   draft.commands.push({ do: 'cancelTimer', key: `session ${id}` });
 }
 
-function reply(draft: Draft, session: string, tag: string | null, name: string, body: Answer): void {
+function reply(draft: Draft, session: string, tag: string | null, name: string, body: HazelcastReply): void {
   const client = draft.state.sessions[session]?.client;
   if (client !== undefined && tag !== null)
     draft.commands.push({ do: 'send', to: client, name, body: { tag, ...body } });

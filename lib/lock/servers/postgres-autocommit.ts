@@ -4,7 +4,7 @@
 // The client holds nothing between two messages, so each may use any connection of a pool.
 import { type Context, conversation, type Next, type Recipe } from '../client/conversation.ts';
 import type { BackendOptions, DataOp, DataResult, Json, LockClient } from '../types/index.ts';
-import { type Answer, query, type Statement } from './postgres-statements.ts';
+import { type PostgresReply, query, type Statement } from './postgres-statements.ts';
 
 export type Access = {
   readonly op: DataOp;
@@ -22,7 +22,7 @@ export type Plan<S extends Json> = {
   /** Returns the result, or statements to send next. */
   onAnswer(
     own: S,
-    answer: Answer,
+    answer: PostgresReply,
     access: Access,
   ): { own: S; data: DataResult } | { own: S; ask: readonly Statement[] };
 };
@@ -45,7 +45,7 @@ export function autocommit<S extends Json>(id: string, plan: Plan<S>, options: B
     return ask({ ...own, inDoubt: true }, context);
   };
 
-  const recipe: Recipe<Own<S>, Answer> = {
+  const recipe: Recipe<Own<S>, PostgresReply> = {
     begin(own, context) {
       const known = plan.begin(own?.plan ?? plan.nothing, accessOf(context, false));
       return ask({ plan: known, inDoubt: false }, context);

@@ -70,7 +70,7 @@ export type Row = { readonly n: number; readonly version: number; readonly by: s
 /** `rows` is the row count; `value` depends on the statement. */
 export type Result = { readonly rows: number; readonly value: Json };
 /** `results` has one result for each statement, or none if a statement failed. */
-export type Answer = {
+export type PostgresReply = {
   readonly tag: string | null;
   readonly connection: string;
   readonly code: Code | null;

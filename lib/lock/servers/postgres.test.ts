@@ -6,7 +6,7 @@ import { at, FOREVER } from '../model/time.ts';
 import type { Actor, BackendOptions, Command, Input, Json, LockEvent, Ms } from '../types/index.ts';
 import { postgresServer } from './postgres.ts';
 import type { Database } from './postgres-sessions.ts';
-import { type Answer, close, query, type Statement } from './postgres-statements.ts';
+import { close, type PostgresReply, query, type Statement } from './postgres-statements.ts';
 
 const clock = { monotonic: at(0), wall: at(0) };
 
@@ -19,7 +19,7 @@ function database(idleTimeout: Ms = FOREVER, durable = true) {
   const events: LockEvent[] = [];
   const obey = (command: Command) => {
     if (command.do === 'send') {
-      const { code, connection } = command.body as unknown as Answer;
+      const { code, connection } = command.body as unknown as PostgresReply;
       heard.push(`${connection} ${code ?? command.name}`);
     }
     if (command.do === 'save') disk = command.disk;

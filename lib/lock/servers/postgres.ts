@@ -11,7 +11,7 @@ import type { Actor, BackendOptions, Command, Ms, NodeId } from '../types/index.
 import { deadlockKey } from './postgres-deadlocks.ts';
 import { checkForDeadlock, endSession, run } from './postgres-execution.ts';
 import { type Data, type Database, type Draft, EMPTY, idleKey } from './postgres-sessions.ts';
-import { type Answer, type Code, POSTGRES, type Request, type Statement } from './postgres-statements.ts';
+import { type Code, POSTGRES, type PostgresReply, type Request, type Statement } from './postgres-statements.ts';
 import { mapRows } from './table.ts';
 
 export function postgresServer(
@@ -99,7 +99,7 @@ function hangUp(draft: Draft, client: NodeId): void {
   }
 }
 
-function answer(to: NodeId, body: Answer & { readonly code: Code }, name: string): Command {
+function answer(to: NodeId, body: PostgresReply & { readonly code: Code }, name: string): Command {
   return { do: 'send', to, name, body };
 }
 

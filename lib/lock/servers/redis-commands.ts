@@ -26,7 +26,7 @@ type RedisCommand =
 export type Request = RedisCommand & { readonly tag: string | null };
 
 export type Reply = null | string | number | readonly (string | null)[] | { readonly error: string };
-export type Answer = { readonly reply: Reply };
+export type RedisAnswer = { readonly reply: Reply };
 
 /** The key of a lock's token counter. In a Redis Cluster, both keys need the same {hash tag}, to be in one slot. */
 export function counterOf(key: string): string {

@@ -26,7 +26,7 @@ export type Request = { readonly tag: string | null; readonly id: string; readon
 );
 
 /** `rows` is the row count, `value` the number or the fencing token of the lease, `owner` the owner of the lease. */
-export type Answer = {
+export type SpannerReply = {
   readonly tag: string | null;
   readonly aborted: boolean;
   readonly rows: number;

@@ -13,7 +13,7 @@ type LessonOfCards = {
   readonly runs: readonly { readonly demo: string; readonly heading: string | null }[];
 };
 
-const MOST_CONFUSED = 3;
+const maxConfused = 3;
 
 /** `from` is the lesson whose page shows the card. Links within it need no address of a page. */
 export function backingOf(card: Card, lessons: readonly LessonOfCards[], from?: string): Backing {
@@ -26,7 +26,7 @@ export function backingOf(card: Card, lessons: readonly LessonOfCards[], from?: 
   const own = lessons.find(({ slug }) => slug === card.lesson);
   // The page of its lesson shows the runs anyway. The card of a missed point has no place in the lesson, so no run is beside it.
   const run = from === undefined && card.demo === undefined && !card.practice && own ? runBeside(card, own) : undefined;
-  const backing = { sources: card.cites.map(sourceLink), confused: confused.slice(0, MOST_CONFUSED) };
+  const backing = { sources: card.cites.map(sourceLink), confused: confused.slice(0, maxConfused) };
   return run ? { ...backing, run } : backing;
 }
 

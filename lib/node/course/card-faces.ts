@@ -6,9 +6,9 @@ import type { CardFace, Faces } from '#lib/cards/card-face.ts';
 import { sumOf } from '#lib/quiz/drill.ts';
 
 /** More repetitions than a learner has in years. */
-const mostFaces = 12;
+const maxFaces = 12;
 /** A drill with few possible numbers repeats them. */
-const mostSeeds = 400;
+const maxSeeds = 400;
 
 /**
  * The question and answer of a rule, with the numbers of a seed or, without one, the lesson's own. The answer begins with the result. Null
@@ -31,7 +31,7 @@ export function faceOf(rule: string, seed: number | null): CardFace | null {
  */
 function othersOf(rule: string): readonly CardFace[] {
   const found = [faceOf(rule, null)];
-  for (let seed = 0; seed < mostSeeds && found.length <= mostFaces; seed += 1) {
+  for (let seed = 0; seed < maxSeeds && found.length <= maxFaces; seed += 1) {
     const face = faceOf(rule, seed);
     const isNew = found.every((one) => one?.question !== face?.question);
     if (isNew && found.at(-1)?.value !== face?.value) found.push(face);

@@ -7,7 +7,7 @@ import { attributes, elements, lineOf, type MdxNode, plainText } from './mdx/mdx
 
 type Paragraph = { readonly text: string; readonly line: number; readonly stems: ReadonlySet<string> };
 
-const fewestSharedStems = 3;
+const minSharedStems = 3;
 /** A paragraph this many lines away from the card counts half. */
 const halfWeightLines = 20;
 
@@ -38,7 +38,7 @@ export function paragraphOf(card: Card): string | null {
     Math.log(paragraphs.length / paragraphs.filter(({ stems }) => stems.has(stem)).length);
   const scored = paragraphs.flatMap(({ text, line, stems }) => {
     const shared = asked.filter((stem) => stems.has(stem));
-    if (shared.length < fewestSharedStems) return [];
+    if (shared.length < minSharedStems) return [];
     const distance = place ? Math.abs(lineOf(place) - line) : 0;
     return [{ text, score: shared.reduce((sum, stem) => sum + rarity(stem), 0) / (1 + distance / halfWeightLines) }];
   });

@@ -1,7 +1,7 @@
 // Numbers of real systems in lessons, cards and questions equal those in content/constants.ts. Each is looked for in the phrases that
 // name it. A phrase that no text uses any more fails, too: delete its line here, or write down the new phrase.
 import { describe, expect, test } from 'vitest';
-import { CONSTANTS } from '#content/constants.ts';
+import { constants } from '#content/constants.ts';
 import { allLessons } from './lessons.ts';
 import { allUseCases } from './use-cases.ts';
 
@@ -13,10 +13,10 @@ const texts = [...allLessons(), ...allUseCases().map(({ id, body }) => ({ slug: 
 
 /** The constants, and numbers that follow from them. */
 const values = {
-  ...(Object.fromEntries(Object.entries(CONSTANTS).map(([key, { value }]) => [key, value])) as Readonly<
-    Record<keyof typeof CONSTANTS, number>
+  ...(Object.fromEntries(Object.entries(constants).map(([key, { value }]) => [key, value])) as Readonly<
+    Record<keyof typeof constants, number>
   >),
-  redlockTolerates: CONSTANTS.redlockNodes.value - CONSTANTS.redlockMajority.value,
+  redlockTolerates: constants.redlockNodes.value - constants.redlockMajority.value,
 };
 
 /** The group in each phrase captures the number. A common phrase is searched in one lesson only. */
@@ -67,8 +67,8 @@ const named: readonly (readonly [keyof typeof values, RegExp, lesson?: string])[
   ['innodbLockWait', /InnoDB[^.|]*? (?:after|for) (\d+) s/g, 'sql'],
 ];
 
-const WORDS: Readonly<Record<string, number>> = { a: 1, one: 1, two: 2, three: 3, four: 4, five: 5, ten: 10 };
-const wholeOf = (said: string) => WORDS[said.toLowerCase()] ?? Number(said.replaceAll(',', ''));
+const words: Readonly<Record<string, number>> = { a: 1, one: 1, two: 2, three: 3, four: 4, five: 5, ten: 10 };
+const wholeOf = (said: string) => words[said.toLowerCase()] ?? Number(said.replaceAll(',', ''));
 
 /** “1,000”, “ten”, “1%”, “1/3” or “two thirds”. An unknown word does not count as a number. */
 function numberOf(said: string): number {

@@ -6,12 +6,12 @@ import { levelOf, shownAt } from './mdx/folds.ts';
 import { attributes, elements } from './mdx/mdx.ts';
 import { proseWords, wordsIn } from './mdx/word-count.ts';
 
-const mostWords = { mid: 700, senior: 1_100, staff: Number.POSITIVE_INFINITY };
+const maxWords = { mid: 700, senior: 1_100, staff: Number.POSITIVE_INFINITY };
 
 function lengthFaults({ tree, question, cards }: Lesson): string[] {
   const long = depths.flatMap((depth) => {
     const words = wordsIn(question) + proseWords(shownAt(tree, depth));
-    return words > mostWords[depth] ? [`${words} words at ${depth}: at most ${mostWords[depth]}`] : [];
+    return words > maxWords[depth] ? [`${words} words at ${depth}: at most ${maxWords[depth]}`] : [];
   });
   const wordy = cards.filter(({ answer }) => wordsIn(answer) > 20);
   return [...long, ...wordy.map(({ id }) => `${id}: an answer has at most 20 words`)];

@@ -1,17 +1,17 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarios } from '#content/scenarios/index.ts';
-import { BREAKS, chosenFrom, FACETS, facetsOf, matches, NOTHING, USES, valuesOf } from './demo-facets.ts';
+import { breakTitles, chosenFrom, facetNames, facetsOf, matches, nothing, useTitles, valuesOf } from './demo-facets.ts';
 
 const ids = (chosen: Parameters<typeof matches>[1]) =>
   scenarios.filter((scenario) => matches(scenario, chosen)).map(({ id }) => id);
 
 test('every offered value finds a demo, and every demo is found by each of its values', () => {
-  for (const facet of FACETS) {
+  for (const facet of facetNames) {
     for (const value of valuesOf(scenarios, facet)) expect(ids({ [facet]: value }), value).not.toEqual([]);
   }
   for (const scenario of scenarios) {
-    for (const facet of FACETS) {
+    for (const facet of facetNames) {
       for (const value of facetsOf(scenario)[facet]) expect(ids({ [facet]: value })).toContain(scenario.id);
     }
   }
@@ -19,7 +19,7 @@ test('every offered value finds a demo, and every demo is found by each of its v
 
 test('without a filter all demos are left, and each filter can only remove some', () => {
   expect(ids({})).toHaveLength(scenarios.length);
-  const value = (facet: (typeof FACETS)[number]) =>
+  const value = (facet: (typeof facetNames)[number]) =>
     fc.option(fc.constantFrom(...valuesOf(scenarios, facet)), { nil: undefined });
   const choice = fc.record({ lock: value('lock'), use: value('use'), fault: value('fault'), breaks: value('breaks') });
   const said = (chosen: object) => Object.fromEntries(Object.entries(chosen).filter(([, one]) => one !== undefined));
@@ -34,11 +34,11 @@ test('without a filter all demos are left, and each filter can only remove some'
 });
 
 test('the filter “nothing breaks” finds only demos in which every property holds', () => {
-  for (const id of ids({ breaks: NOTHING })) {
+  for (const id of ids({ breaks: nothing })) {
     const scenario = scenarios.find((one) => one.id === id);
     expect(Object.values(scenario?.expect ?? {})).not.toContain('violated');
   }
-  expect(ids({ breaks: NOTHING }).length).toBeGreaterThan(5);
+  expect(ids({ breaks: nothing }).length).toBeGreaterThan(5);
 });
 
 test('unknown values in an address select nothing', () => {
@@ -48,6 +48,6 @@ test('unknown values in an address select nothing', () => {
 });
 
 test('every value has a name', () => {
-  for (const value of valuesOf(scenarios, 'breaks')) expect(BREAKS[value], value).toMatch(/^[A-Z]/);
-  expect(valuesOf(scenarios, 'use').toSorted()).toEqual(Object.keys(USES).toSorted());
+  for (const value of valuesOf(scenarios, 'breaks')) expect(breakTitles[value], value).toMatch(/^[A-Z]/);
+  expect(valuesOf(scenarios, 'use').toSorted()).toEqual(Object.keys(useTitles).toSorted());
 });

@@ -3,15 +3,15 @@
 import { useCaseDemos } from '#content/scenarios/catalogue/catalogue.ts';
 import { type PropertyId, properties, type Scenario } from '#lib/lock/index.ts';
 
-export const FACETS = ['lock', 'use', 'fault', 'breaks'] as const;
-export type Facet = (typeof FACETS)[number];
+export const facetNames = ['lock', 'use', 'fault', 'breaks'] as const;
+export type Facet = (typeof facetNames)[number];
 export type Chosen = { readonly [facet in Facet]?: string };
 
 /** The value for a demo in which every property holds. */
-export const NOTHING = 'nothing';
+export const nothing = 'nothing';
 
 /** The name of each use case as an action. */
-export const USES: { readonly [use in keyof typeof useCaseDemos]: string } = {
+export const useTitles: { readonly [use in keyof typeof useCaseDemos]: string } = {
   seat: 'Book a seat',
   charge: 'Charge a card',
   leader: 'Elect a leader',
@@ -21,7 +21,7 @@ export const USES: { readonly [use in keyof typeof useCaseDemos]: string } = {
 };
 
 /** What happens if a property breaks. */
-export const BREAKS: { readonly [property: PropertyId]: string } = {
+export const breakTitles: { readonly [property: PropertyId]: string } = {
   'one-believer': 'Two clients believe they hold the lock',
   'one-holder': 'Two holders on record',
   'no-lost-update': 'An update is lost',
@@ -32,7 +32,7 @@ export const BREAKS: { readonly [property: PropertyId]: string } = {
   'rising-tokens': 'A token does not increase',
   'external-consistency': 'Timestamps out of order',
   'somebody-finishes': 'No client finishes',
-  [NOTHING]: 'Nothing: it holds',
+  [nothing]: 'Nothing: it holds',
 };
 
 /** The values of a demo for each facet. */
@@ -45,13 +45,13 @@ export function facetsOf({ id, backend, faults, expect }: Scenario): { readonly 
     lock: [backend],
     use: uses,
     fault: [...new Set(faults.filter(({ atMost }) => atMost > 0).map(({ kind }) => kind))],
-    breaks: broken.length === 0 ? [NOTHING] : broken,
+    breaks: broken.length === 0 ? [nothing] : broken,
   };
 }
 
 export function matches(scenario: Scenario, chosen: Chosen): boolean {
   const facets = facetsOf(scenario);
-  return FACETS.every((facet) => chosen[facet] === undefined || facets[facet].includes(chosen[facet]));
+  return facetNames.every((facet) => chosen[facet] === undefined || facets[facet].includes(chosen[facet]));
 }
 
 /** All values of a facet in these scenarios, in the order of their first use. */
@@ -63,7 +63,7 @@ export function chosenFrom(
   scenarios: readonly Scenario[],
   query: { readonly [name: string]: string | readonly string[] | undefined },
 ): Chosen {
-  const said = FACETS.flatMap((facet) => {
+  const said = facetNames.flatMap((facet) => {
     const value = query[facet];
     return typeof value === 'string' && valuesOf(scenarios, facet).includes(value) ? [[facet, value]] : [];
   });

@@ -1,7 +1,7 @@
 // Finds mistyped constants: a length of time beside a real system's name must be one of that system's constants, or be listed here as
 // the lesson's own (a demo's scale, a sum, an example). Numbered lists and questions that ask for a number are left out.
 import { describe, expect, test } from 'vitest';
-import { CONSTANTS, type Constant } from '#content/constants.ts';
+import { type Constant, constants } from '#content/constants.ts';
 import { lessons } from './course.fixture.ts';
 import { allUseCases } from './use-cases.ts';
 
@@ -84,11 +84,11 @@ const inMs = (value: number, unit: string) =>
 
 /** The constants of a system that are lengths of time; for ticks, their lengths. */
 function constantsOf(system: System): number[] {
-  const all: readonly Constant[] = Object.values(CONSTANTS);
+  const all: readonly Constant[] = Object.values(constants);
   const times = all
     .filter((one) => one.system.includes(system) && one.unit in units)
     .map(({ value, unit }) => inMs(value, unit));
-  const { zookeeperLeastTicks, zookeeperMostTicks, zookeeperTick } = CONSTANTS;
+  const { zookeeperLeastTicks, zookeeperMostTicks, zookeeperTick } = constants;
   const sessions = [zookeeperLeastTicks, zookeeperMostTicks].map(({ value }) => value * zookeeperTick.value);
   return system === 'ZooKeeper' ? [...times, ...sessions] : times;
 }

@@ -26,11 +26,11 @@ export function userDataFolder(
 
 export const dataFolder = (): string => (isInstalled ? userDataFolder() : path.join(root, 'data'));
 
-const mostBytes = 100_000;
+const maxBytes = 100_000;
 
 function bytesOf(file: string): Buffer | null {
   try {
-    if (fs.statSync(file).size > mostBytes) stop(`${file} is too large for settings: over ${mostBytes} bytes.`);
+    if (fs.statSync(file).size > maxBytes) stop(`${file} is too large for settings: over ${maxBytes} bytes.`);
     return fs.readFileSync(file);
   } catch (error) {
     if (codeOf(error) === 'EISDIR') stop(`${file} is a folder. It must be a text file with lines such as PORT=3000.`);

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { fold, isAside } from '#lib/cards/schedule/fold.ts';
 import { dayAt } from '#lib/day.ts';
 import { deckCards } from '#lib/node/server/cards/deck.ts';
-import { planOf } from '#lib/node/server/plan/plan.ts';
+import { loadPlan } from '#lib/node/server/plan/plan.ts';
 import { closeDatabase, setDatabase } from './database.ts';
 import { listEvenings } from './evenings.ts';
 import { findWeights } from './fits.ts';
@@ -81,7 +81,7 @@ describe.each(formats)('a database of %s', (format) => {
       const begun = (await deckCards(id, today)).filter(({ memory }) => memory !== null);
       expect(begun.length).toBe(_count.cardStates);
       expect((await listEvenings(id)).length).toBe(_count.evenings);
-      expect((await planOf(id, now, today)).plan.tonight.length).toBeGreaterThan(0);
+      expect((await loadPlan(id, now, today)).plan.tonight.length).toBeGreaterThan(0);
     }
   });
 

@@ -2,7 +2,7 @@
 import type { Blanks, LockId } from '../template/template.ts';
 import { type Check, type Design, isLeased, locks, withinLeaseLimits } from './design.ts';
 
-const CHECKS: { readonly [lock in LockId]?: Check } = {
+const checks: { readonly [lock in LockId]?: Check } = {
   'conditional-update': 'conditional',
   'unique-constraint': 'unique',
   'idempotency-key': 'idempotency-key',
@@ -14,6 +14,6 @@ export function designOfBlanks(blanks: Pick<Blanks, 'lock' | 'ttlSeconds' | 'hea
   const lock = locks.find((id) => id === blanks.lock) ?? 'none';
   const leaseSeconds = isLeased(lock) && ttlSeconds ? withinLeaseLimits(ttlSeconds) : null;
   const renews = isLeased(lock) && !!heartbeatSeconds && (leaseSeconds === null || heartbeatSeconds < leaseSeconds);
-  const check = CHECKS[blanks.lock ?? 'none'] ?? (fencing === 'writes' || fencing === 'seal' ? 'token' : 'none');
+  const check = checks[blanks.lock ?? 'none'] ?? (fencing === 'writes' || fencing === 'seal' ? 'token' : 'none');
   return { lock, leaseSeconds, renews, check, said: null };
 }

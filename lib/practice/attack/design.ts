@@ -49,9 +49,9 @@ export type Design = {
 
 export const emptyDesign: Design = { lock: 'none', leaseSeconds: null, renews: false, check: 'none', said: null };
 
-export const shortestLeaseSeconds = 0.05;
-export const longestLeaseSeconds = 86_400;
-export const longestQuote = 200;
+export const minLeaseSeconds = 0.05;
+export const maxLeaseSeconds = 86_400;
+export const maxQuote = 200;
 
 export function isTransaction(lock: Lock): boolean {
   return ['sql', 'open-transaction', 'advisory', 'serializable', 'spanner'].includes(lock);
@@ -62,7 +62,7 @@ export function isLeased(lock: Lock): boolean {
 }
 
 export function withinLeaseLimits(seconds: number): number {
-  return Math.min(longestLeaseSeconds, Math.max(shortestLeaseSeconds, seconds));
+  return Math.min(maxLeaseSeconds, Math.max(minLeaseSeconds, seconds));
 }
 
 /** 40 → "40 s", 600 → "10 min". */

@@ -4,7 +4,7 @@ import type { Fix } from './result.ts';
 import type { Remedy, Target, ThreatId } from './target.ts';
 
 /** The other threats are met by the remedy of the question. */
-const REMEDIES: { readonly [threat in ThreatId]?: Remedy } = {
+const remedies: { readonly [threat in ThreatId]?: Remedy } = {
   crash: {
     words: 'The step that takes the lock also sets a TTL of 30 seconds. The holder renews it while it works.',
     change: { leaseSeconds: 30, renews: true },
@@ -19,7 +19,7 @@ const REMEDIES: { readonly [threat in ThreatId]?: Remedy } = {
   },
 };
 
-export const remedyFor = (target: Target, threat: ThreatId): Remedy => REMEDIES[threat] ?? target.remedy;
+export const remedyFor = (target: Target, threat: ThreatId): Remedy => remedies[threat] ?? target.remedy;
 
 export function fixFor({ design, target }: Model, threat: ThreatId): Fix {
   const { words, change } = remedyFor(target, threat);

@@ -8,7 +8,7 @@ import type { Target } from './target.ts';
 export type HeardIds = { readonly points: readonly string[]; readonly mistakes: readonly string[] };
 
 type Named<Id> = { readonly id: Id; readonly mention?: Mention | undefined };
-type Answer = {
+type HeardAnswer = {
   readonly target: Target;
   readonly text: string;
   /** What the mistakes mean, then what the points mean. */
@@ -19,7 +19,7 @@ type Answer = {
 /** What the text does not change stays as it was `before`. */
 export function designIn(target: Target, original: string, heard: HeardIds, before: Design = emptyDesign): Design {
   const meant = [...heard.mistakes, ...heard.points].map((id) => target.means[id] ?? {});
-  const answer: Answer = { target, text: plain(original), meant, before };
+  const answer: HeardAnswer = { target, text: plain(original), meant, before };
   const check = hearCheck(
     answer,
     heard.mistakes.flatMap((id) => target.cancels[id] ?? []),
@@ -39,7 +39,7 @@ function namedIn<Id>(text: string, phrases: readonly (readonly [Id, RegExp])[]):
   return phrases.map(([id, phrase]) => ({ id, mention: stated(text, phrase) })).filter(({ mention }) => mention);
 }
 
-function hearCheck({ target, text, meant, before }: Answer, cancelled: readonly Check[]): Named<Check> {
+function hearCheck({ target, text, meant, before }: HeardAnswer, cancelled: readonly Check[]): Named<Check> {
   const implied = [...meant, before].flatMap(({ check }): Named<Check>[] => (check ? [{ id: check }] : []));
   const named = namedIn(text, checkPhrases).filter(({ id }) => !target.ambiguous?.includes(id));
   const candidates = [...named, ...implied].filter(({ id }) => !cancelled.includes(id));
@@ -47,7 +47,7 @@ function hearCheck({ target, text, meant, before }: Answer, cancelled: readonly 
   return effective ?? candidates[0] ?? { id: 'none' };
 }
 
-function hearLock({ target, text, meant, before }: Answer, check: Check): Named<Lock> {
+function hearLock({ target, text, meant, before }: HeardAnswer, check: Check): Named<Lock> {
   const dropped = mentions(text, droppedLock).findLast(({ rejected }) => !rejected);
   const isKept = ({ mention }: Named<Lock>) => (mention?.start ?? 0) >= (dropped?.end ?? 0);
   if (before.lock !== 'none' && dropped && !namedIn(text, lockPhrases).some(isKept)) return { id: 'none' };
@@ -65,7 +65,7 @@ function hearLock({ target, text, meant, before }: Answer, check: Check): Named<
   return { id: stated(text, /redis/) ? 'redis' : (target.usualLock ?? 'lease'), mention };
 }
 
-function hearTiming({ text, meant, before }: Answer): Pick<Design, 'leaseSeconds' | 'renews'> {
+function hearTiming({ text, meant, before }: HeardAnswer): Pick<Design, 'leaseSeconds' | 'renews'> {
   const implied = meant.find((part) => 'leaseSeconds' in part)?.leaseSeconds;
   const lease = hearLease(text, before.leaseSeconds);
   const heard = lease === 'forever' && implied !== undefined ? null : lease;

@@ -1,16 +1,16 @@
 // Finds where a text names something, and whether it does so only to reject it. Speech has no punctuation, so the rules
 // look a few words to each side.
-import { longestQuote } from './design.ts';
+import { maxQuote } from './design.ts';
 
 export type Mention = { readonly start: number; readonly end: number; readonly rejected: boolean };
 
-const CLAUSE_END = /[.;:!?,](?:\s|$)|\n|—|\b(?:but|so|because|then|and (?:i|we|use|add|take))\b/;
-const SENTENCE_END = /[.!?]\s|\n/;
-const DENIED =
+const clauseEnd = /[.;:!?,](?:\s|$)|\n|—|\b(?:but|so|because|then|and (?:i|we|use|add|take))\b/;
+const sentenceEnd = /[.!?]\s|\n/;
+const denied =
   /(?:\b(?:no|not|never|without|nor|neither|cannot|dont|wont|wouldnt|cant|instead of|rather than|unlike|avoid|skip|drop|remove|replace|forget|ditch|rid of)|n't) (?:(?!(?:i|i'd|we|just|only|add|lock|it|with)\b)\S+ ){0,4}$/;
-const QUOTED =
+const quoted =
   /\b(?:tempt\w+|naive\w*|people|some say|some would|colleague|used to|classic mistake|common (?:answer|mistake)|you might|you could|first instinct|reflex|i've seen)\b(?:\S* ){1,12}$/;
-const DISMISSED =
+const dismissed =
   /^\S*(?: \S+){0,4}? (?:overkill|unsafe|unnecessary|pointless|useless|(?:is|be) (?:the )?(?:wrong|too \w+)|buys? (?:us |you )?(?:little|nothing)|(?:adds?|does|changes?) (?:only|nothing)|(?:only|just) adds?|(?:\w+n'?t|not|cannot) (?:help|work|needed|necessary|required|worth|fix|solve|safe))\b/;
 
 /** Lower case with plain apostrophes, and as long as the text, so that places stay valid. */
@@ -30,9 +30,9 @@ export function around(
     before:
       text
         .slice(Math.max(0, start - 100), start)
-        .split(CLAUSE_END)
+        .split(clauseEnd)
         .at(-1) ?? '',
-    after: text.slice(end, end + 100).split(CLAUSE_END)[0] ?? '',
+    after: text.slice(end, end + 100).split(clauseEnd)[0] ?? '',
   };
 }
 
@@ -41,7 +41,7 @@ export function mentions(text: string, pattern: RegExp): Mention[] {
   return [...text.matchAll(new RegExp(`\\b(?:${pattern.source})\\b`, 'g'))].map(({ index: start, 0: found }) => {
     const end = start + found.length;
     const { before, after } = around(text, { start, end });
-    return { start, end, rejected: DENIED.test(before) || QUOTED.test(before) || DISMISSED.test(after) };
+    return { start, end, rejected: denied.test(before) || quoted.test(before) || dismissed.test(after) };
   });
 }
 
@@ -51,8 +51,8 @@ export function stated(text: string, pattern: RegExp): Mention | undefined {
 
 /** The sentence of a mention, or the words near it if the sentence is long. */
 export function quote(text: string, { start, end }: Mention): string {
-  const before = (text.slice(0, start).split(SENTENCE_END).at(-1) ?? '').split(' ');
-  const after = (text.slice(end).split(SENTENCE_END)[0] ?? '').split(' ');
+  const before = (text.slice(0, start).split(sentenceEnd).at(-1) ?? '').split(' ');
+  const after = (text.slice(end).split(sentenceEnd)[0] ?? '').split(' ');
   const words = before.slice(-9).join(' ') + text.slice(start, end) + after.slice(0, 12).join(' ');
-  return `${before.length > 9 ? '…' : ''}${words.trim()}${after.length > 12 ? '…' : ''}`.slice(0, longestQuote);
+  return `${before.length > 9 ? '…' : ''}${words.trim()}${after.length > 12 ? '…' : ''}`.slice(0, maxQuote);
 }

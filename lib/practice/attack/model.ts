@@ -26,10 +26,10 @@ export type Model = {
   readonly notes: readonly string[];
 };
 
-const USUAL_LEASE_SECONDS = 30;
+const usualLeaseSeconds = 30;
 
 /** Locks that the engine lacks, each with the nearest one that it has. */
-const STAND_INS: { readonly [lock in Lock]?: Lock } = {
+const standIns: { readonly [lock in Lock]?: Lock } = {
   lease: 'etcd',
   'raft-log': 'etcd',
   'lease-row': 'etcd',
@@ -38,7 +38,7 @@ const STAND_INS: { readonly [lock in Lock]?: Lock } = {
 };
 
 /** These checks are backends that hold the data, so the engine cannot put a lock in front of them. */
-const CHECKING_BACKENDS: { readonly [check in Check]?: string } = {
+const checkingBackends: { readonly [check in Check]?: string } = {
   unique: 'unique-constraint',
   // Two clients that send the same key compete for one row.
   'idempotency-key': 'unique-constraint',
@@ -48,7 +48,7 @@ const CHECKING_BACKENDS: { readonly [check in Check]?: string } = {
 
 export function modelOf(target: Target, design: Design): Model {
   const stated = isLeased(design.lock) && typeof design.leaseSeconds === 'number' ? design.leaseSeconds : null;
-  const lease = Math.round(1000 * (stated ?? USUAL_LEASE_SECONDS));
+  const lease = Math.round(1000 * (stated ?? usualLeaseSeconds));
   const useless = whyUseless(target, design);
   const check = useless ? 'none' : design.check;
   const lock = nearestLock(target, { ...design, check });
@@ -61,10 +61,10 @@ export function modelOf(target: Target, design: Design): Model {
       'An expiry that is set in a second step counts as none, because a crash can come first.',
     lock === 'redlock' && 'Redlock runs on three servers here.',
     lock !== design.lock && `The engine’s ${lockNames[lock]} stands in for your ${lockNames[design.lock]}.`,
-    isLeased(lock) && stated === null && locked.ttl < FOREVER && `Assumes a lease of ${USUAL_LEASE_SECONDS} s.`,
+    isLeased(lock) && stated === null && locked.ttl < FOREVER && `Assumes a lease of ${usualLeaseSeconds} s.`,
     isTransaction(lock) &&
       !target.transactional &&
-      `Assumes that a session ends after ${USUAL_LEASE_SECONDS} s of silence.`,
+      `Assumes that a session ends after ${usualLeaseSeconds} s of silence.`,
     checked.fence === 'reads-and-writes' && 'Assumes that a new holder stores its token before it reads.',
     lock !== 'none' && checked.lock !== locked.lock && `The ${checkNames[check]} and the lock are tested separately.`,
   ].filter((note) => typeof note === 'string');
@@ -91,7 +91,7 @@ function nearestLock({ transactional, threats }: Target, { lock, check, leaseSec
   // A consumer owns its partition through a session, as a holder owns its lock.
   if (lock === 'queue' && (!transactional || check === 'token')) return 'zookeeper';
   if (lock === 'spanner' && !transactional) return 'sql';
-  return STAND_INS[lock] ?? lock;
+  return standIns[lock] ?? lock;
 }
 
 function lockChoices(target: Target, { lock, leaseSeconds, renews, check }: Design, lease: Ms): Choices {
@@ -126,7 +126,7 @@ function lockOptions({ transactional }: Target, lock: Lock, lease: Ms): Choices[
 function withCheck(target: Target, locked: Choices, check: Check): Choices {
   const holdsData = target.transactional && ['sql', 'spanner', 'queue'].includes(locked.lock);
   if (holdsData) return locked;
-  const lock = CHECKING_BACKENDS[check];
+  const lock = checkingBackends[check];
   if (lock) return { ...locked, lock, ttl: USUAL.ttl, renew: 'none', options: {} };
   if (check === 'conditional') return { ...locked, fence: 'compare' };
   return check === 'token' ? { ...locked, fence: 'reads-and-writes' } : locked;

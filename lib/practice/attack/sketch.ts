@@ -12,8 +12,8 @@ type Hold = Span & { readonly expired: boolean };
 type Spell = Span & { readonly kind: Sketch['spells'][number]['kind'] };
 type Access = { readonly who: NodeId; readonly at: Moment; readonly label: string; readonly isRead: boolean };
 
-const NEVER: Moment = Number.POSITIVE_INFINITY;
-const LAST_PLACE = 0.9;
+const never: Moment = Number.POSITIVE_INFINITY;
+const lastPlace = 0.9;
 const moment = (at: Ms, step: number | null): Moment => at + ((step ?? -1) + 1) / 10_000;
 const length = (ms: Ms): string => shortDuration(ms / 1000);
 
@@ -23,7 +23,7 @@ export function sketchOf(finding: Finding, clients: readonly NodeId[]): Sketch {
   const earlier = accesses.filter(({ at }) => at < last.at);
   const fault = faultOf(finding, spells);
   const edges = [...holds, ...spells].flatMap(({ from, to }) => [from, to]);
-  const place = spread([...edges, ...earlier.map(({ at }) => at), fault?.at ?? NEVER], last.at);
+  const place = spread([...edges, ...earlier.map(({ at }) => at), fault?.at ?? never], last.at);
   const bar = <S extends Span>({ who, from, to, ...rest }: S) => ({
     ...rest,
     client: clients.indexOf(who),
@@ -45,21 +45,21 @@ export function sketchOf(finding: Finding, clients: readonly NodeId[]): Sketch {
 
 function spread(moments: readonly Moment[], last: Moment): (at: Moment) => number {
   const ordered = [...new Set([0, ...moments, last])].filter((at) => at <= last).sort((a, b) => a - b);
-  return (at) => (at > last ? 1 : (LAST_PLACE * ordered.indexOf(at)) / (ordered.length - 1));
+  return (at) => (at > last ? 1 : (lastPlace * ordered.indexOf(at)) / (ordered.length - 1));
 }
 
 function holdsOf({ story, choices }: Finding): Hold[] {
   // Each process has a mutex of its own, which holds nothing for the other.
   if (choices.lock === 'mutex') return [];
   const start = (lease: Lease) => moment(lease.from, lease.fromStep);
-  const end = (lease: Lease) => (lease.ended === null ? NEVER : moment(lease.until, lease.untilStep));
+  const end = (lease: Lease) => (lease.ended === null ? never : moment(lease.until, lease.untilStep));
   // With several servers, the grant that completes a majority represents the lock.
   const grantsAt = (lease: Lease) =>
     story.leases.filter((one) => one.who === lease.who && start(one) <= start(lease) && start(lease) < end(one)).length;
   const decisive = story.leases.filter((lease) => grantsAt(lease) === lease.of);
   return decisive.map((lease, index) => {
     const next = decisive[index + 1];
-    const to = Math.min(end(lease), next ? start(next) : NEVER);
+    const to = Math.min(end(lease), next ? start(next) : never);
     return { who: lease.who, from: start(lease), to, label: `${lease.who}’s lock`, expired: lease.ended === 'expired' };
   });
 }
@@ -72,7 +72,7 @@ function spellsOf(finding: Finding): Spell[] {
   const down = crashes
     .filter(({ who }) => who !== failovers[0]?.who)
     .map(({ who, at, step, restartedAt, restartedIn }): Spell => {
-      const to = restartedAt === null ? NEVER : moment(restartedAt, restartedIn);
+      const to = restartedAt === null ? never : moment(restartedAt, restartedIn);
       return { kind: 'down', who, from: moment(at, step), to, label: 'down' };
     });
   return [...frozen, ...down, ...busySpells(finding)];
@@ -129,7 +129,7 @@ function textOf(
   spells: readonly Spell[],
   accesses: readonly Access[],
 ): string {
-  const end = accesses.at(-1)?.at ?? NEVER;
+  const end = accesses.at(-1)?.at ?? never;
   return [
     ...holds.map(({ who, from }) => ({ at: from, words: `${who} gets the lock.` })),
     ...holds.filter(({ expired }) => expired).map(({ label, to }) => ({ at: to, words: `${label} expires.` })),

@@ -12,8 +12,8 @@ export type Trial = {
   readonly bound: string;
 };
 
-const CLOCK_LAG: Ms = 5000;
-const CRASH = { kind: 'crash', atMost: 1, target: 'A' } as const;
+const clockLag: Ms = 5000;
+const crash = { kind: 'crash', atMost: 1, target: 'A' } as const;
 
 const length = (ms: Ms): string => shortDuration(ms / 1000);
 const sharesLock = ({ locked }: Model): boolean => !['none', 'mutex', 'queue'].includes(locked.lock);
@@ -35,7 +35,7 @@ function withPause(choices: Choices, lease: Ms): Trial {
 function withCrash({ locked }: Model, within: Ms): Trial {
   // The lock server stays up, so every request is answered.
   const options = { ...locked.options, timeout: FOREVER };
-  return { choices: { ...locked, options, within, faults: [CRASH] }, property: 'nobody-stuck', bound: '1 crash' };
+  return { choices: { ...locked, options, within, faults: [crash] }, property: 'nobody-stuck', bound: '1 crash' };
 }
 
 /** One client that sends its request again. It looks before it acts only if the design says so. */
@@ -65,7 +65,7 @@ export const threats: Readonly<Record<ThreatId, (model: Model) => Trial | null>>
     // An elected leader keeps its role after the job, so a late instance does not start.
     if (['etcd', 'zookeeper', 'consul', 'kubernetes-lease'].includes(checked.lock)) return null;
     const task = check === 'none' ? 'add' : 'book';
-    return { choices: { ...checked, task, stagger: CLOCK_LAG }, bound: `1 clock ${length(CLOCK_LAG)} behind` };
+    return { choices: { ...checked, task, stagger: clockLag }, bound: `1 clock ${length(clockLag)} behind` };
   },
 
   pause: ({ checked, lease }) => withPause(checked, lease),
@@ -85,7 +85,7 @@ export const threats: Readonly<Record<ThreatId, (model: Model) => Trial | null>>
   'blocking-crash': (model) => (sharesLock(model) ? withCrash(model, Math.floor(model.lease / 2)) : null),
 
   restart: (model) => ({
-    choices: { ...retrying(model), faults: [CRASH, { kind: 'restart', atMost: 1 }] },
+    choices: { ...retrying(model), faults: [crash, { kind: 'restart', atMost: 1 }] },
     bound: '1 crash with a retry',
   }),
 

@@ -51,7 +51,7 @@ function tokensOf(text: string): Token[] {
   return tokens;
 }
 
-const longestSpelling = 4;
+const maxSpelling = 4;
 const rightSpelling = new Map(
   spellings.flatMap((line) => {
     const [right = '', ...others] = line.split(', ');
@@ -64,7 +64,7 @@ function respelled(tokens: readonly Token[]): Token[] {
   const result: Token[] = [];
   for (let at = 0; at < tokens.length; at++) {
     const first = tokens[at]!;
-    const run = spellingStarts.has(first.text) ? tokens.slice(at, at + longestSpelling) : [];
+    const run = spellingStarts.has(first.text) ? tokens.slice(at, at + maxSpelling) : [];
     const lookUp = () => rightSpelling.get(run.map(({ text }) => text).join(' '));
     while (run.length > 0 && !(lookUp() && run.at(-1)!.clause === first.clause)) run.pop();
     result.push(...(lookUp()?.map((text) => ({ ...first, text, end: run.at(-1)!.end })) ?? [first]));

@@ -4,7 +4,7 @@ import { type Interview, repliesOf, saidIn, type Turn } from './interview.ts';
 
 export type Gap = Point | Mistake;
 
-export const mostFollowUps = 3;
+export const maxFollowUps = 3;
 export const secondsToReply = 60;
 
 export function gapById({ points, mistakes }: Rubric, id: string): Gap | undefined {
@@ -38,7 +38,7 @@ export function openGaps(rubric: Rubric, interview: Interview): readonly Gap[] {
 
 /** Gaps that the same point closes count as one, because the strong reply to the first gives the second away. */
 export function nextGap(rubric: Rubric, interview: Interview): Gap | undefined {
-  if (interview.followUps.length >= mostFollowUps) return undefined;
+  if (interview.followUps.length >= maxFollowUps) return undefined;
   const asked = interview.followUps.flatMap(({ gap }) => gapById(rubric, gap) ?? []).flatMap(closersOf);
   return openGaps(rubric, interview).find((gap) => !closersOf(gap).some((id) => asked.includes(id)));
 }

@@ -8,8 +8,8 @@ export type Piece = { readonly start: number; readonly text: string; readonly id
 export type Line = { readonly start: number; readonly pieces: readonly Piece[]; readonly findings: readonly Heard[] };
 
 /** Lengths in characters. A longer sentence is taken for speech without punctuation. */
-const LONGEST_SENTENCE = 200;
-const LINE = { shortest: 40, usual: 140 };
+const maxSentence = 200;
+const lineLength = { shortest: 40, usual: 140 };
 
 /** The lines join to the whole text. Each finding is in one line: where its first evidence starts. */
 export function linesOf(text: string, findings: readonly Heard[]): readonly Line[] {
@@ -34,13 +34,13 @@ function cut(span: Span, places: readonly number[]): Span[] {
 
 /** Speech is cut where evidence starts, and otherwise between two unmarked words. */
 function pausesIn(text: string, { start, end }: Span, evidence: readonly Span[]): number[] {
-  if (end - start <= LONGEST_SENTENCE) return [];
+  if (end - start <= maxSentence) return [];
   const pauses: number[] = [];
   for (const space of text.slice(start, end).matchAll(/\s+/g)) {
     const at = start + endOf(space);
     const length = at - (pauses.at(-1) ?? start);
-    if (Math.min(length, end - at) < LINE.shortest) continue;
-    const isLong = length >= LINE.usual && !evidence.some((span) => covers(span, at));
+    if (Math.min(length, end - at) < lineLength.shortest) continue;
+    const isLong = length >= lineLength.usual && !evidence.some((span) => covers(span, at));
     if (isLong || evidence.some((span) => span.start === at)) pauses.push(at);
   }
   return pauses;

@@ -28,7 +28,7 @@ export type MoveResult =
   | { readonly kind: 'too-little' | 'no-such-attempt' | 'bad-input' };
 
 /** Older rounds are dropped, so that an attempt cannot grow without limit. */
-const mostRounds = 20;
+const maxRounds = 20;
 
 type Change = Partial<Interview> | null;
 
@@ -82,5 +82,5 @@ function withReply({ followUps }: Interview, reply: Turn): Change {
 }
 
 function withRound({ rounds }: Interview, round: Round): Change {
-  return { stage: 'attack', rounds: [...rounds, round].slice(-mostRounds) };
+  return { stage: 'attack', rounds: [...rounds, round].slice(-maxRounds) };
 }

@@ -1,5 +1,5 @@
 // Sentences that several screens of the interview share.
-import { longestAnswer } from '../rubric.ts';
+import { maxAnswer } from '../rubric.ts';
 import { isScored, type Score } from './score.ts';
 
 export const refusals = {
@@ -15,13 +15,13 @@ export const refusals = {
 export function refusalOf(text: string): string | null {
   const { length } = text.trim();
   if (length === 0) return refusals['too-little'];
-  const [has, most] = [length, longestAnswer].map((count) => count.toLocaleString('en'));
-  return length > longestAnswer ? `Too long: ${has} characters. Shorten it to ${most}.` : null;
+  const [has, most] = [length, maxAnswer].map((count) => count.toLocaleString('en'));
+  return length > maxAnswer ? `Too long: ${has} characters. Shorten it to ${most}.` : null;
 }
 
-const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+const numbers = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 const plural = (count: number, noun: string): string => (count === 1 ? noun : `${noun}s`);
-const inWords = (count: number, noun: string): string => `${NUMBERS[count] ?? count} ${plural(count, noun)}`;
+const inWords = (count: number, noun: string): string => `${numbers[count] ?? count} ${plural(count, noun)}`;
 
 /** "Two points, one mistake". The grader can miss a mistake, so this never says that there is none. */
 export function headingOf({ ticked, mistakes }: Score): string {

@@ -3,10 +3,10 @@
 // the form and can fill it in.
 import { type BlankName, type Blanks, costIds, emptyBlanks, fencingIds, lockIds, outageIds } from './template.ts';
 
-export const longestUseCase = 80;
-export const longestReason = 600;
-export const longestNotes = 1200;
-const longestSeconds = 86_400;
+export const maxUseCase = 80;
+export const maxReason = 600;
+export const maxNotes = 1200;
+const maxSeconds = 86_400;
 
 type Values = { get(name: string): unknown };
 type Given = Values | Readonly<Record<string, unknown>>;
@@ -22,7 +22,7 @@ function oneOf<T extends string>(ids: readonly T[], value: string): T | null {
 export function parseSeconds(value: string, atLeast: number): number | null {
   if (!/^\d{1,5}(\.\d{1,2})?$/.test(value)) return null;
   const seconds = Number(value);
-  return seconds >= atLeast && seconds <= longestSeconds ? seconds : null;
+  return seconds >= atLeast && seconds <= maxSeconds ? seconds : null;
 }
 
 function text(value: string, longest: number): string {
@@ -39,16 +39,16 @@ export function parseBlanks(given: Given): Blanks {
     return typeof first === 'string' ? first : '';
   };
   return {
-    useCase: text(read('useCase'), longestUseCase).replace(/\s+/g, ' '),
+    useCase: text(read('useCase'), maxUseCase).replace(/\s+/g, ' '),
     cost: oneOf(costIds, read('cost').trim()),
-    check: text(read('check'), longestReason),
+    check: text(read('check'), maxReason),
     lock: oneOf(lockIds, currentLockId(read('lock').trim())),
-    reason: text(read('reason'), longestReason),
+    reason: text(read('reason'), maxReason),
     ttlSeconds: parseSeconds(read('ttl').trim(), 0.01),
     heartbeatSeconds: parseSeconds(read('heartbeat').trim(), 0),
     fencing: oneOf(fencingIds, read('fencing').trim()),
     outage: oneOf(outageIds, read('outage').trim()),
-    notes: text(read('notes'), longestNotes),
+    notes: text(read('notes'), maxNotes),
   };
 }
 

@@ -1,7 +1,7 @@
 // The spoken paragraph and its address: laws that hold for every combination of blanks.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { isEmpty, longestNotes, longestReason, longestUseCase, parseBlanks, serialiseBlanks } from './blanks-url.ts';
+import { isEmpty, maxNotes, maxReason, maxUseCase, parseBlanks, serialiseBlanks } from './blanks-url.ts';
 import {
   assemble,
   type Blanks,
@@ -29,16 +29,16 @@ const words = (longest: number) =>
 const oneLine = (longest: number) => words(longest).map((text) => text.replace(/\s+/g, ' ').trim());
 
 const anyBlanks: fc.Arbitrary<Blanks> = fc.record({
-  useCase: oneLine(longestUseCase),
+  useCase: oneLine(maxUseCase),
   cost: fc.constantFrom(null, ...costIds),
-  check: words(longestReason),
+  check: words(maxReason),
   outage: fc.constantFrom(null, ...outageIds),
   lock: fc.constantFrom(null, ...lockIds),
-  reason: words(longestReason),
+  reason: words(maxReason),
   ttlSeconds: fc.option(seconds(0.01)),
   heartbeatSeconds: fc.option(seconds(0)),
   fencing: fc.constantFrom(null, ...fencingIds),
-  notes: words(longestNotes),
+  notes: words(maxNotes),
 });
 
 const filled: Blanks = {

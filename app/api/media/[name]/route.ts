@@ -1,5 +1,5 @@
 // A picture or sound, for its owner only.
-import { type MediaFile, mediaOf } from '#lib/node/server/cards/media.ts';
+import { loadMedia, type MediaFile } from '#lib/node/server/cards/media.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 
 export const dynamic = 'force-dynamic';
@@ -29,7 +29,7 @@ function respond({ type, bytes }: MediaFile, range: string): Response {
 
 export async function GET(request: Request, { params }: { params: Promise<{ name: string }> }): Promise<Response> {
   const who = await viewer();
-  const file = who && (await mediaOf(who.id, (await params).name));
+  const file = who && (await loadMedia(who.id, (await params).name));
   if (!file) return new Response(null, { status: 404, headers: { 'Cache-Control': 'no-store' } });
   return respond(file, request.headers.get('range') ?? '');
 }

@@ -1,7 +1,7 @@
 // The matrix of one property. All are made in the build; an unknown property is not found instead of being searched.
 import type { Metadata } from 'next';
 import { Matrix } from '#components/demo/matrix/page.tsx';
-import { QUESTIONS } from '#lib/demo/matrix-cell.ts';
+import { questions } from '#lib/demo/matrix-cell.ts';
 
 type Props = { params: Promise<{ property: string }> };
 
@@ -9,12 +9,12 @@ export const dynamic = 'force-static';
 export const dynamicParams = false;
 
 export function generateStaticParams() {
-  return QUESTIONS.map(({ id }) => ({ property: id }));
+  return questions.map(({ id }) => ({ property: id }));
 }
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {
   const { property } = await params;
-  const question = QUESTIONS.find(({ id }) => id === property);
+  const question = questions.find(({ id }) => id === property);
   return {
     title: `The matrix: ${question?.name.toLowerCase()}`,
     description: `${question?.asks} See the result for each lock and each fault.`,

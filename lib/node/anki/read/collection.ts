@@ -1,6 +1,6 @@
 // Reads the notes of an Anki collection, each with the schedules of its cards.
-import { leaveOut, mostReviews } from '#lib/cards/import.ts';
-import { cardGaps, mostOwnCards } from '#lib/cards/own-card.ts';
+import { leaveOut, maxReviews } from '#lib/cards/import.ts';
+import { cardGaps, maxOwnCards } from '#lib/cards/own-card.ts';
 import { allow } from './allowance.ts';
 import { type Database, hasMoreRows, type Row, rowsOf } from './database.ts';
 import { type FileNote, type FileSchedule, guidFor, type Losses, noteOrSkip, positionOf } from './file-note.ts';
@@ -23,9 +23,9 @@ const noteColumns = {
   flds: 'text',
 } as const;
 /** Our own export of a full deck also has the cards of the course. */
-export const mostFileCards = mostOwnCards + 2000;
+export const maxFileCards = maxOwnCards + 2000;
 /** A card's whole log is folded at each review. */
-const longestHistory = 1000;
+const maxHistory = 1000;
 
 function append<Value>(groups: Map<number, Value[]>, key: number, value: Value): void {
   if (groups.has(key)) groups.get(key)?.push(value);
@@ -40,8 +40,8 @@ function reviewsByCard(db: Database, { losses, now }: Context): Map<number, Revi
     const later = reviews.get(review.cid) ?? [];
     if (!isPast(review.id, now) || later.at(-1)?.id === review.id)
       leaveOut(losses.omitted, 'Reviews with an impossible date', '');
-    else if (later.length >= longestHistory)
-      leaveOut(losses.omitted, `Reviews before a card’s last ${longestHistory.toLocaleString('en')}`, '');
+    else if (later.length >= maxHistory)
+      leaveOut(losses.omitted, `Reviews before a card’s last ${maxHistory.toLocaleString('en')}`, '');
     else append(reviews, review.cid, review);
   }
   return reviews;
@@ -87,9 +87,9 @@ function textsOf(row: Row<typeof noteColumns>, cards: readonly AnkiCard[], conte
 }
 
 export function* readCollection(db: Database, find: FindMedia, losses: Losses, now: number): Generator<FileNote> {
-  if (['cards', 'notes'].some((table) => hasMoreRows(db, table, mostFileCards))) throw new Refusal(tooManyCards);
-  if (hasMoreRows(db, 'revlog', mostReviews)) {
-    throw new Refusal(`This file has more than ${mostReviews.toLocaleString('en')} reviews. Export a smaller deck.`);
+  if (['cards', 'notes'].some((table) => hasMoreRows(db, table, maxFileCards))) throw new Refusal(tooManyCards);
+  if (hasMoreRows(db, 'revlog', maxReviews)) {
+    throw new Refusal(`This file has more than ${maxReviews.toLocaleString('en')} reviews. Export a smaller deck.`);
   }
   const context = { settings: settingsOf(db), find, losses, now };
   const cards = cardsByNote(db, context);

@@ -1,7 +1,7 @@
 // What every format is read into.
 import { type LeftOut, leaveOut } from '#lib/cards/import.ts';
-import { longestJoinedNote } from '#lib/cards/note.ts';
-import { cardGaps, longestSide, longestTag, mostGaps, mostTags, type OwnText } from '#lib/cards/own-card.ts';
+import { maxJoinedNote } from '#lib/cards/note.ts';
+import { cardGaps, maxGaps, maxSide, maxTag, maxTags, type OwnText } from '#lib/cards/own-card.ts';
 import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
 import { allow } from './allowance.ts';
 import { Skip, tooLong } from './refusal.ts';
@@ -44,17 +44,17 @@ export const guidFor = (guid: string, template: number): string => (template ===
 export function tagsOf(tags: string, deck?: string): readonly string[] {
   const name = deck === undefined || deck === 'Fencepost' ? '' : deck.trim().replace(/^(Default)?$/, 'imported');
   const deckTag = name.replace(/[\s,]+/g, '_');
-  const words = [...tags.trim().split(/[\s,]+/, mostTags), deckTag].filter(Boolean);
-  return [...new Set(words.map((tag) => tag.slice(0, longestTag)))].slice(0, mostTags);
+  const words = [...tags.trim().split(/[\s,]+/, maxTags), deckTag].filter(Boolean);
+  return [...new Set(words.map((tag) => tag.slice(0, maxTag)))].slice(0, maxTags);
 }
 
 function check({ front, back, guid, notes = {} }: FileNote): void {
-  if (Object.values(notes).some((note) => note.length > longestJoinedNote)) throw new Skip(tooLong);
-  if (Math.max(front.length, back.length) > longestSide || guid.length > 500) throw new Skip(tooLong);
+  if (Object.values(notes).some((note) => note.length > maxJoinedNote)) throw new Skip(tooLong);
+  if (Math.max(front.length, back.length) > maxSide || guid.length > 500) throw new Skip(tooLong);
   if (!front) throw new Skip('No question');
   const gaps = cardGaps(front);
   if (!back && gaps[0] === 0) throw new Skip('No answer');
-  if (gaps.length > mostGaps) throw new Skip(`More than ${mostGaps} gaps`);
+  if (gaps.length > maxGaps) throw new Skip(`More than ${maxGaps} gaps`);
 }
 
 /** A row of the file: its name in the report, and how many characters and cards it has. */

@@ -4,7 +4,7 @@ import { mediaAddress } from '#lib/cards/import.ts';
 import * as markup from './markup.ts';
 import type { FindMedia } from './media.ts';
 import { Skip, tooLong } from './refusal.ts';
-import { longestHtml } from './template.ts';
+import { maxHtml } from './template.ts';
 
 type Element = {
   readonly name: string;
@@ -84,7 +84,7 @@ const isHidden = ({ attributes }: Element): boolean =>
 
 /** Anki's cards reveal hidden elements by script. They are dropped from a question and shown in an answer. */
 export function markdownOf(html: string, side: 'question' | 'answer', find: FindMedia): string {
-  if (html.length > longestHtml) throw new Skip(tooLong);
+  if (html.length > maxHtml) throw new Skip(tooLong);
   const parents: Element[] = [];
   let current: Element = { name: '', attributes: {}, isCode: false, text: '' };
   let pending = '';
@@ -107,7 +107,7 @@ export function markdownOf(html: string, side: 'question' | 'answer', find: Find
       if (!parent) return;
       const piece = side === 'answer' || !isHidden(current) ? closed(current, parent, find) : '';
       parent.text = parent.isCode ? parent.text + piece : markup.joined(parent.text, piece);
-      if (parent.text.length > longestHtml) throw new Skip(tooLong);
+      if (parent.text.length > maxHtml) throw new Skip(tooLong);
       current = parent;
     },
     onend: takeText,

@@ -1,4 +1,4 @@
-import { mostOwnCards } from '#lib/cards/own-card.ts';
+import { maxOwnCards } from '#lib/cards/own-card.ts';
 
 /** Ends the reading of a file from any depth. The learner sees the message. */
 export class Refusal extends Error {}
@@ -7,7 +7,7 @@ export class Refusal extends Error {}
 export class Skip extends Error {}
 
 export const damaged = 'This file is damaged or incomplete. Export it again.';
-export const tooManyCards = `This file has more than ${mostOwnCards.toLocaleString('en')} cards. Export a smaller deck.`;
+export const tooManyCards = `This file has more than ${maxOwnCards.toLocaleString('en')} cards. Export a smaller deck.`;
 export const notCards = (what: string): string => `This is ${what}. Choose an .apkg, .colpkg or CSV file.`;
 export const spreadsheet = 'This is a spreadsheet or an office document. Save it as CSV first.';
 export const tooLong = 'Too long';

@@ -1,10 +1,10 @@
 // Splits a text file into Anki's `#key:value` headers and rows of cells.
 import Papa from 'papaparse';
 import { type Separator, separators } from '#lib/cards/import.ts';
-import { mostOwnCards } from '#lib/cards/own-card.ts';
+import { maxOwnCards } from '#lib/cards/own-card.ts';
 import { allow } from './allowance.ts';
 import { Refusal, tooManyCards } from './refusal.ts';
-import { longestHtml } from './template.ts';
+import { maxHtml } from './template.ts';
 
 export type Headers = ReadonlyMap<string, string>;
 export type TextRow = { readonly line: number; readonly cells: readonly string[] };
@@ -13,8 +13,8 @@ export type Sheet = { readonly headers: Headers; readonly separator: Separator; 
 const header = /^"?# ?(separator|html|tags|columns|notetype|deck|if matches|match scope|\w+ column) ?:(.*)/i;
 /** A row such as `#include,what it does` is a card. */
 const commentOrBlank = /^(#[^\t,;|]*|# [^\t]*|[\s,;]*)$/;
-const mostLines = 500_000;
-const mostColumns = 1000;
+const maxLines = 500_000;
+const maxColumns = 1000;
 
 /** A spreadsheet pads each header with separators, and may put it in quotes. */
 const unpadded = (value: string): string => value.slice(0, 1000).replace(/(?<=.)[\s,;"]+$/, '');
@@ -45,7 +45,7 @@ function separatorNamed(value = ''): Separator | undefined {
 /** The cells of the row that starts at this line, and how many lines it takes. Null if its quotes do not follow the rules of CSV. */
 function quotedRow(lines: readonly string[], start: number, delimiter: string): readonly [string[], number] | null {
   let text = '';
-  for (let at = start; at < lines.length && text.length < longestHtml; at += 1) {
+  for (let at = start; at < lines.length && text.length < maxHtml; at += 1) {
     text += `${lines[at]}\n`;
     if (!lines[at]?.includes('"')) continue;
     // People type a space between the separator and an opening quote.
@@ -65,9 +65,9 @@ function rowsOf(lines: readonly string[], start: number, delimiter: string): rea
   for (let at = start; at < lines.length; ) {
     const line = lines[at] ?? '';
     const quoted = line.includes('"') ? quotedRow(lines, at, delimiter) : null;
-    const [parts, length] = quoted ?? [line.split(delimiter, mostColumns + 1), 1];
+    const [parts, length] = quoted ?? [line.split(delimiter, maxColumns + 1), 1];
     const cells = parts.map((cell) => cell.trim());
-    if (cells.some(Boolean) && rows.push({ line: at + 1, cells }) > 2 * mostOwnCards) throw new Refusal(tooManyCards);
+    if (cells.some(Boolean) && rows.push({ line: at + 1, cells }) > 2 * maxOwnCards) throw new Refusal(tooManyCards);
     at += length;
     allow('row');
   }
@@ -94,16 +94,16 @@ function separatorOf(lines: readonly string[], stated: Separator | undefined): S
 }
 
 export function sheetOf(text: string, chosen?: Separator): Sheet {
-  const lines = withoutFence(text.split(/\r{0,2}\n|\r/, mostLines + 1));
-  if (lines.length > mostLines)
-    throw new Refusal(`This file has more than ${mostLines.toLocaleString('en')} lines. Split it.`);
-  const endless = lines.findIndex((line) => line.length > longestHtml);
+  const lines = withoutFence(text.split(/\r{0,2}\n|\r/, maxLines + 1));
+  if (lines.length > maxLines)
+    throw new Refusal(`This file has more than ${maxLines.toLocaleString('en')} lines. Split it.`);
+  const endless = lines.findIndex((line) => line.length > maxHtml);
   if (endless >= 0) throw new Refusal(`Line ${endless + 1} is too long. Put one card on each line.`);
   const { headers, length } = headersOf(lines);
   const start = lines.slice(length, length + 200).map((line) => line.slice(0, 5000));
   const separator = chosen ?? separatorOf(start, separatorNamed(headers.get('separator')));
   const rows = rowsOf(lines, length, separators[separator]);
-  const wide = rows.find(({ cells }) => cells.findLastIndex(Boolean) >= mostColumns);
+  const wide = rows.find(({ cells }) => cells.findLastIndex(Boolean) >= maxColumns);
   if (wide) throw new Refusal(`Line ${wide.line} has too many columns. Put one card on each line.`);
   return { headers, separator, rows };
 }

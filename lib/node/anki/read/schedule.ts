@@ -19,7 +19,7 @@ export type CardRow = Row<typeof cardColumns>;
 export type ReviewRow = Row<typeof reviewColumns>;
 
 const day = 86_400_000;
-const mostDays = 36_500;
+const maxDays = 36_500;
 const cardType = { new: 0, learning: 1, review: 2, relearning: 3 } as const;
 const reviewType = { learning: 0, relearning: 2, filtered: 3 } as const;
 const suspendedQueue = -1;
@@ -66,7 +66,7 @@ function dueOf(card: CardRow, { createdAt }: Settings): { readonly start: number
 
 function memoryOf(card: CardRow, lastGrade: number | undefined, settings: Settings, now: number): Memory {
   const { s, d, cd, decay = FSRS6_DEFAULT_DECAY, lrt = 0 } = fsrsData(card.data);
-  const [{ start, middle }, interval] = [dueOf(card, settings), clamp(card.ivl, 0, mostDays)];
+  const [{ start, middle }, interval] = [dueOf(card, settings), clamp(card.ivl, 0, maxDays)];
   const scheduledDays = card.type === cardType.review ? Math.max(1, interval) : 0;
   const estimate = Math.min(middle - scheduledDays * day, card.mod * 1000);
   const stated = lrt * 1000 > (lastGrade ?? 0) ? lrt * 1000 : 0;
@@ -75,9 +75,9 @@ function memoryOf(card: CardRow, lastGrade: number | undefined, settings: Settin
   const exact = withExactTimes(read, cd);
   // The middle of Anki's day is on the same date here, even if the two days start a few hours apart.
   const due = exact === read ? middle : exact.due;
-  const stability = clamp(s ?? Math.max(1, interval), 0.001, mostDays);
+  const stability = clamp(s ?? Math.max(1, interval), 0.001, maxDays);
   return {
-    due: due >= longAgo && due <= now + (mostDays + 7) * day ? due : lastReview,
+    due: due >= longAgo && due <= now + (maxDays + 7) * day ? due : lastReview,
     stability,
     difficulty: clamp(d ?? difficultyFor((card.factor || 2500) / 1000, stability), 1, 10),
     scheduledDays,

@@ -7,11 +7,11 @@ export type Template = readonly string[];
 export type Fields = ReadonlyMap<string, string>;
 
 /** Pasted HTML is many times longer than its text. */
-export const longestHtml = 200_000;
+export const maxHtml = 200_000;
 
 export function parseTemplate(source: string): Template {
   const shown = source.replace(/<(script|style)\b.*?(<\/\1>|$)/gis, '');
-  if (shown.length > longestHtml) throw new Refusal('A card template in this file is too long. Shorten it in Anki.');
+  if (shown.length > maxHtml) throw new Refusal('A card template in this file is too long. Shorten it in Anki.');
   return shown.split(/\{\{([^{}]*)\}\}/);
 }
 
@@ -49,7 +49,7 @@ function piecesOf(template: Template, fields: Fields): readonly Piece[] {
     } else if (isShown) {
       const piece = tag ? fieldPiece(tag, fields) : { html: part, filters: [] };
       length += piece.html.length;
-      if (length > longestHtml) throw new Skip(tooLong);
+      if (length > maxHtml) throw new Skip(tooLong);
       pieces.push(piece);
     }
   }

@@ -1,7 +1,7 @@
 // Reads cards from CSV, TSV and Anki's plain text.
 import { createHash } from 'node:crypto';
 import type { TextFormat } from '#lib/cards/import.ts';
-import { mostOwnCards } from '#lib/cards/own-card.ts';
+import { maxOwnCards } from '#lib/cards/own-card.ts';
 import { uncounted } from './allowance.ts';
 import { type Columns, columnsOf, namesRow } from './columns.ts';
 import { decoded, encodingOf } from './encoding.ts';
@@ -85,7 +85,7 @@ export function readText(
   checkIsText(text.slice(0, 2000));
   const sheet = sheetOf(text.replaceAll('\ufeff', '').normalize(), chosen.separator);
   const namesAt = namesRow(sheet, chosen.firstRow);
-  if (sheet.rows.length - namesAt - 1 > mostOwnCards) throw new Refusal(tooManyCards);
+  if (sheet.rows.length - namesAt - 1 > maxOwnCards) throw new Refusal(tooManyCards);
   return {
     notes: notesIn(sheet, namesAt, find, losses),
     format: { encoding, separator: sheet.separator, firstRow: namesAt < 0 ? 'card' : 'names' },

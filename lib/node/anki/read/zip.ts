@@ -10,16 +10,16 @@ export type Source = { readonly size: number; read(start: number, length: number
 type Entry = Readonly<Record<'method' | 'checksum' | 'packed' | 'size' | 'start', number>>;
 export type Zip = { readonly source: Source; readonly entries: ReadonlyMap<string, Entry> };
 
-const mostEntries = 50_000;
-const longestEnd = 22 + 0xffff;
+const maxEntries = 50_000;
+const maxEnd = 22 + 0xffff;
 
 function directoryOf(source: Source): Buffer {
-  const tail = source.read(Math.max(0, source.size - longestEnd), longestEnd);
+  const tail = source.read(Math.max(0, source.size - maxEnd), maxEnd);
   const end = tail.lastIndexOf('PK\x05\x06');
   if (end < 0) throw new Refusal(damaged);
   const length = tail.readUInt32LE(end + 12);
-  if (tail.readUInt16LE(end + 10) > mostEntries || length > 5 * megabyte) {
-    throw new Refusal(`This package has more than ${mostEntries.toLocaleString('en')} files. Export a smaller deck.`);
+  if (tail.readUInt16LE(end + 10) > maxEntries || length > 5 * megabyte) {
+    throw new Refusal(`This package has more than ${maxEntries.toLocaleString('en')} files. Export a smaller deck.`);
   }
   return source.read(tail.readUInt32LE(end + 16), length);
 }

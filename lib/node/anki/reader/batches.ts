@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { plainQuestion } from '#lib/cards/gaps.ts';
 import { leaveOut } from '#lib/cards/import.ts';
 import { cardGaps } from '#lib/cards/own-card.ts';
-import { mostFileCards } from '../read/collection.ts';
+import { maxFileCards } from '../read/collection.ts';
 import type { FileNote, Losses } from '../read/file-note.ts';
 import { Refusal, tooManyCards } from '../read/refusal.ts';
 import { type Job, pathIn } from './job.ts';
@@ -12,7 +12,7 @@ const rowsPerBatch = 500;
 /** Its text, its state, and the events that set its memory and put it aside. */
 const rowsPerCard = 4;
 /** Templates and gaps repeat text, so a small file can make very much of it. */
-const mostCharacters = 40_000_000;
+const maxCharacters = 40_000_000;
 
 /** Each note with the number of rows that it takes. */
 function* admitted(notes: Iterable<FileNote>, losses: Losses): Generator<readonly [FileNote, number]> {
@@ -27,8 +27,8 @@ function* admitted(notes: Iterable<FileNote>, losses: Losses): Generator<readonl
     const gaps = cardGaps(note.front).length;
     cards += gaps;
     characters += gaps * (note.front.length + note.back.length + note.tags.join().length);
-    if (cards > mostFileCards) throw new Refusal(tooManyCards);
-    if (characters > mostCharacters) throw new Refusal('These cards have too much text. Export a smaller deck.');
+    if (cards > maxFileCards) throw new Refusal(tooManyCards);
+    if (characters > maxCharacters) throw new Refusal('These cards have too much text. Export a smaller deck.');
     yield [note, Object.values(note.schedules).reduce((rows, { grades }) => rows + grades.length, gaps * rowsPerCard)];
   }
 }

@@ -11,9 +11,9 @@ const job = JSON.parse(process.argv[2] ?? '') as Job;
 allow('start');
 
 /** Leaves room for what the process can take between two checks. */
-const mostBytes = (largest.memory - 30) * megabyte;
+const maxBytes = (largest.memory - 30) * megabyte;
 
-const mostMicroseconds = 60_000_000;
+const maxMicroseconds = 60_000_000;
 
 /** A token bucket of processor time, which a busy server does not use up. The bucket grows slowly, as garbage collections get longer. */
 const watchdog = `
@@ -24,8 +24,8 @@ const watchdog = `
     const { user, system } = process.cpuUsage(start);
     if (Atomics.load(paused, 0)) deadline += user + system - used;
     used = user + system;
-    deadline = Math.min(deadline + Atomics.exchange(earned, 0, 0), 1.25 * used + ${allowance.earned[0]}, ${mostMicroseconds});
-    if (used > deadline || process.memoryUsage.rss() > ${mostBytes}) process.kill(process.pid, 'SIGKILL');
+    deadline = Math.min(deadline + Atomics.exchange(earned, 0, 0), 1.25 * used + ${allowance.earned[0]}, ${maxMicroseconds});
+    if (used > deadline || process.memoryUsage.rss() > ${maxBytes}) process.kill(process.pid, 'SIGKILL');
   }, 4);`;
 
 new Worker(watchdog, { eval: true, execArgv: [], workerData: allowance }).once('online', () => {

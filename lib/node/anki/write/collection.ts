@@ -82,7 +82,7 @@ function reviewRows(history: readonly HistoryStep[], cid: number, takeId: TakeId
   );
 }
 
-export async function collectionOf(
+export async function writeCollection(
   deck: readonly ExportedCard[],
   logs: Logs,
   rules: Rules,

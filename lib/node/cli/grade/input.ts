@@ -1,7 +1,7 @@
 // Reads the arguments of `npm run grade --`, and the answer in any encoding that editors and shells save.
 import { parseArgs } from 'node:util';
 import { allQuestions, type Question, questionById } from '#lib/node/course/practice/questions.ts';
-import { longestAnswer } from '#lib/practice/rubric.ts';
+import { maxAnswer } from '#lib/practice/rubric.ts';
 import { Mistake } from '../mistake.ts';
 
 /** Longer names for three of the questions. */
@@ -52,15 +52,15 @@ function decode(bytes: Buffer): string {
 }
 
 export async function readAnswer(input: AsyncIterable<Buffer>): Promise<string> {
-  const tooLong = new Mistake(`An answer can have at most ${longestAnswer} characters.`);
+  const tooLong = new Mistake(`An answer can have at most ${maxAnswer} characters.`);
   let bytes = Buffer.alloc(0);
   for await (const chunk of input) {
     bytes = Buffer.concat([bytes, chunk]);
-    if (bytes.length > 4 * longestAnswer) throw tooLong;
+    if (bytes.length > 4 * maxAnswer) throw tooLong;
   }
   const text = decode(bytes);
   if (text.includes('\0') || /^(%PDF|\{\\rtf)/.test(text))
     throw new Mistake('The answer is not plain text. Save it as a UTF-8 text file.');
-  if (text.trimEnd().length > longestAnswer) throw tooLong;
+  if (text.trimEnd().length > maxAnswer) throw tooLong;
   return text;
 }

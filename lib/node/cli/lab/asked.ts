@@ -15,7 +15,7 @@ import {
 import { Mistake } from '#lib/node/cli/mistake.ts';
 import { flagsFor } from './command.ts';
 import type { Flags } from './flags.ts';
-import { DASHES } from './npm-flags.ts';
+import { dashes } from './npm-flags.ts';
 import { noSuch } from './suggest.ts';
 
 export function scenarioOf(flags: Flags, property: PropertyId): Scenario {
@@ -33,7 +33,7 @@ export function scenarioOf(flags: Flags, property: PropertyId): Scenario {
     throw new Mistake(`name a scenario or give experiment settings, not both; remove '${name}' or the settings`);
   if (name === undefined) {
     if (!flags.given.has('lock'))
-      throw new Mistake(`name a scenario, or choose a lock with --lock; if you did, ${DASHES}`);
+      throw new Mistake(`name a scenario, or choose a lock with --lock; if you did, ${dashes}`);
     return experimentOf(flags.choices, property);
   }
   const found = scenarioById(name);
@@ -58,7 +58,7 @@ export function scenarioOf(flags: Flags, property: PropertyId): Scenario {
 }
 
 /** Options that give a lock tokens, or data outside it that tokens can protect. */
-const FOR_TOKENS: readonly Partial<BackendOptions>[] = [
+const forTokens: readonly Partial<BackendOptions>[] = [
   { token: 'counter' },
   { data: 'outside' },
   { data: 'outside', token: 'counter' },
@@ -69,7 +69,7 @@ function experimentOf(choices: Choices, property: PropertyId): Scenario {
   if (asked.kind === 'scenario') return asked.scenario;
   const helps = (options: Partial<BackendOptions>) =>
     experiment({ ...choices, options: { ...choices.options, ...options } }, property).kind === 'scenario';
-  const options = /token|to fence/.test(asked.why) ? FOR_TOKENS.find(helps) : undefined;
+  const options = /token|to fence/.test(asked.why) ? forTokens.find(helps) : undefined;
   throw new Mistake(options ? `${asked.why}; it works with ${flagsFor({ options })}` : asked.why);
 }
 

@@ -14,7 +14,7 @@ async function check(flags: string): Promise<Report> {
   return JSON.parse(lines.join('\n'));
 }
 
-const FIXED = '--network 1-1';
+const fixed = '--network 1-1';
 
 describe('“holds” names a fault without room, and a similar case that breaks', () => {
   test.each([
@@ -24,7 +24,7 @@ describe('“holds” names a fault without room, and a similar case that breaks
     ['--lock redis --fault pause:1=10', /paused .* Make it 60 ms/],
     ['--lock redis --fault clockRate:1', /clockRate .* Try --hold 50/],
   ] as const)('%s', async (flags, words) => {
-    const { kind, basis } = await check(`${flags} ${FIXED} --property one-believer`);
+    const { kind, basis } = await check(`${flags} ${fixed} --property one-believer`);
     expect(kind).toBe('holds');
     expect(basis.find((line) => line.includes('had no room to strike'))).toMatch(words);
     const similar = basis.find((line) => line.startsWith('A similar case breaks it'))?.split(' -- check ')[1];
@@ -32,7 +32,7 @@ describe('“holds” names a fault without room, and a similar case that breaks
   });
 
   test('but not a fault that struck and was survived', async () => {
-    const { kind, basis } = await check(`--lock redis --fault pause:1 --fence reads-and-writes ${FIXED}`);
+    const { kind, basis } = await check(`--lock redis --fault pause:1 --fence reads-and-writes ${fixed}`);
     expect(kind).toBe('holds');
     expect(basis).toEqual([
       'Searched: 2 clients that run “add one”, a lease of 30 ms, 5 ms of work; pause:1 of 60 ms at A or B (not at redis or store).',
@@ -50,7 +50,7 @@ describe('“holds” names a similar case that breaks, if one setting decides',
     ['--lock visibility-timeout --fault loss:1', 'onTimeout=give-up'],
     ['--lock redis --two-locks opposite-order --property nobody-stuck', '--renew third'],
   ])('%s', async (flags, setting) => {
-    const { kind, basis } = await check(`${flags} ${FIXED}`);
+    const { kind, basis } = await check(`${flags} ${fixed}`);
     expect(kind).toBe('holds');
     expect(basis.find((line) => line.startsWith('A similar case'))).toContain(setting);
     expect(basis.join()).not.toContain('had no room');
@@ -78,10 +78,10 @@ describe('a verdict names what the model leaves out, and its flags ask that ques
     ['--lock semaphore --hold 50 --renew third --fault pause:1', '2 clients cannot exceed 2 permits'],
     ['--lock redis-replica --option waitFor=1 --fault failover:1 --property one-believer', 'one more replica'],
   ])('%s', async (flags, words) => {
-    const { kind, basis } = await check(`${flags} ${FIXED}`);
+    const { kind, basis } = await check(`${flags} ${fixed}`);
     expect(kind).toBe('holds');
     const more = /Try (.*)\.$/.exec(basis.find((line) => line.includes(words)) ?? '')?.[1];
-    expect((await check(`${flags} ${FIXED} ${more}`)).kind).toBe('violated');
+    expect((await check(`${flags} ${fixed} ${more}`)).kind).toBe('violated');
   });
 
   test('also beside “violated”', async () => {

@@ -7,7 +7,6 @@ import {
   experiment,
   type FaultRule,
   FOREVER,
-  faultsWithoutRoom,
   faultWords,
   listed,
   type Note,
@@ -19,6 +18,7 @@ import {
   type Scenario,
   smallerQuestions,
   USUAL,
+  untriggeredFaults,
   type Verdict,
 } from '#lib/lock/index.ts';
 import { commandOf, flagsFor } from './command.ts';
@@ -27,8 +27,8 @@ import { commandOf, flagsFor } from './command.ts';
 export type Asked = { readonly scenario: Scenario; readonly property: PropertyId; readonly choices: Choices | null };
 
 /** The memory for states holds at most about this many. */
-const MOST_STATES = 4_000_000;
-const SHORT_CUT = 'The search grew large, so it stopped at this run. A shorter one may exist.';
+const maxStates = 4_000_000;
+const shortCut = 'The search grew large, so it stopped at this run. A shorter one may exist.';
 
 export function basisOf(asked: Asked, verdict: Verdict): readonly string[] {
   const { scenario, property, choices } = asked;
@@ -36,12 +36,12 @@ export function basisOf(asked: Asked, verdict: Verdict): readonly string[] {
   const inWords = ({ text, change }: Note) =>
     change && choices && isPossible(choices, change, property) ? `${text} Try ${flagsFor(change)}.` : text;
   const leftOut = omissions(scenario, property, verdict.kind).map(inWords);
-  if (verdict.kind === 'violated') return verdict.mayBeLonger ? [SHORT_CUT, ...leftOut] : leftOut;
+  if (verdict.kind === 'violated') return verdict.mayBeLonger ? [shortCut, ...leftOut] : leftOut;
   if (propertyById(property)?.kind !== 'always') return [];
   const broken = choices && nearbyBreak(choices, property);
   return [
     searchedWords(asked),
-    ...faultsWithoutRoom(scenario, property).map(inWords),
+    ...untriggeredFaults(scenario, property).map(inWords),
     ...(broken
       ? [
           `A similar case breaks it: ${commandOf({ ...broken, timing: 'corners', maxStates: USUAL.maxStates }, property)}`,
@@ -101,7 +101,7 @@ function limitWords({ scenario, property, choices }: Asked, verdict: Verdict & {
     ),
     ...(timing === 'earliest' ? [] : [`--timing ${timing === 'every-ms' ? 'corners' : 'earliest'}`]),
   ];
-  const more = Math.min(10 * states, MOST_STATES);
+  const more = Math.min(10 * states, maxStates);
   const canGoOn = verdict.stoppedBy !== 'memory' && more > states;
   const all = canGoOn ? [...ways, `--max-states ${more}`] : ways;
   return [

@@ -1,14 +1,14 @@
 // The command that asks the same question again. It is part of every answer.
 import { type Choices, type PropertyId, settingTexts, writeChoices } from '#lib/lock/index.ts';
 
-const START = 'npm run lab -- check';
+const start = 'npm run lab -- check';
 
 /** Leaves out settings that have their usual value. */
 export function commandOf(choices: Choices, property: PropertyId): string {
   const flags = writeChoices(choices, 'terminal').flatMap(({ name, texts }) =>
     texts.map((text) => `--${name} ${text}`),
   );
-  return [START, ...flags, `--property ${property}`].join(' ');
+  return [start, ...flags, `--property ${property}`].join(' ');
 }
 
 /** The flags that make this change. */
@@ -23,5 +23,5 @@ export function flagsFor(change: Partial<Choices>): string {
 
 /** The same as `commandOf` for a scenario of the course. */
 export function commandOn(scenario: string, property: PropertyId, timing: string, states: number): string {
-  return `${START} ${scenario} --property ${property} --timing ${timing} --max-states ${states}`;
+  return `${start} ${scenario} --property ${property} --timing ${timing} --max-states ${states}`;
 }

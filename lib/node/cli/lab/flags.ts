@@ -30,29 +30,29 @@ export type Flags = {
 };
 
 /** Settings of the search itself. Both also work with a scenario of the course. */
-const SEARCH = [settingTexts.timing.flag, settingTexts.maxStates.flag];
-const SETTINGS = Object.values(settingTexts).map(({ flag }) => flag);
-const EXPERIMENT = SETTINGS.filter((flag) => !SEARCH.includes(flag));
+const search = [settingTexts.timing.flag, settingTexts.maxStates.flag];
+const settings = Object.values(settingTexts).map(({ flag }) => flag);
+const experiment = settings.filter((flag) => !search.includes(flag));
 
-const TEXTS = { type: 'string', multiple: true } as const;
-const OPTIONS = {
-  ...Object.fromEntries(SETTINGS.map((flag) => [flag, TEXTS])),
-  property: TEXTS,
-  seed: TEXTS,
-  script: TEXTS,
+const textList = { type: 'string', multiple: true } as const;
+const flagOptions = {
+  ...Object.fromEntries(settings.map((flag) => [flag, textList])),
+  property: textList,
+  seed: textList,
+  script: textList,
   json: { type: 'boolean' },
   help: { type: 'boolean' },
 } as const;
 
-export const FLAGS: readonly string[] = Object.keys(OPTIONS);
-const OPTION_NAMES: readonly string[] = optionTexts().map(({ name }) => name);
+export const flagNames: readonly string[] = Object.keys(flagOptions);
+const optionNames: readonly string[] = optionTexts().map(({ name }) => name);
 
 /** The flags of each command besides `--json` and `--help`. Any other flag is refused, since it would have no effect. */
-const COMMANDS: { readonly [command: string]: readonly string[] } = {
+const commands: { readonly [command: string]: readonly string[] } = {
   list: [],
   matrix: [],
-  check: [...EXPERIMENT, ...SEARCH, 'property'],
-  run: [...EXPERIMENT, 'property', 'seed', 'script'],
+  check: [...experiment, ...search, 'property'],
+  run: [...experiment, 'property', 'seed', 'script'],
 };
 
 type Given = { readonly [flag: string]: readonly string[] | undefined };
@@ -73,7 +73,7 @@ export function readFlags(words: readonly string[], command = 'check'): Flags {
     seed: seedOf(texts.seed?.[0]),
     script: script === undefined ? null : scriptOf(script),
     named,
-    adHoc: EXPERIMENT.some((flag) => given.has(flag)),
+    adHoc: experiment.some((flag) => given.has(flag)),
     given,
   };
 }
@@ -81,7 +81,7 @@ export function readFlags(words: readonly string[], command = 'check'): Flags {
 type Parsed = { readonly texts: Given; readonly switches: readonly string[]; readonly named: readonly string[] };
 
 function parsed(words: readonly string[], command: string): Parsed {
-  const { tokens } = parseArgs({ args: negativesJoined(words), options: OPTIONS, strict: false, tokens: true });
+  const { tokens } = parseArgs({ args: negativesJoined(words), options: flagOptions, strict: false, tokens: true });
   const given = new Map<string, string[]>();
   const [switches, named]: [string[], string[]] = [[], []];
   let last = '';
@@ -91,7 +91,7 @@ function parsed(words: readonly string[], command: string): Parsed {
     } else if (token.kind === 'option') {
       const { name, value } = token;
       last = name;
-      if (!FLAGS.includes(name)) throw new Mistake(unknownFlag(token.rawName, value, command));
+      if (!flagNames.includes(name)) throw new Mistake(unknownFlag(token.rawName, value, command));
       if (name === 'json' || name === 'help') {
         if (value !== undefined) throw new Mistake(`--${name} takes no value`);
         switches.push(name);
@@ -109,9 +109,9 @@ function parsed(words: readonly string[], command: string): Parsed {
 }
 
 function unknownFlag(typed: string, value: string | undefined, command: string): string {
-  const meant = closest(typed, [...FLAGS, ...OPTION_NAMES.filter((name) => !FLAGS.includes(name))]);
+  const meant = closest(typed, [...flagNames, ...optionNames.filter((name) => !flagNames.includes(name))]);
   if (meant === null) return `there is no flag ${typed}; ${seeHelp(command)}`;
-  const right = FLAGS.includes(meant) ? `--${meant}` : `--option ${meant}=${value ?? '…'}`;
+  const right = flagNames.includes(meant) ? `--${meant}` : `--option ${meant}=${value ?? '…'}`;
   return `there is no flag ${typed}; did you mean ${right}? If not, ${seeHelp(command)}`;
 }
 
@@ -131,7 +131,7 @@ function negativesJoined(words: readonly string[]): string[] {
 }
 
 function refuseUnknown(command: string, given: ReadonlySet<string>, named: readonly string[]): void {
-  const known = COMMANDS[command];
+  const known = commands[command];
   if (!known) return;
   const unknown = [...given].find((flag) => ![...known, 'json', 'help'].includes(flag));
   if (unknown !== undefined) throw new Mistake(`lab ${command} does not know --${unknown}; ${seeHelp(command)}`);
@@ -142,11 +142,11 @@ function refuseUnknown(command: string, given: ReadonlySet<string>, named: reado
 
 function refuseUnknownNames({ lock, options }: Choices): void {
   if (!lockIds.includes(lock)) throw new Mistake(noSuch('lock', lock, lockIds));
-  const option = Object.keys(options).find((name) => name !== 'network' && !OPTION_NAMES.includes(name));
+  const option = Object.keys(options).find((name) => name !== 'network' && !optionNames.includes(name));
   if (option === undefined) return;
-  const flag = closest(option, SETTINGS);
+  const flag = closest(option, settings);
   const elsewhere = flag === null ? 'npm run lab -- list names them' : `did you mean the flag --${flag}?`;
-  throw new Mistake(noSuch('option', option, OPTION_NAMES, elsewhere));
+  throw new Mistake(noSuch('option', option, optionNames, elsewhere));
 }
 
 /** Refuses flags without effect, since the answer would look like one to another question. */

@@ -1,10 +1,10 @@
 // What `--help` says, for the lab and for each command.
 import { FOREVER, faultKinds, lockIds, properties, settingTexts, USUAL } from '#lib/lock/index.ts';
 
-const LAB = 'npm run lab --';
+const lab = 'npm run lab --';
 
 /** For each command: what an example shows, and its words. A test runs them all. */
-export const EXAMPLES: { readonly [command: string]: readonly (readonly [shows: string, words: string])[] } = {
+export const commandExamples: { readonly [command: string]: readonly (readonly [shows: string, words: string])[] } = {
   check: [
     ['All claims of a demo', 'pause-no-fence'],
     ['A paused holder', '--lock redis --fault pause:1 --property one-believer,no-lost-update'],
@@ -71,56 +71,56 @@ function settings(without: readonly string[] = []): string {
     .join('\n');
 }
 
-const PROPERTY = `  --property     The guarantees to check.
+const property = `  --property     The guarantees to check.
                  ${properties.map(({ id }) => id).join(', ')}`;
-const JSON_FLAG = '  --json         Print JSON.';
+const jsonFlag = '  --json         Print JSON.';
 
-const FAULTS = `Faults are written kind:count@nodes=length, and only the count is needed:
+const faults = `Faults are written kind:count@nodes=length, and only the count is needed:
   pause:1                 one pause, of any client, for twice the lease
   pause:1@A,B=45          of A or B, for 45 ms
   loss-in:1               one way only; also -out, and for partition, delay and duplicate
   clockRate:1@redis=1.5   a clock that runs fast; 3/2 is the same
 --fault, --option and --property may be repeated, or take a list: --fault pause:1,crash:1
-"${LAB} list" names the nodes and the options of each lock.
+"${lab} list" names the nodes and the options of each lock.
 With data=outside, sql ends a session that idles for one ttl, unless you set idleTimeout.`;
 
-const COMMANDS: { readonly [command: string]: string } = {
-  check: `${LAB} check SCENARIO [--property P] [--timing T] [--max-states N]
-${LAB} check --lock LOCK [settings]
+const commands: { readonly [command: string]: string } = {
+  check: `${lab} check SCENARIO [--property P] [--timing T] [--max-states N]
+${lab} check --lock LOCK [settings]
 
 Searches every schedule for a run that breaks a guarantee. The answer is "violated" with that run, "holds" with what
 it rests on, or "unknown" with the limit that was reached. Times are in simulated milliseconds.
 
-${PROPERTY}
+${property}
 ${settings()}
-${JSON_FLAG}
+${jsonFlag}
 
-${FAULTS}`,
-  run: `${LAB} run SCENARIO [--seed N | --script MOVES]
-${LAB} run --lock LOCK [settings] [--seed N | --script MOVES]
+${faults}`,
+  run: `${lab} run SCENARIO [--seed N | --script MOVES]
+${lab} run --lock LOCK [settings] [--seed N | --script MOVES]
 
 Prints one run, line by line. Without --seed or --script, no fault happens. Times are in simulated milliseconds.
 
   --seed         A whole number. It chooses the moves and the faults.
   --script       The moves: a JSON list, as "check --json" prints it, or one on each line.
-${PROPERTY}
+${property}
 ${settings(['timing', 'maxStates'])}
-${JSON_FLAG}
+${jsonFlag}
 
-${FAULTS}`,
-  list: `${LAB} list
+${faults}`,
+  list: `${lab} list
 
 Names the scenarios, the locks with their nodes and options, the properties and the faults.
 
-${JSON_FLAG}`,
-  matrix: `${LAB} matrix
+${jsonFlag}`,
+  matrix: `${lab} matrix
 
 Searches every lock with every fault, with fencing and without. It uses all cores and takes about half a minute.
 
-${JSON_FLAG}`,
+${jsonFlag}`,
 };
 
-const GENERAL = `${LAB} COMMAND
+const general = `${lab} COMMAND
 
   list                          scenarios, locks, nodes, options, faults and properties
   check SCENARIO [--property P] search a scenario for a run that breaks a property
@@ -128,14 +128,16 @@ const GENERAL = `${LAB} COMMAND
   run SCENARIO | --lock LOCK …  print one run: without faults, random (--seed) or scripted (--script)
   matrix                        every lock against every fault, with and without fencing
 
-Start with:  ${LAB} check --lock redis --fault pause:1
-And then:    ${LAB} check --lock redis --fault pause:1 --fence reads-and-writes
-Each command has its own help, with examples:  ${LAB} check --help
+Start with:  ${lab} check --lock redis --fault pause:1
+And then:    ${lab} check --lock redis --fault pause:1 --fence reads-and-writes
+Each command has its own help, with examples:  ${lab} check --help
 The -- is needed. Without it, npm takes the flags for itself.`;
 
 /** The general help, if there is no such command. */
 export function helpFor(command: string | undefined): string {
-  if (command === undefined || !Object.hasOwn(COMMANDS, command)) return GENERAL;
-  const examples = (EXAMPLES[command] ?? []).map(([shows, words]) => `  # ${shows}\n  ${LAB} ${command} ${words}`);
-  return `${COMMANDS[command]}\n\nExamples:\n${examples.join('\n')}`;
+  if (command === undefined || !Object.hasOwn(commands, command)) return general;
+  const examples = (commandExamples[command] ?? []).map(
+    ([shows, words]) => `  # ${shows}\n  ${lab} ${command} ${words}`,
+  );
+  return `${commands[command]}\n\nExamples:\n${examples.join('\n')}`;
 }

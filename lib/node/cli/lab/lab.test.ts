@@ -6,8 +6,8 @@ import { describe, expect, test } from 'vitest';
 import { answer, cells, choicesOf } from '#lib/lock/index.ts';
 import { Mistake } from '../mistake.ts';
 import { commandOf } from './command.ts';
-import { FLAGS, readFlags } from './flags.ts';
-import { EXAMPLES } from './help.ts';
+import { flagNames, readFlags } from './flags.ts';
+import { commandExamples } from './help.ts';
 import { lab as obey } from './index.ts';
 import { teller } from './progress.ts';
 
@@ -208,7 +208,7 @@ describe('lab list and --help', () => {
   });
 
   test('each command has a help of its own, with only its flags', async () => {
-    for (const command of Object.keys(EXAMPLES)) {
+    for (const command of Object.keys(commandExamples)) {
       const help = await lab(command, '--help');
       expect(help).toMatch(new RegExp(`^npm run lab -- ${command}.*Examples:`, 's'));
       expect(help.includes('--seed')).toBe(command === 'run');
@@ -217,7 +217,7 @@ describe('lab list and --help', () => {
     }
   });
 
-  test.each(EXAMPLES.check ?? [])('the example of check runs and shows its point: %s', async (shows, words) => {
+  test.each(commandExamples.check ?? [])('the example of check runs and shows its point: %s', async (shows, words) => {
     const reports = [await json('check', ...words.split(' '))].flat();
     expect(reports[0].kind).toBe(/sent twice/.test(shows) ? 'holds' : 'violated');
     const cure = shows.split('cure: ')[1];
@@ -226,7 +226,7 @@ describe('lab list and --help', () => {
     expect((await json('check', ...cured.split(' '))).kind).toBe('holds');
   });
 
-  test.each(EXAMPLES.run ?? [])('the example of run runs: %s', async (_, words) => {
+  test.each(commandExamples.run ?? [])('the example of run runs: %s', async (_, words) => {
     const split = (words.match(/'[^']*'|\S+/g) ?? []).map((word) => word.replaceAll("'", ''));
     expect(await lab('run', ...split)).toContain('runs: acquire');
   });
@@ -284,7 +284,7 @@ describe('a flag with several values', () => {
       'é',
     ];
     const value = fc.array(fc.constantFrom(...pieces), { maxLength: 5 }).map((parts) => parts.join(''));
-    const word = fc.oneof(value, fc.constantFrom(...FLAGS.map((flag) => `--${flag}`)));
+    const word = fc.oneof(value, fc.constantFrom(...flagNames.map((flag) => `--${flag}`)));
     fc.assert(
       fc.property(fc.array(word, { maxLength: 6 }), (words) => {
         try {

@@ -11,7 +11,7 @@ type ListFlag = {
   goesOn(word: string): boolean;
 };
 
-const LISTS: { readonly [flag: string]: ListFlag } = {
+const lists: { readonly [flag: string]: ListFlag } = {
   fault: {
     between: new RegExp(`[\\s,]+(?=[A-Za-z-]+:|(?:${faultKinds.join('|')})$)`),
     goesOn: (word) => word.includes(':') || faultKinds.some((kind) => kind === word),
@@ -21,16 +21,16 @@ const LISTS: { readonly [flag: string]: ListFlag } = {
 };
 
 export function isList(flag: string): boolean {
-  return Object.hasOwn(LISTS, flag);
+  return Object.hasOwn(lists, flag);
 }
 
 export function isFurtherValue(flag: string, word: string): boolean {
-  return isList(flag) && (LISTS[flag]?.goesOn(word) ?? false);
+  return isList(flag) && (lists[flag]?.goesOn(word) ?? false);
 }
 
 /** `texts` are all that were given for this flag. */
 export function valuesOf(flag: string, texts: readonly string[]): readonly string[] {
-  const list = isList(flag) ? LISTS[flag] : undefined;
+  const list = isList(flag) ? lists[flag] : undefined;
   if (!list) return texts;
   const values = texts.join(' ').trim().split(list.between);
   return flag === 'fault' ? values.map(exactFault) : values;

@@ -1,13 +1,13 @@
 // `lab matrix`: searches every lock with every fault. There is one worker for each core, since each cell is a search of its own.
 import os from 'node:os';
 import { Worker } from 'node:worker_threads';
-import { type Answer, ASKED, cells, experiment, matrixRows, TROUBLES } from '#lib/lock/index.ts';
+import { ASKED, type CellResult, cells, experiment, MATRIX_FAULTS, matrixRows } from '#lib/lock/index.ts';
 import { reportOf } from './check.ts';
 import { commandOf } from './command.ts';
 import type { Flags, Print } from './flags.ts';
 import type { Teller } from './progress.ts';
 
-export type Solved = { readonly index: number; readonly answer: Answer; readonly ms: number };
+export type Solved = { readonly index: number; readonly answer: CellResult; readonly ms: number };
 
 export async function matrix({ json }: Flags, print: Print, teller: Teller): Promise<void> {
   const began = performance.now();
@@ -64,21 +64,21 @@ function toReport({ answer, ms }: Solved) {
   return { ...cell, ...report, command, choices: answer.choices };
 }
 
-const MARK = { holds: 'holds', violated: 'BROKEN', unknown: 'unknown' } as const;
+const mark = { holds: 'holds', violated: 'BROKEN', unknown: 'unknown' } as const;
 
 function show(solved: readonly Solved[], print: Print): void {
   for (const property of ASKED) {
     print(`\n${property}, without / with fencing`);
-    print(`${''.padEnd(22)}${TROUBLES.map((trouble) => trouble.padEnd(17)).join('')}`);
+    print(`${''.padEnd(22)}${MATRIX_FAULTS.map((trouble) => trouble.padEnd(17)).join('')}`);
     for (const { row: name } of matrixRows()) {
-      const row = TROUBLES.map((trouble) =>
+      const row = MATRIX_FAULTS.map((trouble) =>
         [false, true]
           .map((fenced) => {
             const cell = solved.find(
               ({ answer: one }) =>
                 one.row === name && one.trouble === trouble && one.fenced === fenced && one.property === property,
             );
-            return cell?.answer.kind === 'searched' ? MARK[cell.answer.verdict.kind] : '–';
+            return cell?.answer.kind === 'searched' ? mark[cell.answer.verdict.kind] : '–';
           })
           .join(' / ')
           .padEnd(17),

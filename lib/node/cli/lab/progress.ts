@@ -11,11 +11,11 @@ export type Teller = {
 
 type Screen = { readonly isTTY?: boolean | undefined; write(text: string): unknown };
 
-const SCREEN_EVERY = 200;
-const LOG_EVERY = 2000;
+const screenEvery = 200;
+const logEvery = 2000;
 
 export function teller(to: Screen, now: () => number): Teller {
-  const every = to.isTTY ? SCREEN_EVERY : LOG_EVERY;
+  const every = to.isTTY ? screenEvery : logEvery;
   let last = now();
   let shown = false;
   return {

@@ -16,8 +16,8 @@ import { propertiesOf, scenarioOf } from './asked.ts';
 import type { Flags, Print } from './flags.ts';
 
 /** A longer run is cut off, since some client waits forever. */
-const LONGEST = 1000;
-const FAULT_ODDS = 0.1;
+const longest = 1000;
+const faultOdds = 0.1;
 
 export function runCommand(flags: Flags, print: Print): void {
   if (flags.seed !== null && flags.script !== null) throw new Mistake('use --seed or --script, not both');
@@ -49,5 +49,5 @@ export function runCommand(flags: Flags, print: Print): void {
 
 function traceOf({ seed, script }: Flags, system: System): Trace {
   if (script !== null) return replay(system, script);
-  return run(system, seed === null ? natural() : seeded(seed, FAULT_ODDS), LONGEST);
+  return run(system, seed === null ? natural() : seeded(seed, faultOdds), longest);
 }

@@ -12,7 +12,7 @@ import {
 import { progressWords, type Teller } from './progress.ts';
 
 /** A search of this size takes seconds. */
-const LARGE = 300_000;
+const large = 300_000;
 
 /**
  * Calls `broken` as soon as the property is known to be violated, and goes on to find the shortest run. With `mayShortCut`, a large
@@ -33,7 +33,7 @@ export function searchOf(
     const { states, faults, early } = next.value;
     if (early) broken();
     teller.tell(`${property}: ${progressWords(next.value)}`);
-    if (!mayShortCut || states < LARGE) continue;
+    if (!mayShortCut || states < large) continue;
     if (quick === undefined) quick = early ?? onFixedNetwork(scenario, property, teller);
     if (quick && quick.faults <= faults) return quick;
   }
@@ -43,7 +43,7 @@ export function searchOf(
 function onFixedNetwork(scenario: Scenario, property: PropertyId, teller: Teller): Verdict | null {
   const [fastest, slowest] = scenario.network;
   if (fastest === slowest || propertyById(property)?.kind !== 'always') return null;
-  const bounds = { ...boundsOf(scenario), timing: 'corners', states: LARGE } as const;
+  const bounds = { ...boundsOf(scenario), timing: 'corners', states: large } as const;
   const verdict = searchOf({ ...scenario, network: [fastest, fastest], bounds }, property, teller);
   if (verdict.kind !== 'violated') return null;
   const { broken } = replay(compile({ ...scenario, expect: { [property]: 'holds' } }), verdict.script);
@@ -53,8 +53,8 @@ function onFixedNetwork(scenario: Scenario, property: PropertyId, teller: Teller
 /** The earliest times nearly always suffice to find a client that finishes. Only if not, it searches all of them. */
 export function nobodyFinishes(scenario: Scenario, teller: Teller): boolean {
   const soon: Scenario = { ...scenario, bounds: { ...boundsOf(scenario), timing: 'earliest' } };
-  if (searchOf(soon, FINISHES, teller).kind === 'holds') return false;
-  return searchOf(scenario, FINISHES, teller).kind === 'violated';
+  if (searchOf(soon, finishes, teller).kind === 'holds') return false;
+  return searchOf(scenario, finishes, teller).kind === 'violated';
 }
 
-const FINISHES = 'somebody-finishes';
+const finishes = 'somebody-finishes';

@@ -2,7 +2,7 @@
 import MiniSearch from 'minisearch';
 
 /** Other names for locks, faults, properties and flags. A name counts only where its target is among the known ones. */
-const OTHER_NAMES: { readonly [target: string]: readonly string[] } = {
+const otherNames: { readonly [target: string]: readonly string[] } = {
   sql: ['postgres', 'postgresql', 'pg', 'mysql', 'database', 'db', 'advisory', 'pgbouncer'],
   'kubernetes-lease': ['k8s', 'kube', 'lease'],
   zookeeper: ['zk', 'curator', 'kazoo'],
@@ -32,7 +32,7 @@ const OTHER_NAMES: { readonly [target: string]: readonly string[] } = {
 /** Null if no name is close. */
 export function closest(typed: string, known: readonly string[]): string | null {
   const plain = (name: string) => name.toLowerCase().replace(/[-_ ]/g, '');
-  const namesOf = (id: string) => [id, ...(Object.hasOwn(OTHER_NAMES, id) ? (OTHER_NAMES[id] ?? []) : [])];
+  const namesOf = (id: string) => [id, ...(Object.hasOwn(otherNames, id) ? (otherNames[id] ?? []) : [])];
   const exact =
     known.find((id) => plain(id) === plain(typed)) ?? known.find((id) => namesOf(id).map(plain).includes(plain(typed)));
   const { length } = plain(typed);

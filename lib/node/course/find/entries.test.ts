@@ -2,11 +2,11 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { histories } from '#content/histories.ts';
-import { finderOf } from '#lib/find/finder.ts';
+import { createFinder } from '#lib/find/finder.ts';
 import { allEntries } from './entries.ts';
 
 const entries = allEntries();
-const find = await finderOf(entries);
+const find = await createFinder(entries);
 const first = (query: string, count: number) =>
   find(query)
     .entries.slice(0, count)

@@ -6,7 +6,7 @@ import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { sources } from '#content/sources.ts';
 import type { Entry } from '#lib/find/entry.ts';
 import { wordsOf } from '#lib/find/words.ts';
-import { TRACE_ASKS } from '#lib/quiz/trace-question.ts';
+import { traceAsks } from '#lib/quiz/trace-question.ts';
 import { allLessons, type Lesson } from '../lessons.ts';
 import { type MdxNode, parse } from '../mdx/mdx.ts';
 import { allUseCases } from '../use-cases.ts';
@@ -139,7 +139,7 @@ export function allEntries(): readonly Entry[] {
       ({ id, demo, ask }): Entry => ({
         id: `history ${id}`,
         kind: 'history',
-        title: `${scenarioById(demo)?.title ?? demo}: ${TRACE_ASKS[ask]}`,
+        title: `${scenarioById(demo)?.title ?? demo}: ${traceAsks[ask]}`,
         text: 'judge a history',
         href: `/quiz/history?q=${id}`,
       }),

@@ -1,7 +1,7 @@
 // The rows of the matrix for one property.
 import { experimentLink } from '#lib/demo/choices-url.ts';
 import type { Mark, Row } from '#lib/demo/matrix-cell.ts';
-import { type Answer, cells, matrixRows, type PropertyId } from '#lib/lock/index.ts';
+import { type CellResult, cells, matrixRows, type PropertyId } from '#lib/lock/index.ts';
 import { knownAnswer } from './verdicts.ts';
 
 export const rowsFor = (property: PropertyId): readonly Row[] => matrixRows().map(({ row }) => rowFor(row, property));
@@ -26,7 +26,7 @@ function oneReason(line: readonly Mark[]): readonly Mark[] {
   return first ? line.map(() => first) : line;
 }
 
-export function markOf(found: Answer): Mark {
+export function markOf(found: CellResult): Mark {
   if (found.kind === 'refused') return { kind: 'senseless', why: sentenceOf(found.why) };
   const { verdict, choices, property } = found;
   const link = (script: readonly string[] | null) => experimentLink(choices, property, script);

@@ -2,7 +2,7 @@
 // a link made by hand cannot claim a result.
 import { choicesFromQuery, choicesToQuery } from '#lib/demo/choices-url.ts';
 import type { DemoQuery } from '#lib/demo/demo-url.ts';
-import { addressOf, QUESTIONS } from '#lib/demo/matrix-cell.ts';
+import { addressOf, questions } from '#lib/demo/matrix-cell.ts';
 import { type Cell, cells, choicesOf, type Verdict } from '#lib/lock/index.ts';
 import { titleOf } from './answers.ts';
 import { knownAnswer } from './verdicts.ts';
@@ -39,7 +39,7 @@ function foundIn(cell: Cell): FoundCell | null {
     ...cell,
     title: titleOf(row),
     under: `${trouble}, ${fenced ? 'with' : 'without'} fencing`,
-    asks: QUESTIONS.find(({ id }) => id === property)?.asks ?? '',
+    asks: questions.find(({ id }) => id === property)?.asks ?? '',
     address: `${addressOf(property)}#${row}`,
     verdict: found.verdict,
   };

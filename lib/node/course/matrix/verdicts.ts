@@ -2,7 +2,7 @@
 // are kept in content/matrix.jsonl. verdicts.test.ts searches them again, and fails if one differs.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { type Answer, answer, type Cell, choicesOf, type Verdict } from '#lib/lock/index.ts';
+import { answer, type Cell, type CellResult, choicesOf, type Verdict } from '#lib/lock/index.ts';
 
 export const verdictsFile = path.join(process.cwd(), 'content', 'matrix.jsonl');
 
@@ -12,7 +12,7 @@ export const keyOf = ({ row, trouble, fenced, property }: Cell): string =>
 let verdicts: Map<string, Verdict> | undefined;
 
 /** A cell that the file lacks, such as one of a new lock, is searched once. */
-export function knownAnswer(cell: Cell): Answer {
+export function knownAnswer(cell: Cell): CellResult {
   verdicts ??= new Map(
     readFileSync(verdictsFile, 'utf8')
       .trim()

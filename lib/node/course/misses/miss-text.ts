@@ -13,7 +13,7 @@ import { gapById } from '#lib/practice/interview/gaps.ts';
 import { sumOf } from '#lib/quiz/drill.ts';
 import { pose } from '#lib/quiz/prediction.ts';
 import { type Quiz, shownOrder } from '#lib/quiz/quiz.ts';
-import { QUIZ_KINDS } from '#lib/quiz/quiz-kind.ts';
+import { quizKinds } from '#lib/quiz/quiz-kind.ts';
 import type { TraceQuestion } from '#lib/quiz/trace-question.ts';
 import { lessonAsking } from '../lessons.ts';
 import { questionById as practiceById } from '../practice/questions.ts';
@@ -32,7 +32,7 @@ const amount = (value: number | undefined, unit: string | undefined): string => 
 function quizSides(quiz: Quiz): Sides {
   const { kind, question, options } = quiz;
   if (kind === 'number') return { front: [question], back: [amount(quiz.answer, quiz.unit), quiz.why ?? ''] };
-  const asked = kind === 'several' ? `${question} ${QUIZ_KINDS.several}.` : question;
+  const asked = kind === 'several' ? `${question} ${quizKinds.several}.` : question;
   const front = [asked, bullets(shownOrder(quiz).map((at) => options[at]?.text ?? ''))];
   if (kind === 'order') return { front, back: [numbered(options.map(({ text }) => text))] };
   return { front, back: options.filter(({ correct }) => correct).map(({ text, why }) => `${text}\n${why}`) };

@@ -156,11 +156,11 @@ export function allQuestions(): readonly Question[] {
 /** One minute for the findings, three for follow-ups, two for the attack and one for the strong answer. */
 const minutesAround = 7;
 /** The plan reserves the longest answer's time for each one, and a short evening must keep time for cards. */
-const mostMinutes = 10;
+const maxMinutes = 10;
 
 /** The whole time for an answer. */
 export const minutesToAnswer = ({ seconds }: Question): number =>
-  Math.min(Math.round(seconds / 60) + minutesAround, mostMinutes);
+  Math.min(Math.round(seconds / 60) + minutesAround, maxMinutes);
 
 export function questionById(id: string): Question | undefined {
   return allQuestions().find((question) => question.id === id);

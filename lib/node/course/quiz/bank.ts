@@ -3,7 +3,7 @@
 import { histories } from '#content/histories.ts';
 import type { Askable } from '#lib/quiz/mix.ts';
 import type { Judge, Quiz } from '#lib/quiz/quiz.ts';
-import { TRACE_ASKS } from '#lib/quiz/trace-question.ts';
+import { traceAsks } from '#lib/quiz/trace-question.ts';
 import { cardById } from '../cards.ts';
 import { allLessons } from '../lessons.ts';
 import { judge } from './judge.ts';
@@ -19,7 +19,7 @@ function index(): ReadonlyMap<string, Question> {
   const made: readonly Quiz[] = histories.map((history) => ({
     ...history,
     kind: 'trace',
-    question: TRACE_ASKS[history.ask],
+    question: traceAsks[history.ask],
     options: [],
   }));
   const questions = new Map<string, Question>();

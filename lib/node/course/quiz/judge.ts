@@ -1,20 +1,20 @@
 // Judges an answer to any question, also on the server, which does not trust the verdict of the page. For a question about a
 // generated run, it generates the run again from the seed.
 import { scenarioById } from '#content/scenarios/index.ts';
-import { MAX_SEED } from '#lib/quiz/history.ts';
+import { maxSeed } from '#lib/quiz/history.ts';
 import { fitsQuestion, type Given, isCorrect, type Quiz } from '#lib/quiz/quiz.ts';
 import { type TraceQuestion, traceQuestion } from '#lib/quiz/trace-question.ts';
 
 /** The same question is usually shown and judged several times in a row. */
 const cache = new Map<string, TraceQuestion | null>();
-const MAX_CACHED = 100;
+const maxCached = 100;
 
 /** Null if this question shows no run, or has none for this seed. */
 export function traceQuestionOf(quiz: Quiz, seed: number): TraceQuestion | null {
   const name = `${quiz.demo} ${quiz.ask} ${quiz.property} ${seed}`;
   const known = cache.get(name);
   if (known !== undefined) return known;
-  if (cache.size >= MAX_CACHED) cache.clear();
+  if (cache.size >= maxCached) cache.clear();
   const fresh = makeTraceQuestion(quiz, seed);
   cache.set(name, fresh);
   return fresh;
@@ -22,7 +22,7 @@ export function traceQuestionOf(quiz: Quiz, seed: number): TraceQuestion | null 
 
 function makeTraceQuestion({ demo, ask, property }: Quiz, seed: number): TraceQuestion | null {
   const scenario = demo === undefined ? undefined : scenarioById(demo);
-  if (!scenario || !ask || !property || !Number.isInteger(seed) || seed < 0 || seed > MAX_SEED) return null;
+  if (!scenario || !ask || !property || !Number.isInteger(seed) || seed < 0 || seed > maxSeed) return null;
   return traceQuestion(scenario, { ask, property }, seed);
 }
 

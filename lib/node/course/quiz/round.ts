@@ -11,11 +11,11 @@ import { allQuestions, type Question, questionById } from './bank.ts';
 import { traceQuestionOf } from './judge.ts';
 
 /** For a viewer who has read nothing: the first lessons. */
-const FIRST_LESSONS = 3;
+const firstLessonCount = 3;
 
 export function firstLessons(): readonly string[] {
   return allLessons()
-    .slice(0, FIRST_LESSONS)
+    .slice(0, firstLessonCount)
     .map(({ slug }) => slug);
 }
 

@@ -15,10 +15,10 @@ import { appendEvent, type NewEvent } from '../cards/reviews.ts';
 import { storeFit } from '../cards/stats/store.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
-import { deckOf } from '../plan/due-cards.ts';
+import { loadDeck } from '../plan/due-cards.ts';
 import { storeAnswer } from '../quiz/quiz-answers.ts';
 import { takeGuess } from '../session/limits.ts';
-import { userOf } from '../session/viewer.ts';
+import { findViewer } from '../session/viewer.ts';
 import { userOfOAuth as sessionOfOAuth, signUp } from './account.ts';
 import { authOptions, outsideProviders } from './auth.ts';
 import { emailSchema, passwordSchema } from './credentials.ts';
@@ -363,7 +363,7 @@ describe('an identity from a provider', () => {
     expect(await userOfOAuth(identity(), guest)).toBe(guest);
     expect(await kept(guest)).toEqual(before);
     expect(await site.db.user.findUnique({ where: { id: guest } })).toMatchObject({ name: 'Ada' });
-    expect(await userOf({ userId: guest, version: 0 }), 'the guest’s cookie has ended').toBeNull();
+    expect(await findViewer({ userId: guest, version: 0 }), 'the guest’s cookie has ended').toBeNull();
   });
 
   test('finds the same user on every device, and moves what a guest learned there', async () => {
@@ -373,7 +373,7 @@ describe('an identity from a provider', () => {
     const guest = await site.newUser();
     await grade(guest, first, 4, now);
     expect(await userOfOAuth(who, guest)).toBe(user);
-    expect((await deckOf(user, dayAt(now + 300 * day, 'UTC'))).cards.map((one) => one.card.id)).toEqual([first]);
+    expect((await loadDeck(user, dayAt(now + 300 * day, 'UTC'))).cards.map((one) => one.card.id)).toEqual([first]);
   });
 
   test('with the same number from another provider belongs to another user', async () => {

@@ -38,7 +38,7 @@ function makeAccount(guestId: string | null, data: UserChange, identity?: Identi
   });
 }
 
-export async function ownerOf({ provider, providerAccountId }: Identity): Promise<Session | null> {
+export async function findOwner({ provider, providerAccountId }: Identity): Promise<Session | null> {
   const user = await findLoginByIdentity(provider, providerAccountId);
   return user && { userId: user.id, version: user.sessionVersion };
 }
@@ -48,7 +48,7 @@ export async function userOfOAuth(
   { name, ...identity }: Identity & { readonly name: string | null },
   currentUserId: string | null,
 ): Promise<Session> {
-  const owner = await ownerOf(identity);
+  const owner = await findOwner(identity);
   if (owner && currentUserId) await mergeGuest(currentUserId, owner.userId);
   // A user who has an account does not get the identity. It gets a new user.
   return (

@@ -3,14 +3,14 @@ import 'server-only';
 import { NextRequest } from 'next/server';
 import NextAuth from 'next-auth';
 import { env } from '#lib/node/settings/schema.ts';
-import { textOf } from '../request/posted-json.ts';
+import { readBody } from '../request/posted-json.ts';
 import { thisRequest } from '../request/this-request.ts';
 import { viewer } from '../session/viewer.ts';
 import { authOptions, pathOnSite } from './auth.ts';
 
 type Context = { params: Promise<{ nextauth: string[] }> };
 
-const mostBytes = 10_000;
+const maxBytes = 10_000;
 
 const badInput = (): Response => Response.json({ kind: 'bad-input' }, { status: 400 });
 
@@ -22,7 +22,7 @@ async function readable(request: NextRequest): Promise<NextRequest | null> {
   if (callbackUrl !== null) url.searchParams.set('callbackUrl', pathOnSite(callbackUrl));
   if (method !== 'POST') return new NextRequest(url, { method, headers });
   try {
-    const text = await textOf(request, mostBytes);
+    const text = await readBody(request, maxBytes);
     if (text === null) return null;
     const fields = headers.get('content-type')?.includes('application/json') ? JSON.parse(text) : text;
     return new NextRequest(url, { method, body: new URLSearchParams(fields ?? '') });

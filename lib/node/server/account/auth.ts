@@ -9,8 +9,8 @@ import Google from 'next-auth/providers/google';
 import { env } from '#lib/node/settings/schema.ts';
 import { maySignUp } from '../session/limits.ts';
 import { claimsOf, type Session, sessionIn, sessionSeconds } from '../session/session.ts';
-import { userOf } from '../session/viewer.ts';
-import { isSignUpOpen, ownerOf, userOfOAuth } from './account.ts';
+import { findViewer } from '../session/viewer.ts';
+import { findOwner, isSignUpOpen, userOfOAuth } from './account.ts';
 import { endSessions } from './changes.ts';
 import { emailSchema, givenPasswordSchema } from './credentials.ts';
 import { rememberBrowser } from './known-browser.ts';
@@ -62,7 +62,7 @@ export function authOptions(currentUserId: string | null): NextAuthOptions {
         // With a salt, the token is one of the short-lived cookies of a sign-in with GitHub or Google.
         if (salt) return decode({ token, salt, secret });
         const session = await sessionIn(token);
-        return session && (await userOf(session)) && claimsOf(session);
+        return session && (await findViewer(session)) && claimsOf(session);
       },
     },
     pages: { signIn: '/sign-in', signOut: '/account', error: '/sign-in' },
@@ -75,7 +75,7 @@ export function authOptions(currentUserId: string | null): NextAuthOptions {
     callbacks: {
       redirect: ({ url, baseUrl }) => baseUrl + pathOnSite(url),
       async signIn({ account }) {
-        if (!account || account.type === 'credentials' || (await ownerOf(account))) return true;
+        if (!account || account.type === 'credentials' || (await findOwner(account))) return true;
         if (!isSignUpOpen()) return '/sign-in?error=SignUpClosed';
         return maySignUp(Date.now()) || '/sign-in?error=TooManySignUps';
       },

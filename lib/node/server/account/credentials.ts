@@ -10,18 +10,18 @@ export const emailSchema = z
   .max(254, 'That e-mail address is too long.')
   .pipe(z.email('That is not an e-mail address.'));
 
-const longestPassword = 200;
+const maxPassword = 200;
 
 /** A password that was chosen earlier, perhaps under other rules. */
 export const givenPasswordSchema = z
   .string('Enter your password.')
   .min(1, 'Enter your password.')
-  .max(longestPassword, 'Wrong password.');
+  .max(maxPassword, 'Wrong password.');
 
 export const passwordSchema = z
   .string('Use at least 10 characters.')
   .min(10, 'Use at least 10 characters.')
-  .max(longestPassword, `Use at most ${longestPassword} characters.`);
+  .max(maxPassword, `Use at most ${maxPassword} characters.`);
 
 let estimator: Promise<ZxcvbnFactory> | undefined;
 

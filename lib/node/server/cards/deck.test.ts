@@ -7,7 +7,7 @@ import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
-import { deckOf } from '../plan/due-cards.ts';
+import { loadDeck } from '../plan/due-cards.ts';
 import { beginEvening, eveningNow } from '../plan/evenings.ts';
 import { storeSettings } from '../plan/plan.ts';
 import { deckCards } from './deck.ts';
@@ -44,14 +44,14 @@ test('the deck has all kept cards and those of lessons that were read, set aside
   const deck = await deckCards(user, dayOf(now));
   const wanted = cards.filter((one) => one.lesson === lesson || one.id === other);
   expect(deck.map((one) => one.card.id)).toEqual(wanted.map(({ id }) => id));
-  expect(deck.length).toBe((await deckOf(user, dayOf(now))).inDeck);
+  expect(deck.length).toBe((await loadDeck(user, dayOf(now))).inDeck);
   expect(deck.filter((one) => one.aside).map((one) => [one.card.id, one.version])).toEqual([[card, 1]]);
 });
 
 test('new staff cards are offered only to a learner at staff level', async () => {
   const user = await site.newUser();
   await storeLessonRead(user, 'fencing', now);
-  const offered = async (): Promise<string[]> => (await deckOf(user, dayOf(now))).cards.map((one) => one.card.depth);
+  const offered = async (): Promise<string[]> => (await loadDeck(user, dayOf(now))).cards.map((one) => one.card.depth);
   expect(new Set(await offered())).toEqual(new Set(['mid', 'senior']));
   await storeSettings(user, { interview: null, minutes: 60, level: 'staff', zone: 'UTC', kept: [] }, now);
   expect(await offered()).toContain('staff');
@@ -66,7 +66,7 @@ test('a retired card leaves the deck and a running evening, and keeps its histor
   await db.reviewLog.updateMany({ where: { userId }, data: { cardId } });
   await db.cardState.updateMany({ where: { userId }, data: { cardId } });
   await storeLessonRead(userId, slug, now);
-  const offered = [...(await deckCards(userId, dayOf(now))), ...(await deckOf(userId, dayOf(now))).cards];
+  const offered = [...(await deckCards(userId, dayOf(now))), ...(await loadDeck(userId, dayOf(now))).cards];
   expect(offered).not.toEqual([]);
   expect(offered.map((one) => one.card.id)).not.toContain(cardId);
   await beginEvening(userId, dayOf(now), [{ kind: 'cards', cards: [cardId, card], minutes: 1 }], now);

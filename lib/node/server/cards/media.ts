@@ -11,7 +11,7 @@ import { findMediaInUse } from '#lib/node/store/own-cards.ts';
 export type MediaFile = { readonly type: string; readonly bytes: Uint8Array<ArrayBuffer> };
 type MediaPlan = { readonly folder: string; readonly added: readonly string[]; readonly dropped: readonly string[] };
 
-export async function mediaOf(userId: string, name: string): Promise<MediaFile | null> {
+export async function loadMedia(userId: string, name: string): Promise<MediaFile | null> {
   const [row, type] = [await findMedia(userId, name), mediaTypeOf(name)];
   return row && type ? { type, bytes: row.bytes } : null;
 }

@@ -1,7 +1,7 @@
 // Saves a learner's notes on cards and lessons.
 import 'server-only';
 import { z } from 'zod';
-import { longestJoinedNote, mergedNote, type NoteEdit } from '#lib/cards/note.ts';
+import { maxJoinedNote, mergedNote, type NoteEdit } from '#lib/cards/note.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { deleteNotes, findNotes, saveNotes } from '#lib/node/store/notes.ts';
@@ -20,7 +20,7 @@ type NoteResult = { readonly kind: 'saved'; readonly text: string } | { readonly
 export function storeNote(userId: string, about: string, edit: NoteEdit, now: number): Promise<NoteResult> {
   return transact(userId, async (tx) => {
     const text = mergedNote((await findNotes(tx, [about]))[about] ?? '', edit);
-    if (text.length > longestJoinedNote) return { kind: 'too-long' };
+    if (text.length > maxJoinedNote) return { kind: 'too-long' };
     await (text.trim() === '' ? deleteNotes(tx, [about]) : saveNotes(tx, [{ about, text, changedAt: new Date(now) }]));
     return { kind: 'saved', text };
   });

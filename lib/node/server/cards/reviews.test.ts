@@ -12,7 +12,7 @@ import { allCards } from '#lib/node/course/cards.ts';
 import { eventOf, memoryOf } from '#lib/node/store/rows.fixture.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
-import { deckOf, dueCount } from '../plan/due-cards.ts';
+import { dueCount, loadDeck } from '../plan/due-cards.ts';
 import { appendEvent, type NewEvent } from './reviews.ts';
 
 const minute = 60_000;
@@ -259,7 +259,7 @@ describe('bring', () => {
   test('adds a card that was never seen to the deck', async () => {
     const user = await site.newUser();
     await appendEvent(user, bring(), now);
-    expect((await deckOf(user, dayOf(now))).cards).toMatchObject([{ card: { id: card }, version: 1 }]);
+    expect((await loadDeck(user, dayOf(now))).cards).toMatchObject([{ card: { id: card }, version: 1 }]);
   });
 });
 
@@ -277,19 +277,19 @@ describe('a card set aside', () => {
     const user = await site.newUser();
     await appendEvent(user, bring(), now);
     await appendEvent(user, asideAs('aside', 1), now);
-    expect(await deckOf(user, dayOf(now + 900 * day))).toMatchObject({ cards: [], nextDue: null, inDeck: 1 });
+    expect(await loadDeck(user, dayOf(now + 900 * day))).toMatchObject({ cards: [], nextDue: null, inDeck: 1 });
     expect(await dueCount(user, dayOf(now))).toBe(0);
     await appendEvent(user, bring(other), now);
     const later = await appendEvent(user, grade(1, 4, other), now);
     if (later.kind !== 'saved') throw new Error('it is saved');
-    expect(await deckOf(user, dayOf(now))).toMatchObject({ cards: [], nextDue: later.memory?.due, inDeck: 2 });
+    expect(await loadDeck(user, dayOf(now))).toMatchObject({ cards: [], nextDue: later.memory?.due, inDeck: 2 });
   });
 
   test('that was never seen is not offered as new', async () => {
     const user = await site.newUser();
     await storeLessonRead(user, cards[0]!.lesson, now);
     await appendEvent(user, asideAs('aside', 0), now);
-    const offered = (await deckOf(user, dayOf(now))).cards.map((one) => one.card.id);
+    const offered = (await loadDeck(user, dayOf(now))).cards.map((one) => one.card.id);
     expect(offered).toEqual(
       cards.filter(({ id, lesson }) => lesson === cards[0]!.lesson && id !== card).map(({ id }) => id),
     );
@@ -303,7 +303,7 @@ describe('a card set aside', () => {
     expect(await appendEvent(user, asideAs('aside', 3), now)).toMatchObject({ aside: true });
     const brought = await appendEvent(user, bring(), now + hour);
     expect(brought).not.toHaveProperty('aside');
-    expect((await deckOf(user, dayOf(now + hour))).cards).toMatchObject([{ card: { id: card } }]);
+    expect((await loadDeck(user, dayOf(now + hour))).cards).toMatchObject([{ card: { id: card } }]);
     await expectFolded(user);
   });
 
@@ -389,16 +389,16 @@ test('for any actions in two tabs on two cards, the stored state is the fold of 
 
 describe('the deck', () => {
   const lessonOf = (id: string) => cards.find((one) => one.id === id)!.lesson;
-  const ids = (deck: Awaited<ReturnType<typeof deckOf>>) => deck.cards.map((one) => one.card.id);
+  const ids = (deck: Awaited<ReturnType<typeof loadDeck>>) => deck.cards.map((one) => one.card.id);
 
   test('of a learner who has read and reviewed nothing is empty', async () => {
-    expect(await deckOf(await site.newUser(), dayOf(now))).toMatchObject({ cards: [], nextDue: null, inDeck: 0 });
+    expect(await loadDeck(await site.newUser(), dayOf(now))).toMatchObject({ cards: [], nextDue: null, inDeck: 0 });
   });
 
   test('offers new cards only from lessons that were read', async () => {
     const user = await site.newUser();
     await storeLessonRead(user, lessonOf(card), now);
-    const deck = await deckOf(user, dayOf(now));
+    const deck = await loadDeck(user, dayOf(now));
     expect(ids(deck)).toEqual(cards.filter((one) => one.lesson === lessonOf(card)).map((one) => one.id));
     expect(deck.cards.every((one) => one.memory === null && one.version === 0)).toBe(true);
     expect(deck.inDeck).toBe(deck.cards.length);
@@ -410,15 +410,15 @@ describe('the deck', () => {
     if (saved.kind !== 'saved' || !saved.memory) throw new Error('it is saved');
     const { due } = saved.memory;
     const { start, end } = dayOf(due);
-    expect(await deckOf(user, dayOf(start - 1))).toMatchObject({ cards: [], nextDue: due, inDeck: 1 });
-    expect(ids(await deckOf(user, dayOf(start)))).toEqual([card]);
+    expect(await loadDeck(user, dayOf(start - 1))).toMatchObject({ cards: [], nextDue: due, inDeck: 1 });
+    expect(ids(await loadDeck(user, dayOf(start)))).toEqual([card]);
     expect(await dueCount(user, dayOf(end - 1))).toBe(1);
   });
 
   test('shows a learning card at once, since its minutes are counted in the session', async () => {
     const user = await site.newUser();
     await appendEvent(user, grade(0, 3), now);
-    expect(ids(await deckOf(user, dayOf(now)))).toEqual([card]);
+    expect(ids(await loadDeck(user, dayOf(now)))).toEqual([card]);
   });
 
   test('has no cards of other learners', async () => {
@@ -426,14 +426,14 @@ describe('the deck', () => {
     await appendEvent(one, bring(card), now);
     await appendEvent(two, bring(other), now);
     await storeLessonRead(one, lessonOf(card), now);
-    expect(ids(await deckOf(two, dayOf(now)))).toEqual([other]);
+    expect(ids(await loadDeck(two, dayOf(now)))).toEqual([other]);
   });
 
   test('keeps the log of a card that the course has dropped, and does not ask it', async () => {
     const user = await site.newUser();
     await appendEvent(user, bring(), now);
     await site.db.cardState.updateMany({ where: { userId: user }, data: { cardId: 'a-card-of-old' } });
-    expect(await deckOf(user, dayOf(now + day))).toMatchObject({ cards: [], nextDue: null, inDeck: 0 });
+    expect(await loadDeck(user, dayOf(now + day))).toMatchObject({ cards: [], nextDue: null, inDeck: 0 });
   });
 
   describe('with many lessons read', () => {
@@ -447,7 +447,7 @@ describe('the deck', () => {
 
     test('offers a limited number of new cards a day, in the order of the course, and says that more will come', async () => {
       const user = await reader();
-      const deck = await deckOf(user, dayOf(now));
+      const deck = await loadDeck(user, dayOf(now));
       expect(fresh.length).toBeGreaterThan(newCardsPerDay);
       expect(ids(deck)).toEqual(fresh.slice(0, newCardsPerDay).map((one) => one.id));
       expect(deck.nextDue).toBe(dayOf(now).end);
@@ -468,7 +468,7 @@ describe('the deck', () => {
       const user = await reader();
       const inBerlin = (at: string) => dayAt(Date.parse(`${at}+01:00`), 'Europe/Berlin');
       const offered = async (at: string) =>
-        (await deckOf(user, inBerlin(at))).cards.filter(({ memory }) => memory === null).length;
+        (await loadDeck(user, inBerlin(at))).cards.filter(({ memory }) => memory === null).length;
       const early = Date.parse('2026-03-02T06:30:00+01:00');
       for (const one of fresh.slice(0, newCardsPerDay)) await appendEvent(user, grade(0, 4, one.id), early);
       expect(await offered('2026-03-02T22:45:00')).toBe(0);

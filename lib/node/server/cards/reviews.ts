@@ -40,12 +40,12 @@ export type NewEvent = {
 );
 
 /** An event that was sent at once and claims to be older than this comes from a wrong clock. */
-const longestTripMs = 60_000;
+const maxTripMs = 60_000;
 
 /** Never in the future. An event that did not wait comes after all others, even if the machine's clock goes back. */
 function timeOf({ at, waited }: NewEvent, newestAt: number, now: number): number {
   const given = Math.min(at ?? now, now);
-  return waited ? given : Math.max(newestAt, given < now - longestTripMs ? now : given);
+  return waited ? given : Math.max(newestAt, given < now - maxTripMs ? now : given);
 }
 
 const seenBy = ({ seenVersion }: NewEvent, length: number): number => (seenVersion === 'any' ? length : seenVersion);

@@ -2,7 +2,7 @@
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { aboutCard } from '#lib/cards/note.ts';
-import { cardGaps, type EditedText, gapChanges, mostOwnCards, type TextResult } from '#lib/cards/own-card.ts';
+import { cardGaps, type EditedText, gapChanges, maxOwnCards, type TextResult } from '#lib/cards/own-card.ts';
 import { type Transaction, transact } from '#lib/node/store/database.ts';
 import { renameNote } from '#lib/node/store/notes.ts';
 import type { OwnCardRow } from '#lib/node/store/own-cards.ts';
@@ -48,7 +48,7 @@ async function write(tx: Transaction, text: EditedText, eventId: string, now: nu
     gaps,
   );
   const growth = added.length - removed.length;
-  if (growth > 0 && (await countOwnCards(tx)) + growth > mostOwnCards) return { kind: 'full' };
+  if (growth > 0 && (await countOwnCards(tx)) + growth > maxOwnCards) return { kind: 'full' };
   const idOf = (gap: number): string => ownCardId(guid, gap);
   if (renamed) await rename(tx, idOf(renamed.from), idOf(renamed.to));
   await deleteCards(tx, removed.map(idOf));

@@ -3,7 +3,7 @@ import 'server-only';
 import { aboutCard } from '#lib/cards/note.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { courseGuidPrefix } from '#lib/node/anki/round-trip.ts';
-import { collectionOf, type ExportedCard } from '#lib/node/anki/write/collection.ts';
+import { type ExportedCard, writeCollection } from '#lib/node/anki/write/collection.ts';
 import { packageOf } from '#lib/node/anki/write/package.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { makeMutex } from '#lib/node/mutex.ts';
@@ -36,7 +36,7 @@ const inTurn = makeMutex();
 
 export async function deckPackage(userId: string, today: LocalDay): Promise<AsyncIterable<Uint8Array>> {
   const collection = await inTurn(async () =>
-    collectionOf(await exportedCards(userId, today), eachLog(userId), await findRules(userId), today),
+    writeCollection(await exportedCards(userId, today), eachLog(userId), await findRules(userId), today),
   );
   return packageOf(collection, eachMediaFile(userId));
 }

@@ -9,7 +9,7 @@ import type { CookieJar, ThisRequest } from '../request/this-request.ts';
 
 export type DirectRoute = (request: PlainRequest) => Promise<Response>;
 
-const smallestCompressed = 1024;
+const minCompressed = 1024;
 
 export const acceptsGzip = ({ headers }: IncomingMessage): boolean =>
   /\bgzip\b(?!;\s*q=0(?!\.0*[1-9]))/.test(`${headers['accept-encoding']}`);
@@ -43,7 +43,7 @@ export async function answerDirectly(
   );
   let body = Buffer.from(await answer.arrayBuffer());
   for (const [name, value] of answer.headers) response.setHeader(name, value);
-  if (body.length >= smallestCompressed && acceptsGzip(request)) {
+  if (body.length >= minCompressed && acceptsGzip(request)) {
     body = gzipSync(body, { level: 3 });
     response.setHeader('Content-Encoding', 'gzip').setHeader('Vary', 'Accept-Encoding');
   }

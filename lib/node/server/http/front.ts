@@ -5,7 +5,7 @@ import { randomBytes } from 'node:crypto';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import path from 'node:path';
 import { env } from '#lib/node/settings/schema.ts';
-import { loadStudy } from '../cards/review/study-route.ts';
+import { sendStudy } from '../cards/review/study-route.ts';
 import { type ThisRequest, withRequest } from '../request/this-request.ts';
 import { saveOperations } from '../sync/reviews-route.ts';
 import { builtPages, sendBuiltPage } from './built-pages.ts';
@@ -16,7 +16,7 @@ import { policyWith, securityHeaders } from './policy.ts';
 /** Next's own work for a request costs more than a grade may. */
 const directRoutes = new Map<string, DirectRoute>([
   ['POST /api/reviews', saveOperations],
-  ['GET /api/study', loadStudy],
+  ['GET /api/study', sendStudy],
 ]);
 
 const badAddressPage = '/bad-address';

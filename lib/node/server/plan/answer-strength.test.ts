@@ -7,7 +7,7 @@ import { defaultSettings, minutesOffered } from '#lib/plan/settings.ts';
 import type { ShownStep } from '#lib/plan/shown.ts';
 import type { Settings } from '#lib/plan/types.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
-import { planOf, storeSettings } from './plan.ts';
+import { loadPlan, storeSettings } from './plan.ts';
 import { startTonight } from './tonight.ts';
 
 const timeOn = (day: number) => Date.UTC(2026, 2, 2 + day, 19);
@@ -80,13 +80,13 @@ test('an answer that is weak on a second day waits six days, so that other quest
 });
 
 test('everything fits for the default learner', async () => {
-  const { plan } = await planOf(await newLearner(), timeOn(0), first);
+  const { plan } = await loadPlan(await newLearner(), timeOn(0), first);
   expect(plan.leftOut).toEqual({ lessons: [], questions: [], cards: 0 });
 });
 
 test('the shortest evenings have time for every question of the path', async () => {
   const [minutes] = minutesOffered;
-  const { plan } = await planOf(await newLearner({ minutes }), timeOn(0), first);
+  const { plan } = await loadPlan(await newLearner({ minutes }), timeOn(0), first);
   expect(plan.later.flatMap(({ questions }) => questions)).toEqual(expect.arrayContaining([...pathQuestions]));
   expect(Math.max(...plan.later.map((evening) => evening.answer))).toBeLessThan(minutes);
 });

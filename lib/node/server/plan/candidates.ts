@@ -88,7 +88,7 @@ export function withActivity<E extends Entry>(entry: E, done: ReadonlyMap<string
 }
 
 /** `planned` cards are included even if their lesson is still unread. */
-export async function candidatesOf(
+export async function loadCandidates(
   userId: string,
   today: Day,
   settings: Settings | null,

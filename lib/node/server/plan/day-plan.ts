@@ -12,8 +12,8 @@ import { findRules } from '#lib/node/store/rule-changes.ts';
 import { findProgressStamp } from '#lib/node/store/stamps.ts';
 import { wholeMinutes } from '#lib/plan/minutes.ts';
 import type { OpenLevel, Plan, Step } from '#lib/plan/types.ts';
-import { type Candidate, candidatesOf } from './candidates.ts';
-import { planOf } from './plan.ts';
+import { type Candidate, loadCandidates } from './candidates.ts';
+import { loadPlan } from './plan.ts';
 
 async function beforeGrades(userId: string, entries: readonly Candidate[], today: Day): Promise<readonly Candidate[]> {
   const rules = await findRules(userId);
@@ -40,9 +40,9 @@ export async function dayPlan(
 ): Promise<Plan> {
   const progress = await findProgressStamp(userId, today.start);
   return plans(JSON.stringify([userId, today, settings, levels.map(({ id }) => id), progress]), async () => {
-    const candidates = await candidatesOf(userId, today, settings);
+    const candidates = await loadCandidates(userId, today, settings);
     const deck = { ...candidates, entries: await beforeGrades(userId, candidates.entries, today) };
-    return (await planOf(userId, today.start + afterDayStartMs, today, levels, { deck })).plan;
+    return (await loadPlan(userId, today.start + afterDayStartMs, today, levels, { deck })).plan;
   });
 }
 

@@ -11,9 +11,9 @@ import { columnsOf } from '#lib/node/store/rows.fixture.ts';
 import { wholeDeck } from '../cards/deck.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
-import { deckOf, todayOf } from './due-cards.ts';
-import { progressOf, storeSettings } from './plan.ts';
-import { startTonight, tonightOf } from './tonight.ts';
+import { loadDeck, loadToday } from './due-cards.ts';
+import { loadProgress, storeSettings } from './plan.ts';
+import { loadTonight, startTonight } from './tonight.ts';
 
 const now = Date.UTC(2026, 2, 21, 20);
 const longAgo = Date.UTC(2026, 2, 1, 20);
@@ -25,7 +25,7 @@ beforeAll(async () => {
 });
 afterAll(() => site.close());
 
-const asked = async (user: string): Promise<string[]> => (await deckOf(user, today)).cards.map(({ card }) => card.id);
+const asked = async (user: string): Promise<string[]> => (await loadDeck(user, today)).cards.map(({ card }) => card.id);
 const put = (
   user: string,
   cardId: string,
@@ -70,9 +70,9 @@ describe.each([
     expect(rest.length).toBeLessThan(45);
     expect(rest.filter(isOwnId)).toHaveLength(Math.floor((rest.length + 1) / 3));
     await put(user, first!, 'grade');
-    const { evening } = await tonightOf(user, now, today, namedLevels);
+    const { evening } = await loadTonight(user, now, today, namedLevels);
     expect(evening.steps[0]?.title).toBe(`Recall ${rest.length} cards`);
-    const { learner } = await todayOf(user, today);
+    const { learner } = await loadToday(user, today);
     const deck = await wholeDeck(user, today, learner);
     expect(reviewOf(deck, learner, today).cards.map(({ card }) => card.id)).toEqual(rest);
     for (const id of rest) await put(user, id, 'grade');
@@ -99,6 +99,6 @@ test('an undone grade and an imported one use up none of today’s new cards', a
 test('the planner gets one evening of a large imported deck', async () => {
   const user = await site.newUser();
   await makeDue(user, (await addOwn(user, 600)).slice(0, 300));
-  expect((await progressOf(user, now, today, {})).cards).toHaveLength(75);
-  expect((await deckOf(user, today)).inDeck).toBe(600);
+  expect((await loadProgress(user, now, today, {})).cards).toHaveLength(75);
+  expect((await loadDeck(user, today)).inDeck).toBe(600);
 });

@@ -9,18 +9,18 @@ import { namedLevels } from '#lib/node/course/path.ts';
 import { findOwnCards } from '#lib/node/store/own-cards.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { cardsIn } from '#lib/plan/types.ts';
-import { type Candidates, candidatesOf } from './candidates.ts';
+import { type Candidates, loadCandidates } from './candidates.ts';
 import { dayPlan, stepsLeft } from './day-plan.ts';
 import { eveningNow, isOpen } from './evenings.ts';
 
 /** `tonight` has the cards of each open step. */
 type Today = Candidates & { readonly learner: Learner; readonly tonight: readonly (readonly string[])[] };
 
-export async function todayOf(userId: string, today: LocalDay): Promise<Today> {
+export async function loadToday(userId: string, today: LocalDay): Promise<Today> {
   const [settings, running] = [await findSettings(userId), await eveningNow(userId, today)];
   const begun = running?.steps.find((step) => isOpen(step) && step.cardsLeft.length > 0)?.cardsLeft;
   const steps = settings && !running ? (await dayPlan(userId, today, settings, namedLevels)).tonight : [];
-  const found = await candidatesOf(userId, today, settings, begun ?? cardsIn(steps));
+  const found = await loadCandidates(userId, today, settings, begun ?? cardsIn(steps));
   const planned = {
     date: today.date,
     cards: begun ?? stepsLeft(steps, found.entries, today).find((step) => step.kind === 'cards')?.cards ?? [],
@@ -32,8 +32,8 @@ export async function todayOf(userId: string, today: LocalDay): Promise<Today> {
 }
 
 /** For `upTo`, see `reviewOf`. */
-export async function deckOf(userId: string, today: LocalDay, upTo = 0): Promise<Deck> {
-  const { entries, learner, inDeck } = await todayOf(userId, today);
+export async function loadDeck(userId: string, today: LocalDay, upTo = 0): Promise<Deck> {
+  const { entries, learner, inDeck } = await loadToday(userId, today);
   const review = reviewOf(entries, learner, today, upTo);
   const ownIds = review.cards.map(({ card }) => card.id).filter(isOwnId);
   const own = new Map((await findOwnCards(userId, ownIds)).map((card) => [card.id, card]));
@@ -47,5 +47,5 @@ export async function deckOf(userId: string, today: LocalDay, upTo = 0): Promise
 
 /** The number of waiting cards, for the navigation. */
 export async function dueCount(userId: string, today: LocalDay): Promise<number> {
-  return (await deckOf(userId, today)).cards.length;
+  return (await loadDeck(userId, today)).cards.length;
 }

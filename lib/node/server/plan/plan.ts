@@ -17,7 +17,7 @@ import { planCards } from '#lib/plan/plan-cards.ts';
 import { type Progress, planFor } from '#lib/plan/progress.ts';
 import { defaultMinutes, type OpenLesson, type OpenLevel, type Plan } from '#lib/plan/types.ts';
 import { practiceQuestions } from './answer-strength.ts';
-import { type Candidates, candidatesOf } from './candidates.ts';
+import { type Candidates, loadCandidates } from './candidates.ts';
 
 export function storeSettings(userId: string, settings: StoredSettings, now: number): Promise<void> {
   return transact(userId, (tx) => saveSettings(tx, settings, now));
@@ -43,7 +43,7 @@ function stopsIn(evenings: readonly StoredEvening[]): ReadonlyMap<string, string
 }
 
 /** `levels` are those of “Break it”, in order. `deck` replaces the cards as they are now. */
-export async function progressOf(
+export async function loadProgress(
   userId: string,
   now: number,
   today: LocalDay,
@@ -53,7 +53,7 @@ export async function progressOf(
     deck,
   }: { kept?: readonly string[]; levels?: readonly OpenLevel[]; deck?: Candidates | undefined },
 ): Promise<Progress> {
-  const { entries, learner } = deck ?? (await candidatesOf(userId, today, await findSettings(userId)));
+  const { entries, learner } = deck ?? (await loadCandidates(userId, today, await findSettings(userId)));
   const [isRead, evenings, questions, won] = await Promise.all([
     findLessonsRead(userId),
     listEvenings(userId),
@@ -87,7 +87,7 @@ function keptFirst<T>(list: readonly T[], isKept: (item: T) => boolean): readonl
  * The current plan; without settings, one without a date. For the rest of an evening, pass the minutes left and the lessons and questions
  * that were postponed.
  */
-export async function planOf(
+export async function loadPlan(
   userId: string,
   now: number,
   today: LocalDay,
@@ -99,7 +99,7 @@ export async function planOf(
   }: { readonly deck?: Candidates; readonly minutes?: number; readonly without?: readonly string[] } = {},
 ): Promise<{ readonly settings: StoredSettings | null; readonly plan: Plan }> {
   const settings = await findSettings(userId);
-  const all = await progressOf(userId, now, today, { kept: settings?.kept ?? [], levels, deck });
+  const all = await loadProgress(userId, now, today, { kept: settings?.kept ?? [], levels, deck });
   const isOn = (id: string) => !without.includes(id);
   const at = (level: Depth) => all.lessonsAt[level].filter(({ slug }) => isOn(slug));
   const progress = {

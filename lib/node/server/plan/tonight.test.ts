@@ -14,8 +14,8 @@ import { storeLessonRead } from '../lessons/reading.ts';
 import { storeAttempt, storeTicks } from '../practice/attempts.ts';
 import { readSlugs } from '../progress/progress.ts';
 import { endStep } from './evenings.ts';
-import { planOf, storeSettings } from './plan.ts';
-import { eveningToPlan, replanTonight, runningEvening, startTonight, tonightOf } from './tonight.ts';
+import { loadPlan, storeSettings } from './plan.ts';
+import { eveningToPlan, loadTonight, replanTonight, runningEvening, startTonight } from './tonight.ts';
 
 const zone = 'Europe/Berlin';
 const now = Date.UTC(2026, 2, 2, 19);
@@ -59,7 +59,7 @@ describe('the settings', () => {
     const user = await newLearner();
     const settings = (await findSettings(user))!;
     await storeSettings(user, { ...settings, kept: ['redlock'] }, now);
-    const { plan } = await planOf(user, now, today);
+    const { plan } = await loadPlan(user, now, today);
     expect(plan.tonight.find((step) => step.kind === 'lesson')).toMatchObject({ slug: 'redlock' });
   });
 });
@@ -82,13 +82,13 @@ describe('a guest’s plan and evenings', () => {
 describe('an evening', () => {
   test('is planned again until it is begun, and then keeps its steps', async () => {
     const user = await newLearner();
-    const planned = await tonightOf(user, now, today, levels);
+    const planned = await loadTonight(user, now, today, levels);
     expect(planned.begun).toBe(false);
     expect(stepAt(planned.evening)).toMatchObject({ kind: 'lesson', id: 'seat-14a', href: '/lessons/seat-14a' });
     const begun = await startTonight(user, now, today, levels);
     expect(begun).toEqual(planned.evening);
     expect(await startTonight(user, now + 1, today, levels)).toEqual(begun);
-    expect((await tonightOf(user, now, today, levels)).begun).toBe(true);
+    expect((await loadTonight(user, now, today, levels)).begun).toBe(true);
     expect(await runningEvening(user, tomorrow, levels)).toBeNull();
   });
 
@@ -118,7 +118,7 @@ describe('an evening', () => {
       const attempt = { id: randomUUID(), questionId: step.id, blanks: { ...emptyBlanks, reason: 'So.' }, seconds: 60 };
       if (step.kind === 'answer') await storeAttempt(user, attempt, now + 40_000);
     }
-    const { evening: over } = await tonightOf(user, now + 50_000, today, levels);
+    const { evening: over } = await loadTonight(user, now + 50_000, today, levels);
     expect(over.steps.filter(({ kind, state }) => kind !== 'level' && state !== 'done')).toEqual([]);
   });
 
@@ -143,7 +143,7 @@ describe('an evening', () => {
     const choose = async (minutes: number) => {
       await storeSettings(user, { ...settings, minutes }, now + 2);
       await replanTonight(user, now + 2, today, levels);
-      return tonightOf(user, now + 3, today, levels);
+      return loadTonight(user, now + 3, today, levels);
     };
     expect((await choose(40)).begun, 'nothing was done, so it is planned again').toBe(false);
     await startTonight(user, now, today, levels);
@@ -159,7 +159,7 @@ describe('an evening', () => {
     expect(currentStep((await choose(10)).evening), 'what is over stays over').toBe(-1);
     await storeSettings(user, { ...settings, minutes: 25 }, now + 5);
     await replanTonight(user, now + 5, today, levels, { hasMoreMinutes: true });
-    const { evening: longer } = await tonightOf(user, now + 6, today, levels);
+    const { evening: longer } = await loadTonight(user, now + 6, today, levels);
     expect(minutesLeft(longer), 'until more minutes are asked for').toBeGreaterThan(5);
     expect(await eveningToPlan(user, now + 6, today)).toEqual({ now: now + 6, day: today });
   });
@@ -182,7 +182,7 @@ describe('an evening', () => {
     const save = async (minutes: number) => {
       await storeSettings(user, { ...settings, minutes }, now + 3);
       await replanTonight(user, now + 3, today, levels);
-      return (await tonightOf(user, now + 3, today, levels)).evening;
+      return (await loadTonight(user, now + 3, today, levels)).evening;
     };
     const once = await save(40);
     const same = once.steps.filter(({ id }) => id === begun.steps[answer]!.id);
@@ -222,7 +222,7 @@ describe('an evening', () => {
     const broken = begun.steps.find(({ kind }) => kind === 'lesson');
     expect(broken?.until, 'ten minutes are too few for a whole lesson').not.toBeNull();
     for (const at of begun.steps.keys()) await endStep(user, { date: today.date, at, outcome: 'done' }, now + 1);
-    const over = await tonightOf(user, now + 2, today, levels);
+    const over = await loadTonight(user, now + 2, today, levels);
     expect(currentStep(over.evening)).toBe(-1);
     expect(over.tomorrow?.tonight.find((step) => step.kind === 'lesson')).toMatchObject({
       slug: 'seat-14a',

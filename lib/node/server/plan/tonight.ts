@@ -4,11 +4,11 @@ import { type Day, dayAt, type LocalDay } from '#lib/day.ts';
 import { findSettings, type StoredSettings } from '#lib/node/store/plans.ts';
 import type { ShownEvening } from '#lib/plan/shown.ts';
 import { cardsIn, type NamedLevel, type Plan, type Step } from '#lib/plan/types.ts';
-import { candidatesOf } from './candidates.ts';
+import { loadCandidates } from './candidates.ts';
 import { dayPlan, stepsLeft } from './day-plan.ts';
-import { deckOf } from './due-cards.ts';
+import { loadDeck } from './due-cards.ts';
 import { beginEvening, type EveningNow, eveningNow, isOpen, replaceOpenSteps, type StepNow } from './evenings.ts';
-import { planOf } from './plan.ts';
+import { loadPlan } from './plan.ts';
 import { shownEvening } from './shown-evening.ts';
 
 const notBegun = (step: Step): StepNow => ({
@@ -54,22 +54,22 @@ async function planTonight(
   day: LocalDay,
   levels: readonly NamedLevel[],
   running: EveningNow | null,
-): ReturnType<typeof planOf> {
-  if (running) return planOf(userId, now, day, levels);
+): ReturnType<typeof loadPlan> {
+  if (running) return loadPlan(userId, now, day, levels);
   const settings = await findSettings(userId);
   const plan = await dayPlan(userId, day, settings, levels);
-  const { entries } = await candidatesOf(userId, day, settings, cardsIn(plan.tonight));
+  const { entries } = await loadCandidates(userId, day, settings, cardsIn(plan.tonight));
   return { settings, plan: { ...plan, tonight: stepsLeft(plan.tonight, entries, day) } };
 }
 
 /** The next step with cards counts all that the review asks, such as a card that was made after the evening began. */
 async function asReviewed(userId: string, day: LocalDay, steps: readonly StepNow[]): Promise<readonly StepNow[]> {
   const next = steps.find((step) => isOpen(step) && step.cardsLeft.length > 0);
-  const cardsLeft = next ? (await deckOf(userId, day)).cards.map(({ card }) => card.id) : [];
+  const cardsLeft = next ? (await loadDeck(userId, day)).cards.map(({ card }) => card.id) : [];
   return steps.map((step) => (step === next && cardsLeft.length > 0 ? { ...step, cardsLeft } : step));
 }
 
-export async function tonightOf(
+export async function loadTonight(
   userId: string,
   now: number,
   day: LocalDay,
@@ -83,7 +83,7 @@ export async function tonightOf(
   };
   const isOver = isAllOver(running);
   const more = isOver && { date: day.date, steps: [...running.steps, ...plan.tonight.map(notBegun)] };
-  const next = isOver ? await planOf(userId, day.end, dayAfter(day), levels) : null;
+  const next = isOver ? await loadPlan(userId, day.end, dayAfter(day), levels) : null;
   return {
     settings,
     plan,
@@ -123,7 +123,7 @@ function idsOf(step: Step): readonly string[] {
 }
 
 /** Fewer minutes are not worth an evening. */
-const leastMinutes = 5;
+const minMinutes = 5;
 
 /**
  * Applies changed settings to an evening that was begun: finished steps stay, and the remaining minutes are planned again. An evening that
@@ -144,6 +144,6 @@ export async function replanTonight(
   );
   const left = Math.round(settings.minutes - spent);
   const without = running.steps.flatMap(({ step, state }) => (state === 'moved' ? idsOf(step) : []));
-  const { plan } = await planOf(userId, now, day, levels, { minutes: Math.max(left, leastMinutes), without });
-  await replaceOpenSteps(userId, day, left < leastMinutes ? [] : plan.tonight, now);
+  const { plan } = await loadPlan(userId, now, day, levels, { minutes: Math.max(left, minMinutes), without });
+  await replaceOpenSteps(userId, day, left < minMinutes ? [] : plan.tonight, now);
 }

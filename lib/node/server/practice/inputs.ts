@@ -6,7 +6,7 @@ import { questionById } from '#lib/node/course/practice/questions.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { designSchema } from '#lib/practice/attack/design-schema.ts';
 import { subjectOf } from '#lib/practice/interview/interview.ts';
-import { longestAnswer } from '#lib/practice/rubric.ts';
+import { maxAnswer } from '#lib/practice/rubric.ts';
 import { action } from '../session/action.ts';
 import { storeTicks } from './attempts.ts';
 import { storeMove } from './interviews.ts';
@@ -17,7 +17,7 @@ export const questionIdSchema = name.refine((id) => questionById(id) !== undefin
 export const textSchema = z
   .string()
   .trim()
-  .max(longestAnswer)
+  .max(maxAnswer)
   .overwrite((given) => given.replace(/[\p{Surrogate}\0]/gu, ' '));
 
 const threat = name.nullable();

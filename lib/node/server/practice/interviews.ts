@@ -17,10 +17,15 @@ import { scoreOf } from '#lib/practice/interview/score.ts';
 import { maxBatch } from '#lib/sync/operation.ts';
 import { bringPointCards } from './point-cards.ts';
 
-type Answer = { readonly id: string; readonly questionId: string; readonly text: string; readonly seconds: number };
+type SpokenAnswer = {
+  readonly id: string;
+  readonly questionId: string;
+  readonly text: string;
+  readonly seconds: number;
+};
 
 /** Returns the attempt's id. A repeat changes nothing. Another answer under a taken id, as after the back button, gets a new id. */
-export async function startInterview(userId: string, answer: Answer, now: number): Promise<string> {
+export async function startInterview(userId: string, answer: SpokenAnswer, now: number): Promise<string> {
   const { questionId, text, seconds } = answer;
   const interview = beginInterview(text, hearAnswer(questionId, text));
   const score = scoreOf(rubricOf(questionId), interview.answer);

@@ -12,10 +12,10 @@ import { deckCards } from '../cards/deck.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
-import { deckOf } from '../plan/due-cards.ts';
+import { loadDeck } from '../plan/due-cards.ts';
 import { storeSettings } from '../plan/plan.ts';
 import { startTonight } from '../plan/tonight.ts';
-import { readinessOf } from '../progress/readiness.ts';
+import { loadReadiness } from '../progress/readiness.ts';
 import { bringPointCards } from './point-cards.ts';
 
 const now = Date.UTC(2026, 2, 2, 19);
@@ -38,7 +38,7 @@ async function newLearner(level: Depth = 'senior'): Promise<string> {
 const miss = async (user: string, points: readonly string[], attempt: string = randomUUID()) =>
   (await transact(user, (tx) => bringPointCards(tx, 'cron', points, attempt, now))).map(({ id }) => id);
 const idsOf = (deck: readonly { readonly card: Card }[] | null) => (deck ?? []).map(({ card }) => card.id);
-const due = async (user: string) => idsOf((await deckOf(user, today)).cards.filter(({ memory }) => memory));
+const due = async (user: string) => idsOf((await loadDeck(user, today)).cards.filter(({ memory }) => memory));
 const know = (user: string, cardId: string) =>
   appendEvent(user, { id: randomUUID(), cardId, kind: 'grade', grade: 4, seenVersion: 'any' }, now);
 
@@ -71,7 +71,7 @@ test('reading brings no such card, and tonight asks a missed point before hundre
   expect((await deckCards(user, today)).filter(({ card }) => card.practice)).toEqual([]);
   await miss(user, ['run-key']);
   await startTonight(user, now, today, []);
-  expect(idsOf((await deckOf(user, today)).cards)[0]).toBe(runKey);
+  expect(idsOf((await loadDeck(user, today)).cards)[0]).toBe(runKey);
   await know(user, runKey);
   expect(await due(user)).not.toContain(runKey);
 });
@@ -89,7 +89,7 @@ test('a guest’s cards move to their account, and one that was set aside stays 
 test('a card counts for the topic of its question once it is graded', async () => {
   const user = await newLearner();
   const recalled = async () => {
-    const { rows } = await readinessOf(user, interviewCourse('senior'), now, today);
+    const { rows } = await loadReadiness(user, interviewCourse('senior'), now, today);
     return rows.find(({ id }) => id === 'scheduled-jobs')!.recalled;
   };
   const before = await recalled();

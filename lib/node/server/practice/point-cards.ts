@@ -9,7 +9,7 @@ import { findDepth } from '#lib/node/store/plans.ts';
 import { bringCards } from '../cards/reviews.ts';
 
 /** More would let one weak answer fill the next review. */
-const mostCards = 3;
+const maxCards = 3;
 
 /**
  * Adds the cards of the heaviest missed points that the learner's level expects to today's review, and returns them. Repeating it adds
@@ -26,7 +26,7 @@ export async function bringPointCards(
   const cards = (questionById(questionId)?.points ?? [])
     .filter(({ id, level }) => pointIds.includes(id) && !isBeyond(level, depth))
     .sort((one, two) => two.weight - one.weight || depths.indexOf(one.level) - depths.indexOf(two.level))
-    .slice(0, mostCards)
+    .slice(0, maxCards)
     .map((point) => pointCard(questionId, point));
   await bringCards(
     tx,

@@ -10,10 +10,10 @@ import type { Given, Quiz, QuizKind } from '#lib/quiz/quiz.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
-import { deckOf, dueCount } from '../plan/due-cards.ts';
+import { dueCount, loadDeck } from '../plan/due-cards.ts';
 import { resultsByQuestion, storeAttempt, storeTicks } from '../practice/attempts.ts';
 import { answersWithSureness, newestAnswers, storeAnswer } from '../quiz/quiz-answers.ts';
-import { countsOf, isReturning, keptCards, readSlugs } from './progress.ts';
+import { isReturning, keptCards, loadCounts, readSlugs } from './progress.ts';
 
 const day = 86_400_000;
 const now = Date.UTC(2026, 2, 1, 9);
@@ -142,7 +142,7 @@ describe('an answer to a quiz question', () => {
 test('an account counts each question answered once, every attempt, and what is due', async () => {
   const user = await site.newUser();
   const today = dayAt(now, 'UTC');
-  expect(await countsOf(user, today)).toEqual({ inDeck: 0, due: 0, read: 0, answered: 0, attempts: 0 });
+  expect(await loadCounts(user, today)).toEqual({ inDeck: 0, due: 0, read: 0, answered: 0, attempts: 0 });
   const quiz = ofKind('single');
   for (const given of [wrong(quiz), right(quiz)]) await storeAnswer(user, answer(quiz, given), now);
   for (const id of [randomUUID(), randomUUID()]) {
@@ -152,7 +152,7 @@ test('an account counts each question answered once, every attempt, and what is 
   const { length } = allCards().filter((card) => card.lesson === 'seat-14a');
   // Both attempts missed the same points, which became three cards.
   const cards = length + 3;
-  expect(await countsOf(user, today)).toEqual({ inDeck: cards, due: cards, read: 1, answered: 1, attempts: 2 });
+  expect(await loadCounts(user, today)).toEqual({ inDeck: cards, due: cards, read: 1, answered: 1, attempts: 2 });
 });
 
 test('a learner is returning once they have done more than keep a card, or some time after that card', async () => {
@@ -174,12 +174,12 @@ describe('two users', () => {
   const readAll = async (user: string) => ({
     read: await readSlugs(user),
     kept: await keptCards(user),
-    deck: await deckOf(user, dayAt(now + 400 * day, 'UTC')),
+    deck: await loadDeck(user, dayAt(now + 400 * day, 'UTC')),
     due: await dueCount(user, dayAt(now + 400 * day, 'UTC')),
     answers: [await newestAnswers(user), await newestAnswers(user, [quiz.id])],
     attempts: await listAttempts(user, 'booking'),
     resultsByQuestion: await resultsByQuestion(user),
-    counts: await countsOf(user, dayAt(now + 400 * day, 'UTC')),
+    counts: await loadCounts(user, dayAt(now + 400 * day, 'UTC')),
   });
 
   /** Does everything that a learner can do, and returns the ids. */

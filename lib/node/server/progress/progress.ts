@@ -8,7 +8,7 @@ import { findLessonsRead } from '#lib/node/store/lessons-read.ts';
 import { listPredictions } from '#lib/node/store/predictions.ts';
 import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { hasEvents } from '#lib/node/store/review-log.ts';
-import { deckOf } from '../plan/due-cards.ts';
+import { loadDeck } from '../plan/due-cards.ts';
 import { newestAnswers } from '../quiz/quiz-answers.ts';
 
 export const readSlugs = async (userId: string): Promise<readonly string[]> => [
@@ -43,9 +43,9 @@ export type Counts = {
   readonly attempts: number;
 };
 
-export async function countsOf(userId: string, today: LocalDay): Promise<Counts> {
+export async function loadCounts(userId: string, today: LocalDay): Promise<Counts> {
   const [deck, read, answers, attempts] = await Promise.all([
-    deckOf(userId, today),
+    loadDeck(userId, today),
     findLessonsRead(userId),
     newestAnswers(userId),
     listScores(userId),

@@ -10,7 +10,7 @@ import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
 import { storeAttempt, storeTicks } from '../practice/attempts.ts';
 import { storeAnswer } from '../quiz/quiz-answers.ts';
-import { readinessOf } from './readiness.ts';
+import { loadReadiness } from './readiness.ts';
 
 const day = 86_400_000;
 const now = Date.UTC(2026, 11, 18, 20);
@@ -30,7 +30,7 @@ const course: Course = {
     },
   ],
 };
-const at = (user: string, time = now) => readinessOf(user, course, time, dayAt(time, 'UTC'));
+const at = (user: string, time = now) => loadReadiness(user, course, time, dayAt(time, 'UTC'));
 
 let site: Site;
 beforeAll(async () => {

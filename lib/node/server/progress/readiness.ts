@@ -24,7 +24,7 @@ export type ReadinessNow = Readiness & {
   readonly interview: string | null;
 };
 
-export async function readinessOf(userId: string, course: Course, now: number, day: LocalDay): Promise<ReadinessNow> {
+export async function loadReadiness(userId: string, course: Course, now: number, day: LocalDay): Promise<ReadinessNow> {
   const [settings, cards, answers, said, read, due] = await Promise.all([
     findSettings(userId),
     cardsDone(userId),

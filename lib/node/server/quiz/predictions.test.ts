@@ -10,7 +10,7 @@ import { signUp } from '../account/account.ts';
 import { mergeGuest } from '../account/merge-guest.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
-import { deckOf } from '../plan/due-cards.ts';
+import { loadDeck } from '../plan/due-cards.ts';
 import { type NewPrediction, storePrediction } from './predictions.ts';
 
 const day = 86_400_000;
@@ -67,7 +67,7 @@ describe('certain and wrong', () => {
     );
     const { brought } = (await storePrediction(user, wrong(), now)) as { brought: number };
     expect(brought).toBe(lesson.cards.length);
-    const { cards } = await deckOf(user, dayOf(now + 1));
+    const { cards } = await loadDeck(user, dayOf(now + 1));
     expect(cards.map(({ card }) => card.lesson)).toEqual([...lesson.cards.map(() => lesson.slug), elsewhere.lesson]);
     expect(cards.map(({ front }) => front === true)).toEqual([...lesson.cards.map(() => true), false]);
   });
@@ -76,7 +76,7 @@ describe('certain and wrong', () => {
     const user = await site.newUser();
     const card = lesson.cards[0]!;
     const graded = async (at: number) => {
-      const seen = (await deckOf(user, dayOf(at + 400 * day))).cards.find((one) => one.card.id === card.id);
+      const seen = (await loadDeck(user, dayOf(at + 400 * day))).cards.find((one) => one.card.id === card.id);
       return appendEvent(
         user,
         { id: randomUUID(), cardId: card.id, kind: 'grade', grade: 4, seenVersion: seen?.version ?? 0 },
@@ -84,10 +84,10 @@ describe('certain and wrong', () => {
       );
     };
     expect(await graded(now - day)).toMatchObject({ kind: 'saved' });
-    expect((await deckOf(user, dayOf(now))).cards).toEqual([]);
+    expect((await loadDeck(user, dayOf(now))).cards).toEqual([]);
     await storePrediction(user, wrong(), now);
     const inFront = async (at: number) =>
-      (await deckOf(user, dayOf(at))).cards.filter(({ front }) => front).map((one) => one.card.id);
+      (await loadDeck(user, dayOf(at))).cards.filter(({ front }) => front).map((one) => one.card.id);
     expect(await inFront(now + 1)).toContain(card.id);
     expect(await graded(now + 2)).toMatchObject({ kind: 'saved' });
     expect(await inFront(now + 400 * day)).not.toContain(card.id);
@@ -101,14 +101,14 @@ describe('certain and wrong', () => {
   ] as const)('%s brings nothing', async (_name, part) => {
     const user = await site.newUser();
     expect(await storePrediction(user, { ...wrong(), ...part }, now)).toMatchObject({ kind: 'saved', brought: 0 });
-    expect((await deckOf(user, dayOf(now + 1))).cards).toEqual([]);
+    expect((await loadDeck(user, dayOf(now + 1))).cards).toEqual([]);
   });
 
   test('saves a prediction about a demo that the course no longer asks about, but brings no cards', async () => {
     const user = await site.newUser();
     const gone = { ...wrong(), demo: 'no-such-demo' };
     expect(await storePrediction(user, gone, now)).toEqual({ kind: 'saved', correct: false, brought: 0 });
-    expect((await deckOf(user, dayOf(now + 1))).cards).toEqual([]);
+    expect((await loadDeck(user, dayOf(now + 1))).cards).toEqual([]);
   });
 });
 
@@ -120,7 +120,7 @@ test('a guest keeps predictions when they sign in to an account', async () => {
   await storePrediction(guest, wrong(), now);
   await mergeGuest(guest, account);
   expect(await listPredictions(account)).toHaveLength(1);
-  const { cards } = await deckOf(account, dayOf(now + 1));
+  const { cards } = await loadDeck(account, dayOf(now + 1));
   expect(cards.every(({ card, front }) => cardById(card.id)?.lesson === lesson.slug && front === true)).toBe(true);
   expect(cards).toHaveLength(lesson.cards.length);
 });

@@ -14,7 +14,7 @@ type AnswerResult =
 
 type KeptAnswer = { readonly quizId: string; readonly given: Given; readonly correct: boolean };
 
-type Answer = {
+type GivenAnswer = {
   readonly id: string;
   readonly quizId: string;
   readonly given: Given;
@@ -31,7 +31,7 @@ const judgeByText: Judge = (quizId, given) => {
 
 /** Why this answer cannot be saved, or null. Checks only the course, not the database. */
 export function answerFault(
-  { quizId, given }: Answer,
+  { quizId, given }: GivenAnswer,
   judge = judgeByText,
 ): Exclude<AnswerResult, { kind: 'saved' }> | null {
   const judged = judge(quizId, given);
@@ -42,7 +42,7 @@ export function answerFault(
 /** Saves an answer. The client makes the `id`; repeating it changes nothing. */
 export async function storeAnswer(
   userId: string,
-  input: Answer,
+  input: GivenAnswer,
   now: number,
   judge = judgeByText,
 ): Promise<AnswerResult> {

@@ -18,11 +18,11 @@ export function isFromThisSite({ headers }: PlainRequest): boolean {
 }
 
 /** Null as soon as the body is too long. */
-export async function textOf({ body }: PlainRequest, mostBytes: number): Promise<string | null> {
+export async function readBody({ body }: PlainRequest, maxBytes: number): Promise<string | null> {
   // Leaving a `for await` early would close the connection before the refusal is sent.
   const parts = (body as AsyncIterable<Uint8Array> | null)?.[Symbol.asyncIterator]();
   const chunks: Uint8Array[] = [];
-  for (let bytes = 0; bytes <= mostBytes; ) {
+  for (let bytes = 0; bytes <= maxBytes; ) {
     const chunk = (await parts?.next())?.value;
     if (!chunk) return Buffer.concat(chunks).toString();
     chunks.push(chunk);
@@ -38,12 +38,12 @@ const refusal = (status: number, message: string): Response =>
 export async function postedJson<S extends z.ZodType>(
   request: PlainRequest,
   schema: S,
-  mostBytes: number,
+  maxBytes: number,
 ): Promise<z.output<S> | Response> {
   if (!isFromThisSite(request)) return refusal(403, 'The request comes from another site.');
   try {
-    const text = await textOf(request, mostBytes);
-    return text === null ? refusal(413, `The body is longer than ${mostBytes} bytes.`) : schema.parse(JSON.parse(text));
+    const text = await readBody(request, maxBytes);
+    return text === null ? refusal(413, `The body is longer than ${maxBytes} bytes.`) : schema.parse(JSON.parse(text));
   } catch {
     return refusal(400, 'The body is not the JSON that this address expects.');
   }

@@ -37,6 +37,9 @@ export function action<S extends z.ZodType, R, F = never>(
 export function refuseOthers(
   { viewerId }: { viewerId: string },
   who: Viewer | null,
-): { readonly kind: 'somebody-else' } | null {
-  return viewerId === visitorId || viewerId === who?.id ? null : { kind: 'somebody-else' };
+): { readonly kind: 'wrong-user' } | null {
+  return viewerId === visitorId || viewerId === who?.id ? null : { kind: 'wrong-user' };
 }
+
+/** Released routes have this name for `wrong-user`. */
+export const wrongUserResponse = (): Response => Response.json({ kind: 'somebody-else' });

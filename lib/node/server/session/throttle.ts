@@ -9,7 +9,7 @@ export type Throttle = {
   clear(key: string): void;
 };
 
-const mostKeys = 10_000;
+const maxKeys = 10_000;
 
 export function makeThrottle(windowMs: number): Throttle {
   const tries = new Map<string, number[]>();
@@ -20,7 +20,7 @@ export function makeThrottle(windowMs: number): Throttle {
       if (recent.length >= allowed) return false;
       tries.delete(key);
       // Limit memory by dropping the key whose last try is oldest.
-      if (tries.size >= mostKeys) tries.delete(tries.keys().next().value ?? '');
+      if (tries.size >= maxKeys) tries.delete(tries.keys().next().value ?? '');
       tries.set(key, [...recent, now]);
       return true;
     },

@@ -16,7 +16,7 @@ export type Viewer = {
 };
 
 /** Null if the user is deleted, or has ended this session. */
-export async function userOf(of: Session | null): Promise<Viewer | null> {
+export async function findViewer(of: Session | null): Promise<Viewer | null> {
   const user = of && (await findProfile(of.userId));
   if (!of || !user) return null;
   const { sessionVersion, ...profile } = user;
@@ -26,7 +26,7 @@ export async function userOf(of: Session | null): Promise<Viewer | null> {
 }
 
 /** The viewer of this request, or null for a visitor who has not saved anything yet. */
-export const viewer = cache(async (): Promise<Viewer | null> => userOf(await session()));
+export const viewer = cache(async (): Promise<Viewer | null> => findViewer(await session()));
 
 /** Fails the whole request, which the front answers with 429. The browser keeps its work, as after any failure. */
 function refuseGuest(): never {

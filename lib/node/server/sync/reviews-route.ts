@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { maxBatch } from '#lib/sync/operation.ts';
 import { type PlainRequest, postedJson } from '../request/posted-json.ts';
 import { thisRequest } from '../request/this-request.ts';
-import { refuseOthers } from '../session/action.ts';
+import { refuseOthers, wrongUserResponse } from '../session/action.ts';
 import { renewSession } from '../session/session.ts';
 import { viewer } from '../session/viewer.ts';
 import { saveOperation } from './save-operation.ts';
@@ -21,8 +21,7 @@ export async function saveOperations(request: PlainRequest): Promise<Response> {
   const posted = await postedJson(request, batch, maxBatch.bytes);
   if (posted instanceof Response) return posted;
   const who = await viewer();
-  const refused = refuseOthers(posted, who);
-  if (refused) return Response.json(refused);
+  if (refuseOthers(posted, who)) return wrongUserResponse();
   if (who) await renewSession(Date.now());
   const context = thisRequest();
   if (context) context.guestKey = posted.guestKey;

@@ -17,10 +17,10 @@ const work = z.object({ ...stamp, kind: z.string(), input: z.looseObject({}) });
 const operationSchema = review.or(work);
 
 /** A session ends after half a year without a visit, so an older time most likely comes from a wrong clock. */
-const longestWaitMs = 180 * 86_400_000;
+const maxWaitMs = 180 * 86_400_000;
 
 const clampTime = (at: number | undefined, now: number): number =>
-  at === undefined || at > now || at < now - longestWaitMs ? now : at;
+  at === undefined || at > now || at < now - maxWaitMs ? now : at;
 
 export async function saveOperation(
   who: Viewer | null,

@@ -20,14 +20,14 @@ import { openSite, type Site } from '../../fresh-site.fixture.ts';
 import { ownCardId } from '../cards.ts';
 import { appendEvent } from '../reviews.ts';
 import { importFile } from './import.fixture.ts';
-import { mostUploads } from './import.ts';
+import { maxUploads } from './import.ts';
 
 // Starting a process for each file would take most of the time.
 vi.mock('#lib/node/anki/reader/process.ts', () => ({
   readInProcess: async (job: Parameters<typeof readFile>[0]) => readFile(job),
 }));
 // Small limits are quicker to reach.
-vi.mock('#lib/cards/own-card.ts', async (original) => ({ ...(await original()), mostOwnCards: 300 }));
+vi.mock('#lib/cards/own-card.ts', async (original) => ({ ...(await original()), maxOwnCards: 300 }));
 
 Object.assign(largest, { file: 2, allMedia: 1 });
 
@@ -136,7 +136,7 @@ test('others get the database between batches, and a stopped import goes on in o
 
 test('too many uploads at once are refused', async () => {
   const results = await Promise.all(
-    Array.from({ length: mostUploads + 1 }, () => importFile(userId, Buffer.from('x,y'))),
+    Array.from({ length: maxUploads + 1 }, () => importFile(userId, Buffer.from('x,y'))),
   );
   expect(results.filter(({ kind }) => kind === 'refused')).toMatchObject([
     { message: expect.stringContaining('busy') },

@@ -4,7 +4,7 @@ import 'server-only';
 import { mkdtemp, open, readFile, rm } from 'node:fs/promises';
 import os from 'node:os';
 import { fileTooLarge, type ImportReport, type ImportResult, largest, megabyte, refused } from '#lib/cards/import.ts';
-import { mostOwnCards } from '#lib/cards/own-card.ts';
+import { maxOwnCards } from '#lib/cards/own-card.ts';
 import type { FileNote } from '#lib/node/anki/read/file-note.ts';
 import { type Job, pathIn, type Read } from '#lib/node/anki/reader/job.ts';
 import { readInProcess } from '#lib/node/anki/reader/process.ts';
@@ -25,7 +25,7 @@ export type Upload = Omit<Job, 'folder'> & {
   readonly signal?: AbortSignal;
 };
 
-export const mostUploads = 8;
+export const maxUploads = 8;
 let uploads = 0;
 const inTurn = makeMutex();
 
@@ -45,7 +45,7 @@ async function saveUpload(body: Upload['body'], path: string): Promise<boolean> 
   }
 }
 
-const roomFor = async (owner: Owner): Promise<number> => mostOwnCards - (await countOwnCards(owner));
+const roomFor = async (owner: Owner): Promise<number> => maxOwnCards - (await countOwnCards(owner));
 
 async function takeCards(job: Job, { batches, ...read }: Read, upload: Upload): Promise<ImportResult> {
   const { write, now } = upload;
@@ -80,7 +80,7 @@ async function importIn(folder: string, upload: Upload): Promise<ImportResult> {
 }
 
 export async function importUpload(upload: Upload): Promise<ImportResult> {
-  if (uploads >= mostUploads) return refused('The server is busy with other imports. Try again in a minute.');
+  if (uploads >= maxUploads) return refused('The server is busy with other imports. Try again in a minute.');
   uploads += 1;
   try {
     const folder = await mkdtemp(`${os.tmpdir()}/fencepost-import-`);

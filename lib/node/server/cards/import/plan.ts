@@ -4,7 +4,7 @@ import type { Card } from '#lib/cards/card.ts';
 import { plainQuestion } from '#lib/cards/gaps.ts';
 import { type ImportReport, leaveOut, mediaIn } from '#lib/cards/import.ts';
 import { aboutCard } from '#lib/cards/note.ts';
-import { cardGaps, mostOwnCards } from '#lib/cards/own-card.ts';
+import { cardGaps, maxOwnCards } from '#lib/cards/own-card.ts';
 import type { CardEvent, Rules } from '#lib/cards/schedule/fold.ts';
 import { type FileNote, positionOf } from '#lib/node/anki/read/file-note.ts';
 import { newGrades, otherEvents } from '#lib/node/anki/read/merge.ts';
@@ -139,7 +139,7 @@ function planOwnText(note: FileNote, context: Context): void {
   const rows = rowsOf(note, here[0], run);
   if (rows.length - here.length > Math.max(0, run.room)) {
     for (const _ of rows)
-      leaveOut(run.report.skipped, `Over your limit of ${mostOwnCards.toLocaleString('en')} cards`, nameOf(note));
+      leaveOut(run.report.skipped, `Over your limit of ${maxOwnCards.toLocaleString('en')} cards`, nameOf(note));
     return;
   }
   run.room -= rows.length - here.length;

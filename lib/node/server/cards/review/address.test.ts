@@ -4,13 +4,13 @@ import { expect, test } from 'vitest';
 import { cardKinds, depths } from '#lib/cards/card.ts';
 import { type Choice, origins, states } from '#lib/cards/deck/choice.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
-import { fromAddress, listAddress, mostLetters, studyAddress } from './address.ts';
+import { fromAddress, listAddress, maxLetters, studyAddress } from './address.ts';
 
 const queryOf = (address: string) => Object.fromEntries(new URL(address, 'http://localhost').searchParams);
 
 const choice: fc.Arbitrary<Choice> = fc.record(
   {
-    words: fc.string({ minLength: 1, maxLength: mostLetters }).filter((words) => words === words.trim()),
+    words: fc.string({ minLength: 1, maxLength: maxLetters }).filter((words) => words === words.trim()),
     lesson: fc.constantFrom(...allLessons().map(({ slug }) => slug)),
     kind: fc.constantFrom(...cardKinds),
     depth: fc.constantFrom(...depths),
@@ -51,7 +51,7 @@ test.each([
   { tag: 'x'.repeat(201) },
   { state: 'asleep' },
   { of: 'none' },
-  { q: 'x'.repeat(mostLetters + 1) },
+  { q: 'x'.repeat(maxLetters + 1) },
   { state: ['due', 'new'] },
   { q: ['a', 'b'] },
 ])('%o cannot be followed, and the reason is a sentence', (query) => {

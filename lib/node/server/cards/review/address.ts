@@ -4,6 +4,6 @@ import { type Asked, askedIn } from '#lib/cards/deck/choice-address.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import type { Query } from '#lib/query.ts';
 
-export { listAddress, mostLetters, studyAddress } from '#lib/cards/deck/choice-address.ts';
+export { listAddress, maxLetters, studyAddress } from '#lib/cards/deck/choice-address.ts';
 
 export const fromAddress = (query: Query): Asked => askedIn(query, (slug) => lessonBySlug(slug) !== undefined);

@@ -22,7 +22,7 @@ function backingFor(card: Card): Backing {
 
 type Extras = Required<Pick<SessionProps, 'backings' | 'faces' | 'lessonTitles' | 'paragraphs' | 'notes' | 'weights'>>;
 
-export async function extrasOf(userId: string, queued: SessionProps['cards']): Promise<Extras> {
+export async function loadExtras(userId: string, queued: SessionProps['cards']): Promise<Extras> {
   const cards = queued.map(({ card }) => card);
   const abouts = cards.map(({ id }) => aboutCard(id));
   return {

@@ -5,14 +5,14 @@ import { recallTable } from '#lib/node/course/cards.ts';
 import type { Query } from '#lib/query.ts';
 import { viewer } from '../../session/viewer.ts';
 import { learnerDay } from '../../session/zone.ts';
-import { extrasOf } from './card-extras.ts';
-import { studyOf } from './study.ts';
+import { loadExtras } from './card-extras.ts';
+import { loadStudy } from './study.ts';
 
 export async function reviewData(query: Query): Promise<ReviewData> {
   const who = await viewer();
   const now = Date.now();
   const today = await learnerDay(now);
-  const study = who && (await studyOf(who.id, query, today));
+  const study = who && (await loadStudy(who.id, query, today));
   if (!who || !study?.inDeck) return { kind: 'empty', starter: recallTable().map(({ id }) => id) };
-  return { kind: 'cards', viewerId: who.id, now, today, ...study, ...(await extrasOf(who.id, study.cards)) };
+  return { kind: 'cards', viewerId: who.id, now, today, ...study, ...(await loadExtras(who.id, study.cards)) };
 }

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
 import { storeLessonRead } from '../../lessons/reading.ts';
 import { startSession } from '../../session/session.ts';
-import { loadStudy } from './study-route.ts';
+import { sendStudy } from './study-route.ts';
 
 let site: Site;
 beforeAll(async () => {
@@ -10,7 +10,7 @@ beforeAll(async () => {
 });
 afterAll(() => site.close());
 
-const get = (query = ''): Promise<Response> => loadStudy(new Request(`http://localhost/api/study?${query}`));
+const get = (query = ''): Promise<Response> => sendStudy(new Request(`http://localhost/api/study?${query}`));
 
 test('a visitor gets an empty deck and does not become a guest', async () => {
   const response = await get();

@@ -4,7 +4,7 @@ import type { PlainRequest } from '../../request/posted-json.ts';
 import { reviewData } from './review-data.ts';
 
 /** GET /api/study: the cards for /review with the same query. Never makes a guest. */
-export async function loadStudy(request: PlainRequest): Promise<Response> {
+export async function sendStudy(request: PlainRequest): Promise<Response> {
   const data = await reviewData(parse(new URL(request.url).search.slice(1)));
   return Response.json(data, { headers: { 'Cache-Control': 'private, no-store' } });
 }

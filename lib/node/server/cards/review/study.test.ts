@@ -6,9 +6,9 @@ import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
 import { storeLessonRead } from '../../lessons/reading.ts';
-import { deckOf } from '../../plan/due-cards.ts';
+import { loadDeck } from '../../plan/due-cards.ts';
 import { appendEvent, type NewEvent } from '../reviews.ts';
-import { studyOf } from './study.ts';
+import { loadStudy } from './study.ts';
 
 const day = 86_400_000;
 const now = Date.UTC(2026, 2, 1, 9);
@@ -27,14 +27,14 @@ const easy = (userId: string, cardId: string, at = now) =>
   appendEvent(userId, { id: randomUUID(), cardId, seenVersion: 'any', kind: 'grade', grade: 4 }, at);
 const put = (userId: string, kind: Exclude<NewEvent['kind'], 'grade'>, cardId: string) =>
   appendEvent(userId, { id: randomUUID(), cardId, seenVersion: 'any', kind }, now);
-const ids = ({ cards }: Awaited<ReturnType<typeof studyOf>>) => cards.map(({ card }) => card.id);
+const ids = ({ cards }: Awaited<ReturnType<typeof loadStudy>>) => cards.map(({ card }) => card.id);
 
 test('a review without a choice has the due cards, and no others', async () => {
   const user = await site.newUser();
   await storeLessonRead(user, slug, now);
   await easy(user, first);
-  expect(await studyOf(user, {}, today)).toEqual({
-    ...(await deckOf(user, today)),
+  expect(await loadStudy(user, {}, today)).toEqual({
+    ...(await loadDeck(user, today)),
     key: 'due',
     chosen: null,
     trouble: null,
@@ -47,7 +47,7 @@ test('a review of a choice has its due cards, then new ones, then those not yet 
   await easy(user, first, now - day);
   await easy(user, second, now - 400 * day);
   await easy(user, elsewhere.id, now - 400 * day);
-  const study = await studyOf(user, { lesson: slug }, today);
+  const study = await loadStudy(user, { lesson: slug }, today);
   const fresh = cards.map(({ id }) => id).filter((id) => id !== first && id !== second);
   expect(ids(study)).toEqual([second, ...fresh, first]);
   expect(study.cards.map(({ ahead }) => ahead === true)).toEqual(ids(study).map((id) => id === first));
@@ -64,20 +64,20 @@ test('a review never has a card that is not in the deck or is set aside, whateve
   await easy(user, first);
   await easy(user, second);
   await put(user, 'aside', second);
-  expect(ids(await studyOf(user, { lesson: slug }, today))).toEqual([first]);
-  expect(ids(await studyOf(user, { of: 'all' }, today))).toEqual([first]);
-  expect(await studyOf(user, { lesson: elsewhere.lesson }, today)).toMatchObject({
+  expect(ids(await loadStudy(user, { lesson: slug }, today))).toEqual([first]);
+  expect(ids(await loadStudy(user, { of: 'all' }, today))).toEqual([first]);
+  expect(await loadStudy(user, { lesson: elsewhere.lesson }, today)).toMatchObject({
     cards: [],
     chosen: null,
     trouble: 'No cards in your deck match this link.',
   });
-  expect(await studyOf(user, { state: 'aside' }, today)).toMatchObject({ cards: [], chosen: null });
+  expect(await loadStudy(user, { state: 'aside' }, today)).toMatchObject({ cards: [], chosen: null });
 });
 
 test('a review has at most fifty cards, and says how many there are', async () => {
   const user = await site.newUser();
   for (const lesson of allLessons()) await storeLessonRead(user, lesson.slug, now);
-  const study = await studyOf(user, { of: 'all' }, today);
+  const study = await loadStudy(user, { of: 'all' }, today);
   expect(study.cards.length).toBe(50);
   expect(study.chosen?.total).toBe(allCards().length);
 });
@@ -87,31 +87,31 @@ test.each([{ lesson: 'nowhere' }, { state: ['a', 'b'] }, { kind: '<script>' }])(
   async (query) => {
     const user = await site.newUser();
     await put(user, 'bring', third);
-    const study = await studyOf(user, query, today);
+    const study = await loadStudy(user, query, today);
     expect(ids(study)).toEqual([third]);
     expect(study).toMatchObject({ chosen: null, trouble: expect.stringMatching(/\.$/) });
     // The message disappears when the learner leaves the address.
-    expect(study.key).not.toBe((await studyOf(user, {}, today)).key);
+    expect(study.key).not.toBe((await loadStudy(user, {}, today)).key);
   },
 );
 
 test('a review stays the same session while its cards are graded, even if no card of the choice is left', async () => {
   const user = await site.newUser();
   await easy(user, first, now - 400 * day);
-  const before = await studyOf(user, { state: 'due' }, today);
+  const before = await loadStudy(user, { state: 'due' }, today);
   expect(ids(before)).toEqual([first]);
   await easy(user, first);
-  const after = await studyOf(user, { state: 'due' }, today);
+  const after = await loadStudy(user, { state: 'due' }, today);
   expect(ids(after)).toEqual([]);
   expect(after.key).toBe(before.key);
-  expect((await studyOf(user, {}, today)).key).not.toBe(before.key);
+  expect((await loadStudy(user, {}, today)).key).not.toBe(before.key);
 });
 
 test('a choice changes no data', async () => {
   const user = await site.newUser();
   await easy(user, first);
   const before = await site.everything();
-  await studyOf(user, { lesson: slug }, today);
-  await studyOf(user, { lesson: elsewhere.lesson }, today);
+  await loadStudy(user, { lesson: slug }, today);
+  await loadStudy(user, { lesson: elsewhere.lesson }, today);
   expect(await site.everything()).toEqual(before);
 });

@@ -5,14 +5,14 @@ import { upToIn } from '#lib/cards/schedule/review.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import type { Query } from '#lib/query.ts';
-import { deckOf } from '../../plan/due-cards.ts';
+import { loadDeck } from '../../plan/due-cards.ts';
 import { deckCards } from '../deck.ts';
 import { fromAddress } from './address.ts';
 
-export async function studyOf(userId: string, query: Query, today: LocalDay): Promise<Study> {
+export async function loadStudy(userId: string, query: Query, today: LocalDay): Promise<Study> {
   const asked = fromAddress(query);
   const upTo = upToIn(query.more);
-  const due = await deckOf(userId, today, upTo);
+  const due = await loadDeck(userId, today, upTo);
   if (asked.kind !== 'choice') return dueStudy(due, asked, upTo);
   const { choice } = asked;
   const deck = await deckCards(userId, today, { lesson: choice.lesson });

@@ -7,13 +7,13 @@ import { allSeries } from './history.ts';
 import { betterWeights } from './search.ts';
 import { storeFit } from './store.ts';
 
-const mostAtOnce = 2;
+const maxAtOnce = 2;
 /** The learners whose parameters are being changed. One process serves the site. */
 const running = new Set<string>();
 
 /** Refuses instead of queueing, so that presses cannot pile up. */
 async function unlessBusy(userId: string, work: () => Promise<FitResult>): Promise<FitResult> {
-  if (running.has(userId) || running.size >= mostAtOnce) return { kind: 'busy' };
+  if (running.has(userId) || running.size >= maxAtOnce) return { kind: 'busy' };
   running.add(userId);
   return work().finally(() => running.delete(userId));
 }

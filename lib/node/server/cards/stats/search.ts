@@ -12,7 +12,7 @@ import {
   compare,
   cutoffOf,
   type FitRefusal,
-  fewestReviews,
+  minReviews,
   type TrainingSet,
   type Trial,
   trainingSet,
@@ -23,15 +23,15 @@ import { reviewCount, type Series } from '#lib/cards/stats/series.ts';
 type Trained = { readonly kind: 'trained'; readonly weights: readonly number[] };
 type InUse = { readonly weights: Weights; readonly at: number } | null;
 
-const longestTrainingMs = 60_000;
-const longestTurnMs = 10;
+const maxTrainingMs = 60_000;
+const maxTurnMs = 10;
 const trainerOutput = z.array(z.number()).length(21).nullable();
 
 /** The weights are clamped as the scheduler clamps them. */
 export async function train(set: TrainingSet): Promise<Trained | FitRefusal> {
   const script = path.join(/* turbopackIgnore: true */ process.cwd(), 'dist', 'trainer.js');
   try {
-    const run = promisify(execFile)(process.execPath, [script], { timeout: longestTrainingMs });
+    const run = promisify(execFile)(process.execPath, [script], { timeout: maxTrainingMs });
     // The pipe breaks if the trainer dies early, which `run` reports.
     run.child.stdin?.on('error', () => {}).end(JSON.stringify(set));
     const weights = trainerOutput.parse(JSON.parse((await run).stdout));
@@ -47,7 +47,7 @@ async function replay(all: readonly Series[], weights: Weights): Promise<readonl
   let turnStart = performance.now();
   for (const series of all) {
     trials.push(trialsOf(series, weights));
-    if (performance.now() - turnStart < longestTurnMs) continue;
+    if (performance.now() - turnStart < maxTurnMs) continue;
     await setImmediate();
     turnStart = performance.now();
   }
@@ -58,7 +58,7 @@ export async function betterWeights(
   all: readonly Series[],
   inUse: InUse,
 ): Promise<(Trained & Comparison) | FitRefusal> {
-  if (reviewCount(all) < fewestReviews) return { kind: 'too-few' };
+  if (reviewCount(all) < minReviews) return { kind: 'too-few' };
   const before = await replay(all, inUse?.weights ?? null);
   const cutoff = cutoffOf(before, inUse?.at ?? null);
   if (cutoff === null) return { kind: 'too-few-spaced' };

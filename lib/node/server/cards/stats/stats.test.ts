@@ -12,7 +12,7 @@ import { storeSettings } from '../../plan/plan.ts';
 import { storeEvents } from '../card-log.ts';
 import { appendEvent } from '../reviews.ts';
 import { allSeries, cardHistory } from './history.ts';
-import { statisticsOf } from './stats.ts';
+import { loadStatistics } from './stats.ts';
 
 const day = 86_400_000;
 const now = Date.UTC(2027, 0, 20, 20);
@@ -63,7 +63,7 @@ test('the forecast of a backlog is what the review then asks, evening by evening
   const userId = await site.newUser();
   for (const id of cardIds.slice(0, 160)) await importCard(userId, id, now - 5 * day);
   await importCard(userId, cardIds[160]!, today.end + 3 * day);
-  const { forecast } = (await statisticsOf(userId, today))!;
+  const { forecast } = (await loadStatistics(userId, today))!;
   const asked = [await dueCount(userId, today), await dueCount(userId, dayAt(now + day, today.zone))];
   expect(forecast.counts.slice(0, 6)).toEqual([...asked, 10, 0, 1, 0]);
   expect(forecast.isSharedOut).toBe(true);
@@ -73,18 +73,18 @@ test('the forecast of a backlog is what the review then asks, evening by evening
     { interview: '2027-02-10', minutes: 25, level: 'senior', zone: today.zone, kept: [] },
     now,
   );
-  const planned = (await statisticsOf(userId, today))!.forecast.counts[1];
+  const planned = (await loadStatistics(userId, today))!.forecast.counts[1];
   expect(planned).toBeGreaterThan(0);
   expect(planned).toBeLessThan(asked[1]!);
 });
 
 test('cards that are set aside or gone from the course are neither forecast nor hardest', async () => {
   const userId = await site.newUser();
-  expect(await statisticsOf(userId, today)).toBeNull();
+  expect(await loadStatistics(userId, today)).toBeNull();
   for (const [lapses, id] of [...cardIds.slice(0, 4), 'retired'].entries())
     await importCard(userId, id, now + day, lapses);
   await appendEvent(userId, { id: randomUUID(), cardId: cardIds[3]!, seenVersion: 'any', kind: 'aside' }, now);
-  const { forecast, hardest } = (await statisticsOf(userId, today))!;
+  const { forecast, hardest } = (await loadStatistics(userId, today))!;
   expect([forecast.counts[1], forecast.isSharedOut]).toEqual([3, false]);
   expect(hardest.map(({ card }) => card.id)).toEqual([cardIds[2], cardIds[1]]);
 });

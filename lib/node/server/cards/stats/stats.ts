@@ -14,7 +14,7 @@ import { findAllStates } from '#lib/node/store/card-states.ts';
 import { findFit } from '#lib/node/store/fits.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { dayPlan } from '../../plan/day-plan.ts';
-import { todayOf } from '../../plan/due-cards.ts';
+import { loadToday } from '../../plan/due-cards.ts';
 import { findCard } from '../cards.ts';
 import { allSeries } from './history.ts';
 
@@ -39,7 +39,7 @@ async function seenCards(userId: string): Promise<readonly Seen[]> {
 }
 
 async function forecastFor(userId: string, seen: readonly Seen[], today: LocalDay): Promise<Forecast> {
-  const { entries, learner } = await todayOf(userId, today);
+  const { entries, learner } = await loadToday(userId, today);
   const asked = new Set(reviewOf(entries, learner, today).cards.map(({ card }) => card.id));
   const dues = seen.flatMap(({ id, due }) => (asked.has(id) ? [] : [due]));
   const settings = await findSettings(userId);
@@ -47,7 +47,7 @@ async function forecastFor(userId: string, seen: readonly Seen[], today: LocalDa
   return forecastOf(asked.size, dues, (day) => later[day - 1]?.cards ?? learner.minutes, today);
 }
 
-async function hardestOf(userId: string, seen: readonly Seen[]): Promise<Statistics['hardest']> {
+async function loadHardest(userId: string, seen: readonly Seen[]): Promise<Statistics['hardest']> {
   const found = seen.slice(0, hardestShown).map(async ({ id, lapses }) => {
     const card = lapses > 0 && (await findCard(userId, id));
     return card ? [{ card, lapses }] : [];
@@ -56,14 +56,14 @@ async function hardestOf(userId: string, seen: readonly Seen[]): Promise<Statist
 }
 
 /** Null before the first review. */
-export async function statisticsOf(userId: string, today: LocalDay): Promise<Statistics | null> {
+export async function loadStatistics(userId: string, today: LocalDay): Promise<Statistics | null> {
   const [all, seen, fit] = [await allSeries(userId), await seenCards(userId), await findFit(userId)];
   if (all.length === 0 && seen.length === 0 && !fit) return null;
   return {
     forecast: await forecastFor(userId, seen, today),
     days: studyDays(all, today),
     reviews: reviewCount(all),
-    hardest: await hardestOf(userId, seen),
+    hardest: await loadHardest(userId, seen),
     fit,
   };
 }
