@@ -1,4 +1,5 @@
-// Finds the server actions by reading the folders, so that tests cover new ones too. The outbox's savers count as actions.
+// Finds the server actions by reading the folders, so that tests cover new ones too. The outbox's savers count as
+// actions.
 import { randomUUID } from 'node:crypto';
 import { readdirSync } from 'node:fs';
 import path from 'node:path';

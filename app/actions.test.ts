@@ -1,4 +1,5 @@
-// Every server action is a public address. Whatever anyone posts to it, it does not throw, writes nothing and creates no guest.
+// Every server action is a public address. Whatever anyone posts to it, it does not throw, writes nothing and creates
+// no guest.
 import { randomUUID } from 'node:crypto';
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
@@ -20,7 +21,9 @@ beforeAll(async () => {
 afterAll(() => site.close());
 beforeEach(() => site.cookies.clear());
 
-/** Whether the result reports a failure: a kind other than saved, a form's state with its messages, or no answer at all. */
+/**
+ * Whether the result reports a failure: a kind other than saved, a form's state with its messages, or no answer at all.
+ */
 function expectFailure(result: unknown): void {
   if (result === undefined || result === null) return;
   expect(result).toBeTypeOf('object');
@@ -100,7 +103,7 @@ test('the actions of every journey are among those found', () => {
   expect(names).toEqual(expect.arrayContaining(known));
 });
 
-// ---- inputs with one wrong field ---------------------------------------------------------------------------------------
+// ---- inputs with one wrong field ------------------------------------------------------------------------------------
 
 const card = allCards()[0]!.id;
 const quiz = allLessons()

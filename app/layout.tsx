@@ -15,9 +15,9 @@ import { installScript } from '#lib/browser/offline/install-offer.ts';
 import { tonightScript } from '#lib/browser/storage/evening-script.ts';
 import { depthScript, foldScript, themeScript, zoneScript } from '#lib/browser/storage/head-scripts.ts';
 
-// Until a font arrives, text is shown in a fallback font that globals.css scales to the same size, so few lines move. The fallbacks that
-// Next makes do not know the fonts of Linux. Latin only: arrows and ticks come from the reader's own fonts. Two weights are smaller than a
-// variable font; only the interface uses more than two.
+// Until a font arrives, text is shown in a fallback font that globals.css scales to the same size, so few lines move.
+// The fallbacks that Next makes do not know the fonts of Linux. Latin only: arrows and ticks come from the reader's own
+// fonts. Two weights are smaller than a variable font; only the interface uses more than two.
 const inter = localFont({
   src: '../node_modules/@fontsource-variable/inter/files/inter-latin-wght-normal.woff2',
   weight: '100 900',

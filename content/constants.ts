@@ -1,5 +1,5 @@
-// Numbers of real systems, each once, with its source. The drills and the cheat sheet use them, and tests compare lessons, cards and
-// questions with them.
+// Numbers of real systems, each once, with its source. The drills and the cheat sheet use them, and tests compare
+// lessons, cards and questions with them.
 import type { Source } from './sources.ts';
 
 export type Constant = {

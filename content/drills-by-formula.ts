@@ -1,5 +1,5 @@
-// Numeric drills that ask for one number, so each can also be a recall card. Their examples differ from those in the lessons and their
-// questions.
+// Numeric drills that ask for one number, so each can also be a recall card. Their examples differ from those in the
+// lessons and their questions.
 import { type Drill, ms, s } from '#lib/quiz/drill.ts';
 
 const majorityOf = (nodes: number) => Math.floor(nodes / 2) + 1;

@@ -1,5 +1,5 @@
-// Numeric drills: calculations that an interviewer may ask for, with the working. Each can be repeated with other numbers, so that the
-// answer cannot be learnt by heart. Without a seed it is the course's own example.
+// Numeric drills: calculations that an interviewer may ask for, with the working. Each can be repeated with other
+// numbers, so that the answer cannot be learnt by heart. Without a seed it is the course's own example.
 import { type Drill, ms, s } from '#lib/quiz/drill.ts';
 import { constants } from './constants.ts';
 import { formulaDrills } from './drills-by-formula.ts';

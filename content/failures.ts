@@ -1,5 +1,5 @@
-// Eighteen ways in which a lock fails, F1 to F18. Each is an experiment that the engine can search: a lock that is known for the failure,
-// the fault, and the property that breaks. Levels and scenarios are based on these.
+// Eighteen ways in which a lock fails, F1 to F18. Each is an experiment that the engine can search: a lock that is
+// known for the failure, the fault, and the property that breaks. Levels and scenarios are based on these.
 import { type Choices, type PropertyId, USUAL } from '#lib/lock/index.ts';
 
 export type FailureId = `F${number}`;

@@ -1,5 +1,5 @@
-// Quiz questions about a run that the engine generates each time. One line for each: the scenario, the question, the property, and the card
-// to review after a mistake. A question belongs to the lesson of its card.
+// Quiz questions about a run that the engine generates each time. One line for each: the scenario, the question, the
+// property, and the card to review after a mistake. A question belongs to the lesson of its card.
 import type { PropertyId } from '#lib/lock/index.ts';
 
 type HistoryQuestion = {

@@ -1,5 +1,5 @@
-// The lessons that every learner reads, ordered by what interviewers ask most. All others are for reference. The answer template comes after
-// the lessons that explain its terms.
+// The lessons that every learner reads, ordered by what interviewers ask most. All others are for reference. The answer
+// template comes after the lessons that explain its terms.
 export const path: readonly string[] = [
   'seat-14a',
   'thirty-seconds',

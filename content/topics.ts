@@ -1,5 +1,6 @@
-// What interviewers ask about, most often first, and which parts of the course belong to it. A part is a lesson (`redis`), a section
-// (`options#redlock`), or the id of a card or quiz question. The most specific part decides, so a new card usually has a topic already.
+// What interviewers ask about, most often first, and which parts of the course belong to it. A part is a lesson
+// (`redis`), a section (`options#redlock`), or the id of a card or quiz question. The most specific part decides, so a
+// new card usually has a topic already.
 export type Topic = {
   readonly id: string;
   readonly title: string;

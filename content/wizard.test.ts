@@ -1,5 +1,5 @@
-// Walks every path through the wizard to its end. fast-check adds combinations of answers that the questions never lead to.
-
+// Walks every path through the wizard to its end. fast-check adds combinations of answers that the questions never lead
+// to.
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { askKey, parseAddress, wizardHref } from '#lib/wizard/address.ts';

@@ -1,6 +1,5 @@
-// The wizard's questions, and its candidates in order of preference: solutions without a lock come first. Each candidate judges the answers
-// by itself (content/wizard/), and lib/wizard combines the results.
-
+// The wizard's questions, and its candidates in order of preference: solutions without a lock come first. Each
+// candidate judges the answers by itself (content/wizard/), and lib/wizard combines the results.
 import type { Tree } from '#lib/wizard/tree.ts';
 import { cutOff, proxy, queue, stateMachine } from './wizard/across-systems.ts';
 import { sharedRefresh, singleFlight, versionedEntry } from './wizard/caches.ts';

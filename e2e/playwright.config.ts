@@ -1,5 +1,6 @@
-// End-to-end tests against the production build, with a fresh database for each run. Each test has its own browser context, so it starts as
-// a newcomer, apart from tests that save nothing (shared-page.ts). Learners do not see each other's data, so all tests share one server.
+// End-to-end tests against the production build, with a fresh database for each run. Each test has its own browser
+// context, so it starts as a newcomer, apart from tests that save nothing (shared-page.ts). Learners do not see each
+// other's data, so all tests share one server.
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { defineConfig } from '@playwright/test';
@@ -41,7 +42,8 @@ export default defineConfig({
   forbidOnly: process.env.CI === 'true',
   use: {
     baseURL: address,
-    // Otherwise each test downloads the whole app. This also holds for `browser.newContext()`. Offline tests use network.ts.
+    // Otherwise each test downloads the whole app. This also holds for `browser.newContext()`. Offline tests use
+    // network.ts.
     serviceWorkers: 'block',
     // Otherwise the server compresses the same scripts for each test.
     extraHTTPHeaders: { 'accept-encoding': 'identity' },

@@ -1,5 +1,5 @@
-// Repeatable random numbers: a seed gives the same numbers on the server and in every browser, so an address can name a draw. Not for
-// secrets.
+// Repeatable random numbers: a seed gives the same numbers on the server and in every browser, so an address can name a
+// draw. Not for secrets.
 
 /** Draws whole numbers from 0 to `below` - 1. */
 export function chance(seed: number): (below: number) => number {

@@ -1,5 +1,5 @@
-// A learner's day. It begins at 4 in the morning in their time zone, so an evening that runs past midnight is one evening. A date is plain
-// text, `2026-12-18`, which means the same in every time zone.
+// A learner's day. It begins at 4 in the morning in their time zone, so an evening that runs past midnight is one
+// evening. A date is plain text, `2026-12-18`, which means the same in every time zone.
 import { TZDate } from '@date-fns/tz';
 import { makeMemo } from './memo.ts';
 

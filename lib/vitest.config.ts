@@ -1,10 +1,11 @@
-// Unit tests, content tests and engine tests. `server-only` throws outside Next, so it is replaced by an empty module here.
+// Unit tests, content tests and engine tests. `server-only` throws outside Next, so it is replaced by an empty module
+// here.
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
 
 const root = path.dirname(import.meta.dirname);
-/** These tests need modules of their own, because they replace some of them, or change what a module keeps for as long as it lives. */
+/** These tests need modules of their own, because they replace some, or change what a module keeps. */
 export const isolated = [
   'app/account/actions.test.ts',
   'app/api/health/route.test.ts',
@@ -32,8 +33,8 @@ export default defineConfig({
     env: existsSync('/dev/shm') ? { TMPDIR: '/dev/shm' } : {},
     projects: [
       { extends: true, test: { name: 'isolated', include: isolated } },
-      // Each worker loads the engine and reads the lessons only once. Node imports the files itself, because Vite turns each
-      // use of an import into a call, which slows the searches down.
+      // Each worker loads the engine and reads the lessons only once. Node imports the files itself, because Vite turns
+      // each use of an import into a call, which slows the searches down.
       {
         extends: true,
         test: {

@@ -54,7 +54,7 @@ async function erase(userId: string): Promise<FormErrors> {
   return {};
 }
 
-/** A user without a password types a word instead. `viewerId` keeps an old tab from deleting the user who has signed in since. */
+/** Without a password, a user types a word. `viewerId` keeps an old tab from deleting whoever signed in since. */
 export const deleteAccount = formAction(
   { viewerId: z.string(), current: givenPasswordSchema },
   async ({ viewerId, current }, who) => {

@@ -1,5 +1,5 @@
-// All demos: where to begin, other ways in, and a list by lesson with filters for lock, use case, fault and broken property. The filters
-// are in the address, so they work without script and can be shared.
+// All demos: where to begin, other ways in, and a list by lesson with filters for lock, use case, fault and broken
+// property. The filters are in the address, so they work without script and can be shared.
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { DemoFilter } from '#components/demo/demo-filter.tsx';

@@ -1,5 +1,5 @@
-// What the plan leaves out because there are too few evenings. A ticked box keeps an item, and the plan drops another rarely asked one
-// instead.
+// What the plan leaves out because there are too few evenings. A ticked box keeps an item, and the plan drops another
+// rarely asked one instead.
 import { namesOfCourse } from '#lib/node/course/plan-names.ts';
 import { type Progress, planFor } from '#lib/plan/progress.ts';
 import type { Settings } from '#lib/plan/types.ts';

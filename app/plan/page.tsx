@@ -1,4 +1,5 @@
-// Asks for the date of the interview, the minutes for an evening and the level. Shown after the first demo, and to change them later.
+// Asks for the date of the interview, the minutes for an evening and the level. Shown after the first demo, and to
+// change them later.
 import type { Metadata } from 'next';
 import { Setup } from './setup.tsx';
 

@@ -1,5 +1,5 @@
-// The three questions, with the data that the browser needs to preview the plan. Used by /plan and by the home page of a visitor without a
-// plan.
+// The three questions, with the data that the browser needs to preview the plan. Used by /plan and by the home page of
+// a visitor without a plan.
 import { NewDay } from '#components/plan/new-day.tsx';
 import { SetupForm } from '#components/plan/setup-form.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';

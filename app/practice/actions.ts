@@ -1,8 +1,6 @@
 'use server';
-
-// Saves an answer and the ticks of its rubric. Each action has two forms: called by script, which shows a failure beside the form, and
-// posted by a plain form, which redirects to the attempt's page.
-
+// Saves an answer and the ticks of its rubric. Each action has two forms: called by script, which shows a failure
+// beside the form, and posted by a plain form, which redirects to the attempt's page.
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { questionById } from '#lib/node/course/practice/questions.ts';

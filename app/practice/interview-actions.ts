@@ -1,7 +1,5 @@
 'use server';
-
 // Saves the first answer, from script or from a plain form.
-
 import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';

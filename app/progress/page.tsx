@@ -1,4 +1,5 @@
-// How ready a learner is, topic by topic, and what to do next. Below: how often they are right when they are certain, and the levels.
+// How ready a learner is, topic by topic, and what to do next. Below: how often they are right when they are certain,
+// and the levels.
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { AtLevel } from '#components/lessons/at-level.tsx';

@@ -1,5 +1,5 @@
-// The mixed quiz. Without a round in the address it asks how many questions and how deep. The address of a round has all its settings, so a
-// reload, another day or another reader gets the same questions.
+// The mixed quiz. Without a round in the address it asks how many questions and how deep. The address of a round has
+// all its settings, so a reload, another day or another reader gets the same questions.
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { redirect } from 'next/navigation';

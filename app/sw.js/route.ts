@@ -1,4 +1,5 @@
-// Bundles the service worker during the build. Next renders static routes after it has written its scripts, so they can be listed here.
+// Bundles the service worker during the build. Next renders static routes after it has written its scripts, so they can
+// be listed here.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { path as pathOfLessons } from '#content/path.ts';

@@ -1,5 +1,5 @@
-// Checks the wizard's advice with answer practice. The filled-in blanks must arrive in the form, and pass the rules, the grader and
-// the attack. The test is in this folder because wizard and practice do not import each other.
+// Checks the wizard's advice with answer practice. The filled-in blanks must arrive in the form, and pass the rules,
+// the grader and the attack. The test is in this folder because wizard and practice do not import each other.
 import { describe, expect, it } from 'vitest';
 import { targetOf } from '#content/attacks.ts';
 import { wizard } from '#content/wizard.ts';

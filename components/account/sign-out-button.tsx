@@ -1,5 +1,6 @@
 'use client';
-// Signing out ends the learner's sessions on all devices. It also deletes the learner's drafts, cards and media from the browser.
+// Signing out ends the learner's sessions on all devices. It also deletes the learner's drafts, cards and media from
+// the browser.
 import { signOut } from 'next-auth/react';
 import { type ReactNode, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';

@@ -1,6 +1,6 @@
 'use client';
-// A field for cards that ask for a number. Typing one before the answer shows makes it harder to believe afterwards that you
-// knew it. An empty field turns the card like any other.
+// A field for cards that ask for a number. Typing one before the answer shows makes it harder to believe afterwards
+// that you knew it. An empty field turns the card like any other.
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';

@@ -1,5 +1,6 @@
 'use client';
-// Filters the demos by lock, use case, fault or broken guarantee. A plain form; with script, every choice applies at once.
+// Filters the demos by lock, use case, fault or broken guarantee. A plain form; with script, every choice applies at
+// once.
 import { useRouter } from 'next/navigation';
 import { useId, useRef, useTransition } from 'react';
 import { buttonClass } from '#components/ui/button.tsx';

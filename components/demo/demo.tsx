@@ -1,6 +1,6 @@
 'use client';
-// A demo in a lesson: a scenario to run, step through, change and search. The engine is deterministic, so the server and the
-// page draw the same first picture. The knobs load when the reader opens them (tuned-demo.tsx).
+// A demo in a lesson: a scenario to run, step through, change and search. The engine is deterministic, so the server
+// and the page draw the same first picture. The knobs load when the reader opens them (tuned-demo.tsx).
 import { type ComponentProps, type ComponentType, useEffect, useMemo, useRef, useState } from 'react';
 import { assemble, type Backend, type Scenario, type System } from '#lib/lock/index.ts';
 import type { TunedProps } from './knobs/tuned-demo.tsx';

@@ -1,6 +1,6 @@
 'use client';
-// Replaces the demo's server-rendered picture by the live demo. Both have the same markup, so focus, open folds, choices, values and
-// a pressed button are carried over by their position.
+// Replaces the demo's server-rendered picture by the live demo. Both have the same markup, so focus, open folds,
+// choices, values and a pressed button are carried over by their position.
 import { Component, type ReactNode, type RefObject } from 'react';
 import { type Field, setByHand, valueFromServer } from '#components/ui/fields.ts';
 

@@ -1,7 +1,7 @@
 'use client';
-// A server-rendered demo that is hydrated when the reader comes near or touches it. The server sends its first picture, with real
-// text and links. The demo's code, engine included, is fetched later and takes over the same markup, so nothing jumps, and focus,
-// opened folds, chosen values and a pressed button carry over (handover.tsx).
+// A server-rendered demo that is hydrated when the reader comes near or touches it. The server sends its first picture,
+// with real text and links. The demo's code, engine included, is fetched later and takes over the same markup, so
+// nothing jumps, and focus, opened folds, chosen values and a pressed button carry over (handover.tsx).
 // React's own lazy hydration would send such a part at the end of a long page and move it into place by a script.
 import {
   type ComponentType,
@@ -148,7 +148,9 @@ export function LazyDemo({ eager = false, ...props }: LazyDemoProps) {
   );
 }
 
-/** Calls `load` when the element comes into view, or near it once the reader has scrolled. Returns how to stop watching. */
+/**
+ * Calls `load` when the element comes into view, or near it once the reader has scrolled. Returns how to stop watching.
+ */
 function whenNear(element: Element, load: () => void): () => void {
   const watch = (rootMargin: string): IntersectionObserver => {
     const observer = new IntersectionObserver((entries) => entries.some((entry) => entry.isIntersecting) && load(), {

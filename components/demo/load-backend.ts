@@ -1,4 +1,5 @@
-// Fetches the one backend that a demo in a lesson needs. All backends together would be two fifths of the lesson's scripts.
+// Fetches the one backend that a demo in a lesson needs. All backends together would be two fifths of the lesson's
+// scripts.
 import type { Backend, BackendId } from '#lib/lock/index.ts';
 
 const files: { readonly [id: BackendId]: (() => Promise<Backend>) | undefined } = {

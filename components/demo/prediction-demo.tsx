@@ -1,7 +1,7 @@
 'use client';
-// “Predict, then run”: the demo stops before the question is decided and draws nothing beyond. After the prediction, the run
-// goes on and the outcome stands beside the prediction. The prediction is saved in the background, and the run does not wait for
-// it.
+// “Predict, then run”: the demo stops before the question is decided and draws nothing beyond. After the prediction,
+// the run goes on and the outcome stands beside the prediction. The prediction is saved in the background, and the run
+// does not wait for it.
 import Link from 'next/link';
 import { type FormEvent, type ReactNode, useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { MissButton } from '#components/sync/miss-button.tsx';
@@ -242,7 +242,7 @@ function Result({
           {at.running || at.cursor === posed.until
             ? 'The demo is running.'
             : 'The demo is paused. Run it to the end to see the result.'}
-          {/* Hidden from screen readers, since the line under the player says it. Cut to one line, so that nothing moves. */}
+          {/* The line under the player tells screen readers. Cut to one line, so that nothing moves. */}
           <span aria-hidden="true" className="block truncate text-[0.9375rem] leading-6 font-normal text-muted">
             {at.moment}
           </span>

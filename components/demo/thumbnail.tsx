@@ -1,5 +1,6 @@
-// A small picture of a run, drawn on the server: a row for each client with its leases, pauses and writes, and a line where
-// something breaks. For a crowd, a square for each client, filled if it got the ticket. The text beside it says the same.
+// A small picture of a run, drawn on the server: a row for each client with its leases, pauses and writes, and a line
+// where something breaks. For a crowd, a square for each client, filled if it got the ticket. The text beside it says
+// the same.
 import { firstTrace } from '#lib/demo/trace-of.ts';
 import { compile, type Scenario } from '#lib/lock/index.ts';
 import { maxLaneClients } from '#lib/timeline/crowd.ts';

@@ -79,7 +79,8 @@ function Run({ story, step, at, go }: { story: Story; step: Step; at: number; go
     const still = matchMedia('(prefers-reduced-motion: reduce)').matches;
     box.current?.scrollIntoView({ block: 'nearest', behavior: still ? 'auto' : 'smooth' });
   };
-  // The button that led to this step also starts its run. With reduced motion only the end would show, so the reader starts it.
+  // The button that led to this step also starts its run. With reduced motion only the end would show, so the reader
+  // starts it.
   const startsItself = useRef(at > 0);
   useEffect(() => {
     if (startsItself.current && !matchMedia('(prefers-reduced-motion: reduce)').matches) press();

@@ -1,7 +1,6 @@
 'use client';
-
-// Three cards on what the runs have shown. Each hides its answer until the reader asks for it. Keeping them leads to the interview date.
-
+// Three cards on what the runs have shown. Each hides its answer until the reader asks for it. Keeping them leads to
+// the interview date.
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import { useSave } from '#components/sync/use-save.ts';

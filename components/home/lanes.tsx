@@ -133,7 +133,7 @@ function Label({ x, y, fill, children }: { x: string; y: number; fill: string; c
   );
 }
 
-/** A look is a hollow circle, a ticket a solid square, a second ticket red, and a refused write a bar at the edge of the lane. */
+/** A look is a circle, a ticket a square, a second ticket red, and a refused write a bar at the edge of the lane. */
 function Mark({ x, y, hue, what, isSecond }: { x: string; y: number; hue: number; what: string; isSecond: boolean }) {
   if (what === 'looks') return <circle cx={x} cy={y} r={4.5} fill="var(--paper)" stroke={ink(hue)} strokeWidth={1.5} />;
   const fill = what === 'refused' ? ink(hue) : isSecond ? 'var(--broken)' : 'var(--ink)';

@@ -1,4 +1,5 @@
-// Plays a run of the home page. A crowd is an animation of many short frames. With two clients, each frame has a caption to read.
+// Plays a run of the home page. A crowd is an animation of many short frames. With two clients, each frame has a
+// caption to read.
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import type { Story } from '#lib/demo/story.ts';
 

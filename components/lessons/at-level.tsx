@@ -1,4 +1,5 @@
-// A text that depends on the reader's level. globals.css picks it before the first paint, so nothing moves on hydration.
+// A text that depends on the reader's level. globals.css picks it before the first paint, so nothing moves on
+// hydration.
 import { type Depth, depths } from '#lib/cards/card.ts';
 
 export function AtLevel({ text }: { text: (depth: Depth) => string }) {

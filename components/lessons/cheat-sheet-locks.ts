@@ -1,5 +1,6 @@
-// The table of locks on the cheat sheet: what tokens a lock gives out, when it ends, and what one client pause does to an update, without
-// and with a store that checks tokens. The engine answers with about forty small searches, during the build.
+// The table of locks on the cheat sheet: what tokens a lock gives out, when it ends, and what one client pause does to
+// an update, without and with a store that checks tokens. The engine answers with about forty small searches, during
+// the build.
 import { answer, backends, cells, matrixRows, optionsFor, type Trouble, USUAL } from '#lib/lock/index.ts';
 
 type LockLine = {
@@ -15,7 +16,9 @@ const shownFault: Trouble = 'client pause';
 const tokens = { none: 'none', unordered: 'no order', rising: 'rises' } as const;
 const ends = { lease: 'its lease', session: 'its session', transaction: 'its transaction' } as const;
 
-/** The sheet must fit its printed pages. So it has no special setups, and nothing that is not used to protect an update. */
+/**
+ * The sheet must fit its printed pages. So it has no special setups, and nothing that is not used to protect an update.
+ */
 const leftOut: readonly string[] = ['semaphore', 'visibility-timeout'];
 
 export function lockLines(): readonly LockLine[] {

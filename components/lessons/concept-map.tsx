@@ -1,6 +1,7 @@
 'use client';
-// The concept map. On a wide screen the lessons are boxes in four columns, and pointing at one, or focusing it, highlights its prerequisites.
-// On a phone and for screen readers the map is a list that names the prerequisites of each lesson.
+// The concept map. On a wide screen the lessons are boxes in four columns, and pointing at one, or focusing it,
+// highlights its prerequisites. On a phone and for screen readers the map is a list that names the prerequisites of
+// each lesson.
 import Link from 'next/link';
 import { useState } from 'react';
 import { useMe } from '#lib/browser/me.ts';

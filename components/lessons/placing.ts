@@ -1,5 +1,5 @@
-// The positions of the lessons on the concept map, and the lines between them. Each part of the course is a column, in the order of the
-// course. A line leads from a lesson to each lesson that needs it.
+// The positions of the lessons on the concept map, and the lines between them. Each part of the course is a column, in
+// the order of the course. A line leads from a lesson to each lesson that needs it.
 
 export type Concept = {
   readonly slug: string;
@@ -25,7 +25,7 @@ export function placed(concepts: readonly Concept[], parts: readonly string[]): 
 const left = ({ column }: Placed) => column * (size.columnWidth + size.columnGap);
 const middle = ({ row }: Placed) => row * size.rowHeight + size.boxHeight / 2;
 
-/** A line leads from the right edge of one column to the left edge of another. Within a column it goes round the left side. */
+/** A line leads from one column's right edge to another's left edge. Within a column it goes round the left side. */
 export function lines(all: readonly Placed[]): readonly Line[] {
   const bySlug = new Map(all.map((concept) => [concept.slug, concept]));
   return all.flatMap((to) =>

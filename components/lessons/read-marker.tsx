@@ -16,7 +16,8 @@ export function ReadMarker({ slug }: { slug: string }) {
   const changed = me?.changed[slug];
   const isRead = state === 'saved' || (!changed && me?.read.includes(slug) === true);
 
-  // Shows the corrections that are newer than the last reading (revisions.tsx). They stay when the lesson is marked as read again.
+  // Shows the corrections that are newer than the last reading (revisions.tsx). They stay when the lesson is marked as
+  // read again.
   useEffect(() => {
     if (changed)
       document.querySelectorAll<HTMLElement>('[data-revised]').forEach((part, at) => {

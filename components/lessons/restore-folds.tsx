@@ -1,5 +1,6 @@
 'use client';
-// Restores a lesson's folds when the reader comes back from another page. Otherwise the browser scrolls to the wrong passage.
+// Restores a lesson's folds when the reader comes back from another page. Otherwise the browser scrolls to the wrong
+// passage.
 import { useLayoutEffect } from 'react';
 
 const leftOpen = new Map<string, readonly boolean[]>();

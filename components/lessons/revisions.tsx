@@ -6,8 +6,8 @@ type Revision = { readonly at: string; readonly what: string; readonly where?: s
 type Props = { readonly revised: readonly Revision[] };
 
 /**
- * The static page has it hidden. ReadMarker knows the reader and unhides the first parts with `data-revised`: the note itself, and
- * one sentence for each correction since the last reading, the newest first.
+ * The static page has it hidden. ReadMarker knows the reader and unhides the first parts with `data-revised`: the note
+ * itself, and one sentence for each correction since the last reading, the newest first.
  */
 export function ChangedNote({ revised }: Props) {
   if (revised.length === 0) return null;

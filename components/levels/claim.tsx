@@ -1,6 +1,6 @@
 'use client';
-// “It holds”: the learner claims that a level cannot be broken, and a search of all schedules judges the claim. A wrong claim
-// only reveals that some schedule breaks it, not which.
+// “It holds”: the learner claims that a level cannot be broken, and a search of all schedules judges the claim. A wrong
+// claim only reveals that some schedule breaks it, not which.
 import { useState } from 'react';
 import { MissButton } from '#components/sync/miss-button.tsx';
 import { Button } from '#components/ui/button.tsx';

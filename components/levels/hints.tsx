@@ -1,6 +1,7 @@
 'use client';
-// Help in three steps: a nudge, the moment that matters, and the exact next move, searched from where the learner stands. Par
-// has a button of its own, since it also tells whether the level can be broken. A button that disappears passes the focus on.
+// Help in three steps: a nudge, the moment that matters, and the exact next move, searched from where the learner
+// stands. Par has a button of its own, since it also tells whether the level can be broken. A button that disappears
+// passes the focus on.
 import { useEffect, useRef, useState } from 'react';
 import { MissButton } from '#components/sync/miss-button.tsx';
 import { Button } from '#components/ui/button.tsx';

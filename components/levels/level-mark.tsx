@@ -1,13 +1,13 @@
 'use client';
-// The mark beside a level that the learner has won, with their best result. It has a fixed width, so nothing moves when it
-// loads.
+// The mark beside a level that the learner has won, with their best result. It has a fixed width, so nothing moves when
+// it loads.
 import Link from 'next/link';
 import { useMe } from '#lib/browser/me.ts';
 import { useBestResult } from './best-result.ts';
 
 /**
- * `par` is the length of the shortest break or, with `repair`, the cost of the cheapest repair; null if nothing breaks the level.
- * Without it, the mark only says “Won”.
+ * `par` is the length of the shortest break or, with `repair`, the cost of the cheapest repair; null if nothing breaks
+ * the level. Without it, the mark only says “Won”.
  */
 export function LevelMark({ level, par, repair = false }: { level: string; par?: number | null; repair?: boolean }) {
   const best = useBestResult(level);

@@ -1,9 +1,8 @@
 'use client';
-
-// A level that the learner plays. It opens at the start of a quiet run that breaks nothing; the learner steps to a moment and
-// makes another move. Only the run up to the break counts: undone moves cost nothing. The picture, the moves and the player
-// stand side by side on a wide screen. On a phone, the picture stays at the top and the player at the bottom.
-
+// A level that the learner plays. It opens at the start of a quiet run that breaks nothing; the learner steps to a
+// moment and makes another move. Only the run up to the break counts: undone moves cost nothing. The picture, the moves
+// and the player stand side by side on a wide screen. On a phone, the picture stays at the top and the player at the
+// bottom.
 import { useDeferredValue, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { CopyLink } from '#components/demo/knobs/copy-link.tsx';
 import { RunPicture } from '#components/demo/picture/run-picture.tsx';
@@ -38,8 +37,8 @@ type LevelProps = {
 };
 
 /**
- * Wide: picture, sentence and player on the left, moves on the right. Narrow: a smaller picture sticks to the top and the player to the
- * bottom, unless the screen is low.
+ * Wide: picture, sentence and player on the left, moves on the right. Narrow: a smaller picture sticks to the top and
+ * the player to the bottom, unless the screen is low.
  */
 const board = {
   all: 'grid grid-cols-[minmax(0,1fr)] gap-x-10 lg:grid-cols-[minmax(0,1fr)_22rem] lg:grid-rows-[auto_auto_auto_1fr]',
@@ -86,7 +85,8 @@ export function LevelPlay({ level, par, next }: LevelProps) {
 
   const best = useBestResult(level.id);
   const sent = useRef(Number.MAX_SAFE_INTEGER);
-  // A run that came with a link is not saved, since the learner did not make it. Any move of their own makes it a new run.
+  // A run that came with a link is not saved, since the learner did not make it. Any move of their own makes it a new
+  // run.
   useEffect(() => {
     if (used === null || fromLink || used >= sent.current) return;
     sent.current = used;
@@ -187,8 +187,8 @@ export function LevelPlay({ level, par, next }: LevelProps) {
 }
 
 /**
- * The result replaces the moves, and the moves the result. The focus moves to the replacement, and a result that was played to
- * scrolls into view. A link opens at the picture instead.
+ * The result replaces the moves, and the moves the result. The focus moves to the replacement, and a result that was
+ * played to scrolls into view. A link opens at the picture instead.
  */
 function useInSight(place: { current: HTMLElement | null }, over: boolean, played: boolean): void {
   const before = useRef(over);

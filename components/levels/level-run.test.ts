@@ -1,4 +1,5 @@
-// A level's run ends at its break whatever the learner does, every state of it has an address, and a bad address gives a message.
+// A level's run ends at its break whatever the learner does, every state of it has an address, and a bad address gives
+// a message.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type DemoState, firstState } from '#components/demo/player/use-demo.ts';

@@ -1,5 +1,5 @@
-// Searches the schedules of a level away from the page: to judge a claim that it holds, to find the next move, or to judge a
-// repair.
+// Searches the schedules of a level away from the page: to judge a claim that it holds, to find the next move, or to
+// judge a repair.
 import { adviceFor } from '#lib/levels/judgement.ts';
 import type { BreakLevel } from '#lib/levels/level.ts';
 import type { LevelMessage, LevelRequest } from '#lib/levels/level-protocol.ts';

@@ -1,8 +1,6 @@
 'use client';
-
-// “Fix it”: change the settings until the search finds no break. The cost comes from the quiet run and shows at once; whether
-// the promises hold needs the search.
-
+// “Fix it”: change the settings until the search finds no break. The cost comes from the quiet run and shows at once;
+// whether the promises hold needs the search.
 import { useDeferredValue, useMemo, useState } from 'react';
 import { CopyLink } from '#components/demo/knobs/copy-link.tsx';
 import { MissButton } from '#components/sync/miss-button.tsx';

@@ -1,6 +1,6 @@
 'use client';
-// The state of a repair: its settings, the run with them, and the address of both. The page is static, so the address is read in
-// the browser.
+// The state of a repair: its settings, the run with them, and the address of both. The page is static, so the address
+// is read in the browser.
 import { useEffectEvent, useLayoutEffect, useMemo, useState } from 'react';
 import { type DemoAction, type DemoState, firstState, useRun } from '#components/demo/player/use-demo.ts';
 import { fromQuery, toQuery } from '#lib/demo/demo-url.ts';

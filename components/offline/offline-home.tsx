@@ -1,5 +1,6 @@
 'use client';
-// Stands in for the home page and for any page that needs the server. It offers what works, until the server answers again.
+// Stands in for the home page and for any page that needs the server. It offers what works, until the server answers
+// again.
 import { type ReactNode, useEffect } from 'react';
 import { SkipStep } from '#components/plan/skip-step.tsx';
 import { buttonClass } from '#components/ui/button.tsx';

@@ -1,7 +1,9 @@
 import { usePathname } from 'next/navigation';
 import { useEffect, useState } from 'react';
 
-/** The address that a stored page stands in for. Null until hydration, since the page was rendered for its own address. */
+/**
+ * The address that a stored page stands in for. Null until hydration, since the page was rendered for its own address.
+ */
 export function useAskedPath(): string | null {
   const path = usePathname();
   const [isHydrated, setHydrated] = useState(false);

@@ -1,7 +1,6 @@
 'use client';
-
-// Replaces the site's header during an evening: shows the current step and the time left, and leads to the next step or out.
-
+// Replaces the site's header during an evening: shows the current step and the time left, and leads to the next step or
+// out.
 import Link from 'next/link';
 import { usePathname, useRouter } from 'next/navigation';
 import { useEffect, useRef, useSyncExternalStore } from 'react';
@@ -34,7 +33,7 @@ function isInSight(element: HTMLElement): boolean {
 /** A step can continue on a page below its own, for example that of a saved answer. */
 const isAt = (here: string, { href }: ShownStep) => `${here}/`.startsWith(`${href.split('#')[0]}/`);
 
-/** How much of tonight's part of a lesson has been scrolled past. `from` and `until` are its first heading and the heading after it. */
+/** How much of tonight's part of a lesson has been scrolled past. The part is between two headings. */
 function scrolledPart(from: string | undefined, until: string | null): number {
   const topOf = (anchor: string | null | undefined, otherwise: number) => {
     const heading = anchor ? document.getElementById(anchor) : null;
@@ -98,7 +97,8 @@ export function EveningBar() {
   useReadingProgress(step, here);
   useRefreshHomeWhenSent(here === '/');
 
-  // The browser's back button can lead to the home page in the middle of an evening. Only a finished evening ends there.
+  // The browser's back button can lead to the home page in the middle of an evening. Only a finished evening ends
+  // there.
   const isOver = evening !== null && at < 0;
   useEffect(() => {
     if (here === '/' && isOver) leaveEvening();

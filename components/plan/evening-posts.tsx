@@ -1,6 +1,6 @@
 'use client';
-// Draws each evening as a post whose height is its minutes: cards are hollow, lessons grey, answers solid. Touch, the mouse and the arrow
-// keys select an evening and show what it is for.
+// Draws each evening as a post whose height is its minutes: cards are hollow, lessons grey, answers solid. Touch, the
+// mouse and the arrow keys select an evening and show what it is for.
 import Link from 'next/link';
 import { useState } from 'react';
 import { drawnPosts, eveningsOf, type Post, postsInWords, purposeOf, shortDate } from '#lib/plan/posts.ts';

@@ -1,6 +1,6 @@
 'use client';
-// Refreshes the page when the learner's day ends, so that a page left open overnight is right in the morning. Also when the server
-// used another time zone than the browser's. Renders nothing.
+// Refreshes the page when the learner's day ends, so that a page left open overnight is right in the morning. Also when
+// the server used another time zone than the browser's. Renders nothing.
 import { useRouter } from 'next/navigation';
 import { useEffect, useRef } from 'react';
 import { askAgain, useMe } from '#lib/browser/me.ts';

@@ -1,5 +1,6 @@
 'use client';
-// Asks for the date of the interview, the minutes per evening and the level. Each change plans the evenings below again.
+// Asks for the date of the interview, the minutes per evening and the level. Each change plans the evenings below
+// again.
 import { type FormEvent, type ReactNode, useActionState, useEffect, useMemo, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
@@ -45,7 +46,8 @@ export function SetupForm({ today, settings, suggested, progress, names, isChang
   const field = useRef<HTMLInputElement>(null);
 
   const message = hasNone ? null : dateFault(date, today);
-  // Without script the page comes back with the server's message, which may be about a date that the field no longer shows.
+  // Without script the page comes back with the server's message, which may be about a date that the field no longer
+  // shows.
   const isCurrent = posted?.field === 'form' || date === (settings.interview ?? suggested);
   const fault: PlanFault | null = message === null ? (isCurrent ? posted : null) : { field: 'interview', message };
   const isPlanned = !hasNone && message === null && date >= next;

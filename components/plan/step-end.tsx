@@ -8,7 +8,7 @@ import { offlineWords, useGoOn } from './use-go-on.ts';
 
 const words = (step: ShownStep | undefined) => (step ? `Next: ${step.title}` : 'Finish the evening');
 
-/** `id` names the lesson, question or level that the page is about; cards have none. Enter presses the button if it `isMain`. */
+/** `id` names the page's lesson, question or level; cards have none. Enter presses the button if it `isMain`. */
 export function StepEnd({ kind, id = '', isMain = false }: { kind: ShownStep['kind']; id?: string; isMain?: boolean }) {
   const evening = useEvening();
   const { goOn, busy, isOffline } = useGoOn();

@@ -1,5 +1,6 @@
 'use client';
-// Opens the next page of an evening. Offline and without a service worker it stays, since the browser would show its error page.
+// Opens the next page of an evening. Offline and without a service worker it stays, since the browser would show its
+// error page.
 import { useRouter } from 'next/navigation';
 import { useEffect, useState, useTransition } from 'react';
 import { worksOffline } from '#lib/browser/offline/register.ts';

@@ -1,5 +1,5 @@
-// How often the learner was right, by how sure they were. Each prediction or quiz answer is a mark, oldest first: a filled square was right,
-// a crossed one was wrong.
+// How often the learner was right, by how sure they were. Each prediction or quiz answer is a mark, oldest first: a
+// filled square was right, a crossed one was wrong.
 import { advice, type Calibrated, rowWords, surenessWords } from '#lib/quiz/calibration.ts';
 
 export function Calibration({ rows }: { rows: readonly Calibrated[] }) {

@@ -1,4 +1,5 @@
-// Predictions that the learner was certain about and that were wrong, with the demo to look at again and the cards of its lesson.
+// Predictions that the learner was certain about and that were wrong, with the demo to look at again and the cards of
+// its lesson.
 import Link from 'next/link';
 
 export type Surprise = {

@@ -1,5 +1,6 @@
-// A row for each topic: what was recalled, answered and said aloud, with its age, and the expected recall as a bar and a number. On a phone
-// a topic takes two lines above its bar. That layout is a grid, in which some browsers drop the table's roles, so they are set here.
+// A row for each topic: what was recalled, answered and said aloud, with its age, and the expected recall as a bar and
+// a number. On a phone a topic takes two lines above its bar. That layout is a grid, in which some browsers drop the
+// table's roles, so they are set here.
 import type { Count, TopicRow } from '#lib/plan/readiness.ts';
 
 const table = { role: 'table' };

@@ -1,6 +1,6 @@
 'use client';
-// Options to choose from: radio buttons if one is right, check boxes if several may be. Once checked, each option says why it is
-// right or wrong.
+// Options to choose from: radio buttons if one is right, check boxes if several may be. Once checked, each option says
+// why it is right or wrong.
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { verdictTint } from '#components/ui/verdict.tsx';
 import { type Given, type Quiz, shownOrder } from '#lib/quiz/quiz.ts';

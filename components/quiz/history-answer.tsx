@@ -1,6 +1,6 @@
 'use client';
-// A run as a list of lines, and the answers to a question about it: either a line to point at, or a choice below. Once answered,
-// it marks the line that breaks the property and links to the run.
+// A run as a list of lines, and the answers to a question about it: either a line to point at, or a choice below. Once
+// answered, it marks the line that breaks the property and links to the run.
 import Link from 'next/link';
 import { verdictTint } from '#components/ui/verdict.tsx';
 import type { TraceQuestion } from '#lib/quiz/trace-question.ts';

@@ -1,6 +1,6 @@
 'use client';
-// A number field. A text that is no number cannot be checked, and the field says why. After checking, it shows the working, and
-// an explanation for mistakes that the author expected.
+// A number field. A text that is no number cannot be checked, and the field says why. After checking, it shows the
+// working, and an explanation for mistakes that the author expected.
 import { useEffect, useId, useRef, useState } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { numberField } from '#components/ui/number-field.ts';

@@ -1,5 +1,6 @@
 'use client';
-// Options to put in order, with two buttons each that move it up or down. They work with a mouse, a finger and a keyboard alike.
+// Options to put in order, with two buttons each that move it up or down. They work with a mouse, a finger and a
+// keyboard alike.
 import { useState } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Verdict, verdictTint } from '#components/ui/verdict.tsx';

@@ -1,6 +1,6 @@
 'use client';
-// What every quiz question has in common: its kind, its text, and under it the verdict with what to do next. The answers are its children.
-// The room of the verdict is always there, so nothing moves when it comes.
+// What every quiz question has in common: its kind, its text, and under it the verdict with what to do next. The
+// answers are its children. The room of the verdict is always there, so nothing moves when it comes.
 import type { ReactNode, Ref } from 'react';
 import { MissButton } from '#components/sync/miss-button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';

@@ -1,7 +1,6 @@
 'use client';
-
-// One question of a lesson. The page judges the answer at once and explains every option; the answer is saved in the background.
-
+// One question of a lesson. The page judges the answer at once and explains every option; the answer is saved in the
+// background.
 import Link from 'next/link';
 import { useEffect, useId, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
@@ -28,7 +27,8 @@ export function QuizInline({ quiz, lesson }: { quiz: Quiz; lesson: string }) {
   const given = answer ?? chosen ?? (quiz.kind === 'order' ? startingOrder(quiz) : null);
   const isReady = given !== null && fitsQuestion(quiz, given);
 
-  // The pressed button is gone, so the focus moves to what replaced it. A saved answer that has only loaded takes no focus.
+  // The pressed button is gone, so the focus moves to what replaced it. A saved answer that has only loaded takes no
+  // focus.
   useEffect(() => {
     if (checked === undefined) return;
     if (checked === null) fields.current?.querySelector<HTMLElement>('input, [aria-disabled=false]')?.focus();
@@ -62,8 +62,7 @@ export function QuizInline({ quiz, lesson }: { quiz: Quiz; lesson: string }) {
         </Button>
       }
     >
-      {/* Not a form: while a page loads, browsers lay out each of its forms to see what they could fill in, and a lesson has up to
-          ten questions. */}
+      {/* Not a form: a browser lays out each form while the page loads, and a lesson has many questions. */}
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the keys belong to the fields in it */}
       <div
         ref={fields}

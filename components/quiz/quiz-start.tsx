@@ -1,5 +1,5 @@
-// Settings of a quiz round: number of questions, depth, and clock. A plain form that leads to the address of the round, so it
-// needs no script.
+// Settings of a quiz round: number of questions, depth, and clock. A plain form that leads to the address of the round,
+// so it needs no script.
 import Link from 'next/link';
 import { DepthChoice } from '#components/plan/depth.tsx';
 import { Button } from '#components/ui/button.tsx';

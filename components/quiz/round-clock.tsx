@@ -1,6 +1,6 @@
 'use client';
-// An optional clock for one question. It shows the time left in steps of 15 seconds, so that it does not hurry the reader. When
-// time runs out, the answer still counts.
+// An optional clock for one question. It shows the time left in steps of 15 seconds, so that it does not hurry the
+// reader. When time runs out, the answer still counts.
 import { useEffect, useRef, useState } from 'react';
 import type { Quiz } from '#lib/quiz/quiz.ts';
 

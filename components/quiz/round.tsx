@@ -1,8 +1,6 @@
 'use client';
-
-// A round of mixed questions, one at a time. The lesson of a question is named only after the answer, since it would give part
-// of it away. The page judges the answers and saves them in the background.
-
+// A round of mixed questions, one at a time. The lesson of a question is named only after the answer, since it would
+// give part of it away. The page judges the answers and saves them in the background.
 import Link from 'next/link';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
@@ -50,8 +48,8 @@ export function Round({ questions, clock, depth, another }: Props) {
   const place = placeOf(state);
   const question = questions[place];
 
-  // In a layout effect, so that a reload does not flash the first question. Only once: the server sends the questions again when the
-  // first answer has created a guest account.
+  // In a layout effect, so that a reload does not flash the first question. Only once: the server sends the questions
+  // again when the first answer has created a guest account.
   useLayoutEffect(() => {
     if (loaded.current) return;
     loaded.current = true;

@@ -1,5 +1,5 @@
-// A question about a generated run in a lesson. The server draws the first run, the same for everyone, so that the page can be
-// static.
+// A question about a generated run in a lesson. The server draws the first run, the same for everyone, so that the page
+// can be static.
 import { scenarioById } from '#content/scenarios/index.ts';
 import { traceQuestionOf } from '#lib/node/course/quiz/judge.ts';
 import { seedOf } from '#lib/quiz/history.ts';

@@ -1,8 +1,6 @@
 'use client';
-
-// A question about a generated run. The server draws the first run; “Another history” generates the next one in the page, from a
-// seed that its link repeats. A run that the reader answered on an earlier visit is replaced.
-
+// A question about a generated run. The server draws the first run; “Another history” generates the next one in the
+// page, from a seed that its link repeats. A run that the reader answered on an earlier visit is replaced.
 import Link from 'next/link';
 import { useEffect, useId, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';

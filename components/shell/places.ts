@@ -39,7 +39,7 @@ export const places: readonly (SitePage & { readonly under: readonly SitePage[] 
 
 const isIn = (path: string, { href }: SitePage) => path === href || path.startsWith(`${href}/`);
 
-/** The section that a page belongs to. The longest matching address decides: /demos/break is practice, other demos are lessons. */
+/** A page's section. The longest matching address decides: /demos/break is practice, other demos are lessons. */
 export function placeOf(path: string): string | null {
   const found = places.flatMap((place) =>
     [place, ...place.under].filter((page) => isIn(path, page)).map(({ href }) => ({ length: href.length, place })),

@@ -1,6 +1,6 @@
 'use client';
-// Replays input made before hydration. The browser shows what was typed, but React has not seen the events, so the page would show
-// one value and use another.
+// Replays input made before hydration. The browser shows what was typed, but React has not seen the events, so the page
+// would show one value and use another.
 import { useLayoutEffect } from 'react';
 import { type Field, setByHand, valueFromServer } from '#components/ui/fields.ts';
 
@@ -18,7 +18,9 @@ function caretIn(field: Field): readonly [number, number] | null {
   return field.selectionStart === null ? null : [field.selectionStart, field.selectionEnd ?? field.selectionStart];
 }
 
-/** Remembers the reader's value now and returns how to enter it again, since hydration may change the field in between. */
+/**
+ * Remembers the reader's value now and returns how to enter it again, since hydration may change the field in between.
+ */
 function replayOf(field: Field): () => void {
   // A script cannot set the value of a file field.
   if (field.type === 'file') return () => field.dispatchEvent(new Event('change', { bubbles: true }));
@@ -40,7 +42,7 @@ function replayOf(field: Field): () => void {
 
 function earlyInput(): readonly (() => void)[] {
   const fields = document.querySelectorAll<Field>('input:enabled, select:enabled, textarea:enabled');
-  // A demo that is not hydrated takes over its own fields (demo/loading/handover.tsx).
+  // A demo that is not hydrated takes over its own fields (demo/handover.tsx).
   return [...fields].filter((field) => wasTouched(field) && !field.closest('[data-not-hydrated]')).map(replayOf);
 }
 

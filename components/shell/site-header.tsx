@@ -1,5 +1,6 @@
 'use client';
-// The header of every page: the four sections, then Find and the account. One row, on a phone too, where the logo replaces the name.
+// The header of every page: the four sections, then Find and the account. One row, on a phone too, where the logo
+// replaces the name.
 import { usePathname } from 'next/navigation';
 import { AimedLink } from '#components/ui/aimed-link.tsx';
 import { useMe } from '#lib/browser/me.ts';

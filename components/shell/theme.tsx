@@ -1,7 +1,5 @@
 'use client';
-
 // The button for the light or dark theme. The browser keeps the choice, and a script in the head applies it.
-
 import { useSyncExternalStore } from 'react';
 import { themeKey } from '#lib/browser/storage/head-scripts.ts';
 import { writeText } from '#lib/browser/storage/local-store.ts';

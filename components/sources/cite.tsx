@@ -1,5 +1,5 @@
-// Citations: a small number in the text that links to the list of sources. The margin names a source beside the block that cites
-// it first.
+// Citations: a small number in the text that links to the list of sources. The margin names a source beside the block
+// that cites it first.
 import type { Source } from '#content/sources.ts';
 import { sourceName } from '#content/sources.ts';
 

@@ -1,7 +1,5 @@
 'use client';
-
 // Offered after any miss: makes a card of it for today's review.
-
 import { type ReactNode, useState } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { save } from '#lib/browser/save.ts';

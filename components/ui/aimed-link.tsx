@@ -1,6 +1,6 @@
 'use client';
-// A link that prefetches its page on hover, focus or touch, and not as soon as it is visible. Otherwise the links in the header would
-// prefetch the whole site from every page.
+// A link that prefetches its page on hover, focus or touch, and not as soon as it is visible. Otherwise the links in
+// the header would prefetch the whole site from every page.
 import Link from 'next/link';
 import { type ComponentProps, useState } from 'react';
 

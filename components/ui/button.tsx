@@ -1,5 +1,5 @@
-// The button of the interface, and the same look for a link. `primary` is the next thing to do on a page, `quiet` any other button,
-// `plain` a button in running text or a narrow row.
+// The button of the interface, and the same look for a link. `primary` is the next thing to do on a page, `quiet` any
+// other button, `plain` a button in running text or a narrow row.
 import type { ComponentProps } from 'react';
 
 export type ButtonVariant = 'primary' | 'quiet' | 'plain';

@@ -1,5 +1,5 @@
-// A press often replaces its button by something else, which the second half of a double click would then hit. This drops that second
-// half. A press at another place, or another key, works at once.
+// A press often replaces its button by something else, which the second half of a double click would then hit. This
+// drops that second half. A press at another place, or another key, works at once.
 import type { DOMAttributes } from 'react';
 import { keyOf } from './shortcut.ts';
 

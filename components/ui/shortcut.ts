@@ -6,8 +6,9 @@ type KeyPress = Pick<KeyboardEvent, 'key' | 'code' | 'shiftKey' | 'isComposing' 
 const composingKeyCode = 229;
 
 /**
- * The key that a press means: a digit, a small Latin letter, or else `event.key`. Empty while an input method composes text.
- * Latin letters go by their label (Dvorak). Other scripts (Russian) and the row of digits (French, Czech) go by their position.
+ * The key that a press means: a digit, a small Latin letter, or else `event.key`. Empty while an input method composes
+ * text. Latin letters go by their label (Dvorak). Other scripts (Russian) and the row of digits (French, Czech) go by
+ * their position.
  */
 export function keyOf({ key, code, shiftKey, isComposing, keyCode }: KeyPress): string {
   // Autofill sends events without a key.

@@ -1,5 +1,5 @@
-// The answers so far, each with a link that asks its question again and keeps the others. With a recommendation, each answer also says how
-// it affected the result.
+// The answers so far, each with a link that asks its question again and keeps the others. With a recommendation, each
+// answer also says how it affected the result.
 import Link from 'next/link';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { wizardHref } from '#lib/wizard/address.ts';

@@ -1,6 +1,6 @@
 'use client';
-// Adds what plain links cannot do: one key chooses an answer, and on each new page the focus moves to the heading, so that a screen
-// reader reads the next question.
+// Adds what plain links cannot do: one key chooses an answer, and on each new page the focus moves to the heading, so
+// that a screen reader reads the next question.
 import { useEffect } from 'react';
 import { isShortcut, keyOf } from '#components/ui/shortcut.ts';
 

@@ -1,4 +1,5 @@
-// The recommendation: the sentence to say, the reasons from the learner's answers, and links to the answers that would change it.
+// The recommendation: the sentence to say, the reasons from the learner's answers, and links to the answers that would
+// change it.
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { SourceList } from '#components/sources/cite.tsx';

@@ -1,5 +1,5 @@
-// One question per page. Each answer is a link that adds it to the address, so that the page works without script, the browser's back
-// button works, and the address can be shared at any point.
+// One question per page. Each answer is a link that adds it to the address, so that the page works without script, the
+// browser's back button works, and the address can be shared at any point.
 import Link from 'next/link';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';

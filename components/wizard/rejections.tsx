@@ -1,5 +1,5 @@
-// Why each other option was not chosen. The three that interviewers ask about are in view. The rest are folded and grouped by answer, so
-// that the reader sees which answer to question.
+// Why each other option was not chosen. The three that interviewers ask about are in view. The rest are folded and
+// grouped by answer, so that the reader sees which answer to question.
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { Given } from '#lib/wizard/given.ts';
 import type { Outcome, Rejection } from '#lib/wizard/walk.ts';

@@ -1,5 +1,5 @@
-// The first levels: a seat without a lock, a seat with one, and a holder that is paused. They teach a newcomer that the whole game is to
-// choose what happens next.
+// The first levels: a seat without a lock, a seat with one, and a holder that is paused. They teach a newcomer that the
+// whole game is to choose what happens next.
 import { levelOf, levelOn } from '#lib/levels/level.ts';
 import type { Program, Scenario } from '#lib/lock/index.ts';
 import { choicesOf } from '../failures.ts';

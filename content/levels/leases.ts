@@ -1,5 +1,5 @@
-// Levels about leases. A lease is a time limit that one clock measures and another one relies on. Each level shows a way in which the two
-// can differ; the last one asks what the lease was for.
+// Levels about leases. A lease is a time limit that one clock measures and another one relies on. Each level shows a
+// way in which the two can differ; the last one asks what the lease was for.
 import { levelOf } from '#lib/levels/level.ts';
 import { choicesOf } from '../failures.ts';
 

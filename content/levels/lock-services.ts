@@ -1,4 +1,5 @@
-// Levels about the lock service, which is a distributed system too: it fails over, loses contact with its clients, and forgets.
+// Levels about the lock service, which is a distributed system too: it fails over, loses contact with its clients, and
+// forgets.
 import { levelOf } from '#lib/levels/level.ts';
 import { choicesOf } from '../failures.ts';
 

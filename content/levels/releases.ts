@@ -1,4 +1,5 @@
-// Levels about releases. A release is a write like any other: it can be late, be lost, or hit a lock that now belongs to another client.
+// Levels about releases. A release is a write like any other: it can be late, be lost, or hit a lock that now belongs
+// to another client.
 import { levelOf } from '#lib/levels/level.ts';
 import { choicesOf } from '../failures.ts';
 

@@ -1,4 +1,5 @@
-// Every system to repair breaks with its opening settings and can be repaired. The cost of the best repair comes from trying all settings.
+// Every system to repair breaks with its opening settings and can be repaired. The cost of the best repair comes from
+// trying all settings.
 import { describe, expect, test, vi } from 'vitest';
 import { allPicks, arePicks, choicesWith } from '#lib/levels/repair.ts';
 import { bestRepair, costOf, judge } from '#lib/levels/repair-judgement.ts';

@@ -1,5 +1,5 @@
-// The levels of "Fix it": systems of the campaign, with the knobs that an engineer would try. Some knobs repair the system, some only cost
-// something, and some do nothing. The engine decides which.
+// The levels of "Fix it": systems of the campaign, with the knobs that an engineer would try. Some knobs repair the
+// system, some only cost something, and some do nothing. The engine decides which.
 import type { Knob, RepairLevel } from '#lib/levels/repair.ts';
 import { choicesOf } from '../failures.ts';
 

@@ -1,5 +1,5 @@
-// The card for each level that a learner missed. A level's story and hints speak of the player and of the level before it, so they would
-// make no sense in a review.
+// The card for each level that a learner missed. A level's story and hints speak of the player and of the level before
+// it, so they would make no sense in a review.
 
 /** Question and answer, by the id of the level. */
 export const levelCards: Readonly<Record<string, readonly [string, string]>> = {

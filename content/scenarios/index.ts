@@ -1,5 +1,5 @@
-// The registry of scenarios: one file and one line for each, in the order of the course. One test compares this list with the folder, and
-// another one checks each `expect`.
+// The registry of scenarios: one file and one line for each, in the order of the course. One test compares this list
+// with the folder, and another one checks each `expect`.
 import type { Scenario } from '#lib/lock/index.ts';
 import { databaseTransaction } from './databases/database-transaction.ts';
 import { deadlockDetected } from './databases/deadlock-detected.ts';

@@ -1,5 +1,5 @@
-// Checks the claims of every scenario: a search finds what it expects, and its script still shows it. The number of reachable worlds is
-// pinned, because any change in the engine's meaning changes that number first.
+// Checks the claims of every scenario: a search finds what it expects, and its script still shows it. The number of
+// reachable worlds is pinned, because any change in the engine's meaning changes that number first.
 import { readdirSync } from 'node:fs';
 import { describe, expect, test, vi } from 'vitest';
 import {

@@ -1,6 +1,5 @@
-// Candidates for work that spans several systems: record a claim first, use a queue for each key, put a checking proxy in front of a
-// resource that cannot check, or switch the old holder off.
-
+// Candidates for work that spans several systems: record a claim first, use a queue for each key, put a checking proxy
+// in front of a resource that cannot check, or switch the old holder off.
 import { type Candidate, no, worse, yes } from '#lib/wizard/tree.ts';
 
 export const stateMachine: Candidate = {

@@ -1,6 +1,5 @@
-// Candidates inside the database: row locks, serializable transactions, advisory locks and reservations, also across regions. Lock and
-// data commit together, so they protect nothing outside the database.
-
+// Candidates inside the database: row locks, serializable transactions, advisory locks and reservations, also across
+// regions. Lock and data commit together, so they protect nothing outside the database.
 import { type Candidate, no, type Verdicts, worse, yes } from '#lib/wizard/tree.ts';
 import { againstLeases, fileChecksItself, hotRow, needsNoLease } from './against-locks.ts';
 

@@ -1,6 +1,6 @@
-// Candidates that grant a lease: Redis, etcd, ZooKeeper, the Kubernetes Lease, and Redlock, which is judged but never comes first. With
-// each of them two clients can believe that they hold the lock. Only those with rising tokens let the resource refuse the old one.
-
+// Candidates that grant a lease: Redis, etcd, ZooKeeper, the Kubernetes Lease, and Redlock, which is judged but never
+// comes first. With each of them two clients can believe that they hold the lock. Only those with rising tokens let the
+// resource refuse the old one.
 import { type Blanks, type Candidate, no, type Verdicts, worse, yes } from '#lib/wizard/tree.ts';
 import { againstLeases, counterIsNoLock, fileChecksItself, needsNoLease, unfencedCases } from './against-locks.ts';
 
@@ -112,7 +112,8 @@ export const redis: Candidate = {
     reason: 'a duplicate only wastes work, so I can accept two holders after a pause or a failover',
     ttl: 30,
     heartbeat: 10,
-    // This says nothing about fencing. A lock that only saves work needs none, and the practice question says what the resource can check.
+    // This says nothing about fencing. A lock that only saves work needs none, and the practice question says what the
+    // resource can check.
   },
   cites: ['redis-locks', 'redis-setnx', 'kleppmann'],
 };

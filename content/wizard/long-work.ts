@@ -1,5 +1,5 @@
-// Candidates for background work: a worker's job, an import, a scheduled job on Kubernetes, and a run that changes real resources.
-
+// Candidates for background work: a worker's job, an import, a scheduled job on Kubernetes, and a run that changes real
+// resources.
 import { type Candidate, no, worse, yes } from '#lib/wizard/tree.ts';
 
 export const jobClaim: Candidate = {

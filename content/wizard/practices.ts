@@ -1,6 +1,5 @@
-// Which practice question each outcome opens. The first rule that fits applies. The recommendation fills the blanks about the lock, and
-// the rule adds what its question needs besides.
-
+// Which practice question each outcome opens. The first rule that fits applies. The recommendation fills the blanks
+// about the lock, and the rule adds what its question needs besides.
 import type { PracticeRule } from '#lib/wizard/tree.ts';
 
 const booking: PracticeRule = {

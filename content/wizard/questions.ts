@@ -1,5 +1,5 @@
-// The wizard's questions, in the order in which they are asked. Ids and the order of the simpler questions are part of shared links.
-
+// The wizard's questions, in the order in which they are asked. Ids and the order of the simpler questions are part of
+// shared links.
 import type { Question } from '#lib/wizard/tree.ts';
 
 export const canRefuse: readonly string[] = ['condition', 'unique', 'repeat'];

@@ -1,6 +1,5 @@
-// Candidates in which the resource itself refuses the second request, or no check is necessary: no lock, no lease, no token.
-// They come first in the order of preference, because a check in the resource also works when a timeout fails.
-
+// Candidates in which the resource itself refuses the second request, or no check is necessary: no lock, no lease, no
+// token. They come first in the order of preference, because a check in the resource also works when a timeout fails.
 import { type Candidate, no, worse, yes } from '#lib/wizard/tree.ts';
 
 export const doNothing: Candidate = {

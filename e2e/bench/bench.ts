@@ -1,6 +1,7 @@
-// `npm run bench`: compares our search with its peers on the same questions in the same session. The engines take turns, and their order
-// changes with each run, so that a machine that warms up or is busy for a while gives none of them an advantage. The bench only measures
-// and prints, without a limit for any result. It fails if engines disagree about a verdict.
+// `npm run bench`: compares our search with its peers on the same questions in the same session. The engines take
+// turns, and their order changes with each run, so that a machine that warms up or is busy for a while gives none of
+// them an advantage. The bench only measures and prints, without a limit for any result. It fails if engines disagree
+// about a verdict.
 import { cpus } from 'node:os';
 import { readArguments, usage } from './arguments.ts';
 import type { Sample } from './engines/engine.ts';

@@ -1,6 +1,7 @@
-// `npm run bench -- --page`: how responsive a demo's page is while it works, in a real Chromium with the production build. It measures how
-// long the next frame takes after a knob is turned, and whether the main thread is ever busy for long while the worker searches. All
-// figures come from the browser's own records (Event Timing, Long Tasks). There are no limits.
+// `npm run bench -- --page`: how responsive a demo's page is while it works, in a real Chromium with the production
+// build. It measures how long the next frame takes after a knob is turned, and whether the main thread is ever busy for
+// long while the worker searches. All figures come from the browser's own records (Event Timing, Long Tasks). There are
+// no limits.
 import { chromium, type Page } from '@playwright/test';
 import { flags } from '../playwright.config.ts';
 import { buildSite, withServer } from './measure/server.ts';
@@ -11,7 +12,10 @@ const longSearch = '/demos/experiment?lock=redis&clients=3&fence=writes&faults=p
 
 type Spread = { readonly median: number; readonly worst: number; readonly count: number };
 
-/** Collects every main-thread task of 50 ms or more, and every event with its next frame. It starts before the page's own script runs. */
+/**
+ * Collects every main-thread task of 50 ms or more, and every event with its next frame. It starts before the page's
+ * own script runs.
+ */
 async function watched(page: Page): Promise<void> {
   await page.addInitScript(() => {
     const seen = { tasks: [] as number[], events: [] as number[] };

@@ -1,5 +1,5 @@
-// A connection that a test can cut. It listens on a port of its own and passes every byte on to a server until it is cut. A cut is silent,
-// like a lost network: no connection closes, and nothing arrives.
+// A connection that a test can cut. It listens on a port of its own and passes every byte on to a server until it is
+// cut. A cut is silent, like a lost network: no connection closes, and nothing arrives.
 import { once } from 'node:events';
 import net from 'node:net';
 import { until } from './servers/until.ts';

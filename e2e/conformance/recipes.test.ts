@@ -1,5 +1,5 @@
-// Each lock recipe with its real client and its real server, without faults. Several clients add to one counter: each reads it, sends the
-// server a request, and writes it back.
+// Each lock recipe with its real client and its real server, without faults. Several clients add to one counter: each
+// reads it, sends the server a request, and writes it back.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type LockKind, openLock } from './locks/index.ts';
 import type { Lock } from './locks/lock.ts';

@@ -1,5 +1,5 @@
-// A single server of the engine, without a network or client programs: only its actor, its timers, and a clock that the test moves. Answers
-// to requests are kept apart from messages that the server sends on its own.
+// A single server of the engine, without a network or client programs: only its actor, its timers, and a clock that the
+// test moves. Answers to requests are kept apart from messages that the server sends on its own.
 import { type Actor, type BackendOptions, backends, type Input, type Json, type Removal } from '#lib/lock/index.ts';
 
 /** The engine's actors use `tag` to match answers to requests. */

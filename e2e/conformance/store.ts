@@ -1,5 +1,6 @@
-// The protected resource for real processes: registers behind HTTP. It has no lock and no lease and can only compare tokens; its policy
-// says how strictly. It shares no code with the simulated resource, so that it can confirm how that behaves.
+// The protected resource for real processes: registers behind HTTP. It has no lock and no lease and can only compare
+// tokens; its policy says how strictly. It shares no code with the simulated resource, so that it can confirm how that
+// behaves.
 import { once } from 'node:events';
 import http from 'node:http';
 import type { AddressInfo } from 'node:net';

@@ -1,5 +1,5 @@
-// Conformance tests check on real servers what the course says about them. They are a separate run, because they start processes and wait
-// for leases to end. Each test file starts its own servers.
+// Conformance tests check on real servers what the course says about them. They are a separate run, because they start
+// processes and wait for leases to end. Each test file starts its own servers.
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
 

@@ -1,4 +1,5 @@
-// The tarball, installed outside the checkout: the site, a backup while it runs, and a restore in another home on another port.
+// The tarball, installed outside the checkout: the site, a backup while it runs, and a restore in another home on
+// another port.
 import { execFile } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
 import os from 'node:os';

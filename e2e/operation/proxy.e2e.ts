@@ -1,4 +1,5 @@
-// The manual's examples for nginx and Caddy, and nginx with nothing but `proxy_pass`. Only ports and the certificate are changed.
+// The manual's examples for nginx and Caddy, and nginx with nothing but `proxy_pass`. Only ports and the certificate
+// are changed.
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';

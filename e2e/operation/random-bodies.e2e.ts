@@ -1,5 +1,5 @@
-// Every server action and every route that takes a body gets 200 random ones over HTTP, as a visitor and as a user. None fails on the
-// server's side, shows another user's data or writes.
+// Every server action and every route that takes a body gets 200 random ones over HTTP, as a visitor and as a user.
+// None fails on the server's side, shows another user's data or writes.
 import path from 'node:path';
 import { expect, test } from '@playwright/test';
 import fc from 'fast-check';

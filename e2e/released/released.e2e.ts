@@ -1,6 +1,7 @@
-// Learners keep their data, the addresses they saved and the commands they scripted. For each release there is a database that it wrote
-// (prisma/formats/COMMIT.sql) and a table of what it answered (COMMIT.txt in this folder). The site starts on the database with every setting
-// of the README, and each answer must still contain the texts of its line, apart from markup, spaces and case:
+// Learners keep their data, the addresses they saved and the commands they scripted. For each release there is a
+// database that it wrote (prisma/formats/COMMIT.sql) and a table of what it answered (COMMIT.txt in this folder). The
+// site starts on the database with every setting of the README, and each answer must still contain the texts of its
+// line, apart from markup, spaces and case:
 //
 //   /ADDRESS | TEXT | TEXT        a page or a download; a redirect is followed
 //   lab ARGUMENTS | TEXT | TEXT   `npm run lab -- ARGUMENTS`
@@ -39,7 +40,10 @@ test.setTimeout(120_000);
 
 let running: ChildProcess | undefined;
 
-/** Runs an npm script in its own process group, so that killing the group also ends the processes that the script has started. */
+/**
+ * Runs an npm script in its own process group, so that killing the group also ends the processes that the script has
+ * started.
+ */
 function runScript(args: readonly string[], env: Readonly<Record<string, string>> = {}): ChildProcess {
   running = spawn('npm', args, {
     cwd: root,

@@ -1,5 +1,5 @@
-// Formatting and lint, types, conformance with real servers, unit and engine tests, and end-to-end tests of a production
-// build. Every step runs even if another failed, and the last line counts. `npm test -- unit` runs one step.
+// Formatting and lint, types, conformance with real servers, unit and engine tests, and end-to-end tests of a
+// production build. Every step runs even if another failed, and the last line counts. `npm test -- unit` runs one step.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -64,8 +64,8 @@ function vitest(name: string, id: string, config: string): Promise<void> {
 }
 
 /**
- * The system's Chromium where there is one; else Playwright's own, downloaded once. The headless shell comes first: it renders
- * pages in the same way, and opens one with a third of the CPU time, since it draws no window around it.
+ * The system's Chromium where there is one; else Playwright's own, downloaded once. The headless shell comes first: it
+ * renders pages in the same way, and opens one with a third of the CPU time, since it draws no window around it.
  */
 async function findBrowser(): Promise<string | null> {
   if (process.env.CHROMIUM_PATH) return process.env.CHROMIUM_PATH;

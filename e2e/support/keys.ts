@@ -1,5 +1,5 @@
-// Keys for the review page. A page that has just loaded may not be hydrated yet, so the first key is repeated until the page reacts;
-// showing an answer twice changes nothing.
+// Keys for the review page. A page that has just loaded may not be hydrated yet, so the first key is repeated until the
+// page reacts; showing an answer twice changes nothing.
 import { expect, type Page } from '@playwright/test';
 
 export async function reveal(page: Page): Promise<void> {

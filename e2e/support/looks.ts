@@ -1,5 +1,5 @@
-// Axe needs most of its time for contrast and links. So the first element of each look gets a mark on the first page that has it, and axe
-// measures only those.
+// Axe needs most of its time for contrast and links. So the first element of each look gets a mark on the first page
+// that has it, and axe measures only those.
 import type { Page } from '@playwright/test';
 
 /** By look: what decides the result. A failed test starts a new process, which measures all of them again. */

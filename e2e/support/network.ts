@@ -1,4 +1,5 @@
-// A network that a test can cut: a proxy on loopback in front of the site. Playwright's `setOffline` cannot make a network hang.
+// A network that a test can cut: a proxy on loopback in front of the site. Playwright's `setOffline` cannot make a
+// network hang.
 import { once } from 'node:events';
 import http from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -65,7 +66,10 @@ export const test = base.extend<{ network: Network }>({
   baseURL: ({ network }, use) => use(network.address),
 });
 
-/** Installs the service worker without waiting for an idle page. Then empties the browser's own cache, which could hide what the worker lacks. */
+/**
+ * Installs the service worker without waiting for an idle page. Then empties the browser's own cache, which could hide
+ * what the worker lacks.
+ */
 export async function readyOffline(page: Page): Promise<void> {
   await page.evaluate(() => navigator.serviceWorker.register('/sw.js'));
   await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated');

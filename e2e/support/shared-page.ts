@@ -1,11 +1,17 @@
-// Pages for tests that save nothing. Each worker keeps two of them open, since a page that has the site's scripts in memory opens the next
-// address with half of the CPU time.
+// Pages for tests that save nothing. Each worker keeps two of them open, since a page that has the site's scripts in
+// memory opens the next address with half of the CPU time.
 import { type Browser, test as base, type Page } from '@playwright/test';
 
-/** By browser, and not as a fixture of the worker: Playwright would start new workers for the tests that have such a fixture. */
+/**
+ * By browser, and not as a fixture of the worker: Playwright would start new workers for the tests that have such a
+ * fixture.
+ */
 const kept = new WeakMap<Browser, Map<string, Page>>();
 
-/** Lends the page with this name, which looks like a new one apart from its cache. Each name has a browser context of its own. */
+/**
+ * Lends the page with this name, which looks like a new one apart from its cache. Each name has a browser context of
+ * its own.
+ */
 async function lend(browser: Browser, name: string, use: (page: Page) => Promise<void>): Promise<void> {
   const pages = kept.get(browser) ?? new Map<string, Page>();
   kept.set(browser, pages);

@@ -1,6 +1,6 @@
 'use client';
-// The learner's own marks on a page (name, cards due, lessons read). Pages are rendered ahead of time and the same for all users, so
-// the browser fetches these once for all components of the page.
+// The learner's own marks on a page (name, cards due, lessons read). Pages are rendered ahead of time and the same for
+// all users, so the browser fetches these once for all components of the page.
 import { useCallback, useSyncExternalStore } from 'react';
 import type { Me } from '#lib/sync/me.ts';
 import { followLevel } from './depth.ts';
@@ -70,7 +70,9 @@ function entryOf(address: string): Entry {
 
 const onServer = () => null;
 
-/** The learner's marks, or null until they are fetched. With `lesson`, they include the answers given in that lesson. */
+/**
+ * The learner's marks, or null until they are fetched. With `lesson`, they include the answers given in that lesson.
+ */
 export function useMe(lesson?: string): Me | null {
   const address = lesson === undefined ? '/api/me' : `/api/me?lesson=${encodeURIComponent(lesson)}`;
   const subscribe = useCallback(

@@ -1,5 +1,6 @@
-// Some cards have several faces: the same rule with other numbers in question and answer. The number of reviews chooses the face. So a
-// reload shows the same one, an undo brings back the one that was graded, and the next repetition has another.
+// Some cards have several faces: the same rule with other numbers in question and answer. The number of reviews chooses
+// the face. So a reload shows the same one, an undo brings back the one that was graded, and the next repetition has
+// another.
 import type { Card } from './card.ts';
 
 export type CardFace = Pick<Card, 'question' | 'answer' | 'value' | 'tolerance' | 'unit'>;

@@ -1,8 +1,9 @@
-// A recall card as the authors write it. Its text is in git; the learner's memory of it is in the database, under the card's permanent id.
+// A recall card as the authors write it. Its text is in git; the learner's memory of it is in the database, under the
+// card's permanent id.
 
 /**
- * Ways to ask: a question, a gap to fill, a number to type, a sum whose numbers change, which lock is meant, what comes next in a
- * run, a command to recall.
+ * Ways to ask: a question, a gap to fill, a number to type, a sum whose numbers change, which lock is meant, what comes
+ * next in a run, a command to recall.
  */
 export const cardKinds = ['question', 'cloze', 'number', 'sum', 'which', 'next', 'command'] as const;
 export type CardKind = (typeof cardKinds)[number];
@@ -36,7 +37,7 @@ export type Card = {
   readonly lesson: string;
   /** The anchor of the heading above the card; null before the first heading. */
   readonly heading: string | null;
-  /** For the card of a missed point: the id of its practice question. `lesson` teaches the point, but does not show the card. */
+  /** For the card of a missed point: its practice question. `lesson` teaches the point, but does not show the card. */
   readonly practice?: string | undefined;
   /** For a learner's own card, whose question and answer are Markdown: the number of the gap that is asked, or 0. */
   readonly own?: { readonly gap: number } | undefined;

@@ -1,5 +1,5 @@
-// Gaps as Anki writes them: `{{c1::text}}`, with a hint `{{c1::text::hint}}`, on two cards `{{c1,2::text}}`, or one inside another.
-// Nothing here recurses or backtracks, so any text takes linear time.
+// Gaps as Anki writes them: `{{c1::text}}`, with a hint `{{c1::text::hint}}`, on two cards `{{c1,2::text}}`, or one
+// inside another. Nothing here recurses or backtracks, so any text takes linear time.
 import type { Card } from './card.ts';
 
 type Opening = { readonly kind: 'open'; readonly numbers: readonly number[]; readonly hint: string };

@@ -1,4 +1,5 @@
-// Renders a learner's Markdown. Cards come from strangers' files too, so HTML stays text and nothing loads from another host.
+// Renders a learner's Markdown. Cards come from strangers' files too, so HTML stays text and nothing loads from another
+// host.
 import MarkdownIt from 'markdown-it';
 import { blankFor, type CardSides, type Side, withGap } from './gaps.ts';
 

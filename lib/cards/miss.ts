@@ -3,7 +3,9 @@ export type Miss =
   /** `seed` names the generated history or the numbers of the drill. */
   | { readonly kind: 'quiz' | 'drill'; readonly id: string; readonly seed?: number | undefined }
   | { readonly kind: 'level'; readonly id: string }
-  /** `of` is the demo or the practice question. A mistake in an answer is asked by its follow-up, and an attack is named by its threat. */
+  /**
+   * `of` is the demo or practice question. A mistake is asked by its follow-up, and an attack is named by its threat.
+   */
   | {
       readonly kind: 'prediction' | 'point' | 'follow-up' | 'rule' | 'attack';
       readonly id: string;

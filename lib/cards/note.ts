@@ -16,7 +16,7 @@ export type NoteEdit = {
   readonly seen: readonly string[];
 };
 
-/** Keeps the stored lines that the writer has not seen, where the two texts first differ. Repeating an edit changes nothing. */
+/** Keeps the stored lines that the writer has not seen, where the texts first differ. A repeat changes nothing. */
 export function mergedNote(stored: string, { text, seen }: NoteEdit): string {
   if (text.includes(stored)) return text;
   const [theirs, mine] = [stored.split('\n'), text.split('\n')];

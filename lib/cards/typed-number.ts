@@ -1,5 +1,5 @@
-// Numbers as people type them. A comma may only separate thousands. In half of the world it is a decimal point, so any guess would be wrong
-// for one half. Therefore `4,4` gives a message and is never read as 44.
+// Numbers as people type them. A comma may only separate thousands. In half of the world it is a decimal point, so any
+// guess would be wrong for one half. Therefore `4,4` gives a message and is never read as 44.
 
 export type Typed =
   | { readonly kind: 'nothing' }

@@ -1,6 +1,6 @@
-// Settings in an address: `lock=redlock&ttl=20&faults=pause:1@A,clockJump:1@r3=40&property=one-believer`. An experiment leaves out usual
-// values, and a demo leaves out its author's values. A visitor can write an address by hand, so unreadable values give a message. The engine
-// checks whether the settings go together.
+// Settings in an address: `lock=redlock&ttl=20&faults=pause:1@A,clockJump:1@r3=40&property=one-believer`. An experiment
+// leaves out usual values, and a demo leaves out its author's values. A visitor can write an address by hand, so
+// unreadable values give a message. The engine checks whether the settings go together.
 import {
   type BackendId,
   type Choices,

@@ -1,7 +1,7 @@
-// The state of a demo in an address: `?moves=14n.3.2n.5~1.9n&sum=3fa9c1&at=12`. `14n` stands for 14 natural moves, `3` for move
-// 3 of those on offer, and `~1` for one millisecond later than possible. After a change to the engine, the same moves may give
-// another run, so `sum` is a hash of the run. The address may be written by hand, so everything is bounded, and a bad one gives
-// a sentence.
+// The state of a demo in an address: `?moves=14n.3.2n.5~1.9n&sum=3fa9c1&at=12`. `14n` stands for 14 natural moves, `3`
+// for move 3 of those on offer, and `~1` for one millisecond later than possible. After a change to the engine, the
+// same moves may give another run, so `sum` is a hash of the run. The address may be written by hand, so everything is
+// bounded, and a bad one gives a sentence.
 import {
   apply,
   type Move,

@@ -1,5 +1,5 @@
-// One line about the faults of a run: those that have happened, or those that still can. Without it, a run without faults
-// could look like a proof that the lock is safe.
+// One line about the faults of a run: those that have happened, or those that still can. Without it, a run without
+// faults could look like a proof that the lock is safe.
 import { type FaultRule, faultKinds, type Scenario, type Trace } from '#lib/lock/index.ts';
 import { faultTexts, lengthWords, timesWords } from './knobs-words.ts';
 

@@ -1,5 +1,5 @@
-// What a demo shows, as plain data that fits into an address and into a message to the search worker: a scenario of the course with
-// its settings, or a standard experiment. The page, the server and the worker make the same system from it.
+// What a demo shows, as plain data that fits into an address and into a message to the search worker: a scenario of the
+// course with its settings, or a standard experiment. The page, the server and the worker make the same system from it.
 import {
   asReleased,
   type Choices,
@@ -29,7 +29,10 @@ import { sameFaults, scheduleOf } from './same-faults-elsewhere.ts';
 import { firstTrace, type RunPosition } from './trace-of.ts';
 
 export type Setting =
-  /** `base` is the demo as its author wrote it, and `model` the smaller one on which its claims are searched. Null knobs: as written. */
+  /**
+   * `base` is the demo as its author wrote it, and `model` the smaller one on which its claims are searched. Null
+   * knobs: as written.
+   */
   | {
       readonly kind: 'scenario';
       readonly base: Scenario;

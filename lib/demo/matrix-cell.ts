@@ -1,5 +1,5 @@
-// The cells of the matrix as plain values. The server computes them when the site is built, so the browser can sort and filter without
-// the engine or another request.
+// The cells of the matrix as plain values. The server computes them when the site is built, so the browser can sort and
+// filter without the engine or another request.
 import type { PropertyId } from '#lib/lock/index.ts';
 
 export type Mark =
@@ -18,7 +18,7 @@ export type Row = {
   readonly on: readonly Mark[];
 };
 
-/** The three questions as headings, in the order of an interview: what clients believe, what they do, how long they wait. */
+/** The three questions, in the order of an interview: what clients believe, what they do, how long they wait. */
 export const questions: readonly { readonly id: PropertyId; readonly name: string; readonly asks: string }[] = [
   { id: 'one-believer', name: 'One believer', asks: 'Can two clients believe they hold the lock at the same time?' },
   { id: 'no-lost-update', name: 'No lost update', asks: 'Can an accepted update be lost?' },

@@ -1,5 +1,5 @@
-// The view of the matrix: which rows it shows, and in which order. The address holds it (`?fencing=on&order=by-1`), and unknown values
-// there are ignored.
+// The view of the matrix: which rows it shows, and in which order. The address holds it (`?fencing=on&order=by-1`), and
+// unknown values there are ignored.
 import type { Mark, Row } from './matrix-cell.ts';
 
 export type Fencing = 'both' | 'off' | 'on';
@@ -61,8 +61,9 @@ export function onlyWhy({ off, on }: Row): string | null {
 }
 
 /**
- * One cell of the table as it is drawn. Neighbouring marks with the same reason are merged, first across columns and then across lines. So
- * are marks that break in the same way without any fault, since no fault makes a difference there.
+ * One cell of the table as it is drawn. Neighbouring marks with the same reason are merged, first across columns and
+ * then across lines. So are marks that break in the same way without any fault, since no fault makes a difference
+ * there.
  */
 export type Drawn = { readonly mark: Mark; readonly column: number; readonly across: number; readonly down: number };
 

@@ -1,5 +1,5 @@
-// A program as code: the lines that an `if` guards are indented, with braces if there are several. The nesting is computed from
-// the jumps, since knobs can add and remove lines.
+// A program as code: the lines that an `if` guards are indented, with braces if there are several. The nesting is
+// computed from the jumps, since knobs can add and remove lines.
 import type { Program } from '#lib/lock/index.ts';
 
 type Block = { readonly from: number; readonly to: number };

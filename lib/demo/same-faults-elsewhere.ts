@@ -1,7 +1,7 @@
-// Replays the faults of one run in another system. As long as the other system offers the same moves, apart from numbers in them, it
-// repeats the run move by move. After that it repeats only the faults, in their order and at the same lines of the clients' programs: a
-// pause between the check and the write stays there on any lock, and a late message stays late. Faults that are impossible there are
-// left out.
+// Replays the faults of one run in another system. As long as the other system offers the same moves, apart from
+// numbers in them, it repeats the run move by move. After that it repeats only the faults, in their order and at the
+// same lines of the clients' programs: a pause between the check and the write stays there on any lock, and a late
+// message stays late. Faults that are impossible there are left out.
 import {
   type Fault,
   type FaultKind,
@@ -132,7 +132,7 @@ function translated(from: System, places: Places, to: System): Places {
   );
 }
 
-/** A fault of a client or its messages waits until that client is at its line. A fault of a server waits for every client. */
+/** A fault of a client or its messages waits until that client is at its line. A server's fault waits for all. */
 function isDue(system: System, world: World, { fault, label, places }: Strike): boolean {
   const whom = 'node' in fault ? [fault.node] : (endsOf(label) ?? []);
   const clients = whom.filter((id) => id in system.scenario.clients);

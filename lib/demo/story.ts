@@ -1,5 +1,5 @@
-// The runs of the home page. The server computes them with the engine, and the page only plays them. They show who has the lock, who is
-// paused and which tickets are sold; the page of the demo shows every message.
+// The runs of the home page. The server computes them with the engine, and the page only plays them. They show who has
+// the lock, who is paused and which tickets are sold; the page of the demo shows every message.
 import { chronicle, compile, type Fence, type NodeId, type Scenario } from '#lib/lock/index.ts';
 import { type CrowdPicture, crowdOf, maxLaneClients } from '#lib/timeline/crowd.ts';
 import { scaleOf, xAt } from '#lib/timeline/scale.ts';

@@ -44,7 +44,7 @@ export function continueNaturally(system: System, script: readonly string[]): Tr
   return run(system, scheduler, maxSteps);
 }
 
-/** Have all programs ended, and has the last world occurred before? A session that outlives its program sends heartbeats forever. */
+/** Have all programs ended, and has the last world occurred before? A session can send heartbeats forever. */
 export function onlyRepeats(worlds: readonly World[]): boolean {
   const idle = worlds.slice(worlds.findLastIndex(hasRunningProgram) + 1);
   const last = idle.at(-1);

@@ -1,5 +1,5 @@
-// Splits text into words, in the same way for the index and for a query: drops small words, and gives pause, pauses, paused and pausing
-// one stem.
+// Splits text into words, in the same way for the index and for a query: drops small words, and gives pause, pauses,
+// paused and pausing one stem.
 
 /** Dropped, so that a question in a sentence finds the same as its keywords. */
 const smallWords = new Set(

@@ -1,5 +1,5 @@
-// Computes the answers for a level with the engine. Par is the length of the shortest schedule that the search finds. A break counts if it
-// replays, and a claim that a level holds is checked by a complete search.
+// Computes the answers for a level with the engine. Par is the length of the shortest schedule that the search finds. A
+// break counts if it replays, and a claim that a level holds is checked by a complete search.
 import {
   check,
   compile,
@@ -31,7 +31,9 @@ export function parOf(level: BreakLevel): number | null {
   return verdict.kind === 'violated' ? verdict.script.length : null;
 }
 
-/** The number of moves after which this script breaks the level's property; null if it does not, or cannot be replayed. */
+/**
+ * The number of moves after which this script breaks the level's property; null if it does not, or cannot be replayed.
+ */
 export function movesToBreak({ scenario, breaks }: BreakLevel, script: readonly string[]): number | null {
   if (script.length > longest) return null;
   const trace = replay(compile(scenario), script);
@@ -47,7 +49,7 @@ export type Advice =
   | { readonly kind: 'back'; readonly to: number; readonly label: string; readonly at: Ms }
   | { readonly kind: 'none' };
 
-/** The next move to suggest. It looks up the world and not the moves, since other orders of the same moves lead to the same worlds. */
+/** The next move to suggest. It looks up the world, since other orders of the same moves lead to the same worlds. */
 export function adviceFor(level: BreakLevel, script: readonly string[]): Advice {
   const verdict = verdictOn(level);
   if (verdict.kind !== 'violated' || script.length > longest) return { kind: 'none' };

@@ -1,5 +1,5 @@
-// The messages between a level and its worker. A level is plain data, so the worker needs no registry. The answer to a wrong
-// claim leaves the schedule out, so that the page cannot give it away.
+// The messages between a level and its worker. A level is plain data, so the worker needs no registry. The answer to a
+// wrong claim leaves the schedule out, so that the page cannot give it away.
 import type { Progress } from '#lib/lock/index.ts';
 import type { Advice } from './judgement.ts';
 import type { BreakLevel } from './level.ts';

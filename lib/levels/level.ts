@@ -9,9 +9,9 @@ export type BreakLevel = {
   /** What to achieve, in everyday words. */
   readonly goal: string;
   readonly breaks: PropertyId;
-  /** The scenario with the allowed faults. It only claims the level's own property, so that the picture marks nothing else. */
+  /** With the allowed faults. It only claims the level's own property, so that the picture marks nothing else. */
   readonly scenario: Scenario;
-  /** A nudge, then the moment that matters. The third hint, the exact next move, is searched from the learner's current place. */
+  /** A nudge, then the moment that matters. The third hint, the next move, is searched from the learner's place. */
   readonly hints: readonly [string, string];
   /** Slug of the lesson that explains it. */
   readonly lesson: string;

@@ -1,6 +1,6 @@
-// Judges a repair. It counts if complete searches find no break of any property, and a run in which a client finishes. Its cost is the
-// number of messages in a run without faults, the length of that run, and the time until the next client is done when the holder dies. So
-// longer leases and more frequent polling both cost something.
+// Judges a repair. It counts if complete searches find no break of any property, and a run in which a client finishes.
+// Its cost is the number of messages in a run without faults, the length of that run, and the time until the next
+// client is done when the holder dies. So longer leases and more frequent polling both cost something.
 import {
   apply,
   check,

@@ -1,5 +1,6 @@
-// The settings of a repair in an address: `?lease=15-ms&before-the-write=look-at-the-clock-still-mine`. Knobs and settings have
-// the names that the page shows, unless they have a `slug`. Only settings that differ from the opening ones are written.
+// The settings of a repair in an address: `?lease=15-ms&before-the-write=look-at-the-clock-still-mine`. Knobs and
+// settings have the names that the page shows, unless they have a `slug`. Only settings that differ from the opening
+// ones are written.
 import type { DemoQuery } from '#lib/demo/demo-url.ts';
 import type { Knob, Picks, RepairLevel, Setting } from './repair.ts';
 

@@ -1,8 +1,9 @@
-// A system to repair: a standard experiment that breaks, the properties that must hold, and a few knobs with a few settings each. A setting
-// changes the choices of the experiment, so every combination is an experiment that the engine can judge.
+// A system to repair: a standard experiment that breaks, the properties that must hold, and a few knobs with a few
+// settings each. A setting changes the choices of the experiment, so every combination is an experiment that the engine
+// can judge.
 import { type Choices, type Experiment, experiment, type PropertyId } from '#lib/lock/index.ts';
 
-/** The name in links, if it is not made from the label. Set it when you reword a label, so that existing links keep working. */
+/** The name in links, if it is not made from the label. Set it when you reword a label, to keep links working. */
 type Linked = { readonly slug?: string };
 
 export type Setting = Linked & { readonly label: string; readonly change: Partial<Choices> };

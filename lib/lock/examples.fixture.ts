@@ -1,5 +1,5 @@
-// Small scenarios for the tests of this folder, which may not look into content/. Two clients that add one under a lock,
-// with numbers small enough for a search to finish in a few hundred milliseconds.
+// Small scenarios for the tests of this folder, which may not look into content/. Two clients that add one under a
+// lock, with numbers small enough for a search to finish in a few hundred milliseconds.
 import { redis } from './backends/redis.ts';
 import { compile } from './experiment/system.ts';
 import { optionsOf } from './model/options.ts';
@@ -111,7 +111,8 @@ export function struckRun(
 }
 
 /**
- * The verdict of a property on an invented history: 'holds' or its message. An event without a time happens together with the one before.
+ * The verdict of a property on an invented history: 'holds' or its message. An event without a time happens together
+ * with the one before.
  */
 export function saidOf(
   id: string,

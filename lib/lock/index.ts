@@ -1,6 +1,7 @@
 // The public interface of the lock engine. Other folders import only this file.
-// The engine computes which moves are possible and what each one leads to; the caller, or a scheduler, picks one. It has no
-// dependencies, reads no clock and draws no random numbers, so the same files run in Node, in a page and in a web worker.
+// The engine computes which moves are possible and what each one leads to; the caller, or a scheduler, picks one. It
+// has no dependencies, reads no clock and draws no random numbers, so the same files run in Node, in a page and in a
+// web worker.
 
 export { backends, lockIds } from './backends/registry.ts';
 export { smallerQuestions } from './basis/limits.ts';

@@ -1,5 +1,5 @@
-// Puts questions to the standard experiment in the flags of the terminal, so that a row of a test can be tried with `npm run lab`.
-// Every message takes 1 ms unless the flags say otherwise, which keeps the searches small.
+// Puts questions to the standard experiment in the flags of the terminal, so that a row of a test can be tried with
+// `npm run lab`. Every message takes 1 ms unless the flags say otherwise, which keeps the searches small.
 import { struckRun } from './examples.fixture.ts';
 import { check } from './experiment/check.ts';
 import { readChoices } from './experiment/choices-text.ts';

@@ -1,5 +1,5 @@
-// How much of the path fits until the interview. Only the date and the length of an evening decide, never the deck. So extra study can only
-// make room, and a missed evening can only cost some.
+// How much of the path fits until the interview. Only the date and the length of an evening decide, never the deck. So
+// extra study can only make room, and a missed evening can only cost some.
 import { isOwnId } from '#lib/cards/card.ts';
 import { secondsKnown, secondsNew } from '#lib/cards/schedule/effort.ts';
 import { isNew } from '#lib/cards/schedule/queue.ts';
@@ -30,7 +30,9 @@ export function paceOf(minutes: number, questions: readonly PracticeQuestion[], 
   return { minutes, forCards, answer, answersAnEvening };
 }
 
-/** Minutes for lessons and answers in this many evenings. On one evening, cards can make room for the end of a lesson. */
+/**
+ * Minutes for lessons and answers in this many evenings. On one evening, cards can make room for the end of a lesson.
+ */
 export function capacity(pace: Pace, evenings: number): number {
   return evenings <= 0 ? 0 : evenings * (pace.minutes - pace.forCards) + pace.forCards - 1;
 }
@@ -58,8 +60,8 @@ export const minReading = 6;
 export const fitsBoth = ({ minutes, forCards, answer }: Pace): boolean => minutes - forCards - answer >= minReading;
 
 /**
- * What can be read, and answered for the first time, in this many evenings. The topics that interviews ask least are dropped first. A
- * beginner reads on the first evening, and answers from the second on if there is no time for both.
+ * What can be read, and answered for the first time, in this many evenings. The topics that interviews ask least are
+ * dropped first. A beginner reads on the first evening, and answers from the second on if there is no time for both.
  */
 export function whatFits(pace: Pace, evenings: number, { lessons, questions }: PlanInput, untaught: boolean): WhatFits {
   const unsaid = questions.filter(needsFirstAnswer);

@@ -1,5 +1,5 @@
-// Chooses tonight's cards. With a date: those that gain the most recall for that morning for each second. Without one: plain spaced
-// repetition.
+// Chooses tonight's cards. With a date: those that gain the most recall for that morning for each second. Without one:
+// plain spaced repetition.
 import { highestFirst, inTurns, urgencyOf } from '#lib/cards/schedule/priority.ts';
 import { isDue, isNew, newCardsPerDay } from '#lib/cards/schedule/queue.ts';
 import { retrievability } from '#lib/cards/schedule/schedule.ts';
@@ -33,7 +33,9 @@ type CardChoice = {
 const dayMs = 86_400_000;
 /** Learners miss some evenings, so only a part of the coming time counts. */
 const eveningsKept = 0.85;
-/** Cards recalled for each second. A review that gains less is not worth its time, even on an evening with time left. */
+/**
+ * Cards recalled for each second. A review that gains less is not worth its time, even on an evening with time left.
+ */
 const minGain = 1e-4;
 /** The time until the interview never counts as less than this. */
 const minDays = 0.05;
@@ -52,8 +54,8 @@ export function chooseCards(question: CardQuestion): CardChoice {
   let seconds = 0;
   for (const card of ordered) {
     const cost = secondsOf(card, now);
-    // Stop at the first card that is too long instead of trying shorter ones, so that knowing a card already only makes room for others.
-    // The last card may end a little after the time, as often as it ends a little before.
+    // Stop at the first card that is too long instead of trying shorter ones, so that knowing a card already only makes
+    // room for others. The last card may end a little after the time, as often as it ends a little before.
     if (seconds + cost / 2 > limit) break;
     seconds += cost;
     cards.push(card.id);

@@ -1,5 +1,5 @@
-// The lessons and answers of one evening: lessons first, with some answers between them; only answers once the lessons are read; fewer on
-// the last evenings, which are mostly for cards.
+// The lessons and answers of one evening: lessons first, with some answers between them; only answers once the lessons
+// are read; fewer on the last evenings, which are mostly for cards.
 import { capacity, firstAnswers, fitsBoth, lessonMinutes, minReading, type Pace } from './capacity.ts';
 import { minutesOf } from './minutes.ts';
 import { afterAnswers, daysSinceAnswer, isWeakAndDue, needsFirstAnswer, questionsToAsk } from './question-choice.ts';
@@ -13,7 +13,9 @@ export type Path = {
   readonly questions: readonly PracticeQuestion[];
   /** Ids of the questions that will be answered for the first time. */
   readonly firstTime: ReadonlySet<string>;
-  /** Lessons and questions without time. Tomorrow they are considered again, and must not displace what is kept today. */
+  /**
+   * Lessons and questions without time. Tomorrow they are considered again, and must not displace what is kept today.
+   */
   readonly out: { readonly lessonMinutes: number; readonly questions: number };
 };
 

@@ -1,6 +1,7 @@
-// What reviewing a card tonight is worth, given all evenings until the interview. A later review makes a memory last longer, but time is
-// short on every evening, most of all on the last ones. So a second has a price: the one at which all cards together ask for exactly the
-// available time. A card is worth reviewing tonight if that gains more than its best other evening would.
+// What reviewing a card tonight is worth, given all evenings until the interview. A later review makes a memory last
+// longer, but time is short on every evening, most of all on the last ones. So a second has a price: the one at which
+// all cards together ask for exactly the available time. A card is worth reviewing tonight if that gains more than its
+// best other evening would.
 import { secondsKnown, secondsNew } from '#lib/cards/schedule/effort.ts';
 import type { Memory } from '#lib/cards/schedule/schedule.ts';
 import {
@@ -30,7 +31,7 @@ export const secondsFor = (recall: number) => secondsKnown * (2 - recall);
 /** A new card is always asked again. */
 export const secondsForNew = secondsNew + secondsKnown * (2 - rightAtFirst);
 
-/** On the last evening a second costs more than twice as much as on early ones; this surcharge fades within a few evenings. */
+/** On the last evening a second costs over twice as much as on early ones. This fades within a few evenings. */
 const lastEveningExtra = 1.3;
 const extraFadesIn = 1.8;
 

@@ -1,5 +1,5 @@
-// A lookup table for what a review does to a memory. Planning many evenings asks this several hundred thousand times, too often for the
-// scheduler. The scheduler fills the table once.
+// A lookup table for what a review does to a memory. Planning many evenings asks this several hundred thousand times,
+// too often for the scheduler. The scheduler fills the table once.
 import { graded, type Memory, newMemory, retrievability } from '#lib/cards/schedule/schedule.ts';
 
 const dayMs = 86_400_000;
@@ -59,8 +59,8 @@ function filled(): Table {
 }
 
 /**
- * Reviews as plain numbers, seven for each: the chance of a right answer, and the places after Good and after Again. A place is a grid
- * point and the shares to interpolate to the right and down.
+ * Reviews as plain numbers, seven for each: the chance of a right answer, and the places after Good and after Again. A
+ * place is a grid point and the shares to interpolate to the right and down.
  */
 export type Reviews = Float64Array;
 const fields = 7;

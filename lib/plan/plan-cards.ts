@@ -5,7 +5,9 @@ import { isBroughtToday, isWaiting, shareOf } from '#lib/cards/schedule/share.ts
 import type { Day } from '#lib/day.ts';
 import type { Progress } from './progress.ts';
 
-/** Of the own cards that wait, the planner gets only today's share, so that an imported deck does not become the plan. */
+/**
+ * Of the own cards that wait, the planner gets only today's share, so that an imported deck does not become the plan.
+ */
 export function planCards(
   deck: readonly Entry[],
   learner: Priorities & { readonly minutes: number },

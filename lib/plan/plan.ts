@@ -1,5 +1,6 @@
-// The plan: what to do tonight, what the evenings until the interview are for, and what has no time. It is computed from the learner's
-// progress each time. So a missed evening leaves no debt: the remaining work is spread over the remaining evenings.
+// The plan: what to do tonight, what the evenings until the interview are for, and what has no time. It is computed
+// from the learner's progress each time. So a missed evening leaves no debt: the remaining work is spread over the
+// remaining evenings.
 import { isOwnId } from '#lib/cards/card.ts';
 import { isDue, isNew } from '#lib/cards/schedule/queue.ts';
 import { retrievability } from '#lib/cards/schedule/schedule.ts';
@@ -100,7 +101,7 @@ function cardsOfTheDay({ cards, now, today }: PlanInput): readonly Step[] {
   return ids.length > 0 ? [cardStep(ids, seconds / 60)] : [];
 }
 
-/** Cards are chosen first, in the time that the path leaves. Time that they cannot use goes to a level, more answers, or more reading. */
+/** Cards come first, in the time that the path leaves. The rest goes to a level, more answers, or more reading. */
 function stepsOf(
   input: PlanInput,
   pace: Pace,

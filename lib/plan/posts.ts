@@ -1,4 +1,5 @@
-// The evenings until the interview, drawn as the posts of a fence: the height of each part, and what the evening is for.
+// The evenings until the interview, drawn as the posts of a fence: the height of each part, and what the evening is
+// for.
 import { daysBetween } from '#lib/day.ts';
 import type { Plan, Step } from './types.ts';
 

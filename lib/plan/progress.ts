@@ -1,4 +1,5 @@
-// A learner's progress without their wishes: enough for the browser to plan while they choose a date, minutes and a level.
+// A learner's progress without their wishes: enough for the browser to plan while they choose a date, minutes and a
+// level.
 import type { Depth } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
 import { planFrom } from './plan.ts';

@@ -1,5 +1,5 @@
-// Which practice question is answered aloud on an evening. New ones follow the order of the path. An answered one returns after some days,
-// sooner if the answer was weak.
+// Which practice question is answered aloud on an evening. New ones follow the order of the path. An answered one
+// returns after some days, sooner if the answer was weak.
 import { daysBetween } from '#lib/day.ts';
 import type { PracticeQuestion, Said, Strength, Weakness } from './types.ts';
 

@@ -1,5 +1,5 @@
-// How ready a learner is for the interview. For each topic: what they recalled, answered and said, the share that they will probably know
-// on the day, and the one thing to do next.
+// How ready a learner is for the interview. For each topic: what they recalled, answered and said, the share that they
+// will probably know on the day, and the one thing to do next.
 import { cardsOf, type Depth } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
 import { minutesFor } from '#lib/cards/schedule/effort.ts';
@@ -114,8 +114,9 @@ export function ageInDays(at: Ms, today: LocalDay): number {
 }
 
 /**
- * The probability that the learner knows a card at a time. Right after a grade the schedule says nearly 1, even after Again, since the
- * learner has just read the answer. That is wrong for the same day, so a card that was not known counts 0 until the next day.
+ * The probability that the learner knows a card at a time. Right after a grade the schedule says nearly 1, even after
+ * Again, since the learner has just read the answer. That is wrong for the same day, so a card that was not known
+ * counts 0 until the next day.
  */
 function chance(done: CardDone | undefined, when: Ms): number {
   if (!done) return 0;
@@ -186,8 +187,8 @@ export function readiness(
 const manyDue = 10;
 
 /**
- * The one thing that helps most: first answer aloud what is known but was never said, then review fading cards, then read on, then correct
- * mistakes. Among topics, the one that interviews ask more often comes first.
+ * The one thing that helps most: first answer aloud what is known but was never said, then review fading cards, then
+ * read on, then correct mistakes. Among topics, the one that interviews ask more often comes first.
  */
 function nextStep({ topics, lessons }: Course, done: Done): Suggestion | null {
   const isSaid = ({ id }: { readonly id: string }) => done.said.has(id);

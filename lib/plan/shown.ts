@@ -1,4 +1,5 @@
-// An evening as the home page and the step bar show it. Plain data, so that the browser can keep it while the learner moves between pages.
+// An evening as the home page and the step bar show it. Plain data, so that the browser can keep it while the learner
+// moves between pages.
 export type ShownStep = {
   readonly kind: 'cards' | 'lesson' | 'answer' | 'level';
   /** Id of the lesson, question or level; empty for cards. */

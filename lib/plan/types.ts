@@ -1,5 +1,5 @@
-// Input and output of the planner. All plain data: dates are text (`2026-12-18`), durations are minutes, and parts of the course are named
-// by their permanent ids.
+// Input and output of the planner. All plain data: dates are text (`2026-12-18`), durations are minutes, and parts of
+// the course are named by their permanent ids.
 import type { Depth } from '#lib/cards/card.ts';
 import type { Memory } from '#lib/cards/schedule/schedule.ts';
 import type { Day } from '#lib/day.ts';

@@ -1,4 +1,5 @@
-// Formats times for the practice pages: 161 seconds as "2:41", and the length of a spoken answer rounded to five seconds.
+// Formats times for the practice pages: 161 seconds as "2:41", and the length of a spoken answer rounded to five
+// seconds.
 
 export function clock(seconds: number): string {
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;

@@ -1,6 +1,6 @@
-// Does a sentence state something or deny it? "We use an idempotency key" and "no idempotency key" contain the same words. Checking the few
-// words before the match is enough for short spoken answers, but it is no grammar. So findings based on these functions say what was heard,
-// not what is true.
+// Does a sentence state something or deny it? "We use an idempotency key" and "no idempotency key" contain the same
+// words. Checking the few words before the match is enough for short spoken answers, but it is no grammar. So findings
+// based on these functions say what was heard, not what is true.
 
 const denial =
   /\b(no|not|never|without|neither|nor|cannot|instead of|rather than|\w+n['’]t)\b(?!\s+(only|just))(\s+\S+){0,4}\s*$/i;

@@ -1,6 +1,6 @@
-// A quiz round in the address: `?seed=4821&n=10&depth=senior&of=fencing.redlock`. It includes the lessons, so that the same address gives
-// the same round tomorrow and for other people. Anyone can write an address by hand, so every value has limits, and a value that cannot be
-// used gives a message.
+// A quiz round in the address: `?seed=4821&n=10&depth=senior&of=fencing.redlock`. It includes the lessons, so that the
+// same address gives the same round tomorrow and for other people. Anyone can write an address by hand, so every value
+// has limits, and a value that cannot be used gives a message.
 import { type Depth, depths } from '#lib/cards/card.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
 import { type Query, withQuery } from '#lib/query.ts';
@@ -35,7 +35,7 @@ export function numberIn(text: string | readonly string[] | undefined, from: num
   return number >= from && number <= to ? number : null;
 }
 
-/** `level` is the depth of a new round that names none. An address with a seed and no depth means “staff”, for every reader. */
+/** `level` is the depth of a new round that names none. With a seed and no depth, an address means “staff”. */
 export function fromAddress(query: Query, level: Depth = defaultDepth): FromAddress {
   const { seed, n, depth, of, only, clock } = query;
   if ([seed, n, depth, of, only].every((one) => one === undefined)) return { kind: 'nothing' };

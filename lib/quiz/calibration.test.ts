@@ -1,4 +1,5 @@
-// How sure learners were, and how often they were right. The first prediction for each question counts, and few predictions say little.
+// How sure learners were, and how often they were right. The first prediction for each question counts, and few
+// predictions say little.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { advice, calibrationOf, enough, firstOfEach, type Predicted, rowWords, type Sureness } from './calibration.ts';

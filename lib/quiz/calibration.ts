@@ -1,5 +1,6 @@
-// How well a learner's certainty matches their results: the share of right answers among guesses, fairly sure and certain ones. Only the
-// first prediction for each question counts, in a demo or a quiz, because afterwards the learner knows the answer.
+// How well a learner's certainty matches their results: the share of right answers among guesses, fairly sure and
+// certain ones. Only the first prediction for each question counts, in a demo or a quiz, because afterwards the learner
+// knows the answer.
 
 /** 1 a guess, 2 fairly sure, 3 certain. */
 export type Sureness = 1 | 2 | 3;

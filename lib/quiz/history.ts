@@ -1,6 +1,6 @@
 // Generates the short run that a question asks about, from a seed, so that a link can repeat it. A random run is seldom
-// interesting, so it first follows the script of its scenario for a while, at random times, and then continues at random. The
-// engine says whether the run is safe. Server and page compute the same run.
+// interesting, so it first follows the script of its scenario for a while, at random times, and then continues at
+// random. The engine says whether the run is safe. Server and page compute the same run.
 import { chance } from '#lib/chance.ts';
 import {
   compile,
@@ -52,8 +52,8 @@ function canBeJudged(scenario: Scenario, property: PropertyId): boolean {
 }
 
 /**
- * The most interesting of the runs that this seed generates and `fits` accepts. Half of the seeds prefer a run that breaks the
- * property. Null if no run fits: then the question does not suit the scenario.
+ * The most interesting of the runs that this seed generates and `fits` accepts. Half of the seeds prefer a run that
+ * breaks the property. Null if no run fits: then the question does not suit the scenario.
  */
 export function historyOf(
   scenario: Scenario,
@@ -126,7 +126,7 @@ function randomInstant({ window: [from, to] }: Move, next: (below: number) => nu
   return { $at: from.$at + next(to.$at - from.$at + 1) };
 }
 
-/** Leaves out messages on their way: the lines say who has the lock, who believes so, what the store did, and what went wrong. */
+/** Without messages on their way: who has the lock, who believes so, what the store did, and what went wrong. */
 function isShown({ move, events }: Step): boolean {
   return move.kind === 'fault' || events.some(isNotable);
 }

@@ -1,4 +1,5 @@
-// A mixed round: the same for the same seed, spread over the lessons, with neighbours from different lessons where possible.
+// A mixed round: the same for the same seed, spread over the lessons, with neighbours from different lessons where
+// possible.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { type Askable, mix, upTo } from './mix.ts';

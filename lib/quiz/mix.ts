@@ -1,5 +1,6 @@
-// Chooses and orders the questions of a mixed quiz. Mixing helps where things are easily confused. So neighbours come from different
-// lessons where possible, and questions of one contrast set are next to each other. The same seed and questions give the same round.
+// Chooses and orders the questions of a mixed quiz. Mixing helps where things are easily confused. So neighbours come
+// from different lessons where possible, and questions of one contrast set are next to each other. The same seed and
+// questions give the same round.
 import type { Depth } from '#lib/cards/card.ts';
 import { depths } from '#lib/cards/card.ts';
 import { chance, shuffled } from '#lib/chance.ts';
@@ -70,8 +71,8 @@ function together<A extends Askable>(questions: readonly A[]): readonly (readonl
 }
 
 /**
- * Continues with the lesson that has the most questions left, unless it was just asked. Otherwise the last questions would all come from
- * that lesson.
+ * Continues with the lesson that has the most questions left, unless it was just asked. Otherwise the last questions
+ * would all come from that lesson.
  */
 function interleaved<A extends Askable>(
   units: readonly (readonly A[])[],

@@ -1,5 +1,5 @@
-// The questions that a demo may ask before it runs. An author names one: `<Demo id="…" predict="late-write" />`. The run decides
-// which option is right, and the question fits only if exactly one is.
+// The questions that a demo may ask before it runs. An author names one: `<Demo id="…" predict="late-write" />`. The
+// run decides which option is right, and the question fits only if exactly one is.
 import {
   type Access,
   type Chronicle,

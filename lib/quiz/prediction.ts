@@ -1,5 +1,5 @@
-// A prediction that a demo asks for before it runs: the question, the right answer and the moment to ask, all computed from the
-// run that the demo opens with. Runs on the server and gives plain data.
+// A prediction that a demo asks for before it runs: the question, the right answer and the moment to ask, all computed
+// from the run that the demo opens with. Runs on the server and gives plain data.
 import { summaryOf } from '#lib/demo/knobs-words.ts';
 import { firstTrace } from '#lib/demo/trace-of.ts';
 import { compile, type Scenario, USUAL } from '#lib/lock/index.ts';

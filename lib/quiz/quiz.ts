@@ -1,5 +1,5 @@
-// Quiz questions as data, and how answers are judged. Pure, so that the page can answer at once and the server can judge again without
-// trusting the page.
+// Quiz questions as data, and how answers are judged. Pure, so that the page can answer at once and the server can
+// judge again without trusting the page.
 import type { Depth } from '#lib/cards/card.ts';
 
 export type QuizKind = 'single' | 'several' | 'order' | 'number' | 'predict' | 'trace';
@@ -41,8 +41,8 @@ export type Quiz = {
 };
 
 /**
- * The positions of the chosen options for single, several and predict; their chosen order for order; a number for number; the seed of the
- * history and the chosen position for trace.
+ * The positions of the chosen options for single, several and predict; their chosen order for order; a number for
+ * number; the seed of the history and the chosen position for trace.
  */
 export type Given = readonly number[] | number;
 
@@ -67,8 +67,8 @@ export function isCorrect(quiz: Quiz, given: Given): boolean {
 }
 
 /**
- * The order in which options are shown. It depends only on the question's id, so that a page rendered ahead of time and the browser agree.
- * An ordering is never shown solved.
+ * The order in which options are shown. It depends only on the question's id, so that a page rendered ahead of time and
+ * the browser agree. An ordering is never shown solved.
  */
 export function shownOrder(quiz: Quiz): readonly number[] {
   let seed = 2166136261;

@@ -1,5 +1,5 @@
-// A round of mixed questions as a value: the answers, how sure the reader was, and the results. The page keeps it in session
-// storage, so that a reload continues the round, and checks it on the way back like any other input.
+// A round of mixed questions as a value: the answers, how sure the reader was, and the results. The page keeps it in
+// session storage, so that a reload continues the round, and checks it on the way back like any other input.
 import { type Calibrated, calibrationOf, type Sureness } from './calibration.ts';
 import { fitsQuestion, type Given, isCorrect, type Quiz } from './quiz.ts';
 import type { TraceQuestion } from './trace-question.ts';

@@ -1,6 +1,6 @@
-// A question about a generated run. The author names the scenario, the property and what to ask: `<Quiz kind="trace" demo="…"
-// property="…" ask="…" />`. The run, the options and the right answer come from the engine. The result is plain data, so a page
-// can show it without the engine.
+// A question about a generated run. The author names the scenario, the property and what to ask: `<Quiz kind="trace"
+// demo="…" property="…" ask="…" />`. The run, the options and the right answer come from the engine. The result is
+// plain data, so a page can show it without the engine.
 import { toQuery } from '#lib/demo/demo-url.ts';
 import { compile, type LockEvent, type PropertyId, propertyById, type Scenario } from '#lib/lock/index.ts';
 import { type History, historyOf, type Line } from './history.ts';
@@ -129,8 +129,8 @@ function acceptedWrites({ trace, lines }: History): readonly Write[] {
 }
 
 /**
- * Accepts a run with at least two writes and exactly one to blame. With fencing tokens, the write that breaks the property must also
- * be the only one with a token lower than one that the store has already seen.
+ * Accepts a run with at least two writes and exactly one to blame. With fencing tokens, the write that breaks the
+ * property must also be the only one with a token lower than one that the store has already seen.
  */
 function isAboutWrites(history: History): boolean {
   const { trace, lines, violation } = history;

@@ -10,7 +10,9 @@ function isIncluded({ version, memory }: CardState, { kind, seenVersion, at = 0 
   return version > seenVersion && (kind !== 'grade' || (memory?.lastReview ?? 0) >= at - timeSlackMs);
 }
 
-/** The state of a card after a change: the server's if it has answered, else a prediction. Null if it changes nothing. */
+/**
+ * The state of a card after a change: the server's if it has answered, else a prediction. Null if it changes nothing.
+ */
 function stateAfter(state: CardState, change: Change, weights: Weights, now: number): CardState | null {
   const { answer, at = now } = change;
   if (answer) {

@@ -10,7 +10,7 @@ export type Me = {
   readonly read: readonly string[];
   /** For each lesson: how many corrections were made since the learner read it. */
   readonly changed: Readonly<Record<string, number>>;
-  /** Cards in the deck that are not set aside: all cards of the lesson asked for, and those of others that were added singly. */
+  /** Cards in the deck that are not set aside: all of the lesson asked for, and others that were added singly. */
   readonly kept: readonly string[];
   readonly answers: readonly { readonly quizId: string; readonly given: Given; readonly correct: boolean }[];
   /** Levels of the campaign that were won, with the best result of each. */

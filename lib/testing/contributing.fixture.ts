@@ -1,4 +1,5 @@
-// The code blocks of CONTRIBUTING.md, for the tests that run them. A block for a whole file names the file after its language.
+// The code blocks of CONTRIBUTING.md, for the tests that run them. A block for a whole file names the file after its
+// language.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 

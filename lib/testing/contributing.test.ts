@@ -1,5 +1,5 @@
-// Follows CONTRIBUTING.md in a copy of the project: puts every example in its place, then runs the commands that belong to them.
-// The rules for lessons are tested on its lesson, card and questions in lib/node/course (course.fixture.ts).
+// Follows CONTRIBUTING.md in a copy of the project: puts every example in its place, then runs the commands that belong
+// to them. The rules for lessons are tested on its lesson, card and questions in lib/node/course (course.fixture.ts).
 import { spawnSync } from 'node:child_process';
 import {
   appendFileSync,
@@ -31,7 +31,10 @@ const commands = examples
   .slice(1)
   .flatMap(({ text }) => text.trim().split('\n'));
 
-/** A `diff` block shows existing lines, and with a plus the lines to add. Other blocks are new files, or are added to the end of one. */
+/**
+ * A `diff` block shows existing lines, and with a plus the lines to add. Other blocks are new files, or are added to
+ * the end of one.
+ */
 function putInPlace({ language, file, text }: Example & { file: string }): void {
   const target = path.join(copy, file);
   if (language !== 'diff') {
@@ -63,7 +66,8 @@ beforeAll(() => {
   ]) {
     cpSync(path.join(root, name), path.join(copy, name), { recursive: true });
   }
-  // Links each package separately, so that a command of the copy that installs packages does not change those of the project.
+  // Links each package separately, so that a command of the copy that installs packages does not change those of the
+  // project.
   mkdirSync(path.join(copy, 'node_modules'));
   for (const name of readdirSync(path.join(root, 'node_modules'))) {
     symlinkSync(path.join(root, 'node_modules', name), path.join(copy, 'node_modules', name));

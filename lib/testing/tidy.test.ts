@@ -31,7 +31,8 @@ describe('the rules of each folder', () => {
   });
 
   test('server-rendered files import only components from client files', () => {
-    // A text or a number would become a reference to that file's script, and the element that uses it would wait for the script.
+    // A text or a number would become a reference to that file's script, and the element that uses it would wait for
+    // the script.
     const isClient = (file: string) => sources.includes(file) && /^'use client';/m.test(read(file));
     const seen = new Set<string>();
     const walk = (file: string): void => {
@@ -77,6 +78,11 @@ describe('the rules of each folder', () => {
   test('lib/lock depends on no package', () => {
     const outside = engine.filter((file) => /from '[^.#]/.test(withoutComments(read(file))));
     expect(outside).toEqual([]);
+  });
+
+  test('comments keep to the line width, which the formatter leaves alone', () => {
+    const isTooLong = (line: string) => line.length > 120 && /^\s*(\/\/|\{?\/\*|\*)/.test(line);
+    expect(sources.filter((file) => read(file).split('\n').some(isTooLong))).toEqual([]);
   });
 
   test('no file has a vague name', () => {

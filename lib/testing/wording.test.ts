@@ -7,7 +7,10 @@ const files = ['app', 'components', 'content', 'lib']
   .flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => `${folder}/${name}`))
   .filter((file) => /\.(tsx?|mdx?)$|^content\/rubrics\//.test(file) && !/\.(test|fixture)\.|\/generated\//.test(file));
 
-/** Leaves out comments, ids and the names in plain code. Some names in the engine are part of the checksum of shared links. */
+/**
+ * Leaves out comments, ids and the names in plain code. Some names in the engine are part of the checksum of shared
+ * links.
+ */
 function shownText(file: string): string {
   const text = readFileSync(file, 'utf8');
   if (/\.(mdx?|yaml)$/.test(file)) return text;

@@ -1,6 +1,6 @@
 // Messages as arrows from the time they were sent to the time they arrived. The arrow of a lost message, or of one in
-// flight at the end of the run, stops on its way. Delayed and duplicated messages have a sign where the fault struck, and a
-// word in their label.
+// flight at the end of the run, stops on its way. Delayed and duplicated messages have a sign where the fault struck,
+// and a word in their label.
 import { type PictureContext, type Span, xOf } from './bars.ts';
 import { type Box, type Page, type Placed, placeLabels } from './labels.ts';
 import type { Spot } from './lanes.ts';
@@ -71,7 +71,9 @@ export function withLabels(
   return bare.map((arrow, index) => ({ ...arrow, label: labels[index] ?? null }));
 }
 
-/** Where the arrow of a lost message ends: near the middle, but not on a lane, where the cross would look like a crash. */
+/**
+ * Where the arrow of a lost message ends: near the middle, but not on a lane, where the cross would look like a crash.
+ */
 function breakOf({ spots }: PictureContext, y1: number, y2: number): number {
   const places = [0.45, 0.33, 0.57, 0.25].map((share) => y1 + (y2 - y1) * share);
   const free = places.find((y) => [...spots.values()].every((spot) => Math.abs(spot.y - y) > 14));
@@ -85,7 +87,7 @@ function formsOf({ text, late, copy }: UnlabelledArrow): readonly string[] {
   return [`${text}${more}`, ...(first === undefined ? [] : [`${first}${more}`]), late ? 'late' : copy ? 'copy' : ''];
 }
 
-/** Does the message get a label? Equal messages to or from the nodes of a folded lane share one; messages within it have none. */
+/** Does the message get a label? Equal messages to or from a folded lane share one; messages within it have none. */
 function isNamed({ story, spotOf }: PictureContext, arrows: readonly UnlabelledArrow[], index: number): boolean {
   const message = story.messages[index];
   if (!message) return false;
@@ -111,7 +113,7 @@ function onArrow(
   return { kind, x: x1 + (x2 - x1) * along, y: y1 + (y2 - y1) * along, hue: null, forms: [], spot: null };
 }
 
-/** Where an arrow meets a lane: at the edge of a bar, at the data, at the border of a folded lane, or at the line itself. */
+/** Where an arrow meets a lane: at the edge of a bar, at the data, at a folded lane's border, or at the line. */
 function edge({ kind, y, dataY, folded, lane }: Spot, towards: number, x: number, bars: Bars): number {
   if (folded) return towards > 0 ? lane.bottom - 2 : y;
   if (kind === 'store') return y + towards * 9;

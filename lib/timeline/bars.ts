@@ -1,5 +1,5 @@
-// The bars of the picture: leases, beliefs, pauses, partitions and lifelines. They begin and end at steps, since several
-// steps can happen in one millisecond. Colours and strokes are in drawing.ts.
+// The bars of the picture: leases, beliefs, pauses, partitions and lifelines. They begin and end at steps, since
+// several steps can happen in one millisecond. Colours and strokes are in drawing.ts.
 import { type Chronicle, FOREVER, type Ms, type NodeId, type System, type Trace } from '#lib/lock/index.ts';
 import type { Spot } from './lanes.ts';
 import { gapPx, type Scale, xAt } from './scale.ts';

@@ -1,6 +1,6 @@
 // The picture of a run with many clients, which have no room for lanes. Each request is one thin row that shows when it
-// read, when its write was accepted, and how it ended. Positions are counted in steps, since everything happens within a
-// few milliseconds.
+// read, when its write was accepted, and how it ended. Positions are counted in steps, since everything happens within
+// a few milliseconds.
 import { chronicle, type Ms, type NodeId, type Scenario, type Trace } from '#lib/lock/index.ts';
 
 /** A run with more clients than this is shown as a crowd. */

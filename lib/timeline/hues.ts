@@ -1,5 +1,5 @@
-// Each client has a colour, a letter and a shape, so that readers can tell them apart without colours: A circle, B square,
-// C triangle, D diamond.
+// Each client has a colour, a letter and a shape, so that readers can tell them apart without colours: A circle, B
+// square, C triangle, D diamond.
 import { type El, el } from './svg-tree.ts';
 
 const hues = ['a', 'b', 'c', 'd'] as const;

@@ -1,6 +1,6 @@
-// Places the labels so that none overlaps another. The most important ones come first. Each label tries a few places and
-// shorter forms, and is left out if none is free. Zooming in makes room, and the table has all the text.
-// The result depends only on the input, so the server and the browser draw the same.
+// Places the labels so that none overlaps another. The most important ones come first. Each label tries a few places
+// and shorter forms, and is left out if none is free. Zooming in makes room, and the table has all the text. The result
+// depends only on the input, so the server and the browser draw the same.
 export type Box = { readonly x: number; readonly y: number; readonly w: number; readonly h: number };
 export type Line = { readonly x1: number; readonly y1: number; readonly x2: number; readonly y2: number };
 export type Anchor = 'start' | 'middle' | 'end';
@@ -119,8 +119,8 @@ const crossingCost = 60;
 const shorter = 25;
 
 /**
- * Places the labels of arrows. Each tries several places along its arrow and takes the one that covers least. A label can
- * cover bars and lines, but no other label. `forms` has the label and its shorter forms.
+ * Places the labels of arrows. Each tries several places along its arrow and takes the one that covers least. A label
+ * can cover bars and lines, but no other label. `forms` has the label and its shorter forms.
  */
 export function placeLabels(
   arrows: readonly (Line & { readonly forms: readonly string[] })[],

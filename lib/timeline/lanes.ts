@@ -1,7 +1,7 @@
-// The lanes of a picture from top to bottom: lock servers, clients, data. So an arrow that goes up is about the lock, and
-// one that goes down is about the data. If the lock server has the data, its lane has a second line for it. Without a lock,
-// the servers are below the clients. The servers of a cluster share one lane, with a thin row each, until the reader
-// unfolds them.
+// The lanes of a picture from top to bottom: lock servers, clients, data. So an arrow that goes up is about the lock,
+// and one that goes down is about the data. If the lock server has the data, its lane has a second line for it. Without
+// a lock, the servers are below the clients. The servers of a cluster share one lane, with a thin row each, until the
+// reader unfolds them.
 import type { NodeId, System } from '#lib/lock/index.ts';
 
 type LaneKind = 'server' | 'client' | 'store';

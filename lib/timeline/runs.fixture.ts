@@ -1,5 +1,5 @@
-// Runs for tests of the picture: every lock with every fault that makes sense for it, once with an early fault and twice in
-// random order.
+// Runs for tests of the picture: every lock with every fault that makes sense for it, once with an early fault and
+// twice in random order.
 import {
   backends,
   type Choices,
@@ -44,7 +44,10 @@ export function scenariosOf(lock: string, kind: FaultKind): readonly Scenario[] 
   });
 }
 
-/** In the first run of each scenario, faults strike as soon as possible from the sixth step on. The other two are random. */
+/**
+ * In the first run of each scenario, faults strike as soon as possible from the sixth step on. The other two are
+ * random.
+ */
 export function testRuns(): readonly TestRun[] {
   return Object.keys(backends).flatMap((lock) =>
     faultKinds.flatMap((kind) =>

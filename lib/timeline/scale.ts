@@ -1,6 +1,6 @@
 // Converts times to positions. In a run, much happens in a few instants, with long waits between them, so an even scale
-// would not be readable. The width of a gap grows with the square root of its length, and each step has its own position,
-// even within one millisecond. The axis shows the true times.
+// would not be readable. The width of a gap grows with the square root of its length, and each step has its own
+// position, even within one millisecond. The axis shows the true times.
 import type { Ms, Trace } from '#lib/lock/index.ts';
 
 export type Scale = {

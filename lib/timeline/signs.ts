@@ -1,5 +1,5 @@
-// Signs with a short label, for faults and for operations that failed. Also the dotted lines between lanes: for a failover,
-// and for the end of a lease that its holder has not noticed.
+// Signs with a short label, for faults and for operations that failed. Also the dotted lines between lanes: for a
+// failover, and for the end of a lease that its holder has not noticed.
 import type { Ms } from '#lib/lock/index.ts';
 import { type BeliefBar, type LeaseBar, type PictureContext, xOf } from './bars.ts';
 import type { Spot } from './lanes.ts';

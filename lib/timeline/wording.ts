@@ -61,7 +61,9 @@ export function wordsOf(words: Words, page: Page): Label[] {
   });
 }
 
-/** Limits how far each label can slide: within its bar, and not over another label. Call it when all labels are placed. */
+/**
+ * Limits how far each label can slide: within its bar, and not over another label. Call it when all labels are placed.
+ */
 export function withSlideRange(labels: readonly Label[], badges: readonly Badge[]): readonly Label[] {
   const boxes = [...labels.map((label) => boxOf(label)), ...badges.map(badgeBox)];
   return labels.map((label) => {

@@ -1,10 +1,10 @@
-// Texts for the picture and the buttons around it. The engine has the texts for runs and verdicts (lib/lock/report/narration.ts,
-// words.ts).
+// Texts for the picture and the buttons around it. The engine has the texts for runs and verdicts
+// (lib/lock/report/narration.ts, words.ts).
 import { type Move, nameInWords } from '#lib/lock/index.ts';
 
 /**
- * A short message name for an arrow, without the key, the unique value and the token, which the picture shows elsewhere.
- * 'SET lock A1 NX PX 30' becomes 'SET NX PX 30', and '/lock/A1-0000000001' becomes 'A1-1'.
+ * A short message name for an arrow, without the key, the unique value and the token, which the picture shows
+ * elsewhere. 'SET lock A1 NX PX 30' becomes 'SET NX PX 30', and '/lock/A1-0000000001' becomes 'A1-1'.
  */
 export function shortName(name: string, keys: readonly string[]): string {
   const bare = nameInWords(name)

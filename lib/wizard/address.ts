@@ -1,7 +1,6 @@
-// The address holds the answers by question: `/wizard?refuse=no&harm=wrong`. So back, share and change work without script, and changing
-// one answer keeps the others, even those that no longer matter. `ask` names a question to show again. Questions and choices that no longer
-// exist are left out and reported.
-
+// The address holds the answers by question: `/wizard?refuse=no&harm=wrong`. So back, share and change work without
+// script, and changing one answer keeps the others, even those that no longer matter. `ask` names a question to show
+// again. Questions and choices that no longer exist are left out and reported.
 import { readAnswer } from './given.ts';
 import { oldLinkFor, withAssumptions } from './old-links.ts';
 import type { Answers, Blanks, Practice, Tree } from './tree.ts';

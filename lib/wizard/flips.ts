@@ -1,6 +1,5 @@
-// Finds each single answer that would change the recommendation, by trying every other choice. If a change opens a new question, it counts
-// only when every way to go on ends in another recommendation.
-
+// Finds each single answer that would change the recommendation, by trying every other choice. If a change opens a new
+// question, it counts only when every way to go on ends in another recommendation.
 import type { Answers, Candidate, Choice, Question, Tree } from './tree.ts';
 import { lookAhead, walk } from './walk.ts';
 

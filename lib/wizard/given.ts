@@ -1,6 +1,6 @@
-// Reads one answer. It is a choice (`one`), a choice assumed for an old link (`assumed-one`), or "Not sure" with the replies to the
-// simpler questions behind it (`unsure-no-yes`). One value holds them all, so a new choice also clears the replies.
-
+// Reads one answer. It is a choice (`one`), a choice assumed for an old link (`assumed-one`), or "Not sure" with the
+// replies to the simpler questions behind it (`unsure-no-yes`). One value holds them all, so a new choice also clears
+// the replies.
 import type { Answers, Choice, Condition, Question, Simpler } from './tree.ts';
 
 export const unsure = 'unsure';

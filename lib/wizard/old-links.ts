@@ -1,5 +1,5 @@
-// A link that showed an outcome before the wizard gained questions still shows one. The missing answers are assumed, and marked as such.
-
+// A link that showed an outcome before the wizard gained questions still shows one. The missing answers are assumed,
+// and marked as such.
 import { assumed, meets } from './given.ts';
 import type { Answers, OldLink, Tree } from './tree.ts';
 import { walk } from './walk.ts';

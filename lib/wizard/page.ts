@@ -1,6 +1,5 @@
-// What an address shows: the next question, an earlier question to change, or the outcome. Only this file reads `ask`, so a change keeps
-// every other answer. No wording and no markup.
-
+// What an address shows: the next question, an earlier question to change, or the outcome. Only this file reads `ask`,
+// so a change keeps every other answer. No wording and no markup.
 import type { Address } from './address.ts';
 import type { Given, Pending } from './given.ts';
 import type { Candidate, Choice, Question, Tree } from './tree.ts';

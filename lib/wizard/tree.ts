@@ -1,6 +1,6 @@
-// The parts of a decision tree: questions with choices, and candidates with a verdict on the choices that matter to them. The
-// recommendation, its reasons and the reasons against everything else all come from these verdicts, so advice and explanation cannot
-// disagree. Data only, so that a test can check a whole tree.
+// The parts of a decision tree: questions with choices, and candidates with a verdict on the choices that matter to
+// them. The recommendation, its reasons and the reasons against everything else all come from these verdicts, so advice
+// and explanation cannot disagree. Data only, so that a test can check a whole tree.
 
 /** Answers by question id. Answers to questions that are not asked are ignored. */
 export type Answers = { readonly [questionId: string]: string };
@@ -10,7 +10,7 @@ export type Condition = { readonly [questionId: string]: readonly string[] };
 
 export type Choice = { readonly id: string; readonly label: string; readonly hint: string };
 
-/** A yes-or-no question. Each reply leads to a choice id or to another one. "Not sure" counts as no, so no must be the safer guess. */
+/** A yes-or-no question. A reply leads to a choice id or another one. "Not sure" counts as no, so no must be safe. */
 export type Simpler = {
   readonly text: string;
   readonly hint: string;

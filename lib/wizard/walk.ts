@@ -1,7 +1,6 @@
-// From the answers to the next question or the outcome. Pure: the order of the answers does not matter. The candidates' verdicts explain an
-// outcome: which answers are reasons for the recommendation, and which answer rules out each other candidate. Answers to questions that are
-// not asked are ignored, but stay in the address.
-
+// From the answers to the next question or the outcome. Pure: the order of the answers does not matter. The candidates'
+// verdicts explain an outcome: which answers are reasons for the recommendation, and which answer rules out each other
+// candidate. Answers to questions that are not asked are ignored, but stay in the address.
 import { applyCases, verdictOn } from './cases.ts';
 import { choicesOn, type Given, meets, type Pending, readAnswer } from './given.ts';
 import type { Answers, Blanks, Candidate, Grade, Practice, Question, Tree } from './tree.ts';

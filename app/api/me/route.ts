@@ -15,7 +15,8 @@ const query = z.object({ lesson: z.string().max(80).optional() });
 const headers = { 'Cache-Control': 'private, no-store' };
 
 /**
- * What static pages need to know about the viewer, and the server's time. `?lesson=slug` adds that lesson's answers. Never makes a guest.
+ * What static pages need to know about the viewer, and the server's time. `?lesson=slug` adds that lesson's answers.
+ * Never makes a guest.
  */
 export async function GET(request: Request) {
   const asked = query.safeParse(Object.fromEntries(new URL(request.url).searchParams));

@@ -1,4 +1,5 @@
-// One demo at full width. The address contains the run and the moment, so the server renders exactly what the sender of the link saw.
+// One demo at full width. The address contains the run and the moment, so the server renders exactly what the sender of
+// the link saw.
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { DemoArticle } from '#components/demo/demo-article.tsx';

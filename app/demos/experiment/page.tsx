@@ -1,5 +1,5 @@
-// Any experiment: the address contains the lock, its clients and the faults. The matrix and the levels link here. An experiment from the
-// matrix shows the result there and a link back to its row.
+// Any experiment: the address contains the lock, its clients and the faults. The matrix and the levels link here. An
+// experiment from the matrix shows the result there and a link back to its row.
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { ExperimentAtFullWidth } from '#components/demo/demo-by-id.tsx';

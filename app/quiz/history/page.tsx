@@ -1,5 +1,5 @@
-// One question about a history that the engine makes. The address has the question and the seed, so it can be repeated and shared; without
-// them the server chooses a history.
+// One question about a history that the engine makes. The address has the question and the seed, so it can be repeated
+// and shared; without them the server chooses a history.
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { redirect } from 'next/navigation';

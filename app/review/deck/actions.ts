@@ -1,6 +1,6 @@
 'use server';
-// Sets a card aside or takes it back from the list of the deck. The button sends the version that its page saw, and the event's id is
-// derived from it. So sending a click twice gives one event, and an outdated page is refused.
+// Sets a card aside or takes it back from the list of the deck. The button sends the version that its page saw, and the
+// event's id is derived from it. So sending a click twice gives one event, and an outdated page is refused.
 import { z } from 'zod';
 import type { AsideResult } from '#components/cards/deck/aside-form.tsx';
 import { shortQuestion } from '#lib/cards/deck/listing.ts';

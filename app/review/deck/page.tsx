@@ -114,7 +114,9 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
   );
 }
 
-/** `34 cards: 20 new, 3 learning, 10 learned, 1 set aside.` Due cards are not counted: the review shares a backlog out. */
+/**
+ * `34 cards: 20 new, 3 learning, 10 learned, 1 set aside.` Due cards are not counted: the review shares a backlog out.
+ */
 function countsIn(deck: readonly DeckCard[], today: Day): string {
   const counts = countsBy(deck, 'state', today);
   const of = (state: State): number => counts.get(state) ?? 0;

@@ -1,5 +1,5 @@
-// One use case. It looks like a lesson but has no cards, questions or depths. At its end are links to practise the answer, to walk the
-// wizard to it, and to read the lessons behind it.
+// One use case. It looks like a lesson but has no cards, questions or depths. At its end are links to practise the
+// answer, to walk the wizard to it, and to read the lessons behind it.
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';

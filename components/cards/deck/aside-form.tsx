@@ -1,6 +1,6 @@
 'use client';
-// One form around the list of cards. Each button sets a card aside or takes it back. Without script the browser posts the form and
-// loads the page with a message; with script the list and the message change in place.
+// One form around the list of cards. Each button sets a card aside or takes it back. Without script the browser posts
+// the form and loads the page with a message; with script the list and the message change in place.
 import { useRouter } from 'next/navigation';
 import { type FormEvent, type ReactNode, useActionState, useEffect, useRef, useState, useTransition } from 'react';
 import { refreshMe } from '#lib/browser/me.ts';

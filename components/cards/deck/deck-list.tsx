@@ -1,4 +1,5 @@
-// The cards of a deck by lesson, each with its kind, its depth, its state, and a button that sets it aside or takes it back.
+// The cards of a deck by lesson, each with its kind, its depth, its state, and a button that sets it aside or takes it
+// back.
 import { buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { cardAddress } from '#lib/cards/card-address.ts';

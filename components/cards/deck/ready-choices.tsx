@@ -1,4 +1,5 @@
-// Ready selections of cards: forgotten cards, cards due soon, and the cards of each lesson. A selection without cards is left out.
+// Ready selections of cards: forgotten cards, cards due soon, and the cards of each lesson. A selection without cards
+// is left out.
 import Link from 'next/link';
 import { cardsOf } from '#lib/cards/card.ts';
 

@@ -1,8 +1,6 @@
 'use client';
-
-// The header of a review. If the learner chose the cards, it describes the choice and links back to the deck. It keeps its first values,
-// since the server may render the page again during the review, when fewer cards match.
-
+// The header of a review. If the learner chose the cards, it describes the choice and links back to the deck. It keeps
+// its first values, since the server may render the page again during the review, when fewer cards match.
 import Link from 'next/link';
 import { useState } from 'react';
 import { PageHeader } from '#components/ui/page-header.tsx';

@@ -1,5 +1,6 @@
 'use client';
-// A link to a file that the server has to make first. It says so at once, because a browser shows nothing until the first byte arrives.
+// A link to a file that the server has to make first. It says so at once, because a browser shows nothing until the
+// first byte arrives.
 import { type MouseEvent, type ReactNode, useState } from 'react';
 import { type ButtonVariant, buttonClass } from '#components/ui/button.tsx';
 

@@ -1,5 +1,6 @@
 'use client';
-// Takes a file by click, key or drop: the invisible input covers the whole area. It has no `accept`, because phones then grey out .apkg.
+// Takes a file by click, key or drop: the invisible input covers the whole area. It has no `accept`, because phones
+// then grey out .apkg.
 import type { ChangeEvent, ReactNode } from 'react';
 import { buttonClass } from '#components/ui/button.tsx';
 

@@ -1,7 +1,5 @@
 'use client';
-
 // An empty deck: says where cards come from, and offers a first set.
-
 import Link from 'next/link';
 import { useRouter } from 'next/navigation';
 import { useSave } from '#components/sync/use-save.ts';

@@ -1,5 +1,6 @@
 'use client';
-// The four grades, each with the time when the card would come back. It is exact, since grading uses the same seeded scheduler.
+// The four grades, each with the time when the card would come back. It is exact, since grading uses the same seeded
+// scheduler.
 import { Kbd } from '#components/ui/kbd.tsx';
 import { dueDate } from '#lib/cards/schedule/queue.ts';
 import {

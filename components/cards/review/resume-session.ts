@@ -11,7 +11,7 @@ import { type SessionCard, type SessionState, showNext, shownCard } from '#lib/c
 import { type SessionStep, step } from '#lib/cards/review/session-step.ts';
 import { remaining } from '#lib/cards/schedule/queue.ts';
 
-/** After Back, the router shows a page with the cards that it was first rendered with. So the tab remembers what happened since. */
+/** After Back, the router shows a page with its first cards. So the tab remembers what happened since. */
 type Visits = {
   /** The newest state of each card that was changed. */
   readonly cards: Map<string, SessionCard>;

@@ -1,5 +1,6 @@
 'use client';
-// The card on the screen. The answer takes the place of its button, so a second press there hits only text. Grades and links come below.
+// The card on the screen. The answer takes the place of its button, so a second press there hits only text. Grades and
+// links come below.
 import { type ReactNode, useEffect, useId, useRef } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';

@@ -1,5 +1,6 @@
 'use client';
-// A review: one card, its answer, four grades. Everything can be done from the keyboard, and nothing waits for the network.
+// A review: one card, its answer, four grades. Everything can be done from the keyboard, and nothing waits for the
+// network.
 import { type ReactNode, useEffect, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';

@@ -1,7 +1,5 @@
 'use client';
-
 // The outbox as a review uses it.
-
 import { createContext, useContext, useEffect, useEffectEvent, useRef } from 'react';
 import { useOutboxState } from '#components/sync/use-save.ts';
 import { askAgain, showDue } from '#lib/browser/me.ts';
@@ -17,7 +15,7 @@ export const FromCopy = createContext(false);
 
 type ReviewOutbox = { readonly push: (operation: CardOperation) => void; readonly sending: OutboxState };
 
-/** `cardsLeft` is the number for the header, or 0 if only the server knows it. Asking costs the server more than a grade does. */
+/** `cardsLeft` is for the header, or 0 if only the server knows it. Asking costs the server more than a grade. */
 export function useOutbox(
   viewerId: string,
   onAnswer: (operation: CardOperation, answer: Receipt) => void,
@@ -45,7 +43,7 @@ export function useOutbox(
   return { push: (operation) => outbox.push(operation, { owner: viewerId, isFromCopy }), sending: useOutboxState() };
 }
 
-/** The cards of a page, with the reviews in this browser that the page does not know of. Applying it twice changes nothing. */
+/** A page's cards, with this browser's reviews that the page does not know of. Applying it twice changes nothing. */
 export function withWaiting<C extends ChangeableCard>(
   cards: readonly C[],
   viewerId: string,

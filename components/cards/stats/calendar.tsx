@@ -1,4 +1,5 @@
-// The study days of a year, one column a week, with more ink for more reviews. A phone has room for the newest weeks only.
+// The study days of a year, one column a week, with more ink for more reviews. A phone has room for the newest weeks
+// only.
 import type { ReactNode } from 'react';
 import { counted, numberText, shortDate } from '#components/ui/figures.ts';
 import { type StudyDays, streakOf } from '#lib/cards/stats/days.ts';

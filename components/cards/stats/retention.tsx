@@ -1,4 +1,5 @@
-// True retention by period, held against the goal. Few reviews are shown as a count, because a percentage would look too exact.
+// True retention by period, held against the goal. Few reviews are shown as a count, because a percentage would look
+// too exact.
 import type { ReactNode } from 'react';
 import { numberText, percent } from '#components/ui/figures.ts';
 import { retentionGoal } from '#lib/cards/schedule/schedule.ts';

@@ -14,7 +14,7 @@ const said: { readonly [what in Copied]: string } = {
   'text failed': 'Your browser blocked copying. You can copy the table under “As text” instead.',
 };
 
-/** Pass null as the state. With the router's own state, the router would ignore the change and restore its old address later. */
+/** The state is null: with the router's own, the router would ignore the change and later restore its address. */
 function show(address: string) {
   history.replaceState(null, '', address);
 }

@@ -1,5 +1,5 @@
-// How long each fault of an experiment lasts. The length matters: a pause shorter than the lease breaks nothing. In the demos of the
-// course, the author has set it.
+// How long each fault of an experiment lasts. The length matters: a pause shorter than the lease breaks nothing. In the
+// demos of the course, the author has set it.
 import { useId } from 'react';
 import type { Setting } from '#lib/demo/knobs-setting.ts';
 import { faultTexts, lengthWords, stops } from '#lib/demo/knobs-words.ts';

@@ -1,5 +1,5 @@
-// The result of the run in one line and one strip. They stay in sight while the reader turns knobs, since the picture is far above,
-// on a phone by several screens. They show the whole run, whatever moment the reader looks at.
+// The result of the run in one line and one strip. They stay in sight while the reader turns knobs, since the picture
+// is far above, on a phone by several screens. They show the whole run, whatever moment the reader looks at.
 import { useMemo, useRef } from 'react';
 import { StripView } from '#components/demo/picture/run-strip-picture.tsx';
 import { isOver } from '#components/demo/player/use-demo.ts';

@@ -16,7 +16,7 @@ export type KnobsHook = {
 /** A slider passes many stops. */
 const sliders: readonly (keyof Choices)[] = ['clients', 'ttl', 'renew', 'hold'];
 
-/** `system` is the one on screen, and `setting` has made it. `changed` shows another one; `by` names the slider that was moved. */
+/** `setting` has made `system`, the one on screen. `changed` shows another; `by` names the slider that was moved. */
 export function useKnobs(
   setting: Setting,
   system: System,

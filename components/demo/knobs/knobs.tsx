@@ -1,6 +1,6 @@
 'use client';
-// The knobs of a demo, each with a short explanation. Values that do not go with the other settings cannot be chosen. If a turn changes
-// another setting too, a sentence below says so.
+// The knobs of a demo, each with a short explanation. Values that do not go with the other settings cannot be chosen.
+// If a turn changes another setting too, a sentence below says so.
 import { Fragment, type ReactNode, useId } from 'react';
 import { slider } from '#components/demo/player/controls.tsx';
 import { Button } from '#components/ui/button.tsx';

@@ -1,6 +1,6 @@
 'use client';
-// A demo with knobs: on its own page, where the address holds the settings, or in a lesson, once the reader opens the knobs. A turned
-// knob changes the run at once and keeps as much of it as possible.
+// A demo with knobs: on its own page, where the address holds the settings, or in a lesson, once the reader opens the
+// knobs. A turned knob changes the run at once and keeps as much of it as possible.
 import { type ReactNode, useDeferredValue, useMemo, useState } from 'react';
 import { type DemoProps, DemoView, type Model, openingOf } from '#components/demo/player/demo-view.tsx';
 import { type DemoState, firstState, useRun } from '#components/demo/player/use-demo.ts';

@@ -1,6 +1,7 @@
 'use client';
-// The matrix of one property as a table; on a phone, a list of the same cells for one lock at a time. Without JavaScript the whole table is
-// shown in the order of the course. With it, the reader chooses fencing and order, and the address changes with them.
+// The matrix of one property as a table; on a phone, a list of the same cells for one lock at a time. Without
+// JavaScript the whole table is shown in the order of the course. With it, the reader chooses fencing and order, and
+// the address changes with them.
 import Link from 'next/link';
 import { type CSSProperties, useCallback, useEffect, useId, useState } from 'react';
 import { addressOf, type Mark, questions, type Row } from '#lib/demo/matrix-cell.ts';

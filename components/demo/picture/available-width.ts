@@ -1,5 +1,5 @@
-// The width of a timeline. If it is only a little wider than the available space, its gaps shrink to make it fit. If it is
-// much wider, it scrolls.
+// The width of a timeline. If it is only a little wider than the available space, its gaps shrink to make it fit. If it
+// is much wider, it scrolls.
 import { type RefObject, useEffect, useState } from 'react';
 import { firstTrace } from '#lib/demo/trace-of.ts';
 import type { System } from '#lib/lock/index.ts';
@@ -13,7 +13,8 @@ export function stretchToFit(system: System, room: number | null): number {
   const trace = firstTrace(system);
   const natural = stretchFor(trace);
   let stretch = natural;
-  // The labels at the right end keep their width, so the gaps must shrink a little more. Rounding can make another try necessary.
+  // The labels at the right end keep their width, so the gaps must shrink a little more. Rounding can make another try
+  // necessary.
   for (let tries = 0; room !== null && tries < 4; tries += 1) {
     const { width, stepX } = pictureOf(trace, system, stretch);
     if (width <= room) return stretch;

@@ -1,5 +1,6 @@
-// Draws a run with many clients: a large sentence that counts the sold tickets, and a row for each request. In a race, all
-// reads come before all writes, which gives two diagonals of marks. With a lock, one row is long and the others are short.
+// Draws a run with many clients: a large sentence that counts the sold tickets, and a row for each request. In a race,
+// all reads come before all writes, which gives two diagonals of marks. With a lock, one row is long and the others are
+// short.
 import { memo, type ReactNode } from 'react';
 import type { CrowdPicture, CrowdRow } from '#lib/timeline/crowd.ts';
 

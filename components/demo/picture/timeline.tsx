@@ -1,6 +1,6 @@
-// Draws the picture that layout.ts has laid out. A half-transparent rectangle covers the part after the current moment, so
-// a step moves only that rectangle. Labels are above it, because they may reach past the current moment; labels of later
-// things are faint. Screen readers get one label here and the whole run as a table in as-text.tsx.
+// Draws the picture that layout.ts has laid out. A half-transparent rectangle covers the part after the current moment,
+// so a step moves only that rectangle. Labels are above it, because they may reach past the current moment; labels of
+// later things are faint. Screen readers get one label here and the whole run as a table in as-text.tsx.
 import { memo, type Ref, useEffect, useId, useRef } from 'react';
 import { badgeEl, drawingOf, labelEl } from '#lib/timeline/drawing.ts';
 import type { Picture } from '#lib/timeline/layout.ts';

@@ -1,5 +1,6 @@
-// Zooms the timeline with Ctrl or Command and the wheel, with two fingers, and with the keys +, − and 0. The browser's own
-// zoom is replaced only over the picture, and the wheel alone scrolls the page. The point under the pointer stays in place.
+// Zooms the timeline with Ctrl or Command and the wheel, with two fingers, and with the keys +, − and 0. The browser's
+// own zoom is replaced only over the picture, and the wheel alone scrolls the page. The point under the pointer stays
+// in place.
 import { type RefObject, useEffect, useLayoutEffect, useRef } from 'react';
 import { keyOf } from '#components/ui/shortcut.ts';
 import type { Picture } from '#lib/timeline/layout.ts';

@@ -1,5 +1,5 @@
-// The buttons of the player, and a slider over all moments of the run. A button with nothing to do is `aria-disabled` instead of
-// `disabled`, which would drop the focus and the arrow keys.
+// The buttons of the player, and a slider over all moments of the run. A button with nothing to do is `aria-disabled`
+// instead of `disabled`, which would drop the focus and the arrow keys.
 import { Button } from '#components/ui/button.tsx';
 import { speeds, useSpeed } from './playing-speed.ts';
 import type { DemoAction, DemoState } from './use-demo.ts';

@@ -1,7 +1,5 @@
 'use client';
-
 // How a demo looks: title, picture, broken guarantees, player, and panels. demo.tsx and tuned-demo.tsx give it a run.
-
 import { type ReactNode, useDeferredValue, useId, useMemo, useRef } from 'react';
 import { RunPicture } from '#components/demo/picture/run-picture.tsx';
 import { Button } from '#components/ui/button.tsx';
@@ -247,8 +245,8 @@ export function Figure({
 }
 
 /**
- * One sentence for each broken guarantee, with its number in the picture. It takes its room from the start, so that nothing moves; on
- * a phone, where that is many lines, it comes after the player.
+ * One sentence for each broken guarantee, with its number in the picture. It takes its room from the start, so that
+ * nothing moves; on a phone, where that is many lines, it comes after the player.
  */
 function Broken({ state: { trace, cursor }, seek }: { state: DemoState; seek: (to: number) => void }) {
   if (trace.violations.length === 0) return null;

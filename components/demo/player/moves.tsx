@@ -1,5 +1,5 @@
-// The moves that the reader can make at this moment. Taking one replaces the rest of the run. A move with a time window has a
-// button for each end of it, since that is where races are.
+// The moves that the reader can make at this moment. Taking one replaces the rest of the run. A move with a time window
+// has a button for each end of it, since that is where races are.
 import { memo, type ReactNode, useRef } from 'react';
 import type { Move, Ms } from '#lib/lock/index.ts';
 import { moveWords } from '#lib/timeline/words.ts';

@@ -1,6 +1,6 @@
 'use client';
-// The state of a demo: a run, a place in it, and the runs to undo and redo. Any change at some moment keeps the past and
-// replaces the rest of the run. The reducer is pure; the hooks play the run.
+// The state of a demo: a run, a place in it, and the runs to undo and redo. Any change at some moment keeps the past
+// and replaces the rest of the run. The reducer is pure; the hooks play the run.
 import { useCallback, useEffect, useReducer } from 'react';
 import type { Setting } from '#lib/demo/knobs-setting.ts';
 import {
@@ -176,7 +176,7 @@ export function tunedRunReducer({ system, setting, state, turned }: TunedRun, ac
   return { ...tuned, state: { ...place, running: false, undo, redo } };
 }
 
-/** Plays a run while it is `running`. Returns how to send actions: with reduced motion, a run that is played jumps to its end. */
+/** Plays a run while it is `running`, and returns how to send actions. With reduced motion, a run jumps to its end. */
 export function usePlayer({ trace, running }: DemoState, dispatch: (action: DemoAction) => void): DemoHook['send'] {
   const [speed] = useSpeed();
   const { everyMs, by } = beatOf(trace.steps.length);

@@ -1,6 +1,6 @@
 'use client';
-// Runs one search at a time for a demo, and keeps the progress and the verdicts. Verdicts that were computed when the site
-// was built, as for the matrix, need no new search.
+// Runs one search at a time for a demo, and keeps the progress and the verdicts. Verdicts that were computed when the
+// site was built, as for the matrix, need no new search.
 import { createContext, useCallback, useContext, useEffect, useRef, useState } from 'react';
 import type { SearchMessage, SearchRequest } from '#lib/demo/search-protocol.ts';
 import { firstTrace } from '#lib/demo/trace-of.ts';
@@ -79,7 +79,8 @@ export function useSearch(scenario: Scenario): SearchHook {
     made.onmessage = ({ data }: MessageEvent<SearchMessage>) => {
       if (worker.current !== made) return;
       if (data.kind === 'begun') {
-        // If the site was updated while the page was open, the worker may have a newer engine, so its verdicts do not apply.
+        // If the site was updated while the page was open, the worker may have a newer engine, so its verdicts do not
+        // apply.
         if (data.hash === traceHash(firstTrace(compile(scenario)))) return;
         setFailure(otherEngine);
         return end();

@@ -1,5 +1,5 @@
-// Shows the guarantees of a scenario, whether this run breaks them, and the result of a search of all schedules. One run
-// proves nothing, so the two are shown separately. The bounds of a search are beside its result.
+// Shows the guarantees of a scenario, whether this run breaks them, and the result of a search of all schedules. One
+// run proves nothing, so the two are shown separately. The bounds of a search are beside its result.
 import { useId, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { toQuery } from '#lib/demo/demo-url.ts';

@@ -1,8 +1,6 @@
 'use client';
-
-// A recall card in a lesson, beside the paragraph that answers it. Reading a lesson puts its cards into the review; “Keep” puts a
-// single card there earlier.
-
+// A recall card in a lesson, beside the paragraph that answers it. Reading a lesson puts its cards into the review;
+// “Keep” puts a single card there earlier.
 import type { ReactNode } from 'react';
 import { useSave } from '#components/sync/use-save.ts';
 import { InlineCode } from '#components/ui/inline-code.tsx';

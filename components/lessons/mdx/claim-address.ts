@@ -1,5 +1,5 @@
-// The address of the demo that shows a claim, at the moment of the break if there is one. A claim that names an unknown scenario
-// stops the build.
+// The address of the demo that shows a claim, at the moment of the break if there is one. A claim that names an unknown
+// scenario stops the build.
 import { scenarioById } from '#content/scenarios/index.ts';
 import { firstTrace } from '#lib/demo/trace-of.ts';
 import { compile, type PropertyId, propertyById } from '#lib/lock/index.ts';

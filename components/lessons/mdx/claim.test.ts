@@ -1,4 +1,5 @@
-// Every claim of the course links to the demo that shows it, and a claim that something can break links to the moment of the break.
+// Every claim of the course links to the demo that shows it, and a claim that something can break links to the moment
+// of the break.
 import { describe, expect, test } from 'vitest';
 import { firstState } from '#components/demo/player/use-demo.ts';
 import { scenarioById } from '#content/scenarios/index.ts';

@@ -1,5 +1,5 @@
-// A sentence that the tests have checked by searching all schedules of a scenario, with a mark that links to the run. The mark
-// says “checked”, since “can break” beside a true sentence would read as a refutation.
+// A sentence that the tests have checked by searching all schedules of a scenario, with a mark that links to the run.
+// The mark says “checked”, since “can break” beside a true sentence would read as a refutation.
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { addressOfClaim, verdictOf } from './claim-address.ts';

@@ -1,5 +1,6 @@
 'use client';
-// A passage for senior or staff interviews: open for readers of that level, and folded under its heading for the others.
+// A passage for senior or staff interviews: open for readers of that level, and folded under its heading for the
+// others.
 import type { ReactNode } from 'react';
 import { Fold } from '#components/ui/fold.tsx';
 import { useDepth } from '#lib/browser/depth.ts';

@@ -1,5 +1,5 @@
-// The components that an author may use in a lesson. Each lesson gets its own set, since cards, quizzes and sources are looked
-// up in its data.
+// The components that an author may use in a lesson. Each lesson gets its own set, since cards, quizzes and sources are
+// looked up in its data.
 import { Children, type ComponentType, type ReactNode } from 'react';
 import { Demo } from '#components/demo/demo-by-id.tsx';
 import { Cite, CiteNotes } from '#components/sources/cite.tsx';
@@ -38,7 +38,7 @@ export function registry(parts: LessonParts): Record<string, ComponentType<never
     if (!source) throw new Error(`${parts.slug}: no source is called "${key}"`);
     return { source, number: parts.cites.indexOf(key) + 1 };
   };
-  /** Numbers the predictions of a page, so that two about the same lock have different names. Undefined if there is only one. */
+  /** Numbers a page's predictions, so that two about one lock have different names. Undefined if there is only one. */
   const nthOf = (demo: string, question: string | undefined) => {
     const asked = parts.predictions ?? [];
     const at = asked.findIndex((one) => one.demo === demo && one.question === question);

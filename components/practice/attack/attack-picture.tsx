@@ -1,5 +1,5 @@
-// Draws the sketch of a broken run: the resource with its lock on top, and a lane for each client. Places are percentages,
-// so the picture fits any width and its text keeps its size.
+// Draws the sketch of a broken run: the resource with its lock on top, and a lane for each client. Places are
+// percentages, so the picture fits any width and its text keeps its size.
 import { useId } from 'react';
 import { ClientSign, ink, soft } from '#components/demo/picture/shapes.tsx';
 import { Svg } from '#components/demo/picture/svg.tsx';

@@ -1,4 +1,5 @@
-// Attempts at one question, newest first. Each point has a box in the same place, so a column shows that point over time.
+// Attempts at one question, newest first. Each point has a box in the same place, so a column shows that point over
+// time.
 import { Anchor } from '#components/ui/anchor.tsx';
 import { clock } from '#lib/practice/clock.ts';
 import type { Score } from '#lib/practice/interview/score.ts';

@@ -1,4 +1,5 @@
-// The end of an interview: the strong answer beside the learner's, the cards that were made, and the change since the last attempt.
+// The end of an interview: the strong answer beside the learner's, the cards that were made, and the change since the
+// last attempt.
 import { type ReactNode, useId } from 'react';
 import { StepEnd } from '#components/plan/step-end.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';

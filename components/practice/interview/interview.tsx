@@ -1,7 +1,5 @@
 'use client';
-
 // Shows the screen for the stage that a saved interview has reached.
-
 import { type ReactNode, useEffect } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
@@ -100,7 +98,9 @@ function Frame({
   );
 }
 
-/** Whether this question is, or was, the current step of tonight. While it is, the bar shows the interview's progress. */
+/**
+ * Whether this question is, or was, the current step of tonight. While it is, the bar shows the interview's progress.
+ */
 function useTonight({ questionId, interview }: LiveInterview): boolean {
   const evening = useEvening();
   const own = evening?.steps.findLast(({ kind, id }) => kind === 'answer' && id === questionId);

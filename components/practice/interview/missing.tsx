@@ -11,7 +11,8 @@ type Props = { turn: Turn; onCorrect: Correct };
 export const isHeard = ({ hearing }: Turn, id: string): boolean => hearing.points.some((heard) => heard.id === id);
 
 export function Missing({ rubric, turn, onCorrect }: Props & { rubric: Rubric }) {
-  // A doubtful point is missing only once the learner denies it. A claimed point stays listed, so the claim can be undone.
+  // A doubtful point is missing only once the learner denies it. A claimed point stays listed, so the claim can be
+  // undone.
   const heard = turn.hearing.points.map(({ id }) => id).filter((id) => turn.corrections[id] !== false);
   const listed = rubric.points.filter(({ id }) => !heard.includes(id)).sort((a, b) => b.weight - a.weight);
   const next = missingForNextLevel(rubric, [...heard, ...saidIn(rubric, turn).points]);

@@ -26,8 +26,8 @@ const onDevice: Options = { langs: [language], processLocally: true };
 const browser = globalThis as unknown as { SpeechRecognition: Recogniser; chrome?: object };
 
 /**
- * Chromium without Chrome's own layer, such as the headless shell or Electron, has `available` but kills the page that calls it.
- * That layer also fills `window.chrome`. Source: https://github.com/electron/electron/pull/52955
+ * Chromium without Chrome's own layer, such as the headless shell or Electron, has `available` but kills the page that
+ * calls it. That layer also fills `window.chrome`. Source: https://github.com/electron/electron/pull/52955
  */
 const isBareChromium = (): boolean =>
   navigator.vendor === 'Google Inc.' && Object.keys(browser.chrome ?? {}).length === 0;
@@ -43,7 +43,7 @@ export async function speechAvailability(): Promise<Availability> {
 
 export const installSpeech = (): Promise<boolean> => browser.SpeechRecognition.install(onDevice).catch(() => false);
 
-/** `onWords` gets all words so far, since later ones can change earlier ones. Returns how to stop; nothing is called after that. */
+/** `onWords` gets all words so far, since later ones can change earlier ones. Returns how to stop it for good. */
 export function listen(onWords: (words: string) => void, onEnd: (error: string | null) => void): () => void {
   const recognition = new browser.SpeechRecognition();
   recognition.lang = language;

@@ -1,4 +1,5 @@
-// What the interviewer says about one finding. A pressed button stays in place, so it keeps the focus and the press can be undone.
+// What the interviewer says about one finding. A pressed button stays in place, so it keeps the focus and the press can
+// be undone.
 import { useId } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { Button } from '#components/ui/button.tsx';

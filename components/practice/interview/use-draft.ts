@@ -1,4 +1,5 @@
-// The text of a field and the time spent on it. Both stay in the browser until the text is saved or the learner signs out.
+// The text of a field and the time spent on it. Both stay in the browser until the text is saved or the learner signs
+// out.
 import { type RefObject, useEffect, useRef, useState } from 'react';
 import { draftKey, dropDraft } from '#lib/browser/storage/draft.ts';
 import { readLocal, writeLocal } from '#lib/browser/storage/local-store.ts';
@@ -34,7 +35,7 @@ export function useDraft(name: string, initial: string, field: RefObject<HTMLTex
     setEarlier(null);
   }
 
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the draft is read once, and later changes come from this field
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the draft is read once
   useEffect(() => {
     const draft = read(name);
     const typed = field.current?.value;

@@ -1,7 +1,5 @@
 'use client';
-
 // Connects the screens of one attempt to its store.
-
 import { useEffect, useState, useSyncExternalStore } from 'react';
 import { targetOf } from '#content/attacks.ts';
 import { type Address, type InterviewStore, openInterview, type Snapshot } from '#lib/browser/interview.ts';

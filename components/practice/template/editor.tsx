@@ -1,6 +1,6 @@
 'use client';
-// The form of an answer beside the paragraph that it makes. The server judges the answer once it is saved, so no choice gives the
-// solution away. Without JavaScript it is a plain form, and the saved attempt shows the paragraph.
+// The form of an answer beside the paragraph that it makes. The server judges the answer once it is saved, so no choice
+// gives the solution away. Without JavaScript it is a plain form, and the saved attempt shows the paragraph.
 import Link from 'next/link';
 import { useRouter } from 'next/navigation';
 import { type FormEvent, useActionState, useEffect, useRef, useState } from 'react';
@@ -70,7 +70,7 @@ export function Editor({ question, fromAddress, isFromAddress, serverId, save, p
   };
 
   // The browser may have a draft that the server does not know.
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the draft is read once, and later changes come from this form
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the draft is read once
   useEffect(() => {
     setHydrated(true);
     setId(newId());

@@ -1,5 +1,5 @@
-// What the rules find in an answer. Faults show their reason, and praise hides it behind “Why”. The severity is a word and not a colour,
-// since red means a broken guarantee in a demo.
+// What the rules find in an answer. Faults show their reason, and praise hides it behind “Why”. The severity is a word
+// and not a colour, since red means a broken guarantee in a demo.
 import Link from 'next/link';
 import { MissButton } from '#components/sync/miss-button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';

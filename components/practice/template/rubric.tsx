@@ -1,8 +1,6 @@
 'use client';
-
 // The points of a strong answer, ticked where they were heard; the learner can correct them.
 // A missing point links to its lesson. Each tick is saved at once.
-
 import Link from 'next/link';
 import { useState } from 'react';
 import { MissButton } from '#components/sync/miss-button.tsx';

@@ -1,5 +1,6 @@
 'use client';
-// One numeric drill: type the numbers, then see the verdict and the working. “New numbers” makes a new drill by the same rule.
+// One numeric drill: type the numbers, then see the verdict and the working. “New numbers” makes a new drill by the
+// same rule.
 import { useEffect, useId, useRef, useState } from 'react';
 import { MissButton } from '#components/sync/miss-button.tsx';
 import { Button } from '#components/ui/button.tsx';

@@ -1,6 +1,6 @@
 'use client';
-// Opens the palette, also with Ctrl K or Cmd K. The palette is part of every page, so that it opens offline too. The search engine and
-// its index are loaded when the palette first opens, or after some seconds on the page.
+// Opens the palette, also with Ctrl K or Cmd K. The palette is part of every page, so that it opens offline too. The
+// search engine and its index are loaded when the palette first opens, or after some seconds on the page.
 import { useEffect, useState } from 'react';
 import { keyOf } from '#components/ui/shortcut.ts';
 import { loadFinder } from './load-finder.ts';

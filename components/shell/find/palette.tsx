@@ -1,6 +1,6 @@
 'use client';
-// The command palette: a field with its results below, and Enter opens one. It is a combobox in a native dialog: the focus stays in the
-// field, and the arrow keys move the selection.
+// The command palette: a field with its results below, and Enter opens one. It is a combobox in a native dialog: the
+// focus stays in the field, and the arrow keys move the selection.
 import { useRouter } from 'next/navigation';
 import { useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { keyOf } from '#components/ui/shortcut.ts';

@@ -1,5 +1,6 @@
-// Lists which demo shows what: each use case, each of the eighteen failures, each of the three mistakes. With one list, a test can check
-// that nothing is missing, and a page can link a name to a run. Locks need no list, because a scenario names its own.
+// Lists which demo shows what: each use case, each of the eighteen failures, each of the three mistakes. With one list,
+// a test can check that nothing is missing, and a page can link a name to a run. Locks need no list, because a scenario
+// names its own.
 import type { FailureId } from '#content/failures.ts';
 
 type DemoIds = readonly [string, ...string[]];

@@ -1,5 +1,5 @@
-// Lock and data in one transaction. The database ends the transaction of a client that has been silent for too long, and the client's later
-// writes fail. The client still believes that it holds the lock, but can do no harm.
+// Lock and data in one transaction. The database ends the transaction of a client that has been silent for too long,
+// and the client's later writes fail. The client still believes that it holds the lock, but can do no harm.
 import type { Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

@@ -1,4 +1,5 @@
-// Two transfers lock the same two rows in opposite order. PostgreSQL sees both waits, so it can find the cycle and abort one transaction.
+// Two transfers lock the same two rows in opposite order. PostgreSQL sees both waits, so it can find the cycle and
+// abort one transaction.
 import type { Outline, Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

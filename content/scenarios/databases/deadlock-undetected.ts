@@ -1,4 +1,5 @@
-// The same two transfers with locks in Redis, which knows nothing of who waits. Both clients renew their first lock, so no TTL ends the wait.
+// The same two transfers with locks in Redis, which knows nothing of who waits. Both clients renew their first lock, so
+// no TTL ends the wait.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 import { transfer } from './deadlock-detected.ts';

@@ -1,4 +1,5 @@
-// A session-level advisory lock belongs to the connection, and PostgreSQL grants it again to the connection that has it. No fault is needed.
+// A session-level advisory lock belongs to the connection, and PostgreSQL grants it again to the connection that has
+// it. No fault is needed.
 import { FOREVER, type Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

@@ -1,5 +1,6 @@
-// There is no TrueTime lock. A Spanner transaction takes ordinary locks at a leader. If it is idle for too long, Spanner may abort it so
-// that others can continue, and its commit then fails. TrueTime is about timestamps and has no part in this run.
+// There is no TrueTime lock. A Spanner transaction takes ordinary locks at a leader. If it is idle for too long,
+// Spanner may abort it so that others can continue, and its commit then fails. TrueTime is about timestamps and has no
+// part in this run.
 import type { Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

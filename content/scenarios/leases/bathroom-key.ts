@@ -1,5 +1,5 @@
-// The coffee shop of the course: one key, and staff who open with the master key when the time is up, while the first guest is still
-// inside. A minute of the story is a few milliseconds here, and falling asleep is a pause.
+// The coffee shop of the course: one key, and staff who open with the master key when the time is up, while the first
+// guest is still inside. A minute of the story is a few milliseconds here, and falling asleep is a pause.
 import type { Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

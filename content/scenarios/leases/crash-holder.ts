@@ -1,5 +1,5 @@
-// Shows what a lease is for. The holder dies and no other client can tell, but the lock is free when the lease ends. Until then no client
-// gets in, although no client uses the resource.
+// Shows what a lease is for. The holder dies and no other client can tell, but the lock is free when the lease ends.
+// Until then no client gets in, although no client uses the resource.
 import { FOREVER, type Scenario } from '#lib/lock/index.ts';
 import { addOne, quiet } from '../programs/increment.ts';
 import { standard } from '../programs/standard.ts';

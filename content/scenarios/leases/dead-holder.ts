@@ -1,5 +1,5 @@
-// The data is safe, but no client gets in (failure F1). The limit is a wait of 22 ms, and the lease lasts 30 ms, because a lease does not
-// notice a death.
+// The data is safe, but no client gets in (failure F1). The limit is a wait of 22 ms, and the lease lasts 30 ms,
+// because a lease does not notice a death.
 import type { Scenario } from '#lib/lock/index.ts';
 import { failing } from '../programs/standard.ts';
 

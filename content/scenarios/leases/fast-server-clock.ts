@@ -1,5 +1,5 @@
-// A clock can be wrong without a jump (failure F6). This one runs at one and a half times its speed. That is far more than real drift, so
-// that the difference shows within one lease.
+// A clock can be wrong without a jump (failure F6). This one runs at one and a half times its speed. That is far more
+// than real drift, so that the difference shows within one lease.
 import type { Scenario } from '#lib/lock/index.ts';
 import { failing } from '../programs/standard.ts';
 

@@ -1,5 +1,5 @@
-// “Set a long TTL to be safe” is one of the three mistakes. A live holder loses the lock less often, but a dead one blocks it for the whole
-// TTL. With a short lease that is renewed, no client waits that long; a test shows it.
+// “Set a long TTL to be safe” is one of the three mistakes. A live holder loses the lock less often, but a dead one
+// blocks it for the whole TTL. With a short lease that is renewed, no client waits that long; a test shows it.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

@@ -1,5 +1,5 @@
-// An ordinary mutex, for comparison. It never ends by itself, so no client gets in while the holder is paused, nor after it has died. A
-// lease lets others in after both.
+// An ordinary mutex, for comparison. It never ends by itself, so no client gets in while the holder is paused, nor
+// after it has died. A lease lets others in after both.
 import type { Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

@@ -1,5 +1,5 @@
-// The same pause, but the store compares the token of each write with the highest it has seen, and refuses the late write. The two
-// clients still believe at the same time that they hold the lock; no lock can prevent that.
+// The same pause, but the store compares the token of each write with the highest it has seen, and refuses the late
+// write. The two clients still believe at the same time that they hold the lock; no lock can prevent that.
 import type { Scenario } from '#lib/lock/index.ts';
 import { addOne } from '../programs/increment.ts';
 import { standard } from '../programs/standard.ts';

@@ -1,5 +1,5 @@
-// A token counter is only as durable as its storage (failure F14). The resource has seen token 1 from A and accepts the same token from B,
-// so fencing does not help here.
+// A token counter is only as durable as its storage (failure F14). The resource has seen token 1 from A and accepts the
+// same token from B, so fencing does not help here.
 import type { Scenario } from '#lib/lock/index.ts';
 import { failing } from '../programs/standard.ts';
 

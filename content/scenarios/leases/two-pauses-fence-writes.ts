@@ -1,5 +1,5 @@
-// The gap in fencing that checks only writes (failure F13): a token protects only once the store has seen it, and a read does not show it.
-// B reads with token 2 and is paused; A's write with token 1 is accepted; B overwrites it.
+// The gap in fencing that checks only writes (failure F13): a token protects only once the store has seen it, and a
+// read does not show it. B reads with token 2 and is paused; A's write with token 1 is accepted; B overwrites it.
 // With these lengths it takes two pauses. One is enough if it ends between B's read and B's write.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
 import { addOne } from '../programs/increment.ts';

@@ -1,4 +1,5 @@
-// A heartbeat proves that its own thread is alive, and nothing about the work (failure F11). With such a watchdog, the TTL limits nothing.
+// A heartbeat proves that its own thread is alive, and nothing about the work (failure F11). With such a watchdog, the
+// TTL limits nothing.
 import type { Scenario } from '#lib/lock/index.ts';
 import { failing } from '../programs/standard.ts';
 

@@ -1,5 +1,5 @@
-// A request for seat 14A: check whether it is available, then take it. 47 requests fit into the gap between check and write. Each accepted
-// write is a ticket, so the register counts 0 as available and anything else as sold.
+// A request for seat 14A: check whether it is available, then take it. 47 requests fit into the gap between check and
+// write. Each accepted write is a ticket, so the register counts 0 as available and anything else as sold.
 import type { NodeId, Outline, Scenario } from '#lib/lock/index.ts';
 
 export const bookingWithoutLock: Outline = {

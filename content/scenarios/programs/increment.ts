@@ -1,5 +1,5 @@
-// The client of most demos: it adds one to a number under a lock. Read, work, write back: this is the smallest program that goes wrong when
-// two clients run it at the same time, and most critical sections look like it.
+// The client of most demos: it adds one to a number under a lock. Read, work, write back: this is the smallest program
+// that goes wrong when two clients run it at the same time, and most critical sections look like it.
 // The client is careful and checks its own clock just before it writes, but a pause after the check makes that useless.
 import { type Choices, type Outline, USUAL } from '#lib/lock/index.ts';
 
@@ -17,8 +17,9 @@ export const addOne: Outline = {
 };
 
 /**
- * With these numbers a lease of 30 ms is longer than the longest undisturbed critical section (3 + 6 + 2 + 6 = 17 ms). So any break comes
- * from the fault and not from a lease that was too short. The numbers are small enough for a search to try every whole millisecond.
+ * With these numbers a lease of 30 ms is longer than the longest undisturbed critical section (3 + 6 + 2 + 6 = 17 ms).
+ * So any break comes from the fault and not from a lease that was too short. The numbers are small enough for a search
+ * to try every whole millisecond.
  */
 export const quiet: Choices = {
   ...USUAL,

@@ -1,5 +1,5 @@
-// Makes a demo from settings, in the same way as the matrix and the knobs make an experiment. So “the same with fencing” takes one setting
-// and no copy. A story adds the demo's title, its code and its outcomes.
+// Makes a demo from settings, in the same way as the matrix and the knobs make an experiment. So “the same with
+// fencing” takes one setting and no copy. A story adds the demo's title, its code and its outcomes.
 import { type FailureId, failures } from '#content/failures.ts';
 import {
   backends,
@@ -43,7 +43,8 @@ export function standard(choices: Choices, { does, says = {}, outline: own, name
   const made = experiment(choices, property, { outline, ...(names ? { names } : {}) });
   if (made.kind === 'refused') throw new Error(`${story.id} is no experiment: ${made.why}`);
   const { within: _, ...scenario } = made.scenario;
-  // The limits for waiting and searching are known only for the standard steps, unless the demo states how long a client may wait.
+  // The limits for waiting and searching are known only for the standard steps, unless the demo states how long a
+  // client may wait.
   const limited = choices.within === null ? scenario : made.scenario;
   const known = own ? { ...limited, bounds: { states: choices.maxStates, timing: choices.timing } } : made.scenario;
   return withSettings({ ...known, ...story }, choices, outline);

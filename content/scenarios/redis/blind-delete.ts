@@ -1,5 +1,6 @@
-// `DEL lock` deletes the key whatever its value is. After a pause, that can be another client's lock (failure F9).
-// The pause is shorter than in the other demos, so that A wakes up while B works. After a longer one the lock would be free again.
+// `DEL lock` deletes the key whatever its value is. After a pause, that can be another client's lock (failure F9). The
+// pause is shorter than in the other demos, so that A wakes up while B works. After a longer one the lock would be free
+// again.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
 import { onePause } from '../leases/pause-no-fence.ts';
 import { addOne } from '../programs/increment.ts';

@@ -1,4 +1,5 @@
-// The lock has no TTL and its holder is only slow. An operator takes it for stuck and deletes the key, which does not stop the holder.
+// The lock has no TTL and its holder is only slow. An operator takes it for stuck and deletes the key, which does not
+// stop the holder.
 import { type Choices, FOREVER, type Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

@@ -1,4 +1,5 @@
-// A full Redis drops the lock's key like any cache entry. The holder is not told, and its own clock says that the lease still runs.
+// A full Redis drops the lock's key like any cache entry. The holder is not told, and its own clock says that the lease
+// still runs.
 import type { Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

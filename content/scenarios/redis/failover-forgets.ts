@@ -1,5 +1,5 @@
-// The weakness of “just use Redis SETNX” (failure F4): the primary says OK before its replica has the lock. No client is slow and no clock
-// is wrong.
+// The weakness of “just use Redis SETNX” (failure F4): the primary says OK before its replica has the lock. No client
+// is slow and no clock is wrong.
 import type { Scenario } from '#lib/lock/index.ts';
 import { failing } from '../programs/standard.ts';
 

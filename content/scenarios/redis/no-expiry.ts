@@ -1,4 +1,5 @@
-// Without a TTL a slow holder never loses the lock, and a dead one never gives it back. B stops asking after a while, so that a run ends.
+// Without a TTL a slow holder never loses the lock, and a dead one never gives it back. B stops asking after a while,
+// so that a run ends.
 import { FOREVER, type Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

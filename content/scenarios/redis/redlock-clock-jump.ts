@@ -1,5 +1,5 @@
-// Kleppmann's first example against Redlock (failure F5), with three servers instead of five. A Redis key expires by the wall clock of its
-// server, and a wall clock can be set.
+// Kleppmann's first example against Redlock (failure F5), with three servers instead of five. A Redis key expires by
+// the wall clock of its server, and a wall clock can be set.
 import type { Scenario } from '#lib/lock/index.ts';
 import { failing } from '../programs/standard.ts';
 

@@ -1,5 +1,5 @@
-// A server that restarts without its keys votes again (failure F12), with three servers instead of five. Two solutions: write to disk
-// before the answer, or delay the restart by the longest TTL.
+// A server that restarts without its keys votes again (failure F12), with three servers instead of five. Two solutions:
+// write to disk before the answer, or delay the restart by the longest TTL.
 import type { Scenario } from '#lib/lock/index.ts';
 import { failing } from '../programs/standard.ts';
 

@@ -1,5 +1,5 @@
-// The lock was granted, but the answer is lost (failure F7). If the client just asks again, its own lock refuses it. The solution is to
-// check whose lock it is: the value of the key is A's own.
+// The lock was granted, but the answer is lost (failure F7). If the client just asks again, its own lock refuses it.
+// The solution is to check whose lock it is: the value of the key is A's own.
 import type { Scenario } from '#lib/lock/index.ts';
 import { failing } from '../programs/standard.ts';
 

@@ -1,5 +1,5 @@
-// The answer to a release was lost, so the client sends it again (failure F8). It deletes the lock by its name, and by then the lock
-// belongs to another client.
+// The answer to a release was lost, so the client sends it again (failure F8). It deletes the lock by its name, and by
+// then the lock belongs to another client.
 import type { Scenario } from '#lib/lock/index.ts';
 import { failing } from '../programs/standard.ts';
 

@@ -1,5 +1,6 @@
-// The same pause with a release that compares the value first: `DELEX lock IFEQ A1`, or a Lua script before Redis 8.4. That is one atomic
-// step; between a GET and a DEL the lock could change hands. The answer 0 tells the client that it had lost the lock.
+// The same pause with a release that compares the value first: `DELEX lock IFEQ A1`, or a Lua script before Redis 8.4.
+// That is one atomic step; between a GET and a DEL the lock could change hands. The answer 0 tells the client that it
+// had lost the lock.
 import type { Scenario } from '#lib/lock/index.ts';
 import { addOne } from '../programs/increment.ts';
 import { standard } from '../programs/standard.ts';

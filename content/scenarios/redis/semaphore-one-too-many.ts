@@ -1,4 +1,5 @@
-// Each permit is a lease. Redis never counts more than two, but a paused holder still uses the connection of its expired permit.
+// Each permit is a lease. Redis never counts more than two, but a paused holder still uses the connection of its
+// expired permit.
 import type { Outline, Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

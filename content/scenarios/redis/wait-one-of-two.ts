@@ -1,5 +1,5 @@
-// WAIT counts replicas, but does not say which one is promoted. Clients give up after a while: when too few replicas are left, each new
-// attempt takes a new token, and a search would not end.
+// WAIT counts replicas, but does not say which one is promoted. Clients give up after a while: when too few replicas
+// are left, each new attempt takes a new token, and a search would not end.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

@@ -1,5 +1,5 @@
-// Chubby's client does not give up when its master falls silent. It is in jeopardy: it runs no line and looks for a new master for
-// a grace period. If one is elected in time, the session and the lock are still there.
+// Chubby's client does not give up when its master falls silent. It is in jeopardy: it runs no line and looks for a new
+// master for a grace period. If one is elected in time, the session and the lock are still there.
 import type { Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

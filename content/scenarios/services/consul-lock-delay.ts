@@ -1,6 +1,6 @@
-// When a session ends while it holds the lock, no client gets the lock for the length of the lock-delay, so that late writes can arrive.
-// That helps only for a while and is no fence, since a pause can be longer than any delay. For a pause of 50 ms this delay is enough; a
-// test shows it.
+// When a session ends while it holds the lock, no client gets the lock for the length of the lock-delay, so that late
+// writes can arrive. That helps only for a while and is no fence, since a pause can be longer than any delay. For a
+// pause of 50 ms this delay is enough; a test shows it.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

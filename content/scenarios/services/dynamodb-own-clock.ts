@@ -1,5 +1,6 @@
-// The DynamoDB lock client stores the length of the lease and not its end. A waiter counts that length by its own clock, from when it first
-// saw this version of the record. So no two clocks have to agree, but after a death the others wait for a whole lease from then on.
+// The DynamoDB lock client stores the length of the lease and not its end. A waiter counts that length by its own
+// clock, from when it first saw this version of the record. So no two clocks have to agree, but after a death the
+// others wait for a whole lease from then on.
 import type { Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

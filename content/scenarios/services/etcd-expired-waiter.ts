@@ -1,7 +1,7 @@
-// Jepsen found this in etcd 3.4.3 (failure F18): a client in the queue whose own lease has ended is told that it has the lock.
-// The bug is fixed from 3.5.0. Jepsen paused etcd's servers; this demo pauses the client.
-// A works for longer than a lease, so that B's ends while B is still in the queue. The clients start one after the other, so that B is
-// always the one that waits.
+// Jepsen found this in etcd 3.4.3 (failure F18): a client in the queue whose own lease has ended is told that it has
+// the lock. The bug is fixed from 3.5.0. Jepsen paused etcd's servers; this demo pauses the client.
+// A works for longer than a lease, so that B's ends while B is still in the queue. The clients start one after the
+// other, so that B is always the one that waits.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
 import { failures } from '../../failures.ts';
 import { standard } from '../programs/standard.ts';

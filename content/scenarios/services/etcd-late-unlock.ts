@@ -1,5 +1,5 @@
-// A key is named after its session's lease, so each lock of one session has the same key. `Unlock` deletes by name, and a late one removes
-// the next lock (etcd issue 22082).
+// A key is named after its session's lease, so each lock of one session has the same key. `Unlock` deletes by name, and
+// a late one removes the next lock (etcd issue 22082).
 import type { Choices, Outline, Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

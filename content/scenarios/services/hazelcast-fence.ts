@@ -1,5 +1,5 @@
-// The only widely used lock whose call returns the token. That makes fencing easy, but not automatic: here the store checks the token, so
-// one pause does no harm to the data.
+// The only widely used lock whose call returns the token. That makes fencing easy, but not automatic: here the store
+// checks the token, so one pause does no harm to the data.
 import type { Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

@@ -1,5 +1,5 @@
-// ZooKeeper does what it promises (failure F10): the session is over, the node is gone, and the next client in the queue is told. Only the
-// old holder cannot be told, and this one continues to work although it hears nothing.
+// ZooKeeper does what it promises (failure F10): the session is over, the node is gone, and the next client in the
+// queue is told. Only the old holder cannot be told, and this one continues to work although it hears nothing.
 import type { Scenario } from '#lib/lock/index.ts';
 import { failing } from '../programs/standard.ts';
 

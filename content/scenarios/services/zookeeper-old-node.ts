@@ -1,5 +1,5 @@
-// The reply to `create` is lost. The client opens a new session and finds the node by its name, but the node disappears with the old
-// session (CURATOR-498). The work is long enough to outlast that session.
+// The reply to `create` is lost. The client opens a new session and finds the node by its name, but the node disappears
+// with the old session (CURATOR-498). The work is long enough to outlast that session.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

@@ -1,5 +1,5 @@
-// A session outlives one attempt to lock, so a node that its client has forgotten stays in the queue (Kazoo issue 732). C comes when A has
-// left, and finds B's node before its own.
+// A session outlives one attempt to lock, so a node that its client has forgotten stays in the queue (Kazoo issue 732).
+// C comes when A has left, and finds B's node before its own.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

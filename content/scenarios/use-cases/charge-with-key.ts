@@ -1,5 +1,5 @@
-// The same charge with an idempotency key. The answer is lost, so the worker asks again. Key and effect are one transaction at the
-// provider: a known key gets the stored answer and has no other effect.
+// The same charge with an idempotency key. The answer is lost, so the worker asks again. Key and effect are one
+// transaction at the provider: a known key gets the stored answer and has no other effect.
 import type { Outline, Scenario } from '#lib/lock/index.ts';
 import { unlocked } from '../programs/increment.ts';
 import { standard } from '../programs/standard.ts';

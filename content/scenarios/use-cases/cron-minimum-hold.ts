@@ -1,4 +1,5 @@
-// ShedLock's `lockAtLeastFor`: the release of a quick job only shortens the lease. The minimum is longer than the clocks differ.
+// ShedLock's `lockAtLeastFor`: the release of a quick job only shortens the lease. The minimum is longer than the
+// clocks differ.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 import { cronHosts } from './cron-two-clocks.ts';

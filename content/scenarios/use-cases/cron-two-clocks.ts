@@ -1,5 +1,5 @@
-// The job is done and the lock is free again before the slower clock reaches two (failure F17). Nothing fails and the lease is long enough;
-// but a lock says nothing about what has already happened.
+// The job is done and the lock is free again before the slower clock reaches two (failure F17). Nothing fails and the
+// lease is long enough; but a lock says nothing about what has already happened.
 import type { Scenario } from '#lib/lock/index.ts';
 import { failing } from '../programs/standard.ts';
 

@@ -1,5 +1,5 @@
-// The same two hosts as in cron-two-clocks, with a row instead of the lock. Its key is the job and the scheduled time. A lock is gone after
-// its release; a row stays, however late the other host comes.
+// The same two hosts as in cron-two-clocks, with a row instead of the lock. Its key is the job and the scheduled time.
+// A lock is gone after its release; a row stays, however late the other host comes.
 import type { Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 import { cronHosts } from './cron-two-clocks.ts';

@@ -1,4 +1,5 @@
-// One purchase in two requests that run at the same time. Both carry the same key, and the key and the effect are one transaction.
+// One purchase in two requests that run at the same time. Both carry the same key, and the key and the effect are one
+// transaction.
 import type { Outline, Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

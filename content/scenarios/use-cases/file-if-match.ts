@@ -1,5 +1,5 @@
-// Two writers, one file and no lock. Each replaces only the version that it has read; the store answers a late one with a
-// conflict. The model is a row with a version column, which is what an ETag is.
+// Two writers, one file and no lock. Each replaces only the version that it has read; the store answers a late one with
+// a conflict. The model is a row with a version column, which is what an ETag is.
 import type { Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

@@ -1,5 +1,5 @@
-// The election of two-leaders with a storage that checks and installs the epoch: there may still be two leaders, but only the newer
-// one can write. The epoch is leaseTransitions, which grows when the holder changes.
+// The election of two-leaders with a storage that checks and installs the epoch: there may still be two leaders, but
+// only the newer one can write. The epoch is leaseTransitions, which grows when the holder changes.
 import type { Scenario } from '#lib/lock/index.ts';
 import { standard } from '../programs/standard.ts';
 import { leaders, leading, oldLeaderWrites } from './two-leaders.ts';

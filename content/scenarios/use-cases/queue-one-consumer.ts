@@ -1,5 +1,6 @@
-// Commands instead of locks: clients say “one more”, and one consumer applies the commands in order. If it fails, another one takes over
-// with a new epoch. The database checks the epoch, so the first consumer can apply nothing after that.
+// Commands instead of locks: clients say “one more”, and one consumer applies the commands in order. If it fails,
+// another one takes over with a new epoch. The database checks the epoch, so the first consumer can apply nothing after
+// that.
 import type { Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

@@ -1,6 +1,6 @@
-// The same pause, and a store that compares the token of each write with the highest it has seen: one ticket.
-// The claim is for a pause of this length. After a shorter one, A writes between B's check and B's write. The store has not seen B's token
-// by then, so the seat is sold twice. A test shows it, and two-pauses-fence-writes is about that gap.
+// The same pause, and a store that compares the token of each write with the highest it has seen: one ticket. The claim
+// is for a pause of this length. After a shorter one, A writes between B's check and B's write. The store has not seen
+// B's token by then, so the seat is sold twice. A test shows it, and two-pauses-fence-writes is about that gap.
 import type { Scenario } from '#lib/lock/index.ts';
 import { bookingWithShortLease } from '../programs/booking.ts';
 import { standard } from '../programs/standard.ts';

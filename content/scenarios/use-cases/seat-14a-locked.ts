@@ -1,5 +1,5 @@
-// The same 47 requests with a lock around the check and the write. Each tries once: a person at a screen wants an answer, not a place in a
-// queue. Nothing goes wrong, because no fault is allowed and the lease lasts 30 seconds.
+// The same 47 requests with a lock around the check and the write. Each tries once: a person at a screen wants an
+// answer, not a place in a queue. Nothing goes wrong, because no fault is allowed and the lease lasts 30 seconds.
 import type { Scenario } from '#lib/lock/index.ts';
 import { withAllRequests } from '../programs/booking.ts';
 import { seat14aLockedTwo } from './seat-14a-locked-two.ts';

@@ -1,5 +1,6 @@
-// Seat 14A with a lock whose holder is paused between the check and the write. The lock service ends the lease on time, but cannot tell the
-// holder. There are only two requests, a short lease and one pause, so that a search can try every world.
+// Seat 14A with a lock whose holder is paused between the check and the write. The lock service ends the lease on time,
+// but cannot tell the holder. There are only two requests, a short lease and one pause, so that a search can try every
+// world.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
 import { onePause } from '../leases/pause-no-fence.ts';
 import { bookingOutcomes, bookingWithShortLease } from '../programs/booking.ts';

@@ -1,4 +1,5 @@
-// Two requests are enough to show the race, and few enough for a complete search: the small model for claims about seat-14a.
+// Two requests are enough to show the race, and few enough for a complete search: the small model for claims about
+// seat-14a.
 import type { Scenario } from '#lib/lock/index.ts';
 import { bookingOutcomes, bookingWithoutLock } from '../programs/booking.ts';
 import { unlocked } from '../programs/increment.ts';

@@ -1,5 +1,5 @@
-// The course's solution for seat 14A, without a lock. A ticket is a row whose key is the seat, and the database refuses a second one,
-// however long any client was paused.
+// The course's solution for seat 14A, without a lock. A ticket is a row whose key is the seat, and the database refuses
+// a second one, however long any client was paused.
 import type { Outline, Scenario } from '#lib/lock/index.ts';
 import { bookingOutcomes } from '../programs/booking.ts';
 import { unlocked } from '../programs/increment.ts';

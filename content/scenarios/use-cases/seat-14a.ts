@@ -1,5 +1,5 @@
-// The incident that begins the course: 47 requests on two app servers, without a lock. All of them read "available" before the first one
-// has written, so each is told that the seat is its own.
+// The incident that begins the course: 47 requests on two app servers, without a lock. All of them read "available"
+// before the first one has written, so each is told that the seat is its own.
 import type { Scenario } from '#lib/lock/index.ts';
 import { withAllRequests } from '../programs/booking.ts';
 import { seat14aTwo } from './seat-14a-two.ts';

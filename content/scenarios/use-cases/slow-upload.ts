@@ -1,5 +1,6 @@
-// A file is uploaded under a lock with a timeout (failure F15). The check says “still mine”, which is true, but the upload takes longer
-// than the rest of the lease. Two solutions: limit the upload to the rest of the lease, and let the store compare tokens.
+// A file is uploaded under a lock with a timeout (failure F15). The check says “still mine”, which is true, but the
+// upload takes longer than the rest of the lease. Two solutions: limit the upload to the rest of the lease, and let the
+// store compare tokens.
 import type { Scenario } from '#lib/lock/index.ts';
 import { failing } from '../programs/standard.ts';
 

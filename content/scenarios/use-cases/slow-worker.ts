@@ -1,4 +1,5 @@
-// A visibility timeout is a lease on a message. The job takes longer than the timeout, so the queue hands it to a second worker.
+// A visibility timeout is a lease on a message. The job takes longer than the timeout, so the queue hands it to a
+// second worker.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

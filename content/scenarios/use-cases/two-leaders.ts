@@ -1,6 +1,6 @@
-// Leader election uses a lease, and a lease stops no process. As in client-go, the leader renews, and stops when it learns that it has lost
-// the lease. But a paused leader learns nothing. The library's documentation says so: it does not guarantee that only one client acts as
-// leader. The lengths are scaled down: 30 ms for 15 s.
+// Leader election uses a lease, and a lease stops no process. As in client-go, the leader renews, and stops when it
+// learns that it has lost the lease. But a paused leader learns nothing. The library's documentation says so: it does
+// not guarantee that only one client acts as leader. The lengths are scaled down: 30 ms for 15 s.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
 

@@ -1,6 +1,6 @@
-// Builds our engine as the site ships it to its search worker: one minified script, made once for the whole session. That time does not
-// count, as the time to build Spin does not. Work for a single question still counts. The bundle is in a temporary folder, which is deleted
-// when the session ends.
+// Builds our engine as the site ships it to its search worker: one minified script, made once for the whole session.
+// That time does not count, as the time to build Spin does not. Work for a single question still counts. The bundle is
+// in a temporary folder, which is deleted when the session ends.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import path from 'node:path';

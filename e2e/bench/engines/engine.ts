@@ -1,10 +1,13 @@
-// What the bench can measure: an engine that answers a question in a new process each time, and reports how long the answer took. Times are
-// wall-clock milliseconds, since that is how long a person waits.
+// What the bench can measure: an engine that answers a question in a new process each time, and reports how long the
+// answer took. Times are wall-clock milliseconds, since that is how long a person waits.
 import type { Question } from './questions.ts';
 
 export type Sample = {
   readonly kind: 'holds' | 'violated' | 'unknown';
-  /** Each engine counts states in its own way. Ours are worlds after a move; Spin's include every tick of a millisecond in between. */
+  /**
+   * Each engine counts states in its own way. Ours are worlds after a move; Spin's include every tick of a millisecond
+   * in between.
+   */
   readonly states: number;
   /** The steps before the search, by name: starting a process and loading code, or generating and compiling. */
   readonly before: { readonly [part: string]: number };

@@ -1,4 +1,5 @@
-// The process in which our search answers one question: `ours-process.ts QUESTION WARM-UPS UNTIL`, one line of JSON on stdout.
+// The process in which our search answers one question: `ours-process.ts QUESTION WARM-UPS UNTIL`, one line of JSON on
+// stdout.
 import { writeSync } from 'node:fs';
 import { boundsOf, compile, explore, type Verdict } from '#lib/lock/index.ts';
 import type { Answered } from './ours.ts';
@@ -6,7 +7,9 @@ import { type Question, questions } from './questions.ts';
 
 const [id, warmUps, until] = process.argv.slice(2);
 
-/** As the terminal and the page ask. They show the verdict as soon as it is known, and the shortest run when that is. */
+/**
+ * As the terminal and the page ask. They show the verdict as soon as it is known, and the shortest run when that is.
+ */
 function ask({ scenario, property }: Question): Verdict {
   const search = explore(compile(scenario), property, { ...boundsOf(scenario), early: true });
   for (;;) {

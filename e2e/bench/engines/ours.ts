@@ -1,5 +1,5 @@
-// Our search in Node, in a new process for each question. So the time includes starting Node, loading the engine (build.ts), and running code that V8
-// has not optimised yet, as for a reader's first question.
+// Our search in Node, in a new process for each question. So the time includes starting Node, loading the engine
+// (build.ts), and running code that V8 has not optimised yet, as for a reader's first question.
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
 import { buildOnce } from './build.ts';

@@ -1,10 +1,13 @@
-// Processor time of the processes that an engine starts. On a shared machine, waiting times also depend on the other users; this shows what
-// the answer cost. Linux only, to ten milliseconds; other systems leave it out.
+// Processor time of the processes that an engine starts. On a shared machine, waiting times also depend on the other
+// users; this shows what the answer cost. Linux only, to ten milliseconds; other systems leave it out.
 import { readFileSync } from 'node:fs';
 
 const tickMs = 10;
 
-/** User and system time of all children that have ended so far, and of their children; null on systems that do not report it. */
+/**
+ * User and system time of all children that have ended so far, and of their children; null on systems that do not
+ * report it.
+ */
 function childrenCpuMs(): number | null {
   try {
     const stat = readFileSync('/proc/self/stat', 'utf8');

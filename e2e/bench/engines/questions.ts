@@ -1,6 +1,6 @@
-// The questions for each engine: a scenario and a property. If the answer is "violated", the bench measures the time to the first
-// counterexample; if it is "holds", the time to search all runs. One line for each, with the numbers of the course.
-// The scenarios come from their own files, since the registry would build every scenario of the course.
+// The questions for each engine: a scenario and a property. If the answer is "violated", the bench measures the time to
+// the first counterexample; if it is "holds", the time to search all runs. One line for each, with the numbers of the
+// course. The scenarios come from their own files, since the registry would build every scenario of the course.
 import { pauseFenceSeal } from '#content/scenarios/leases/pause-fence-seal.ts';
 import { pauseFenceWrites as fenced } from '#content/scenarios/leases/pause-fence-writes.ts';
 import { pauseNoFence as onePause } from '#content/scenarios/leases/pause-no-fence.ts';

@@ -1,6 +1,6 @@
-// Spin on the Promela model of e2e/conformance, with the numbers of the same scenario. It runs in three ways, because the options that make
-// its search fast make its C compiler slow: compiled for the soonest answer, compiled for the fastest search, and breadth-first. Only
-// breadth-first gives a shortest counterexample, as 'ours-shortest' does.
+// Spin on the Promela model of e2e/conformance, with the numbers of the same scenario. It runs in three ways, because
+// the options that make its search fast make its C compiler slow: compiled for the soonest answer, compiled for the
+// fastest search, and breadth-first. Only breadth-first gives a shortest counterexample, as 'ours-shortest' does.
 import { askSpin, type How, settingsOf, whySpinIsMissing } from '../../conformance/spin/spin.ts';
 import type { Engine } from './engine.ts';
 import { withCpu } from './processor.ts';

@@ -1,4 +1,5 @@
-// Fits the weights of the grader's signals: logistic regression by Newton's method, which needs no scaling of the signals.
+// Fits the weights of the grader's signals: logistic regression by Newton's method, which needs no scaling of the
+// signals.
 import { probability } from '#lib/practice/grader/regression.ts';
 import { type Signals, signalNames } from '#lib/practice/grader/weights.ts';
 

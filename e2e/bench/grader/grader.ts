@@ -1,4 +1,5 @@
-// Cross-validates the grader: each quarter of the labelled answers is heard by a model that learnt from the other three.
+// Cross-validates the grader: each quarter of the labelled answers is heard by a model that learnt from the other
+// three.
 import { samplesOf } from '#lib/node/course/practice/grader.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { hear } from '#lib/practice/grader/hear.ts';

@@ -1,5 +1,6 @@
-// `npm run bench -- --load`: the processor time and the rate of the production server, beside its peers in the same run. The cases take
-// turns. Each run has a fixed number of requests, all on loopback, and the client shares the machine.
+// `npm run bench -- --load`: the processor time and the rate of the production server, beside its peers in the same
+// run. The cases take turns. Each run has a fixed number of requests, all on loopback, and the client shares the
+// machine.
 import { randomUUID } from 'node:crypto';
 import { recallTable } from '#lib/node/course/cards.ts';
 import { spread } from '../measure/rows.ts';

@@ -1,5 +1,5 @@
-// Turns samples into rows. For each question and engine, a row has the median with the smallest and the largest value, and the ratio to the
-// first engine of the registry on the same question in the same session.
+// Turns samples into rows. For each question and engine, a row has the median with the smallest and the largest value,
+// and the ratio to the first engine of the registry on the same question in the same session.
 import type { Engine, Sample } from '../engines/engine.ts';
 import type { Question } from '../engines/questions.ts';
 
@@ -20,7 +20,9 @@ export type Row = {
   readonly totalMs?: Spread | null;
   readonly cpuMs?: Spread | null;
   readonly peakMb?: Spread;
-  /** This engine's median divided by ours. Above 1 it takes longer, visits more states per second, or needs more memory. */
+  /**
+   * This engine's median divided by ours. Above 1 it takes longer, visits more states per second, or needs more memory.
+   */
   readonly overOurs?: {
     readonly searchMs: number;
     readonly totalMs: number | null;
@@ -76,8 +78,8 @@ function overOurs(row: Row, ours: Row): Row['overOurs'] {
 }
 
 /**
- * Engines that answer the same question differently. One of them is wrong, so there is nothing to compare. "Unknown" does not count as an
- * answer.
+ * Engines that answer the same question differently. One of them is wrong, so there is nothing to compare. "Unknown"
+ * does not count as an answer.
  */
 export function disagreements(rows: readonly Row[]): string[] {
   return [...new Set(rows.map(({ question }) => question))].flatMap((question) => {

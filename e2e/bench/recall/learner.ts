@@ -1,5 +1,5 @@
-// A simulated learner. They forget as FSRS predicts with its default weights, miss some evenings, and study the chosen cards in the same
-// session as in the product, learning steps included, until the evening's minutes are over.
+// A simulated learner. They forget as FSRS predicts with its default weights, miss some evenings, and study the chosen
+// cards in the same session as in the product, learning steps included, until the evening's minutes are over.
 import { secondsKnown, secondsNew } from '#lib/cards/schedule/effort.ts';
 import { type QueuedCard, remaining } from '#lib/cards/schedule/queue.ts';
 import { graded, newMemory, retrievability } from '#lib/cards/schedule/schedule.ts';
@@ -54,8 +54,8 @@ export function learn(way: Way, { days, cards, minutes }: Task, seed: number): R
 }
 
 /**
- * Runs one session and returns the seconds that it took. It begins no card that it could not show again tonight, as the learning steps ask
- * for. So each way finishes what it begins, within the same minutes.
+ * Runs one session and returns the seconds that it took. It begins no card that it could not show again tonight, as the
+ * learning steps ask for. So each way finishes what it begins, within the same minutes.
  */
 function study(
   deck: Map<string, PlanCard>,

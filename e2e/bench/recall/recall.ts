@@ -1,5 +1,5 @@
-// `npm run bench -- --recall`: how much of a deck a learner recalls on the morning of the interview, for different ways to choose each
-// evening's cards.
+// `npm run bench -- --recall`: how much of a deck a learner recalls on the morning of the interview, for different ways
+// to choose each evening's cards.
 import { learn, type Task } from './learner.ts';
 import { ways } from './ways.ts';
 

@@ -1,5 +1,6 @@
-// `npm run bench -- --review`: the processor time that the production server spends on /review and on the request for its cards together,
-// with compression and garbage collection. The cases take turns, and a nearly empty dynamic page shows what rendering alone would cost.
+// `npm run bench -- --review`: the processor time that the production server spends on /review and on the request for
+// its cards together, with compression and garbage collection. The cases take turns, and a nearly empty dynamic page
+// shows what rendering alone would cost.
 import { randomUUID } from 'node:crypto';
 import { allCards } from '#lib/node/course/cards.ts';
 import { type StoredLearner, sessionCookie, storeLearner } from '../../support/site/stored-learner.ts';

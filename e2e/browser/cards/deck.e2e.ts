@@ -26,7 +26,10 @@ const row = (page: Page, asked: string) => page.getByRole('listitem').filter({ h
 const found = (page: Page) => page.getByRole('region', { name: 'Found' });
 const said = (page: Page) => page.getByRole('form', { name: 'Cards' }).getByRole('status');
 
-/** Presses a button in the list with the keyboard. Before the page is hydrated, that would load it again, as without script. */
+/**
+ * Presses a button in the list with the keyboard. Before the page is hydrated, that would load it again, as without
+ * script.
+ */
 async function pressByKey(page: Page, name: string) {
   const button = page.getByRole('button', { name });
   await hydrated(button);

@@ -1,4 +1,5 @@
-// The review over hours and days, with a moved clock: when a card is due, how many are new, and what happens after ten days away.
+// The review over hours and days, with a moved clock: when a card is due, how many are new, and what happens after ten
+// days away.
 import { type Browser, expect, type Page, test } from '@playwright/test';
 import type { CardEvent } from '#lib/cards/schedule/fold.ts';
 import { allCards } from '#lib/node/course/cards.ts';

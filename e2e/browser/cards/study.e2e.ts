@@ -141,7 +141,8 @@ test.describe('a learner in Tokyo', () => {
     await page.goto('/review');
     await page.getByRole('button', { name: /Start with/ }).click();
     await expect(page.getByRole('button', { name: /Show answer/ })).toBeVisible();
-    // The open page would send its zone to the server again, and the test could mistake its requests for those of the next page.
+    // The open page would send its zone to the server again, and the test could mistake its requests for those of the
+    // next page.
     await page.goto('about:blank');
     await context.addCookies([{ name: 'fencepost-zone', value: 'Pacific/Pago_Pago', url: baseURL ?? '' }]);
     const isRenewal = (request: Request) => {

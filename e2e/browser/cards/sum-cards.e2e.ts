@@ -1,4 +1,5 @@
-// A card whose numbers change: the course's own example in its lesson, other numbers at each review, and the same ones after a reload.
+// A card whose numbers change: the course's own example in its lesson, other numbers at each review, and the same ones
+// after a reload.
 import { expect, type Page, test } from '@playwright/test';
 import { facesOf } from '#lib/node/course/card-faces.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';

@@ -1,5 +1,5 @@
-// “Break it” in a real browser: levels are won by keyboard alone, with moves or with a claim, and a guest without an account keeps their
-// results.
+// “Break it” in a real browser: levels are won by keyboard alone, with moves or with a claim, and a guest without an
+// account keeps their results.
 import { expect, type Page, test } from '@playwright/test';
 import { breakLevels } from '#content/levels/index.ts';
 import { verdictOn } from '#lib/levels/judgement.ts';

@@ -1,5 +1,5 @@
-// Demos in a real browser: run, step, go back, scrub, take another move, search in a worker, stop the search, and open a state from its
-// address.
+// Demos in a real browser: run, step, go back, scrub, take another move, search in a worker, stop the search, and open
+// a state from its address.
 import { expect, type Page, test } from '@playwright/test';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { firstTrace } from '#lib/demo/trace-of.ts';

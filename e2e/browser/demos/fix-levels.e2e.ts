@@ -1,4 +1,5 @@
-// “Fix it” in a real browser: systems are repaired by keyboard alone, and a guest without an account keeps their results.
+// “Fix it” in a real browser: systems are repaired by keyboard alone, and a guest without an account keeps their
+// results.
 import { expect, type Page, test } from '@playwright/test';
 import { repairLevels } from '#content/levels/index.ts';
 import { bestRepair } from '#lib/levels/repair-judgement.ts';

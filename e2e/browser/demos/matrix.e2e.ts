@@ -1,4 +1,5 @@
-// The matrix in a real browser: a cell links to its run, the address holds the view, and everything works without script.
+// The matrix in a real browser: a cell links to its run, the address holds the view, and everything works without
+// script.
 import { expect, test } from '@playwright/test';
 import { backends } from '#lib/lock/index.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';

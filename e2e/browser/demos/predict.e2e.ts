@@ -1,5 +1,5 @@
-// "Predict, then run" in a real browser: the demo asks first, runs, shows the outcome, and a wrong but certain prediction comes back in the
-// review.
+// "Predict, then run" in a real browser: the demo asks first, runs, shows the outcome, and a wrong but certain
+// prediction comes back in the review.
 import { expect, type Page, test } from '@playwright/test';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { facesOf } from '#lib/node/course/card-faces.ts';

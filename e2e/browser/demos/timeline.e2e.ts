@@ -1,4 +1,5 @@
-// The picture of a run in a real browser: zoom by keys, wheel and fingers, unfold the nodes of a quorum, and save the picture as a file.
+// The picture of a run in a real browser: zoom by keys, wheel and fingers, unfold the nodes of a quorum, and save the
+// picture as a file.
 import { expect, type Page, test } from '@playwright/test';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { firstTrace } from '#lib/demo/trace-of.ts';

@@ -1,5 +1,5 @@
-// The mixed quiz: a newcomer's round by keyboard alone, addresses that keep a round, histories that the engine makes, and malformed
-// addresses.
+// The mixed quiz: a newcomer's round by keyboard alone, addresses that keep a round, histories that the engine makes,
+// and malformed addresses.
 import { expect, type Page, test } from '@playwright/test';
 import { histories } from '#content/histories.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';

@@ -1,4 +1,5 @@
-// A corrected lesson tells its earlier readers what has changed since, and no other readers. After they read it again, the note is gone.
+// A corrected lesson tells its earlier readers what has changed since, and no other readers. After they read it again,
+// the note is gone.
 import path from 'node:path';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';

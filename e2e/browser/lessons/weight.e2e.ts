@@ -1,6 +1,6 @@
-// How much JavaScript a lesson with demos loads, measured on the production build and gzipped. A page of plain text loads the framework's
-// share: Next, React, links and the shell around every page. Everything else that a lesson loads counts: the demos with the engine, its
-// quizzes and cards.
+// How much JavaScript a lesson with demos loads, measured on the production build and gzipped. A page of plain text
+// loads the framework's share: Next, React, links and the shell around every page. Everything else that a lesson loads
+// counts: the demos with the engine, its quizzes and cards.
 import { gzipSync } from 'node:zlib';
 import { type Browser, expect, type Page, test } from '@playwright/test';
 import { holdScripts } from '../../support/scripts.ts';
@@ -88,7 +88,10 @@ test('a lesson with three demos ships at most 95 kB of JavaScript beyond the fra
   expect(after).toBeLessThanOrEqual(maxBytes);
 });
 
-/** The layout shifts that the reader did not cause: each with its old and its new position, in pixels from the top of the window. */
+/**
+ * The layout shifts that the reader did not cause: each with its old and its new position, in pixels from the top of
+ * the window.
+ */
 const shiftsOf = (page: Page) =>
   page.evaluate(
     () =>

@@ -1,5 +1,5 @@
-// Practice: the template becomes a paragraph while the learner types, it is judged once saved, and attempts are saved for their owner
-// only.
+// Practice: the template becomes a paragraph while the learner types, it is judged once saved, and attempts are saved
+// for their owner only.
 import { expect, type Page, test } from '@playwright/test';
 
 async function fill(page: Page) {

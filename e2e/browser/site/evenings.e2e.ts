@@ -1,5 +1,6 @@
-// Evenings until the interview, with a moved clock: the first visit, the next evening half an hour earlier, and the first one after five
-// missed evenings. Once by keyboard alone in Berlin, once by touch on a phone in Los Angeles, over plain HTTP.
+// Evenings until the interview, with a moved clock: the first visit, the next evening half an hour earlier, and the
+// first one after five missed evenings. Once by keyboard alone in Berlin, once by touch on a phone in Los Angeles, over
+// plain HTTP.
 import { expect, type Page, test } from '@playwright/test';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { insecureHost } from '../../playwright.config.ts';

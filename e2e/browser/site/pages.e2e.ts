@@ -1,5 +1,5 @@
-// Every route, in both themes: no accessibility violation, one h1, a title of its own, nothing wider than a phone, and no error in the
-// console.
+// Every route, in both themes: no accessibility violation, one h1, a title of its own, nothing wider than a phone, and
+// no error in the console.
 import { expect, type Page, test } from '@playwright/test';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { allUseCases } from '#lib/node/course/use-cases.ts';

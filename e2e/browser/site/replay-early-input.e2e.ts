@@ -1,4 +1,5 @@
-// On a slow line, readers can use the fields of a page before its scripts arrive. The hydrated page must keep that input, and use it.
+// On a slow line, readers can use the fields of a page before its scripts arrive. The hydrated page must keep that
+// input, and use it.
 import { expect, type Page, test } from '@playwright/test';
 import { openFolds } from '../../support/lesson-page.ts';
 import { holdScripts, hydrated } from '../../support/scripts.ts';

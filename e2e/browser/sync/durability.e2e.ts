@@ -1,5 +1,5 @@
-// “Saved” is a promise. This test kills the server again and again, without warning, in the middle of a review. The database must then have
-// every review that the browser was told is saved, each once.
+// “Saved” is a promise. This test kills the server again and again, without warning, in the middle of a review. The
+// database must then have every review that the browser was told is saved, each once.
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';

@@ -1,5 +1,5 @@
-// Runs the steps of a script on a real etcd: translates them into its JSON, and its answers back. The leases and keys of a script include
-// its number, so that several scripts can use one server.
+// Runs the steps of a script on a real etcd: translates them into its JSON, and its answers back. The leases and keys
+// of a script include its number, so that several scripts can use one server.
 import type { etcd } from '#lib/lock/index.ts';
 import { decode, type EtcdKeyValue, type EtcdRange, encode, etcdAt, prefixEnd } from '../servers/etcd.ts';
 import { until } from '../servers/until.ts';

@@ -1,5 +1,6 @@
-// An etcd lease that is used for more than one acquisition. A key is named after its lease, so all of them have the same key. Each test
-// takes the steps of etcd's mutex on the simulated and on a real server, and expects the same answers, with the same revisions.
+// An etcd lease that is used for more than one acquisition. A key is named after its lease, so all of them have the
+// same key. Each test takes the steps of etcd's mutex on the simulated and on a real server, and expects the same
+// answers, with the same revisions.
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { etcd } from '#lib/lock/index.ts';
 import { type EtcdServer, startEtcd } from '../servers/etcd.ts';

@@ -1,7 +1,7 @@
-// Compares the simulated etcd with a real one. Both run the same random scripts of grants, keep-alives, transactions and watches, and every
-// answer must be equal. If no lease expires, revisions are compared as numbers, counted from the start of the script. If leases expire,
-// several scripts run on one server at the same time to share the waiting, so only the order of revisions is compared.
-// Left out: a change of the leader, which needs more than one server.
+// Compares the simulated etcd with a real one. Both run the same random scripts of grants, keep-alives, transactions
+// and watches, and every answer must be equal. If no lease expires, revisions are compared as numbers, counted from the
+// start of the script. If leases expire, several scripts run on one server at the same time to share the waiting, so
+// only the order of revisions is compared. Left out: a change of the leader, which needs more than one server.
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { etcd } from '#lib/lock/index.ts';
@@ -117,8 +117,8 @@ async function within(done: Promise<void>, what: string): Promise<void> {
 }
 
 /**
- * The answers of one side, with revisions replaced by their order. Leaves out the revision of the whole store, which other scripts change
- * too.
+ * The answers of one side, with revisions replaced by their order. Leaves out the revision of the whole store, which
+ * other scripts change too.
  */
 function inOrder(answers: readonly unknown[]): readonly unknown[] {
   const revisions: number[] = [];

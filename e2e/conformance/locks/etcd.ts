@@ -1,6 +1,6 @@
-// The etcd lock, written like etcd's own client library: a lease renewed at a third of its length, and a key under the lock's prefix,
-// created in a transaction that checks whether it exists. The lowest create revision has the lock, and each other client watches the key
-// before its own. The create revision is the fencing token.
+// The etcd lock, written like etcd's own client library: a lease renewed at a third of its length, and a key under the
+// lock's prefix, created in a transaction that checks whether it exists. The lowest create revision has the lock, and
+// each other client watches the key before its own. The create revision is the fencing token.
 import { type Etcd, type EtcdRange, type EtcdTxn, encode, etcdAt, prefixEnd } from '../servers/etcd.ts';
 import type { Lock, LockOptions } from './lock.ts';
 
@@ -21,7 +21,8 @@ export async function etcdLock({ port, name, ttlMs }: LockOptions): Promise<Lock
         if (!before) break;
         await etcd.deleted(before.key, before.seenAt + 1);
       }
-      // Our own lease may have ended in the queue. Without this check, etcd 3.4.3 told such a client that it had the lock.
+      // Our own lease may have ended in the queue. Without this check, etcd 3.4.3 told such a client that it had the
+      // lock.
       if (!(await exists(etcd, key, revision))) throw new Error(`the lease of ${key} ended while it waited`);
       return revision;
     },

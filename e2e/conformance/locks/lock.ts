@@ -1,5 +1,5 @@
-// A lock of a real service, used from one connection. Each service has a recipe in its own file, written from the documentation of the
-// service. It shares no code with the simulated one.
+// A lock of a real service, used from one connection. Each service has a recipe in its own file, written from the
+// documentation of the service. It shares no code with the simulated one.
 
 export type Lock = {
   /** Waits until the client has the lock, and returns the fencing token of this grant. */

@@ -1,5 +1,6 @@
-// PostgreSQL's session-level advisory lock. It ends with the session and has no lease and no token, so this file reads a number from a
-// sequence while it holds the lock. PostgreSQL's other lock, FOR UPDATE, is part of a transaction, so it does not fit this interface.
+// PostgreSQL's session-level advisory lock. It ends with the session and has no lease and no token, so this file reads
+// a number from a sequence while it holds the lock. PostgreSQL's other lock, FOR UPDATE, is part of a transaction, so
+// it does not fit this interface.
 import { connectPostgres } from '../servers/postgres.ts';
 import type { Lock, LockOptions } from './lock.ts';
 

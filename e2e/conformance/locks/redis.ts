@@ -1,5 +1,5 @@
-// The Redis lock: one script runs SET NX PX with a unique value and the INCR of the token. The scripts that extend and release it compare
-// the value first. A waiting client asks again and again, so there is no queue.
+// The Redis lock: one script runs SET NX PX with a unique value and the INCR of the token. The scripts that extend and
+// release it compare the value first. A waiting client asks again and again, so there is no queue.
 import { randomUUID } from 'node:crypto';
 import { connectRedis } from '../servers/redis.ts';
 import { until } from '../servers/until.ts';

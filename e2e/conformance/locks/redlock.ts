@@ -1,6 +1,6 @@
-// Redlock: the Redis lock on a majority of independent nodes. It is valid for the lease minus the time that acquiring took, minus an
-// allowance for drift. It has no tokens, so it does not implement the interface of the other locks. A node that does not answer in time
-// counts as a refusal. Without a majority, the client releases the lock on all nodes.
+// Redlock: the Redis lock on a majority of independent nodes. It is valid for the lease minus the time that acquiring
+// took, minus an allowance for drift. It has no tokens, so it does not implement the interface of the other locks. A
+// node that does not answer in time counts as a refusal. Without a majority, the client releases the lock on all nodes.
 import { randomUUID } from 'node:crypto';
 import { Redis } from 'ioredis';
 import { RELEASE } from './redis.ts';

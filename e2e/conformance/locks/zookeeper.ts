@@ -1,6 +1,6 @@
-// The ZooKeeper lock: an ephemeral sequential node under the lock's path. The lowest number has the lock, and each other client watches the
-// node before its own, so a release wakes only one. The zxid that created the node is the fencing token. The library sends the heartbeats
-// of the session.
+// The ZooKeeper lock: an ephemeral sequential node under the lock's path. The lowest number has the lock, and each
+// other client watches the node before its own, so a release wakes only one. The zxid that created the node is the
+// fencing token. The library sends the heartbeats of the session.
 import { CreateMode, connectZookeeper, type Zookeeper, zxid } from '../servers/zookeeper.ts';
 import type { Lock, LockOptions } from './lock.ts';
 
@@ -33,7 +33,10 @@ export async function zookeeperLock({ port, name, ttlMs }: LockOptions): Promise
   };
 }
 
-/** Resolves when the node has been deleted. Rejects when our own session has expired, because then the server no longer tells us. */
+/**
+ * Resolves when the node has been deleted. Rejects when our own session has expired, because then the server no longer
+ * tells us.
+ */
 function gone(zookeeper: Zookeeper, node: string): Promise<void> {
   return new Promise((resolve, reject) => {
     zookeeper.client.once('expired', () => reject(new Error('the session expired in the queue')));

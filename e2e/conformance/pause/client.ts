@@ -1,5 +1,5 @@
-// The program of a client process. It does one job after the other, as the test sends them. If a job arrives while the process is paused,
-// it is the next line of the program, and runs when the process continues.
+// The program of a client process. It does one job after the other, as the test sends them. If a job arrives while the
+// process is paused, it is the next line of the program, and runs when the process continues.
 import type { Client } from 'pg';
 import { type LockKind, openLock } from '../locks/index.ts';
 import type { Lock, LockOptions } from '../locks/lock.ts';

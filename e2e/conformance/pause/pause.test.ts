@@ -1,6 +1,6 @@
-// Shows F2 and F13 with real processes. SIGSTOP pauses a client for longer than its lease or session, another client gets the lock, and the
-// first one continues with the next line of its program. Only the resource can refuse its late write. Heartbeats do not help, because they
-// stop with the process.
+// Shows F2 and F13 with real processes. SIGSTOP pauses a client for longer than its lease or session, another client
+// gets the lock, and the first one continues with the next line of its program. Only the resource can refuse its late
+// write. Heartbeats do not help, because they stop with the process.
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openLock } from '../locks/index.ts';
 import { type EtcdRange, type EtcdTxn, encode, etcdAt, prefixEnd, startEtcd } from '../servers/etcd.ts';

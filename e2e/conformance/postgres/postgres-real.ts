@@ -1,5 +1,5 @@
-// Connections to a real PostgreSQL that report whether they have an answer or wait for a lock. They ask the server (pg_blocking_pids)
-// instead of guessing from the time that an answer takes.
+// Connections to a real PostgreSQL that report whether they have an answer or wait for a lock. They ask the server
+// (pg_blocking_pids) instead of guessing from the time that an answer takes.
 import type pg from 'pg';
 import type { Json, postgres } from '#lib/lock/index.ts';
 import { connectPostgres } from '../servers/postgres.ts';
@@ -47,7 +47,8 @@ export async function openConnection(port: number, monitor: Monitor, deadlockTim
           answer = { code: null, results: all.map((one, index) => resultOf(one, said[index]!)) };
         },
         async (error) => {
-          // The server sends the error first and releases the locks afterwards. When it accepts another message, both are done.
+          // The server sends the error first and releases the locks afterwards. When it accepts another message, both
+          // are done.
           await client.query('').catch(() => {});
           answer = { code: error.code, results: [] };
         },

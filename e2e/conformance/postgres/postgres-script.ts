@@ -1,5 +1,5 @@
-// Random scripts for PostgreSQL on three connections. Each step has its SQL for the real server and its statements for the simulated one.
-// There are few rows, keys and advisory locks, so the connections often compete for one.
+// Random scripts for PostgreSQL on three connections. Each step has its SQL for the real server and its statements for
+// the simulated one. There are few rows, keys and advisory locks, so the connections often compete for one.
 import fc from 'fast-check';
 import type { postgres } from '#lib/lock/index.ts';
 

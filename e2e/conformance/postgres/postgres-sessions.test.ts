@@ -1,6 +1,6 @@
-// What PostgreSQL does with the locks of whole sessions: deadlocks, two threads on one connection, and pg_terminate_backend. Each test
-// takes the same steps on the simulated and on a real server, and expects the same answers. The tests run side by side to share the waiting,
-// so each has its own rows and advisory locks.
+// What PostgreSQL does with the locks of whole sessions: deadlocks, two threads on one connection, and
+// pg_terminate_backend. Each test takes the same steps on the simulated and on a real server, and expects the same
+// answers. The tests run side by side to share the waiting, so each has its own rows and advisory locks.
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { FOREVER } from '#lib/lock/index.ts';
 import { type PostgresServer, startPostgres } from '../servers/postgres.ts';
@@ -24,7 +24,10 @@ type Player = {
   say(connection: Name, statement: Statement, thread?: string): Promise<string>;
   /** The news of a connection. With `expected`, a real server has some time to get there. */
   news(connection: Name, expected?: string): Promise<string>;
-  /** Lets time pass until a waiting connection has waited this long. Call it only for the connection that began to wait last. */
+  /**
+   * Lets time pass until a waiting connection has waited this long. Call it only for the connection that began to wait
+   * last.
+   */
   keepWaiting(connection: Name, ms: number): Promise<void>;
   /** Lets the deadlock timeout pass. On a real server, `news` waits for the result. */
   detect(): void;
@@ -103,7 +106,9 @@ describeWith(['postgres'], 'the sessions of PostgreSQL', () => {
       const release = (id: string): Statement =>
         kind === 'advisory-session' ? { run: 'unlock', key: id } : { run: 'commit' };
 
-      /** Two connections, each in a transaction if the kind of lock needs one, and two locks that no other test uses. */
+      /**
+       * Two connections, each in a transaction if the kind of lock needs one, and two locks that no other test uses.
+       */
       async function start(detects = true) {
         lastId += 2;
         const [first, second] = [String(lastId - 1), String(lastId)];

@@ -1,5 +1,5 @@
-// The simulated PostgreSQL with the same few calls as the real one. It also reports two things about a step that a test must know: whether
-// it ends in a deadlock, and whether PostgreSQL does not define which client is next.
+// The simulated PostgreSQL with the same few calls as the real one. It also reports two things about a step that a test
+// must know: whether it ends in a deadlock, and whether PostgreSQL does not define which client is next.
 import {
   type Actor,
   type BackendOptions,
@@ -95,9 +95,10 @@ export function simulatedPostgres(deadlockTimeout: number = FOREVER) {
       });
     },
     /**
-     * Locks with several waiting clients that would race for them if the holder let go. The waiters of a row queue for one version of it;
-     * if the holder has changed the row, they race for the new version. The waiters of a key all wait for the end of one transaction. And
-     * if the message of a waiter has more statements, it may next want what another one was waiting for.
+     * Locks with several waiting clients that would race for them if the holder let go. The waiters of a row queue for
+     * one version of it; if the holder has changed the row, they race for the new version. The waiters of a key all
+     * wait for the end of one transaction. And if the message of a waiter has more statements, it may next want what
+     * another one was waiting for.
      */
     races(): readonly string[] {
       const { sessions } = look();

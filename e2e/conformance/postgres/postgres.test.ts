@@ -1,6 +1,6 @@
-// Compares the simulated PostgreSQL with a real one. Both run the same scripts on three connections, and must agree on every answer, on who
-// waits, and on who is next. First come the claims that lessons rely on, then random scripts.
-// Left out: deadlocks (a script ends before one; see postgres-sessions.test.ts), and races whose winner PostgreSQL does not
+// Compares the simulated PostgreSQL with a real one. Both run the same scripts on three connections, and must agree on
+// every answer, on who waits, and on who is next. First come the claims that lessons rely on, then random scripts. Left
+// out: deadlocks (a script ends before one; see postgres-sessions.test.ts), and races whose winner PostgreSQL does not
 // define (`races` in postgres-simulated.ts).
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -69,7 +69,10 @@ describeWith(['postgres'], 'the simulated PostgreSQL and the real one', () => {
     const asked = new Set<string>();
     const gone: string[] = [];
 
-    /** Waits until the real server has reached the state of the simulated one. Fails if it reaches another state, or takes too long. */
+    /**
+     * Waits until the real server has reached the state of the simulated one. Fails if it reaches another state, or
+     * takes too long.
+     */
     async function compare(after: string): Promise<readonly string[]> {
       const end = performance.now() + patienceMs;
       const news: string[] = [];

@@ -1,5 +1,6 @@
-// PostgreSQL's locks with real clients. A row lock belongs to a transaction, and a transaction to a connection. If the connection ends, the
-// lock and all changes made under it disappear in one step. So data in the same transaction needs no token, and data outside it does.
+// PostgreSQL's locks with real clients. A row lock belongs to a transaction, and a transaction to a connection. If the
+// connection ends, the lock and all changes made under it disappear in one step. So data in the same transaction needs
+// no token, and data outside it does.
 import { afterAll, afterEach, beforeAll, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { endClients, startClient } from '../pause/client-process.ts';
 import { connectPostgres, type PostgresServer, startPostgres } from '../servers/postgres.ts';

@@ -1,5 +1,5 @@
-// Shows F4 and F14 on real servers: a Redis primary dies before its replica has received a lock, and the replica is promoted. No client is
-// slow and no clock is wrong. The test promotes the replica itself, as a sentinel would.
+// Shows F4 and F14 on real servers: a Redis primary dies before its replica has received a lock, and the replica is
+// promoted. No client is slow and no clock is wrong. The test promotes the replica itself, as a sentinel would.
 import { afterEach, expect, test } from 'vitest';
 import { ACQUIRE } from '../locks/redis.ts';
 import { connectRedis, type RedisServer, startRedis } from '../servers/redis.ts';
@@ -40,8 +40,8 @@ describeWith(['redis'], 'a Redis primary with an asynchronous replica', () => {
 
   test('forgets a lock when it dies before it has replicated: two holders with the same token', async () => {
     const { primary, replica, onPrimary, onReplica } = await startPair();
-    // Make sure that nothing more reaches the replica: stop it, so that it cannot reconnect, then close its connection. Stopping it is not
-    // enough, since data for a stopped process waits in its socket.
+    // Make sure that nothing more reaches the replica: stop it, so that it cannot reconnect, then close its connection.
+    // Stopping it is not enough, since data for a stopped process waits in its socket.
     replica.signal('SIGSTOP');
     await onPrimary.call('CLIENT', 'KILL', 'TYPE', 'replica');
     await until('the primary has no replica', async () =>

@@ -1,5 +1,6 @@
-// A Redis lock that does not end with its usual lease: one without expiry, one that is deleted by hand or evicted, and one whose release
-// only shortens it. Each test takes the same steps on the simulated and on a real server, and expects the same answers.
+// A Redis lock that does not end with its usual lease: one without expiry, one that is deleted by hand or evicted, and
+// one whose release only shortens it. Each test takes the same steps on the simulated and on a real server, and expects
+// the same answers.
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { FOREVER, type redis } from '#lib/lock/index.ts';

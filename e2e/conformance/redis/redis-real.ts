@@ -5,8 +5,8 @@ import { ACQUIRE, ACQUIRE_FOREVER, EXTEND, RELEASE } from '../locks/redis.ts';
 import type { Sayable } from './redis-script.ts';
 
 /**
- * Translates a request for Redis 7, and the answer back. Redis 7 needs a script for `SET … IFEQ` of Redis 8.4, and that script answers 1
- * for OK.
+ * Translates a request for Redis 7, and the answer back. Redis 7 needs a script for `SET … IFEQ` of Redis 8.4, and that
+ * script answers 1 for OK.
  */
 export async function askReal(connection: Redis, request: Sayable) {
   const pipeline = connection.pipeline().time();

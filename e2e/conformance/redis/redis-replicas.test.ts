@@ -1,6 +1,7 @@
-// A Redis primary with two replicas, one of which is cut off. The test takes the same steps on the simulated and on real servers, and
-// expects the same answers. It promotes a replica itself, as a sentinel would.
-// Left out: `WAIT 1` while both replicas are in step. The real server may answer 1 or 2; the simulated one always answers 1.
+// A Redis primary with two replicas, one of which is cut off. The test takes the same steps on the simulated and on
+// real servers, and expects the same answers. It promotes a replica itself, as a sentinel would.
+// Left out: `WAIT 1` while both replicas are in step. The real server may answer 1 or 2; the simulated one always
+// answers 1.
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { type BackendOptions, backends, type Input, type Json, type redis } from '#lib/lock/index.ts';
 import { layCable } from '../cable.ts';

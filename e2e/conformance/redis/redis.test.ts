@@ -1,9 +1,10 @@
-// Compares the simulated Redis with a real one: random scripts of two or three clients, answer by answer. The test does not sleep. It reads
-// the real server's clock before and after each command, and gives the simulated server that time. So a slow machine only makes a script
-// take longer.
-// If the real answer is uncertain, the script ends there, and the test counts how often that happens. A command within `MARGIN_MS` of the
-// end of a lease can go either way, and so can one that takes longer than a millisecond. A script also ends if the answer is certain but
-// the remaining keys are not, because the simulated server deletes an expired key only when it looks at it.
+// Compares the simulated Redis with a real one: random scripts of two or three clients, answer by answer. The test does
+// not sleep. It reads the real server's clock before and after each command, and gives the simulated server that time.
+// So a slow machine only makes a script take longer.
+// If the real answer is uncertain, the script ends there, and the test counts how often that happens. A command within
+// `MARGIN_MS` of the end of a lease can go either way, and so can one that takes longer than a millisecond. A script
+// also ends if the answer is certain but the remaining keys are not, because the simulated server deletes an expired
+// key only when it looks at it.
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { type Actor, type BackendOptions, backends, type Json, type redis } from '#lib/lock/index.ts';
@@ -16,7 +17,10 @@ type Connection = Awaited<ReturnType<typeof connectRedis>>;
 type Server = (client: Client, request: Sayable, wall: number) => Said;
 type Said = { readonly reply: redis.Reply; readonly keysLeft: string; keep(): void };
 
-/** One ms for each of the two readings of the real clock, and one because a real key still exists in the ms in which it expires. */
+/**
+ * One ms for each of the two readings of the real clock, and one because a real key still exists in the ms in which it
+ * expires.
+ */
 const MARGIN_MS = 3;
 /** The start of a lease and PTTL each read the clock, and each reading may be one ms later than the simulated one. */
 const PTTL_TOLERANCE_MS = 2;
@@ -118,7 +122,8 @@ describeWith(['redis'], 'the simulated Redis and the real one', () => {
     const { failed, counterexample } = await fc.check(alike, { seed: 1, numRuns: 100 });
     expect(failed).toBe(true);
     const [steps] = counterexample!;
-    // Two commands would be enough. But a shorter script that ended early counts as equal, so shrinking may stop at a longer one.
+    // Two commands would be enough. But a shorter script that ended early counts as equal, so shrinking may stop at a
+    // longer one.
     const commands = steps.map((step) => (step.act === 'say' ? step.request.command : step.act));
     expect(commands).toContain('set');
     expect(commands).toContain('delex');

@@ -1,5 +1,5 @@
-// Redlock on five real nodes: without faults, without a minority of the nodes, and F12, in which a node of the majority restarts without
-// its memory. The pauses of pause.test.ts harm it like any lease, and it has no tokens against them.
+// Redlock on five real nodes: without faults, without a minority of the nodes, and F12, in which a node of the majority
+// restarts without its memory. The pauses of pause.test.ts harm it like any lease, and it has no tokens against them.
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { type Redlock, redlock } from '../locks/redlock.ts';
 import { type RedisServer, startRedis } from '../servers/redis.ts';

@@ -1,6 +1,6 @@
-// Compares the simulated semaphore with three Lua scripts on a sorted set in a real Redis: the same random operations, answer by answer.
-// Each script also returns the time that it has read from the server's clock, and the simulated server gets that time. So the answers must
-// be equal even in the millisecond in which a permit ends.
+// Compares the simulated semaphore with three Lua scripts on a sorted set in a real Redis: the same random operations,
+// answer by answer. Each script also returns the time that it has read from the server's clock, and the simulated
+// server gets that time. So the answers must be equal even in the millisecond in which a permit ends.
 import fc from 'fast-check';
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';

@@ -1,10 +1,13 @@
-// Compares the simulated queue with a consumer group of Redis Streams, because SQS cannot run on a laptop. Both hide a job from other workers
-// until its worker has been silent for a timeout. XAUTOCLAIM stands for ReceiveMessage, XCLAIM for ChangeMessageVisibility, and XACK for
-// DeleteMessage. Each test takes the same steps on both, and expects the same answers.
+// Compares the simulated queue with a consumer group of Redis Streams, because SQS cannot run on a laptop. Both hide a
+// job from other workers until its worker has been silent for a timeout. XAUTOCLAIM stands for ReceiveMessage, XCLAIM
+// for ChangeMessageVisibility, and XACK for DeleteMessage. Each test takes the same steps on both, and expects the same
+// answers.
 // Where a stream differs from SQS, the simulated queue follows the documentation of SQS, and no test compares it:
-// - A stream has no receipts, so a worker can delete a job that has gone to another. SQS reports success, but may keep the job.
+// - A stream has no receipts, so a worker can delete a job that has gone to another. SQS reports success, but may keep
+//   the job.
 // - XCLAIM succeeds after the timeout too. SQS refuses to change the visibility of a message that is not in flight.
-// - The worker that asks for a job chooses how long the last one must have been silent. In SQS the last one has chosen that.
+// - The worker that asks for a job chooses how long the last one must have been silent. In SQS the last one has chosen
+//   that.
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { connectRedis, type RedisServer, startRedis } from '../servers/redis.ts';

@@ -1,12 +1,14 @@
-// A private etcd with one member, used through its JSON gateway: the gRPC calls by name, keys and values in base64, 64-bit numbers as
-// strings. There is no client library, because the gateway shows the real messages.
+// A private etcd with one member, used through its JSON gateway: the gRPC calls by name, keys and values in base64,
+// 64-bit numbers as strings. There is no client library, because the gateway shows the real messages.
 import { findProgram, type Server, startServer } from './process.ts';
 
 export type EtcdServer = Server & { readonly port: number };
 
 export const etcdInstalled = () => findProgram('etcd') !== null;
 
-/** With these settings, etcd grants at least 2 s, even if the client asks for 1 s: one and a half elections, rounded up. */
+/**
+ * With these settings, etcd grants at least 2 s, even if the client asks for 1 s: one and a half elections, rounded up.
+ */
 export async function startEtcd(): Promise<EtcdServer> {
   const server = await startServer('etcd', 2, (folder, [port, peerPort]) => {
     const client = `http://127.0.0.1:${port}`;

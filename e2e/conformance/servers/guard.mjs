@@ -1,6 +1,7 @@
-// Outlives the test process by a moment, to end what that process leaves behind. It is told of every server and client process
-// over its standard input; when that closes, however the test process ended, it kills what is left and removes the folders.
-// It runs in a group of its own, so an interrupt at the keyboard does not reach it. Node's built-ins only: it must start fast.
+// Outlives the test process by a moment, to end what that process leaves behind. It is told of every server and client
+// process over its standard input; when that closes, however the test process ended, it kills what is left and removes
+// the folders. It runs in a group of its own, so an interrupt at the keyboard does not reach it. Node's built-ins only:
+// it must start fast.
 import fs from 'node:fs';
 import readline from 'node:readline';
 

@@ -61,7 +61,8 @@ export async function startPostgres(): Promise<PostgresServer> {
 
 export async function connectPostgres(port: number): Promise<pg.Client> {
   const client = new pg.Client({ host: '127.0.0.1', port, user: 'postgres', database: 'postgres' });
-  // If the server ends a session, the running query fails. Without this listener, the error would also end the test process.
+  // If the server ends a session, the running query fails. Without this listener, the error would also end the test
+  // process.
   client.on('error', () => {});
   await client.connect();
   return client;

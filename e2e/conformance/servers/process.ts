@@ -1,5 +1,5 @@
-// Starts, watches and stops processes that must not outlive a test. `guard.mjs` ends them if the test process itself dies. The file of each
-// server says what that server needs.
+// Starts, watches and stops processes that must not outlive a test. `guard.mjs` ends them if the test process itself
+// dies. The file of each server says what that server needs.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -95,7 +95,8 @@ async function freePorts(count: number): Promise<number[]> {
 }
 
 /**
- * Starts a server in a new folder and returns when it answers. If it ends, another process may have taken its port, so it tries once more.
+ * Starts a server in a new folder and returns when it answers. If it ends, another process may have taken its port, so
+ * it tries once more.
  */
 export async function startServer(
   name: string,

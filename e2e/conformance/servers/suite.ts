@@ -1,5 +1,5 @@
-// A group of tests that needs real servers. If one is not installed, the group is skipped with a message on a laptop, and fails in CI, so
-// that nothing is skipped there by mistake.
+// A group of tests that needs real servers. If one is not installed, the group is skipped with a message on a laptop,
+// and fails in CI, so that nothing is skipped there by mistake.
 import { describe, test } from 'vitest';
 import { etcdInstalled } from './etcd.ts';
 import { postgresInstalled } from './postgres.ts';

@@ -1,5 +1,5 @@
-// Waits in these tests: asks until there is an answer. No test sleeps for a fixed time, so a slow machine makes a run longer but does not
-// make it fail.
+// Waits in these tests: asks until there is an answer. No test sleeps for a fixed time, so a slow machine makes a run
+// longer but does not make it fail.
 
 /** Repeats the question until the answer is neither false, null nor undefined. An exception counts as "not yet". */
 export async function until<T>(

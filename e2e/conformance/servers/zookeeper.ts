@@ -1,5 +1,5 @@
-// A private ZooKeeper with one server and ticks of 200 ms, so that a session can be as short as 400 ms. Connections have promises instead
-// of callbacks. One server can show sessions, ephemeral nodes and zxids, but no change of leader.
+// A private ZooKeeper with one server and ticks of 200 ms, so that a session can be as short as 400 ms. Connections
+// have promises instead of callbacks. One server can show sessions, ephemeral nodes and zxids, but no change of leader.
 import fs from 'node:fs';
 import net from 'node:net';
 import path from 'node:path';

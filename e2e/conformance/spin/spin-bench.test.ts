@@ -1,5 +1,5 @@
-// Tests the bench, which compares Spin with our search: its calculations, its behaviour at a terminal, and what its rows say. No test
-// checks a speed, since that depends on who else uses the machine.
+// Tests the bench, which compares Spin with our search: its calculations, its behaviour at a terminal, and what its
+// rows say. No test checks a speed, since that depends on who else uses the machine.
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';

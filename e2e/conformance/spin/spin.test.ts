@@ -1,6 +1,7 @@
-// A second opinion on the lease lock with pauses. Spin searches a Promela model that was written from the protocol, and must give the same
-// verdicts for the same numbers. The two searches share no code and treat time differently: Spin moves by ticks, ours from event to event.
-// They are least likely to agree by chance where one millisecond changes a verdict.
+// A second opinion on the lease lock with pauses. Spin searches a Promela model that was written from the protocol, and
+// must give the same verdicts for the same numbers. The two searches share no code and treat time differently: Spin
+// moves by ticks, ours from event to event. They are least likely to agree by chance where one millisecond changes a
+// verdict.
 import { describe, expect, test } from 'vitest';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { check, type FencePolicy, type Ms, type Scenario } from '#lib/lock/index.ts';
@@ -53,23 +54,25 @@ const verdicts: readonly Case[] = [
   ['one pause, release by compare-and-delete', 'only-owner-releases', 'holds', scenario('safe-delete')],
 ];
 
-/** Some client can finish despite the faults. Otherwise the properties above might hold only because nothing happens. */
+/**
+ * Some client can finish despite the faults. Otherwise the properties above might hold only because nothing happens.
+ */
 const notIdle: readonly Case[] = [noFault, onePause, scenario('pause-fence-writes'), scenario('pause-fence-seal')].map(
   (one) => [one.id, 'somebody-finishes', 'holds', one],
 );
 
 const turningPoints: readonly Case[] = [
-  // Without a fault, but with a lease that ends while its holder works, and a rival that soon asks again. A longer lease is not always
-  // safer. What counts is whether one of the rival's attempts, every 8 to 10 ms, falls between the end of the lease and the moment when the
-  // holder notices it.
+  // Without a fault, but with a lease that ends while its holder works, and a rival that soon asks again. A longer
+  // lease is not always safer. What counts is whether one of the rival's attempts, every 8 to 10 ms, falls between the
+  // end of the lease and the moment when the holder notices it.
   ['a lease of 9 ms, asked for every 4 ms', 'one-believer', 'violated', leaseOf(9, 4)],
   ['a lease of 10 ms, asked for every 4 ms', 'one-believer', 'holds', leaseOf(10, 4)],
   ['a lease of 11 ms, asked for every 4 ms', 'one-believer', 'violated', leaseOf(11, 4)],
   ['a lease of 12 ms, asked for every 4 ms', 'one-believer', 'holds', leaseOf(12, 4)],
   ['a lease of 15 ms, asked for every 3 ms', 'one-believer', 'violated', leaseOf(15, 3)],
   ['a lease of 16 ms, asked for every 3 ms', 'one-believer', 'holds', leaseOf(16, 3)],
-  // How long a pause must be to do harm. If tokens are checked on writes, one pause is enough if it ends between B's read and B's write;
-  // after a longer one, A writes too late.
+  // How long a pause must be to do harm. If tokens are checked on writes, one pause is enough if it ends between B's
+  // read and B's write; after a longer one, A writes too late.
   ['a pause of 18 ms', 'one-believer', 'holds', pausedFor(18, 'none')],
   ['a pause of 19 ms', 'one-believer', 'violated', pausedFor(19, 'none')],
   ['a pause of 23 ms, tokens checked on writes', 'no-lost-update', 'holds', pausedFor(23, 'writes')],

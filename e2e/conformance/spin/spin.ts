@@ -1,6 +1,7 @@
-// Asks Spin for a verdict: writes the settings for the Promela model, generates, compiles and searches. Each step is timed for the bench.
-// Every question has its own folder, which is deleted afterwards. The settings come from a scenario, so that both searches use the same
-// numbers. A scenario that the model cannot express is refused, not approximated.
+// Asks Spin for a verdict: writes the settings for the Promela model, generates, compiles and searches. Each step is
+// timed for the bench. Every question has its own folder, which is deleted afterwards. The settings come from a
+// scenario, so that both searches use the same numbers. A scenario that the model cannot express is refused, not
+// approximated.
 import { execFile, spawnSync } from 'node:child_process';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -131,7 +132,10 @@ export async function askSpin(settings: Settings, how: How = QUICKLY): Promise<O
   }
 }
 
-/** Throws unless the verdict is clear, for instance if time stands still, the search was cut short, or the report has another format. */
+/**
+ * Throws unless the verdict is clear, for instance if time stands still, the search was cut short, or the report has
+ * another format.
+ */
 export function readReport(report: string): Pick<Opinion, 'kind' | 'states' | 'depth' | 'peakMb' | 'unreached'> {
   const number = (pattern: RegExp) => {
     const found = pattern.exec(report)?.[1];

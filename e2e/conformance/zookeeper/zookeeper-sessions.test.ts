@@ -1,5 +1,6 @@
-// ZooKeeper nodes that outlive what their client meant to do: an orphan, the node of an earlier session, and a node that an operator
-// deletes. Each test takes the same steps on the simulated and on a real server, and expects the same answers.
+// ZooKeeper nodes that outlive what their client meant to do: an orphan, the node of an earlier session, and a node
+// that an operator deletes. Each test takes the same steps on the simulated and on a real server, and expects the same
+// answers.
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { describeWith } from '../servers/suite.ts';
 import { until } from '../servers/until.ts';

@@ -1,7 +1,7 @@
-// Compares the simulated ZooKeeper with a real one: random scripts of sessions, nodes and watches, answer by answer. The numbers of nodes
-// must be equal. For zxids only the order counts, because a real server gives one to every write, and several scripts write to one server.
-// Left out: a change of the leader, which needs more than one server, and details that may differ between servers, such as how late exactly
-// a session ends.
+// Compares the simulated ZooKeeper with a real one: random scripts of sessions, nodes and watches, answer by answer.
+// The numbers of nodes must be equal. For zxids only the order counts, because a real server gives one to every write,
+// and several scripts write to one server. Left out: a change of the leader, which needs more than one server, and
+// details that may differ between servers, such as how late exactly a session ends.
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { describeWith } from '../servers/suite.ts';

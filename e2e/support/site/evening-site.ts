@@ -1,4 +1,5 @@
-// A site of its own whose clock can be moved, and browsers whose clocks move with it, so that a test can live through several evenings.
+// A site of its own whose clock can be moved, and browsers whose clocks move with it, so that a test can live through
+// several evenings.
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { TZDate } from '@date-fns/tz';

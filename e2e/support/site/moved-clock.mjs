@@ -1,5 +1,5 @@
-// Loaded into a server under test with `node --import`: its clock is ahead by as many milliseconds as stand in the file that MOVED_CLOCK names.
-// The file is read again at SIGUSR2.
+// Loaded into a server under test with `node --import`: its clock is ahead by as many milliseconds as stand in the file
+// that MOVED_CLOCK names. The file is read again at SIGUSR2.
 import { readFileSync } from 'node:fs';
 
 const RealDate = Date;

@@ -47,7 +47,9 @@ export async function deckCopied(page: Page, viewerId: string): Promise<void> {
   await expect.poll(async () => (await browserData(page)).includes(`"viewerId":"${viewerId}"`)).toBe(true);
 }
 
-/** Makes the browser's date wrong. Playwright's own clock would also replace `performance.now` and the times of events. */
+/**
+ * Makes the browser's date wrong. Playwright's own clock would also replace `performance.now` and the times of events.
+ */
 export async function shiftClock(context: BrowserContext, aheadMs: number): Promise<void> {
   await context.addInitScript((ms) => {
     const { now } = Date;

@@ -1,4 +1,5 @@
-// Stores the pictures and sounds of a learner's own cards, for the service worker to serve. This is the only personal cache.
+// Stores the pictures and sounds of a learner's own cards, for the service worker to serve. This is the only personal
+// cache.
 export const mediaCache = 'fencepost-media';
 
 const maxBytes = 500_000_000;

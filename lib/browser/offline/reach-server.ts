@@ -1,4 +1,5 @@
-// Whether the server can be reached. `navigator.onLine` cannot tell: it is also true on a train, and behind a proxy whose server is down.
+// Whether the server can be reached. `navigator.onLine` cannot tell: it is also true on a train, and behind a proxy
+// whose server is down.
 
 /** Asks for a static file, so that a busy database does not look like a dead network. */
 export async function canReachServer(withinMs: number): Promise<boolean> {

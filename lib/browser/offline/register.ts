@@ -27,7 +27,7 @@ function registerWhenIdle(): void {
   setTimeout(() => (window.requestIdleCallback ?? setTimeout)(register), settleMs);
 }
 
-/** Installs the worker after the page has loaded. An installed app stays open for days, so it also checks for updates when it returns. */
+/** Installs the worker after the page has loaded. An app stays open for days, so it checks for updates on return. */
 export function keepWorkerCurrent(signal: AbortSignal): void {
   registerWhenIdle();
   window.addEventListener('load', registerWhenIdle, { signal });

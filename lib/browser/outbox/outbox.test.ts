@@ -1,4 +1,5 @@
-// The outbox with a server that can fail and a fake clock: no operation is lost, sent under two ids, or sent out of order.
+// The outbox with a server that can fail and a fake clock: no operation is lost, sent under two ids, or sent out of
+// order.
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import type { Operation } from '#lib/sync/operation.ts';

@@ -1,4 +1,5 @@
-// Keeps the unfinished answer to each question in the browser. Drafts do not name their user, so signing out deletes them all.
+// Keeps the unfinished answer to each question in the browser. Drafts do not name their user, so signing out deletes
+// them all.
 import { currentLockId, type TypedAnswer } from '#lib/practice/template/blanks-url.ts';
 import { blankNames } from '#lib/practice/template/template.ts';
 import { readLocal, removeKeys, writeLocal } from './local-store.ts';

@@ -1,5 +1,6 @@
-// Scripts that run in the head: they put the chosen theme and depth on <html> before the first paint, and tell the server the time
-// zone. This must not be a client file: React would render the texts only when that file has loaded, and draw the document again.
+// Scripts that run in the head: they put the chosen theme and depth on <html> before the first paint, and tell the
+// server the time zone. This must not be a client file: React would render the texts only when that file has loaded,
+// and draw the document again.
 
 export const themeKey = 'fencepost-theme';
 export const depthKey = 'fencepost-depth';
@@ -10,10 +11,12 @@ export const themeScript = `try{var t=localStorage.getItem('${themeKey}');if(t==
 /** Without a choice or without script, the level is senior. */
 export const depthScript = `try{var d=localStorage.getItem('${depthKey}');if(d==='mid'||d==='staff')document.documentElement.dataset.depth=d}catch(e){}`;
 
-/** Runs after the page's content. The server opens a lesson's folds for the senior level; this adjusts them before hydration. */
+/** Runs after the content. The server opens a lesson's folds for seniors; this adjusts them before hydration. */
 export const foldScript = `{const d=document.documentElement.dataset.depth;if(d)for(const f of document.querySelectorAll('[data-passage]'))f.open=d==='staff'}`;
 
-/** The cookie that tells the server a browser's time zone: a learner's day begins at 4 in the morning where they are. */
+/**
+ * The cookie that tells the server a browser's time zone: a learner's day begins at 4 in the morning where they are.
+ */
 export const zoneCookie = (zone: string) => `fencepost-zone=${zone};path=/;max-age=31536000;samesite=lax`;
 
 /** In the head, so that the cookie is set before the page sends its first request. */

@@ -1,4 +1,5 @@
-// What the browser stores of a review: the steps that can be undone, which a learner's tabs share, and the open answer of each tab.
+// What the browser stores of a review: the steps that can be undone, which a learner's tabs share, and the open answer
+// of each tab.
 import type { Done, SessionState } from '#lib/cards/review/session-state.ts';
 import { readLocal, writeLocal } from './local-store.ts';
 

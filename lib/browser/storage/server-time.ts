@@ -1,6 +1,6 @@
 'use client';
-// The server's time, as far as this browser can tell. The learner's own clock may be wrong by minutes or days, so it only measures
-// how long ago the server last sent its time.
+// The server's time, as far as this browser can tell. The learner's own clock may be wrong by minutes or days, so it
+// only measures how long ago the server last sent its time.
 import { readLocal, writeLocal } from './local-store.ts';
 
 const key = 'fencepost-clock';
@@ -32,7 +32,7 @@ export function catchUpTo(past: number): void {
   if (!isMeasured && past > serverTime()) aheadMs = past - Date.now();
 }
 
-/** The time on the server. `madeAt` is when the server rendered the page: it cannot be earlier now, and until measured counts as now. */
+/** The server's time: never before `madeAt`, when it rendered the page. Until measured, that counts as now. */
 export function serverTime(madeAt?: number): number {
   if (madeAt !== undefined) aheadMs ??= madeAt - Date.now();
   return Math.max(madeAt ?? 0, Math.round(Date.now() + (aheadMs ?? storedAheadMs())));

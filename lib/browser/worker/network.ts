@@ -1,4 +1,5 @@
-// Tells a dead network from a slow page. While an answer is late, a second, tiny request checks that the server is still there.
+// Tells a dead network from a slow page. While an answer is late, a second, tiny request checks that the server is
+// still there.
 import { canReachServer } from '../offline/reach-server.ts';
 
 const lateMs = 1_500;

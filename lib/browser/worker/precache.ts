@@ -31,7 +31,7 @@ export const precache = new Serwist({
   clientsClaim: true,
 });
 
-/** A tab of the previous build may still load its lazy scripts, which the server no longer has. They stay until the next update. */
+/** A tab of the previous build may still need its lazy scripts, so they stay until the next update. */
 export async function keepOldAssets(): Promise<void> {
   await caches.delete(oldAssets);
   const [stored, old] = await Promise.all([caches.open(precacheName), caches.open(oldAssets)]);

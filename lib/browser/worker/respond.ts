@@ -1,4 +1,5 @@
-// How the service worker answers each kind of request. Pages come from the network first, so an online learner never sees an old build.
+// How the service worker answers each kind of request. Pages come from the network first, so an online learner never
+// sees an old build.
 import { createPartialResponse } from 'serwist';
 import { mediaCache } from '../offline/media.ts';
 import { build } from './build.ts';
@@ -8,7 +9,8 @@ import { noteIfPrivate, storedPage } from './visited.ts';
 
 async function asset(request: Request, path: string): Promise<Response> {
   const response = (await caches.match(path)) ?? (await fetch(request));
-  // A Web Worker reads its settings from the fragment of its address, which the response's own address would replace. A copy has none.
+  // A Web Worker reads its settings from the fragment of its address, which the response's own address would replace. A
+  // copy has none.
   return request.destination === 'worker' ? new Response(response.body, response) : response;
 }
 

@@ -1,5 +1,6 @@
-// A choice of cards in the address, `?lesson=fencing&state=soon&q=token`, shared by the list of the deck and the review. Anyone can write
-// an address by hand, so every value has limits, and a value that cannot be used gives a message.
+// A choice of cards in the address, `?lesson=fencing&state=soon&q=token`, shared by the list of the deck and the
+// review. Anyone can write an address by hand, so every value has limits, and a value that cannot be used gives a
+// message.
 import { type Query, withQuery } from '#lib/query.ts';
 import { cardKinds, depths } from '../card.ts';
 import { maxTag } from '../own-card.ts';
@@ -54,7 +55,7 @@ const queryOf = ({ words, lesson, kind, depth, tag, state, of }: Choice) => ({
 export const listAddress = (choice: Choice, page?: number): string =>
   withQuery('/review/deck', { ...queryOf(choice), page });
 
-/** The address of a review of these cards. Without a choice, /review has only what is due, so the whole deck needs `of=all`. */
+/** The address of a review of these cards. Plain /review has only what is due, so the whole deck needs `of=all`. */
 export function studyAddress(choice: Choice): string {
   const isWhole = Object.values(choice).every((value) => value === undefined);
   return withQuery('/review', isWhole ? { of: 'all' } : queryOf(choice));

@@ -1,5 +1,5 @@
-// Which cards of the deck a learner has chosen (by words, lesson, kind, depth, tag and standing) and the order in which they are studied.
-// Pure: the deck and the day are arguments, and a choice is plain data that fits into an address.
+// Which cards of the deck a learner has chosen (by words, lesson, kind, depth, tag and standing) and the order in which
+// they are studied. Pure: the deck and the day are arguments, and a choice is plain data that fits into an address.
 import { type Day, dayName, type LocalDay } from '#lib/day.ts';
 import type { Card, CardKind, Depth } from '../card.ts';
 import { dueDate, isDue } from '../schedule/queue.ts';

@@ -1,5 +1,5 @@
-// The cards of one review: those that the plan asks for tonight, else the due ones, or those that the address chooses from the learner's
-// own deck, due or not. An address cannot add a card to the deck.
+// The cards of one review: those that the plan asks for tonight, else the due ones, or those that the address chooses
+// from the learner's own deck, due or not. An address cannot add a card to the deck.
 import type { LocalDay } from '#lib/day.ts';
 import type { Card } from '../card.ts';
 import { type Choice, chosenCards, type DeckCard, withoutAside } from '../deck/choice.ts';
@@ -14,7 +14,7 @@ export type DueCard = { readonly card: Card; readonly memory: Memory | null; rea
 export type Deck = Review<DueCard> & { readonly inDeck: number };
 
 export type Study = Deck & {
-  /** Differs for each choice, because each has its own session. Does not depend on the cards found, because grading must not change it. */
+  /** Each choice has its own session. The key does not depend on the cards, because grading must not change it. */
   readonly key: string;
   readonly chosen: Chosen | null;
   /** Why the choice in the address could not be used. */

@@ -1,5 +1,5 @@
-// Compares the review's reducer with a model of the server, which has a log for each card, while another tab sometimes saves first. The
-// learner must see the state that the server has.
+// Compares the review's reducer with a model of the server, which has a log for each card, while another tab sometimes
+// saves first. The learner must see the state that the server has.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { dayAt } from '#lib/day.ts';
@@ -242,7 +242,7 @@ describe('a card whose numbers change', () => {
   });
 });
 
-// ---- against a model of the server -------------------------------------------------------------------------------------
+// ---- against a model of the server ----------------------------------------------------------------------------------
 
 type Log = CardEvent[];
 type Sent = 'grade' | 'undo' | 'aside' | 'back';

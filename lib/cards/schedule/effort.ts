@@ -1,5 +1,5 @@
-// How long a review takes. A card has up to about 70 words to read, and the learner thinks between question and answer. This is an estimate
-// for planning, not a measurement of the learner.
+// How long a review takes. A card has up to about 70 words to read, and the learner thinks between question and answer.
+// This is an estimate for planning, not a measurement of the learner.
 
 export const secondsPerCard = 20;
 

@@ -21,7 +21,9 @@ const wish: fc.Arbitrary<Wish> = fc.record({
   gap: fc.oneof(fc.constant(0), fc.integer({ min: 0, max: 40 * day })),
 });
 
-/** Events as the server would append them: an undo names what `eventToUndo` returns, and is refused if that is nothing. */
+/**
+ * Events as the server would append them: an undo names what `eventToUndo` returns, and is refused if that is nothing.
+ */
 function logOf(wishes: readonly Wish[]): CardEvent[] {
   const log: CardEvent[] = [];
   let at = start;

@@ -1,5 +1,6 @@
-// A card's log is a set of events, joined by id. Its state is their fold in order of time, so the order in which they arrive does not
-// matter. An undo is one more event, so nothing is lost. `CardState` in the database caches the result of this file.
+// A card's log is a set of events, joined by id. Its state is their fold in order of time, so the order in which they
+// arrive does not matter. An undo is one more event, so nothing is lost. `CardState` in the database caches the result
+// of this file.
 import {
   type GradeNumber,
   graded,
@@ -20,7 +21,8 @@ export type CardEvent = {
   /** Takes back a grade or a setting aside, even one that arrives later. */
   | { readonly kind: 'undo'; readonly undoes: string }
   /**
-   * Puts the card into today's queue, after a learner kept it from a lesson or missed it in a quiz. Also takes it back if it was set aside.
+   * Puts the card into today's queue, after a learner kept it from a lesson or missed it in a quiz. Also takes it back
+   * if it was set aside.
    */
   | { readonly kind: 'bring' }
   /** Removes the card from every queue until it is taken back. Its memory is kept. */
@@ -88,7 +90,9 @@ export function isAside(events: readonly CardEvent[]): boolean {
   return last?.kind === 'aside';
 }
 
-/** What an undo would take back: the newest grade that still counts, or the setting aside of a card that is still aside. */
+/**
+ * What an undo would take back: the newest grade that still counts, or the setting aside of a card that is still aside.
+ */
 export function eventToUndo(events: readonly CardEvent[]): string | null {
   const counts = standing(events);
   const back = counts.findLastIndex(takesBack);

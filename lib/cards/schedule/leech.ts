@@ -1,4 +1,5 @@
-// A leech is a card that the learner keeps forgetting. Repeating it does not help, so the review offers other ways to learn it.
+// A leech is a card that the learner keeps forgetting. Repeating it does not help, so the review offers other ways to
+// learn it.
 import type { Memory } from './schedule.ts';
 
 export const leechLapses = 6;

@@ -1,4 +1,5 @@
-// Which card comes next. Reviews are due on a day. Learning cards wait for their minutes only while there are other cards.
+// Which card comes next. Reviews are due on a day. Learning cards wait for their minutes only while there are other
+// cards.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { dayAt } from '#lib/day.ts';

@@ -1,5 +1,5 @@
-// Which card comes next in a review. A card is due on a day, at any time of it. Learning steps are minutes long, so a card graded Again
-// waits in the same session; when no other card is left it comes a little early.
+// Which card comes next in a review. A card is due on a day, at any time of it. Learning steps are minutes long, so a
+// card graded Again waits in the same session; when no other card is left it comes a little early.
 import { type Day, dateAt, type LocalDay } from '#lib/day.ts';
 import type { Memory } from './schedule.ts';
 
@@ -29,7 +29,8 @@ export const isNew = ({ memory }: { readonly memory: Memory | null }): boolean =
 export function isDue(memory: Memory, today: Day): boolean {
   if (!isReview(memory)) return true;
   const { due, lastReview } = memory;
-  // When the clocks go back a day has 25 hours, and a card reviewed in its first hour would be due again on the same day.
+  // When the clocks go back a day has 25 hours, and a card reviewed in its first hour would be due again on the same
+  // day.
   const isDone = lastReview !== null && lastReview >= today.start && due >= lastReview + dayMs;
   return due < today.end && !isDone;
 }

@@ -1,11 +1,12 @@
-// Picks the cards of today's review from a whole deck, on the server and offline alike: those of the plan, or else today's share.
+// Picks the cards of today's review from a whole deck, on the server and offline alike: those of the plan, or else
+// today's share.
 import type { Day } from '#lib/day.ts';
 import { secondsPerCard } from './effort.ts';
 import { type Entry, isFront, type Priorities } from './priority.ts';
 import { isDue, isNew } from './queue.ts';
 import { isBroughtToday, isGradedToday, shareOf } from './share.ts';
 
-/** The cards that a plan asks on one date. Grades count from `since`. Cards that are made, kept or missed today join them. */
+/** The cards that a plan asks on one date, with those made, kept or missed today. Grades count from `since`. */
 export type Planned = {
   readonly date: string;
   readonly cards: readonly string[];

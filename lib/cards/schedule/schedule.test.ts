@@ -32,7 +32,10 @@ function lived(id: string, past: readonly { grade: GradeNumber; gap: number }[])
   );
 }
 
-/** The time between reading a button and pressing it. Whole days count, so the promise ends where the next day begins to count. */
+/**
+ * The time between reading a button and pressing it. Whole days count, so the promise ends where the next day begins to
+ * count.
+ */
 const thinking = fc.integer({ min: 0, max: 600_000 });
 
 const lastMoment = ({ lastReview }: Memory, shownAt: number) =>

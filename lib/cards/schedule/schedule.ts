@@ -1,5 +1,5 @@
-// When a card comes back: FSRS-6 (ts-fsrs). Pure: the time is an argument and the fuzz is seeded by card
-// id and repetition, so that the interval on a button is the interval that is applied, in the browser and on the server alike.
+// When a card comes back: FSRS-6 (ts-fsrs). Pure: the time is an argument and the fuzz is seeded by card id and
+// repetition, so that the interval on a button is the interval that is applied, in the browser and on the server alike.
 import {
   createEmptyCard,
   FSRS,
@@ -62,10 +62,10 @@ const hour = 60 * minute;
 const day = 24 * hour;
 const minNight = 6 * hour;
 
-/** The clocks of two machines differ. A time before the last review would be a negative interval, which the library refuses. */
+/** Clocks differ. A time before the last review would be a negative interval, which the library refuses. */
 const notBefore = (memory: Memory, now: Ms) => Math.max(now, memory.lastReview ?? now);
 
-/** The days between two reviews: the real distance, rounded, the same everywhere. The next morning is a day later, however short the night. */
+/** The days between two reviews, rounded, in any zone. The next morning is a day later, however short the night. */
 export function elapsedDays(lastReview: Ms, now: Ms): number {
   const passed = now - lastReview;
   return Math.max(Math.round(passed / day), passed >= minNight ? 1 : 0);
@@ -109,21 +109,21 @@ export function newMemory(now: Ms): Memory {
 /** The memory after one grade. */
 type Rule = (cardId: string, memory: Memory, grade: GradeNumber, now: Ms, weights?: Weights) => Memory;
 
-/** The library's own rule, which counts the midnights in UTC since the last review. Only for reviews from when it applied. */
+/** The library's own rule, which counts midnights in UTC. Only for reviews from when it applied. */
 export const gradedByMidnights: Rule = (cardId, memory, grade, now, weights = null) => {
   const scheduler = schedulerOf(weights);
   const { card } = scheduler.next(toLibrary(cardId, memory), new Date(notBefore(memory, now)), grade as Grade);
   return weights ? { ...fromLibrary(card), decay: scheduler.parameters.w[20]! } : fromLibrary(card);
 };
 
-/** Midnight in UTC is in the afternoon in California. So the library gets a last review that is a whole number of days ago. */
+/** Midnight in UTC is afternoon in California. So the library gets a last review a whole number of days ago. */
 export const gradedByElapsedDays: Rule = (cardId, memory, grade, now, weights) => {
   const at = notBefore(memory, now);
   const lastReview = memory.lastReview === null ? null : at - elapsedDays(memory.lastReview, at) * day;
   return gradedByMidnights(cardId, { ...memory, lastReview }, grade, at, weights);
 };
 
-/** Today's rule. Knowing a learnt card again on the same day proves nothing, so its interval stays. The library would multiply it each time. */
+/** Today's rule. Knowing a learnt card again on the same day proves nothing, so its interval does not grow. */
 export const graded: Rule = (cardId, memory, grade, now, weights) => {
   const at = notBefore(memory, now);
   const isSameDay = memory.lastReview !== null && elapsedDays(memory.lastReview, at) === 0;

@@ -1,5 +1,6 @@
-// Today's share of a deck: as many cards as fit the learner's minutes, the most important first. A card that was graded today costs the
-// same as while it waited, so the share shrinks by one with each card and never refills. New cards get only the time that due cards leave.
+// Today's share of a deck: as many cards as fit the learner's minutes, the most important first. A card that was graded
+// today costs the same as while it waited, so the share shrinks by one with each card and never refills. New cards get
+// only the time that due cards leave.
 import type { Day } from '#lib/day.ts';
 import { isOwnId } from '../card.ts';
 import { isBeyond } from '../depth.ts';

@@ -1,4 +1,5 @@
-// Tests personal parameters: which reviews they are trained on, which are held out, and whether they predict those better.
+// Tests personal parameters: which reviews they are trained on, which are held out, and whether they predict those
+// better.
 import { State } from 'ts-fsrs';
 import { elapsedDays, graded, newMemory, retrievability, type Weights } from '../schedule/schedule.ts';
 import type { Review, Series } from './series.ts';
@@ -60,8 +61,8 @@ const spacedSince = (cards: TrialsByCard, since: number): readonly Trial[] =>
   cards.flatMap((trials) => trials.filter(({ at, days }) => days > 0 && at >= since));
 
 /**
- * The time from which reviews are held out; null if either side would be too small. The parameters in use were chosen on all reviews up to
- * `lastFit`, so only later ones are a fair test.
+ * The time from which reviews are held out; null if either side would be too small. The parameters in use were chosen
+ * on all reviews up to `lastFit`, so only later ones are a fair test.
  */
 export function cutoffOf(cards: TrialsByCard, lastFit: number | null): number | null {
   const times = Float64Array.from(spacedSince(cards, 0), ({ at }) => at).sort();

@@ -1,4 +1,5 @@
-// How many cards each coming day asks. As in lib/cards/schedule/share.ts, cards that do not fit the learner's minutes wait for the next day.
+// How many cards each coming day asks. As in lib/cards/schedule/share.ts, cards that do not fit the learner's minutes
+// wait for the next day.
 import type { LocalDay } from '#lib/day.ts';
 import { secondsPerCard } from '../schedule/effort.ts';
 import { dayCounter } from './days.ts';

@@ -1,4 +1,5 @@
-// A seeded learner who studies every evening on the standard schedule, while their real memory follows weights of its own.
+// A seeded learner who studies every evening on the standard schedule, while their real memory follows weights of its
+// own.
 import { default_w } from 'ts-fsrs';
 import { chance } from '#lib/chance.ts';
 import {

@@ -1,4 +1,5 @@
-// True retention: the share of cards that the learner knew at their first review of a day. Every grade but Again is a pass.
+// True retention: the share of cards that the learner knew at their first review of a day. Every grade but Again is a
+// pass.
 import { retentionGoal } from '../schedule/schedule.ts';
 import type { StudyDays, Tally } from './days.ts';
 

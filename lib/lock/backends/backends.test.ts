@@ -1,4 +1,5 @@
-// Tests what every lock must do, for each backend in the registry. A new backend is tested as soon as it is in the registry.
+// Tests what every lock must do, for each backend in the registry. A new backend is tested as soon as it is in the
+// registry.
 import { readdirSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';

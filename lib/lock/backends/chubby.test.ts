@@ -1,5 +1,5 @@
-// What is particular to Chubby: a client that times its lease more cautiously than the master and stops working while in doubt, a grace
-// period that is longer than an election, a generation number, and a lock-delay after a loss.
+// What is particular to Chubby: a client that times its lease more cautiously than the master and stops working while
+// in doubt, a grace period that is longer than an election, a generation number, and a lock-delay after a loss.
 import { describe, expect, test, vi } from 'vitest';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';

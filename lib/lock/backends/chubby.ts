@@ -1,16 +1,16 @@
-// Chubby. Source: Burrows, "The Chubby lock service" (OSDI 2006), sections 2.4 to 2.9. A session is a lease that KeepAlives
-// renew. A lock belongs to a session, and its generation number is the fencing token (the paper calls it part of the
-// sequencer). Real lengths: lease 12 s, grace period 45 s, elections 4 to 30 s.
-// The client also times the lease, and subtracts `driftAllowance` in case the master's clock is fast. When its own lease runs
-// out, the session is in jeopardy: the client stops using the lock and looks for a master for `grace`. A new master gives
-// every session a whole lease again.
-// If a session is lost, its locks stay blocked for `lockDelay`, which the client chooses, a minute at most. A release frees a
-// lock at once, and also ends the session unless the client keeps it (the option `session`).
-// Left out: a resource that checks a sequencer with Chubby (CheckSequencer), and so refuses an old holder before the next
-// one's token arrives; here the resource compares with the highest token that it has seen. Also left out, because no claim
-// depends on them: files, caches, shared locks, the order of waiting clients (they poll), KeepAlives that the master holds
-// back (it answers at once), master epochs (requests to the old master wait for the new one), and the quorum
-// (servers/replicated.ts).
+// Chubby. Source: Burrows, "The Chubby lock service" (OSDI 2006), sections 2.4 to 2.9. A session is a lease that
+// KeepAlives renew. A lock belongs to a session, and its generation number is the fencing token (the paper calls it
+// part of the sequencer). Real lengths: lease 12 s, grace period 45 s, elections 4 to 30 s.
+// The client also times the lease, and subtracts `driftAllowance` in case the master's clock is fast. When its own
+// lease runs out, the session is in jeopardy: the client stops using the lock and looks for a master for `grace`. A new
+// master gives every session a whole lease again.
+// If a session is lost, its locks stay blocked for `lockDelay`, which the client chooses, a minute at most. A release
+// frees a lock at once, and also ends the session unless the client keeps it (the option `session`).
+// Left out: a resource that checks a sequencer with Chubby (CheckSequencer), and so refuses an old holder before the
+// next one's token arrives; here the resource compares with the highest token that it has seen. Also left out, because
+// no claim depends on them: files, caches, shared locks, the order of waiting clients (they poll), KeepAlives that the
+// master holds back (it answers at once), master epochs (requests to the old master wait for the new one), and the
+// quorum (servers/replicated.ts).
 import {
   type Ask,
   type Context,
@@ -219,7 +219,9 @@ function recipe(options: BackendOptions): Recipe<Own, ChubbyReply> {
     const counted = Math.max(0, own.lease - driftAllowance);
     return { ...own, until: deadline(later(sentAt, counted)), jeopardy: false };
   };
-  /** When a client that sends KeepAlives enters jeopardy. A client that sends none simply stops when its lease is over. */
+  /**
+   * When a client that sends KeepAlives enters jeopardy. A client that sends none simply stops when its lease is over.
+   */
   const doubtAt = ({ renews, until }: Own, clock: LocalClock): { readonly alarm?: Ms } =>
     renews ? { alarm: Math.max(0, instantOf(until).$at - clock.monotonic.$at) } : {};
 

@@ -1,4 +1,5 @@
-// What is particular to a conditional update: the row count decides, the loser reads again, and after a lost reply the client is in doubt.
+// What is particular to a conditional update: the row count decides, the loser reads again, and after a lost reply the
+// client is in doubt.
 import { describe, expect, test, vi } from 'vitest';
 import { pausing, programOf, quiet } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';

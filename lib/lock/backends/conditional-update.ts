@@ -1,8 +1,8 @@
-// No lock, but optimistic concurrency control: the row has a version column, and a client writes with `UPDATE … WHERE version
-// = <the version that it read>`. If no row was updated, another client was faster, and this one reads again. Each access is
-// one autocommitted statement. The server is servers/postgres.ts.
-// If the reply to an update is lost and the client repeats it, the version has changed and the update seems to have failed.
-// With `onTimeout: 'ask-whose'` the client then checks who wrote the row last (F7).
+// No lock, but optimistic concurrency control: the row has a version column, and a client writes with `UPDATE … WHERE
+// version = <the version that it read>`. If no row was updated, another client was faster, and this one reads again.
+// Each access is one autocommitted statement. The server is servers/postgres.ts.
+// If the reply to an update is lost and the client repeats it, the version has changed and the update seems to have
+// failed. With `onTimeout: 'ask-whose'` the client then checks who wrote the row last (F7).
 // Left out: conditions on several rows, which need a transaction.
 import { servers } from '../servers/postgres.ts';
 import { autocommit, type Plan } from '../servers/postgres-autocommit.ts';

@@ -1,5 +1,5 @@
-// What is particular to Consul: a session may end late but never early, and the lock-delay gives late writes time to arrive but is no
-// fence.
+// What is particular to Consul: a session may end late but never early, and the lock-delay gives late writes time to
+// arrive but is no fence.
 import { describe, expect, test, vi } from 'vitest';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';

@@ -1,16 +1,16 @@
-// A Consul lock: a session with a TTL, and a key that names the session that holds it. Sources: agent/consul/session_ttl.go,
-// kvs_endpoint.go, state/kvs.go and api/lock.go.
-// When a session expires, its keys stay blocked for `lockDelay` (15 s by default in Consul). A release frees a key at once. A
-// session lives at least as long as its TTL. Consul may end it up to a whole TTL later, and always does (SessionTTLMultiplier
-// = 2). Here it ends up to `sweep` later; the default is 0, the shortest possible life. A new leader starts the timers again.
-// Each server keeps the lock-delays in memory, so an election does not lose them, but a restart of all servers does.
-// The token is the key's LockIndex. A client reads it with the acquisition or later; then it must also compare the session,
-// or it may read the next holder's. Deleting the key would reset the LockIndex.
-// The holder watches its key with a blocking query. Here that is one message: the key has changed. A holder that is cut off
-// hears nothing, so it keeps believing; in reality an error of the query may tell it.
-// A session that already has a key acquires it again. So two threads with one session (`session: 'shared'`) both get the lock.
-// Left out, because no claim depends on them: health checks, Behavior=delete, blocking queries of waiting clients (they
-// poll), and the quorum (servers/replicated.ts).
+// A Consul lock: a session with a TTL, and a key that names the session that holds it. Sources:
+// agent/consul/session_ttl.go, kvs_endpoint.go, state/kvs.go and api/lock.go.
+// When a session expires, its keys stay blocked for `lockDelay` (15 s by default in Consul). A release frees a key at
+// once. A session lives at least as long as its TTL. Consul may end it up to a whole TTL later, and always does
+// (SessionTTLMultiplier = 2). Here it ends up to `sweep` later; the default is 0, the shortest possible life. A new
+// leader starts the timers again. Each server keeps the lock-delays in memory, so an election does not lose them, but a
+// restart of all servers does. The token is the key's LockIndex. A client reads it with the acquisition or later; then
+// it must also compare the session, or it may read the next holder's. Deleting the key would reset the LockIndex.
+// The holder watches its key with a blocking query. Here that is one message: the key has changed. A holder that is cut
+// off hears nothing, so it keeps believing; in reality an error of the query may tell it.
+// A session that already has a key acquires it again. So two threads with one session (`session: 'shared'`) both get
+// the lock. Left out, because no claim depends on them: health checks, Behavior=delete, blocking queries of waiting
+// clients (they poll), and the quorum (servers/replicated.ts).
 import {
   type Ask,
   type Context,

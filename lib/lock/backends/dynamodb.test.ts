@@ -1,5 +1,5 @@
-// What is particular to the DynamoDB lock client: conditional writes on a version that only shows that something changed, a wait of a whole
-// lease by the waiter's own clock, and three possible sources for a token.
+// What is particular to the DynamoDB lock client: conditional writes on a version that only shows that something
+// changed, a wait of a whole lease by the waiter's own clock, and three possible sources for a token.
 import { describe, expect, test, vi } from 'vitest';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';

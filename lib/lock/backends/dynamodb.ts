@@ -1,14 +1,15 @@
-// The DynamoDB lock client (awslabs, Java): one item for each lock, changed only by conditional writes. Real lengths: lease
-// 20 s, heartbeat 5 s.
-// The table does not time the lease. A waiting client remembers the recordVersionNumber (RVN), waits for a whole lease by its
-// own clock, and takes over if the RVN is still the same. A heartbeat writes a new RVN. The holder counts its lease from the
-// request.
-// The RVN is a random GUID. It tells whether the item has changed, but not which of two holders came later. The option `token`:
+// The DynamoDB lock client (awslabs, Java): one item for each lock, changed only by conditional writes. Real lengths:
+// lease 20 s, heartbeat 5 s.
+// The table does not time the lease. A waiting client remembers the recordVersionNumber (RVN), waits for a whole lease
+// by its own clock, and takes over if the RVN is still the same. A heartbeat writes a new RVN. The holder counts its
+// lease from the request.
+// The RVN is a random GUID. It tells whether the item has changed, but not which of two holders came later. The option
+// `token`:
 // - 'none': there are no tokens.
-// - 'record-version': the RVN is used as a token, which is a mistake. Here it changes with each acquisition; the real one
-//   also changes with each heartbeat, so that even the holder's own token does not stay the same.
-// - 'counter': the item has a number that each acquisition raises. A release marks the item instead of deleting it, to keep
-//   it.
+// - 'record-version': the RVN is used as a token, which is a mistake. Here it changes with each acquisition; the real
+//   one also changes with each heartbeat, so that even the holder's own token does not stay the same.
+// - 'counter': the item has a number that each acquisition raises. A release marks the item instead of deleting it, to
+//   keep it.
 // Left out, because no claim depends on them: sort keys, data in the item, `holdLockOnServiceUnavailable`, and
 // replication (servers/replicated.ts).
 import {
@@ -118,8 +119,8 @@ function serve(
 }
 
 /**
- * A number that stands for a GUID: different for each acquisition and in no order. In reality the client draws it at random; here
- * the table takes it from a fixed sequence, so that runs can be replayed.
+ * A number that stands for a GUID: different for each acquisition and in no order. In reality the client draws it at
+ * random; here the table takes it from a fixed sequence, so that runs can be replayed.
  */
 function scrambled(count: number): number {
   return (count * 7919) % 9973;
@@ -239,8 +240,8 @@ function recipe(options: BackendOptions): Recipe<Own, DynamoReply> {
         if (answer.item?.owner !== own.owner || answer.item.released) return { do: 'end', own, result: LOST };
         return change({ ...own, rvn: answer.item.rvn, drawn: own.drawn + 1 }, context);
       }
-      // A heartbeat was in flight. The library waits for its answer before it changes the item; here the client reads the
-      // item again.
+      // A heartbeat was in flight. The library waits for its answer before it changes the item; here the client reads
+      // the item again.
       if (answer.outcome === 'condition failed') return own.renews ? get(own) : { do: 'end', own, result: LOST };
       if (op.op === 'extend') return hold(withNewVersion(own), sentAt, op.ttl);
       return { do: 'end', own, result: { ok: true, fence: own.number, validUntil: null } };
@@ -270,7 +271,9 @@ function itemOf({ owner, rvn, number }: Own, lease: Ms): Attributes {
   return { owner, rvn, lease, released: false, number };
 }
 
-/** In reality a GUID. Each write needs a new one; otherwise a waiting client would take a renewed lease for the old one. */
+/**
+ * In reality a GUID. Each write needs a new one; otherwise a waiting client would take a renewed lease for the old one.
+ */
 function withNewVersion(own: Own): Own {
   const { owner, drawn } = own;
   return { ...own, drawn: drawn + 1, rvn: drawn === 0 ? owner : `${owner}.${drawn}` };

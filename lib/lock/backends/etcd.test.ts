@@ -1,4 +1,5 @@
-// What is particular to etcd's mutex: its steps, its queue, how its client counts a lease, and each of its known failures.
+// What is particular to etcd's mutex: its steps, its queue, how its client counts a lease, and each of its known
+// failures.
 import { describe, expect, test, vi } from 'vitest';
 import { pausing, programOf, quiet, struckRun } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';
@@ -19,7 +20,9 @@ const acquire = (ttl: Ms, more: { readonly renew?: Ms; readonly patience?: Ms } 
   return { op: 'acquire', key: 'lock', ttl, patience: FOREVER, ...more };
 };
 const work = (ms: Ms): Line => ({ op: 'work', takes: [ms, ms] });
-/** Reads, works, checks its clock and writes. The lease is 30 ms, with a keep-alive at a third if the test asks for one. */
+/**
+ * Reads, works, checks its clock and writes. The lease is 30 ms, with a keep-alive at a third if the test asks for one.
+ */
 const adds = (takes: Ms, renew?: Ms) =>
   programOf(
     acquire(30, renew === undefined ? {} : { renew }),
@@ -113,7 +116,8 @@ describe('the lease', () => {
     const dies: Scenario = { ...even, faults: [{ kind: 'crash', targets: ['A'], atMost: 1 }] };
     const { leases, beliefs } = chronicle(struckRun(dies, [[8, 'crash A']]));
     expect(leases[0]).toMatchObject({ who: 'A', until: 31, ended: 'expired' });
-    // Seven messages of a millisecond: the event, a look at the key before, a look at its own, and a renewal of its lease.
+    // Seven messages of a millisecond: the event, a look at the key before, a look at its own, and a renewal of its
+    // lease.
     expect(beliefs.find(({ who }) => who === 'B')?.from).toBe(38);
   });
 

@@ -1,16 +1,16 @@
-// etcd's own mutex (client/v3/concurrency): each client creates a key with a lease, and the first key has the lock. Each
-// other client watches the key before its own, so they get the lock in order. The create revision is the fencing token. The
-// steps follow the Go client. The server is servers/etcd.ts.
+// etcd's own mutex (client/v3/concurrency): each client creates a key with a lease, and the first key has the lock.
+// Each other client watches the key before its own, so they get the lock in order. The create revision is the fencing
+// token. The steps follow the Go client. The server is servers/etcd.ts.
 // As in the Go client:
 // - The client counts a lease from the answer, so it may believe in the lock a little longer than the lease lasts.
 // - A client whose lease ends in the queue keeps waiting and notices only when its turn comes (issue 19597).
 // - A release deletes the key by its name, which contains the id of the lease.
 // Unlike the Go client:
 // - The client chooses the id of its lease.
-// - Without `renew`, a client keeps its lease alive only while it waits, and starts to hold with a full lease. The Go library
-//   always keeps a lease alive. `extend` renews the lease for its granted length, since etcd knows no other.
-// A key is named after its lease. So with `session: 'per-client'` a late unlock deletes the client's next acquisition (issue
-// 22082), unless it compares the revision. With 'shared' two threads have the same key, and both get the lock.
+// - Without `renew`, a client keeps its lease alive only while it waits, and starts to hold with a full lease. The Go
+//   library always keeps a lease alive. `extend` renews the lease for its granted length, since etcd knows no other.
+// A key is named after its lease. So with `session: 'per-client'` a late unlock deletes the client's next acquisition
+// (issue 22082), unless it compares the revision. With 'shared' two threads have the same key, and both get the lock.
 import {
   type Ask,
   type Context,
@@ -370,7 +370,9 @@ function known(own: Own | null): Own {
 
 const renews = ({ op }: Context) => op.op === 'acquire' && op.renew !== undefined;
 
-/** The end of a lease, counted from the answer as in the Go client (recvKeepAliveLoop). Null if there is no such lease. */
+/**
+ * The end of a lease, counted from the answer as in the Go client (recvKeepAliveLoop). Null if there is no such lease.
+ */
 function counted({ ttl }: LeaseAnswer, clock: LocalClock): Deadline | null {
   return ttl > 0 ? deadline(later(clock.monotonic, ttl)) : null;
 }

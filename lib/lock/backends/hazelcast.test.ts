@@ -1,5 +1,5 @@
-// What is particular to Hazelcast's FencedLock: a call that waits in the group's queue and returns the fence, and a session that ends
-// without notice to its owner.
+// What is particular to Hazelcast's FencedLock: a call that waits in the group's queue and returns the fence, and a
+// session that ends without notice to its owner.
 import { describe, expect, test, vi } from 'vitest';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';

@@ -1,11 +1,11 @@
 // Hazelcast's FencedLock: lock() waits in a FIFO queue of the CP group and returns the fencing token. Sources:
-// cp/internal/datastructures/lock and cp/internal/session. The group is servers/hazelcast.ts.
-// Each invocation has a uid, so a repeated one gets the same token. When a session ends (after 300 s; heartbeats every 5 s), its
-// locks are free. The library does not tell the holder, who learns it at the next call. CP persistence is off, as by default.
-// The library sends heartbeats only while a session is in use. A kept session (the option `session`) stands for one that other
-// locks of the process keep in use.
-// Left out, because no claim depends on them: unsafe mode, the default of a cluster without CP members (see redis-replica.ts),
-// and the quorum (servers/replicated.ts).
+// cp/internal/datastructures/lock and cp/internal/session. The group is servers/hazelcast.ts. Each invocation has a
+// uid, so a repeated one gets the same token. When a session ends (after 300 s; heartbeats every 5 s), its locks are
+// free. The library does not tell the holder, who learns it at the next call. CP persistence is off, as by default. The
+// library sends heartbeats only while a session is in use. A kept session (the option `session`) stands for one that
+// other locks of the process keep in use.
+// Left out, because no claim depends on them: unsafe mode, the default of a cluster without CP members (see
+// redis-replica.ts), and the quorum (servers/replicated.ts).
 import {
   type Ask,
   type Context,
@@ -56,8 +56,8 @@ function recipe(options: BackendOptions): Recipe<Own, HazelcastReply> {
     const wait = op.op === 'acquire' ? op.patience : 0;
     const body = { call: 'lock', key: own.key, session: own.session, uid: unique, wait };
     const asks = [{ to: GROUP, name: `lock ${own.key} session ${own.session}`, body }];
-    // The group ends a tryLock(), a little after the client's patience. A client that left earlier might still get the lock, and a
-    // kept session would never lose it. So the last try waits for that answer.
+    // The group ends a tryLock(), a little after the client's patience. A client that left earlier might still get the
+    // lock, and a kept session would never lose it. So the last try waits for that answer.
     const left: Ms = Math.max(0, instantOf(patientUntil).$at - clock.monotonic.$at);
     const longer = kept && left <= timeout ? { longer: left + timeout } : {};
     return { do: 'ask', own, step: 'lock', asks, ...longer, ...nextBeat(own) };

@@ -1,10 +1,10 @@
-// No lock: each request carries an idempotency key. If the server already knows the key, it returns the stored result and does
-// nothing. Source: Stripe's documentation of idempotent requests. The server is servers/postgres.ts.
-// One transaction adds one to the number and inserts a row with the key and the result. If the key exists, error 23505 rolls the
-// transaction back.
-// This makes retries safe, after a lost reply or a crash: a restarted client uses the same keys again. It does not put different
-// requests in order: two requests with two keys both take effect. With `key: 'shared'` all clients send the same purchase with the
-// same key, as after a double click. 'per-try' is the mistake of a new key for a retry.
+// No lock: each request carries an idempotency key. If the server already knows the key, it returns the stored result
+// and does nothing. Source: Stripe's documentation of idempotent requests. The server is servers/postgres.ts. One
+// transaction adds one to the number and inserts a row with the key and the result. If the key exists, error 23505
+// rolls the transaction back.
+// This makes retries safe, after a lost reply or a crash: a restarted client uses the same keys again. It does not put
+// different requests in order: two requests with two keys both take effect. With `key: 'shared'` all clients send the
+// same purchase with the same key, as after a double click. 'per-try' is the mistake of a new key for a retry.
 // Left out: comparing the parameters of a repeated request, and deleting old keys.
 import { servers } from '../servers/postgres.ts';
 import { type Access, autocommit, type Plan } from '../servers/postgres-autocommit.ts';

@@ -1,5 +1,5 @@
-// What is particular to a Kubernetes Lease: optimistic updates, a lease timed only by the candidate's own clock, a leader that stops before
-// others may take over, and a token that only counts changes of holder.
+// What is particular to a Kubernetes Lease: optimistic updates, a lease timed only by the candidate's own clock, a
+// leader that stops before others may take over, and a token that only counts changes of holder.
 import { describe, expect, test, vi } from 'vitest';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';

@@ -1,13 +1,13 @@
-// A Kubernetes Lease, as client-go uses it for leader election (leaderelection.go): one object that a client can change only
-// if its resourceVersion is still the one that the client read.
-// The server does not time the lease. A candidate notes by its own clock when it last saw the object change, and takes over a
-// leaseDuration (`ttl`) later. So clocks may show different times, but they must run at the same speed.
-// The leader renews, and stops when `renewDeadline` has passed since its last successful request. (Kubernetes' own components
-// use 10 s of a 15 s lease. client-go counts from the first failed try, which leaves a smaller margin.)
-// The token is leaseTransitions + 1, since the first holder has 0 transitions and 0 means "no token" here. It rises when the
-// holder changes, stays the same when a holder takes its own lease again, and starts again at 1 after the Lease was deleted.
-// Left out, because no claim depends on them: watches, renewTime and acquireTime, which no client compares, and etcd's quorum
-// (servers/replicated.ts).
+// A Kubernetes Lease, as client-go uses it for leader election (leaderelection.go): one object that a client can change
+// only if its resourceVersion is still the one that the client read.
+// The server does not time the lease. A candidate notes by its own clock when it last saw the object change, and takes
+// over a leaseDuration (`ttl`) later. So clocks may show different times, but they must run at the same speed. The
+// leader renews, and stops when `renewDeadline` has passed since its last successful request. (Kubernetes' own
+// components use 10 s of a 15 s lease. client-go counts from the first failed try, which leaves a smaller margin.) The
+// token is leaseTransitions + 1, since the first holder has 0 transitions and 0 means "no token" here. It rises when
+// the holder changes, stays the same when a holder takes its own lease again, and starts again at 1 after the Lease was
+// deleted. Left out, because no claim depends on them: watches, renewTime and acquireTime, which no client compares,
+// and etcd's quorum (servers/replicated.ts).
 import { type Context, conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../client/conversation.ts';
 import { deadline, FOREVER, isOver, later } from '../model/time.ts';
 import { replicated } from '../servers/replicated.ts';
@@ -43,7 +43,9 @@ export type ApiReply =
 
 /** `client` is only for events; a real server does not know it. */
 type Lease = Spec & { readonly version: number; readonly client: NodeId };
-/** `revision` counts the changes of all objects, as in etcd, so a new object never gets a version that an old one had. */
+/**
+ * `revision` counts the changes of all objects, as in etcd, so a new object never gets a version that an old one had.
+ */
 type Store = { readonly revision: number; readonly leases: { readonly [key: string]: Lease } };
 
 function serve(store: Store, from: NodeId, request: Request, clock: LocalClock): Reaction<Store> {

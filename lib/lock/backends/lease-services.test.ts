@@ -1,5 +1,6 @@
-// What the course says about every lock that a replicated service leases out, tested by searching each of them. They are safe without
-// delays, even through a change of leader. One pause longer than the lease breaks them, unless the resource checks tokens.
+// What the course says about every lock that a replicated service leases out, tested by searching each of them. They
+// are safe without delays, even through a change of leader. One pause longer than the lease breaks them, unless the
+// resource checks tokens.
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { pausing, programOf, quiet } from '../examples.fixture.ts';
@@ -28,7 +29,9 @@ const cases = CASES.map(([id, options]) => ({
   knobs: JSON.stringify(options),
 }));
 
-/** A client that adds one, as in the course: a lease of 30 ms, work of 5 ms, and a look at the clock before the write. */
+/**
+ * A client that adds one, as in the course: a lease of 30 ms, work of 5 ms, and a look at the clock before the write.
+ */
 const adds = (renew?: number) =>
   programOf(
     { op: 'acquire', key: 'lock', ttl: 30, patience: 90, ...(renew === undefined ? {} : { renew }) } as Line,

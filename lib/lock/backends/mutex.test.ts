@@ -162,8 +162,8 @@ describe('the process', () => {
     expect(problems(lossy({ kind: 'loss', targets: ['process'] }))).toHaveLength(1);
     expect(problems(lossy({}))).toEqual([]);
     expect(labels(lossy({}), play(lossy({}), 'A: acquire'))).not.toContain('delay A→process: lock lock by 30 ms');
-    // The owner waits for the answer to its write before it unlocks. So even a late write arrives while the lock is held. (F3 needs a
-    // lease.)
+    // The owner waits for the answer to its write before it unlocks. So even a late write arrives while the lock is
+    // held. (F3 needs a lease.)
     expect(check(lossy({}), 'no-lost-update').kind).toBe('holds');
   });
 });

@@ -1,8 +1,8 @@
-// A mutex in the memory of one process, like pthread_mutex_lock or a fair Java lock. The clients are threads, so a call takes
-// no time. It needs no lease and no token, because a crash of the process ends the lock together with all threads. But if a
-// single thread dies, the mutex stays locked forever, since only its owner can unlock it.
-// A mutex does not protect against a second process. With `replicas: 2` there are two processes with a mutex each, and the
-// clients are spread over them by name: A in the first, B in the second.
+// A mutex in the memory of one process, like pthread_mutex_lock or a fair Java lock. The clients are threads, so a call
+// takes no time. It needs no lease and no token, because a crash of the process ends the lock together with all
+// threads. But if a single thread dies, the mutex stays locked forever, since only its owner can unlock it.
+// A mutex does not protect against a second process. With `replicas: 2` there are two processes with a mutex each, and
+// the clients are spread over them by name: A in the first, B in the second.
 // Left out: robust mutexes, which tell the next owner that the last one died, and threads that jump the queue.
 import { conversation, type Next, type Recipe } from '../client/conversation.ts';
 import { FOREVER } from '../model/time.ts';
@@ -11,7 +11,7 @@ import type { Actor, Backend, BackendOptions, Command, Json, Ms, NodeId, Window 
 
 const AT_ONCE: Window = [0, 0];
 
-// ---- the process ------------------------------------------------------------------------------------------------------
+// ---- the process ----------------------------------------------------------------------------------------------------
 
 type Request = { readonly tag: string | null; readonly key: string; readonly unique: string } & (
   | { readonly call: 'lock'; readonly patience: Ms }

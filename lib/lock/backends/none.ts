@@ -1,4 +1,5 @@
-// No lock: every request is granted at once, to every client. The same programs run with it, which shows what a lock prevents.
+// No lock: every request is granted at once, to every client. The same programs run with it, which shows what a lock
+// prevents.
 import type { Backend, LockClient } from '../types/index.ts';
 
 const client: LockClient = {

@@ -1,4 +1,5 @@
-// A single consumer applies the commands in order, delivery is at least once, and the consumer needs fencing of its own.
+// A single consumer applies the commands in order, delivery is at least once, and the consumer needs fencing of its
+// own.
 import { describe, expect, test, vi } from 'vitest';
 import { pausing, programOf, quiet } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';

@@ -1,10 +1,10 @@
-// No lock: clients send commands to a queue, and one consumer applies them in order. A command says "add one", not "set it to the
-// value that I read plus one", so no client works with a stale value. The answer comes only after the consumer has applied it.
-// Reads go straight to the database. The servers are servers/broker.ts and servers/consumer.ts.
-// There can be two consumers for a while, because a timeout decides when to replace one. So, by default (`token: 'counter'`), the
-// database uses the epoch of the consumer group as a fencing token. With 'none', one paused consumer is enough to lose an update.
-// Each command has an idempotency key: its client and a number. A restarted client repeats its first command and gets the old
-// result. Kafka alone would append the command again.
+// No lock: clients send commands to a queue, and one consumer applies them in order. A command says "add one", not "set
+// it to the value that I read plus one", so no client works with a stale value. The answer comes only after the
+// consumer has applied it. Reads go straight to the database. The servers are servers/broker.ts and
+// servers/consumer.ts. There can be two consumers for a while, because a timeout decides when to replace one. So, by
+// default (`token: 'counter'`), the database uses the epoch of the consumer group as a fencing token. With 'none', one
+// paused consumer is enough to lose an update. Each command has an idempotency key: its client and a number. A
+// restarted client repeats its first command and gets the old result. Kafka alone would append the command again.
 // The consumer timeout (max.poll.interval.ms) is 5 minutes in Kafka and 30 ms here.
 import { type Context, conversation, type Next, type Recipe } from '../client/conversation.ts';
 import { FOREVER } from '../model/time.ts';

@@ -1,5 +1,5 @@
-// What is particular to a Redis with a replica: what a failover forgets (F4, F14), what WAIT can and cannot prevent, and how clients find
-// the new primary. Every message takes one millisecond here, also between servers.
+// What is particular to a Redis with a replica: what a failover forgets (F4, F14), what WAIT can and cannot prevent,
+// and how clients find the new primary. Every message takes one millisecond here, also between servers.
 import { describe, expect, test, vi } from 'vitest';
 import { programOf, quiet } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';
@@ -53,7 +53,10 @@ const cut = (lasts?: Ms): FaultRule => {
   return lasts === undefined ? rule : { ...rule, lasts: [lasts] };
 };
 
-/** Labels to follow. A number means natural moves until that millisecond. After the last item, the run continues naturally. */
+/**
+ * Labels to follow. A number means natural moves until that millisecond. After the last item, the run continues
+ * naturally.
+ */
 function following(scenario: Scenario, ...plan: readonly (string | Ms)[]): Trace {
   const ahead = [...plan];
   return run(

@@ -1,13 +1,13 @@
-// Redis with a replica that takes over when the primary dies. The replica may lack a lock that the primary has granted (F4),
-// and then the token counter goes back too (F14). Sources: redis.io, "Distributed locks with Redis" and "WAIT".
-// The servers are in servers/redis-replication.ts. A client learns of the new primary when its connection closes, or by a
-// timeout. With `waitFor: 1` a client believes in a lock only after `WAIT 1` has confirmed the copy; otherwise it releases
-// it. That makes F4 less likely: redis-replica.test.ts searches all runs of two clients with one failover, even with a broken
-// link between the servers, and never finds two believers. It does not rule F4 out: no replica confirms a renewal, and one
-// that restarts without a disk forgets what it has confirmed. F14 remains, since an unconfirmed lock has a token too.
-// With `replicas: 2`, `WAIT 1` may be confirmed by the replica that is not promoted. Any replica may take over here. Sentinel
-// prefers the one with the most data, but only among those that it can reach and that have the best priority.
-// Left out: an old primary that keeps running.
+// Redis with a replica that takes over when the primary dies. The replica may lack a lock that the primary has granted
+// (F4), and then the token counter goes back too (F14). Sources: redis.io, "Distributed locks with Redis" and "WAIT".
+// The servers are in servers/redis-replication.ts. A client learns of the new primary when its connection closes, or by
+// a timeout. With `waitFor: 1` a client believes in a lock only after `WAIT 1` has confirmed the copy; otherwise it
+// releases it. That makes F4 less likely: redis-replica.test.ts searches all runs of two clients with one failover,
+// even with a broken link between the servers, and never finds two believers. It does not rule F4 out: no replica
+// confirms a renewal, and one that restarts without a disk forgets what it has confirmed. F14 remains, since an
+// unconfirmed lock has a token too. With `replicas: 2`, `WAIT 1` may be confirmed by the replica that is not promoted.
+// Any replica may take over here. Sentinel prefers the one with the most data, but only among those that it can reach
+// and that have the best priority. Left out: an old primary that keeps running.
 import {
   type Ask,
   type Context,
@@ -28,8 +28,8 @@ const REPLICA: NodeId = 'redis2';
 type Own = {
   readonly key: string;
   /**
-   * The value of the key, a new one for each attempt. The replica may have the lock of an earlier attempt and not its release;
-   * with the same value, the client would take the old lease for the new one.
+   * The value of the key, a new one for each attempt. The replica may have the lock of an earlier attempt and not its
+   * release; with the same value, the client would take the old lease for the new one.
    */
   readonly value: string;
   readonly attempts: number;

@@ -1,12 +1,12 @@
-// A lock in one Redis server without a replica: `SET key value NX PX ttl`. Source: redis.io, "Distributed locks with Redis".
-// This file is the client; the server is servers/redis.ts. A real lease lasts about 30 s; here it lasts 30 ms.
+// A lock in one Redis server without a replica: `SET key value NX PX ttl`. Source: redis.io, "Distributed locks with
+// Redis". This file is the client; the server is servers/redis.ts. A real lease lasts about 30 s; here it lasts 30 ms.
 // A release deletes the key only if it still has the client's value: `DELEX key IFEQ value` in Redis 8.4, a Lua script
 // before. With `release: 'delete'` it is a bare `DEL`, to show what goes wrong.
-// Redis has no fencing tokens, so the client takes the result of an `INCR`. SET and INCR run in one script; otherwise two
-// clients could get their tokens in the wrong order. The script returns 0 if SET was refused. An answer is named `OK token 7`
-// and shown as `OK, INCR → 7` (words.ts).
-// If an answer arrives after its lease has ended, the client believes it until the program checks its clock, as most client
-// libraries do. With `elapsedCheck` the client releases the lock at once instead.
+// Redis has no fencing tokens, so the client takes the result of an `INCR`. SET and INCR run in one script; otherwise
+// two clients could get their tokens in the wrong order. The script returns 0 if SET was refused. An answer is named
+// `OK token 7` and shown as `OK, INCR → 7` (words.ts).
+// If an answer arrives after its lease has ended, the client believes it until the program checks its clock, as most
+// client libraries do. With `elapsedCheck` the client releases the lock at once instead.
 // With a minimum holding time, an early release only shortens the lease, as in ShedLock.
 // Left out: replicas (see redis-replica.ts) and connection pools.
 import { conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../client/conversation.ts';

@@ -1,5 +1,6 @@
-// What is particular to Redlock: majorities, the remaining validity, releases on all servers, and its dependence on clocks. Every message
-// takes one millisecond here: with three servers and two clients there are enough orders to search.
+// What is particular to Redlock: majorities, the remaining validity, releases on all servers, and its dependence on
+// clocks. Every message takes one millisecond here: with three servers and two clients there are enough orders to
+// search.
 import { describe, expect, test, vi } from 'vitest';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';

@@ -1,10 +1,10 @@
-// Redlock: several independent Redis servers without replication. A client sends the same SET to all of them at once. It has
-// the lock if a majority answers OK before the lease can have ended; otherwise it releases the lock on all servers and tries
-// again. Sources: redis.io, "Distributed locks with Redis"; Kleppmann's and antirez's articles of February 2016.
-// Redlock depends on clocks: each server and the client time the lease by their own. The client subtracts `driftAllowance`
-// from the lease (in node-redlock 1% of the lease and 2 ms). `elapsedCheck: false` is what node-redlock does. There are no
-// fencing tokens. Here the client uses its monotonic clock, so a jump of its wall clock does no harm. node-redlock uses the
-// wall clock.
+// Redlock: several independent Redis servers without replication. A client sends the same SET to all of them at once.
+// It has the lock if a majority answers OK before the lease can have ended; otherwise it releases the lock on all
+// servers and tries again. Sources: redis.io, "Distributed locks with Redis"; Kleppmann's and antirez's articles of
+// February 2016. Redlock depends on clocks: each server and the client time the lease by their own. The client
+// subtracts `driftAllowance` from the lease (in node-redlock 1% of the lease and 2 ms). `elapsedCheck: false` is what
+// node-redlock does. There are no fencing tokens. Here the client uses its monotonic clock, so a jump of its wall clock
+// does no harm. node-redlock uses the wall clock.
 // A server that does not answer within `timeout` counts as a refusal, so `onTimeout` has no effect. (The documentation
 // suggests 5 to 50 ms for a lease of 10 s.)
 // Left out: asking the servers one after the other, which is only slower, and a random back-off.
@@ -24,8 +24,8 @@ type Own = {
   /** The answer of each server to the last request; null until it comes. */
   readonly votes: readonly (boolean | null)[];
   /**
-   * Goes up when messages of the last round may still be in flight. It starts again at 0, because clients can split the votes
-   * forever, and a search must not see new worlds each time.
+   * Goes up when messages of the last round may still be in flight. It starts again at 0, because clients can split the
+   * votes forever, and a search must not see new worlds each time.
    */
   readonly round: number;
   readonly renewal: { readonly sentAt: Instant; readonly yes: number; readonly no: number } | null;

@@ -1,5 +1,5 @@
-// The registry of locks: one import and one name for each, in the order in which the course names them. A test keeps this list and
-// the folder equal.
+// The registry of locks: one import and one name for each, in the order in which the course names them. A test keeps
+// this list and the folder equal.
 import type { Backend, BackendId } from '../types/index.ts';
 import { chubby } from './chubby.ts';
 import { conditionalUpdate } from './conditional-update.ts';

@@ -1,8 +1,8 @@
-// A counting semaphore in one Redis server: up to `holders` clients have a permit at the same time. Source: Carlson, "Redis in
-// Action", section 6.3. The permits are a sorted set, and the score of each is its end by the server's clock. One script removes the
-// permits that are over, counts the others, and adds one if there is room.
-// Each permit is a lease, so a paused holder becomes one holder too many. There are no tokens: holders are meant to work side by
-// side, so a semaphore limits load and protects no data.
+// A counting semaphore in one Redis server: up to `holders` clients have a permit at the same time. Source: Carlson,
+// "Redis in Action", section 6.3. The permits are a sorted set, and the score of each is its end by the server's clock.
+// One script removes the permits that are over, counts the others, and adds one if there is room.
+// Each permit is a lease, so a paused holder becomes one holder too many. There are no tokens: holders are meant to
+// work side by side, so a semaphore limits load and protects no data.
 // The set itself has no TTL, so only an `allkeys` policy evicts it.
 // Left out: fairness (clients poll), and scores from the clients' clocks, as in the book's first version.
 import { type Ask, conversation, IN_DOUBT, LOST, type Recipe } from '../client/conversation.ts';
@@ -12,7 +12,7 @@ import type { Actor, Backend, BackendOptions, Command, Deadline, Instant, Ms, No
 
 const REDIS: NodeId = 'redis';
 
-/** Each is one script. 'acquire' also succeeds for a value that has a permit, so a client can repeat it after a lost reply. */
+/** Each is one script. 'acquire' also succeeds for a value that has a permit, so it can be repeated. */
 export type Request = { readonly tag: string | null; readonly key: string; readonly value: string } & (
   | { readonly script: 'acquire' | 'renew'; readonly ttl: Ms }
   | { readonly script: 'release' }

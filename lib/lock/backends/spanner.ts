@@ -1,10 +1,10 @@
 // Spanner. There is no "TrueTime lock": read-write transactions take locks, and TrueTime only gives the commits their
 // timestamps. The server is servers/spanner.ts.
-// With `data: 'inside'` the lock is SELECT … FOR UPDATE, and a release is a commit. The client keeps its writes until then,
-// so a client that has lost its locks has changed nothing. It learns of the loss at its next request.
-// With `data: 'outside'` the lock is a row with an owner, an end and a fencing token. Its transactions end before the client
-// starts to work. The commit timestamp could be a token too, but a column is what people use, and its numbers are small.
-// While a transaction is open, it has no token.
+// With `data: 'inside'` the lock is SELECT … FOR UPDATE, and a release is a commit. The client keeps its writes until
+// then, so a client that has lost its locks has changed nothing. It learns of the loss at its next request. With
+// `data: 'outside'` the lock is a row with an owner, an end and a fencing token. Its transactions end before the client
+// starts to work. The commit timestamp could be a token too, but a column is what people use, and its numbers are
+// small. While a transaction is open, it has no token.
 // With `replicas: 2` there are two groups, each with its own rows, leader and clock. The key decides which one is used.
 // Defaults, with the real values: idleTimeout 30 (10 s), clockUncertainty 2 (1 to 7 ms in 2012, under 1 ms in 2023).
 import { type Context, conversation, HELD, IN_DOUBT, LOST, type Next, type Recipe } from '../client/conversation.ts';
@@ -13,7 +13,7 @@ import { spannerGroup } from '../servers/spanner.ts';
 import { ask, type SpannerReply, type Statement } from '../servers/spanner-requests.ts';
 import type { Backend, BackendOptions, DataResult, Deadline, LockResult, NodeId } from '../types/index.ts';
 
-// ---- the lock is a transaction ------------------------------------------------------------------------------------------
+// ---- the lock is a transaction --------------------------------------------------------------------------------------
 
 type Open = {
   readonly key: string;
@@ -36,7 +36,8 @@ function transaction(options: BackendOptions): Recipe<Open, SpannerReply> {
       begins && beginsFirst ? ask(to, { id, key, rpc: 'begin' }) : ask(to, { id, key, rpc: 'lock', begins }),
     ];
     const patient = op.op === 'acquire' && op.patience > 0;
-    // A waiting client cannot know whether the lock is taken or the answer was lost, so a repeated request must change nothing.
+    // A waiting client cannot know whether the lock is taken or the answer was lost, so a repeated request must change
+    // nothing.
     const step = begins ? 'begin' : 'lock';
     return patient && givesUp && !(begins && beginsFirst)
       ? { do: 'ask', own: { ...own, asked: true }, step, asks, queued: true }
@@ -142,7 +143,7 @@ function transaction(options: BackendOptions): Recipe<Open, SpannerReply> {
 /** `validUntil` is null, because Spanner does not promise how long an idle transaction lives. */
 const FOR_NOW: LockResult = { ok: true, fence: 0, validUntil: null };
 
-// ---- the lock is a row ----------------------------------------------------------------------------------------------------
+// ---- the lock is a row ----------------------------------------------------------------------------------------------
 
 type Owner = {
   readonly key: string;
@@ -198,7 +199,7 @@ function leaseRow(options: BackendOptions): Recipe<Owner, SpannerReply> {
   };
 }
 
-// ---- groups -------------------------------------------------------------------------------------------------------------
+// ---- groups ---------------------------------------------------------------------------------------------------------
 
 function groups({ replicas }: BackendOptions): readonly NodeId[] {
   return replicas === 1 ? ['spanner'] : Array.from({ length: replicas }, (_, index) => `spanner${index + 1}`);

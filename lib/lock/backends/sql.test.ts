@@ -1,5 +1,5 @@
-// What is particular to a lock in the database: it ends with its transaction, which protects data inside the transaction better than data
-// outside. Also its kinds of lock, ways to wait, tokens, and the ends of its connections.
+// What is particular to a lock in the database: it ends with its transaction, which protects data inside the
+// transaction better than data outside. Also its kinds of lock, ways to wait, tokens, and the ends of its connections.
 import { describe, expect, test, vi } from 'vitest';
 import { addOne, pausing, programOf, quiet, struckRun } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';
@@ -290,7 +290,8 @@ describe('a token', () => {
     const crashes = [strikes('crash', POSTGRES), strikes('restart', POSTGRES)];
     const patient = { timeout: 9, onTimeout: 'ask-again' } as const;
     expect(check(fenced({ token: 'counter', ...patient }, ...crashes), 'rising-tokens').kind).toBe('violated');
-    // With a session-level lock, the statement that takes the number is a transaction of its own, and commits before its answer.
+    // With a session-level lock, the statement that takes the number is a transaction of its own, and commits before
+    // its answer.
     const session = fenced({ token: 'counter', rowLock: 'advisory-session', ...patient }, ...crashes);
     expect(check(session, 'rising-tokens').kind).toBe('holds');
   });

@@ -1,17 +1,17 @@
-// A lock in the database that has the data: `SELECT … FOR UPDATE`, the write and COMMIT in one transaction (`data:
-// 'inside'`). Also advisory locks of a transaction or a session, NOWAIT and SKIP LOCKED. Source: postgresql.org, "Explicit
-// Locking". The server is servers/postgres.ts.
+// A lock in the database that has the data: `SELECT … FOR UPDATE`, the write and COMMIT in one transaction
+// (`data: 'inside'`). Also advisory locks of a transaction or a session, NOWAIT and SKIP LOCKED. Source:
+// postgresql.org, "Explicit Locking". The server is servers/postgres.ts.
 // A paused client either still has its transaction and its lock, or has lost both. A write without the lock cannot be
-// committed, so no token is needed. That does not help if the lock protects something outside the database.
-// The lock has no lease, so `ttl` and `renew` have no effect. With an idle timeout, the client does not know when the lock
-// ends, so `validUntil` is null. `extend` only checks that the connection still works.
-// The option `token`: 'counter' is a sequence. 'record-version' is a column that the locking transaction raises, and that a
-// rollback sets back.
-// A lost message stands for a connection that has died silently, for example because a firewall dropped it. A client that
-// gives up closes its connection and cancels a running statement (here in one message). If that message is lost too, the
-// server keeps the lock, or keeps waiting for it, for a client that is gone.
-// Locks belong to a connection, not to a thread. With `session: 'shared'` the clients are threads on one connection, as when a pool
-// hands it on while it still has a lock. Each of them then gets the lock.
+// committed, so no token is needed. That does not help if the lock protects something outside the database. The lock
+// has no lease, so `ttl` and `renew` have no effect. With an idle timeout, the client does not know when the lock ends,
+// so `validUntil` is null. `extend` only checks that the connection still works.
+// The option `token`: 'counter' is a sequence. 'record-version' is a column that the locking transaction raises, and
+// that a rollback sets back.
+// A lost message stands for a connection that has died silently, for example because a firewall dropped it. A client
+// that gives up closes its connection and cancels a running statement (here in one message). If that message is lost
+// too, the server keeps the lock, or keeps waiting for it, for a client that is gone.
+// Locks belong to a connection, not to a thread. With `session: 'shared'` the clients are threads on one connection, as
+// when a pool hands it on while it still has a lock. Each of them then gets the lock.
 // Two locks of a client are in one transaction. The deadlock timeout is 1 s in PostgreSQL and 10 ms here.
 // Left out: a pool with several connections, where an unlock may go to another connection than the lock.
 import {

@@ -1,8 +1,8 @@
-// No lock: the effect is a row with a unique key, such as one ticket for a seat or one run for a scheduled time. The second
-// client gets error 23505, however late it comes and whatever its clock says (F17).
-// A read returns 1 if the row exists, else 0. Each access is one autocommitted statement. The server is servers/postgres.ts.
-// If the reply to an INSERT is lost and the client repeats it, its own row refuses it. With `onTimeout: 'ask-whose'` the
-// client then checks whose row it is (F7).
+// No lock: the effect is a row with a unique key, such as one ticket for a seat or one run for a scheduled time. The
+// second client gets error 23505, however late it comes and whatever its clock says (F17).
+// A read returns 1 if the row exists, else 0. Each access is one autocommitted statement. The server is
+// servers/postgres.ts. If the reply to an INSERT is lost and the client repeats it, its own row refuses it. With
+// `onTimeout: 'ask-whose'` the client then checks whose row it is (F7).
 // Left out: rules that are not a key, such as "at most three".
 import { servers } from '../servers/postgres.ts';
 import { autocommit, type Plan } from '../servers/postgres-autocommit.ts';

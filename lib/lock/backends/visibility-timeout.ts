@@ -1,10 +1,10 @@
-// Workers that take one job from a queue such as SQS. Source: AWS, "Amazon SQS visibility timeout". A received message is hidden from
-// other workers for the visibility timeout (`ttl`; 30 s by default in SQS). That is a lease on the message: to acquire is to receive
-// it, to renew is to change its visibility, and to release is to delete it for good.
-// If the worker does not delete it in time, the next worker gets the same message. So a job runs at least once, not exactly once.
-// Each receive has a new receipt. A delete with an older receipt is answered with success and deletes nothing.
-// Left out: more messages, a dead-letter queue, and the copies that a standard queue may deliver within the timeout. A real worker
-// polls an empty queue forever; here it ends.
+// Workers that take one job from a queue such as SQS. Source: AWS, "Amazon SQS visibility timeout". A received message
+// is hidden from other workers for the visibility timeout (`ttl`; 30 s by default in SQS). That is a lease on the
+// message: to acquire is to receive it, to renew is to change its visibility, and to release is to delete it for good.
+// If the worker does not delete it in time, the next worker gets the same message. So a job runs at least once, not
+// exactly once. Each receive has a new receipt. A delete with an older receipt is answered with success and deletes
+// nothing. Left out: more messages, a dead-letter queue, and the copies that a standard queue may deliver within the
+// timeout. A real worker polls an empty queue forever; here it ends.
 import { type Ask, conversation, IN_DOUBT, LOST, type Recipe } from '../client/conversation.ts';
 import { deadline, isOver, later } from '../model/time.ts';
 import type { Actor, Backend, BackendOptions, Command, Deadline, Instant, Ms, NodeId } from '../types/index.ts';

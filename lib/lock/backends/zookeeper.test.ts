@@ -1,4 +1,5 @@
-// What is particular to ZooKeeper's lock: its recipe, its queue, sessions as both sides see them, and its known failures.
+// What is particular to ZooKeeper's lock: its recipe, its queue, sessions as both sides see them, and its known
+// failures.
 import { describe, expect, test, vi } from 'vitest';
 import { pausing, programOf, quiet, struckRun } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';
@@ -206,7 +207,8 @@ describe('F10: a holder that is cut off from ZooKeeper but not from the resource
   test('is disconnected before its session expires, and stops in time', () => {
     const trace = struckRun(cutOff, [[15, 'cut off A for 200 ms']]);
     const { beliefs, leases } = chronicle(trace);
-    // Its last ping was sent at 12, arrived at 13 and was answered at 14. It stops two thirds of 30 ms later; the server waits 30.
+    // Its last ping was sent at 12, arrived at 13 and was answered at 14. It stops two thirds of 30 ms later; the
+    // server waits 30.
     expect(beliefs[0]).toMatchObject({ who: 'A', until: 34 });
     expect(leases[0]).toMatchObject({ who: 'A', until: 43, ended: 'expired' });
     expect(endings(trace)).toEqual({ A: 'lost', B: 'done' });

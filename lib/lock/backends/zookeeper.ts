@@ -1,18 +1,19 @@
-// ZooKeeper's lock recipe: each client creates an ephemeral sequential node under the lock's path. The lowest number has the
-// lock, and each other client watches the node before its own, so a release wakes only one. The zxid that created the node is
-// the fencing token. Source: ZooKeeper's "Recipes and Solutions". The server is servers/zookeeper.ts.
-// The name of a node contains a value that only its client uses. If the answer to `create` is lost, the client lists the
-// nodes and looks for that value (F7).
-// The client library reports a lost connection when it has heard nothing for two thirds of the session timeout. The holder
-// then stops (SUSPENDED in Curator); ZooKeeper gives the lock away only after the whole timeout. As in the Java client, the
-// silence counts from when the last answer was read, so an answer that waited during a pause makes the client believe for too
-// long.
-// With `session: 'per-client'` a client that gives up deletes its node and keeps its session. If that delete is lost, the node
-// blocks the lock for as long as the process runs (Kazoo 732). With `reconnect` a client opens a new session after a lost
-// connection, and finds the node of the old one by its name. That node disappears with the old session (CURATOR-498).
-// Left out: a holder that resumes after SUSPENDED while its session still lives, and the whole session timeout that a real
-// library waits before it opens a new session. `extend` is a ping. A real session keeps its requests in order and runs each once;
-// here a `create` that is delayed past a timeout, or duplicated, leaves a second node that no client deletes.
+// ZooKeeper's lock recipe: each client creates an ephemeral sequential node under the lock's path. The lowest number
+// has the lock, and each other client watches the node before its own, so a release wakes only one. The zxid that
+// created the node is the fencing token. Source: ZooKeeper's "Recipes and Solutions". The server is
+// servers/zookeeper.ts. The name of a node contains a value that only its client uses. If the answer to `create` is
+// lost, the client lists the nodes and looks for that value (F7).
+// The client library reports a lost connection when it has heard nothing for two thirds of the session timeout. The
+// holder then stops (SUSPENDED in Curator); ZooKeeper gives the lock away only after the whole timeout. As in the Java
+// client, the silence counts from when the last answer was read, so an answer that waited during a pause makes the
+// client believe for too long.
+// With `session: 'per-client'` a client that gives up deletes its node and keeps its session. If that delete is lost,
+// the node blocks the lock for as long as the process runs (Kazoo 732). With `reconnect` a client opens a new session
+// after a lost connection, and finds the node of the old one by its name. That node disappears with the old session
+// (CURATOR-498). Left out: a holder that resumes after SUSPENDED while its session still lives, and the whole session
+// timeout that a real library waits before it opens a new session. `extend` is a ping. A real session keeps its
+// requests in order and runs each once; here a `create` that is delayed past a timeout, or duplicated, leaves a second
+// node that no client deletes.
 import {
   type Ask,
   type Context,

@@ -1,6 +1,6 @@
-// After "holds", searches a few neighbours of the same experiment: other lengths of its faults, longer work, and clients that are less
-// careful or less patient. So the answer can name settings that do break the guarantee. These searches are small, and finding nothing
-// proves nothing.
+// After "holds", searches a few neighbours of the same experiment: other lengths of its faults, longer work, and
+// clients that are less careful or less patient. So the answer can name settings that do break the guarantee. These
+// searches are small, and finding nothing proves nothing.
 import { check } from '../experiment/check.ts';
 import { scaleOf } from '../experiment/choices.ts';
 import { experiment, SILENCING } from '../experiment/experiment.ts';

@@ -1,5 +1,5 @@
-// What a model assumes or leaves out, where that matters for a question. The header of each backend lists all that it leaves out; a
-// line here says when it could change the verdict.
+// What a model assumes or leaves out, where that matters for a question. The header of each backend lists all that it
+// leaves out; a line here says when it could change the verdict.
 import { keepsSession } from '../model/options.ts';
 import { FOREVER } from '../model/time.ts';
 import type { BackendId, Program, PropertyId, Scenario, Verdict } from '../types/index.ts';

@@ -1,7 +1,7 @@
-// Finds the faults that had no room to strike, so that "holds" does not look like a test of them. A fault that works through time has
-// room if, in some run with it, a holder loses its lock while it still works. Any other has room if it can happen at all.
-// Each fault takes a small search of all runs on the slowest network. If the network varies, a second one tries as many other runs
-// as a limit allows.
+// Finds the faults that had no room to strike, so that "holds" does not look like a test of them. A fault that works
+// through time has room if, in some run with it, a holder loses its lock while it still works. Any other has room if it
+// can happen at all. Each fault takes a small search of all runs on the slowest network. If the network varies, a
+// second one tries as many other runs as a limit allows.
 import { toTheEnd } from '../experiment/check.ts';
 import { compile } from '../experiment/system.ts';
 import { explore } from '../search/explore.ts';

@@ -1,9 +1,11 @@
-// The part of a lock client that is the same for every lock: send a request, wait for the answer, time out, back off, try again,
-// and renew the lease meanwhile. It handles answers that come too late, timeouts after which it is unclear whether the server did
-// the work, and renewals that are in flight while the lock is released. The rest is the backend's `Recipe` (recipe.ts).
-// With the option `session`, the session and its heartbeats outlive a lock. So an acquire or release that got no answer can leave a
-// lock behind that never expires, unless the client cleans up (`guaranteedDelete`).
-// Left out: more than one operation at a time (two-locks.ts has two conversations). Libraries clean up in the background; here the program waits for it.
+// The part of a lock client that is the same for every lock: send a request, wait for the answer, time out, back off,
+// try again, and renew the lease meanwhile. It handles answers that come too late, timeouts after which it is unclear
+// whether the server did the work, and renewals that are in flight while the lock is released. The rest is the
+// backend's `Recipe` (recipe.ts). With the option `session`, the session and its heartbeats outlive a lock. So an
+// acquire or release that got no answer can leave a lock behind that never expires, unless the client cleans up
+// (`guaranteedDelete`).
+// Left out: more than one operation at a time (two-locks.ts has two conversations). Libraries clean up in the
+// background; here the program waits for it.
 import { keepsSession } from '../model/options.ts';
 import { deadline, FOREVER, isOver, later } from '../model/time.ts';
 import type {
@@ -32,7 +34,9 @@ export const LOST = { ok: false, why: 'lost', definite: true } as const;
 /** No answer came, so the client cannot know whether the server did what it was asked. */
 export const IN_DOUBT = { ok: false, why: 'timeout', definite: false } as const;
 
-/** Tags repeat after eight requests, so that a client that keeps asking a dead server reaches only finitely many states. */
+/**
+ * Tags repeat after eight requests, so that a client that keeps asking a dead server reaches only finitely many states.
+ */
 const TAGS = 8;
 
 const ANSWER = 'no answer';

@@ -1,7 +1,7 @@
-// A client: it runs a program line by line and uses a lock client for the lock. Its state is data with a line counter, so that a
-// search can copy and compare it; a generator or an async function cannot be copied.
-// Every line is a move of its own. Anything can happen between "still mine?" and the write, and much of the course is about
-// that gap, so never join two lines.
+// A client: it runs a program line by line and uses a lock client for the lock. Its state is data with a line counter,
+// so that a search can copy and compare it; a generator or an async function cannot be copied.
+// Every line is a move of its own. Anything can happen between "still mine?" and the write, and much of the course is
+// about that gap, so never join two lines.
 import { RESOURCE, type StoreReply, storeRequest } from '../model/resource.ts';
 import { deadline, FOREVER, instantOf, isOver, later } from '../model/time.ts';
 import type {

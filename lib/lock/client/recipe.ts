@@ -1,6 +1,6 @@
-// A recipe is the part of a lock client that differs from lock to lock: which requests it sends, and what the answers mean.
-// conversation.ts turns it into a client and does the rest: timeouts, back-off, patience and renewals.
-// To add a lock, write a recipe and its servers in backends/, and list the backend in backends/registry.ts. redis.ts is a short
+// A recipe is the part of a lock client that differs from lock to lock: which requests it sends, and what the answers
+// mean. conversation.ts turns it into a client and does the rest: timeouts, back-off, patience and renewals. To add a
+// lock, write a recipe and its servers in backends/, and list the backend in backends/registry.ts. redis.ts is a short
 // example.
 import type {
   DataOp,
@@ -69,8 +69,8 @@ export type Next<S> = {
   /** Wait, without a timeout, for a message that answers no request, such as a watch event. */
   | { readonly do: 'await-message' }
   /**
-   * Another client holds the lock: back off, for `after` if given, then call `begin` again. If the client's patience is over, end
-   * the operation instead: send `farewell`, such as the end of a session, and return `refused` if given.
+   * Another client holds the lock: back off, for `after` if given, then call `begin` again. If the client's patience is
+   * over, end the operation instead: send `farewell`, such as the end of a session, and return `refused` if given.
    */
   | {
       readonly do: 'again';

@@ -1,6 +1,7 @@
-// Makes a client that needs two locks from a client for one. It takes them one after the other and keeps the first while it waits for
-// the second, which is how deadlocks arise. To its program the two are one lock: held when both are, and lost when either is.
-// Each lock has a conversation of its own, in the same session or transaction if the backend has those.
+// Makes a client that needs two locks from a client for one. It takes them one after the other and keeps the first
+// while it waits for the second, which is how deadlocks arise. To its program the two are one lock: held when both are,
+// and lost when either is. Each lock has a conversation of its own, in the same session or transaction if the backend
+// has those.
 import { deadline, instantOf } from '../model/time.ts';
 import type {
   Command,

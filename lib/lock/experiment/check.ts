@@ -1,5 +1,5 @@
-// Runs a search to its end in one call, for tests and for pages that are built in advance. In the browser, a worker runs
-// the search step by step instead.
+// Runs a search to its end in one call, for tests and for pages that are built in advance. In the browser, a worker
+// runs the search step by step instead.
 import { explore, exploreAll } from '../search/explore.ts';
 import type { Progress, PropertyId, Scenario, Verdict } from '../types/index.ts';
 import { boundsOf, compile } from './system.ts';

@@ -7,7 +7,8 @@ import { type Choices, USUAL } from './choices.ts';
 import type { FaultChoice } from './experiment-faults.ts';
 
 /**
- * Limits for addresses, since a visitor can write one and the browser must soon finish its run and its search. The terminal has no limits.
+ * Limits for addresses, since a visitor can write one and the browser must soon finish its run and its search. The
+ * terminal has no limits.
  */
 export const LIMITS = {
   clients: 4,

@@ -1,4 +1,5 @@
-// Laws for random combinations of locks, sessions, rounds, two locks, leases, minimum holding times, patience and faults.
+// Laws for random combinations of locks, sessions, rounds, two locks, leases, minimum holding times, patience and
+// faults.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { backends } from '../backends/registry.ts';

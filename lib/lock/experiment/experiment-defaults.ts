@@ -1,5 +1,6 @@
-// What the standard experiment assumes where its settings are silent, so that the obvious question gets the answer of the real system.
-// A demo states these things itself. With `defaults: '7b1ab2b'` none is assumed, because links of that release contain a hash of their run.
+// What the standard experiment assumes where its settings are silent, so that the obvious question gets the answer of
+// the real system. A demo states these things itself. With `defaults: '7b1ab2b'` none is assumed, because links of that
+// release contain a hash of their run.
 import { keepsSession, USUAL_OPTIONS } from '../model/options.ts';
 import { FOREVER } from '../model/time.ts';
 import type { Backend, BackendOptions, FaultChoice, Ms, NodeId, Outline, PropertyId } from '../types/index.ts';
@@ -29,8 +30,8 @@ export function withDefaults(
 }
 
 /**
- * Real libraries keep one session for a whole process. That matters only if a client does more than take one lock once, so the
- * smaller model is searched otherwise.
+ * Real libraries keep one session for a whole process. That matters only if a client does more than take one lock once,
+ * so the smaller model is searched otherwise.
  */
 function usualSession(choices: Choices, backend: Backend): Partial<BackendOptions> {
   if (!backend.knobs.includes('guaranteedDelete')) return {};
@@ -40,13 +41,13 @@ function usualSession(choices: Choices, backend: Backend): Partial<BackendOption
   return takesSeveral || outlivesLock ? { session: 'per-client' } : {};
 }
 
-/** WAIT waits long enough for the slowest replica. With several, the next client asks again while the holder still works. */
+/** WAIT waits for the slowest replica. With several, the next client asks again while the holder still works. */
 function usualWait({ options }: Choices): Partial<BackendOptions> {
   const [, slowest] = options.replication ?? USUAL_OPTIONS.replication;
   return { waitTimeout: 2 * slowest + 1, ...(options.waitFor === (options.replicas ?? 1) ? {} : { retry: [3, 3] }) };
 }
 
-/** After a failover there may be too few replicas for WAIT. Each new attempt then takes a new token, and a search would not end. */
+/** After a failover WAIT may lack replicas. Each new attempt then takes a new token, and a search would not end. */
 function patienceWithWait(choices: Choices): Ms {
   if (choices.patience < FOREVER) return choices.patience;
   const isOnlyFailover = choices.faults.every(({ kind }) => kind === 'failover');
@@ -55,8 +56,8 @@ function patienceWithWait(choices: Choices): Ms {
 }
 
 /**
- * Clients that make the same purchase send the same idempotency key. Rivals for a free seat do not, and a single request has a key
- * of its own anyway.
+ * Clients that make the same purchase send the same idempotency key. Rivals for a free seat do not, and a single
+ * request has a key of its own anyway.
  */
 export function usualKey(
   choices: Choices,
@@ -71,7 +72,7 @@ export function usualKey(
   return shares && isOnePurchase ? { key: 'shared' } : {};
 }
 
-/** Clients that give up never wait for long. So `nobody-stuck` needs a later client wherever a lock can outlast its holder. */
+/** Clients that give up never wait long. So `nobody-stuck` needs a later client if a lock can outlast its holder. */
 export function hasLatecomer(
   choices: Choices,
   backend: Backend,
@@ -87,7 +88,7 @@ function mayGiveUp({ patience, options }: Choices): boolean {
   return patience < FOREVER || options.onTimeout === 'give-up';
 }
 
-/** The same settings as 7b1ab2b read them. There, `replicas` of redis-replica counted the primary too and could only be 2. */
+/** The settings as 7b1ab2b read them. There, `replicas` of redis-replica counted the primary and could only be 2. */
 export function asReleased(choices: Choices): Choices {
   const { replicas: _, ...others } = choices.options;
   return { ...choices, defaults: '7b1ab2b', options: choices.lock === 'redis-replica' ? others : choices.options };

@@ -1,11 +1,11 @@
-// The usual details of each fault in an experiment: which nodes it hits, how hard and for how long. Details that would have no effect are
-// refused, since the answer would look like one to another question.
+// The usual details of each fault in an experiment: which nodes it hits, how hard and for how long. Details that would
+// have no effect are refused, since the answer would look like one to another question.
 import { listed } from '../model/words.ts';
 import type { Backend, BackendOptions, FaultChoice, FaultKind, FaultRule, Ms, NodeId, Rate } from '../types/index.ts';
 
 export type { FaultChoice } from '../types/index.ts';
 
-/** One and a half times the right speed, and two thirds of it: far more than real drift, so that a short run shows the effect. */
+/** 1.5 times the right speed, and two thirds of it: far more than real drift, so that a short run shows the effect. */
 const RATES: readonly Rate[] = [
   [3, 2],
   [2, 3],

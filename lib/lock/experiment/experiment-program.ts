@@ -1,4 +1,5 @@
-// The program of the clients in an experiment, as a list of steps. Settings decide how long they take and whether there is a lock.
+// The program of the clients in an experiment, as a list of steps. Settings decide how long they take and whether there
+// is a lock.
 import { FOREVER } from '../model/time.ts';
 import type { Backend, Line, Ms, NodeId, Outline, Program, PropertyId, Scenario } from '../types/index.ts';
 import type { Choices } from './choices.ts';
@@ -12,9 +13,10 @@ export const ACQUIRE: Step = { op: 'acquire', text: 'const lease = await lock.ac
 export const RELEASE: Step = { op: 'release', text: 'await lock.release(lease);' };
 
 /**
- * By default each client adds one to a number, which shows every lost update. For an effect that may happen only once, all clients ask
- * for the same thing: two that each add one, one after the other, would not be a mistake. They book a seat if it is free, unless the
- * backend is itself meant to prevent a repeat. Then they charge for one purchase without looking first.
+ * By default each client adds one to a number, which shows every lost update. For an effect that may happen only once,
+ * all clients ask for the same thing: two that each add one, one after the other, would not be a mistake. They book a
+ * seat if it is free, unless the backend is itself meant to prevent a repeat. Then they charge for one purchase without
+ * looking first.
  */
 function taskOf({ task }: Choices, backend: Backend, property: PropertyId): NonNullable<Choices['task']> {
   if (task !== undefined || property !== 'no-double-effect') return task ?? 'add';
@@ -55,8 +57,8 @@ export function standardOutline(choices: Choices, backend: Backend, property: Pr
 }
 
 /**
- * Clients that start together and want the same lock share one program, so that a search can treat them as alike. All want the same lock,
- * unless there are `keys`, which they take in turn.
+ * Clients that start together and want the same lock share one program, so that a search can treat them as alike. All
+ * want the same lock, unless there are `keys`, which they take in turn.
  */
 export function programsOf(
   outline: Outline,

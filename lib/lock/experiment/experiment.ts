@@ -1,5 +1,6 @@
-// Makes a scenario from settings, or says in one line why they do not go together. In the standard experiment each client adds one to a
-// number, or books a seat, under a lock while something goes wrong. The terminal, the matrix, the demos and their knobs all use this file.
+// Makes a scenario from settings, or says in one line why they do not go together. In the standard experiment each
+// client adds one to a number, or books a seat, under a lock while something goes wrong. The terminal, the matrix, the
+// demos and their knobs all use this file.
 import { backends } from '../backends/registry.ts';
 import { isCount, optionsOf } from '../model/options.ts';
 import { FOREVER } from '../model/time.ts';
@@ -177,8 +178,8 @@ export function scenarioOf(asked: Choices, backend: Backend, property: PropertyI
 }
 
 /**
- * If a database only locks, work on the data elsewhere goes on after the session has ended. Sessions that may idle forever would hide
- * that, so a session ends after the TTL, unless the options say otherwise.
+ * If a database only locks, work on the data elsewhere goes on after the session has ended. Sessions that may idle
+ * forever would hide that, so a session ends after the TTL, unless the options say otherwise.
  */
 function idleTimeout({ ttl, options }: Choices, backend: Backend): Partial<BackendOptions> {
   const outside = options.data === 'outside' && backend.locks !== false && backend.knobs.includes('idleTimeout');
@@ -201,7 +202,7 @@ export const SILENCING: readonly FaultKind[] = [
   'disconnect',
 ];
 
-/** The longest wait for a working lock of this kind: its holder dies, the service notices late, and the next client asks late. */
+/** The longest wait for a working lock: its holder dies, the service notices late, and the next client asks late. */
 function maxWaitWithoutFaults(choices: Choices, options: BackendOptions): Ms {
   const { hold, network, clients, twoLocks, minHold = 0 } = choices;
   const finite = (length: Ms) => (length >= FOREVER ? 0 : length);

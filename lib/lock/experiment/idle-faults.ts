@@ -1,5 +1,5 @@
-// Finds faults that can never happen, such as a restart without a crash, or a lost message where no messages pass. A search would
-// say "holds" and mean nothing. The standard experiment refuses such faults; a scenario may have them.
+// Finds faults that can never happen, such as a restart without a crash, or a lost message where no messages pass. A
+// search would say "holds" and mean nothing. The standard experiment refuses such faults; a scenario may have them.
 import { RESOURCE } from '../model/resource.ts';
 import type { Backend, BackendOptions, FaultRule, NodeId } from '../types/index.ts';
 import { broughtDown, isReturn } from './experiment-faults.ts';

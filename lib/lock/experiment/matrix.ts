@@ -1,5 +1,5 @@
-// The matrix: every lock against every fault, with and without fencing. Each cell is a search of the standard experiment.
-// The caller searches one cell at a time, so that it can show progress.
+// The matrix: every lock against every fault, with and without fencing. Each cell is a search of the standard
+// experiment. The caller searches one cell at a time, so that it can show progress.
 import { backends } from '../backends/registry.ts';
 import { FOREVER } from '../model/time.ts';
 import type { Backend, BackendId, Ms, PropertyId, Verdict } from '../types/index.ts';
@@ -80,7 +80,7 @@ const SETUPS: readonly MatrixRow[] = [
   },
 ];
 
-/** Two clients can never exceed two permits. The three overlap for long enough that a permit which ends early makes a difference. */
+/** Two clients never exceed two permits. Three overlap long enough that a permit which ends early matters. */
 const SEMAPHORE: Pick<MatrixRow, 'differs' | 'legend'> = {
   differs: { clients: 3, stagger: 12, hold: 20, options: { retry: [5, 5] } },
   legend:
@@ -88,8 +88,8 @@ const SEMAPHORE: Pick<MatrixRow, 'differs' | 'legend'> = {
 };
 
 /**
- * Each lock, and each database once more with the data outside it. That has a row of its own, because the transaction then no longer
- * protects the data and fencing matters.
+ * Each lock, and each database once more with the data outside it. That has a row of its own, because the transaction
+ * then no longer protects the data and fencing matters.
  */
 function lockRows(): readonly MatrixRow[] {
   return Object.entries(backends).flatMap(([lock, { title, dataOutside }]) => {
@@ -140,7 +140,8 @@ export function choicesOf({ row, lock, trouble, fenced }: Cell): Choices {
   const choices: Choices = {
     ...USUAL,
     lock,
-    // All messages take the same time; the search still tries every order. Other lengths would make the matrix too slow.
+    // All messages take the same time; the search still tries every order. Other lengths would make the matrix too
+    // slow.
     network: [1, 1],
     fence: fenced ? 'reads-and-writes' : 'none',
     faults: fault === null ? [] : [fault],
@@ -155,8 +156,9 @@ export function choicesOf({ row, lock, trouble, fenced }: Cell): Choices {
 const CUT_OFF: Ms = 2 * USUAL.ttl;
 
 /**
- * A partition matters only if the work takes longer than the lease. So here the holder works as long as the partition lasts
- * and renews its lease. It does not stop when it learns that the lock is lost, nor check its clock before it writes (F10).
+ * A partition matters only if the work takes longer than the lease. So here the holder works as long as the partition
+ * lasts and renews its lease. It does not stop when it learns that the lock is lost, nor check its clock before it
+ * writes (F10).
  */
 function whileCutOff(choices: Choices): Partial<Choices> {
   const backend = backends[choices.lock] as Backend;

@@ -1,5 +1,5 @@
-// Everything that can be wrong with a scenario, in words for its author: clashing names, jumps to missing lines, impossible faults,
-// fencing without tokens.
+// Everything that can be wrong with a scenario, in words for its author: clashing names, jumps to missing lines,
+// impossible faults, fencing without tokens.
 import { backends } from '../backends/registry.ts';
 import { lastsForever } from '../client/program.ts';
 import { takesTwoLocks } from '../client/two-locks.ts';

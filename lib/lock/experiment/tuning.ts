@@ -1,6 +1,6 @@
-// The knobs of a demo: settings that every demo has. A scenario keeps the settings and the outline that it was made from, so other settings
-// make another scenario with the same title and the same faults. The page, its links and the search worker all make the same scenario from
-// them.
+// The knobs of a demo: settings that every demo has. A scenario keeps the settings and the outline that it was made
+// from, so other settings make another scenario with the same title and the same faults. The page, its links and the
+// search worker all make the same scenario from them.
 // Left out: options that belong to one lock only (BackendOptions). Only the author can set those.
 import { backends, lockIds } from '../backends/registry.ts';
 import { lastsForever } from '../client/program.ts';
@@ -43,8 +43,8 @@ export const KNOBS = [
 ] as const satisfies readonly (keyof Choices)[];
 
 /**
- * Keeps the settings with the scenario. Values that were computed from other settings are written out, so that they stay when a knob is
- * turned.
+ * Keeps the settings with the scenario. Values that were computed from other settings are written out, so that they
+ * stay when a knob is turned.
  */
 export function withSettings(scenario: Scenario, choices: Choices, outline: Outline): Scenario {
   const { release: _, timeout, onTimeout, ...options } = scenario.options ?? {};
@@ -186,7 +186,7 @@ function optionsWith(before: Choices, choices: Choices, backend: Backend): Parti
   return { ...kept, timeout: isSlower ? Math.max(timeout, enough) : timeout, onTimeout };
 }
 
-/** Removes clients that are gone, and servers of another lock, from the targets. If none is left, the fault has its usual ones. */
+/** Removes clients that are gone and other locks' servers from the targets. With none left, it has its usual ones. */
 function withPresentTargets(
   fault: FaultChoice,
   { clients }: Scenario,
@@ -246,8 +246,8 @@ export function withFaultCount(choices: Choices, kind: FaultKind, atMost: number
 }
 
 /**
- * The nearest settings that do not conflict, after a knob was turned. For example, a lock without tokens cannot fence, and a shorter lease
- * must be renewed sooner. `notes` has a sentence for each other setting that had to change.
+ * The nearest settings that do not conflict, after a knob was turned. For example, a lock without tokens cannot fence,
+ * and a shorter lease must be renewed sooner. `notes` has a sentence for each other setting that had to change.
  */
 export function nearestPossible(
   asked: Choices,

@@ -1,5 +1,5 @@
-// Faults of clocks. An operator or NTP can set a wall clock, and any clock can run at the wrong speed. A monotonic clock
-// never jumps, so a jump does not change timers.
+// Faults of clocks. An operator or NTP can set a wall clock, and any clock can run at the wrong speed. A monotonic
+// clock never jumps, so a jump does not change timers.
 import { drifted, later } from '../model/time.ts';
 import { type FaultMaker, nodeOf, runningTargets, wrongMaker } from './fault.ts';
 
@@ -24,7 +24,9 @@ export const clockJump: FaultMaker = {
   },
 };
 
-/** Changes the speed of a node's clocks, once for each node. Running timers use these clocks, so their end changes too. */
+/**
+ * Changes the speed of a node's clocks, once for each node. Running timers use these clocks, so their end changes too.
+ */
 export const clockRate: FaultMaker = {
   offers: (rule, system, world, window) =>
     runningTargets(rule, system, world)

@@ -91,7 +91,7 @@ export function withThreads(system: Struckable, world: World, id: NodeId): reado
   return [id, ...threads];
 }
 
-/** Is this event a fault? A message that is lost because the receiver is down is not; it is the result of an earlier fault. */
+/** A message that is lost because the receiver is down is no fault; it is the result of an earlier one. */
 export function isFault(event: LockEvent): boolean {
   switch (event.kind) {
     case 'lost':

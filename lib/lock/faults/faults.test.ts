@@ -1,4 +1,5 @@
-// What each fault does, and what it does not change. The faults of whole services are tested with the backends that have them.
+// What each fault does, and what it does not change. The faults of whole services are tested with the backends that
+// have them.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { backends } from '../backends/registry.ts';

@@ -1,5 +1,5 @@
-// Faults of the network: lost, late and duplicated messages, partitions, and broken connections. A rule names its targets and, in
-// `from`, the nodes at the other end. `oneWay` limits it to one direction.
+// Faults of the network: lost, late and duplicated messages, partitions, and broken connections. A rule names its
+// targets and, in `from`, the nodes at the other end. `oneWay` limits it to one direction.
 import { isMessage } from '../model/pending.ts';
 import { FOREVER, later, latest as latestOf } from '../model/time.ts';
 import type { Cut, FaultRule, NodeId, Pending, World } from '../types/index.ts';
@@ -125,8 +125,8 @@ export const heal: FaultMaker = {
 };
 
 /**
- * Breaks the connections of a client. Messages in flight are lost. The servers notice at once, the client a little later.
- * What it sends before that is lost too (step.ts).
+ * Breaks the connections of a client. Messages in flight are lost. The servers notice at once, the client a little
+ * later. What it sends before that is lost too (step.ts).
  */
 export const disconnect: FaultMaker = {
   offers: (rule, system, world, [now]) =>

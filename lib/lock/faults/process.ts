@@ -49,8 +49,8 @@ export const pause: FaultMaker = {
 };
 
 /**
- * Removes the node's timers and program lines, and the messages that are in flight to it. Messages that the node has sent
- * still arrive, so a late write does not need a living writer.
+ * Removes the node's timers and program lines, and the messages that are in flight to it. Messages that the node has
+ * sent still arrive, so a late write does not need a living writer.
  */
 export const crash: FaultMaker = {
   // Offer it only for now: a crash before the next move includes all effects of a later one.

@@ -1,5 +1,6 @@
-// Faults that take a lock from its holder at the server: a full cache evicts the key, or an operator breaks a lock that looks stuck.
-// The backend says which servers can lose a lock in which way (`Backend.removals`), and the server does the rest.
+// Faults that take a lock from its holder at the server: a full cache evicts the key, or an operator breaks a lock that
+// looks stuck. The backend says which servers can lose a lock in which way (`Backend.removals`), and the server does
+// the rest.
 import { localClock } from '../model/time.ts';
 import type { Input, NodeId, Removal, World } from '../types/index.ts';
 import { type FaultMaker, isPaused, nodeOf, type Struckable, wrongMaker } from './fault.ts';

@@ -1,8 +1,8 @@
-// The protected resource: a single number. Fencing can only be enforced here. The resource checks the token and applies the
-// write in one step, as a database does with `UPDATE … WHERE token <= ?`. Source: Kleppmann, "How to do distributed
+// The protected resource: a single number. Fencing can only be enforced here. The resource checks the token and applies
+// the write in one step, as a database does with `UPDATE … WHERE token <= ?`. Source: Kleppmann, "How to do distributed
 // locking" (2016). With 'reads-and-writes', a read also installs its token, so it shuts out older holders (Junqueira's
-// "mark first", BookKeeper's fencing, HDFS's newEpoch). 'compare' checks no token, but that the value is still the one that
-// the writer read.
+// "mark first", BookKeeper's fencing, HDFS's newEpoch). 'compare' checks no token, but that the value is still the one
+// that the writer read.
 import type { Actor, Command, Fence, FencePolicy, Instant, NodeId } from '../types/index.ts';
 import { deadline, isOver } from './time.ts';
 

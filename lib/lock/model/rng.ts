@@ -1,5 +1,6 @@
-// Repeatable random numbers: mulberry32 by Tommy Ettinger (public domain), which gives the same numbers in every JavaScript
-// engine. Not for secrets, and not for actors: where something can go either way, the engine offers a move for each.
+// Repeatable random numbers: mulberry32 by Tommy Ettinger (public domain), which gives the same numbers in every
+// JavaScript engine. Not for secrets, and not for actors: where something can go either way, the engine offers a move
+// for each.
 type Rng = number;
 
 export function rngFrom(seed: number): Rng {

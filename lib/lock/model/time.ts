@@ -1,6 +1,6 @@
-// Arithmetic with instants. An actor must not keep a point in time as a bare number. The search compares worlds by how far
-// each instant is from now, so it would confuse worlds with different leases left (search/sameness.ts). All times are whole
-// milliseconds.
+// Arithmetic with instants. An actor must not keep a point in time as a bare number. The search compares worlds by how
+// far each instant is from now, so it would confuse worlds with different leases left (search/sameness.ts). All times
+// are whole milliseconds.
 import type { Deadline, Drift, Instant, Json, LocalClock, Ms, NodeState } from '../types/index.ts';
 
 /** Large but finite, because a world must be valid JSON, which has no infinity. */
@@ -29,8 +29,8 @@ export function instantOf(deadline: Deadline): Instant {
 }
 
 /**
- * A deadline is over at the very instant that it names. Servers and clients both use this function, so there is no millisecond in
- * which the server has given the lock away and the old holder still believes in it.
+ * A deadline is over at the very instant that it names. Servers and clients both use this function, so there is no
+ * millisecond in which the server has given the lock away and the old holder still believes in it.
  */
 export function isOver(deadline: Deadline, now: Instant): boolean {
   return deadline.$until <= now.$at;

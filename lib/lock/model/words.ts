@@ -62,8 +62,8 @@ export function verdictWords(verdict: Verdict, kind: 'always' | 'sometimes'): st
 }
 
 /**
- * The name of a message as people see it. Redis has no fencing tokens, so the text says that the number comes from a counter. The
- * name itself must not change, because links and saved scripts contain it.
+ * The name of a message as people see it. Redis has no fencing tokens, so the text says that the number comes from a
+ * counter. The name itself must not change, because links and saved scripts contain it.
  */
 export function nameInWords(name: string): string {
   return name.replace(/\bOK token (\d+)/g, 'OK, INCR → $1').replace('patience is over', 'time to give up');

@@ -1,6 +1,7 @@
-// External consistency, which Spanner needs TrueTime for: if a transaction begins after another one was answered, it gets a later
-// timestamp, even in another group. Overlapping transactions may have timestamps in any order. It always holds for locks without
-// timestamps. The state keeps timestamps as instants, not deadlines, since a clock may be wrong.
+// External consistency, which Spanner needs TrueTime for: if a transaction begins after another one was answered, it
+// gets a later timestamp, even in another group. Overlapping transactions may have timestamps in any order. It always
+// holds for locks without timestamps. The state keeps timestamps as instants, not deadlines, since a clock may be
+// wrong.
 import type { Instant, NodeId, Property } from '../types/index.ts';
 
 type Stamp = { readonly who: NodeId; readonly at: Instant };

@@ -1,6 +1,6 @@
-// The registry of properties, which are claims about a lock. Each property folds the events of a run into a small state.
-// That state is part of the world, so that a search can check claims about the past ("after B had written …"). No property
-// reads the state of a node.
+// The registry of properties, which are claims about a lock. Each property folds the events of a run into a small
+// state. That state is part of the world, so that a search can check claims about the past ("after B had written …").
+// No property reads the state of a node.
 import type { BackendOptions, Property, PropertyId, Scenario } from '../types/index.ts';
 import { externalConsistency } from './external-consistency.ts';
 import { withLatecomer } from './latecomer.ts';

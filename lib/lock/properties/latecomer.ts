@@ -1,5 +1,6 @@
-// Adds a client to `nobody-stuck` that is not in the run: the next one to come. It waits for as long as a server keeps the lock for a
-// client that no longer wants it. Without it, clients that all give up in time would hide a lock that is blocked forever.
+// Adds a client to `nobody-stuck` that is not in the run: the next one to come. It waits for as long as a server keeps
+// the lock for a client that no longer wants it. Without it, clients that all give up in time would hide a lock that is
+// blocked forever.
 import { keepsSession } from '../model/options.ts';
 import { FOREVER } from '../model/time.ts';
 import type { BackendOptions, LockEvent, NodeId, Property } from '../types/index.ts';

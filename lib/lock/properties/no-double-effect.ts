@@ -1,5 +1,5 @@
-// For anything that may happen only once, such as one purchase or one run of a job. All clients and all their retries ask for the
-// same thing, and each accepted write is one “yes”.
+// For anything that may happen only once, such as one purchase or one run of a job. All clients and all their retries
+// ask for the same thing, and each accepted write is one “yes”.
 import type { NodeId, Property } from '../types/index.ts';
 
 type Confirmed = { readonly count: number; readonly first: NodeId | null; readonly second: NodeId | null };

@@ -1,4 +1,5 @@
-// An older holder's write must not arrive after a newer holder's (the example in Kleppmann's article). It needs tokens to tell.
+// An older holder's write must not arrive after a newer holder's (the example in Kleppmann's article). It needs tokens
+// to tell.
 import type { Fence, NodeId, Property } from '../types/index.ts';
 
 type Writes = {

@@ -1,4 +1,5 @@
-// When the time runs, what excuses a wait, and what breaks the property. Then on real locks, where a crash costs a lease.
+// When the time runs, what excuses a wait, and what breaks the property. Then on real locks, where a crash costs a
+// lease.
 import { describe, expect, test, vi } from 'vitest';
 import { addOne, pausing, programOf, quiet, saidOf } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';
@@ -182,7 +183,8 @@ describe('one Redis', () => {
   };
 
   test('frees a dead holder’s lock after its lease, a retry and a round trip, and not before (F1)', () => {
-    // The dead client's SET takes 2 to arrive and holds for 16. B has asked just before, so it is refused after 2 and asks again after 4.
+    // The dead client's SET takes 2 to arrive and holds for 16. B has asked just before, so it is refused after 2 and
+    // asks again after 4.
     const longest = 2 + 16 - 1 + 2 + 4 + 2 + 2;
     expect(check({ ...crashing, within: longest }, 'nobody-stuck').kind).toBe('holds');
     expect(check({ ...crashing, within: longest - 1 }, 'nobody-stuck')).toMatchObject({ kind: 'violated', faults: 1 });

@@ -1,9 +1,9 @@
-// After the last fault, a client that wants the lock gets it within `within` ms. This is a liveness property that a search
-// can check: "eventually" has no finite counterexample, but "within 60 ms" has.
-// The time counts from the latest of these: the oldest waiting client asked; a client got the lock; a holder left it; the
-// last fault ended. Pauses, delays and partitions last for a while, and the time does not run meanwhile. A crash counts as
-// over at once, so the lease of a dead holder, or a service that stays down, can break the property. Renewals do not
-// restart the time, so a holder that never stops breaks it too (F11a).
+// After the last fault, a client that wants the lock gets it within `within` ms. This is a liveness property that a
+// search can check: "eventually" has no finite counterexample, but "within 60 ms" has.
+// The time counts from the latest of these: the oldest waiting client asked; a client got the lock; a holder left it;
+// the last fault ended. Pauses, delays and partitions last for a while, and the time does not run meanwhile. A crash
+// counts as over at once, so the lease of a dead holder, or a service that stays down, can break the property. Renewals
+// do not restart the time, so a holder that never stops breaks it too (F11a).
 // A run that ends while a client still waits also breaks it.
 import { isFault } from '../faults/fault.ts';
 import { deadline, FOREVER, instantOf, isOver, later } from '../model/time.ts';

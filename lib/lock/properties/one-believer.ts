@@ -1,6 +1,6 @@
-// A client believes in its lock from the answer until it starts to release it, notices that the lease is over, or crashes.
-// A paused client still believes, since it cannot check its clock. No lock that expires can guarantee this property; the
-// course shows how it breaks.
+// A client believes in its lock from the answer until it starts to release it, notices that the lease is over, or
+// crashes. A paused client still believes, since it cannot check its clock. No lock that expires can guarantee this
+// property; the course shows how it breaks.
 import { deadline, isOver } from '../model/time.ts';
 import { listed } from '../model/words.ts';
 import type { Deadline, NodeId, Property, Removal } from '../types/index.ts';

@@ -1,8 +1,8 @@
-// According to the lock service, each key has at most one holder at a time. This is about the records of the servers, not
-// about what clients believe.
-// A client has a record on a server from 'granted' to 'freed'. It is the holder once enough servers have its record (`of`,
-// for Redlock a majority). A crashed server has no records, so after a failover only those of the new primary count. So a
-// failover that forgets a lock breaks one-believer, but not this property.
+// According to the lock service, each key has at most one holder at a time. This is about the records of the servers,
+// not about what clients believe.
+// A client has a record on a server from 'granted' to 'freed'. It is the holder once enough servers have its record
+// (`of`, for Redlock a majority). A crashed server has no records, so after a failover only those of the new primary
+// count. So a failover that forgets a lock breaks one-believer, but not this property.
 // With Redlock it always holds, since two majorities share a server. Redlock's failures show in one-believer.
 import type { Fence, NodeId, Property } from '../types/index.ts';
 

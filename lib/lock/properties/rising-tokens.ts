@@ -1,7 +1,7 @@
-// Fencing works only if each later holder has a higher token (see F14). This property looks at what the servers grant, even
-// if the answer is lost. A renewal has the same token as its grant, so the same client may get it again. If another client
-// gets the same token, the resource would let both write. Tokens of different keys are not compared, and 0 means "no
-// token".
+// Fencing works only if each later holder has a higher token (see F14). This property looks at what the servers grant,
+// even if the answer is lost. A renewal has the same token as its grant, so the same client may get it again. If
+// another client gets the same token, the resource would let both write. Tokens of different keys are not compared, and
+// 0 means "no token".
 import type { Fence, NodeId, Property } from '../types/index.ts';
 
 type Grant = { readonly who: NodeId; readonly fence: Fence };

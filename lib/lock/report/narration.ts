@@ -1,5 +1,5 @@
-// Describes a run in words, with one row for each step: as text instead of the picture, for screen readers, and under the
-// timeline. It uses only moves and events, never the state of a node.
+// Describes a run in words, with one row for each step: as text instead of the picture, for screen readers, and under
+// the timeline. It uses only moves and events, never the state of a node.
 import { answerOf } from '../client/program-state.ts';
 import { takesTwoLocks } from '../client/two-locks.ts';
 import { optionsOf } from '../model/options.ts';
@@ -47,7 +47,7 @@ export function rowsOf(trace: Trace, system: System): readonly Row[] {
   ];
 }
 
-/** Says where the tokens come from if the lock has none of its own, so that readers do not think that Redis has fencing tokens. */
+/** Says where the tokens come from if the lock has none, so that readers do not think that Redis has them. */
 export function tokenNote(rows: readonly Row[], { scenario, backend }: System): string | null {
   const counter = backend.ownCounter?.(optionsOf(scenario, backend)) ?? null;
   if (counter === null || rows.every(({ token }) => token === null)) return null;

@@ -1,5 +1,5 @@
-// Creates the actors of a scenario. This file does not check the scenario (system.ts does). Tests check the scenarios of
-// the course, so a browser does not have to load the checks for them.
+// Creates the actors of a scenario. This file does not check the scenario (system.ts does). Tests check the scenarios
+// of the course, so a browser does not have to load the checks for them.
 import { programActor } from '../client/program.ts';
 import { takesTwoLocks, twoLocks } from '../client/two-locks.ts';
 import { optionsOf } from '../model/options.ts';

@@ -1,4 +1,5 @@
-// Runs a system: a scheduler picks moves until it picks none. The trace keeps every world, so the interface can step back.
+// Runs a system: a scheduler picks moves until it picks none. The trace keeps every world, so the interface can step
+// back.
 import type { Scheduler, Step, System, Trace, Violation, World } from '../types/index.ts';
 import { start } from './assemble.ts';
 import { choose, scriptLine } from './schedulers.ts';

@@ -17,7 +17,9 @@ export function natural(): Scheduler {
   };
 }
 
-/** A repeatable random run: any move at any instant of its window. `faultOdds` is the probability of a fault (0 to 1). */
+/**
+ * A repeatable random run: any move at any instant of its window. `faultOdds` is the probability of a fault (0 to 1).
+ */
 export function seeded(seed: number, faultOdds: number): Scheduler {
   let rng = rngFrom(seed);
   const next = (below: number): number => {
@@ -40,8 +42,8 @@ export function seeded(seed: number, faultOdds: number): Scheduler {
 }
 
 /**
- * Follows a list of labels. A label may end in ` @ 37`, the millisecond of the move; without it, the move happens as early as
- * possible. It stops at the first label that is not possible; replay() in run.ts says which one and why.
+ * Follows a list of labels. A label may end in ` @ 37`, the millisecond of the move; without it, the move happens as
+ * early as possible. It stops at the first label that is not possible; replay() in run.ts says which one and why.
  */
 export function scripted(labels: readonly string[]): Scheduler {
   let index = 0;

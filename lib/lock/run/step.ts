@@ -1,6 +1,6 @@
-// The rules of the engine: which moves are possible in a world (`moves`), and the world after one of them (`apply`).
-// If you change a rule here, also change effects.ts, locals.ts and pauses.ts in search/: they restate some of the rules.
-// A move has a window of instants. Something that must happen by its latest instant holds back everything that can only
+// The rules of the engine: which moves are possible in a world (`moves`), and the world after one of them (`apply`). If
+// you change a rule here, also change effects.ts, locals.ts and pauses.ts in search/: they restate some of the rules. A
+// move has a window of instants. Something that must happen by its latest instant holds back everything that can only
 // happen later. So leases and delays are searched exactly, and no clock runs anywhere.
 import { isPaused, postpone } from '../faults/fault.ts';
 import { faultMakers, offers } from '../faults/index.ts';
@@ -175,7 +175,7 @@ function isBroken({ pending }: Draft, id: NodeId, to: NodeId): boolean {
   return pending.some((one) => isEnd(one, id, to));
 }
 
-/** After a restart there is a new connection. Its messages arrive after the receiver notices that the old one has closed. */
+/** After a restart, the new connection's messages arrive once the receiver notices that the old one has closed. */
 function behindEnd({ pending, now }: Draft, from: NodeId, to: NodeId, [soon, late]: Window): Window {
   const end = pending.find((one) => isEnd(one, to, from));
   if (!end) return [soon, late];

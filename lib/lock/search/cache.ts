@@ -1,6 +1,6 @@
-// Caches a function from two integers to one. The search reads such caches at every move, so the keys and the result lie
-// side by side in one typed array. The function is a field of the cache, so that V8 does not inline it into every caller:
-// a short search spends about as long on compiling as on running.
+// Caches a function from two integers to one. The search reads such caches at every move, so the keys and the result
+// lie side by side in one typed array. The function is a field of the cache, so that V8 does not inline it into every
+// caller: a short search spends about as long on compiling as on running.
 import { MISSING, SLOT } from './layout.ts';
 
 /** `Context` is what the function needs besides its keys. It must not change the result. */
@@ -20,8 +20,8 @@ export function newCache<Context>(compute: Cache<Context>['compute']): Cache<Con
 }
 
 /**
- * The result for `a` and `b`. It is computed the first time. Keep this in one function: V8 would inline a smaller one into
- * dozens of callers, and compile it again for each.
+ * The result for `a` and `b`. It is computed the first time. Keep this in one function: V8 would inline a smaller one
+ * into dozens of callers, and compile it again for each.
  */
 export function recall<Context>(cache: Cache<Context>, context: Context, a: number, b: number): number {
   const hash = hashOf(a, b);

@@ -1,11 +1,11 @@
-// Caches what happens when a pending thing is taken. step.ts computes each case once. The key of the cache restates what
-// the result depends on, so it must change if the rules in step.ts do:
+// Caches what happens when a pending thing is taken. step.ts computes each case once. The key of the cache restates
+// what the result depends on, so it must change if the rules in step.ts do:
 // - the state of the actor and the pending thing;
 // - the actor's timers, since it may stop them;
 // - cuts and nodes that are down, since messages to them are lost;
 // - connections that are about to close, since they delay messages that are sent afterwards.
-// The last two are the `surroundings`. If a receiver is paused, its messages wait; locals.ts does that. Other pending things
-// have no influence; successors.ts checks that now and then.
+// The last two are the `surroundings`. If a receiver is paused, its messages wait; locals.ts does that. Other pending
+// things have no influence; successors.ts checks that now and then.
 import { ZERO } from '../model/time.ts';
 import { apply } from '../run/step.ts';
 import type { Move, NodeId, NodeState, Pending, System, World } from '../types/index.ts';
@@ -31,7 +31,9 @@ import { packPending, unpackPending } from './pack.ts';
 import { type PartId, partAt, shapeOf, valueAs } from './parts.ts';
 import { copy, type Row, withRoom } from './rows.ts';
 
-/** What an actor does with a pending thing. Many local states share it, since it does not depend on most of their times. */
+/**
+ * What an actor does with a pending thing. Many local states share it, since it does not depend on most of their times.
+ */
 type Reaction = {
   readonly state: PartId;
   /** The timers that the actor has stopped. */
@@ -55,7 +57,9 @@ export type Effects = {
   /** From the state of an actor and a key to an index in `reactions`, plus 1. */
   readonly reactionAt: Cache<Taking>;
   readonly reactions: Reaction[];
-  /** From an item (locals.ts) and its surroundings to a place in `table`. For UNDISTURBED, the item has the place too. */
+  /**
+   * From an item (locals.ts) and its surroundings to a place in `table`. For UNDISTURBED, the item has the place too.
+   */
   readonly effectAt: Cache<Effects>;
   /** The effects. An effect is a reaction in one local state (layout.ts). */
   table: Int32Array;

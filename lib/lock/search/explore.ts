@@ -1,12 +1,12 @@
 // Searches all runs within the bounds: first those without a fault, then those with one, then two. So the first
-// counterexample has the fewest faults and, among those, the fewest moves, and a verdict can say "safe with any one fault,
-// broken by two".
-// The search is a synchronous generator that yields every 1000 states, so that a worker can report progress. To stop it,
-// leave the loop or send 'stop'. The verdict says what was not searched: see `timing` and 'unknown'.
-// With `bounds.early`, a large search may report a counterexample in its progress before it has the shortest (search/probe.ts).
-// The folder search/ has the compact form of the states and the moves between them.
-// Left out: partial-order reduction, which skips different orders of independent moves. In a test with two pauses it saved
-// 10 of 140,359 states, and some counterexamples became one move longer.
+// counterexample has the fewest faults and, among those, the fewest moves, and a verdict can say "safe with any one
+// fault, broken by two".
+// The search is a synchronous generator that yields every 1000 states, so that a worker can report progress. To stop
+// it, leave the loop or send 'stop'. The verdict says what was not searched: see `timing` and 'unknown'. With
+// `bounds.early`, a large search may report a counterexample in its progress before it has the shortest
+// (search/probe.ts). The folder search/ has the compact form of the states and the moves between them.
+// Left out: partial-order reduction, which skips different orders of independent moves. In a test with two pauses it
+// saved 10 of 140,359 states, and some counterexamples became one move longer.
 import { start } from '../run/assemble.ts';
 import type { Bounds, Progress, Property, PropertyId, System, Timing, Verdict, World } from '../types/index.ts';
 import { judgeOf } from './judge.ts';
@@ -21,7 +21,7 @@ import { mirrorsOf, toLeastImage } from './symmetry.ts';
 import { type Witness, witness } from './witness.ts';
 
 const REPORT_EVERY = 1000;
-/** The limit for the states and their local states. The whole process then stays below 512 MB, which a browser tab can bear. */
+/** The limit for the states and their local states. The process then stays below 512 MB, which a tab can bear. */
 const MAX_BYTES = 192 * 2 ** 20;
 
 /** `early` is the verdict, if it is known before the shortest run is. */
@@ -37,8 +37,8 @@ export function explore(system: System, property: PropertyId, bounds: Bounds): S
 }
 
 /**
- * Visits every state without checking a property. The verdict is 'holds' if the search met no bound. Mirror images count, so that
- * the number of states depends only on the scenario.
+ * Visits every state without checking a property. The verdict is 'holds' if the search met no bound. Mirror images
+ * count, so that the number of states depends only on the scenario.
  */
 export function exploreAll(system: System, bounds: Bounds): Search {
   return search(system, null, bounds, false);

@@ -1,6 +1,6 @@
-// A hash of a world or a run in 14 characters. Equal worlds (search/sameness.ts) have equal hashes, in Node, in a page and
-// in a worker. It has 64 bits: the chance that any two of a million different worlds have the same hash is about one in 37
-// million. That is good enough for a check in an address. The search compares whole states instead.
+// A hash of a world or a run in 14 characters. Equal worlds (search/sameness.ts) have equal hashes, in Node, in a page
+// and in a worker. It has 64 bits: the chance that any two of a million different worlds have the same hash is about
+// one in 37 million. That is good enough for a check in an address. The search compares whole states instead.
 import type { NodeState, Pending, Trace, World } from '../types/index.ts';
 import {
   type Apart,
@@ -71,7 +71,7 @@ function mixPart(lanes: Lanes, { shape, times }: Apart): Lanes {
   return times.reduce(mix, mixText(lanes, shape.text));
 }
 
-// ---- two lanes of MurmurHash3's mixing step (Austin Appleby, public domain), with different constants ------------------
+// ---- two lanes of MurmurHash3's mixing step (Austin Appleby, public domain), with different constants ---------------
 
 function mixText(lanes: Lanes, text: string): Lanes {
   let [a, b] = lanes;

@@ -1,6 +1,6 @@
-// Checks whether a property holds in a state. The answer is cached by what most properties depend on: their own state, the
-// rest of the world (budgets and cuts), and whether the run has ended. If a property also reads nodes or pending things,
-// the cache is not used.
+// Checks whether a property holds in a state. The answer is cached by what most properties depend on: their own state,
+// the rest of the world (budgets and cuts), and whether the run has ended. If a property also reads nodes or pending
+// things, the cache is not used.
 import type { Property, World } from '../types/index.ts';
 import { newCache, recall } from './cache.ts';
 import { OBSERVED, REST } from './layout.ts';

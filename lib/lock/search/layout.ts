@@ -1,5 +1,5 @@
-// Where the numbers lie in the typed arrays that the search reads at every move. This file imports nothing, since only then
-// does every bundler replace these names with their values, which makes the search about a tenth faster.
+// Where the numbers lie in the typed arrays that the search reads at every move. This file imports nothing, since only
+// then does every bundler replace these names with their values, which makes the search about a tenth faster.
 
 /** FOREVER as a time in a cell. */
 export const NEVER = 0x7fffffff;
@@ -29,7 +29,7 @@ export const NOTES = 2;
 export const FROM = 0;
 export const DEPTH = 1;
 
-// ---- the facts about a local state (locals.ts), which begin at FACTS * id ---------------------------------------------
+// ---- the facts about a local state (locals.ts), which begin at FACTS * id -------------------------------------------
 
 export const FACTS = 8;
 /** The state of the node. */
@@ -44,7 +44,7 @@ export const DISTURBS = 5;
 export const FIRST = 6;
 export const END = 7;
 
-// ---- an item: a pending thing within one local state (locals.ts) ------------------------------------------------------
+// ---- an item: a pending thing within one local state (locals.ts) ----------------------------------------------------
 
 export const ITEM = 4;
 /** The id of the pending thing, its part, and how soon it can happen. */
@@ -54,11 +54,13 @@ export const EARLIEST = 2;
 /** The place of the effect of taking it UNDISTURBED, or MISSING. */
 export const EFFECT = 3;
 
-// ---- an effect (effects.ts) -------------------------------------------------------------------------------------------
+// ---- an effect (effects.ts) -----------------------------------------------------------------------------------------
 
 /** The local state of the actor afterwards, and the events. */
 export const LOCAL = 0;
 export const EVENTS = 1;
-/** Where the effect ends. From SENDS up to there, it has the slot and the id of each thing that is sent to another node. */
+/**
+ * Where the effect ends. From SENDS up to there, it has the slot and the id of each thing that is sent to another node.
+ */
 export const SENDS_END = 2;
 export const SENDS = 3;

@@ -1,6 +1,7 @@
-// Stores each local state once and gives it a number. A local state is the state of one node together with everything that
-// is pending for that node. A move changes only one or two of them, and a few thousand make up millions of worlds. So each
-// change to a local state is computed once and then looked up: time passes, a message is sent to it, or a pause begins.
+// Stores each local state once and gives it a number. A local state is the state of one node together with everything
+// that is pending for that node. A move changes only one or two of them, and a few thousand make up millions of worlds.
+// So each change to a local state is computed once and then looked up: time passes, a message is sent to it, or a pause
+// begins.
 import type { Ms, NodeId } from '../types/index.ts';
 import { type Cache, newCache, recall } from './cache.ts';
 import {
@@ -180,7 +181,7 @@ export function pausedLocal(locals: Locals, id: LocalId, ms: Ms): LocalId {
   return recall(locals.asleep, locals, id, cellOf(ms));
 }
 
-/** Delays a pending thing until its node, which is in this state, runs again. This restates `postpone` in faults/fault.ts. */
+/** Delays a pending thing until its node, in this state, runs again. Restates `postpone` in faults/fault.ts. */
 export function held(locals: Locals, awaited: Awaited, state: PartId): Awaited {
   const until = locals.parts.pausedFor[state]!;
   if (awaited.earliest >= until) return awaited;
@@ -193,8 +194,8 @@ export function compare(a: Awaited, b: Awaited): number {
 }
 
 /**
- * The id of the first pending thing, by `compare`, that only one of two local states has; negative if `other` has it. Their
- * pending things must differ.
+ * The id of the first pending thing, by `compare`, that only one of two local states has; negative if `other` has it.
+ * Their pending things must differ.
  */
 export function minDifference(locals: Locals, id: LocalId, other: LocalId): number {
   return recall(locals.differences, locals, id, other);

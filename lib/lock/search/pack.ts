@@ -1,7 +1,7 @@
-// Converts a world to a short row of integers and back. Two worlds are the same if and only if their rows are equal.
-// A row has the numbers of two parts (parts.ts), the rest and the state of the property, and then the number of each node's
-// local state (locals.ts). The ids and the order of pending things do not matter. A row has no `now`; an unpacked world
-// starts at 0.
+// Converts a world to a short row of integers and back. Two worlds are the same if and only if their rows are equal. A
+// row has the numbers of two parts (parts.ts), the rest and the state of the property, and then the number of each
+// node's local state (locals.ts). The ids and the order of pending things do not matter. A row has no `now`; an
+// unpacked world starts at 0.
 import { ZERO } from '../model/time.ts';
 import type { Ms, NodeId, NodeState, Pending, World } from '../types/index.ts';
 import { END, FACTS, FIRST, NODES, OBSERVED, REST } from './layout.ts';

@@ -1,9 +1,9 @@
-// Stores each part of a world once and gives it a number. The parts are: the state of a node, a pending thing without its
-// times, the state of the properties, the rest (budgets and cuts), and the events of a move. A world has about a dozen
-// parts, and millions of worlds share a few thousand. Two parts have the same number if and only if they are the same
-// (sameness.ts).
-// A part is stored as a shape and its times, relative to `now`. So the search lets time pass by subtraction. It needs the
-// part as a value only when it calls an actor.
+// Stores each part of a world once and gives it a number. The parts are: the state of a node, a pending thing without
+// its times, the state of the properties, the rest (budgets and cuts), and the events of a move. A world has about a
+// dozen parts, and millions of worlds share a few thousand. Two parts have the same number if and only if they are the
+// same (sameness.ts).
+// A part is stored as a shape and its times, relative to `now`. So the search lets time pass by subtraction. It needs
+// the part as a value only when it calls an actor.
 import type { Ms, NodeId } from '../types/index.ts';
 import { type Cache, newCache, recall } from './cache.ts';
 import { NONE } from './layout.ts';

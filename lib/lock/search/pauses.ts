@@ -1,7 +1,7 @@
-// Applies pauses directly to rows. Most searches have pauses, and one can begin at each instant of each state, so it would
-// take too long to call step.ts each time. This file asks step.ts only once, for each shape of a node and each budget,
-// which pauses are possible and which events they cause. `pausedLocal` restates one rule of the engine: everything that is
-// pending for a paused node waits until the pause ends.
+// Applies pauses directly to rows. Most searches have pauses, and one can begin at each instant of each state, so it
+// would take too long to call step.ts each time. This file asks step.ts only once, for each shape of a node and each
+// budget, which pauses are possible and which events they cause. `pausedLocal` restates one rule of the engine:
+// everything that is pending for a paused node waits until the pause ends.
 import { ZERO } from '../model/time.ts';
 import { apply, moves } from '../run/step.ts';
 import type { Move, Ms, System } from '../types/index.ts';

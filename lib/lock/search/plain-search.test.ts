@@ -106,7 +106,7 @@ describe('the fast search finds the same as the plain one', () => {
   });
 });
 
-// ---- made-up scenarios ------------------------------------------------------------------------------------------------
+// ---- made-up scenarios ----------------------------------------------------------------------------------------------
 
 const windows = fc.tuple(fc.nat(2), fc.nat(2)).map(([soon, wide]) => [soon, soon + wide] as const);
 

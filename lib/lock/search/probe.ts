@@ -1,5 +1,6 @@
-// Looks for a counterexample at the start of a large round, by following a few single runs to their end. The rounds before are
-// complete, so such a run has the fewest faults. It may not have the fewest moves; the round goes on to find those.
+// Looks for a counterexample at the start of a large round, by following a few single runs to their end. The rounds
+// before are complete, so such a run has the fewest faults. It may not have the fewest moves; the round goes on to find
+// those.
 import type { Round } from './round.ts';
 import { copy, newRow, type Row } from './rows.ts';
 import { readState, type StateId } from './states.ts';

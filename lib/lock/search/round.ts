@@ -1,6 +1,6 @@
-// One round of a search: it visits the states with one number of faults, those with fewer moves first. The round starts with
-// the states that a fault has led to in the round before, its entries. They have different depths, so each depth consists of
-// some entries and of the states that a move has led to from the depth before.
+// One round of a search: it visits the states with one number of faults, those with fewer moves first. The round starts
+// with the states that a fault has led to in the round before, its entries. They have different depths, so each depth
+// consists of some entries and of the states that a move has led to from the depth before.
 import type { Bounds, Progress } from '../types/index.ts';
 import { copy, type Row } from './rows.ts';
 import { add, append, depthOf, newStates, preload, readState, type StateId, type States, setWay } from './states.ts';
@@ -113,8 +113,8 @@ function descend(round: Round): boolean {
 }
 
 /**
- * Visits at most `most` states and returns how many. In the batch, the tag of a successor is the place of its state among
- * these, from 1.
+ * Visits at most `most` states and returns how many. In the batch, the tag of a successor is the place of its state
+ * among these, from 1.
  */
 function expand(round: Round, most: number): number {
   const { steps, seen, level, done } = round;

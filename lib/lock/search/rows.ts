@@ -1,6 +1,6 @@
-// A set of short rows of integers, of any length, for the parts of worlds and for local states. The rows are in chunks of
-// memory that never move, with an open-addressing hash table. Rows are compared by all their cells, so a hash collision
-// costs time but loses nothing.
+// A set of short rows of integers, of any length, for the parts of worlds and for local states. The rows are in chunks
+// of memory that never move, with an open-addressing hash table. Rows are compared by all their cells, so a hash
+// collision costs time but loses nothing.
 
 /** A reusable buffer for one row. */
 export type Row = { cells: Int32Array; length: number };

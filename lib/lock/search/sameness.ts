@@ -1,9 +1,9 @@
-// Decides when two worlds are the same. They may differ in the ids and the order of pending things, in `now`, and in how
-// long ago a deadline passed. Everything else counts. No field is picked by hand, since a missing one could cause a wrong
-// "holds". Each part of a world is split into its shape and its times. The shape is its JSON with a hole for each instant;
-// the times say how far each instant is from now. When time passes, only the times change (`pass`). Two parts are the same
-// if their shapes and times are equal. If an actor keeps an instant as a bare number, it stays in the shape, and equal
-// worlds look different. fingerprint.test.ts finds that.
+// Decides when two worlds are the same. They may differ in the ids and the order of pending things, in `now`, and in
+// how long ago a deadline passed. Everything else counts. No field is picked by hand, since a missing one could cause a
+// wrong "holds". Each part of a world is split into its shape and its times. The shape is its JSON with a hole for each
+// instant; the times say how far each instant is from now. When time passes, only the times change (`pass`). Two parts
+// are the same if their shapes and times are equal. If an actor keeps an instant as a bare number, it stays in the
+// shape, and equal worlds look different. fingerprint.test.ts finds that.
 import { FOREVER } from '../model/time.ts';
 import type { Cut, Json, LockEvent, Ms, NodeState, Pending, World } from '../types/index.ts';
 import { NEVER } from './layout.ts';
@@ -32,7 +32,8 @@ export type Shape = {
 export type Apart = { readonly shape: Shape; readonly times: number[] };
 
 /**
- * 'plain': the time counts down, also below 0. 'resumes', for the end of a pause, and 'shared', for a deadline: it stops at
+ * 'plain': the time counts down, also below 0. 'resumes', for the end of a pause, and 'shared', for a deadline: it
+ * stops at
  * 0. 'own': a deadline that only its node reads, so it is 0 if it ends before the node's pause does.
  */
 type Rule = 'plain' | 'resumes' | 'own' | 'shared';

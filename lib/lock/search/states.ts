@@ -1,7 +1,7 @@
-// The set of states that a search has seen, numbered from 1. All are rows of the same length, in chunks of memory that never
-// move, with an open-addressing hash table. Rows are compared by all their cells, so a collision costs time but loses no state.
-// The table is too large for the processor's cache, and one lookup at a time would mostly wait for memory. So states are
-// added in batches, and `preload` requests all the slots of a batch at once.
+// The set of states that a search has seen, numbered from 1. All are rows of the same length, in chunks of memory that
+// never move, with an open-addressing hash table. Rows are compared by all their cells, so a collision costs time but
+// loses no state. The table is too large for the processor's cache, and one lookup at a time would mostly wait for
+// memory. So states are added in batches, and `preload` requests all the slots of a batch at once.
 import { CHUNK_BITS, DEPTH, FROM, IN_CHUNK, NOTES } from './layout.ts';
 import { hashOf, type Row, stretch } from './rows.ts';
 

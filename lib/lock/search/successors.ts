@@ -1,6 +1,6 @@
-// Finds all states that follow from a state by one move, at each instant that the search tries. Taking a pending thing and
-// pausing a node work directly on rows. For all other faults, the row is unpacked, moved by step.ts and packed again.
-// plain-search.test.ts compares the results with those of a simple search that uses only step.ts.
+// Finds all states that follow from a state by one move, at each instant that the search tries. Taking a pending thing
+// and pausing a node work directly on rows. For all other faults, the row is unpacked, moved by step.ts and packed
+// again. plain-search.test.ts compares the results with those of a simple search that uses only step.ts.
 import { ZERO } from '../model/time.ts';
 import { apply, moves } from '../run/step.ts';
 import type { Move, System, Timing, World } from '../types/index.ts';
@@ -93,8 +93,8 @@ export function newSuccessors(system: System, timing: Timing, mirrors: readonly 
 }
 
 /**
- * Appends each successor of `here` to the batch, with the tag `tag`, or with `-tag` if a fault has led to it. If the batch is
- * full, it calls `flush`, which empties the batch and can return true to stop.
+ * Appends each successor of `here` to the batch, with the tag `tag`, or with `-tag` if a fault has led to it. If the
+ * batch is full, it calls `flush`, which empties the batch and can return true to stop.
  */
 export function successors(search: Successors, tag: number, flush: () => boolean): void {
   const { locals, effects, here, soon, due, dueSlots, batch } = search;
@@ -166,7 +166,8 @@ function survey(search: Successors): number {
       if (items[item + EARLIEST]! > horizon) continue;
       // Taking either of two equal things leads to the same state.
       if (item > first && items[item + AWAITED] === items[item - ITEM + AWAITED]) continue;
-      // Insertion sort in the order of `compare` (locals.ts). Items with the same part come in order of `latest` already.
+      // Insertion sort in the order of `compare` (locals.ts). Items with the same part come in order of `latest`
+      // already.
       let to = count;
       for (; to > 0; to -= 1) {
         const before = due[to - 1]!;

@@ -1,8 +1,7 @@
-// Symmetry reduction. If two clients run the same program and the same faults can affect them, they can be exchanged. Of
-// all worlds that differ only by such an exchange, the search keeps the one with the smallest row.
-// This is correct because actors, faults and properties use a client's name only to tell it from others.
-// plain-search.test.ts checks that for each backend. Scripts are still real runs, since witness.ts rebuilds them from real
-// worlds.
+// Symmetry reduction. If two clients run the same program and the same faults can affect them, they can be exchanged.
+// Of all worlds that differ only by such an exchange, the search keeps the one with the smallest row. This is correct
+// because actors, faults and properties use a client's name only to tell it from others. plain-search.test.ts checks
+// that for each backend. Scripts are still real runs, since witness.ts rebuilds them from real worlds.
 // With more than four clients there are too many orders, so they are not exchanged.
 import type { NodeId, Scenario, System } from '../types/index.ts';
 import { FACTS, MISSING, NODES, STATE } from './layout.ts';
@@ -43,8 +42,8 @@ export function mirrorsOf({ scenario, backend, servers }: System, nodes: readonl
 }
 
 /**
- * Replaces a row by the smallest of its mirror images. Rows are ordered by the numbers of their parts, and last by their
- * pending things.
+ * Replaces a row by the smallest of its mirror images. Rows are ordered by the numbers of their parts, and last by
+ * their pending things.
  */
 export function toLeastImage(locals: Locals, mirrors: readonly Mirror[], row: Row, spare: [Row, Row]): void {
   const { cells, length } = row;
@@ -122,9 +121,9 @@ function hasLessPending(locals: Locals, { cells, length }: Row, { cells: other }
 }
 
 /**
- * Can the names be replaced safely in the text of a world? They must be a capital letter or a word with a number, which the
- * engine does not use otherwise. And if there is a client 'A', none can be called 'A1', since that is also a lock value of
- * A.
+ * Can the names be replaced safely in the text of a world? They must be a capital letter or a word with a number, which
+ * the engine does not use otherwise. And if there is a client 'A', none can be called 'A1', since that is also a lock
+ * value of A.
  */
 function areClear(clients: readonly NodeId[]): boolean {
   return (

@@ -1,5 +1,6 @@
-// Rebuilds the run that leads to a state that a search has found. The search knows the states on the way; this file finds
-// the moves between them with step.ts. So every script is a real run, and a mistake in the fast search would show here.
+// Rebuilds the run that leads to a state that a search has found. The search knows the states on the way; this file
+// finds the moves between them with step.ts. So every script is a real run, and a mistake in the fast search would show
+// here.
 import { at, FOREVER } from '../model/time.ts';
 import { start } from '../run/assemble.ts';
 import { scriptLine } from '../run/schedulers.ts';
@@ -8,7 +9,7 @@ import type { Instant, Move, System, Timing, World } from '../types/index.ts';
 
 export type Witness = { readonly script: readonly string[]; readonly world: World };
 
-/** `isAt` checks whether a world is the state after this number of moves. Returns null if no run leads through these states. */
+/** `isAt` checks whether a world is the state after this many moves. Null if no run leads through these states. */
 export function witness(
   system: System,
   timing: Timing,
@@ -37,8 +38,8 @@ function stepFrom(system: System, timing: Timing, world: World, isNext: (world: 
 }
 
 /**
- * The instants at which a search tries a move. If nothing ever must happen, there is no last instant, and it tries only the
- * first.
+ * The instants at which a search tries a move. If nothing ever must happen, there is no last instant, and it tries only
+ * the first.
  */
 export function instants({ window: [first, last] }: Move, timing: Timing): Instant[] {
   if (first.$at >= FOREVER) return [];

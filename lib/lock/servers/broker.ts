@@ -1,12 +1,12 @@
-// A broker with one partition, like Kafka's: a log of commands, which one consumer gets one by one. Sources: Kafka's design
-// documentation and KIP-1251.
-// The consumer applies a command and then commits its offset. If it stops in between, the next consumer gets the command
-// again: delivery is at least once.
+// A broker with one partition, like Kafka's: a log of commands, which one consumer gets one by one. Sources: Kafka's
+// design documentation and KIP-1251.
+// The consumer applies a command and then commits its offset. If it stops in between, the next consumer gets the
+// command again: delivery is at least once.
 // A consumer that has not committed for `idleTimeout` counts as dead (max.poll.interval.ms, 5 minutes in Kafka, where
-// missing heartbeats tell it after 45 s). The group then gets a new epoch and another consumer, and the broker tells the
-// old one. Unlike in Kafka, the answer to a command comes when it has been applied, and the client's number is an
-// idempotency key. Kafka's broker only confirms that it has stored the command. It recognises a repeated one only within
-// one session of an idempotent producer, and a restarted producer gets a new id.
+// missing heartbeats tell it after 45 s). The group then gets a new epoch and another consumer, and the broker tells
+// the old one. Unlike in Kafka, the answer to a command comes when it has been applied, and the client's number is an
+// idempotency key. Kafka's broker only confirms that it has stored the command. It recognises a repeated one only
+// within one session of an idempotent producer, and a restarted producer gets a new id.
 // Left out: more partitions, replicas of the log, and offsets that are committed before the command is applied.
 import type { Actor, Json, Ms, NodeId, Command as Order } from '../types/index.ts';
 import { type Table, withRow } from './table.ts';

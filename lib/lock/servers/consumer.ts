@@ -1,8 +1,8 @@
-// The consumer of a queue, and the database that it writes to. As the only writer, it keeps the number in memory and needs
-// no lock. After a rebalance there can be two consumers, because a paused one does not know that it has been replaced. With
-// `fenced`, the database refuses a writer whose epoch is lower than the highest that it has seen. A new consumer shows its
-// epoch when it first reads, which shuts the old one out. The row also has the offset, so the database recognises a
-// repeated command.
+// The consumer of a queue, and the database that it writes to. As the only writer, it keeps the number in memory and
+// needs no lock. After a rebalance there can be two consumers, because a paused one does not know that it has been
+// replaced. With `fenced`, the database refuses a writer whose epoch is lower than the highest that it has seen. A new
+// consumer shows its epoch when it first reads, which shuts the old one out. The row also has the offset, so the
+// database recognises a repeated command.
 // Without `fenced`, both consumers can write, and a command that was applied but not committed is applied again.
 import { accessNote } from '../model/resource.ts';
 import type { Actor, NodeId, Command as Order } from '../types/index.ts';

@@ -1,13 +1,12 @@
-// A small etcd: a key-value store with one revision counter, transactions, leases, and watches. When a lease ends, its keys
-// are deleted. Sources: etcd's API reference (v3) and server/lease/lessor.go.
+// A small etcd: a key-value store with one revision counter, transactions, leases, and watches. When a lease ends, its
+// keys are deleted. Sources: etcd's API reference (v3) and server/lease/lessor.go.
 // One actor stands for the whole cluster. Thanks to Raft, a cluster executes one request at a time and forgets none;
 // Jepsen's tests of keys and transactions confirm that.
-// The leader times the leases. A new leader gives each lease its full length again, plus an election, so a lease may last
-// too long but never too short. (In some versions a stalled old leader revoked live leases: issues 12528 and 15247, fixed
-// by PR 16822.)
-// Left out: reads of old revisions and serializable (stale) reads, which no lock recipe uses; compaction; followers; and
-// restoring a snapshot, after which revisions, and so tokens, can repeat unless they are raised (F14). An election takes no
-// time, since for a client it is just a delay of messages.
+// The leader times the leases. A new leader gives each lease its full length again, plus an election, so a lease may
+// last too long but never too short. (In some versions a stalled old leader revoked live leases: issues 12528 and
+// 15247, fixed by PR 16822.) Left out: reads of old revisions and serializable (stale) reads, which no lock recipe
+// uses; compaction; followers; and restoring a snapshot, after which revisions, and so tokens, can repeat unless they
+// are raised (F14). An election takes no time, since for a client it is just a delay of messages.
 import { accessNote } from '../model/resource.ts';
 import { deadline, isOver, later } from '../model/time.ts';
 import type { Actor, BackendOptions, Command, Deadline, LocalClock, Ms, NodeId } from '../types/index.ts';
@@ -21,7 +20,7 @@ const ELECTION_TIMEOUT: Ms = 1;
 /** One and a half elections, rounded up. Shorter leases are extended to this. */
 const MIN_LEASE_TTL: Ms = 2;
 
-// ---- messages: an answer has the `tag` of its request; null if the client wants no answer -------------------------------
+// ---- messages: an answer has the `tag` of its request; null if the client wants no answer ---------------------------
 
 type Value = string | number;
 export type KeyValue = { readonly key: string; readonly value: Value; readonly create: number; readonly mod: number };
@@ -77,7 +76,7 @@ export type EtcdAnswer = LeaseAnswer | TxnAnswer | WatchEvent;
 const NO_LEASE = 'requested lease not found';
 export const LEASE_EXISTS = 'lease already exists';
 
-// ---- data -------------------------------------------------------------------------------------------------------------
+// ---- data -----------------------------------------------------------------------------------------------------------
 
 type Row = {
   readonly value: Value;
@@ -212,7 +211,7 @@ function drop(keys: Table<Row>, key: string, commands: Command[]): Table<Row> {
   return withoutRow(keys, key);
 }
 
-// ---- transactions -----------------------------------------------------------------------------------------------------
+// ---- transactions ---------------------------------------------------------------------------------------------------
 
 function transact(
   data: EtcdData,
@@ -292,7 +291,7 @@ function nameOf({ succeeded, results, error }: TxnAnswer, compared: boolean): st
   return said.length > 0 ? said.join(', ') : 'none';
 }
 
-// ---- events -----------------------------------------------------------------------------------------------------------
+// ---- events ---------------------------------------------------------------------------------------------------------
 
 /** The first key with a lease in each folder. */
 function firsts({ keys, leases }: EtcdData): Table<First> {

@@ -1,9 +1,9 @@
-// A group of Hazelcast's CP Subsystem with its sessions and locks, for FencedLock (backends/hazelcast.ts).
-// The leader times the sessions by its wall clock. It looks for expired ones once a second, so it may notice an end up to `sweep`
+// A group of Hazelcast's CP Subsystem with its sessions and locks, for FencedLock (backends/hazelcast.ts). The leader
+// times the sessions by its wall clock. It looks for expired ones once a second, so it may notice an end up to `sweep`
 // late. A new leader adds one heartbeat period to each session.
-// `durable` is CP persistence. Without it, a restart of the whole group loses all locks and tokens.
-// A session that its client keeps (the option `session`) may lock again what it holds, and must then unlock it as often.
-// Left out: the Raft log. A real token is the index of the call in that log, so the numbers have gaps.
+// `durable` is CP persistence. Without it, a restart of the whole group loses all locks and tokens. A session that its
+// client keeps (the option `session`) may lock again what it holds, and must then unlock it as often. Left out: the
+// Raft log. A real token is the index of the call in that log, so the numbers have gaps.
 import { keepsSession } from '../model/options.ts';
 import { deadline, instantOf, isOver, later } from '../model/time.ts';
 import type {

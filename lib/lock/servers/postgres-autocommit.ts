@@ -1,7 +1,7 @@
-// The client of the solutions without a lock: each access is one message and one transaction, and the database refuses what
-// is not allowed. A `Plan` says which statements to send and what the answers mean.
-// If no answer comes, the access may have happened. `onTimeout` says whether to repeat it; the plan must make that safe.
-// The client holds nothing between two messages, so each may use any connection of a pool.
+// The client of the solutions without a lock: each access is one message and one transaction, and the database refuses
+// what is not allowed. A `Plan` says which statements to send and what the answers mean.
+// If no answer comes, the access may have happened. `onTimeout` says whether to repeat it; the plan must make that
+// safe. The client holds nothing between two messages, so each may use any connection of a pool.
 import { type Context, conversation, type Next, type Recipe } from '../client/conversation.ts';
 import type { BackendOptions, DataOp, DataResult, Json, LockClient } from '../types/index.ts';
 import { type PostgresReply, query, type Statement } from './postgres-statements.ts';

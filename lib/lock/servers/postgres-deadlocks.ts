@@ -1,5 +1,6 @@
-// PostgreSQL's deadlock detection. Source: postgresql.org, "Explicit Locking" and deadlock_timeout. A statement that has waited for
-// that long looks once for a cycle of sessions that wait for each other. If it is part of one, it fails with error 40P01.
+// PostgreSQL's deadlock detection. Source: postgresql.org, "Explicit Locking" and deadlock_timeout. A statement that
+// has waited for that long looks once for a cycle of sessions that wait for each other. If it is part of one, it fails
+// with error 40P01.
 import { FOREVER } from '../model/time.ts';
 import { type Database, type Draft, sessionIn } from './postgres-sessions.ts';
 

@@ -1,7 +1,8 @@
-// Executes PostgreSQL statements under READ COMMITTED, the default isolation level. Source: postgresql.org, "Transaction
-// Isolation". A statement sees the rows that were committed when it began. An UPDATE that had to wait for a row checks its
-// condition again. An error rolls the transaction back at once, so its locks are free before the client sends ROLLBACK.
-// Left out: in PostgreSQL, transactions that wait for a row compete for its new version; here they keep their order.
+// Executes PostgreSQL statements under READ COMMITTED, the default isolation level. Source: postgresql.org,
+// "Transaction Isolation". A statement sees the rows that were committed when it began. An UPDATE that had to wait for
+// a row checks its condition again. An error rolls the transaction back at once, so its locks are free before the
+// client sends ROLLBACK. Left out: in PostgreSQL, transactions that wait for a row compete for its new version; here
+// they keep their order.
 import type { Fence, Json, NodeId } from '../types/index.ts';
 import { deadlockKey, isDeadlocked, startWaiting } from './postgres-deadlocks.ts';
 import {
@@ -231,7 +232,9 @@ function fits(row: Row, where: Where | null): boolean {
   return where === null || row[where.column] === where.is;
 }
 
-/** If another transaction is inserting the same key, wait until it ends; only then is it certain whether the key exists. */
+/**
+ * If another transaction is inserting the same key, wait until it ends; only then is it certain whether the key exists.
+ */
 function insert(draft: Draft, connection: string, statement: Statement & { readonly run: 'insert' }): Outcome {
   const { key, value, counts } = statement;
   const item = `key ${key}`;

@@ -1,8 +1,8 @@
-// The sessions of a PostgreSQL server: transactions, locks, and the queue for locks. Source: postgresql.org, "Explicit Locking".
-// postgres-execution.ts calls these functions. They change a draft of the database in place while the server handles one input.
-// A transaction keeps its writes until COMMIT, which writes them to disk before the client gets an answer.
-// All rows exist from the start. (In PostgreSQL, FOR UPDATE cannot lock a row that does not exist.)
-// Left out: all lock modes except the exclusive one.
+// The sessions of a PostgreSQL server: transactions, locks, and the queue for locks. Source: postgresql.org, "Explicit
+// Locking". postgres-execution.ts calls these functions. They change a draft of the database in place while the server
+// handles one input. A transaction keeps its writes until COMMIT, which writes them to disk before the client gets an
+// answer. All rows exist from the start. (In PostgreSQL, FOR UPDATE cannot lock a row that does not exist.) Left out:
+// all lock modes except the exclusive one.
 import { at, FOREVER } from '../model/time.ts';
 import type { Command, Fence, Json, Ms, NodeId } from '../types/index.ts';
 import { type LockScope, POSTGRES, type Result, type Row, type Statement } from './postgres-statements.ts';
@@ -177,7 +177,7 @@ export function sessionIn({ database }: Draft, connection: string): Session {
   return session;
 }
 
-/** The server cannot tell the threads of one connection apart. It answers the one that asks, but events name the right one. */
+/** The server cannot tell a connection's threads apart. It answers the one that asks; events name the right one. */
 export function handedTo(client: NodeId, session: Session): Session {
   if (session.client === client) return session;
   const { transaction: open, client: last } = session;

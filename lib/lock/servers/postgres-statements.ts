@@ -1,6 +1,6 @@
-// The messages between PostgreSQL and its clients: a request with one or more statements, and an answer with a result for
-// each. As in PostgreSQL's simple query protocol, the statements of one message form a transaction, unless they open one
-// themselves. The client chooses the name of a `connection`. Left out: logging in, and portals.
+// The messages between PostgreSQL and its clients: a request with one or more statements, and an answer with a result
+// for each. As in PostgreSQL's simple query protocol, the statements of one message form a transaction, unless they
+// open one themselves. The client chooses the name of a `connection`. Left out: logging in, and portals.
 import type { Ask } from '../client/conversation.ts';
 import type { Json, NodeId } from '../types/index.ts';
 
@@ -52,8 +52,8 @@ export type Statement =
 export type LockScope = 'transaction' | 'session';
 
 /**
- * A query with `opens` creates the connection if necessary; without, it fails on an unknown connection. 'close' cancels a running
- * statement and ends the session; with `early`, the client has had no answer over this connection yet.
+ * A query with `opens` creates the connection if necessary; without, it fails on an unknown connection. 'close' cancels
+ * a running statement and ends the session; with `early`, the client has had no answer over this connection yet.
  */
 export type Request = { readonly tag: string | null; readonly connection: string } & (
   | { readonly command: 'query'; readonly opens: boolean; readonly statements: readonly Statement[] }
@@ -61,8 +61,8 @@ export type Request = { readonly tag: string | null; readonly connection: string
 );
 
 /**
- * SQLSTATEs, in this order: unique violation, lock not available, transaction has failed, transaction was idle for too long,
- * session was idle for too long, no such connection, deadlock detected, terminated by an administrator.
+ * SQLSTATEs, in this order: unique violation, lock not available, transaction has failed, transaction was idle for too
+ * long, session was idle for too long, no such connection, deadlock detected, terminated by an administrator.
  */
 export type Code = '23505' | '55P03' | '25P02' | '25P03' | '57P05' | '08003' | '40P01' | '57P01';
 

@@ -1,5 +1,5 @@
-// Sends single messages to the simulated PostgreSQL: what happens to a connection, and laws that hold for any messages. e2e/conformance
-// compares the answers to statements with a real server.
+// Sends single messages to the simulated PostgreSQL: what happens to a connection, and laws that hold for any messages.
+// e2e/conformance compares the answers to statements with a real server.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { at, FOREVER } from '../model/time.ts';

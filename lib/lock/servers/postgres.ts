@@ -1,9 +1,9 @@
 // A PostgreSQL server: connections, disk and timeouts. Statements run in postgres-execution.ts. Source: postgresql.org,
-// documentation. When a connection ends, its transaction is rolled back and its locks are free at once. But a session that
-// waits for a lock does not check its connection (client_connection_check_interval is off by default), so its statement
-// still runs when it gets the lock. `idleTimeout` is idle_in_transaction_session_timeout, and idle_session_timeout for a
-// session with an advisory lock. Both are off by default. A client that is cut off then blocks others until TCP gives up;
-// that takes hours, and here it never happens.
+// documentation. When a connection ends, its transaction is rolled back and its locks are free at once. But a session
+// that waits for a lock does not check its connection (client_connection_check_interval is off by default), so its
+// statement still runs when it gets the lock. `idleTimeout` is idle_in_transaction_session_timeout, and
+// idle_session_timeout for a session with an advisory lock. Both are off by default. A client that is cut off then
+// blocks others until TCP gives up; that takes hours, and here it never happens.
 // A commit is on disk before it is answered, unless `durable` is off.
 // Left out: promoting a replica, which would forget every lock, and limits on connections.
 import { FOREVER } from '../model/time.ts';

@@ -1,6 +1,6 @@
-// What etcd and ZooKeeper have in common. They have no locks: they keep keys in the order in which they were created, and the
-// clients agree that the first key of a folder has the lock of that name. So when the first key changes, the observers get a
-// 'granted' or 'freed' event. The server itself never uses these events.
+// What etcd and ZooKeeper have in common. They have no locks: they keep keys in the order in which they were created,
+// and the clients agree that the first key of a folder has the lock of that name. So when the first key changes, the
+// observers get a 'granted' or 'freed' event. The server itself never uses these events.
 import { later } from '../model/time.ts';
 import type { Actor, Command, Deadline, Fence, Input, Json, LocalClock, NodeId } from '../types/index.ts';
 import type { Table } from './table.ts';

@@ -1,13 +1,16 @@
-// The commands that a lock client sends to a Redis server, and the answers as a client library returns them.
-// `extend` and `delex` are `SET … IFEQ` and `DELEX … IFEQ` of Redis 8.4; before that, they were short scripts. For a
-// fencing token, SET NX and the INCR of a counter run in one script. As two commands, clients could get their tokens in the
+// The commands that a lock client sends to a Redis server, and the answers as a client library returns them. `extend`
+// and `delex` are `SET … IFEQ` and `DELEX … IFEQ` of Redis 8.4; before that, they were short scripts. For a fencing
+// token, SET NX and the INCR of a counter run in one script. As two commands, clients could get their tokens in the
 // wrong order.
 import type { Ask } from '../client/conversation.ts';
 import { FOREVER } from '../model/time.ts';
 import type { Ms, NodeId } from '../types/index.ts';
 
 type RedisCommand =
-  /** SET key value NX PX ttl, without PX for a ttl of FOREVER. With a counter, the answer is the result of INCR, or 0 if SET was refused. */
+  /**
+   * SET key value NX PX ttl, without PX for a ttl of FOREVER. With a counter, the answer is the result of INCR, or 0 if
+   * SET was refused.
+   */
   | {
       readonly command: 'set';
       readonly key: string;
@@ -22,7 +25,9 @@ type RedisCommand =
   | { readonly command: 'del' | 'get' | 'pttl' | 'incr'; readonly key: string }
   | { readonly command: 'mget'; readonly keys: readonly string[] };
 
-/** The answer carries the same `tag`. (A real connection relies on the order instead.) Null: the client wants no answer. */
+/**
+ * The answer carries the same `tag`. (A real connection relies on the order instead.) Null: the client wants no answer.
+ */
 export type Request = RedisCommand & { readonly tag: string | null };
 
 export type Reply = null | string | number | readonly (string | null)[] | { readonly error: string };

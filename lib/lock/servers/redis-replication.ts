@@ -1,11 +1,11 @@
-// Redis servers that replicate: a primary and its replicas. Sources: redis.io, "Redis replication" and "WAIT".
-// The primary answers before it copies, so a crash can lose writes that it has confirmed. `WAIT` blocks a client until enough
-// replicas confirm a copy or a timeout ends. It asks the replicas for a confirmation (`REPLCONF GETACK`), which otherwise
-// comes once a second. Here each copy contains the whole keyspace. That has the same effect as the real stream of commands,
-// which arrives in order. After a broken link, the next copy brings the replica up to date.
+// Redis servers that replicate: a primary and its replicas. Sources: redis.io, "Redis replication" and "WAIT". The
+// primary answers before it copies, so a crash can lose writes that it has confirmed. `WAIT` blocks a client until
+// enough replicas confirm a copy or a timeout ends. It asks the replicas for a confirmation (`REPLCONF GETACK`), which
+// otherwise comes once a second. Here each copy contains the whole keyspace. That has the same effect as the real
+// stream of commands, which arrives in order. After a broken link, the next copy brings the replica up to date.
 // Left out: Sentinel. The fault `failover` takes its decision, and a restarted server asks the others for their role. A
-// replica does not answer clients, since a client that uses Sentinel checks the role first. So there are two primaries only
-// if the old one comes back and cannot reach the new one.
+// replica does not answer clients, since a client that uses Sentinel checks the role first. So there are two primaries
+// only if the old one comes back and cannot reach the new one.
 import { FOREVER } from '../model/time.ts';
 import type { Actor, Command, LocalClock, Ms, NodeId, Reaction, Window } from '../types/index.ts';
 import { answering, EMPTY, execute, inheritedLocks, type Keyspace, removeLocks } from './redis.ts';
@@ -74,7 +74,7 @@ const READONLY: Reply = { error: 'READONLY' };
 export function replicatedRedis({ self, peers, born, durable, replication, slowLink }: Member): Actor<Memory> {
   const newborn: Memory = { role: born, joining: false, keys: EMPTY, offset: 0, blocked: [] };
 
-  /** With several replicas, the link between the first two servers is slow and the others are fast. Any lag on each is too many runs. */
+  /** With several replicas, only the link between the first two servers is slow. Any lag on each is too many runs. */
   const lagTo = (peer: NodeId): Window => {
     if (peers.length === 1) return replication;
     const lag = slowLink.includes(self) && slowLink.includes(peer) ? replication[1] : replication[0];
@@ -87,7 +87,7 @@ export function replicatedRedis({ self, peers, born, durable, replication, slowL
   const copy = (name: string, { keys, offset }: Memory, { whole = false, ack = false, to = peers } = {}) =>
     link(name, { link: 'copy', keys, offset, whole, ack }, to);
 
-  /** The role survives every crash, because Sentinel rewrites the configuration file. The keys survive only if `durable`. */
+  /** The role survives every crash, because Sentinel rewrites the configuration. Keys survive only if `durable`. */
   const save = ({ role, keys, offset }: Memory): Command => {
     const disk: Disk = durable ? { role, keys, offset } : { role, keys: EMPTY, offset: 0 };
     return { do: 'save', disk };
@@ -160,7 +160,8 @@ export function replicatedRedis({ self, peers, born, durable, replication, slowL
   const hear = (node: Memory, from: NodeId, message: Link): Reaction<Memory> => {
     switch (message.link) {
       case 'copy': {
-        // A promoted server ignores copies. A restarted one waits for a whole copy, since it has only what is on its disk.
+        // A promoted server ignores copies. A restarted one waits for a whole copy, since it has only what is on its
+        // disk.
         if (node.joining ? !message.whole : node.role === 'primary') return { state: node, commands: [] };
         if (node.follows !== undefined && node.follows !== from) return { state: node, commands: [] };
         const isPromoted = peers.length > 1 && from !== peers[0] && node.follows === undefined;

@@ -1,5 +1,5 @@
-// Tests parts of the simulated Redis that the comparison with a real server does not cover: the exact end of a lease, what is on disk and
-// when, a restart, and the events for observers.
+// Tests parts of the simulated Redis that the comparison with a real server does not cover: the exact end of a lease,
+// what is on disk and when, a restart, and the events for observers.
 import { describe, expect, test } from 'vitest';
 import type { Actor, Command, Input, Json } from '../types/index.ts';
 import { redisServer, type Settings } from './redis.ts';

@@ -1,11 +1,12 @@
-// A Redis server: one keyspace, one command at a time, keys that expire. Source: redis.io, "Commands". A test compares its
-// answers with those of a real server (e2e/conformance/redis/redis.test.ts).
+// A Redis server: one keyspace, one command at a time, keys that expire. Source: redis.io, "Commands". A test compares
+// its answers with those of a real server (e2e/conformance/redis/redis.test.ts).
 // Keys expire by the server's wall clock, because Redis stores a date, which stays valid on disk and in replicas. The
-// server notices an expired key at the next access and tells no client. After a restart it has all keys (`durable`, which
-// is `appendfsync always`) or none.
-// One difference: in the real server, a key still exists in the very millisecond in which it expires.
-// Eviction takes the lock and leaves the counter, as the `volatile` policies do. A lock without a TTL needs an `allkeys` policy.
-// Left out: `appendfsync everysec`, an evicted counter, values that are not strings, and a fence counter that is not a number.
+// server notices an expired key at the next access and tells no client. After a restart it has all keys (`durable`,
+// which is `appendfsync always`) or none.
+// One difference: in the real server, a key still exists in the very millisecond in which it expires. Eviction takes
+// the lock and leaves the counter, as the `volatile` policies do. A lock without a TTL needs an `allkeys` policy. Left
+// out: `appendfsync everysec`, an evicted counter, values that are not strings, and a fence counter that is not a
+// number.
 import { deadline, FOREVER, instantOf, isOver, later } from '../model/time.ts';
 import type { Actor, Command, Deadline, Fence, LocalClock, NodeId } from '../types/index.ts';
 import type { Reply, Request } from './redis-commands.ts';
@@ -116,7 +117,9 @@ export function removeLocks(register: Register, before: Keyspace, clock: LocalCl
   return { keys, notes };
 }
 
-/** Reports the locks without expiry that a server has from its disk or its primary. They may have no holder any more. */
+/**
+ * Reports the locks without expiry that a server has from its disk or its primary. They may have no holder any more.
+ */
 export function inheritedLocks(register: Register, keys: Keyspace): readonly Command[] {
   const endless = Object.entries(keys).filter(([, { until }]) => until !== null && until.$until >= FOREVER);
   return endless.flatMap(([key, entry]) => granted(register, key, entry) ?? []);

@@ -1,4 +1,5 @@
-// What a replicated service promises, tested on one that counts: it answers only what a majority has stored, and never loses it.
+// What a replicated service promises, tested on one that counts: it answers only what a majority has stored, and never
+// loses it.
 import { expect, test } from 'vitest';
 import type { Command, Input, Json, LocalClock, Ms } from '../types/index.ts';
 import { replicated } from './replicated.ts';

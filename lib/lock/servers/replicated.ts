@@ -1,8 +1,8 @@
-// A replicated service (Raft, Paxos, Zab) as one actor: before it answers, a change is on the disks of a majority.
-// If the leader is lost, a new one takes over after `election`, and requests wait until then. No answered change is lost, but
-// everything that was only in the old leader's memory is, above all its timers.
-// Left out: how the majority agrees. No claim of the course depends on it, because the locks break although the service keeps all
-// its promises. An actor that is down or cut off stands for a service that has lost its majority.
+// A replicated service (Raft, Paxos, Zab) as one actor: before it answers, a change is on the disks of a majority. If
+// the leader is lost, a new one takes over after `election`, and requests wait until then. No answered change is lost,
+// but everything that was only in the old leader's memory is, above all its timers.
+// Left out: how the majority agrees. No claim of the course depends on it, because the locks break although the service
+// keeps all its promises. An actor that is down or cut off stands for a service that has lost its majority.
 import type { Actor, Command, Json, LocalClock, Ms, NodeId, Reaction } from '../types/index.ts';
 
 /** What the leader does. A new state is on disk before the commands of the reaction are carried out. */

@@ -1,6 +1,6 @@
-// The messages between Spanner and its clients. The client names its transaction; in reality Spanner returns an id with the first
-// answer. A statement and its commit are one message here, since nothing is decided between the two.
-// Left out: sessions, the front ends between client and leader, and read-only transactions.
+// The messages between Spanner and its clients. The client names its transaction; in reality Spanner returns an id with
+// the first answer. A statement and its commit are one message here, since nothing is decided between the two. Left
+// out: sessions, the front ends between client and leader, and read-only transactions.
 import type { Ask } from '../client/conversation.ts';
 import type { Fence, Json, Ms, NodeId } from '../types/index.ts';
 

@@ -1,5 +1,5 @@
-// The rows of a Spanner group: one number, and one lease for each key. A lease is an ordinary row; only the conditions of the
-// statements make it a lease. It ends by the leader's CURRENT_TIMESTAMP.
+// The rows of a Spanner group: one number, and one lease for each key. A lease is an ordinary row; only the conditions
+// of the statements make it a lease. It ends by the leader's CURRENT_TIMESTAMP.
 import { accessNote } from '../model/resource.ts';
 import { deadline, instantOf, isOver, later } from '../model/time.ts';
 import type { Command, Deadline, Fence, Instant, LockEvent, NodeId } from '../types/index.ts';

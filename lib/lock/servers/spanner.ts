@@ -1,12 +1,13 @@
-// The leader of one Spanner group: read-write transactions with exclusive locks in memory, wound-wait, a timeout for idle
-// transactions, and commits with a TrueTime timestamp. Sources: Corbett et al., "Spanner" (2012), sections 3 and 4;
-// cloud.google.com, "TrueTime and external consistency".
-// TrueTime is the wall clock with a bound: true time is at most `clockUncertainty` away. A commit gets a timestamp that is
-// certainly in the future. With `commitWait`, no client sees the commit before that time has certainly passed.
-// After a change of leader, commits are kept, even those that still wait; locks and uncommitted writes are lost.
-// Left out: the leader's own lease, which needs TrueTime too. So a wrong clock shows only between two groups (`replicas`); in the
-// paper it could also affect the locks of one group. Also left out: shared locks (reads in a transaction use FOR UPDATE),
-// two-phase commit (each transaction uses one group), keeping the age of an aborted transaction, followers and snapshot reads.
+// The leader of one Spanner group: read-write transactions with exclusive locks in memory, wound-wait, a timeout for
+// idle transactions, and commits with a TrueTime timestamp. Sources: Corbett et al., "Spanner" (2012), sections 3 and
+// 4; cloud.google.com, "TrueTime and external consistency".
+// TrueTime is the wall clock with a bound: true time is at most `clockUncertainty` away. A commit gets a timestamp that
+// is certainly in the future. With `commitWait`, no client sees the commit before that time has certainly passed. After
+// a change of leader, commits are kept, even those that still wait; locks and uncommitted writes are lost. Left out:
+// the leader's own lease, which needs TrueTime too. So a wrong clock shows only between two groups (`replicas`); in the
+// paper it could also affect the locks of one group. Also left out: shared locks (reads in a transaction use FOR
+// UPDATE), two-phase commit (each transaction uses one group), keeping the age of an aborted transaction, followers and
+// snapshot reads.
 import { accessNote } from '../model/resource.ts';
 import { deadline, FOREVER, instantOf, isOver, later } from '../model/time.ts';
 import type {
@@ -173,8 +174,9 @@ function lead(draft: Draft): void {
 // ---- locks --------------------------------------------------------------------------------------------------------
 
 /**
- * Wound-wait: an older transaction takes the lock from a younger holder; a younger one waits. So there can be no deadlock. The
- * client that lost its lock learns that at its next request. A transaction that is committing keeps its lock.
+ * Wound-wait: an older transaction takes the lock from a younger holder; a younger one waits. So there can be no
+ * deadlock. The client that lost its lock learns that at its next request. A transaction that is committing keeps its
+ * lock.
  */
 function lockRow(draft: Draft, one: Transaction): void {
   put(draft, { ...one, phase: 'waits' });
@@ -248,7 +250,7 @@ function execute(draft: Draft, one: Transaction): void {
   else finish(draft, committing);
 }
 
-/** Commit wait: finishes only when the timestamp has certainly passed. If the clock was changed meanwhile, it waits again. */
+/** Commit wait: ends only when the timestamp has certainly passed. If the clock was changed, it waits again. */
 function waitUntilPast(draft: Draft, one: Transaction): void {
   const { clock, settings, commands } = draft;
   const past = later((one.commit as { readonly at: Instant }).at, settings.clockUncertainty + 1);

@@ -1,5 +1,5 @@
-// A table of a server, with its rows in the order of their keys. A search compares worlds with their order, so servers with the
-// same rows must have them in the same order.
+// A table of a server, with its rows in the order of their keys. A search compares worlds with their order, so servers
+// with the same rows must have them in the same order.
 
 export type Table<T> = { readonly [key: string]: T };
 

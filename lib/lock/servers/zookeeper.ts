@@ -1,13 +1,13 @@
 // A small ZooKeeper: sessions, ephemeral sequential nodes, and watches that fire once. Sources: the Programmer's Guide
-// (sessions, sequence nodes, watches); SessionTrackerImpl and DataTree in ZooKeeper's source.
-// One actor stands for the whole ensemble. That is exact for writes, since ZAB puts them in one order. But a real follower
-// may answer a read with data that is some writes old. The lock recipe tolerates that: a client sees its own writes, an old
-// list has more nodes before its own and never fewer, and if the node to watch is already gone, `exists` says so. There is
-// one exception. A client that has lost the answer to its `create` looks for its node. With a real ensemble it must call
+// (sessions, sequence nodes, watches); SessionTrackerImpl and DataTree in ZooKeeper's source. One actor stands for the
+// whole ensemble. That is exact for writes, since ZAB puts them in one order. But a real follower may answer a read
+// with data that is some writes old. The lock recipe tolerates that: a client sees its own writes, an old list has more
+// nodes before its own and never fewer, and if the node to watch is already gone, `exists` says so. There is one
+// exception. A client that has lost the answer to its `create` looks for its node. With a real ensemble it must call
 // sync() first; otherwise it may miss the node and create a second one.
 // After a change of leader, each session lasts its full length again.
-// Left out: connections, and so the move of a session to another server; all other kinds of nodes; watches for anything but
-// a deletion. The folder of a lock exists from the start.
+// Left out: connections, and so the move of a session to another server; all other kinds of nodes; watches for anything
+// but a deletion. The folder of a lock exists from the start.
 import { deadline, later } from '../model/time.ts';
 import type { Actor, BackendOptions, Command, Deadline, LocalClock, Ms, NodeId } from '../types/index.ts';
 import { type First, folderOf, queueService } from './queue.ts';
@@ -15,7 +15,7 @@ import { mapRows, type Table, withoutRow, withRow } from './table.ts';
 
 export const ZOOKEEPER: NodeId = 'zookeeper';
 
-// ---- messages: an answer has the `tag` of its request; null if the client wants no answer -------------------------------
+// ---- messages: an answer has the `tag` of its request; null if the client wants no answer ---------------------------
 
 /** A real server chooses the id of a session. Here the client does, so it can safely repeat its request. */
 export type ZookeeperRequest = { readonly tag: string | null; readonly session: string } & (
@@ -47,7 +47,7 @@ export type ZookeeperAnswer = {
 /** The event of a watch, which ends the watch. */
 export type WatchEvent = { readonly deleted: string };
 
-// ---- data -------------------------------------------------------------------------------------------------------------
+// ---- data -----------------------------------------------------------------------------------------------------------
 
 /** `client` is the node at the other end of the connection. */
 type Session = { readonly timeout: Ms; readonly until: Deadline; readonly client: NodeId };

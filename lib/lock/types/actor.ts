@@ -1,5 +1,5 @@
-// Actors: lock servers, clients and the resource. An actor is a pure function from its state and one input to its next state
-// and a list of commands.
+// Actors: lock servers, clients and the resource. An actor is a pure function from its state and one input to its next
+// state and a list of commands.
 import type { LockEvent } from './event.ts';
 import type { Removal } from './fault.ts';
 import type { LocalClock, Window } from './time.ts';
@@ -21,8 +21,8 @@ export type Input<M extends Json = Json> =
 
 export type Command<M extends Json = Json> =
   /**
-   * `after` replaces the scenario's network delay: a call inside one machine takes no time. `anew` closes the old connection
-   * and sends over a new one.
+   * `after` replaces the scenario's network delay: a call inside one machine takes no time. `anew` closes the old
+   * connection and sends over a new one.
    */
   | {
       readonly do: 'send';
@@ -36,8 +36,8 @@ export type Command<M extends Json = Json> =
   | { readonly do: 'cancelTimer'; readonly key: string }
   | { readonly do: 'save'; readonly disk: Json }
   /**
-   * Schedules the next line of the program. `after` is how long the current line takes; null means the scenario's `linePace`.
-   * It is not a timer, so that the move is labelled 'A: write' and not 'timer A: write'.
+   * Schedules the next line of the program. `after` is how long the current line takes; null means the scenario's
+   * `linePace`. It is not a timer, so that the move is labelled 'A: write' and not 'timer A: write'.
    */
   | { readonly do: 'nextLine'; readonly name: string; readonly after: Window | null }
   /** Records an event for the observers. */

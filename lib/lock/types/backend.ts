@@ -31,8 +31,8 @@ export type LockClient<S extends Json = Json, M extends Json = Json> = {
   /** Like `call`, for a second lock in the session or transaction of the one in `first`. It has a state of its own. */
   callBeside?(first: S, op: LockOp, clock: LocalClock, unique: string): LockReaction<S, M>;
   /**
-   * Only for a client whose session outlives its locks. Called when the program ends; `holds` says whether it ends without a
-   * release. The state is null if nothing is left to do.
+   * Only for a client whose session outlives its locks. Called when the program ends; `holds` says whether it ends
+   * without a release. The state is null if nothing is left to do.
    */
   finish?(state: S, holds: boolean): Reaction<S | null, M>;
 };
@@ -44,21 +44,23 @@ export type Backend = {
   readonly knobs: readonly (keyof BackendOptions)[];
   /** Where this backend differs from the defaults in options.ts. */
   readonly defaults?: Partial<BackendOptions>;
-  /** Only 'rising' tokens can fence. 'unordered' ones look like tokens, but a later one may be lower. With 'none', `fence` is 0. */
+  /** Only 'rising' tokens can fence. Of 'unordered' ones, a later one may be lower. With 'none', `fence` is 0. */
   tokens(options: BackendOptions): 'none' | 'unordered' | 'rising';
   /** For a lock without tokens of its own: the counter that the demo adds, such as 'an INCR'. Null if it adds none. */
   ownCounter?(options: BackendOptions): string | null;
   /** Does the lease or session end by itself when its holder stops renewing it? */
   expires(options: BackendOptions): boolean;
-  /** The client library counts the lease from the answer, not from the request, so it may overrun the server's lease (etcd). */
+  /** The client counts the lease from the answer, not the request, so it may overrun the server's lease (etcd). */
   readonly countsFromAnswer?: true;
   /** The server does not time the lease. Each client decides by its own clock when it is over. */
   readonly timedByClients?: true;
-  /** Is the protected data in the lock server? Then reads and writes go through the lock client, and there is no `store`. */
+  /** Is the data in the lock server? Then reads and writes go through the lock client, and there is no `store`. */
   holdsData?(options: BackendOptions): boolean;
   /** If `holdsData` can be true: the options that put the data outside. The matrix has a second row for them. */
   readonly dataOutside?: Partial<BackendOptions>;
-  /** False for solutions without a lock, such as a conditional update: their clients never believe that they hold one. */
+  /**
+   * False for solutions without a lock, such as a conditional update: their clients never believe that they hold one.
+   */
   readonly locks?: false;
   /** Do servers and clients notice when the process at the other end dies or the connection is cut? */
   readonly connections?: true;
@@ -83,8 +85,8 @@ export type Backend = {
   /** Independent keys, each on its own server; empty if there is only one server. */
   keysApart?(options: BackendOptions): readonly string[];
   /**
-   * For a lock inside a process: the server (the process) in which a client runs as a thread. They pause, crash and restart
-   * together, and their messages are calls, which no network can lose.
+   * For a lock inside a process: the server (the process) in which a client runs as a thread. They pause, crash and
+   * restart together, and their messages are calls, which no network can lose.
    */
   home?(client: NodeId, servers: readonly NodeId[]): NodeId;
   /** Which nodes can fail over, and to which node. A node that names itself is a cluster that elects a new leader. */

@@ -55,7 +55,9 @@ export type LockEvent =
   | { readonly kind: 'removed'; readonly who: NodeId; readonly how: Removal }
   | { readonly kind: 'jumped'; readonly who: NodeId; readonly by: Ms }
   | { readonly kind: 'drifted'; readonly who: NodeId; readonly rate: Rate }
-  /** A message that will never arrive: the receiver is down, the link is cut, or a fault dropped this message (`taken`). */
+  /**
+   * A message that will never arrive: the receiver is down, the link is cut, or a fault dropped this message (`taken`).
+   */
   | {
       readonly kind: 'lost';
       readonly from: NodeId;

@@ -24,7 +24,9 @@ export type FaultKind =
   | 'failover'
   | 'disconnect'
   | Removal;
-/** How a server loses a lock that has neither expired nor been released: for lack of memory, or by an operator's hand. */
+/**
+ * How a server loses a lock that has neither expired nor been released: for lack of memory, or by an operator's hand.
+ */
 export type Removal = 'evict' | 'break';
 /** A budget: this kind of fault may strike these nodes, at most `atMost` times in total. */
 export type FaultRule = {

@@ -1,6 +1,6 @@
-// The vocabulary of the lock engine: time, the world, actors, backends, programs, faults, moves, verdicts.
-// Types only. A world is one plain JSON value, so undo, replay, sharing and search work on all of it, and the same run gives
-// the same hash in Node, in a page and in a web worker.
+// The vocabulary of the lock engine: time, the world, actors, backends, programs, faults, moves, verdicts. Types only.
+// A world is one plain JSON value, so undo, replay, sharing and search work on all of it, and the same run gives the
+// same hash in Node, in a page and in a web worker.
 export type * from './actor.ts';
 export type * from './backend.ts';
 export type * from './event.ts';

@@ -41,7 +41,7 @@ export type DataResult =
 /** What a lock client tells its program outside of a call. */
 export type News =
   | { readonly kind: 'renewed'; readonly validUntil: Instant | null }
-  /** The client cannot tell whether it still holds the lock. The program stops until 'renewed' or 'lost' follows (Chubby). */
+  /** The client cannot tell whether it holds the lock. The program stops until 'renewed' or 'lost' (Chubby). */
   | { readonly kind: 'jeopardy' }
   /** The client no longer holds the lock, or must assume so. */
   | { readonly kind: 'lost' };

@@ -10,11 +10,13 @@ export type BackendOptions = {
   readonly retry: Window;
   /** How long a client waits for an answer from a lock server. */
   readonly timeout: Ms;
-  /** What the client does after a timeout: give up, ask again, or ask again and check whether it already holds the lock. */
+  /**
+   * What the client does after a timeout: give up, ask again, or ask again and check whether it already holds the lock.
+   */
   readonly onTimeout: 'give-up' | 'ask-again' | 'ask-whose';
   /** How many clients may hold the lock at the same time. */
   readonly holders: number;
-  /** The idempotency key of a request: one for each client, one that all clients share, or a new one for a retry, a mistake. */
+  /** A request's idempotency key: one for each client, one for all clients, or (a mistake) a new one for a retry. */
   readonly key: 'per-client' | 'shared' | 'per-try';
   /** The number of lock servers, or of replicas. */
   readonly replicas: number;
@@ -58,12 +60,12 @@ export type BackendOptions = {
   readonly beginsFirst: boolean;
   /** Does a client that waited in etcd's queue check that its own key still exists? Before 2020 it did not. */
   readonly recheckOwnKey: boolean;
-  /** Where tokens come from, if the backend leaves the choice: nowhere, the version of the record, or a separate counter. */
+  /** Where tokens come from, if the backend leaves the choice: nowhere, the record's version, or a counter. */
   readonly token: 'none' | 'record-version' | 'counter';
-  /** How long a session lasts: for one acquisition, for all that a client does, or for all clients, as threads of one process. */
+  /** A session lasts for one acquisition, for all that a client does, or for all clients, as threads of a process. */
   readonly session: 'per-acquisition' | 'per-client' | 'shared';
-  /** After an unanswered acquire or release, does the client release until it gets an answer? (Curator's guaranteed delete) */
+  /** After an unanswered acquire or release, does the client release until answered? (Curator's guaranteed delete) */
   readonly guaranteedDelete: boolean;
-  /** After a lost connection: go on in the old session, or open a new one and take the old node as it is, or check whose it is. */
+  /** After a lost connection: keep the session, or open a new one and take the old node, or check whose it is. */
   readonly reconnect: 'same-session' | 'adopt-node' | 'check-owner';
 };

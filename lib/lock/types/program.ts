@@ -6,19 +6,19 @@ export type Line =
   /** A client that does not get the lock jumps to line `else`, or ends the program without one. */
   | (LockOp & { readonly else?: number })
   /**
-   * Jumps to line `else` if the client's own clock says that the lease is over, or that less than `atLeast` of it is left.
-   * A jump past the last line ends the program.
+   * Jumps to line `else` if the client's own clock says that the lease is over, or that less than `atLeast` of it is
+   * left. A jump past the last line ends the program.
    */
   | { readonly op: 'stillMine'; readonly else: number; readonly atLeast?: Ms }
   /** Jumps to line `else` unless the value that was read is 0, which means "available". */
   | { readonly op: 'ifFree'; readonly else: number }
   | { readonly op: 'read' }
   /**
-   * Writes the value that was read plus one: the second half of a read-modify-write. With `within`, the resource refuses the
-   * write if its wall clock says that it was sent longer ago than that.
+   * Writes the value that was read plus one: the second half of a read-modify-write. With `within`, the resource
+   * refuses the write if its wall clock says that it was sent longer ago than that.
    */
   | { readonly op: 'write'; readonly within?: Ms }
-  /** Writes only if the value is still the one that was read. If not, jumps to line `else`, or ends the program without one. */
+  /** Writes only if the value is still the one that was read. If not, jumps to line `else`, or ends the program. */
   | { readonly op: 'compareAndWrite'; readonly else?: number }
   | { readonly op: 'work'; readonly takes: Window }
   | { readonly op: 'goto'; readonly line: number };

@@ -8,7 +8,7 @@ export type Property<S extends Json = Json> = {
   readonly id: PropertyId;
   /** For example 'At most one client believes that it holds the lock.' */
   readonly title: string;
-  /** 'always' must hold in every world, 'sometimes' in at least one. 'sometimes' catches a scenario in which nothing happens. */
+  /** 'always' must hold in every world, 'sometimes' in at least one, which catches a scenario where nothing happens. */
   readonly kind: 'always' | 'sometimes';
   readonly start: S;
   /** `now` is true time, which no node can read. */

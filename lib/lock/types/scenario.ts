@@ -28,7 +28,7 @@ export type Scenario = {
   readonly faults: readonly FaultRule[];
   /** For `nobody-stuck`: at most this long after the last fault, a client that wants the lock has it. */
   readonly within?: Ms;
-  /** For `nobody-stuck`: a lock that stays with a client that no longer wants it counts too, since the next client would wait. */
+  /** For `nobody-stuck`: a lock that its client no longer wants counts too, since the next client would wait. */
   readonly latecomer?: true;
   readonly expect: { readonly [property: PropertyId]: 'holds' | 'violated' };
   readonly bounds?: Partial<Bounds>;

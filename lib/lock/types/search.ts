@@ -20,11 +20,11 @@ export type Progress = {
 };
 
 export type Verdict =
-  /** No violation in any state, with up to `faults` faults. For a 'sometimes' property, `script` leads to a world where it holds. */
+  /** No violation with up to `faults` faults. For a 'sometimes' property, `script` leads to a world where it holds. */
   | ({ readonly kind: 'holds'; readonly timing: Timing; readonly script?: readonly string[] } & Progress)
   /**
-   * `script` breaks the property with `faults` faults, and no run with fewer faults does. `script` is empty for a 'sometimes'
-   * property that holds in no world.
+   * `script` breaks the property with `faults` faults, and no run with fewer faults does. `script` is empty for a
+   * 'sometimes' property that holds in no world.
    */
   | ({
       readonly kind: 'violated';

@@ -8,19 +8,23 @@ import type { Ms, Window } from './time.ts';
 import type { NodeId } from './value.ts';
 
 /**
- * What the resource checks. With 'reads-and-writes', a read installs its token too, so it shuts out older holders. 'compare'
- * checks no token: it applies a write only if the value is still the one that the writer read.
+ * What the resource checks. With 'reads-and-writes', a read installs its token too, so it shuts out older holders.
+ * 'compare' checks no token: it applies a write only if the value is still the one that the writer read.
  */
 export type FencePolicy = 'none' | 'writes' | 'reads-and-writes' | 'compare';
 
 export type Choices = {
   readonly lock: BackendId;
   readonly clients: number;
-  /** Add one to a number, take a free seat, or charge for one purchase without looking first. Left out: see `taskOf`. */
+  /**
+   * Add one to a number, take a free seat, or charge for one purchase without looking first. Left out: see `taskOf`.
+   */
   readonly task?: 'add' | 'book' | 'charge';
   /** How often each client takes the lock. Left out: once. */
   readonly rounds?: number;
-  /** Each client needs a second lock. In opposite order, every other client takes that one first. Left out: one lock. */
+  /**
+   * Each client needs a second lock. In opposite order, every other client takes that one first. Left out: one lock.
+   */
   readonly twoLocks?: 'same-order' | 'opposite-order';
   /** Length of the lease or session; FOREVER for a lock that never expires. */
   readonly ttl: Ms;

@@ -39,8 +39,8 @@ export type Pending = {
   readonly id: number;
   readonly to: NodeId;
   /**
-   * The name that people see, such as 'SET lock A1 NX PX 30', 'OK token 1' or 'write'. The sender chooses it, so that all
-   * labels and pictures use the same one.
+   * The name that people see, such as 'SET lock A1 NX PX 30', 'OK token 1' or 'write'. The sender chooses it, so that
+   * all labels and pictures use the same one.
    */
   readonly name: string;
   readonly input: Input;

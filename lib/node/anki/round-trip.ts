@@ -1,5 +1,6 @@
-// What our own packages carry beyond Anki's format, so that they come back exactly: the Markdown of a note and the times of a card to the
-// millisecond. Anki keeps both without showing them. Each is ignored once the learner has changed its note or card there.
+// What our own packages carry beyond Anki's format, so that they come back exactly: the Markdown of a note and the
+// times of a card to the millisecond. Anki keeps both without showing them. Each is ignored once the learner has
+// changed its note or card there.
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 
@@ -48,7 +49,9 @@ export const customData = ({ due, lastReview }: Times): string => JSON.stringify
 
 const hourMs = 3_600_000;
 
-/** Restores the milliseconds of times that were read from Anki's columns, unless the card was reviewed or moved since. */
+/**
+ * Restores the milliseconds of times that were read from Anki's columns, unless the card was reviewed or moved since.
+ */
 export function withExactTimes<Read extends Times>(read: Read, custom: unknown): Read {
   const exact = typeof custom === 'string' ? parsed(timesSchema, custom) : null;
   if (!exact || read.lastReview === null || Math.abs(exact.fpLast - read.lastReview) >= 1000) return read;

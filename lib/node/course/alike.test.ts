@@ -1,12 +1,14 @@
-// Finds cards and quiz questions that ask the same thing in other words, by the share of words that both use. A card with a gap is
-// compared with its gap filled.
+// Finds cards and quiz questions that ask the same thing in other words, by the share of words that both use. A card
+// with a gap is compared with its gap filled.
 import { describe, expect, test } from 'vitest';
 import { allLessons } from './lessons.ts';
 
 const cards = allLessons().flatMap((lesson) => lesson.cards);
 const quizzes = allLessons().flatMap((lesson) => lesson.quizzes);
 
-/** From this share on, an author must check the pair. If the two ask different things, list them below with the reason. */
+/**
+ * From this share on, an author must check the pair. If the two ask different things, list them below with the reason.
+ */
 const bound = 0.3;
 const gapBound = 0.75;
 
@@ -104,7 +106,10 @@ function alike({ whole: one }: Cut, { whole: other }: Cut): number {
   return both / Math.max(1, one.size + other.size - both);
 }
 
-/** The share of the first question's words that the second one has once its gap is filled. Two words are too few to judge. */
+/**
+ * The share of the first question's words that the second one has once its gap is filled. Two words are too few to
+ * judge.
+ */
 const saidByGap = ({ asked }: Cut, { gap, whole }: Cut) =>
   !gap || asked.size < 3 ? 0 : shared(asked, whole) / asked.size;
 

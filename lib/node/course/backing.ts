@@ -24,7 +24,8 @@ export function backingOf(card: Card, lessons: readonly LessonOfCards[], from?: 
   );
   const confused = others.filter(({ words }, at) => others.findIndex((one) => one.words === words) === at);
   const own = lessons.find(({ slug }) => slug === card.lesson);
-  // The page of its lesson shows the runs anyway. The card of a missed point has no place in the lesson, so no run is beside it.
+  // The page of its lesson shows the runs anyway. The card of a missed point has no place in the lesson, so no run is
+  // beside it.
   const run = from === undefined && card.demo === undefined && !card.practice && own ? runBeside(card, own) : undefined;
   const backing = { sources: card.cites.map(sourceLink), confused: confused.slice(0, maxConfused) };
   return run ? { ...backing, run } : backing;

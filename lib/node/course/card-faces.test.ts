@@ -1,5 +1,5 @@
-// Cards whose numbers change, with many different numbers: short enough, easy to calculate, and right. A second formula, which sees
-// only the numbers in the question, has to give the same answer.
+// Cards whose numbers change, with many different numbers: short enough, easy to calculate, and right. A second
+// formula, which sees only the numbers in the question, has to give the same answer.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { drillById } from '#content/drills.ts';

@@ -1,5 +1,5 @@
-// Cards of kind `sum`. A numeric drill makes their question and answer: with the course's own example in a lesson, and with other
-// numbers in each review.
+// Cards of kind `sum`. A numeric drill makes their question and answer: with the course's own example in a lesson, and
+// with other numbers in each review.
 import { drillById } from '#content/drills.ts';
 import type { Card } from '#lib/cards/card.ts';
 import type { CardFace, Faces } from '#lib/cards/card-face.ts';
@@ -11,8 +11,8 @@ const maxFaces = 12;
 const maxSeeds = 400;
 
 /**
- * The question and answer of a rule, with the numbers of a seed or, without one, the lesson's own. The answer begins with the result. Null
- * if the rule does not exist, or asks for more than one number.
+ * The question and answer of a rule, with the numbers of a seed or, without one, the lesson's own. The answer begins
+ * with the result. Null if the rule does not exist, or asks for more than one number.
  */
 export function faceOf(rule: string, seed: number | null): CardFace | null {
   const drill = drillById(rule);
@@ -26,8 +26,8 @@ export function faceOf(rule: string, seed: number | null): CardFace | null {
 }
 
 /**
- * The faces of a rule in the order in which reviews ask them: all different, none like the lesson's own, and never the same answer twice in
- * a row.
+ * The faces of a rule in the order in which reviews ask them: all different, none like the lesson's own, and never the
+ * same answer twice in a row.
  */
 function othersOf(rule: string): readonly CardFace[] {
   const found = [faceOf(rule, null)];

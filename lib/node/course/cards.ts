@@ -30,7 +30,7 @@ export function allCards(): readonly Card[] {
   return [...index().cards.values()];
 }
 
-/** The cards that a learner with these ids in their deck can be asked. Their missed points come first, and so are learned first. */
+/** The cards that a learner with these ids can be asked. Their missed points come first, and are learnt first. */
 export function cardsFor(ids: readonly string[]): readonly Card[] {
   return [...pointCardsAmong(ids), ...allCards()];
 }

@@ -1,4 +1,5 @@
-// Finds the cheat sheet's sentences in the lessons, so that they are written once. A missing heading or element stops the build.
+// Finds the cheat sheet's sentences in the lessons, so that they are written once. A missing heading or element stops
+// the build.
 import { type Lesson, lessonBySlug } from './lessons.ts';
 import { elements, lineOf, type MdxNode, plainText } from './mdx/mdx.ts';
 

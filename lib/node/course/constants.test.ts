@@ -1,5 +1,6 @@
-// Numbers of real systems in lessons, cards and questions equal those in content/constants.ts. Each is looked for in the phrases that
-// name it. A phrase that no text uses any more fails, too: delete its line here, or write down the new phrase.
+// Numbers of real systems in lessons, cards and questions equal those in content/constants.ts. Each is looked for in
+// the phrases that name it. A phrase that no text uses any more fails, too: delete its line here, or write down the new
+// phrase.
 import { describe, expect, test } from 'vitest';
 import { constants } from '#content/constants.ts';
 import { allLessons } from './lessons.ts';

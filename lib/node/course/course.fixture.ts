@@ -1,4 +1,5 @@
-// The lessons as the content tests see them: those of the course, and the example in CONTRIBUTING.md, which has to pass the same tests.
+// The lessons as the content tests see them: those of the course, and the example in CONTRIBUTING.md, which has to pass
+// the same tests.
 import path from 'node:path';
 import { exampleIn, examples } from '#lib/testing/contributing.fixture.ts';
 import { allLessons, type Lesson, readLesson } from './lessons.ts';

@@ -1,5 +1,5 @@
-// Reads content/decisions. The site shows these pages, because how Fencepost keeps its own writes safe is an example of what it
-// teaches.
+// Reads content/decisions. The site shows these pages, because how Fencepost keeps its own writes safe is an example of
+// what it teaches.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';

@@ -1,5 +1,5 @@
-// The filters for demos: the lock, the use case, the kind of fault, and the property that breaks. The address holds the selection
-// (`?lock=redis&breaks=one-believer`), and unknown values there are ignored.
+// The filters for demos: the lock, the use case, the kind of fault, and the property that breaks. The address holds the
+// selection (`?lock=redis&breaks=one-believer`), and unknown values there are ignored.
 import { useCaseDemos } from '#content/scenarios/catalogue/catalogue.ts';
 import { type PropertyId, properties, type Scenario } from '#lib/lock/index.ts';
 

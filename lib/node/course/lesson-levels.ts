@@ -1,5 +1,5 @@
-// The levels that belong to a lesson, as its page lists them. This file never searches: the server renders a lesson again when a new reader
-// saves something, and a search would delay all other requests.
+// The levels that belong to a lesson, as its page lists them. This file never searches: the server renders a lesson
+// again when a new reader saves something, and a search would delay all other requests.
 import { breakLevels, repairLevels } from '#content/levels/index.ts';
 import type { ListedLevel } from '#lib/levels/level.ts';
 

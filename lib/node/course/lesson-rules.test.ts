@@ -1,4 +1,5 @@
-// What every lesson must have, and how its cards and questions must ask. lessons.test.ts tests whether a single file can be read.
+// What every lesson must have, and how its cards and questions must ask. lessons.test.ts tests whether a single file
+// can be read.
 import { describe, expect, test } from 'vitest';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { sourceByKey } from '#content/sources.ts';

@@ -1,5 +1,5 @@
-// Reads content/lessons/NNN-slug.mdx: the front matter, and from the text its cards, quizzes, claims, cites and demos. The number in
-// the file name is the order, and the rest is the permanent slug.
+// Reads content/lessons/NNN-slug.mdx: the front matter, and from the text its cards, quizzes, claims, cites and demos.
+// The number in the file name is the order, and the rest is the permanent slug.
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import type { z } from 'zod';
@@ -143,11 +143,14 @@ function read(name: string, text: string): Lesson {
 
 type Kept = { lessons?: { readonly stamp: string; readonly all: readonly Lesson[] } };
 
-// A built site loads this module several times: for its pages, its actions and each route under /api. Reading takes a second, so they share
-// the result. In development each reads the files itself, so that changes to this code take effect at once.
+// A built site loads this module several times: for its pages, its actions and each route under /api. Reading takes a
+// second, so they share the result. In development each reads the files itself, so that changes to this code take
+// effect at once.
 const kept: Kept = process.env.NODE_ENV === 'production' ? perProcess<Kept>('course', () => ({})) : {};
 
-/** All lessons in order. In development read again when a file has changed, so that an author sees an edit on reload. */
+/**
+ * All lessons in order. In development read again when a file has changed, so that an author sees an edit on reload.
+ */
 export function allLessons(): readonly Lesson[] {
   if (kept.lessons && process.env.NODE_ENV === 'production') return kept.lessons.all;
   const names = readdirSync(folder)

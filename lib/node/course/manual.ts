@@ -6,7 +6,7 @@ export type ManualPage = { readonly slug: string; readonly title: string; readon
 
 const folder = path.join(process.cwd(), 'content', 'manual');
 
-/** On the site, a link to another page of the manual leads to its address, and one to another file of the project is plain text. */
+/** On the site, a link to a page of the manual leads to its address, and one to another file is plain text. */
 function withSiteLinks(text: string): string {
   return text.replace(/\[([^\]]+)\]\((?!https?:|#|\/)([^)]+)\)/g, (_, label: string, target: string) =>
     /^[\w-]+\.md/.test(target) ? `[${label}](/manual/${target.replace('.md', '')})` : label,

@@ -1,5 +1,5 @@
-// Learners' reviews, answers and predictions are stored under the ids of cards, questions and demos, and links lead to headings. So a
-// published id must never change or disappear. content/published-ids.txt lists them. To add new ones:
+// Learners' reviews, answers and predictions are stored under the ids of cards, questions and demos, and links lead to
+// headings. So a published id must never change or disappear. content/published-ids.txt lists them. To add new ones:
 // PUBLISH=1 npx vitest run --config lib/vitest.config.ts lib/node/course/published.test.ts
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -17,7 +17,9 @@ const command = 'PUBLISH=1 npx vitest run --config lib/vitest.config.ts lib/node
 const inOrder = (lines: readonly string[]) => [...new Set(lines)].sort();
 const read = (text: string) => text.split('\n').filter(Boolean);
 
-/** A point is published with its position, because attempts store their ticks by position. Add new points at the end. */
+/**
+ * A point is published with its position, because attempts store their ticks by position. Add new points at the end.
+ */
 function idsOfRubric(question: string): readonly string[] {
   const { points, mistakes } = rubricOf(question);
   return [

@@ -1,5 +1,5 @@
-// What a lesson file may contain. A misspelt field, a card that is too long or an option without an explanation stops the build, with
-// the file and line.
+// What a lesson file may contain. A misspelt field, a card that is too long or an option without an explanation stops
+// the build, with the file and line.
 import { z } from 'zod';
 import { type Card, cardKinds, depths } from '#lib/cards/card.ts';
 import { type Quiz, traceAsks } from '#lib/quiz/quiz.ts';
@@ -33,7 +33,7 @@ export const frontMatterSchema = z.strictObject({
   revised: z.array(revisionSchema).refine(inOrder, 'the newest revision stands last').default([]),
   /** Anchors of renamed headings, each with the anchor that has its subject now. */
   moved: z.record(z.string(), z.string()).default({}),
-  /** Ids of cards and questions that are no longer asked. Learners' history stays under them, so they are never used again. */
+  /** Ids of cards and questions that are no longer asked. Learners' history stays under them, so never reuse them. */
   retired: z.array(permanentId).default([]),
 });
 export type FrontMatter = z.infer<typeof frontMatterSchema>;

@@ -1,11 +1,14 @@
-// Finds mistyped constants: a length of time beside a real system's name must be one of that system's constants, or be listed here as
-// the lesson's own (a demo's scale, a sum, an example). Numbered lists and questions that ask for a number are left out.
+// Finds mistyped constants: a length of time beside a real system's name must be one of that system's constants, or be
+// listed here as the lesson's own (a demo's scale, a sum, an example). Numbered lists and questions that ask for a
+// number are left out.
 import { describe, expect, test } from 'vitest';
 import { type Constant, constants } from '#content/constants.ts';
 import { lessons } from './course.fixture.ts';
 import { allUseCases } from './use-cases.ts';
 
-/** Systems by their names in the table of constants, each with the words and settings that stand for it in the course. */
+/**
+ * Systems by their names in the table of constants, each with the words and settings that stand for it in the course.
+ */
 const systems = {
   Redis: /\bRedis\b/,
   Redlock: /\bRedlock\b/,
@@ -38,7 +41,10 @@ const about: Readonly<Record<string, System>> = {
   spanner: 'Spanner',
 };
 
-/** Lengths that a lesson mentions beside a system and that are not its constants, in milliseconds. Check a new one before you add it. */
+/**
+ * Lengths that a lesson mentions beside a system and that are not its constants, in milliseconds. Check a new one
+ * before you add it.
+ */
 const own: Readonly<Record<string, readonly number[]>> = {
   'properties, Redis': [1, 30, 100],
   'options, ZooKeeper': [1.2],

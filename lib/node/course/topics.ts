@@ -1,5 +1,5 @@
-// The topics of the interview with the cards and questions of the path for each. Lessons that are not on the path are for reference, so a
-// learner is never behind on them.
+// The topics of the interview with the cards and questions of the path for each. Lessons that are not on the path are
+// for reference, so a learner is never behind on them.
 import type { Topic } from '#content/topics.ts';
 import { topics } from '#content/topics.ts';
 import type { Depth } from '#lib/cards/card.ts';

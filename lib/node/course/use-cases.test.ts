@@ -1,5 +1,5 @@
-// Each use case is complete: its demos break and hold as it says, and its links are about the same case. Its claims, cites and links are
-// tested together with those of the lessons.
+// Each use case is complete: its demos break and hold as it says, and its links are about the same case. Its claims,
+// cites and links are tested together with those of the lessons.
 import { describe, expect, test } from 'vitest';
 import { useCaseDemos } from '#content/scenarios/catalogue/catalogue.ts';
 import { wizard } from '#content/wizard.ts';

@@ -1,5 +1,5 @@
-// Reads content/use-cases/*.mdx: a page for each of the six use cases, all with the same sections. They have no cards and no questions;
-// the page links to the lessons that do.
+// Reads content/use-cases/*.mdx: a page for each of the six use cases, all with the same sections. They have no cards
+// and no questions; the page links to the lessons that do.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';

@@ -1,5 +1,6 @@
-// Works around a bug in `npm install -g GIT_ADDRESS`. npm runs a second `npm install` in a temporary clone, which inherits `-g`. That
-// one replaces the folder of the real install, with its dependencies, by a link to the clone, and the clone is then deleted.
+// Works around a bug in `npm install -g GIT_ADDRESS`. npm runs a second `npm install` in a temporary clone, which
+// inherits `-g`. That one replaces the folder of the real install, with its dependencies, by a link to the clone, and
+// the clone is then deleted.
 import fs from 'node:fs';
 import path from 'node:path';
 import { root } from './installation.mjs';
@@ -8,7 +9,7 @@ import { installFromLockFile } from './steps.mjs';
 /** npm sets this for the install in its clone. */
 export const isGitInstall = () => Boolean(process.env._PACOTE_NO_PREPARE_);
 
-/** Puts the folder back as the first npm left it: without the package, which is unpacked later, and with its dependencies. */
+/** Puts the folder back as the first npm left it: with the package's dependencies, but without the package. */
 export async function undoGlobalLink() {
   const prefix = process.env.npm_config_global_prefix;
   if (!isGitInstall() || !prefix) return;

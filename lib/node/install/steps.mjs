@@ -27,7 +27,8 @@ function hashOf(names) {
 /**
  * `stamp` is the file that holds the hash of the last input.
  *
- * @type {(step: { title: string, stamp: string, input: readonly string[] }, work: () => Promise<unknown>) => Promise<void>}
+ * @type {(step: { title: string, stamp: string, input: readonly string[] }, work: () => Promise<unknown>) =>
+ * Promise<void>}
  */
 export async function step({ title, stamp, input }, work) {
   const [hash, file, start] = [hashOf(input), path.join(root, stamp), performance.now()];

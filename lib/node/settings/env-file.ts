@@ -1,5 +1,5 @@
-// Reads a `.env` file as editors save it. Node's own reader loses the first line after a byte-order mark, ignores UTF-16, and lets a
-// malformed line swallow the next one.
+// Reads a `.env` file as editors save it. Node's own reader loses the first line after a byte-order mark, ignores
+// UTF-16, and lets a malformed line swallow the next one.
 
 export type Entry = { readonly line: number; readonly name: string; readonly value: string | null };
 
@@ -21,16 +21,17 @@ export const mixesEncodings = (bytes: Buffer): boolean =>
   bytes.includes(0) && /[A-Z]{3} ?=/i.test(bytes.toString('latin1'));
 
 const gap = String.raw`[^\S\n]*`;
-/** A quoted value may span lines, but only if its closing quote ends a line. Otherwise a forgotten quote would swallow a setting. */
+/** A quoted value spans lines only if its closing quote ends a line. Else a forgotten quote would swallow a setting. */
 const quoted = String.raw`(["'\x60])((?:(?!\2).)*|(?:(?!\2)[^])*(?=\2${gap}(?:#|\n|$)))\2`;
-/** An unquoted value ends at a `#`. The last group is the rest of the line, which is all of it if it is not `NAME=value`. */
+/** An unquoted value ends at a `#`. The last group is the rest of the line: all of it if it is not `NAME=value`. */
 const entry = new RegExp(
   String.raw`${gap}(?:export[^\S\n]+)?(?:([\w.-]+)${gap}=${gap}(?:${quoted}|([^#\n]*)))?([^\n]*)\n?`,
   'y',
 );
 
 /**
- * The lines that are not empty or comments. A line that is not `NAME=value` has the value null, and its first word as the name.
+ * The lines that are not empty or comments. A line that is not `NAME=value` has the value null, and its first word as
+ * the name.
  */
 export function parseEnvFile(bytes: Buffer): readonly Entry[] {
   const text = decode(bytes).replace(/\r\n?/g, '\n');

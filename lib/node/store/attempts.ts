@@ -27,7 +27,8 @@ const noBlanks = '{}';
 
 function toJson(blanks: Blanks): string {
   const { useCase, cost, check, outage, lock, reason, ttlSeconds, heartbeatSeconds, fencing, notes } = blanks;
-  // The same names as in the address, so that one parser reads both; always in this order, so that equal answers are equal text.
+  // The same names as in the address, so that one parser reads both; always in this order, so that equal answers are
+  // equal text.
   return JSON.stringify({
     useCase,
     lock,

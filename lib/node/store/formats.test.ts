@@ -1,5 +1,5 @@
-// Databases of earlier releases open with all their rows. `prisma/formats` has a small one of each format as SQL, named after the commit
-// that wrote it. When you change the format, add one.
+// Databases of earlier releases open with all their rows. `prisma/formats` has a small one of each format as SQL, named
+// after the commit that wrote it. When you change the format, add one.
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';

@@ -1,4 +1,5 @@
-// Attacks a design with one search after another, until one breaks it. The caller runs the searches, so a page can use a worker.
+// Attacks a design with one search after another, until one breaks it. The caller runs the searches, so a page can use
+// a worker.
 import {
   chronicle,
   compile,

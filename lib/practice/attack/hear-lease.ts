@@ -46,7 +46,9 @@ function secondsOf(phrase: string): number {
   return Math.round(1000 * unit * (digits ? Number(digits) : spelled || 1)) / 1000;
 }
 
-/** `text` must be `plain`. A length that is `known` gives way to another one, since a mended answer may contain both. */
+/**
+ * `text` must be `plain`. A length that is `known` gives way to another one, since a mended answer may contain both.
+ */
 export function hearLease(text: string, known: Design['leaseSeconds']): Design['leaseSeconds'] {
   const lengths = mentions(text, duration).flatMap((mention) => {
     const { before, after } = around(text, mention);

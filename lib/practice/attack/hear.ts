@@ -1,4 +1,5 @@
-// Hears a design in an answer. The grader's points and mistakes carry the ideas; phrases add names, lengths and short fixes.
+// Hears a design in an answer. The grader's points and mistakes carry the ideas; phrases add names, lengths and short
+// fixes.
 import { type Check, type Design, emptyDesign, isLeased, type Lock } from './design.ts';
 import { hearLease } from './hear-lease.ts';
 import { type Mention, mentions, plain, quote, stated } from './mention.ts';

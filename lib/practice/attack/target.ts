@@ -1,4 +1,5 @@
-// What one question gives to an attack: its words, what must hold, what can go wrong, and what its rubric says about a design.
+// What one question gives to an attack: its words, what must hold, what can go wrong, and what its rubric says about a
+// design.
 import type { Check, Design, Lock } from './design.ts';
 
 /** See threats.ts. */

@@ -1,7 +1,7 @@
 // One number for an answer. Points and mistakes count by how surely they were heard, so half a point earns something.
 import type { Rubric } from '../rubric.ts';
 
-/** The share of the score that comes from resembling well-marked answers. It credits a right design that the rubric does not list. */
+/** The share of the score for resembling well-marked answers. It credits a right design that the rubric lacks. */
 const impressionShare = 0.3;
 /** The share of the score that the worst mistake takes away. */
 const cost = { central: 0.65, lesser: 0.25 } as const;

@@ -1,4 +1,5 @@
-// For a point or a mistake: the passages that fit it best, with the signals for and against it there and in the whole answer.
+// For a point or a mistake: the passages that fit it best, with the signals for and against it there and in the whole
+// answer.
 import { isMistake, type Mistake, type Point } from '../rubric.ts';
 import { denied, type Model, mark, named, pooled } from './model.ts';
 import { answerFeatures, ownFeatures, type Passage, passageFeatures, passagesOf } from './passages.ts';
@@ -28,7 +29,9 @@ export type Candidate = { readonly passage: Passage; readonly signals: Signals }
 const absent = -9;
 const candidates = 3;
 
-/** “I would not use a lock” states one thing and denies another. It denies whatever fits it better without the “not”. */
+/**
+ * “I would not use a lock” states one thing and denies another. It denies whatever fits it better without the “not”.
+ */
 function denialIn(model: Model, words: readonly Word[], passage: Passage): (id: string) => boolean {
   const affirmed = withoutDenial(words, passage);
   if (affirmed === null) return () => false;

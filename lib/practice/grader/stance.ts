@@ -1,4 +1,5 @@
-// Rules for what counting words cannot see: whether a passage is a statement at all, and whether the speaker stands behind it.
+// Rules for what counting words cannot see: whether a passage is a statement at all, and whether the speaker stands
+// behind it.
 import type { Passage } from './passages.ts';
 import { type Word, wordSet } from './words.ts';
 

@@ -1,4 +1,5 @@
-// One attempt at a question, from the first answer to the strong one. Attempts store it as JSON, so these names are permanent.
+// One attempt at a question, from the first answer to the strong one. Attempts store it as JSON, so these names are
+// permanent.
 import type { Design } from '../attack/design.ts';
 import type { HeardIds } from '../attack/hear.ts';
 import { designIn } from '../attack/hear.ts';

@@ -1,4 +1,5 @@
-// What the learner can do in an interview. The browser applies a press at once, and the server applies it again to the stored attempt.
+// What the learner can do in an interview. The browser applies a press at once, and the server applies it again to the
+// stored attempt.
 import type { Hearing } from '../rubric.ts';
 import { designOfTurn, designSoFar } from './designs.ts';
 import { gapById, nextGap } from './gaps.ts';

@@ -1,6 +1,6 @@
-// The blanks in an address, in a posted form and in a saved attempt. The wizard links to a question with these names, "try again" sends a
-// whole answer in them, and the plain form posts them without script. A value that makes no sense is left blank, because the learner sees
-// the form and can fill it in.
+// The blanks in an address, in a posted form and in a saved attempt. The wizard links to a question with these names,
+// "try again" sends a whole answer in them, and the plain form posts them without script. A value that makes no sense
+// is left blank, because the learner sees the form and can fill it in.
 import { type BlankName, type Blanks, costIds, emptyBlanks, fencingIds, lockIds, outageIds } from './template.ts';
 
 export const maxUseCase = 80;

@@ -1,4 +1,5 @@
-// The input and output of a rule. Separate from the list of rules, so that the groups of rules can import these types without a cycle.
+// The input and output of a rule. Separate from the list of rules, so that the groups of rules can import these types
+// without a cycle.
 import type { Hearing, Rubric } from '../rubric.ts';
 import type { BlankName, Blanks, FencingId, LockId, LockKind, Words } from './template.ts';
 

@@ -1,4 +1,5 @@
-// What two at once would mean, and what follows from it: a check in the store, and whether work may continue without the lock.
+// What two at once would mean, and what follows from it: a check in the store, and whether work may continue without
+// the lock.
 import type { Rule } from './rule.ts';
 
 export const costRules: readonly Rule[] = [

@@ -1,5 +1,5 @@
-// Fencing: who can check a token, where it comes from, and what helps when the resource cannot check it. Claiming a token that nothing can compare is the
-// worse mistake, because it sounds safe.
+// Fencing: who can check a token, where it comes from, and what helps when the resource cannot check it. Claiming a
+// token that nothing can compare is the worse mistake, because it sounds safe.
 import { says } from '../mentions.ts';
 import type { Choice, Given, Rule } from './rule.ts';
 import { capitalised, lockWords } from './template.ts';
@@ -15,7 +15,8 @@ export const fencingRules: readonly Rule[] = [
     severity: 'weak',
     lesson: 'fencing',
     check: ({ kind, blanks, facts }) => {
-      // A transaction that covers the data refuses the late write itself. Elsewhere its holder can still act after it ended.
+      // A transaction that covers the data refuses the late write itself. Elsewhere its holder can still act after it
+      // ended.
       const canOutlive = kind === 'lease' || kind === 'order' || (kind === 'transaction' && !facts.transactional);
       if (!canOutlive || blanks.fencing !== null) return null;
       return {

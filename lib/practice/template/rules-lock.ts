@@ -1,4 +1,5 @@
-// Does the choice fit the facts of the question? Alternatives come before locks. A lease may save work even where another check decides.
+// Does the choice fit the facts of the question? Alternatives come before locks. A lease may save work even where
+// another check decides.
 import { misfitOf } from './misfits.ts';
 import type { Given, Rule } from './rule.ts';
 

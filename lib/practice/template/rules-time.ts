@@ -1,5 +1,5 @@
-// TTL and heartbeat. One third of the TTL is a convention, not a law. The rules say what each period costs and which failures it survives.
-// No period helps a process that is paused together with its heartbeat.
+// TTL and heartbeat. One third of the TTL is a convention, not a law. The rules say what each period costs and which
+// failures it survives. No period helps a process that is paused together with its heartbeat.
 import type { Given, Rule } from './rule.ts';
 import { sayDuration } from './template.ts';
 

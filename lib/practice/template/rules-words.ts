@@ -1,4 +1,5 @@
-// The reason, and slips about products and terms that can occur in any question, so that no rubric lists them. A phrase never earns praise.
+// The reason, and slips about products and terms that can occur in any question, so that no rubric lists them. A phrase
+// never earns praise.
 import { claims, says } from '../mentions.ts';
 import type { Given, Rule } from './rule.ts';
 

@@ -1,5 +1,5 @@
-// Finds what is right, weak or wrong in a filled template. The rules judge the choices against the question's facts, and the grader
-// judges the learner's own words.
+// Finds what is right, weak or wrong in a filled template. The rules judge the choices against the question's facts,
+// and the grader judges the learner's own words.
 import { misfitFindings, misfitOf } from './misfits.ts';
 import type { Finding, Given, Hear, Problem, Rule, Severity } from './rule.ts';
 import { costRules } from './rules-cost.ts';
@@ -49,7 +49,7 @@ function ruleFindings(given: Given): Finding[] {
   });
 }
 
-/** False approval is worse than none: praise needs a point in the learner's own words, and no sign that the design fails. */
+/** False approval is worse than none: praise needs a point in the learner's words, and no sign of failure. */
 function deservesPraise({ mistakes }: Problem, given: Given, found: readonly Finding[]): boolean {
   const isCentral = (id: string) => mistakes.some((one) => one.id === id && one.central);
   const hasMistake = given.hearing.mistakes.some(({ id, sure }) => sure || isCentral(id));

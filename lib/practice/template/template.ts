@@ -1,5 +1,6 @@
-// The answer template as data: the blanks that a learner fills, and the paragraph they would say. It follows the lesson: what two at once
-// would mean, how the store refuses the second, then the lock. The caller brings the words of the question.
+// The answer template as data: the blanks that a learner fills, and the paragraph they would say. It follows the
+// lesson: what two at once would mean, how the store refuses the second, then the lock. The caller brings the words of
+// the question.
 
 export const useCaseIds = ['booking', 'payments', 'leader', 'cron', 'rate-limit', 'file'] as const;
 export type UseCaseId = (typeof useCaseIds)[number];
@@ -370,7 +371,7 @@ export function pieces(blanks: Blanks, words: Words = {}): readonly Piece[] {
 export const blanksAddedSince = (paragraph: string): readonly BlankName[] =>
   paragraph.includes(twoAtOnce) ? [] : ['cost', 'check', 'outage'];
 
-/** A saved paragraph in parts. It may come from an older template, so its wording is kept and the blanks are looked up in it. */
+/** A saved paragraph in parts. It may come from an older template, so the blanks are looked up in its wording. */
 export function savedPieces(paragraph: string, blanks: Blanks, words: Words = {}): readonly Piece[] {
   const found: Piece[] = [];
   let rest = paragraph;

@@ -1,4 +1,5 @@
-// A saved attempt: an interview at the stage it has reached, or an answer in the template. Other viewers than its owner get “not found”.
+// A saved attempt: an interview at the stage it has reached, or an answer in the template. Other viewers than its owner
+// get “not found”.
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { SpokenInterview } from '#components/practice/interview/interview.tsx';

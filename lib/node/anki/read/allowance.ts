@@ -1,6 +1,6 @@
-// The processor time that reading may take. It starts small and grows with the work that is done, so a large deck has time enough, while
-// a file that only burns time is stopped early. Size alone earns nothing, because any file can be padded. Each amount is several times what
-// that work usually takes.
+// The processor time that reading may take. It starts small and grows with the work that is done, so a large deck has
+// time enough, while a file that only burns time is stopped early. Size alone earns nothing, because any file can be
+// padded. Each amount is several times what that work usually takes.
 
 const microseconds = {
   start: 500_000,

@@ -12,7 +12,8 @@ export const isSqlite = (start: Uint8Array): boolean =>
 /** Changes the file, which must be a copy. */
 export function openCollection(file: string): Database {
   const db = new Sqlite(file).unsafeMode();
-  // Anki sorts names with a collation of its own, and SQLite cannot scan some tables without it. Nothing here depends on that order.
+  // Anki sorts names with a collation of its own, and SQLite cannot scan some tables without it. Nothing here depends
+  // on that order.
   db.exec(`
     PRAGMA trusted_schema = OFF; PRAGMA cell_size_check = ON; PRAGMA synchronous = OFF; PRAGMA writable_schema = ON;
     DELETE FROM sqlite_schema WHERE type IN ('view', 'trigger');

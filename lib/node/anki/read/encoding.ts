@@ -1,4 +1,5 @@
-// Finds the encoding of a text file. Unicode can be recognized; the older encodings are a guess, which the preview lets the learner correct.
+// Finds the encoding of a text file. Unicode can be recognized; the older encodings are a guess, which the preview lets
+// the learner correct.
 import { isUtf8 } from 'node:buffer';
 import { analyse } from 'chardet';
 import { type Encoding, encodings } from '#lib/cards/import.ts';
@@ -27,7 +28,7 @@ const supersets: Readonly<Record<string, Encoding>> = {
 };
 const latin: readonly string[] = ['windows-1252', 'windows-1250', 'iso-8859-2', 'windows-1254'];
 
-/** Cards are often half English, which misleads the detector. So it sees only the words of another script, if there are such. */
+/** Cards are often half English, which misleads the detector. So it sees only words of another script, if any. */
 function guess(bytes: Buffer): Encoding {
   const start = Math.max(0, bytes.findIndex((byte) => byte > 127) - 100);
   const sample = bytes.subarray(start, start + 8000);

@@ -1,5 +1,6 @@
-// Writes Markdown piece by piece. Whether a line break or an escape is needed depends on what ends up next to a piece, so pieces carry
-// marks until `finished` resolves them. The marks are noncharacters, which Unicode reserves for such use.
+// Writes Markdown piece by piece. Whether a line break or an escape is needed depends on what ends up next to a piece,
+// so pieces carry marks until `finished` resolves them. The marks are noncharacters, which Unicode reserves for such
+// use.
 import { htmlOf } from '#lib/cards/markdown.ts';
 
 export const lineEdge = '\ufdd0';

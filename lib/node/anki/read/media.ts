@@ -1,4 +1,5 @@
-// Unpacks the pictures and sounds that cards refer to. Each is named after its bytes, so no name from the file reaches the disk.
+// Unpacks the pictures and sounds that cards refer to. Each is named after its bytes, so no name from the file reaches
+// the disk.
 import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -14,7 +15,9 @@ import { unpack, type Zip } from './zip.ts';
 /** From the name in a card to the name here; null if the file is left out. */
 export type FindMedia = (name: string) => string | null;
 
-/** From file names to zip entries. Older packages list them as JSON, newer ones as protobuf in the order of the entries. */
+/**
+ * From file names to zip entries. Older packages list them as JSON, newer ones as protobuf in the order of the entries.
+ */
 function listOf(zip: Zip): ReadonlyMap<string, string> {
   const list = Buffer.concat(unpack(zip, 'media', 8 * megabyte, new Refusal(damaged)));
   const names: object =

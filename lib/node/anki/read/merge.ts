@@ -1,5 +1,5 @@
-// The events that a file adds to a card's log. Each is dated when it happened in the other program, so the fold puts anything that was
-// done here later on top of it.
+// The events that a file adds to a card's log. Each is dated when it happened in the other program, so the fold puts
+// anything that was done here later on top of it.
 import { createHash } from 'node:crypto';
 import { type CardEvent, fold, isAside, type Rules, standing } from '#lib/cards/schedule/fold.ts';
 import type { Memory } from '#lib/cards/schedule/schedule.ts';
@@ -30,7 +30,7 @@ export function withoutCopies(events: readonly CardEvent[], log: readonly CardEv
 
 const latest = (events: readonly CardEvent[]): number => events.reduce((last, { at }) => Math.max(last, at), 0);
 
-/** Grades are matched by time, because those of our own export have other ids here. One that was undone here stays undone. */
+/** Grades are matched by time, because those of our own export have other ids. One undone here stays undone. */
 export function newGrades(merge: Merge): readonly CardEvent[] {
   const here = merge.log.flatMap(({ kind, at }) => (kind === 'grade' ? [at] : []));
   const [exact, inFile] = [new Set(here), new Set(merge.file.grades.map(([at]) => at))];
@@ -51,7 +51,7 @@ const agree = (ours: Memory, theirs: Memory): boolean =>
     (key) => Math.abs(ours[key] - theirs[key]) < 0.001,
   );
 
-/** Whether the file's memory was computed without a grade that was given here. A date that was set by hand is not computed. */
+/** Whether the file's memory was computed without a grade given here. A date set by hand is not computed. */
 function missesGrades({ log, file: { grades, since } }: Merge): boolean {
   const isInFile = (time: number): boolean => grades.some(([at]) => Math.abs(at - time) <= toleranceMs);
   const isMissed = ({ id, kind, at }: CardEvent): boolean =>
@@ -86,7 +86,7 @@ function asideEvents(merge: Merge, now: number): readonly CardEvent[] {
   return file.memory || log.every(({ id }) => isImported(id)) ? [placeEvent(merge, 'back', now)] : [];
 }
 
-/** What is needed besides the new `grades`. A card of the course is in the deck only with an event, or once its lesson is read. */
+/** What is needed besides the new `grades`. A course card is in the deck with an event, or once its lesson is read. */
 export function otherEvents(
   merge: Merge,
   grades: readonly CardEvent[],

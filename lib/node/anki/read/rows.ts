@@ -31,7 +31,7 @@ function headersOf(lines: readonly string[]): { readonly headers: Headers; reado
   return { headers, length };
 }
 
-/** Text that was copied from a chat or a README often comes in a code fence. Its lines stay, empty, so that line numbers are right. */
+/** Text copied from a chat often comes in a code fence. Its lines stay, empty, so that line numbers are right. */
 function withoutFence(lines: readonly string[]): readonly string[] {
   const [first, last] = [lines.findIndex(Boolean), lines.findLastIndex(Boolean)];
   return /^```\w*$/.test(lines[first] ?? '') && lines[last] === '```' ? lines.with(first, '').with(last, '') : lines;
@@ -42,7 +42,7 @@ function separatorNamed(value = ''): Separator | undefined {
   return names.find((name) => name === value.toLowerCase() || separators[name] === value);
 }
 
-/** The cells of the row that starts at this line, and how many lines it takes. Null if its quotes do not follow the rules of CSV. */
+/** The cells of the row that starts at this line, and its number of lines. Null if its quotes break CSV's rules. */
 function quotedRow(lines: readonly string[], start: number, delimiter: string): readonly [string[], number] | null {
   let text = '';
   for (let at = start; at < lines.length && text.length < maxHtml; at += 1) {
@@ -74,7 +74,7 @@ function rowsOf(lines: readonly string[], start: number, delimiter: string): rea
   return rows;
 }
 
-/** The separator that splits the most rows, and most evenly. Commas are common in sentences, so a tab or semicolon wins a tie. */
+/** The separator that splits the most rows, most evenly. Sentences have commas, so a tab or semicolon wins a tie. */
 function guessSeparator(lines: readonly string[]): Separator {
   const score = (name: Separator): number => {
     const data = rowsOf(lines, 0, separators[name]).map(({ cells }) => cells);
@@ -87,7 +87,10 @@ function guessSeparator(lines: readonly string[]): Separator {
   return likely.reduce((best, name) => (score(name) > score(best) ? name : best));
 }
 
-/** A spreadsheet saves with its own separator, and keeps the header that names the old one. Only a text with gaps needs no second cell. */
+/**
+ * A spreadsheet saves with its own separator, and keeps the header that names the old one. Only a text with gaps needs
+ * no second cell.
+ */
 function separatorOf(lines: readonly string[], stated: Separator | undefined): Separator {
   const fits = stated && lines.some((line) => line.includes(separators[stated]) || line.includes('{{c'));
   return fits ? stated : guessSeparator(lines);

@@ -39,7 +39,9 @@ function gradesIn({ id, ease, factor, type }: ReviewRow, { isFirstScheduler }: S
   return [[id, (lacksHard && ease > 1 ? Math.min(ease + 1, 4) : ease) as GradeNumber]];
 }
 
-/** Stability, difficulty, the forgetting curve, the time of the last review and custom data, as far as Anki stored them. */
+/**
+ * Stability, difficulty, the forgetting curve, the time of the last review and custom data, as far as Anki stored them.
+ */
 function fsrsData(json: string): Partial<Record<'s' | 'd' | 'decay' | 'lrt', number> & { cd: unknown }> {
   try {
     const values = Object.entries(JSON.parse(json || '{}'));
@@ -51,13 +53,16 @@ function fsrsData(json: string): Partial<Record<'s' | 'd' | 'decay' | 'lrt', num
   }
 }
 
-/** The difficulty at which FSRS would multiply the interval by the same ease: its formula for stability after Good, solved for it. */
+/** The difficulty at which FSRS would grow the interval by this ease, from its formula for stability after Good. */
 function difficultyFor(ease: number, stability: number): number {
   const [scale = 0, damping = 0, gain = 0] = default_w.slice(8);
   return 11 - (ease - 1) / (Math.exp(scale) * stability ** -damping * Math.expm1((1 - retentionGoal) * gain));
 }
 
-/** A filtered deck keeps the real date in `odue`. It is in seconds for a step within a day, else in days since the collection began. */
+/**
+ * A filtered deck keeps the real date in `odue`. It is in seconds for a step within a day, else in days since the
+ * collection began.
+ */
 function dueOf(card: CardRow, { createdAt }: Settings): { readonly start: number; readonly middle: number } {
   const due = card.odid !== 0 && card.odue !== 0 ? card.odue : card.due;
   if (due > 1e9) return { start: due * 1000, middle: due * 1000 };

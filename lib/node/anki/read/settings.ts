@@ -1,4 +1,5 @@
-// The note types and decks of a collection. Schema 11 holds them as JSON in one row, schemas 15 to 18 as tables with protobuf.
+// The note types and decks of a collection. Schema 11 holds them as JSON in one row, schemas 15 to 18 as tables with
+// protobuf.
 import { type Database, type Row, rowsOf } from './database.ts';
 import { numberAt, textAt } from './protobuf.ts';
 import { damaged, Refusal } from './refusal.ts';

@@ -61,8 +61,8 @@ const isConcealed = ({ filters }: Piece): boolean => filters.some((filter) => fi
 const hasNoGaps = ({ filters }: Piece): boolean => !filters.includes('cloze');
 
 /**
- * The HTML of both sides. A review here keeps the question in view, so the back has neither `{{FrontSide}}` nor the text with gaps.
- * Hints and answers to type would give the card away, so they move to the back.
+ * The HTML of both sides. A review here keeps the question in view, so the back has neither `{{FrontSide}}` nor the
+ * text with gaps. Hints and answers to type would give the card away, so they move to the back.
  */
 export function fillTemplates(front: Template, back: Template, fields: Fields): readonly [string, string] {
   const asked = piecesOf(front, fields);

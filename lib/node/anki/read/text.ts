@@ -23,7 +23,10 @@ function htmlIn(cell: string, headers: Headers): string {
     .replace(/\n([ \t]*)/g, (_, indent: string) => `<br>${'&nbsp;'.repeat(indent.length)}`);
 }
 
-/** A row is known by its question, so a corrected answer updates the card. The same question with another answer is another card. */
+/**
+ * A row is known by its question, so a corrected answer updates the card. The same question with another answer is
+ * another card.
+ */
 function guidMaker(): (front: string, back: string) => string {
   const answers = new Map<string, Map<string, number>>();
   return (front, back) => {

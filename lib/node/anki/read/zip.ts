@@ -1,5 +1,5 @@
-// Reads single entries of a zip file without loading the rest. fflate needs the whole file in memory, and keeps inflating past the size
-// that an entry declares. Offsets: PKWARE's APPNOTE, sections 4.3.7 to 4.3.16.
+// Reads single entries of a zip file without loading the rest. fflate needs the whole file in memory, and keeps
+// inflating past the size that an entry declares. Offsets: PKWARE's APPNOTE, sections 4.3.7 to 4.3.16.
 import { crc32, inflateRawSync } from 'node:zlib';
 import { Decompress } from 'fzstd';
 import { megabyte } from '#lib/cards/import.ts';
@@ -57,14 +57,14 @@ function inflated(source: Source, { start, packed, size, method, checksum }: Ent
 }
 
 /**
- * Anki declares a window of 2 MB even for a tiny sound, and fzstd allocates it each time. A frame whose first block is its last needs only
- * 128 KB. Offsets: RFC 8878, section 3.1.1.
+ * Anki declares a window of 2 MB even for a tiny sound, and fzstd allocates it each time. A frame whose first block is
+ * its last needs only 128 KB. Offsets: RFC 8878, section 3.1.1.
  */
 function narrowWindow(frame: Buffer): void {
   if (frame[4] === 0 && frame.readUInt8(6) & 1) frame[5] = 0x38;
 }
 
-/** The bytes of an entry, in parts. Newer packages compress them again with zstd. Throws `tooLarge` as soon as they pass `most`. */
+/** An entry's bytes, in parts. Newer packages compress them again with zstd. Throws `tooLarge` past `most`. */
 export function unpack({ source, entries }: Zip, name: string, most: number, tooLarge: Error): readonly Uint8Array[] {
   const entry = entries.get(name);
   if (!entry) return [];

@@ -84,7 +84,8 @@ export function readFile(job: Job): ReadResult {
     if (found.batches === 0 && losses.skipped.length === 0) return refused('This file has no cards.');
     return { kind: 'read', ...found, ...losses };
   } catch (error) {
-    // A full disk is not the file's fault. All other errors are how zlib, zstd, SQLite, JSON and protobuf reject bad bytes.
+    // A full disk is not the file's fault. All other errors are how zlib, zstd, SQLite, JSON and protobuf reject bad
+    // bytes.
     if ((error as NodeJS.ErrnoException).syscall) throw error;
     return refused(error instanceof Refusal ? error.message : damaged);
   } finally {

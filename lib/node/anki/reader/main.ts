@@ -1,4 +1,5 @@
-// The process that reads one file. A second thread kills it when it passes its limits, because a loop in SQLite or zstd never yields.
+// The process that reads one file. A second thread kills it when it passes its limits, because a loop in SQLite or zstd
+// never yields.
 import { writeSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
 import { largest, megabyte } from '#lib/cards/import.ts';
@@ -15,7 +16,10 @@ const maxBytes = (largest.memory - 30) * megabyte;
 
 const maxMicroseconds = 60_000_000;
 
-/** A token bucket of processor time, which a busy server does not use up. The bucket grows slowly, as garbage collections get longer. */
+/**
+ * A token bucket of processor time, which a busy server does not use up. The bucket grows slowly, as garbage
+ * collections get longer.
+ */
 const watchdog = `
   const { workerData: { earned, paused } } = require('node:worker_threads');
   const start = process.cpuUsage();

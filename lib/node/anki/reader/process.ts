@@ -11,7 +11,8 @@ const program = path.join(/* turbopackIgnore: true */ process.cwd(), 'dist', 'im
 const nodeOptions = ['--max-old-space-size=150', '--max-semi-space-size=4'];
 
 export async function readInProcess(job: Job, signal?: AbortSignal): Promise<ReadResult> {
-  // The process gets none of the server's secrets. It limits its own processor time, so the timeout can leave room for a busy server.
+  // The process gets none of the server's secrets. It limits its own processor time, so the timeout can leave room for
+  // a busy server.
   const options = { env: { NODE_ENV: 'production' }, timeout: 900_000, signal } as const;
   const run = promisify(execFile)(process.execPath, [...nodeOptions, program, JSON.stringify(job)], options);
   try {

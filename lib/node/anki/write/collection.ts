@@ -1,4 +1,5 @@
-// A learner's deck as the rows of an Anki collection: a note for each text, a card for each gap, a review for each grade that counts.
+// A learner's deck as the rows of an Anki collection: a note for each text, a card for each gap, a review for each
+// grade that counts.
 import { createHash } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import type { Card } from '#lib/cards/card.ts';

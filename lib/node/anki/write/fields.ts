@@ -1,4 +1,5 @@
-// A card's text as the HTML fields of an Anki note. Text stays text: it cannot become a tag, a command of Anki or another field.
+// A card's text as the HTML fields of an Anki note. Text stays text: it cannot become a tag, a command of Anki or
+// another field.
 import type { Card } from '#lib/cards/card.ts';
 import { joiner, makeGap } from '#lib/cards/gaps.ts';
 import { htmlOf } from '#lib/cards/markdown.ts';

@@ -1,5 +1,5 @@
-// Takes a package through Mnemosyne, a flash-card program with an Anki importer of its own. It cannot export to Anki, so the package for
-// the way back is built here, from nothing but what Mnemosyne stored.
+// Takes a package through Mnemosyne, a flash-card program with an Anki importer of its own. It cannot export to Anki,
+// so the package for the way back is built here, from nothing but what Mnemosyne stored.
 import { execFileSync, spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { strToU8, zipSync } from 'fflate';

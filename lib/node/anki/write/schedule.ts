@@ -10,7 +10,9 @@ import type { Row } from './tables.ts';
 
 export const queues = { suspended: -1, new: 0, learning: 1, review: 2, learningByDay: 3 } as const;
 
-/** An overdue card keeps its date. On the day when the clocks go back, the queue may say a day later than the calendar. */
+/**
+ * An overdue card keeps its date. On the day when the clocks go back, the queue may say a day later than the calendar.
+ */
 function dueDay(memory: Memory, today: LocalDay): number {
   const isAhead = memory.state === State.Review && memory.due >= today.start;
   return daysBetween(today.date, isAhead ? dueDate(memory, today) : dateAt(memory.due, today.zone));

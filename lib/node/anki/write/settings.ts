@@ -1,5 +1,5 @@
-// The one row of a collection's `col` table: its calendar, note types, deck and preset. Anki refuses a file that lacks one of these
-// fields. The ids are permanent, so a second import finds the note types of the first.
+// The one row of a collection's `col` table: its calendar, note types, deck and preset. Anki refuses a file that lacks
+// one of these fields. The ids are permanent, so a second import finds the note types of the first.
 import { tzOffset } from '@date-fns/tz';
 import { leechLapses } from '#lib/cards/schedule/leech.ts';
 import { retentionGoal, type Weights } from '#lib/cards/schedule/schedule.ts';
@@ -79,7 +79,7 @@ function preset(id: number, name: string, weights: Weights): object {
   };
 }
 
-/** Day 0 of the collection is the learner's today. Without `schedVer`, Anki would convert the grades from its first scheduler. */
+/** Day 0 is the learner's today. Without `schedVer`, Anki would convert the grades from its first scheduler. */
 export function settingsRow(today: LocalDay, weights: Weights): Row<'col'> {
   const creationOffset = -tzOffset(today.zone, new Date(today.start));
   return {

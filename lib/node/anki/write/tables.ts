@@ -1,4 +1,5 @@
-// Writes rows into an SQLite file with the tables of Anki's schema 11, which the current Anki and other programs all read.
+// Writes rows into an SQLite file with the tables of Anki's schema 11, which the current Anki and other programs all
+// read.
 import type Sqlite from 'better-sqlite3';
 
 const columns = {
@@ -35,7 +36,7 @@ const driver = (): typeof Sqlite =>
 
 type Collection = { add(tables: Tables): void; finish(): Uint8Array };
 
-/** The rows wait on disk: without a name, SQLite makes a temporary file, and deletes it when the connection is closed or collected. */
+/** The rows wait on disk: without a name, SQLite makes a temporary file, and deletes it with the connection. */
 export function newCollection(): Collection {
   const db = new (driver())('').exec('BEGIN');
   const inserts = (Object.keys(columns) as Table[]).map((table) => [table, addTable(db, table)] as const);

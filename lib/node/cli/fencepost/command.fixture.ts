@@ -1,4 +1,5 @@
-// Runs the command as an installed package does, in folders of its own. The site itself is left out: e2e/operation starts it.
+// Runs the command as an installed package does, in folders of its own. The site itself is left out: e2e/operation
+// starts it.
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
 import os from 'node:os';

@@ -73,7 +73,7 @@ function experimentOf(choices: Choices, property: PropertyId): Scenario {
   throw new Mistake(options ? `${asked.why}; it works with ${flagsFor({ options })}` : asked.why);
 }
 
-/** The properties to check: those that were asked for, all that the scenario makes a claim about, or the usual one of the lock. */
+/** The properties to check: those asked for, all that the scenario makes a claim about, or the lock's usual one. */
 export function propertiesOf(flags: Flags): readonly PropertyId[] {
   if (flags.properties.length > 0) return flags.properties;
   const scenario = flags.named[0] === undefined ? undefined : scenarioById(flags.named[0]);

@@ -1,4 +1,5 @@
-// What a verdict rests on, in sentences for the terminal. Where a setting would ask the question that is left open, its flags follow.
+// What a verdict rests on, in sentences for the terminal. Where a setting would ask the question that is left open, its
+// flags follow.
 import {
   boundsOf,
   type Choices,

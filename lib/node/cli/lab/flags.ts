@@ -1,5 +1,5 @@
-// Reads the arguments of `npm run lab --`. Unreadable ones throw a `Mistake` of one line. The engine decides whether the settings go
-// together.
+// Reads the arguments of `npm run lab --`. Unreadable ones throw a `Mistake` of one line. The engine decides whether
+// the settings go together.
 import { parseArgs } from 'node:util';
 import {
   backends,
@@ -47,7 +47,9 @@ const flagOptions = {
 export const flagNames: readonly string[] = Object.keys(flagOptions);
 const optionNames: readonly string[] = optionTexts().map(({ name }) => name);
 
-/** The flags of each command besides `--json` and `--help`. Any other flag is refused, since it would have no effect. */
+/**
+ * The flags of each command besides `--json` and `--help`. Any other flag is refused, since it would have no effect.
+ */
 const commands: { readonly [command: string]: readonly string[] } = {
   list: [],
   matrix: [],

@@ -1,5 +1,5 @@
-// Flags that take several values: --fault, --option and --property. Each may be repeated, or have its values after it, with commas or
-// spaces between them.
+// Flags that take several values: --fault, --option and --property. Each may be repeated, or have its values after it,
+// with commas or spaces between them.
 import { faultKinds, properties } from '#lib/lock/index.ts';
 import { Mistake } from '../mistake.ts';
 import { noSuch } from './suggest.ts';

@@ -1,4 +1,5 @@
-// `lab matrix`: searches every lock with every fault. There is one worker for each core, since each cell is a search of its own.
+// `lab matrix`: searches every lock with every fault. There is one worker for each core, since each cell is a search of
+// its own.
 import os from 'node:os';
 import { Worker } from 'node:worker_threads';
 import { ASKED, type CellResult, cells, experiment, MATRIX_FAULTS, matrixRows } from '#lib/lock/index.ts';

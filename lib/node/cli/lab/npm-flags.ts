@@ -1,5 +1,6 @@
-// Notices flags that npm has taken for its own, because the `--` after `npm run lab` is missing. npm passes them on only as settings in
-// the environment, and their values as stray words. `--lock` leaves no trace, since npm reads it as short for one of its own flags.
+// Notices flags that npm has taken for its own, because the `--` after `npm run lab` is missing. npm passes them on
+// only as settings in the environment, and their values as stray words. `--lock` leaves no trace, since npm reads it as
+// short for one of its own flags.
 import { Mistake } from '../mistake.ts';
 import { flagNames } from './flags.ts';
 

@@ -1,5 +1,5 @@
-// Reports the progress of a long search on stderr, so that --json output stays clean. A terminal shows one line that changes; a log gets a
-// line now and then. Short searches report nothing.
+// Reports the progress of a long search on stderr, so that --json output stays clean. A terminal shows one line that
+// changes; a log gets a line now and then. Short searches report nothing.
 import { Writable } from 'node:stream';
 import type { Progress } from '#lib/lock/index.ts';
 

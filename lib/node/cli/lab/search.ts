@@ -15,9 +15,9 @@ import { progressWords, type Teller } from './progress.ts';
 const large = 300_000;
 
 /**
- * Calls `broken` as soon as the property is known to be violated, and goes on to find the shortest run. With `mayShortCut`, a large
- * search also tries a fixed network. If a run there breaks the property, that is the answer as soon as all runs with fewer faults are
- * known to be safe, or when the search reaches a limit.
+ * Calls `broken` as soon as the property is known to be violated, and goes on to find the shortest run. With
+ * `mayShortCut`, a large search also tries a fixed network. If a run there breaks the property, that is the answer as
+ * soon as all runs with fewer faults are known to be safe, or when the search reaches a limit.
  */
 export function searchOf(
   scenario: Scenario,

@@ -45,7 +45,10 @@ export function closest(typed: string, known: readonly string[]): string | null 
   );
 }
 
-/** For example "there is no lock 'k8s'; did you mean 'kubernetes-lease'?". Without a close name it lists them, or points to `listedBy`. */
+/**
+ * For example "there is no lock 'k8s'; did you mean 'kubernetes-lease'?". Without a close name it lists them, or points
+ * to `listedBy`.
+ */
 export function noSuch(what: string, typed: string, known: readonly string[], listedBy?: string): string {
   const meant = closest(typed, known);
   const help = meant !== null ? `did you mean '${meant}'?` : (listedBy ?? `there are ${known.join(', ')}`);

@@ -53,7 +53,7 @@ function textOf({ name, value, type, children = [] }: MdxNode): string {
 /** Each word once. Sorted words compress best. */
 const distinctWords = (text: string): string => [...new Set(wordsOf(text))].sort().join(' ');
 
-/** The words before the first heading, then those under each heading. The text after a fold belongs to the section around it. */
+/** The words before the first heading, then those under each. Text after a fold belongs to the section around it. */
 function sectionsOf({ tree }: Lesson): readonly string[] {
   const sections = [''];
   let current = 0;

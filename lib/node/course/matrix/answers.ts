@@ -19,7 +19,9 @@ export function titleOf(name: string): string {
   return matrixRows().find(({ row }) => row === name)?.title ?? name;
 }
 
-/** If the question makes sense in no cell of a line, the reason why this lock cannot be fenced applies to all of them. */
+/**
+ * If the question makes sense in no cell of a line, the reason why this lock cannot be fenced applies to all of them.
+ */
 function oneReason(line: readonly Mark[]): readonly Mark[] {
   if (!line.every(({ kind }) => kind === 'senseless')) return line;
   const first = line.find((mark) => mark.kind === 'senseless' && !/^This fault\b|\baffect\b/.test(mark.why));

@@ -1,5 +1,5 @@
-// What a lesson shows at each level. A <Depth> is a fold that is open from its level on; a closed one shows only its heading. Cards
-// and questions show in place only if they are marked `core`.
+// What a lesson shows at each level. A <Depth> is a fold that is open from its level on; a closed one shows only its
+// heading. Cards and questions show in place only if they are marked `core`.
 import { type Depth, depths } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
 import { attributes, type MdxNode } from './mdx.ts';

@@ -1,4 +1,5 @@
-// Keeps a number and its unit on one line by a non-breaking space. Code keeps its plain spaces, because readers copy it.
+// Keeps a number and its unit on one line by a non-breaking space. Code keeps its plain spaces, because readers copy
+// it.
 import { withUnits } from '#lib/units.ts';
 
 type Node = { readonly type: string; readonly tagName?: string; value?: string; readonly children?: readonly Node[] };

@@ -1,5 +1,5 @@
-// Parses and renders MDX. `parse` gives the syntax tree, from which cards, quizzes and claims are read. `render` gives the component.
-// Both use the same plugins, so the tests check what the site shows.
+// Parses and renders MDX. `parse` gives the syntax tree, from which cards, quizzes and claims are read. `render` gives
+// the component. Both use the same plugins, so the tests check what the site shows.
 import { createProcessor, evaluate } from '@mdx-js/mdx';
 import GithubSlugger from 'github-slugger';
 import type { ComponentType } from 'react';

@@ -1,4 +1,5 @@
-// How long each section of a lesson takes at each depth, for a reader who runs every demo and answers every question in view.
+// How long each section of a lesson takes at each depth, for a reader who runs every demo and answers every question in
+// view.
 import { type Depth, depths } from '#lib/cards/card.ts';
 import { shownAt } from './folds.ts';
 import { attributes, headingsOf, lineOf, type MdxNode } from './mdx.ts';

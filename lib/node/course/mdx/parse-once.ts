@@ -1,4 +1,5 @@
-// Keeps syntax trees on disk. Parsing all lessons takes seconds, and the build, each start of a server and many tests need the trees.
+// Keeps syntax trees on disk. Parsing all lessons takes seconds, and the build, each start of a server and many tests
+// need the trees.
 import { createHash, randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
@@ -14,7 +15,7 @@ function read(file: string): unknown {
   }
 }
 
-/** Another process may read or write the same file, so it appears in one piece. A folder that cannot be written costs only time. */
+/** Other processes use the same file, so it appears in one piece. A folder that cannot be written only costs time. */
 function write(file: string, tree: unknown): void {
   try {
     mkdirSync(path.dirname(file), { recursive: true });
@@ -24,7 +25,7 @@ function write(file: string, tree: unknown): void {
   } catch {}
 }
 
-/** Returns the tree that `parse` makes of this text. In development it is not kept, since an author would fill the disk with old versions. */
+/** The tree that `parse` makes of this text. Development does not keep it, since old versions would fill the disk. */
 export function parseOnce<Tree>(text: string, parse: (text: string) => Tree, folder: string = projectFolder): Tree {
   if (process.env.NODE_ENV === 'development') return parse(text);
   const file = path.join(folder, `${createHash('sha256').update(text).digest('hex')}.json`);

@@ -1,6 +1,7 @@
-// Places cites on the page. Authors write a space before <Cite>. It is removed, so that the small number never starts a line; between
-// two numbers a narrow non-breaking space takes its place. The names of the sources go into the margin: an element <CiteNotes> is
-// added before the block that cites them, because a note inside a sentence would interrupt a screen reader.
+// Places cites on the page. Authors write a space before <Cite>. It is removed, so that the small number never starts a
+// line; between two numbers a narrow non-breaking space takes its place. The names of the sources go into the margin:
+// an element <CiteNotes> is added before the block that cites them, because a note inside a sentence would interrupt a
+// screen reader.
 
 type Node = {
   type: string;

@@ -1,4 +1,5 @@
-// The card of each point of a rubric. No lesson shows it: it enters a deck when the learner misses the point in an answer.
+// The card of each point of a rubric. No lesson shows it: it enters a deck when the learner misses the point in an
+// answer.
 import type { Card } from '#lib/cards/card.ts';
 import type { Point } from '#lib/practice/rubric.ts';
 import { allQuestions } from './questions.ts';

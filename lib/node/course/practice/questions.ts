@@ -1,5 +1,5 @@
-// Reads content/questions/*.mdx: the interviewer's question, facts about the resource, and the model answer as blanks and
-// as text. `publicPart` leaves out the model answer, for pages that are shown before the learner has answered.
+// Reads content/questions/*.mdx: the interviewer's question, facts about the resource, and the model answer as blanks
+// and as text. `publicPart` leaves out the model answer, for pages that are shown before the learner has answered.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';

@@ -1,5 +1,5 @@
-// Judges an answer to any question, also on the server, which does not trust the verdict of the page. For a question about a
-// generated run, it generates the run again from the seed.
+// Judges an answer to any question, also on the server, which does not trust the verdict of the page. For a question
+// about a generated run, it generates the run again from the seed.
 import { scenarioById } from '#content/scenarios/index.ts';
 import { maxSeed } from '#lib/quiz/history.ts';
 import { fitsQuestion, type Given, isCorrect, type Quiz } from '#lib/quiz/quiz.ts';

@@ -1,5 +1,5 @@
-// Chooses the questions of a round on the server: from the lessons in its address, no deeper than asked, mixed by its seed. So a page
-// contains only its own questions.
+// Chooses the questions of a round on the server: from the lessons in its address, no deeper than asked, mixed by its
+// seed. So a page contains only its own questions.
 import type { RoundAddress } from '#lib/quiz/address.ts';
 import { seedOf } from '#lib/quiz/history.ts';
 import { mix, upTo } from '#lib/quiz/mix.ts';

@@ -1,5 +1,5 @@
-// next-auth's settings. Sessions are its signed tokens and contain only the user's id and session version. GitHub and Google appear
-// when their variables are set.
+// next-auth's settings. Sessions are its signed tokens and contain only the user's id and session version. GitHub and
+// Google appear when their variables are set.
 import 'server-only';
 import type { NextAuthOptions } from 'next-auth';
 import { decode, type JWT } from 'next-auth/jwt';

@@ -1,4 +1,5 @@
-// Changes to an account. Each names the session version that allowed it, and does nothing if that session has ended meanwhile.
+// Changes to an account. Each names the session version that allowed it, and does nothing if that session has ended
+// meanwhile.
 import 'server-only';
 import { transact } from '#lib/node/store/database.ts';
 import type { UserChange } from '#lib/node/store/users.ts';

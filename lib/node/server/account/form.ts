@@ -1,4 +1,5 @@
-// The wrapper of the forms about an account. They are plain form posts, so they work before any script runs, and they never make a guest.
+// The wrapper of the forms about an account. They are plain form posts, so they work before any script runs, and they
+// never make a guest.
 import 'server-only';
 import { z } from 'zod';
 import { noteBegun } from '../request/this-request.ts';

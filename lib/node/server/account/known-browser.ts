@@ -1,6 +1,7 @@
-// A cookie that proves that this browser has signed in to an account before. It grants nothing but its own count of wrong passwords,
-// which matters where the owner shares an address with a guesser: in an office, or behind a proxy that does not pass addresses on.
-// Source: https://owasp.org/www-community/Slow_Down_Online_Guessing_Attacks_with_Device_Cookies
+// A cookie that proves that this browser has signed in to an account before. It grants nothing but its own count of
+// wrong passwords, which matters where the owner shares an address with a guesser: in an office, or behind a proxy that
+// does not pass addresses on. Source:
+// https://owasp.org/www-community/Slow_Down_Online_Guessing_Attacks_with_Device_Cookies
 import 'server-only';
 import { createHmac, randomBytes, timingSafeEqual } from 'node:crypto';
 import { env } from '#lib/node/settings/schema.ts';

@@ -1,10 +1,13 @@
-// Passwords, hashed with Node's scrypt. The stored text includes the parameters, so they can be raised later without locking anyone out.
+// Passwords, hashed with Node's scrypt. The stored text includes the parameters, so they can be raised later without
+// locking anyone out.
 import 'server-only';
 import { randomBytes, scrypt, timingSafeEqual } from 'node:crypto';
 import { makeMutex } from '#lib/node/mutex.ts';
 import { perProcess } from '#lib/node/per-process.ts';
 
-/** N = 2^15, r = 8, p = 3: one of the settings for scrypt in OWASP's password storage cheat sheet; 32 MB for each try. */
+/**
+ * N = 2^15, r = 8, p = 3: one of the settings for scrypt in OWASP's password storage cheat sheet; 32 MB for each try.
+ */
 const cost = { N: 2 ** 15, r: 8, p: 3 };
 const keyBytes = 32;
 
@@ -38,7 +41,7 @@ const standInHash = [
   Buffer.alloc(keyBytes).toString('base64url'),
 ].join('$');
 
-/** Checks a password. Without a stored hash it takes the same time and fails, so that timing does not show which e-mails exist. */
+/** Without a stored hash it takes the same time and fails, so that timing does not show which e-mails exist. */
 export async function verifyPassword(password: string, stored: string | null): Promise<boolean> {
   const [scheme, N, r, p, salt, key] = (stored ?? standInHash).split('$');
   if (scheme !== 'scrypt' || !salt || !key) return false;

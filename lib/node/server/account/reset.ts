@@ -1,4 +1,5 @@
-// A new password for a user who has forgotten theirs. The link comes by mail, or from the operator if the site sends none.
+// A new password for a user who has forgotten theirs. The link comes by mail, or from the operator if the site sends
+// none.
 import 'server-only';
 import { createHash, randomBytes } from 'node:crypto';
 import { env } from '#lib/node/settings/schema.ts';
@@ -27,7 +28,9 @@ export async function createResetLink(email: string, siteUrl: string, now: numbe
 
 export const sendsMail = (): boolean => env().SMTP_URL !== undefined;
 
-/** Does nothing for an e-mail without an account. A failure goes to the log only, so that no answer shows who has one. */
+/**
+ * Does nothing for an e-mail without an account. A failure goes to the log only, so that no answer shows who has one.
+ */
 export async function mailResetLink(email: string, now: number): Promise<void> {
   const { SMTP_URL, MAIL_FROM, NEXTAUTH_URL } = env();
   if (!SMTP_URL || !mayMail(email, now)) return;

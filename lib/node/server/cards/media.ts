@@ -19,7 +19,9 @@ export async function loadMedia(userId: string, name: string): Promise<MediaFile
 const sum = (sizes: Iterable<number>): number => [...sizes].reduce((total, size) => total + size, 0);
 const hasRoom = (sizes: Iterable<number>): boolean => sum(sizes) <= largest.allMedia * megabyte;
 
-/** Which files of this folder are new; null if they do not fit. If room is short, files that no card shows are dropped. */
+/**
+ * Which files of this folder are new; null if they do not fit. If room is short, files that no card shows are dropped.
+ */
 export async function mediaPlan(userId: string, folder: string): Promise<MediaPlan | null> {
   const names = await readdir(folder);
   const sizes = new Map(await findMediaSizes(userId));
@@ -31,7 +33,9 @@ export async function mediaPlan(userId: string, folder: string): Promise<MediaPl
   return hasRoom([...used].map((name) => sizes.get(name) ?? 0)) ? { folder, added, dropped } : null;
 }
 
-/** Stores a few files in each transaction, so that other saves get their turn. False if another import took the room. */
+/**
+ * Stores a few files in each transaction, so that other saves get their turn. False if another import took the room.
+ */
 export async function storeMedia(userId: string, { folder, added, dropped }: MediaPlan): Promise<boolean> {
   if (dropped.length > 0) await transact(userId, (tx) => deleteMedia(tx, dropped));
   const left = [...added];

@@ -1,5 +1,5 @@
-// Reviews in a real SQLite file. The two guards must work as the course teaches: a repeated id changes nothing, and of several writers that
-// saw the same version exactly one succeeds.
+// Reviews in a real SQLite file. The two guards must work as the course teaches: a repeated id changes nothing, and of
+// several writers that saw the same version exactly one succeeds.
 import { randomUUID } from 'node:crypto';
 import Sqlite from 'better-sqlite3';
 import fc from 'fast-check';
@@ -51,7 +51,9 @@ const asideAs = (kind: 'aside' | 'back', seenVersion: number | 'any', cardId = c
 });
 const bring = (cardId = card): NewEvent => ({ id: randomUUID(), cardId, seenVersion: 'any', kind: 'bring' });
 
-/** Checks that the stored state of a card equals the fold of its log, and that the log is numbered from 1 without gaps. */
+/**
+ * Checks that the stored state of a card equals the fold of its log, and that the log is numbered from 1 without gaps.
+ */
 async function expectFolded(userId: string): Promise<void> {
   const states = await site.db.cardState.findMany({ where: { userId } });
   const logged = await site.db.reviewLog.findMany({ where: { userId }, orderBy: { version: 'asc' } });
@@ -180,7 +182,10 @@ describe('an outdated version', () => {
 });
 
 describe('another process that holds the lock when a review arrives', () => {
-  /** Writes as another server on the same file would, on a connection of its own, and commits after the review has found the lock. */
+  /**
+   * Writes as another server on the same file would, on a connection of its own, and commits after the review has found
+   * the lock.
+   */
   function slipIn(userId: string, id: string): void {
     const file = process.env.DATABASE_URL!.slice('file:'.length);
     const other = new Sqlite(file).exec('BEGIN IMMEDIATE');

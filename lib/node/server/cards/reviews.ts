@@ -1,6 +1,6 @@
-// Saves one review. Two guards, both taught in the course: the event's id comes from the client, so repeating a request changes nothing
-// (idempotency key), and the version that the client saw must be the newest (fencing token). An event that waited for the network skips
-// the second guard: the learner did that work, so it is merged at its own time.
+// Saves one review. Two guards, both taught in the course: the event's id comes from the client, so repeating a request
+// changes nothing (idempotency key), and the version that the client saw must be the newest (fencing token). An event
+// that waited for the network skips the second guard: the learner did that work, so it is merged at its own time.
 import 'server-only';
 import { applied, type CardEvent, eventToUndo, standing } from '#lib/cards/schedule/fold.ts';
 import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';

@@ -1,5 +1,5 @@
-// A database from before days were counted by elapsed time. Its stored states stay the fold of their logs, also with later reviews by the
-// new rule, with undos, and when a guest's cards move to an account.
+// A database from before days were counted by elapsed time. Its stored states stay the fold of their logs, also with
+// later reviews by the new rule, with undos, and when a guest's cards move to an account.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { fold, standardRules } from '#lib/cards/schedule/fold.ts';
@@ -24,7 +24,9 @@ beforeAll(async () => {
 });
 afterAll(() => site.close());
 
-/** 15:50, 15:51 and 16:01 in California, with midnight in UTC between the last two, as the released version wrote them. */
+/**
+ * 15:50, 15:51 and 16:01 in California, with midnight in UTC between the last two, as the released version wrote them.
+ */
 async function oldLearner() {
   const userId = await site.newUser();
   const first = Date.UTC(2026, 11, 1, 23, 50);

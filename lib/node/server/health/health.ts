@@ -14,7 +14,7 @@ const quietMs = 60_000;
 
 let reported = { advice: '', at: 0 };
 
-/** Logs what the operator can do about an error of the database, once a minute. Any other error is a bug, and is logged in full. */
+/** Logs what the operator can do about a database error, once a minute. Any other is a bug, and is logged in full. */
 export function reportFailure(error: unknown): void {
   const advice = adviceFor(error, process.env.DATABASE_URL?.slice('file:'.length) ?? '');
   if (advice !== null && advice === reported.advice && performance.now() < reported.at + quietMs) return;

@@ -1,4 +1,5 @@
-// The pages that were rendered in the build. They are sent from memory, because Next would hash and compress one for each request.
+// The pages that were rendered in the build. They are sent from memory, because Next would hash and compress one for
+// each request.
 import 'server-only';
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';

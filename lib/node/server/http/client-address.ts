@@ -1,4 +1,5 @@
-// Which address a request counts for. Anyone can send X-Forwarded-For, so only the part that our own proxies added is believed.
+// Which address a request counts for. Anyone can send X-Forwarded-For, so only the part that our own proxies added is
+// believed.
 import 'server-only';
 import { BlockList, isIP } from 'node:net';
 

@@ -1,5 +1,6 @@
-// Every request passes here before Next sees it. This does what Next cannot: it knows the visitor's address, sets headers that depend on
-// the settings and on the built page, and keeps Next from answering a malformed request with a 500.
+// Every request passes here before Next sees it. This does what Next cannot: it knows the visitor's address, sets
+// headers that depend on the settings and on the built page, and keeps Next from answering a malformed request with a
+// 500.
 import 'server-only';
 import { randomBytes } from 'node:crypto';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';

@@ -1,5 +1,6 @@
-// The security headers, and the Content-Security-Policy. A page that is rendered on request marks its scripts with a nonce. A page that was built ahead cannot, so
-// the policy names the hashes of its scripts, which are read from the build and never from an answer.
+// The security headers, and the Content-Security-Policy. A page that is rendered on request marks its scripts with a
+// nonce. A page that was built ahead cannot, so the policy names the hashes of its scripts, which are read from the
+// build and never from an answer.
 import 'server-only';
 import { createHash } from 'node:crypto';
 

@@ -1,5 +1,5 @@
-// When a learner read each lesson, and which corrections came later. Reading again changes the date only if the lesson was corrected in
-// between, so that each correction is shown once.
+// When a learner read each lesson, and which corrections came later. Reading again changes the date only if the lesson
+// was corrected in between, so that each correction is shown once.
 import 'server-only';
 import { allLessons, lessonBySlug } from '#lib/node/course/lessons.ts';
 import { lastRevised, revisedSince } from '#lib/node/course/revised.ts';
@@ -24,7 +24,7 @@ export async function storeLessonRead(
   return { kind: 'saved' };
 }
 
-/** The lessons corrected since this learner read them, in the order of the course, each with the number of new corrections. */
+/** The lessons corrected since this learner read them, in the course's order, each with its number of corrections. */
 export async function changedLessons(userId: string): Promise<Readonly<Record<string, number>>> {
   const readAt = await findLessonsRead(userId);
   const counted = allLessons().map((lesson) => {

@@ -1,5 +1,5 @@
-// The remaining evenings as a calendar file, so that the learner's phone reminds them. Times have no zone: 20:00 is 20:00 wherever the
-// phone is.
+// The remaining evenings as a calendar file, so that the learner's phone reminds them. Times have no zone: 20:00 is
+// 20:00 wherever the phone is.
 import 'server-only';
 import { createHash } from 'node:crypto';
 import ical, { ICalAlarmType, ICalEventTransparency } from 'ical-generator';
@@ -47,8 +47,8 @@ export function startsAt({ start }: Day, at: string): number {
 
 export function calendarFile({ userId, evenings, interview, at, site, now }: CalendarInput): string {
   const { origin, hostname } = new URL(site);
-  // The same in every file of one learner, so that a new file updates the old events. Different for each learner, because a family may
-  // share a calendar.
+  // The same in every file of one learner, so that a new file updates the old events. Different for each learner,
+  // because a family may share a calendar.
   const owner = createHash('sha256').update(userId).digest('hex').slice(0, 16);
   // Calendars keep the event with the higher number.
   const written = { sequence: Math.floor(now / minuteMs), stamp: new Date(now) };

@@ -1,5 +1,5 @@
-// The plan for an evening that was not begun. It is made from the cards as they were before today's grades, so it is the same after each
-// grade: a learner who goes straight to the review finishes its cards, and gets no others instead.
+// The plan for an evening that was not begun. It is made from the cards as they were before today's grades, so it is
+// the same after each grade: a learner who goes straight to the review finishes its cards, and gets no others instead.
 import 'server-only';
 import { fold } from '#lib/cards/schedule/fold.ts';
 import { isFinished } from '#lib/cards/schedule/review.ts';

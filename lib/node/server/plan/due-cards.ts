@@ -1,5 +1,5 @@
-// The cards that a learner is asked today: those of the evening they have begun, else those of their plan, else today's share of the deck.
-// Every page that shows or counts them asks here.
+// The cards that a learner is asked today: those of the evening they have begun, else those of their plan, else today's
+// share of the deck. Every page that shows or counts them asks here.
 import 'server-only';
 import { type Card, isOwnId } from '#lib/cards/card.ts';
 import type { Deck } from '#lib/cards/review/pick-study.ts';

@@ -1,5 +1,5 @@
-// Evenings that a learner has begun. The steps are stored as planned; their progress is computed from what the learner has done since, such
-// as grading a card or reading a lesson. So work outside the plan counts too.
+// Evenings that a learner has begun. The steps are stored as planned; their progress is computed from what the learner
+// has done since, such as grading a card or reading a lesson. So work outside the plan counts too.
 import 'server-only';
 import { isOwnId } from '#lib/cards/card.ts';
 import { isFinished } from '#lib/cards/schedule/review.ts';
@@ -81,7 +81,9 @@ export async function eveningNow(owner: Owner, day: Day): Promise<EveningNow | n
 
 export const isOpen = ({ state }: StepNow): boolean => state === 'open';
 
-/** Begins the evening of this day, or adds steps if all its steps are over. An evening with open steps stays as it is. */
+/**
+ * Begins the evening of this day, or adds steps if all its steps are over. An evening with open steps stays as it is.
+ */
 export function beginEvening(userId: string, day: Day, steps: readonly Step[], now: number): Promise<void> {
   return transact(userId, async (tx) => {
     const running = await eveningNow(tx, day);

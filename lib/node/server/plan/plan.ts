@@ -1,5 +1,5 @@
-// A learner's settings and the plan computed from them and their progress. The plan itself is not stored, so a missed or an extra evening
-// needs no repair.
+// A learner's settings and the plan computed from them and their progress. The plan itself is not stored, so a missed
+// or an extra evening needs no repair.
 import 'server-only';
 import type { Depth } from '#lib/cards/card.ts';
 import { defaultDepth, isBeyond } from '#lib/cards/depth.ts';
@@ -84,8 +84,8 @@ function keptFirst<T>(list: readonly T[], isKept: (item: T) => boolean): readonl
 }
 
 /**
- * The current plan; without settings, one without a date. For the rest of an evening, pass the minutes left and the lessons and questions
- * that were postponed.
+ * The current plan; without settings, one without a date. For the rest of an evening, pass the minutes left and the
+ * lessons and questions that were postponed.
  */
 export async function loadPlan(
   userId: string,

@@ -1,4 +1,5 @@
-// Tonight for one learner: the steps of the plan, or of the evening they have begun, with the texts and links that a page needs.
+// Tonight for one learner: the steps of the plan, or of the evening they have begun, with the texts and links that a
+// page needs.
 import 'server-only';
 import { type Day, dayAt, type LocalDay } from '#lib/day.ts';
 import { findSettings, type StoredSettings } from '#lib/node/store/plans.ts';
@@ -126,8 +127,8 @@ function idsOf(step: Step): readonly string[] {
 const minMinutes = 5;
 
 /**
- * Applies changed settings to an evening that was begun: finished steps stay, and the remaining minutes are planned again. An evening that
- * is over continues only if the learner asked for more minutes.
+ * Applies changed settings to an evening that was begun: finished steps stay, and the remaining minutes are planned
+ * again. An evening that is over continues only if the learner asked for more minutes.
  */
 export async function replanTonight(
   userId: string,

@@ -18,7 +18,7 @@ type TickResult = { readonly kind: 'saved' } | { readonly kind: 'no-such-attempt
 /** A learner's results at one question. `best` is null until a point was ticked in some attempt. */
 export type QuestionResult = { readonly attempts: number; readonly best: number | null; readonly last: Date };
 
-/** Saves a filled template, and makes cards of its missed points. The client makes the `id`; saving it again changes nothing. */
+/** Saves a filled template, and makes cards of its missed points. The client makes the `id`, so a repeat is safe. */
 export async function storeAttempt(
   userId: string,
   input: { id: string; questionId: string; blanks: Blanks; seconds: number },

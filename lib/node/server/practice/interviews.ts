@@ -1,4 +1,5 @@
-// Saves an interview at its first answer and after each move. Every function reads and writes only the given user's rows.
+// Saves an interview at its first answer and after each move. Every function reads and writes only the given user's
+// rows.
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';
@@ -24,7 +25,7 @@ type SpokenAnswer = {
   readonly seconds: number;
 };
 
-/** Returns the attempt's id. A repeat changes nothing. Another answer under a taken id, as after the back button, gets a new id. */
+/** Returns the attempt's id. A repeat changes nothing. Another answer under a taken id (after Back) gets a new one. */
 export async function startInterview(userId: string, answer: SpokenAnswer, now: number): Promise<string> {
   const { questionId, text, seconds } = answer;
   const interview = beginInterview(text, hearAnswer(questionId, text));

@@ -12,8 +12,8 @@ import { bringCards } from '../cards/reviews.ts';
 const maxCards = 3;
 
 /**
- * Adds the cards of the heaviest missed points that the learner's level expects to today's review, and returns them. Repeating it adds
- * nothing twice, because the ids of its rows are derived from the attempt's id.
+ * Adds the cards of the heaviest missed points that the learner's level expects to today's review, and returns them.
+ * Repeating it adds nothing twice, because the ids of its rows are derived from the attempt's id.
  */
 export async function bringPointCards(
   tx: Transaction,

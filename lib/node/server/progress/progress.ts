@@ -16,8 +16,8 @@ export const readSlugs = async (userId: string): Promise<readonly string[]> => [
 ];
 
 /**
- * Ids of the course's cards that this learner has kept and not set aside. For the named lessons that they have read, that includes every card not
- * set aside, as the lesson page shows.
+ * Ids of the course's cards that this learner has kept and not set aside. For the named lessons that they have read,
+ * that includes every card not set aside, as the lesson page shows.
  */
 export async function keptCards(userId: string, slug?: string): Promise<readonly string[]> {
   const [states, read] = await Promise.all([findCourseStates(userId), findLessonsRead(userId)]);
@@ -26,7 +26,7 @@ export async function keptCards(userId: string, slug?: string): Promise<readonly
   return [...kept].filter((id) => !states.get(id)?.aside);
 }
 
-/** Whether a learner has done more than keep a card, or first came some time ago. They no longer need the introduction on the home page. */
+/** A learner who has done more than keep a card, or first came some time ago, no longer needs the introduction. */
 export async function isReturning(userId: string, firstVisitMs: number, now: number): Promise<boolean> {
   if ((await findLessonsRead(userId)).size > 0 || (await hasEvents(userId, now - firstVisitMs))) return true;
   const lists = await Promise.all([listQuizAnswers(userId), listScores(userId), listPredictions(userId)]);

@@ -1,4 +1,5 @@
-// Loads what shows how ready a learner is: their cards, newest answers, practice attempts and the lessons they have read.
+// Loads what shows how ready a learner is: their cards, newest answers, practice attempts and the lessons they have
+// read.
 import 'server-only';
 import { defaultDepth } from '#lib/cards/depth.ts';
 import { eventToUndo } from '#lib/cards/schedule/fold.ts';

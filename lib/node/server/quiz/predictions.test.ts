@@ -1,5 +1,5 @@
-// Predictions are saved once, for their learner only. A certain but wrong one brings the cards of its lesson to the front of the review.
-// Runs on a real database.
+// Predictions are saved once, for their learner only. A certain but wrong one brings the cards of its lesson to the
+// front of the review. Runs on a real database.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { dayAt } from '#lib/day.ts';

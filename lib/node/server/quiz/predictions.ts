@@ -1,5 +1,6 @@
-// What learners predicted about demos. Every prediction is stored; the caller gets from the engine whether it was right. Being certain and
-// wrong shows what a learner most needs to learn, so the cards of that lesson go to the front of today's review (reviews.ts).
+// What learners predicted about demos. Every prediction is stored; the caller gets from the engine whether it was
+// right. Being certain and wrong shows what a learner most needs to learn, so the cards of that lesson go to the front
+// of today's review (reviews.ts).
 import 'server-only';
 import { isBeyond } from '#lib/cards/depth.ts';
 import { lessonAsking } from '#lib/node/course/lessons.ts';

@@ -1,4 +1,5 @@
-// Cookies in memory. Tests that share modules get this file in place of `next/headers` (lib/node/install/typescript-hooks.mjs).
+// Cookies in memory. Tests that share modules get this file in place of `next/headers`
+// (lib/node/install/typescript-hooks.mjs).
 export const jar = new Map<string, string>();
 
 export const cookies = async () => ({

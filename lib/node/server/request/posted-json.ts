@@ -1,4 +1,5 @@
-// Reads the JSON body of a POST. Route handlers lack the two guards that Next gives to server actions: the origin and the size.
+// Reads the JSON body of a POST. Route handlers lack the two guards that Next gives to server actions: the origin and
+// the size.
 import 'server-only';
 import type { z } from 'zod';
 

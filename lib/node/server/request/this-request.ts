@@ -22,7 +22,7 @@ export type ThisRequest = {
   guestKey?: string | undefined;
   /** Set for a request that does not go through Next. */
   jar?: CookieJar;
-  /** An action has begun, or a page has asked who sends it. An error before that is Next's, about a request that it could not read. */
+  /** An action has begun, or a page has asked who sends it. An earlier error means that Next could not read it. */
   hasBegun?: true;
   /** It failed because its address has reached a limit. */
   isLimited?: true;

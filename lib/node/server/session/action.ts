@@ -1,5 +1,5 @@
-// The wrapper of every server action. An action is a public address to which anyone can post anything. So it parses the input before it
-// looks up the viewer or writes, and answers bad input with a value.
+// The wrapper of every server action. An action is a public address to which anyone can post anything. So it parses the
+// input before it looks up the viewer or writes, and answers bad input with a value.
 import 'server-only';
 import type { z } from 'zod';
 import { visitorId } from '#lib/sync/operation.ts';
@@ -9,8 +9,9 @@ import { type Viewer, viewer, viewerOrGuest } from './viewer.ts';
 type BadInput = { readonly kind: 'bad-input'; readonly message: string };
 
 /**
- * Turns `work` into a server action. A visitor without a session becomes a guest first, so that their work can be saved. `refuse` rejects
- * input that is not worth saving, such as an answer to an unknown question, before a guest is made.
+ * Turns `work` into a server action. A visitor without a session becomes a guest first, so that their work can be
+ * saved. `refuse` rejects input that is not worth saving, such as an answer to an unknown question, before a guest is
+ * made.
  */
 export function action<S extends z.ZodType, R, F = never>(
   schema: S,

@@ -30,9 +30,10 @@ export const mayAskForMail = (now: number): boolean => takeForAddress('mail', ma
 export const mayMail = (email: string, now: number): boolean => hour.take(`mail to ${email}`, mailsToOneAccount, now);
 
 /**
- * Counts a guess before the password is checked, so that parallel guesses count too. Returns null if there were too many, or else a
- * function to call if the guess was right. Guesses count for their address, so guesses from elsewhere do not lock the owner out. A
- * `browser` that has signed in to this account before counts for itself, even if it shares its address.
+ * Counts a guess before the password is checked, so that parallel guesses count too. Returns null if there were too
+ * many, or else a function to call if the guess was right. Guesses count for their address, so guesses from elsewhere
+ * do not lock the owner out. A `browser` that has signed in to this account before counts for itself, even if it shares
+ * its address.
  */
 export function takeGuess(email: string, browser: string | null, now: number): (() => void) | null {
   const source = browser ?? thisRequest()?.address;

@@ -1,5 +1,6 @@
-// The session cookie is next-auth's own signed and encrypted token. Guests get the same kind of cookie as accounts, so signing up changes
-// only the user's row. A cookie names the user's session version, and a new number ends all their cookies.
+// The session cookie is next-auth's own signed and encrypted token. Guests get the same kind of cookie as accounts, so
+// signing up changes only the user's row. A cookie names the user's session version, and a new number ends all their
+// cookies.
 import 'server-only';
 import { randomInt } from 'node:crypto';
 import { decode, encode, type JWT } from 'next-auth/jwt';
@@ -7,7 +8,9 @@ import { makeMemo } from '#lib/memo.ts';
 import { env } from '#lib/node/settings/schema.ts';
 import { cookieJar } from '../request/this-request.ts';
 
-/** Half a year, in seconds: preparing for an interview takes weeks, and a guest has no other access to their progress. */
+/**
+ * Half a year, in seconds: preparing for an interview takes weeks, and a guest has no other access to their progress.
+ */
 export const sessionSeconds = 180 * 24 * 60 * 60;
 
 export type Session = { readonly userId: string; readonly version: number };

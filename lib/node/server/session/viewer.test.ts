@@ -1,5 +1,5 @@
-// The signed cookie alone decides who sends a request. The wrapper of every server action makes a guest only after it has accepted the
-// input.
+// The signed cookie alone decides who sends a request. The wrapper of every server action makes a guest only after it
+// has accepted the input.
 import { randomUUID } from 'node:crypto';
 import { decode, encode } from 'next-auth/jwt';
 import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';

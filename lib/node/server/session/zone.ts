@@ -1,5 +1,5 @@
-// The learner's time zone, which decides what day it is for them. The browser sends it in a small cookie (lib/browser/storage/head-scripts.ts) that
-// does not identify the learner.
+// The learner's time zone, which decides what day it is for them. The browser sends it in a small cookie
+// (lib/browser/storage/head-scripts.ts) that does not identify the learner.
 import 'server-only';
 import { cache } from 'react';
 import { dayAt, type LocalDay, zoneNamed } from '#lib/day.ts';

@@ -1,4 +1,5 @@
-// Checks and saves one operation of lib/sync/operation.ts. Unknown fields are ignored, since another release may have stored it.
+// Checks and saves one operation of lib/sync/operation.ts. Unknown fields are ignored, since another release may have
+// stored it.
 import 'server-only';
 import { z } from 'zod';
 import { cardById } from '#lib/node/course/cards.ts';

@@ -1,4 +1,5 @@
-// A database of any earlier version is migrated without losing a row, even if the program is killed or the disk is full.
+// A database of any earlier version is migrated without losing a row, even if the program is killed or the disk is
+// full.
 import { spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';

@@ -1,5 +1,6 @@
-// Brings a database up to date: applies the missing files of prisma/migrations, all in one transaction. The table `_prisma_migrations`
-// records what was applied, in Prisma's own format, so that Prisma's tools and earlier releases can read it.
+// Brings a database up to date: applies the missing files of prisma/migrations, all in one transaction. The table
+// `_prisma_migrations` records what was applied, in Prisma's own format, so that Prisma's tools and earlier releases
+// can read it.
 import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
@@ -28,8 +29,8 @@ const recordTable = `CREATE TABLE IF NOT EXISTS "_prisma_migrations" (
 );`;
 
 /**
- * One migration was edited after some databases had applied it. By the checksum of its earlier text, this is the SQL that those
- * databases still need.
+ * One migration was edited after some databases had applied it. By the checksum of its earlier text, this is the SQL
+ * that those databases still need.
  */
 const corrections: Readonly<Record<string, string>> = {
   '4cc87712b3ad98f1e972a3b9afbb01976a633df0941b36b650d2becccd098a69': `ALTER TABLE "Plan" ADD COLUMN "kept" TEXT NOT NULL DEFAULT '[]'`,
@@ -94,8 +95,8 @@ async function applyMissing(file: string, migrations: readonly Migration[]): Pro
 }
 
 function applyAll(db: Sqlite.Database, migrations: readonly Migration[]): void {
-  // SQLite rebuilds a table by deleting the old one, which would delete all rows that refer to it. This setting has no effect inside a
-  // transaction.
+  // SQLite rebuilds a table by deleting the old one, which would delete all rows that refer to it. This setting has no
+  // effect inside a transaction.
   db.pragma('foreign_keys = OFF');
   db.exec('BEGIN');
   try {

@@ -1,5 +1,5 @@
-// A backup is one SQLite file: the database, and one more table with the key that signs sessions. Without that key, every guest would
-// lose their progress.
+// A backup is one SQLite file: the database, and one more table with the key that signs sessions. Without that key,
+// every guest would lose their progress.
 import fs from 'node:fs';
 import Sqlite from 'better-sqlite3';
 import { codeOf, stop, warn } from '#lib/node/install/report.mjs';
@@ -27,7 +27,8 @@ export function syncToDisk(file: string): void {
 }
 
 /**
- * Copies a database as it is at one moment, with what its write-ahead log holds and without deleted rows. Only its owner can read the copy.
+ * Copies a database as it is at one moment, with what its write-ahead log holds and without deleted rows. Only its
+ * owner can read the copy.
  */
 export function copyDatabase(from: string, to: string): void {
   fs.rmSync(to, { force: true });

@@ -28,7 +28,8 @@ export function openExclusive(file: string): Sqlite.Database {
 export const isDamage = (error: unknown): boolean => /^SQLITE_(CORRUPT|NOTADB)/.test(codeOfError(error));
 
 /**
- * Reads every page, and throws SQLITE_CORRUPT if one is damaged. `integrity_check` also compares the indexes with their tables.
+ * Reads every page, and throws SQLITE_CORRUPT if one is damaged. `integrity_check` also compares the indexes with their
+ * tables.
  */
 export function checkWhole(file: string, check: 'quick_check' | 'integrity_check' = 'quick_check'): void {
   if (readDatabase(file, (db) => db.pragma(check, { simple: true })) !== 'ok') {

@@ -1,4 +1,5 @@
-// A lock between processes. Node cannot lock a file, but SQLite can, and the system releases that lock when its holder is killed.
+// A lock between processes. Node cannot lock a file, but SQLite can, and the system releases that lock when its holder
+// is killed.
 import { accessSync, constants, existsSync } from 'node:fs';
 import Sqlite from 'better-sqlite3';
 import { codeOfError } from './advice.ts';

@@ -1,4 +1,5 @@
-// Replaces the database and the session key by those of a backup. The backup is checked first, and the replaced data is kept.
+// Replaces the database and the session key by those of a backup. The backup is checked first, and the replaced data is
+// kept.
 import fs from 'node:fs';
 import Sqlite from 'better-sqlite3';
 import { codeOf, stop, warn } from '#lib/node/install/report.mjs';
@@ -35,8 +36,8 @@ function unpack(file: string, unpacked: string): string | null {
 const asideOf = (file: string): string => `${file}.before-restore-${new Date().toISOString().replace(/\D/g, '')}`;
 
 /**
- * Keeps the data that is about to be replaced: as a backup, or as it is if it is damaged. Returns that file. `real` is where the database
- * is, if its name is a link.
+ * Keeps the data that is about to be replaced: as a backup, or as it is if it is damaged. Returns that file. `real` is
+ * where the database is, if its name is a link.
  */
 function setAside(databaseFile: string, real: string): string {
   const aside = asideOf(real);

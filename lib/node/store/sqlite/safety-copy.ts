@@ -9,7 +9,8 @@ export const hasUsers = (db: Sqlite.Database): boolean =>
   (db.pragma('table_info(User)') as unknown[]).length > 0 && db.prepare('SELECT 1 FROM User').get() !== undefined;
 
 /**
- * Checks a database against its copy, or a copy against its database. SQLite's own check accepts a file that was emptied.
+ * Checks a database against its copy, or a copy against its database. SQLite's own check accepts a file that was
+ * emptied.
  */
 export function isDamaged(file: string, other: string): boolean {
   try {
@@ -21,7 +22,7 @@ export function isDamaged(file: string, other: string): boolean {
   return !readDatabase(file, hasUsers) && readDatabase(other, hasUsers);
 }
 
-/** Earlier releases applied migrations without a transaction. When one was stopped in the middle, its copy has the whole database. */
+/** Earlier releases migrated without a transaction. If one was stopped halfway, its copy has the whole database. */
 export async function restore(copy: string, file: string): Promise<void> {
   openExclusive(file).close();
   const db = new Sqlite(copy);

@@ -1,10 +1,11 @@
-// Removes the last traces of deleted rows from the database's files. SQLite overwrites a deleted row, but older copies of it stay in the
-// write-ahead log, and in pages from which it was once moved. So the file is rewritten, in a thread of its own, while saves wait.
+// Removes the last traces of deleted rows from the database's files. SQLite overwrites a deleted row, but older copies
+// of it stay in the write-ahead log, and in pages from which it was once moved. So the file is rewritten, in a thread
+// of its own, while saves wait.
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
 import { adviceFor } from './advice.ts';
 
-/** The log cannot be emptied while another program reads. Waiting for that would block saves, so the thread tries again every second. */
+/** The log cannot be emptied while another program reads. Waiting would block saves, so this tries every second. */
 const program = `
   const { workerData: file, parentPort } = require('node:worker_threads');
   function use(timeout, work) {
@@ -22,7 +23,9 @@ const program = `
   emptyLog();
   parentPort.postMessage('rewritten');`;
 
-/** A rewrite that takes longer than this is followed by a pause, so that deletions cannot keep a large database locked. */
+/**
+ * A rewrite that takes longer than this is followed by a pause, so that deletions cannot keep a large database locked.
+ */
 const quickMs = 500;
 const pausePerWork = 20;
 

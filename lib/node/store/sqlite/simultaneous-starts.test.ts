@@ -24,15 +24,17 @@ test('if several processes start at once, one does the work and none fails', asy
   expectWhole(file, before);
 });
 
-/** Returns the errors of a process that gives up instead of waiting, because its clock gains a minute at every reading. */
+/**
+ * Returns the errors of a process that gives up instead of waiting, because its clock gains a minute at every reading.
+ */
 function startWithoutWaiting(file: string): string {
   const fastClock = 'data:text/javascript,let now = Date.now(); Date.now = () => (now += 60_000);';
   return run(process.execPath, '--import', fastClock, 'prisma/migrate.mjs', file).stderr;
 }
 
 /**
- * Migrates, and pauses after closing the database for the nth time, when SQLite no longer locks it. Returns the errors of a second
- * process that starts in the pause, or undefined if there was no nth time.
+ * Migrates, and pauses after closing the database for the nth time, when SQLite no longer locks it. Returns the errors
+ * of a second process that starts in the pause, or undefined if there was no nth time.
  */
 async function migrateWithPause(file: string, n: number): Promise<string | undefined> {
   const { close } = Sqlite.prototype;

@@ -1,5 +1,6 @@
-// Writes the next migration: compares today's schema with the one of the last migration. This needs Prisma's schema engine. The command
-// `prisma migrate` would download it as a binary, which fails on a closed network, so this loads the WebAssembly version from npm.
+// Writes the next migration: compares today's schema with the one of the last migration. This needs Prisma's schema
+// engine. The command `prisma migrate` would download it as a binary, which fails on a closed network, so this loads
+// the WebAssembly version from npm.
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';

@@ -1,5 +1,6 @@
-// Imports a file of cards, or previews what that would do. Uploads wait on disk and are read one at a time, which bounds the memory.
-// Each batch is a transaction of its own, so other learners get their turn, and importing again completes an import that was stopped.
+// Imports a file of cards, or previews what that would do. Uploads wait on disk and are read one at a time, which
+// bounds the memory. Each batch is a transaction of its own, so other learners get their turn, and importing again
+// completes an import that was stopped.
 import 'server-only';
 import { mkdtemp, open, readFile, rm } from 'node:fs/promises';
 import os from 'node:os';

@@ -1,4 +1,5 @@
-// Compares the notes of a file with what a learner has, and counts the differences. The preview and the import share this plan.
+// Compares the notes of a file with what a learner has, and counts the differences. The preview and the import share
+// this plan.
 import 'server-only';
 import type { Card } from '#lib/cards/card.ts';
 import { plainQuestion } from '#lib/cards/gaps.ts';

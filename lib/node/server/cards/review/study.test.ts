@@ -1,4 +1,5 @@
-// The cards of a review that an address chooses, on a real database: only from the viewer's own deck, and without an error for any address.
+// The cards of a review that an address chooses, on a real database: only from the viewer's own deck, and without an
+// error for any address.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { dayAt } from '#lib/day.ts';

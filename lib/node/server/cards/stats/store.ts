@@ -1,5 +1,6 @@
-// Changes a learner's weights together with the states of all their cards. The slow part, folding, holds no lock. One transaction then
-// stores everything and folds again only the cards whose version has changed meanwhile, so a crash leaves the old states or the new.
+// Changes a learner's weights together with the states of all their cards. The slow part, folding, holds no lock. One
+// transaction then stores everything and folds again only the cards whose version has changed meanwhile, so a crash
+// leaves the old states or the new.
 import 'server-only';
 import type { Fit } from '#lib/cards/stats/fit.ts';
 import type { StoredState } from '#lib/node/store/card-states.ts';

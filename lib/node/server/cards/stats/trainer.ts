@@ -1,5 +1,6 @@
-// Trains the weights of FSRS. Reads a TrainingSet as JSON and prints the weights, or null if the trainer has no binary for this machine.
-// It runs as a process of its own, because a panic in the native trainer aborts the process and cannot be caught.
+// Trains the weights of FSRS. Reads a TrainingSet as JSON and prints the weights, or null if the trainer has no binary
+// for this machine. It runs as a process of its own, because a panic in the native trainer aborts the process and
+// cannot be caught.
 import 'server-only';
 import { json } from 'node:stream/consumers';
 import type { TrainingSet } from '#lib/cards/stats/fit.ts';
