@@ -8,13 +8,14 @@
 //   at TIME                       the time at which the site runs
 //   cookie TOKEN                  who opens the next addresses: the browser with this session
 //   sign-in EMAIL | PASSWORD      or the owner of this account
+//   browser                       opens a page with the storage in prisma/formats/COMMIT.browser.json, which sends it
 //
 // lib/node/store/formats.test.ts compares the rows of the same databases before and after today's migrations.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
-import { type APIRequestContext, expect, test } from '@playwright/test';
+import { type APIRequestContext, expect, type Page, test } from '@playwright/test';
 import Sqlite from 'better-sqlite3';
 import { lab } from '#lib/node/cli/lab/index.ts';
 
@@ -89,13 +90,24 @@ async function signIn(request: APIRequestContext, email: string, password: strin
   await request.post('/api/auth/callback/credentials', { form: { csrfToken, email, password, json: 'true' } });
 }
 
-const entities: Readonly<Record<string, string>> = { '&quot;': '"', '&#x27;': "'", '&amp;': '&' };
+async function sendWaitingWork(page: Page, release: string): Promise<void> {
+  const stored = JSON.parse(readFileSync(path.join(root, 'prisma', 'formats', `${release}.browser.json`), 'utf8'));
+  await page.goto('/api/health');
+  await page.evaluate((items) => {
+    for (const [key, value] of Object.entries(items)) localStorage.setItem(key, JSON.stringify(value));
+  }, stored);
+  await page.goto('/lessons');
+  await expect.poll(() => page.evaluate(() => Object.keys(localStorage).join())).not.toMatch(/outbox|note/);
+  await expect(page.getByText('not saved')).toBeHidden();
+}
+
+const entities: Readonly<Record<string, string>> = { '&quot;': '"', '&#x27;': "'", '&amp;': '&', '&lt;': '<' };
 
 /** Without markup, spaces and case. */
 function lettersOf(text: string): string {
   return text
     .replace(/<script\b.*?<\/script>|<!--.*?-->|<[^>]*>|\s/gs, '')
-    .replace(/&(quot|#x27|amp);/g, (entity) => entities[entity] ?? entity)
+    .replace(/&(quot|#x27|amp|lt);/g, (entity) => entities[entity] ?? entity)
     .toLowerCase();
 }
 
@@ -124,20 +136,24 @@ const releases = readdirSync(import.meta.dirname)
 for (const [index, release] of releases.entries()) {
   const table = readTable(release);
 
-  test(`the addresses of ${release} still lead to the same things, with its data`, async ({ playwright }) => {
+  test(`the addresses of ${release} still lead to the same things, with its data`, async ({ browser }) => {
     const time = table.find(({ start }) => start.startsWith('at '))?.start.slice(3) ?? '';
     const baseURL = await startSite(release, firstPort + index, Date.parse(time));
-    let request = await playwright.request.newContext({ baseURL });
+    const context = await browser.newContext({ baseURL });
+    const { request } = context;
     for (const line of table) {
       const [what, value = ''] = line.start.split(' ');
       if (what === 'cookie') {
-        const extraHTTPHeaders = { cookie: `next-auth.session-token=${value}` };
-        request = await playwright.request.newContext({ baseURL, extraHTTPHeaders });
+        await context.clearCookies();
+        await context.addCookies([{ name: 'next-auth.session-token', value, url: baseURL }]);
       } else if (what === 'sign-in') {
-        request = await playwright.request.newContext({ baseURL });
+        await context.clearCookies();
         await signIn(request, value, line.texts[0] ?? '');
+      } else if (what === 'browser') {
+        await sendWaitingWork(await context.newPage(), release);
       } else if (what?.startsWith('/')) await expectPage(request, line);
     }
+    await context.close();
   });
 
   const commands = table.filter(({ start }) => start.startsWith('lab '));

@@ -18,7 +18,7 @@ import { openSqlite } from './sqlite/open.ts';
 import { prismaOn } from './sqlite/prisma.fixture.ts';
 
 const samples = path.join('prisma', 'formats');
-const formats = readdirSync(samples).map((file) => path.basename(file, '.sql'));
+const formats = readdirSync(samples).flatMap((file) => (file.endsWith('.sql') ? path.basename(file, '.sql') : []));
 
 let db: ReturnType<typeof prismaOn>;
 
@@ -37,8 +37,7 @@ function rowsIn(file: string): Rows {
 }
 
 test('there is a sample of each format', () => {
-  expect(formats.length).toBeGreaterThanOrEqual(2);
-  expect(formats).toContain('7b1ab2b');
+  expect(formats).toEqual(expect.arrayContaining(['7b1ab2b', '41f25f4']));
 });
 
 describe.each(formats)('a database of %s', (format) => {

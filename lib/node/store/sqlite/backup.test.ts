@@ -138,6 +138,15 @@ test('a key from the environment is backed up, and a different one at the restor
   expect(readFileSync(`${target.folder}/nextauth-secret`, 'utf8')).toBe('the key from the environment');
 });
 
+test('a backup of 41f25f4 is restored with its key', () => {
+  const { folder, file, run } = emptyPlace();
+  const old = new Sqlite(`${folder}/old.db`).exec(readFileSync(path.join('prisma', 'formats', '41f25f4.sql'), 'utf8'));
+  old.exec(`CREATE TABLE _fencepost_backup (secret TEXT); INSERT INTO _fencepost_backup VALUES ('${key}')`).close();
+  expect(run(['restore', 'old.db'])).toMatchObject({ status: 0, stderr: '' });
+  expect(usersIn(file)).toEqual(usersIn(`${folder}/old.db`));
+  expect(readFileSync(`${folder}/nextauth-secret`, 'utf8').trim()).toBe(key);
+});
+
 test('a plain copy from 7b1ab2b is restored, with a word about its missing key', () => {
   const { folder, file, run } = emptyPlace();
   const old = new Sqlite(`${folder}/old.db`).exec(readFileSync(path.join('prisma', 'formats', '7b1ab2b.sql'), 'utf8'));
