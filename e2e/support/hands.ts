@@ -5,7 +5,9 @@ export type Hand = (page: Page, target: Locator) => Promise<void>;
 
 export const byKeyboard: Hand = async (page, target) => {
   await expect(target).toBeVisible();
-  const isFocused = () => target.evaluate((element) => element === document.activeElement);
+  // Finding the control again after each press would take longer than the press.
+  const found = await target.elementHandle();
+  const isFocused = () => found.evaluate((element) => element === document.activeElement);
   for (let presses = 0; presses < 300 && !(await isFocused()); presses += 1) await page.keyboard.press('Tab');
   expect(await isFocused(), `${target} can be reached with the Tab key`).toBe(true);
   await page.keyboard.press('Enter');

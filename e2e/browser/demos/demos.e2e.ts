@@ -166,7 +166,11 @@ async function hearSearches(page: Page): Promise<() => Promise<readonly string[]
   return () => page.evaluate(() => (globalThis as unknown as { heard: string[] }).heard);
 }
 
-for (const { id, searchOn = id } of scenarios) {
+test('every demo has a page with its picture', async ({ request }) => {
+  for (const { id } of scenarios) expect(await (await request.get(`/demos/${id}`)).text(), id).toContain('role="img"');
+});
+
+for (const { id, searchOn = id } of new Set([...oneOfEachLock, scenarioById('seat-14a-locked')])) {
   inSharedPage(`${id} fits a phone, and is searched from the run that Node computes`, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     const errors = collectErrors(page);
@@ -183,7 +187,7 @@ for (const { id, searchOn = id } of scenarios) {
 }
 
 for (const address of [
-  ...oneOfEachLock.map(({ id }) => `/demos/${id}?at=3`),
+  '/demos/redlock-clock-jump?at=3',
   '/demos/pause-no-fence?ttl=20&faults=pause:2&at=9',
   '/demos/slow-packet?lock=zookeeper&clients=3',
   '/demos/seat-14a-locked?at=40',

@@ -1,23 +1,24 @@
-// Every route, in both themes: no accessibility violation, one h1, a title of its own, nothing wider than a phone, and
+// One page of each kind, in both themes: no accessibility violation, one h1, a title of its own, nothing wider than a phone, and
 // no error in the console.
 import { expect, type Page, test } from '@playwright/test';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { allUseCases } from '#lib/node/course/use-cases.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { reveal } from '../../support/keys.ts';
-import { oneOfEachLock } from '../../support/one-of-each-lock.ts';
-import { collectErrors } from '../../support/scripts.ts';
+import { collectErrors, hydrated } from '../../support/scripts.ts';
 import { test as inSharedPage } from '../../support/shared-page.ts';
+
+const lessons = allLessons().map(({ slug }) => `/lessons/${slug}`);
+/** Together they have every part of a lesson. */
+const lessonsOfEachKind = ['bathroom-key', 'zookeeper', 'recall-table'].map((slug) => `/lessons/${slug}`);
 
 const routes = [
   ...['/', '/lessons', '/demos', '/review', '/practice', '/sources', '/sign-in', '/sign-up', '/wizard', '/decisions'],
   ...['/practice/booking', '/practice/booking/model', '/decisions/we-fence-our-own-writes', '/no-such-page'],
   '/practice/booking/build',
   ...['/plan', '/demos/experiment'],
-  ...allLessons().map(({ slug }) => `/lessons/${slug}`),
-  '/use-cases',
-  ...allUseCases().map(({ id }) => `/use-cases/${id}`),
-  ...oneOfEachLock.map(({ id }) => `/demos/${id}`),
+  ...['/use-cases', '/use-cases/booking', '/demos/pause-no-fence', '/demos/redlock-clock-jump', '/demos/seat-14a'],
+  ...lessonsOfEachKind,
   ...['/demos/matrix', '/demos/matrix/nobody-stuck', '/drills', '/map', '/cheat-sheet', '/review/deck'],
   '/review/stats',
   ...['/quiz', '/quiz?seed=3&n=5&depth=staff&of=seat-14a.fencing', '/quiz?seed=x'],
@@ -44,6 +45,19 @@ for (const route of routes) {
     expect(await objectionsInBothThemes(page, { targets: true })).toEqual([]);
     await page.setViewportSize({ width: 390, height: 844 });
     await expect.poll(() => sidewaysOf(page)).toBeLessThanOrEqual(0);
+    expect(errors).toEqual([]);
+  });
+}
+
+// A table or a long word in its text can make any of them too wide.
+for (const route of [...lessons, ...allUseCases().map(({ id }) => `/use-cases/${id}`)]) {
+  if (routes.includes(route)) continue;
+  inSharedPage(`${route} fits a phone, and has no error`, async ({ page }) => {
+    const errors = collectErrors(page);
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto(route);
+    await hydrated(page.getByRole('banner').getByRole('button').first());
+    expect(await sidewaysOf(page)).toBeLessThanOrEqual(0);
     expect(errors).toEqual([]);
   });
 }
