@@ -1,6 +1,5 @@
-// End-to-end tests against the production build, with a fresh database for each run. Each test has its own browser
-// context, so it starts as a newcomer, apart from tests that save nothing (shared-page.ts). Learners do not see each
-// other's data, so all tests share one server.
+// End-to-end tests against the production build, with a fresh database for each run. Each test starts as a newcomer
+// (support/test.ts). Learners do not see each other's data, so all tests share one server.
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { defineConfig } from '@playwright/test';

@@ -42,7 +42,13 @@ export default defineConfig({
           include: ['{app,components,content,lib}/**/*.test.{ts,tsx}'],
           exclude: isolated,
           isolate: false,
-          execArgv: ['--import', path.join(import.meta.dirname, 'node/install/typescript.mjs')],
+          // The engine makes many short-lived objects.
+          execArgv: [
+            '--min-semi-space-size=64',
+            '--max-semi-space-size=64',
+            '--import',
+            path.join(import.meta.dirname, 'node/install/typescript.mjs'),
+          ],
           experimental: { viteModuleRunner: false, nodeLoader: false },
         },
       },

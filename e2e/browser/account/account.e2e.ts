@@ -1,7 +1,8 @@
 // From guest to account, then to a second device, with the errors that can happen on the way.
-import { type Browser, expect, type Page, test } from '@playwright/test';
+import { type Browser, expect, type Page } from '@playwright/test';
 import { freshEmail, password, signIn, signUp } from '../../support/account-forms.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
+import { test } from '../../support/test.ts';
 
 async function read(page: Page, slug: string) {
   await page.goto(`/lessons/${slug}`);

@@ -1,11 +1,12 @@
 // A guest takes their deck and their data away.
 import { readFileSync } from 'node:fs';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import Sqlite from 'better-sqlite3';
 import { unzipSync } from 'fflate';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { hydrated } from '../../support/scripts.ts';
+import { test } from '../../support/test.ts';
 
 test.use({ timezoneId: 'Asia/Tokyo' });
 

@@ -1,9 +1,10 @@
 // Progress: what a learner should recall, topic by topic, and what to do next. Also the evenings as a calendar file.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { addDays } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { objections } from '../../support/axe.ts';
 import { allSent, gradeCard } from '../../support/keys.ts';
+import { test } from '../../support/test.ts';
 
 const first = lessonBySlug('seat-14a')!;
 const cards = first.cards.filter(({ depth }) => depth !== 'staff').length;

@@ -1,6 +1,6 @@
 // The learner controls their deck: sets cards aside and takes them back, searches the list, and studies a selection.
 import path from 'node:path';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons, lessonBySlug } from '#lib/node/course/lessons.ts';
@@ -9,6 +9,7 @@ import { data } from '../../playwright.config.ts';
 import { objections, objectionsInBothThemes } from '../../support/axe.ts';
 import { allSent, gradeCard, reveal } from '../../support/keys.ts';
 import { hydrated } from '../../support/scripts.ts';
+import { test } from '../../support/test.ts';
 
 const lesson = lessonBySlug('seat-14a')!;
 const cards = lesson.cards.length;

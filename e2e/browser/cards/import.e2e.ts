@@ -1,9 +1,10 @@
 // A first-time visitor imports an Anki package and a spreadsheet.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { zipSync } from 'fflate';
 import { ankiPackage, png, studied, zstdBlock, zstdFrame } from '#lib/node/anki/read/package.fixture.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { hydrated } from '../../support/scripts.ts';
+import { test } from '../../support/test.ts';
 
 async function choose(page: Page, buffer: Buffer): Promise<void> {
   await page.getByLabel('Choose a file').setInputFiles({ name: 'cards.bin', mimeType: '', buffer });

@@ -1,6 +1,6 @@
 // The review over hours and days, with a moved clock: when a card is due, how many are new, and what happens after ten
 // days away.
-import { type Browser, expect, type Page, test } from '@playwright/test';
+import { type Browser, expect, type Page } from '@playwright/test';
 import type { CardEvent } from '#lib/cards/schedule/fold.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
@@ -8,6 +8,7 @@ import { allSent, gradeCard, reveal } from '../../support/keys.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { type EveningSite, evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
 import { cardTables, sessionCookie, storeLearner, type Tables } from '../../support/site/stored-learner.ts';
+import { test } from '../../support/test.ts';
 
 const zone = 'America/Los_Angeles';
 const at = (day: number, hour: number, minute = 0): number => evening(day, hour, minute, zone);

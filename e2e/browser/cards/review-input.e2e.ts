@@ -1,9 +1,10 @@
 // A review does what the learner meant: after a double press, and on any keyboard.
-import { type CDPSession, expect, type Locator, type Page, test } from '@playwright/test';
+import { type CDPSession, expect, type Locator, type Page } from '@playwright/test';
 import { tonightKey } from '#lib/browser/storage/evening-script.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { openReviewOf } from '../../support/site/seeded-review.fixture.ts';
 import { shiftClock } from '../../support/site/stored-work.fixture.ts';
+import { test } from '../../support/test.ts';
 import { expectVerdict } from '../../support/verdict.ts';
 
 const button = (page: Page, name: RegExp): Locator => page.getByRole('button', { name });

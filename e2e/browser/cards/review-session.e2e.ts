@@ -1,11 +1,12 @@
 // A review continues where the learner left it, and helps with cards that they keep forgetting.
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { cardById } from '#lib/node/course/cards.ts';
 import { address } from '../../playwright.config.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { allSent, gradeCard, reveal } from '../../support/keys.ts';
 import { evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
 import { openReviewOf, storedCards } from '../../support/site/seeded-review.fixture.ts';
+import { test } from '../../support/test.ts';
 
 const question = (page: Page): Locator => page.getByRole('heading', { level: 2 });
 const undo = (page: Page): Locator => page.getByRole('button', { name: /^Undo/ });

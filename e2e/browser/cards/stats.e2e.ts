@@ -1,6 +1,6 @@
 // The statistics of a learner who returns after a break, and their personal parameters.
 import path from 'node:path';
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import { forgetful, simulate } from '#lib/cards/stats/learner.fixture.ts';
 import { addDays, dateAt, dayName } from '#lib/day.ts';
@@ -10,6 +10,7 @@ import { data } from '../../playwright.config.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { allSent, reveal } from '../../support/keys.ts';
 import { hydrated } from '../../support/scripts.ts';
+import { test } from '../../support/test.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, timezoneId: 'UTC' });
 

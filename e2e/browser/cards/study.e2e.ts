@@ -1,8 +1,9 @@
 // Study and drill: a newcomer reads a lesson, answers its quiz, keeps cards, and reviews them by keyboard alone.
-import { expect, type Page, type Request, test } from '@playwright/test';
+import { expect, type Page, type Request } from '@playwright/test';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { allSent, gradeCard, reveal } from '../../support/keys.ts';
 import { openFolds } from '../../support/lesson-page.ts';
+import { test } from '../../support/test.ts';
 
 async function readLesson(page: Page, slug: string) {
   await page.goto(`/lessons/${slug}`);

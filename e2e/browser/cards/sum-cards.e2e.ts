@@ -1,9 +1,10 @@
 // A card whose numbers change: the course's own example in its lesson, other numbers at each review, and the same ones
 // after a reload.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { facesOf } from '#lib/node/course/card-faces.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { allSent } from '../../support/keys.ts';
+import { test } from '../../support/test.ts';
 import { expectVerdict } from '../../support/verdict.ts';
 
 const card = lessonBySlug('consul')!.cards.find(({ kind }) => kind === 'sum')!;

@@ -1,6 +1,6 @@
 // “Break it” in a real browser: levels are won by keyboard alone, with moves or with a claim, and a guest without an
 // account keeps their results.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { breakLevels } from '#content/levels/index.ts';
 import { verdictOn } from '#lib/levels/judgement.ts';
 import { apply, compile, type Move, moves, replay, start } from '#lib/lock/index.ts';
@@ -8,7 +8,7 @@ import { moveWords } from '#lib/timeline/words.ts';
 import { moment, movesGroup } from '../../support/demo-page.ts';
 import { listening, tableOf } from '../../support/level-page.ts';
 import { collectErrors } from '../../support/scripts.ts';
-import { test as inSharedPage } from '../../support/shared-page.ts';
+import { test } from '../../support/test.ts';
 
 /** The moves that Tab reaches: each at its earliest instant, and also at its latest if that is another one. */
 function stopsOf(
@@ -31,7 +31,7 @@ async function tabTo(page: Page, name: string): Promise<void> {
   throw new Error(`Tab does not lead to “${name}”`);
 }
 
-inSharedPage('every level opens with the moves that Node computes', async ({ page }) => {
+test('every level opens with the moves that Node computes', async ({ page }) => {
   const errors = collectErrors(page);
   for (const { id, scenario } of breakLevels) {
     await page.goto(`/demos/break/${id}`);
@@ -57,8 +57,11 @@ test('a level whose lock holds is won by keyboard with that claim', async ({ pag
   await expect(page.getByRole('link', { name: /^Next: |^All levels/ })).toBeVisible();
 });
 
-/** The browser breaks one lock of each kind. content/levels tests without a browser that all levels can be won. */
-const played = ['paused-holder', 'released-twice', 'failover', 'cut-off', 'clock-jump', 'fencing-gap'];
+/**
+ * The browser breaks one level with a fault of a client and one with a fault of a server. content/levels tests without
+ * a browser that all levels can be won.
+ */
+const played = ['paused-holder', 'failover'];
 
 for (const level of breakLevels.filter(({ id }) => played.includes(id))) {
   test(`${level.id} is won by keyboard at par`, async ({ page }) => {

@@ -1,10 +1,10 @@
 // The list of demos in a real browser: its ways in, and its filters with and without script.
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { scenarios } from '#content/scenarios/index.ts';
-import { test as inSharedPage } from '../../support/shared-page.ts';
+import { test } from '../../support/test.ts';
 
 test.describe('the list of demos', () => {
-  inSharedPage('says where to begin, and links to the rest', async ({ page }) => {
+  test('says where to begin, and links to the rest', async ({ page }) => {
     await page.goto('/demos');
     const begin = page.getByRole('region', { name: 'Start with these three' });
     await expect(begin.getByRole('link')).toHaveCount(3);
@@ -21,7 +21,7 @@ test.describe('the list of demos', () => {
     await expect(page).toHaveURL('/demos/seat-14a');
   });
 
-  inSharedPage('is filtered by keyboard at once, and the filter is in the address', async ({ page }) => {
+  test('is filtered by keyboard at once, and the filter is in the address', async ({ page }) => {
     await page.goto('/demos');
     const list = page.getByRole('region', { name: 'All demos' });
     await expect(async () => {

@@ -1,15 +1,15 @@
 // Demos in a real browser: run, step, go back, scrub, take another move, search in a worker, stop the search, and open
 // a state from its address.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { firstTrace } from '#lib/demo/trace-of.ts';
 import { apply, compile, ended, moves, natural, replay, type Scenario, traceHash } from '#lib/lock/index.ts';
 import { moment, momentOf, movesGroup, ready } from '../../support/demo-page.ts';
 import { oneOfEachLock } from '../../support/one-of-each-lock.ts';
 import { collectErrors } from '../../support/scripts.ts';
-import { test as inSharedPage } from '../../support/shared-page.ts';
+import { test } from '../../support/test.ts';
 
-inSharedPage('a run can be reset, stepped, taken back and scrubbed from the keyboard', async ({ page }) => {
+test('a run can be reset, stepped, taken back and scrubbed from the keyboard', async ({ page }) => {
   await page.goto('/demos/pause-no-fence');
   await page.getByRole('button', { name: 'Reset' }).press('Enter');
   await moment(page).focus();
@@ -25,14 +25,14 @@ inSharedPage('a run can be reset, stepped, taken back and scrubbed from the keyb
   expect(await momentOf(page)).toBeGreaterThan(10);
 });
 
-inSharedPage('running shows the broken guarantee with its sentence', async ({ page }) => {
+test('running shows the broken guarantee with its sentence', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/demos/pause-no-fence');
   await page.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(page.getByText(/both believe they hold the lock/).first()).toBeVisible();
 });
 
-inSharedPage('another move replaces the rest of the run', async ({ page }) => {
+test('another move replaces the rest of the run', async ({ page }) => {
   await page.goto('/demos/pause-no-fence');
   await moment(page).focus();
   await page.keyboard.press('Home');
@@ -46,7 +46,7 @@ inSharedPage('another move replaces the rest of the run', async ({ page }) => {
   expect(Number(await moment(page).getAttribute('max'))).toBe(before);
 });
 
-inSharedPage('the search finds the counterexample in a worker, and shows it', async ({ page }) => {
+test('the search finds the counterexample in a worker, and shows it', async ({ page }) => {
   await page.goto('/demos/pause-no-fence');
   await page.getByRole('button', { name: 'Search for a counterexample' }).click();
   await expect(page.getByText(/Broken with one fault/i)).toBeVisible({ timeout: 30_000 });
@@ -56,14 +56,14 @@ inSharedPage('the search finds the counterexample in a worker, and shows it', as
   await expect(page.getByRole('region', { name: /timeline/ })).toBeInViewport({ ratio: 0.9 });
 });
 
-inSharedPage('a search that finds nothing names its bounds', async ({ page }) => {
+test('a search that finds nothing names its bounds', async ({ page }) => {
   await page.goto('/demos/pause-fence-writes');
   await page.getByRole('radio', { name: /newer holder/ }).check();
   await page.getByRole('button', { name: 'Search for a counterexample' }).click();
   await expect(page.getByText(/No failure found .*states/).first()).toBeVisible({ timeout: 45_000 });
 });
 
-inSharedPage('“holds” names a fault without room, and what the model leaves out', async ({ page }) => {
+test('“holds” names a fault without room, and what the model leaves out', async ({ page }) => {
   await page.goto('/demos/experiment?lock=etcd&network=1-1&faults=partition:1&property=one-believer', {
     waitUntil: 'networkidle',
   });
@@ -74,7 +74,7 @@ inSharedPage('“holds” names a fault without room, and what the model leaves 
   ]);
 });
 
-inSharedPage('a search can be stopped', async ({ page }) => {
+test('a search can be stopped', async ({ page }) => {
   // Large enough that it is still running.
   await page.goto('/demos/pause-fence-seal?clients=4');
   await page.getByRole('radio', { name: /accepted update/ }).check();
@@ -84,7 +84,7 @@ inSharedPage('a search can be stopped', async ({ page }) => {
   await expect(page.getByRole('button', { name: 'Search for a counterexample' })).toBeVisible();
 });
 
-inSharedPage('47 requests sell 47 tickets without a lock and one with it', async ({ page }) => {
+test('47 requests sell 47 tickets without a lock and one with it', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   for (const [id, sold] of [
     ['seat-14a', /47 tickets sold/],
@@ -96,14 +96,14 @@ inSharedPage('47 requests sell 47 tickets without a lock and one with it', async
   }
 });
 
-inSharedPage('the table describes the same run as the picture', async ({ page }) => {
+test('the table describes the same run as the picture', async ({ page }) => {
   await page.goto('/demos/pause-fence-writes');
   await page.getByText('As text', { exact: true }).click();
   await expect(page.getByRole('table').getByRole('row').nth(3)).toBeVisible();
   await expect(page.getByRole('table')).toContainText(/refused/);
 });
 
-inSharedPage('a hostile address gives a clear message and the demo in its usual state', async ({ page }) => {
+test('a hostile address gives a clear message and the demo in its usual state', async ({ page }) => {
   for (const query of [
     '?at=-5',
     '?at=999999',
@@ -117,11 +117,11 @@ inSharedPage('a hostile address gives a clear message and the demo in its usual 
   }
 });
 
-inSharedPage('an unknown demo is a 404', async ({ page }) => {
+test('an unknown demo is a 404', async ({ page }) => {
   expect((await page.goto('/demos/no-such-demo'))?.status()).toBe(404);
 });
 
-inSharedPage('the page opens with the run that Node computes: the script, then natural moves', async ({ page }) => {
+test('the page opens with the run that Node computes: the script, then natural moves', async ({ page }) => {
   const scenario = scenarioById('pause-no-fence');
   if (!scenario?.script) throw new Error('the scenario has a script');
   const system = compile(scenario);
@@ -171,7 +171,7 @@ test('every demo has a page with its picture', async ({ request }) => {
 });
 
 for (const { id, searchOn = id } of new Set([...oneOfEachLock, scenarioById('seat-14a-locked')])) {
-  inSharedPage(`${id} fits a phone, and is searched from the run that Node computes`, async ({ page }) => {
+  test(`${id} fits a phone, and is searched from the run that Node computes`, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 844 });
     const errors = collectErrors(page);
     await page.goto(`/demos/${id}`);
@@ -193,7 +193,8 @@ for (const address of [
   '/demos/seat-14a-locked?at=40',
   '/demos/experiment?lock=etcd&clients=3&faults=pause:1@A,failover:1&property=one-believer&at=7',
 ]) {
-  inSharedPage(`${address} shows the same in a browser that has never been here`, async ({ page, otherPage }) => {
+  test(`${address} shows the same in a browser that has never been here`, async ({ page, browser }) => {
+    const otherPage = await browser.newPage();
     await page.goto(address);
     await ready(page);
     // Make another move, so that the address has to describe a changed run.
@@ -203,6 +204,7 @@ for (const address of [
     await otherPage.goto(page.url());
     await ready(otherPage);
     expect(await shown(otherPage)).toEqual(before);
+    await otherPage.close();
   });
 }
 
@@ -231,7 +233,7 @@ test('the playing speed is kept', async ({ page }) => {
   await expect(page.getByLabel('Speed')).toHaveValue('slow');
 });
 
-inSharedPage('a whole demo by keyboard: to the break, back, another move, undone, run', async ({ page }) => {
+test('a whole demo by keyboard: to the break, back, another move, undone, run', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/demos/pause-no-fence');
   await ready(page);

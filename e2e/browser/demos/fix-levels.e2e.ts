@@ -1,13 +1,13 @@
 // “Fix it” in a real browser: systems are repaired by keyboard alone, and a guest without an account keeps their
 // results.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { repairLevels } from '#content/levels/index.ts';
 import { bestRepair } from '#lib/levels/repair-judgement.ts';
 import { tableOf } from '../../support/level-page.ts';
 import { collectErrors } from '../../support/scripts.ts';
-import { test as inSharedPage } from '../../support/shared-page.ts';
+import { test } from '../../support/test.ts';
 
-inSharedPage('every level opens with its price', async ({ page }) => {
+test('every level opens with its price', async ({ page }) => {
   const errors = collectErrors(page);
   for (const level of repairLevels) {
     await page.goto(`/demos/fix/${level.id}`);

@@ -1,9 +1,9 @@
 // What levels of both kinds have in common: they open from any link, hydrate, fit a phone, and axe finds nothing.
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { listening } from '../../support/level-page.ts';
 import { collectErrors } from '../../support/scripts.ts';
-import { test as inSharedPage } from '../../support/shared-page.ts';
+import { test } from '../../support/test.ts';
 
 const hostile = [
   ['/demos/break/paused-holder', '?moves=999n'],
@@ -13,7 +13,7 @@ const hostile = [
   ['/demos/fix/fix-paused-holder', `?lease=15-ms&moves=${'9n.'.repeat(500)}`],
 ] as const;
 for (const [path, query] of hostile) {
-  inSharedPage(`${path}${query.slice(0, 60)} gives a message and a way back`, async ({ page }) => {
+  test(`${path}${query.slice(0, 60)} gives a message and a way back`, async ({ page }) => {
     const errors = collectErrors(page);
     await page.goto(path + query);
     const alert = page.getByRole('alert').filter({ hasText: 'The level starts from the beginning.' });
@@ -30,7 +30,7 @@ test('a level that does not exist is a 404', async ({ page }) => {
   expect((await page.goto('/demos/fix/__proto__'))?.status()).toBe(404);
 });
 
-inSharedPage('nothing that axe objects to in either theme, and nothing wider than a phone', async ({ page }) => {
+test('nothing that axe objects to in either theme, and nothing wider than a phone', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   for (const address of ['/demos/break/clock-jump', '/demos/fix/fix-dead-holder']) {
     await page.goto(address);

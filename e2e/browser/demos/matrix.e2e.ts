@@ -1,11 +1,11 @@
 // The matrix in a real browser: a cell links to its run, the address holds the view, and everything works without
 // script.
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { backends } from '#lib/lock/index.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
-import { test as inSharedPage } from '../../support/shared-page.ts';
+import { test } from '../../support/test.ts';
 
-inSharedPage('a broken cell opens the run that breaks it', async ({ page }) => {
+test('a broken cell opens the run that breaks it', async ({ page }) => {
   await page.goto('/demos/matrix');
   await page.getByRole('link', { name: /^broken.*Redis, one server, client pause, without fencing/ }).press('Enter');
   await expect(page).toHaveURL(/\/demos\/experiment\?lock=redis&.*moves=/);
@@ -20,7 +20,7 @@ inSharedPage('a broken cell opens the run that breaks it', async ({ page }) => {
   await expect(page).toHaveURL('/demos/matrix#redis');
 });
 
-inSharedPage('a cell that holds opens with its proof and its name, and links back to its row', async ({ page }) => {
+test('a cell that holds opens with its proof and its name, and links back to its row', async ({ page }) => {
   await page.goto('/demos/matrix');
   const cell = page.getByRole('link', { name: /^holds.*Redis, one server, client pause, with fencing/ });
   const states = /[\d,]+ states/.exec((await cell.getAttribute('aria-label')) ?? '')?.[0] ?? 'no states';
@@ -45,7 +45,7 @@ test('without script, an opened cell shows what the engine found, whatever the a
   await page.context().close();
 });
 
-inSharedPage('an opened cell and the list of demos are for everybody, in both themes', async ({ page }) => {
+test('an opened cell and the list of demos are for everybody, in both themes', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await page.goto('/demos/matrix');
   const cell = page.getByRole('link', { name: /^broken.*Redis, one server, client pause, without fencing/ });
@@ -58,7 +58,7 @@ inSharedPage('an opened cell and the list of demos are for everybody, in both th
   }
 });
 
-inSharedPage('turning a knob removes the proof, and undo brings both back', async ({ page }) => {
+test('turning a knob removes the proof, and undo brings both back', async ({ page }) => {
   await page.goto('/demos/matrix');
   await page.getByRole('link', { name: /^holds.*Redis, one server, client pause, with fencing/ }).press('Enter');
   await expect(page.getByRole('status').filter({ hasText: 'Holds. No failure found' })).toBeVisible();
@@ -116,7 +116,7 @@ test('a solution without a lock has one sentence where the question is about loc
   await expect(page.locator('#queue')).toBeInViewport();
 });
 
-inSharedPage('without a lock nothing has to go wrong, and one cell says so', async ({ page }) => {
+test('without a lock nothing has to go wrong, and one cell says so', async ({ page }) => {
   await page.goto('/demos/matrix');
   const cell = page.locator('tbody#none').getByRole('link');
   await expect(cell).toHaveCount(1);
@@ -125,7 +125,7 @@ inSharedPage('without a lock nothing has to go wrong, and one cell says so', asy
   );
 });
 
-inSharedPage('an unknown property gives “not found”', async ({ page }) => {
+test('an unknown property gives “not found”', async ({ page }) => {
   const response = await page.goto('/demos/matrix/constructor');
   expect(response?.status()).toBe(404);
 });

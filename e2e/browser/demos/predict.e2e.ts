@@ -1,11 +1,12 @@
 // "Predict, then run" in a real browser: the demo asks first, runs, shows the outcome, and a wrong but certain
 // prediction comes back in the review.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { facesOf } from '#lib/node/course/card-faces.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { pose } from '#lib/quiz/prediction.ts';
 import { objections } from '../../support/axe.ts';
+import { test } from '../../support/test.ts';
 import { expectVerdict } from '../../support/verdict.ts';
 
 // With reduced motion, a run jumps to its end.

@@ -1,11 +1,11 @@
 // The picture of a run in a real browser: zoom by keys, wheel and fingers, unfold the nodes of a quorum, and save the
 // picture as a file.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { firstTrace } from '#lib/demo/trace-of.ts';
 import { compile } from '#lib/lock/index.ts';
 import { hydrated } from '../../support/scripts.ts';
-import { test as inSharedPage } from '../../support/shared-page.ts';
+import { test } from '../../support/test.ts';
 
 const timeline = (page: Page) => page.getByRole('region', { name: /timeline/ });
 const width = (page: Page) => timeline(page).evaluate((box) => box.scrollWidth);
@@ -16,7 +16,7 @@ async function open(page: Page, id: string) {
   await hydrated(page.getByRole('button', { name: 'Zoom in' }));
 }
 
-inSharedPage('plus and minus zoom, 0 fits the whole run in, and the arrows still step', async ({ page }) => {
+test('plus and minus zoom, 0 fits the whole run in, and the arrows still step', async ({ page }) => {
   await open(page, 'pause-no-fence');
   await timeline(page).focus();
   const before = await width(page);
@@ -35,7 +35,7 @@ inSharedPage('plus and minus zoom, 0 fits the whole run in, and the arrows still
   expect(Number(await moment.inputValue())).toBe(at + 1);
 });
 
-inSharedPage('the wheel zooms with Control and scrolls the page without', async ({ page }) => {
+test('the wheel zooms with Control and scrolls the page without', async ({ page }) => {
   await open(page, 'pause-no-fence');
   const box = await timeline(page).boundingBox();
   if (!box) throw new Error('the timeline is on the page');
@@ -73,7 +73,7 @@ test('two fingers zoom the picture and not the page', async ({ browser }) => {
   await context.close();
 });
 
-inSharedPage('the nodes of a Redlock unfold into lanes, by keyboard, and fold again', async ({ page }) => {
+test('the nodes of a Redlock unfold into lanes, by keyboard, and fold again', async ({ page }) => {
   await open(page, 'redlock-clock-jump');
   const fold = page.getByRole('button', { name: /a lane for each of the \d nodes/ });
   await expect(fold).toHaveAttribute('aria-expanded', 'false');
@@ -108,7 +108,7 @@ test('the line at the current moment never covers the number of a broken guarant
   }
 });
 
-inSharedPage('on a phone the label of a bar stays visible as long as the bar is', async ({ page }) => {
+test('on a phone the label of a bar stays visible as long as the bar is', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await open(page, 'pause-no-fence');
   const name = timeline(page).getByText('paused 60 ms');
@@ -126,7 +126,7 @@ inSharedPage('on a phone the label of a bar stays visible as long as the bar is'
   await expect.poll(places).toBeGreaterThanOrEqual(0);
 });
 
-inSharedPage('the scrubber is wide enough to aim with on every page', async ({ page }) => {
+test('the scrubber is wide enough to aim with on every page', async ({ page }) => {
   for (const [width, address] of [
     [390, '/demos/pause-no-fence'],
     [1280, '/demos/pause-no-fence'],

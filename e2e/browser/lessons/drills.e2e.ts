@@ -1,6 +1,7 @@
 // The numeric drills, by keyboard alone.
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { drills } from '#content/drills.ts';
+import { test } from '../../support/test.ts';
 import { expectVerdict } from '../../support/verdict.ts';
 
 test('a drill is checked by keyboard, shows its working, and can be done again with other numbers', async ({

@@ -1,8 +1,9 @@
 // A lesson shows its core and the passages for the reader's level. The rest is folded, and links open the folds.
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import type { Depth } from '#lib/cards/card.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
+import { test } from '../../support/test.ts';
 
 const { cards, quizzes, sections, moved } = lessonBySlug('fencing')!;
 const fold = (page: Page, level: Depth): Locator => page.locator(`[data-passage=${level}]`).first();

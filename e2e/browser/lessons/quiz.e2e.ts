@@ -1,10 +1,11 @@
 // The mixed quiz: a newcomer's round by keyboard alone, addresses that keep a round, histories that the engine makes,
 // and malformed addresses.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { histories } from '#content/histories.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { judge, traceQuestionOf } from '#lib/node/course/quiz/judge.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
+import { test } from '../../support/test.ts';
 import { expectVerdict } from '../../support/verdict.ts';
 
 /** Waits for hydration. Before it, a form without an action would only reload the page. */

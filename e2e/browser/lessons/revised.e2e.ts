@@ -1,12 +1,13 @@
 // A corrected lesson tells its earlier readers what has changed since, and no other readers. After they read it again,
 // the note is gone.
 import path from 'node:path';
-import { expect, type Locator, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
 import { data } from '../../playwright.config.ts';
 import { objections } from '../../support/axe.ts';
+import { test } from '../../support/test.ts';
 
 // A lesson that was corrected at two different times.
 const lesson = lessonBySlug('answer-template')!;

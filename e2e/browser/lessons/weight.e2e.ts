@@ -2,8 +2,9 @@
 // loads the framework's share: Next, React, links and the shell around every page. Everything else that a lesson loads
 // counts: the demos with the engine, its quizzes and cards.
 import { gzipSync } from 'node:zlib';
-import { type Browser, expect, type Page, test } from '@playwright/test';
+import { type Browser, expect, type Page } from '@playwright/test';
 import { holdScripts } from '../../support/scripts.ts';
+import { test } from '../../support/test.ts';
 
 const maxBytes = 95_000;
 const plain = '/decisions/we-fence-our-own-writes';

@@ -1,9 +1,10 @@
 // A spoken answer from the question to its cards, and the field that it is given in.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { byKeyboard, byThumb, type Hand } from '../../support/hands.ts';
 import { collectErrors, holdScripts, hydrated } from '../../support/scripts.ts';
+import { test } from '../../support/test.ts';
 
 const weak =
   'um so i would take a redis lock on the seat with a ttl of thirty seconds then read the seat and write the booking and the lock ' +

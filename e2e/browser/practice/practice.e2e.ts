@@ -1,6 +1,7 @@
 // Practice: the template becomes a paragraph while the learner types, it is judged once saved, and attempts are saved
 // for their owner only.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
+import { test } from '../../support/test.ts';
 
 async function fill(page: Page) {
   await page.getByLabel('Lock').selectOption('redis');

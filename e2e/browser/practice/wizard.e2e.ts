@@ -1,6 +1,6 @@
 // The wizard: one question per page, answers in the address, and an outcome with its reasons.
-import { expect, type Page, test } from '@playwright/test';
-import { test as inSharedPage } from '../../support/shared-page.ts';
+import { expect, type Page } from '@playwright/test';
+import { test } from '../../support/test.ts';
 
 const answers = (page: Page) => page.getByRole('list', { name: 'Answers' });
 
@@ -14,12 +14,12 @@ async function walk(page: Page) {
   await expect(page.getByRole('heading', { name: 'Why not the others' })).toBeVisible();
 }
 
-inSharedPage('the first question is whether a lock is needed at all', async ({ page }) => {
+test('the first question is whether a lock is needed at all', async ({ page }) => {
   await page.goto('/wizard');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/refuse the second request/);
 });
 
-inSharedPage('an outcome gives one recommendation, an alternative, reasons, flips and ways on', async ({ page }) => {
+test('an outcome gives one recommendation, an alternative, reasons, flips and ways on', async ({ page }) => {
   await page.goto('/wizard');
   await walk(page);
   const main = page.getByRole('main');
@@ -34,7 +34,7 @@ inSharedPage('an outcome gives one recommendation, an alternative, reasons, flip
   await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(outcome ?? '');
 });
 
-inSharedPage('back and change keep the other answers', async ({ page }) => {
+test('back and change keep the other answers', async ({ page }) => {
   await page.goto('/wizard');
   await walk(page);
   const given = new URL(page.url()).searchParams;
@@ -61,7 +61,7 @@ test('the wizard works without script, and its address can be shared', async ({ 
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(outcome ?? '');
 });
 
-inSharedPage('number keys choose the answers of the wizard', async ({ page }) => {
+test('number keys choose the answers of the wizard', async ({ page }) => {
   await page.goto('/wizard');
   const question = await page.getByRole('heading', { level: 1 }).textContent();
   await expect(async () => {
@@ -70,7 +70,7 @@ inSharedPage('number keys choose the answers of the wizard', async ({ page }) =>
   }).toPass();
 });
 
-inSharedPage('a malformed address still shows a question', async ({ page }) => {
+test('a malformed address still shows a question', async ({ page }) => {
   for (const query of ['?nonsense=1', '?refuses=perhaps', `?refuses=${'x'.repeat(2000)}`, '?ask=%00&__proto__=1']) {
     const response = await page.goto(`/wizard${query}`);
     expect(response?.status()).toBe(200);
@@ -78,7 +78,7 @@ inSharedPage('a malformed address still shows a question', async ({ page }) => {
   }
 });
 
-inSharedPage('"Not sure" asks simpler questions and works out the answer', async ({ page }) => {
+test('"Not sure" asks simpler questions and works out the answer', async ({ page }) => {
   const heading = page.getByRole('heading', { level: 1 });
   await page.goto('/wizard');
   for (const [name, next] of [
@@ -94,7 +94,7 @@ inSharedPage('"Not sure" asks simpler questions and works out the answer', async
   await expect(page.getByRole('region', { name: 'Your answers so far' })).toContainText('recognises a retry');
 });
 
-inSharedPage('an old link shows what was assumed, and the learner can change it', async ({ page }) => {
+test('an old link shows what was assumed, and the learner can change it', async ({ page }) => {
   await page.goto('/wizard?refuse=condition&guarded=rows&crowd=few');
   const assumed = page.getByRole('region', { name: 'Check what we assumed' });
   await assumed.getByRole('link', { name: /How long/ }).click();
@@ -105,7 +105,7 @@ inSharedPage('an old link shows what was assumed, and the learner can change it'
   await expect(assumed.getByRole('listitem')).toHaveText([/One region/]);
 });
 
-inSharedPage('three rejections are in view, and the rest are folded', async ({ page }) => {
+test('three rejections are in view, and the rest are folded', async ({ page }) => {
   await page.goto('/wizard?refuse=repeat&guarded=external');
   const rejected = page.getByRole('region', { name: 'Why not the others' });
   await expect(rejected.getByRole('term')).toHaveText([/Redis/, /Redlock/, /ZooKeeper/]);

@@ -1,13 +1,14 @@
 // Evenings until the interview, with a moved clock: the first visit, the next evening half an hour earlier, and the
 // first one after five missed evenings. Once by keyboard alone in Berlin, once by touch on a phone in Los Angeles, over
 // plain HTTP.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { insecureHost } from '../../playwright.config.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
 import { byKeyboard, byThumb, type Hand } from '../../support/hands.ts';
 import { collectErrors } from '../../support/scripts.ts';
 import { type EveningSite, evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
+import { test } from '../../support/test.ts';
 
 const port = Number(process.env.E2E_PORT ?? 3210) + 2;
 /** How much longer than asked the plan may take: less than one step. */

@@ -1,6 +1,7 @@
 // The palette finds anything from any page by keyboard, and works offline once its index is loaded.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { objections } from '../../support/axe.ts';
+import { test } from '../../support/test.ts';
 
 /** The shortcut works only after hydration, so this repeats it. */
 async function openByKey(page: Page) {

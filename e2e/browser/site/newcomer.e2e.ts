@@ -1,8 +1,9 @@
 // The whole way of a newcomer, with an empty database and no account: seat 14A, a lesson, its quiz, its cards by
 // keyboard, the wizard, practice, an account, and everything again in a second browser.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { stepsOfStory } from '../../support/first-minute.ts';
 import { gradeCard } from '../../support/keys.ts';
+import { test } from '../../support/test.ts';
 
 async function runFirstMinute(page: Page) {
   await page.goto('/');

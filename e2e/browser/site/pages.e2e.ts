@@ -1,12 +1,12 @@
-// One page of each kind, in both themes: no accessibility violation, one h1, a title of its own, nothing wider than a phone, and
-// no error in the console.
-import { expect, type Page, test } from '@playwright/test';
+// One page of each kind, in both themes: no accessibility violation, one h1, a title of its own, nothing wider than a
+// phone, and no error in the console.
+import { expect, type Page } from '@playwright/test';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { allUseCases } from '#lib/node/course/use-cases.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { reveal } from '../../support/keys.ts';
 import { collectErrors, hydrated } from '../../support/scripts.ts';
-import { test as inSharedPage } from '../../support/shared-page.ts';
+import { test } from '../../support/test.ts';
 
 const lessons = allLessons().map(({ slug }) => `/lessons/${slug}`);
 /** Together they have every part of a lesson. */
@@ -37,7 +37,7 @@ function sidewaysOf(page: Page): Promise<number> {
 
 // One visit checks everything, since loading a page takes longer than the checks.
 for (const route of routes) {
-  inSharedPage(`${route} has nothing that axe objects to in either theme, and fits a phone`, async ({ page }) => {
+  test(`${route} has nothing that axe objects to in either theme, and fits a phone`, async ({ page }) => {
     const errors = collectErrors(page);
     await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
     await page.goto(route);
@@ -52,7 +52,7 @@ for (const route of routes) {
 // A table or a long word in its text can make any of them too wide.
 for (const route of [...lessons, ...allUseCases().map(({ id }) => `/use-cases/${id}`)]) {
   if (routes.includes(route)) continue;
-  inSharedPage(`${route} fits a phone, and has no error`, async ({ page }) => {
+  test(`${route} fits a phone, and has no error`, async ({ page }) => {
     const errors = collectErrors(page);
     await page.setViewportSize({ width: 390, height: 844 });
     await page.goto(route);

@@ -1,8 +1,9 @@
 // On a slow line, readers can use the fields of a page before its scripts arrive. The hydrated page must keep that
 // input, and use it.
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { openFolds } from '../../support/lesson-page.ts';
 import { holdScripts, hydrated } from '../../support/scripts.ts';
+import { test } from '../../support/test.ts';
 
 const asleep = (page: Page, address: string) => page.goto(address, { waitUntil: 'commit' });
 

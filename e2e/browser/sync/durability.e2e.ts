@@ -3,11 +3,12 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import path from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { expect, type Page, type Request, test } from '@playwright/test';
+import { expect, type Page, type Request } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
 import { gradeCard } from '../../support/keys.ts';
 import { root, startSite } from '../../support/site/own-site.ts';
+import { test } from '../../support/test.ts';
 
 const port = Number(process.env.E2E_PORT ?? 3210) + 1;
 const address = `http://localhost:${port}`;

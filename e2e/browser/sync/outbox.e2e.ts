@@ -1,8 +1,9 @@
 // All that a learner does outlasts its tab while the server is away, and a save that fails says so.
-import { type BrowserContext, expect, type Page, test } from '@playwright/test';
+import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { hydrated } from '../../support/scripts.ts';
 import { withDatabase } from '../../support/site/seeded-review.fixture.ts';
 import { startDeck, viewerOf } from '../../support/site/stored-work.fixture.ts';
+import { test } from '../../support/test.ts';
 
 const button = (page: Page, name: RegExp | string) => page.getByRole('button', { name }).first();
 const notice = (page: Page, text: string) => page.getByRole('alert').filter({ hasText: text });

@@ -1,5 +1,5 @@
 // Grades that are given without a network, on two devices, or by a wrong clock.
-import { expect, test } from '@playwright/test';
+import { expect } from '@playwright/test';
 import { dateAt, dayName } from '#lib/day.ts';
 import { address } from '../../playwright.config.ts';
 import { freshEmail, signIn, signUp } from '../../support/account-forms.ts';
@@ -8,6 +8,7 @@ import { hydrated } from '../../support/scripts.ts';
 import { openEveningSite } from '../../support/site/evening-site.ts';
 import { openReviewOf, storedCards, withDatabase } from '../../support/site/seeded-review.fixture.ts';
 import { gradeCards, gradesOf, startDeck, viewerOf } from '../../support/site/stored-work.fixture.ts';
+import { test } from '../../support/test.ts';
 
 const dayMs = 86_400_000;
 test.use({ timezoneId: 'UTC' });

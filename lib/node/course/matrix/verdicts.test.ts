@@ -1,12 +1,28 @@
+// After a change to the engine, run this file with PUBLISH=1 and read the difference.
+import { createHash } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { answer, cells } from '#lib/lock/index.ts';
+import { filesUnder, isTest, read } from '#lib/testing/sources.fixture.ts';
 import { keyOf, verdictsFile } from './verdicts.ts';
 
-// After a change to the engine, run this file with --update and read the difference.
-test('content/matrix.jsonl has what a search of each cell finds', { timeout: 300_000 }, async () => {
-  const lines = cells()
+const engine = filesUnder('lib/lock').filter((file) => !isTest(file));
+
+/** The file's first line says that this very engine has found these very verdicts. */
+function sealOf(lines: readonly string[]): string {
+  const hash = createHash('sha256').update([...engine.toSorted().map(read), ...lines].join('\n'));
+  return JSON.stringify(['seal', hash.digest('hex')]);
+}
+
+test('content/matrix.jsonl has what a search of each cell finds', { timeout: 300_000 }, () => {
+  const [seal, ...stored] = readFileSync(verdictsFile, 'utf8').trim().split('\n');
+  const isSealed = seal === sealOf(stored);
+  const found = cells()
+    .filter((_, at) => !isSealed || at % 37 === 0)
     .map(answer)
-    .flatMap((found) => (found.kind === 'searched' ? `${JSON.stringify([keyOf(found), found.verdict])}\n` : []));
-  expect(lines.length).toBeGreaterThan(500);
-  await expect(lines.join('')).toMatchFileSnapshot(verdictsFile);
+    .flatMap((one) => (one.kind === 'searched' ? JSON.stringify([keyOf(one), one.verdict]) : []));
+  expect(found.length).toBeGreaterThan(10);
+  if (isSealed) expect(stored).toEqual(expect.arrayContaining(found));
+  else if (process.env.PUBLISH) writeFileSync(verdictsFile, [sealOf(found), ...found, ''].join('\n'));
+  else expect(stored).toEqual(found);
 });

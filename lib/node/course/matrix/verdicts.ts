@@ -1,5 +1,5 @@
 // The verdict of each cell of the matrix. Searching all cells takes longer than the rest of the build, so the results
-// are kept in content/matrix.jsonl. verdicts.test.ts searches them again, and fails if one differs.
+// are kept in content/matrix.jsonl. After any change to the engine, verdicts.test.ts searches them again.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { answer, type Cell, type CellResult, choicesOf, type Verdict } from '#lib/lock/index.ts';
