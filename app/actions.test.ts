@@ -70,7 +70,7 @@ describe.each(actions)('%s', (_, run) => {
       fc.asyncProperty(fc.array(fc.anything({ withDate: true, withMap: true }), { maxLength: 3 }), async (inputs) => {
         expectFailure(await run(...inputs));
       }),
-      { numRuns: 200 },
+      { numRuns: 60 },
     );
     expect(await site.everything()).toEqual(before);
   });

@@ -23,6 +23,9 @@ export const flags = [
   '--disable-component-update',
   '--disable-sync',
   '--no-first-run',
+  // Fewer processes pass fewer messages.
+  '--in-process-gpu',
+  '--enable-features=NetworkServiceInProcess2',
   `--host-resolver-rules=MAP ${insecureHost} 127.0.0.1`,
 ];
 

@@ -31,3 +31,11 @@ export function collectErrors(page: Page): string[] {
   });
   return errors;
 }
+
+/** The text of the alerts that the server renders for an address. Ten times quicker than opening the page. */
+export async function alertsAt(page: Page, address: string): Promise<string> {
+  const response = await page.request.get(address);
+  expect(response.status(), address).toBe(200);
+  const alerts = [...(await response.text()).matchAll(/ role="alert"[^>]*>(.*?)<\/(?:p|div)>/gs)];
+  return alerts.map(([, html = '']) => html.replace(/<[^>]*>/g, '')).join('\n');
+}

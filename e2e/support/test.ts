@@ -67,6 +67,7 @@ export const test = base.extend({
       forcedColors: null,
     });
     await use(one.page);
+    for (const other of browser.contexts()) if (other !== one.page.context()) await other.close();
     one.isSpent ||= one.page.isClosed() || info.status !== 'passed' || !javaScriptEnabled;
     one.isSpent ||= !one.page.url().startsWith(address);
     if (one.isSpent) await one.page.context().close();

@@ -8,7 +8,7 @@ import { PrismaClient } from '#lib/node/store/generated/client.ts';
 import { data } from '../../playwright.config.ts';
 import { objections, objectionsInBothThemes } from '../../support/axe.ts';
 import { allSent, gradeCard, reveal } from '../../support/keys.ts';
-import { hydrated } from '../../support/scripts.ts';
+import { alertsAt, hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 
 const lesson = lessonBySlug('seat-14a')!;
@@ -217,12 +217,10 @@ test('a malformed address gives a message and the ordinary page', async ({ page 
   await readLesson(page);
   const alert = page.getByRole('main').getByRole('alert');
   for (const query of ['lesson=nowhere', 'kind=poem', 'state=due&state=new', `q=${'x'.repeat(200)}`, 'of=%00']) {
-    for (const route of ['/review', '/review/deck']) {
-      const response = await page.goto(`${route}?${query}`);
-      expect(response?.status()).toBe(200);
-      await expect(alert).toHaveText(/ link .*\. Here is /);
-    }
+    expect(await alertsAt(page, `/review/deck?${query}`)).toMatch(/ link .*\. Here is /);
   }
+  await page.goto('/review?kind=poem');
+  await expect(alert).toHaveText(/ link .*\. Here is /);
   await page.goto(`/review?lesson=fencing`);
   await expect(alert).toContainText('No cards in your deck match this link.');
   await expect(question(page)).toHaveText(first);

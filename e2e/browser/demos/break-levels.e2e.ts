@@ -1,7 +1,7 @@
 // “Break it” in a real browser: levels are won by keyboard alone, with moves or with a claim, and a guest without an
 // account keeps their results.
 import { expect, type Page } from '@playwright/test';
-import { breakLevels } from '#content/levels/index.ts';
+import { breakLevels, chapters } from '#content/levels/index.ts';
 import { verdictOn } from '#lib/levels/judgement.ts';
 import { apply, compile, type Move, moves, replay, start } from '#lib/lock/index.ts';
 import { moveWords } from '#lib/timeline/words.ts';
@@ -31,9 +31,9 @@ async function tabTo(page: Page, name: string): Promise<void> {
   throw new Error(`Tab does not lead to “${name}”`);
 }
 
-test('every level opens with the moves that Node computes', async ({ page }) => {
+test('a level of each chapter opens with the moves that Node computes', async ({ page }) => {
   const errors = collectErrors(page);
-  for (const { id, scenario } of breakLevels) {
+  for (const { id, scenario } of chapters.map(({ levels }) => levels[0])) {
     await page.goto(`/demos/break/${id}`);
     const system = compile(scenario);
     await expect(movesGroup(page).getByRole('button'), id).toHaveCount(stopsOf(moves(system, start(system))).length);

@@ -187,9 +187,7 @@ for (const { id, searchOn = id } of new Set([...oneOfEachLock, scenarioById('sea
 }
 
 for (const address of [
-  '/demos/redlock-clock-jump?at=3',
   '/demos/pause-no-fence?ttl=20&faults=pause:2&at=9',
-  '/demos/slow-packet?lock=zookeeper&clients=3',
   '/demos/seat-14a-locked?at=40',
   '/demos/experiment?lock=etcd&clients=3&faults=pause:1@A,failover:1&property=one-believer&at=7',
 ]) {

@@ -1,7 +1,7 @@
 // The knobs of demos and experiments in a real browser: each turn makes another run, has an address, and can be undone.
 import { expect } from '@playwright/test';
 import { momentOf, ready } from '../../support/demo-page.ts';
-import { holdScripts } from '../../support/scripts.ts';
+import { alertsAt, holdScripts } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 
 test('a knob turned by keyboard runs the demo again at once, and changes the address', async ({ page }) => {
@@ -65,14 +65,14 @@ test('a bad knob or experiment in the address gives a message and a way back', a
     ['/demos/experiment?faults=pause:999', /The link’s “faults” must be a list/],
     ['/demos/experiment?lock=mutex&property=rising-tokens', /settings conflict/],
   ] as const) {
-    const response = await page.goto(address);
-    expect(response?.status(), address).toBe(200);
-    const alert = page.getByRole('alert').filter({ hasText: sentence });
-    await expect(alert, address).toBeVisible();
-    const wayBack = alert.getByRole('link', { name: /^Continue with/ });
-    await expect(wayBack).toHaveAttribute('href', address.split('?')[0] ?? '');
+    expect(await alertsAt(page, address)).toMatch(sentence);
   }
-  await page.getByRole('link', { name: /^Continue with/ }).click();
+  await page.goto('/demos/pause-no-fence?lock=paxos');
+  await page
+    .getByRole('alert')
+    .getByRole('link', { name: /^Continue with/ })
+    .click();
+  await expect(page).toHaveURL('/demos/pause-no-fence');
   await ready(page);
   await expect(page.getByRole('alert').filter({ hasText: /The link/ })).toHaveCount(0);
 });

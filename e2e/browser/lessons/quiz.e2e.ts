@@ -5,6 +5,7 @@ import { histories } from '#content/histories.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { judge, traceQuestionOf } from '#lib/node/course/quiz/judge.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
+import { alertsAt } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 import { expectVerdict } from '../../support/verdict.ts';
 
@@ -232,9 +233,7 @@ test('a quiz link with a bad value shows a message and a way on', async ({ page 
     ['/quiz/history?q=no-such-question', 'The question in the link does not exist'],
     [`/quiz/history?q=${asked.id}&seed=-5`, 'The seed in the link must be'],
   ] as const) {
-    const response = await page.goto(address);
-    expect(response?.status(), address).toBe(200);
-    await expect(page.getByRole('main').getByRole('alert'), address).toContainText(words);
+    expect(await alertsAt(page, address)).toContain(words);
   }
   await page.goto('/quiz?seed=9');
   await expect(page).toHaveURL(/n=10&depth=staff&of=/);

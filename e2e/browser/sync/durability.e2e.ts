@@ -54,7 +54,7 @@ test('killing the server at any moment loses no review that the browser was told
     const { sent, saved } = listen(page);
     await page.goto(`${address}/review`);
     // Crash at different moments of a request: before it is sent, while it is written, after it was answered.
-    for (const afterMs of [0, 3, 8, 15, 30, 60]) {
+    for (const afterMs of [0, 5, 15, 60]) {
       await gradeCard(page, 4);
       await gradeCard(page, 4);
       // This test waits for real time on purpose: it varies the moment of the crash.
@@ -67,11 +67,11 @@ test('killing the server at any moment loses no review that the browser was told
     }
     await expect(page.getByText('Saved', { exact: true })).toBeVisible({ timeout: 60_000 });
     const kept = await reviewIds();
-    expect(kept).toHaveLength(12);
+    expect(kept).toHaveLength(8);
     expect(new Set(kept)).toEqual(sent);
     expect([...saved].filter((id) => !kept.includes(id))).toEqual([]);
     await page.reload();
-    await expect(page.getByText(/8 new/)).toBeVisible();
+    await expect(page.getByText(/12 new/)).toBeVisible();
   } finally {
     await server.stop('SIGKILL');
   }

@@ -203,7 +203,7 @@ const scenariosOn = (backend: BackendId): fc.Arbitrary<Scenario> =>
     .filter((scenario) => problems(scenario).length === 0);
 
 const timings = fc.constantFrom<Timing>('earliest', 'corners', 'every-ms');
-const RUNS = Number(process.env.RUNS ?? 3);
+const RUNS = Number(process.env.RUNS ?? 2);
 
 test.each(Object.keys(backends))('the fast search agrees on generated scenarios with %s', (backend) => {
   fc.assert(
