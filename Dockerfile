@@ -5,10 +5,10 @@ COPY . .
 RUN npm pack --pack-destination /tmp
 RUN npm install --global --prefix /image/usr/local --no-audit --no-fund /tmp/fencepost-*.tgz
 WORKDIR /image
-# `env` starts the command. Of the driver's sources and build, only its binary is needed.
+# `env` starts the command. Of the driver only its binary is needed, and Next's compiler and image library not at all.
 RUN set -eu; \
     modules=usr/local/lib/node_modules/fencepost/node_modules; \
-    rm -rf $modules/better-sqlite3/deps $modules/better-sqlite3/src; \
+    rm -rf $modules/better-sqlite3/deps $modules/better-sqlite3/src $modules/@next/swc-* $modules/@img $modules/sharp; \
     find $modules/better-sqlite3/build ! -type d ! -name better_sqlite3.node -delete; \
     install -D -s "$(command -v node)" usr/local/bin/node; \
     install -D /usr/bin/env usr/bin/env; \

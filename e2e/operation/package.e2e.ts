@@ -61,6 +61,12 @@ test('the tarball installs, serves, backs up and restores', async ({ page, brows
   const driver = 'node_modules/better-sqlite3/build/Release/better_sqlite3.node';
   cpSync(path.join(root, driver), path.join(base, 'lib/node_modules/fencepost', driver));
 
+  // The Dockerfile leaves these out.
+  const modules = path.join(base, 'lib/node_modules/fencepost/node_modules');
+  const compilers = readdirSync(path.join(modules, '@next')).filter((name) => name.startsWith('swc-'));
+  for (const name of ['@img', 'sharp', ...compilers.map((one) => `@next/${one}`)])
+    rmSync(path.join(modules, name), { recursive: true, force: true });
+
   const site = await first.start();
   expect(site.log()).toContain(`Database: ${first.file} (new)`);
   const errors = collectErrors(page);

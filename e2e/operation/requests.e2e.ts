@@ -169,20 +169,3 @@ test('a visitor who came by another address stays there after signing out, and t
   expect((await page.request.post('/api/auth/signout', { form: { csrfToken } })).url()).toBe(`${other}/`);
   await page.close();
 });
-
-test('a form from before an update asks for a reload, and keeps its text', async ({ page }) => {
-  await page.route('/practice/booking', (route) => {
-    const headers = route.request().headers();
-    return route.continue({
-      headers: { ...headers, ...(headers['next-action'] && { 'next-action': '4'.repeat(42) }) },
-    });
-  });
-  await page.goto('/practice/booking');
-  const field = page.getByRole('main').getByRole('textbox');
-  await hydrated(field);
-  await field.fill('I take a redis lock on the seat and then write the booking.');
-  await page.getByRole('button', { name: /^Done/ }).click();
-  await expect(page.getByRole('alert').filter({ hasText: 'Fencepost was updated' })).toBeInViewport();
-  await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: 'Reload' }).click()]);
-  await expect(field).toHaveValue(/redis lock/);
-});

@@ -158,6 +158,10 @@ describe('documents', () => {
     ...readdirSync(path.join(root, 'content', 'manual')).map((name) => `content/manual/${name}`),
   ];
 
+  test('CONTRIBUTING.md stays a map', () => {
+    expect(Buffer.byteLength(read('CONTRIBUTING.md'))).toBeLessThanOrEqual(6000);
+  });
+
   test.each(documents)('%s names only files that exist', (file) => {
     const text = read(file);
     const links = [...text.matchAll(/\]\((?!https?:|#)([^)#]+)/g)].map(([, link = '']) =>

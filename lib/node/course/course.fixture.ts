@@ -1,7 +1,7 @@
-// The lessons as the content tests see them: those of the course, and the example in CONTRIBUTING.md, which has to pass
+// The lessons as the content tests see them: those of the course, and the example in the manual, which has to pass
 // the same tests.
 import path from 'node:path';
-import { exampleIn, examples } from '#lib/testing/contributing.fixture.ts';
+import { exampleIn, examples } from '#lib/testing/recipes.fixture.ts';
 import { allLessons, type Lesson, readLesson } from './lessons.ts';
 
 function exampleLesson(): Lesson {

@@ -1,4 +1,4 @@
-// Reads the labelled answers that the grader learns from. CONTRIBUTING.md describes the format.
+// Reads the labelled answers that the grader learns from. content/manual/authoring.md has the format.
 import type { Range } from './words.ts';
 
 /** Marks a sound statement that is no point of the rubric. */

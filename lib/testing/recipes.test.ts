@@ -1,4 +1,4 @@
-// Follows CONTRIBUTING.md in a copy of the project: puts every example in its place, then runs the commands that belong
+// Follows the recipes in a copy of the project: puts every example in its place, then runs the commands that belong
 // to them. The rules for lessons are tested on its lesson, card and questions in lib/node/course (course.fixture.ts).
 import { spawnSync } from 'node:child_process';
 import {
@@ -18,18 +18,14 @@ import path from 'node:path';
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import { type Example, examples } from './contributing.fixture.ts';
+import { type Example, examples } from './recipes.fixture.ts';
 
 vi.setConfig({ testTimeout: 240_000, hookTimeout: 60_000 });
 
 const root = path.resolve(import.meta.dirname, '../..');
-const copy = mkdtempSync(path.join(os.tmpdir(), 'fencepost-contributing-'));
+const copy = mkdtempSync(path.join(os.tmpdir(), 'fencepost-recipes-'));
 const files = examples.filter((example): example is Example & { file: string } => example.file !== undefined);
-/** Leaves out the commands of the first block, which are for everyday work. */
-const commands = examples
-  .filter(({ language }) => language === 'sh')
-  .slice(1)
-  .flatMap(({ text }) => text.trim().split('\n'));
+const commands = examples.filter(({ language }) => language === 'sh').flatMap(({ text }) => text.trim().split('\n'));
 
 /**
  * A `diff` block shows existing lines, and with a plus the lines to add. Other blocks are new files, or are added to
@@ -77,7 +73,7 @@ beforeAll(() => {
 
 afterAll(() => rmSync(copy, { recursive: true, force: true }));
 
-describe('following CONTRIBUTING.md', () => {
+describe('following the manual', () => {
   test.each(commands)('%s', (command) => {
     const { status, stdout, stderr } = spawnSync(command, { cwd: copy, shell: true, encoding: 'utf8' });
     expect(status, `${stdout}\n${stderr}`).toBe(0);
