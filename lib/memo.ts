@@ -2,14 +2,14 @@
 
 export type Memo<T> = (key: string, compute: () => T) => T;
 
-/** Forgets the oldest result beyond `most`, and a promise that fails. */
-export function makeMemo<T>(most: number): Memo<T> {
+/** Forgets the oldest result beyond `maxResults`, and a promise that fails. */
+export function makeMemo<T>(maxResults: number): Memo<T> {
   const results = new Map<string, T>();
   return (key, compute) => {
     if (results.has(key)) return results.get(key) as T;
     const result = compute();
     results.set(key, result);
-    if (results.size > most) results.delete(results.keys().next().value!);
+    if (results.size > maxResults) results.delete(results.keys().next().value!);
     if (result instanceof Promise) result.catch(() => results.delete(key));
     return result;
   };

@@ -134,6 +134,10 @@ test('a proxy must ask again for a static page, and plain HTTP gets no HSTS', as
   expect((await request.get('/review', { headers: { 'if-none-match': etag } })).status()).toBe(304);
 });
 
+test("no cache may keep a learner's cards", async ({ request }) => {
+  expect((await request.get('/api/study')).headers()['cache-control']).toBe('private, no-store');
+});
+
 test('a callbackUrl leads only to this site, and an unreadable body is a 400', async ({ page, request, baseURL }) => {
   const email = freshEmail();
   await signUp(page, email);

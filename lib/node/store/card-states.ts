@@ -1,6 +1,8 @@
 // The table CardState: the fold of each card's log.
 import { ownPrefix } from '#lib/cards/card.ts';
 import type { Memory } from '#lib/cards/schedule/schedule.ts';
+import { makeMemo } from '#lib/memo.ts';
+import { perProcess } from '#lib/node/per-process.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
 import { idList, inChunks, inMs, insertRows, storedTime } from './sql.ts';
 
@@ -32,12 +34,24 @@ async function selectStates(owner: Owner, sql: string, ids: readonly string[] = 
 
 const selectByIds = `${select} AND cardId IN ${idList}`;
 // Two ranges of the key, so that thousands of own cards between them are never visited.
-const selectOfCourse = `${select} AND cardId < '${ownPrefix}' UNION ALL ${select} AND cardId > '${ownPrefix}~'`;
+const ofCourse = (sql: string): string =>
+  `${sql} AND cardId < '${ownPrefix}' UNION ALL ${sql} AND cardId > '${ownPrefix}~'`;
+const selectOfCourse = ofCourse(select);
+// Every event raises a version. A fit or a new rule changes only the memory.
+const selectCourseStamp = ofCourse(`SELECT total(version), total(unixepoch(lastReview)), total(stability), total(decay),
+  total(unixepoch(due)) FROM CardState WHERE userId = :userId`);
 
 export const findStates = (owner: Owner, ids: readonly string[]): Promise<States> =>
   selectStates(owner, selectByIds, ids);
-export const findCourseStates = (owner: Owner): Promise<States> => selectStates(owner, selectOfCourse);
 export const findAllStates = (owner: Owner): Promise<States> => selectStates(owner, select);
+
+const courseStates = perProcess('course states', () => makeMemo<Promise<States>>(100));
+
+/** Each page asks for these, often twice, and hundreds of rows cost five times as much as their sums. */
+export async function findCourseStates(userId: string): Promise<States> {
+  const stamp = await (await connect(userId)).query(selectCourseStamp, { userId });
+  return courseStates(`${userId} ${stamp}`, () => selectStates(userId, selectOfCourse));
+}
 
 const byDue = (part: string): string => `SELECT * FROM (SELECT cardId FROM CardState INDEXED BY CardState_userId_due_idx
   WHERE userId = :userId AND NOT aside AND cardId GLOB '${ownPrefix}*' AND ${part} LIMIT :count)`;

@@ -4,7 +4,7 @@ import http from 'node:http';
 import { front } from '#lib/node/server/http/front.ts';
 import { startMaintenance } from '#lib/node/server/http/maintenance.ts';
 import type { Settings } from '#lib/node/settings/read.ts';
-import { closeDatabase, setDatabase } from '#lib/node/store/database.ts';
+import { closeDatabase, database, setDatabase } from '#lib/node/store/database.ts';
 import { openSqlite } from '#lib/node/store/sqlite/open.ts';
 import { localHost } from './health.ts';
 
@@ -46,6 +46,8 @@ export async function serve(settings: Settings, dev: boolean): Promise<void> {
   setDatabase(() => openSqlite(settings.databaseFile));
   const server = http.createServer({ keepAliveTimeout });
   closeOnSignal(server);
+  // Now, so that the first save does not wait for it. If it fails, the next request tries again and reports why.
+  await database().catch(() => {});
   server.on('request', front(await startNext(settings, dev), dev));
   await once(server.listen(settings.PORT, settings.LISTEN_ADDRESS), 'listening');
   startMaintenance();

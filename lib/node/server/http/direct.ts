@@ -7,7 +7,8 @@ import { reportFailure } from '../health/health.ts';
 import type { PlainRequest } from '../request/posted-json.ts';
 import type { CookieJar, ThisRequest } from '../request/this-request.ts';
 
-export type DirectRoute = (request: PlainRequest) => Promise<Response>;
+/** Returns the value to send as JSON, or a `Response` to refuse. Making one costs a fifth of a grade. */
+export type DirectRoute = (request: PlainRequest) => Promise<object>;
 
 const minCompressed = 1024;
 
@@ -41,12 +42,13 @@ export async function answerDirectly(
   const answer = await route({ url: `http://localhost${request.url}`, headers, body: request }).catch((error) =>
     failure(error, context),
   );
-  let body = Buffer.from(await answer.arrayBuffer());
-  for (const [name, value] of answer.headers) response.setHeader(name, value);
+  const isRefusal = answer instanceof Response;
+  let body = Buffer.from(isRefusal ? await answer.text() : JSON.stringify(answer));
+  response.setHeader('Content-Type', 'application/json').setHeader('Cache-Control', 'private, no-store');
   if (body.length >= minCompressed && acceptsGzip(request)) {
-    body = gzipSync(body, { level: 3 });
+    body = gzipSync(body, { level: 1 });
     response.setHeader('Content-Encoding', 'gzip').setHeader('Vary', 'Accept-Encoding');
   }
-  response.statusCode = answer.status;
+  response.statusCode = isRefusal ? answer.status : 200;
   response.end(body);
 }

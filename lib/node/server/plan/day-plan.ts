@@ -6,6 +6,7 @@ import { isFinished } from '#lib/cards/schedule/review.ts';
 import { isGradedToday } from '#lib/cards/schedule/share.ts';
 import type { Day, LocalDay } from '#lib/day.ts';
 import { makeMemo } from '#lib/memo.ts';
+import { perProcess } from '#lib/node/per-process.ts';
 import type { StoredSettings } from '#lib/node/store/plans.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
 import { findRules } from '#lib/node/store/rule-changes.ts';
@@ -27,7 +28,7 @@ async function beforeGrades(userId: string, entries: readonly Candidate[], today
   });
 }
 
-const plans = makeMemo<Promise<Plan>>(200);
+const plans = perProcess('day plans', () => makeMemo<Promise<Plan>>(200));
 
 /** Planned for seven in the evening, so that the hour of a visit changes nothing. */
 const afterDayStartMs = 15 * 3_600_000;

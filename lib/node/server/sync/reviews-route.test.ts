@@ -30,8 +30,10 @@ const grade = (fields: object = {}): object => ({
   waited: true,
   ...fields,
 });
-const post = (body: string, headers: HeadersInit = {}): Promise<Response> =>
-  saveOperations(new Request('http://localhost/api/reviews', { method: 'POST', body, headers }));
+async function post(body: string, headers: HeadersInit = {}): Promise<Response> {
+  const answer = await saveOperations(new Request('http://localhost/api/reviews', { method: 'POST', body, headers }));
+  return answer instanceof Response ? answer : Response.json(answer);
+}
 
 async function send(operations: readonly unknown[], viewerId = userId): Promise<string[] | string> {
   const { kind, answers } = await (await post(JSON.stringify({ viewerId, operations }))).json();

@@ -17,7 +17,7 @@ const batch = z.object({
 });
 
 /** Saves operations in order and answers each. A route, because the id of a server action changes with each build. */
-export async function saveOperations(request: PlainRequest): Promise<Response> {
+export async function saveOperations(request: PlainRequest): Promise<object> {
   const posted = await postedJson(request, batch, maxBatch.bytes);
   if (posted instanceof Response) return posted;
   const who = await viewer();
@@ -27,5 +27,5 @@ export async function saveOperations(request: PlainRequest): Promise<Response> {
   if (context) context.guestKey = posted.guestKey;
   const answers = [];
   for (const operation of posted.operations) answers.push(await saveOperation(who, operation, Date.now()));
-  return Response.json({ kind: 'answered', answers });
+  return { kind: 'answered', answers };
 }

@@ -10,12 +10,10 @@ beforeAll(async () => {
 });
 afterAll(() => site.close());
 
-const get = (query = ''): Promise<Response> => sendStudy(new Request(`http://localhost/api/study?${query}`));
+const get = (query = '') => sendStudy(new Request(`http://localhost/api/study?${query}`));
 
 test('a visitor gets an empty deck and does not become a guest', async () => {
-  const response = await get();
-  expect(response.headers.get('cache-control')).toBe('private, no-store');
-  expect(await response.json()).toMatchObject({ kind: 'empty' });
+  expect(await get()).toMatchObject({ kind: 'empty' });
   expect(await site.db.user.count()).toBe(0);
 });
 
@@ -24,8 +22,8 @@ test('a learner gets their own cards, and a message for a query that cannot be u
   await storeLessonRead(viewerId, 'fencing', Date.now());
   await storeLessonRead(other, 'leases', Date.now());
   await startSession(viewerId);
-  const { cards } = await (await get()).json();
+  const { cards } = await get();
   expect(cards.length).toBeGreaterThan(0);
   for (const { card } of cards) expect(card.lesson).toBe('fencing');
-  expect(await (await get('q=a&q=%')).json()).toMatchObject({ cards, trouble: 'The link contains a setting twice.' });
+  expect(await get('q=a&q=%')).toMatchObject({ cards, trouble: 'The link contains a setting twice.' });
 });
