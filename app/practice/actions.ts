@@ -13,8 +13,8 @@ import { type Blanks, blankNames, costIds, fencingIds, lockIds, outageIds } from
 // Every message is a whole sentence for the learner. Input that our forms cannot send gets one message for all cases.
 const odd = 'The server could not read the form. Reload the page and try again.';
 const blank = z.literal('');
-const textField = (name: string, longest: number) =>
-  z.string(odd).max(longest, `${name} can have at most ${longest} characters.`).default('');
+const textField = (name: string, maxLength: number) =>
+  z.string(odd).max(maxLength, `${name} can have at most ${maxLength} characters.`).default('');
 const duration = (name: string, atLeast: number) =>
   z
     .string(odd)

@@ -93,8 +93,8 @@ const lengths: readonly Ms[] = [
 ];
 
 /** The stops of a slider: round lengths within the limits, and the current value. */
-export function stops(now: Ms, least: Ms, most: Ms): readonly Ms[] {
-  const within = [least, ...lengths].filter((length) => least <= length && length <= most);
+export function stops(now: Ms, min: Ms, max: Ms): readonly Ms[] {
+  const within = [min, ...lengths].filter((length) => min <= length && length <= max);
   return [...new Set([...within, now])].sort((a, b) => a - b);
 }
 

@@ -14,7 +14,7 @@ import {
 import type { BreakLevel } from './level.ts';
 
 /** Much longer than any run that a learner plays by hand. */
-export const longest = 1000;
+export const maxSteps = 1000;
 
 const verdicts = new Map<string, Verdict>();
 
@@ -35,7 +35,7 @@ export function parOf(level: BreakLevel): number | null {
  * The number of moves after which this script breaks the level's property; null if it does not, or cannot be replayed.
  */
 export function movesToBreak({ scenario, breaks }: BreakLevel, script: readonly string[]): number | null {
-  if (script.length > longest) return null;
+  if (script.length > maxSteps) return null;
   const trace = replay(compile(scenario), script);
   if (trace.stuck) return null;
   const found = trace.violations.find(({ property }) => property === breaks);
@@ -52,7 +52,7 @@ export type Advice =
 /** The next move to suggest. It looks up the world, since other orders of the same moves lead to the same worlds. */
 export function adviceFor(level: BreakLevel, script: readonly string[]): Advice {
   const verdict = verdictOn(level);
-  if (verdict.kind !== 'violated' || script.length > longest) return { kind: 'none' };
+  if (verdict.kind !== 'violated' || script.length > maxSteps) return { kind: 'none' };
   const system = compile(level.scenario);
   const way = replay(system, verdict.script);
   const known = new Map(way.steps.map((_, index) => [fingerprint(worldAt(way, index)), index]));

@@ -40,18 +40,24 @@ export function fillEvening(path: Path, pace: Pace, evening: Evening): { readonl
   const { date, left, untaught = false } = evening;
   const unsaid = firstTimes(path);
   const onlyReads = untaught && path.lessons.length > 0 && !fitsBoth(pace);
-  const least = onlyReads ? 0 : Math.max(0, unsaid.length - firstAnswersTomorrow(path, pace, left, 0));
+  const minUnsaid = onlyReads ? 0 : Math.max(0, unsaid.length - firstAnswersTomorrow(path, pace, left, 0));
   const wanted = onlyReads ? 0 : answersWanted(path, pace, evening);
-  const count = Math.min(pace.answersAnEvening, Math.max(least, wanted));
-  const answers = affordable(path, pace, left, least, questionsToAsk(path.questions, { date, count, least, unsaid }));
+  const count = Math.min(pace.answersAnEvening, Math.max(minUnsaid, wanted));
+  const answers = affordable(
+    path,
+    pace,
+    left,
+    minUnsaid,
+    questionsToAsk(path.questions, { date, count, minUnsaid, unsaid }),
+  );
   const free = pace.minutes - minutesOf(answers);
   const forCards = Math.min(pace.forCards, evening.cards);
   const aim = free - forCards;
   const { read, left: lessons } = readFor(path.lessons, {
     aim: answers.length > 0 && aim < minReading ? 0 : aim,
     pace: answers.length > 0 && aim < minReading ? 0 : evenPace(path, left),
-    least: minToRead(path, pace, left, answers),
-    most: free - forCards / 2,
+    minMinutes: minToRead(path, pace, left, answers),
+    maxMinutes: free - forCards / 2,
   });
   const questions = afterAnswers(path.questions, answers, date);
   return { taken: { read, answers }, after: { ...path, lessons, questions } };
@@ -105,12 +111,12 @@ function minToRead(path: Path, pace: Pace, left: number, answers: readonly Pract
 }
 
 /** When lessons need the time, drop answers: repeated and extra ones first, then new ones that can wait. */
-function affordable(path: Path, pace: Pace, left: number, least: number, answers: readonly PracticeQuestion[]) {
+function affordable(path: Path, pace: Pace, left: number, minUnsaid: number, answers: readonly PracticeQuestion[]) {
   const chosen = [...answers];
   while (minToRead(path, pace, left, chosen) > pace.minutes - minutesOf(chosen)) {
     const again = chosen.findLastIndex((question) => !needsFirstAnswer(question));
     if (again >= 0) chosen.splice(again, 1);
-    else if (chosen.length > least) chosen.pop();
+    else if (chosen.length > minUnsaid) chosen.pop();
     else break;
   }
   return chosen;

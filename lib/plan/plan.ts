@@ -155,14 +155,14 @@ function isLevelEvening({ today, settings }: PlanInput): boolean {
 /** When no whole lesson fits any more: the beginning of the one that interviews ask most. */
 function begunLesson({ lessons }: PlanInput, free: number): readonly Step[] {
   if (free <= 0) return [];
-  const { read } = readFor(lessons.slice(0, 1), { aim: free, pace: 0, least: 0, most: free });
+  const { read } = readFor(lessons.slice(0, 1), { aim: free, pace: 0, minMinutes: 0, maxMinutes: free });
   return read.map((reading): Step => ({ kind: 'lesson', ...reading }));
 }
 
 function moreAnswers({ questions, today }: PlanInput, taken: Taken) {
   const others = questions.filter((question) => !taken.answers.some(({ id }) => id === question.id));
   const unsaid = others.filter(needsFirstAnswer);
-  const asked = questionsToAsk(others, { date: today.date, count: others.length, least: 0, unsaid });
+  const asked = questionsToAsk(others, { date: today.date, count: others.length, minUnsaid: 0, unsaid });
   return asked.map(answerStep);
 }
 

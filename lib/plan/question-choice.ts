@@ -33,13 +33,13 @@ type Asking = {
   readonly date: string;
   readonly count: number;
   /** Questions of `unsaid` that must be asked on this evening, because later evenings have no room for them. */
-  readonly least: number;
+  readonly minUnsaid: number;
   /** First answers, in this order. */
   readonly unsaid: readonly PracticeQuestion[];
 };
 
 /** Up to `count` questions, in the order in which they are asked. */
-export function questionsToAsk(questions: readonly PracticeQuestion[], { date, count, least, unsaid }: Asking) {
+export function questionsToAsk(questions: readonly PracticeQuestion[], { date, count, minUnsaid, unsaid }: Asking) {
   const again = questions
     .flatMap((question) => (question.said ? [{ question, ...question.said }] : []))
     .filter((said) => isDue(said, date))
@@ -48,7 +48,7 @@ export function questionsToAsk(questions: readonly PracticeQuestion[], { date, c
   const weak = again
     .filter(weaknessOf)
     .sort((one, two) => daysBetween(two.on, one.on) + pauseAfter(one) - pauseAfter(two))
-    .slice(0, Math.max(0, count - least));
+    .slice(0, Math.max(0, count - minUnsaid));
   const extra = questions.filter((question) => question.extra && question.said === null);
   const inOrder = [
     ...weak.map(({ question }) => question),

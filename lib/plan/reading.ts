@@ -15,9 +15,9 @@ export type Range = {
   /** With less, lessons pile up before the interview. */
   readonly pace: number;
   /** With less, the rest does not fit into the coming evenings. */
-  readonly least: number;
-  /** Exceeded only if `least` requires it. */
-  readonly most: number;
+  readonly minMinutes: number;
+  /** Exceeded only if `minMinutes` requires it. */
+  readonly maxMinutes: number;
 };
 
 type Stop = { readonly lesson: number; readonly sections: number; readonly minutes: number; readonly cost: number };
@@ -32,15 +32,15 @@ const tiny = 1e-6;
 
 export function readFor(lessons: readonly OpenLesson[], range: Range) {
   const stops = stopsOf(lessons, range);
-  const enough = stops.filter(({ minutes }) => minutes >= range.least - tiny);
-  const inTime = enough.filter(({ minutes }) => minutes <= range.most + tiny);
+  const enough = stops.filter(({ minutes }) => minutes >= range.minMinutes - tiny);
+  const inTime = enough.filter(({ minutes }) => minutes <= range.maxMinutes + tiny);
   const among = inTime.length > 0 ? inTime : enough.slice(0, 1);
   const best = among.reduce<Stop | undefined>((one, two) => (one && one.cost <= two.cost ? one : two), undefined);
   return cut(lessons, best ?? stops.at(-1)!);
 }
 
 /** Possible stops in order, from reading nothing to the first that takes more time than there is. */
-function stopsOf(lessons: readonly OpenLesson[], { aim, pace, least, most }: Range): readonly Stop[] {
+function stopsOf(lessons: readonly OpenLesson[], { aim, pace, minMinutes, maxMinutes }: Range): readonly Stop[] {
   const costOf = (minutes: number) => Math.abs(minutes - aim) + 2 * Math.max(0, pace - minutes);
   const stops: Stop[] = [{ lesson: 0, sections: 0, minutes: 0, cost: costOf(0) }];
   let minutes = 0;
@@ -52,7 +52,7 @@ function stopsOf(lessons: readonly OpenLesson[], { aim, pace, least, most }: Ran
       const isEnd = index === sections.length - 1;
       const broken = isEnd ? 0 : inside < fewMinutes ? barelyBegun : brokenOff;
       stops.push({ lesson, sections: index + 1, minutes, cost: costOf(minutes) + broken });
-      if (minutes > Math.max(least, most)) return stops;
+      if (minutes > Math.max(minMinutes, maxMinutes)) return stops;
     }
   }
   return stops;

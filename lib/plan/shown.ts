@@ -51,6 +51,6 @@ export function withEnded(evening: ShownEvening, at: number, outcome: 'done' | '
 /** The evening with this part of the current step done. */
 export function withProgress(evening: ShownEvening, done: number): ShownEvening {
   const at = currentStep(evening);
-  const most = Math.min(1, Math.max(0, done));
-  return { ...evening, steps: evening.steps.map((step, place) => (place === at ? { ...step, done: most } : step)) };
+  const share = Math.min(1, Math.max(0, done));
+  return { ...evening, steps: evening.steps.map((step, place) => (place === at ? { ...step, done: share } : step)) };
 }

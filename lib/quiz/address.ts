@@ -24,7 +24,7 @@ type FromAddress =
 
 export const counts = [5, 10, 20] as const;
 const usual = 10;
-const most = 20;
+const maxCount = 20;
 export const maxRoundSeed = 999_999;
 const maxNames = 100;
 
@@ -39,8 +39,8 @@ export function numberIn(text: string | readonly string[] | undefined, from: num
 export function fromAddress(query: Query, level: Depth = defaultDepth): FromAddress {
   const { seed, n, depth, of, only, clock } = query;
   if ([seed, n, depth, of, only].every((one) => one === undefined)) return { kind: 'nothing' };
-  const count = n === undefined ? usual : numberIn(n, 1, most);
-  if (count === null) return bad(`The number of questions in the link must be a whole number from 1 to ${most}.`);
+  const count = n === undefined ? usual : numberIn(n, 1, maxCount);
+  if (count === null) return bad(`The number of questions in the link must be a whole number from 1 to ${maxCount}.`);
   const number = seed === undefined ? null : numberIn(seed, 0, maxRoundSeed);
   if (seed !== undefined && number === null) {
     return bad(`The seed in the link must be a whole number from 0 to ${maxRoundSeed}.`);

@@ -105,9 +105,9 @@ function beliefWords({ x1, x2, y, text }: BeliefBar): LabelRequest {
 }
 
 /** Places along a bar. A label can begin a little after its bar, to avoid arrows. */
-function along(from: number, to: number, most: number): readonly number[] {
+function along(from: number, to: number, maxCount: number): readonly number[] {
   const places: number[] = [from];
-  for (let x = from + 10; x <= from + most && x + 40 < to; x += 10) places.push(x);
+  for (let x = from + 10; x <= from + maxCount && x + 40 < to; x += 10) places.push(x);
   return places;
 }
 

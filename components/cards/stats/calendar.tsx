@@ -24,7 +24,7 @@ function weeksOf(days: StudyDays, today: string): readonly (readonly Cell[])[] {
   return Array.from({ length: weeksShown }, (_, week) => cells.slice(week * 7, week * 7 + 7));
 }
 
-function Week({ cells, most, isOld }: { cells: readonly Cell[]; most: number; isOld: boolean }): ReactNode {
+function Week({ cells, maxReviews, isOld }: { cells: readonly Cell[]; maxReviews: number; isOld: boolean }): ReactNode {
   const first = cells.find(({ date }) => date.endsWith('-01'));
   return (
     <div className={`flex min-w-0 flex-1 flex-col gap-0.5 ${isOld ? 'max-sm:hidden' : ''}`}>
@@ -33,7 +33,7 @@ function Week({ cells, most, isOld }: { cells: readonly Cell[]; most: number; is
         <div
           key={date}
           title={reviews > 0 ? `${shortDate(date)}: ${counted(reviews, 'review')}` : undefined}
-          className={`aspect-square ${shades[Math.ceil((reviews / most) * (shades.length - 1))]}`}
+          className={`aspect-square ${shades[Math.ceil((reviews / maxReviews) * (shades.length - 1))]}`}
         />
       ))}
     </div>
@@ -48,7 +48,7 @@ function findingOf(days: StudyDays, reviews: number): string {
 export function Calendar({ days, reviews, today }: { days: StudyDays; reviews: number; today: string }): ReactNode {
   const weeks = weeksOf(days, today);
   const studied = weeks.flat().filter((cell) => cell.reviews > 0);
-  const most = Math.max(1, ...studied.map((cell) => cell.reviews));
+  const maxReviews = Math.max(1, ...studied.map((cell) => cell.reviews));
   const rows = studied.map((cell) => [shortDate(cell.date, today), numberText(cell.reviews)]).reverse();
   return (
     <Section id="calendar" title="Study days" finding={findingOf(days, reviews)}>
@@ -64,7 +64,7 @@ export function Calendar({ days, reviews, today }: { days: StudyDays; reviews: n
             <span className="row-start-7">Sun</span>
           </div>
           {weeks.map((cells, week) => (
-            <Week key={week} cells={cells} most={most} isOld={week < weeksShown - weeksOnPhone} />
+            <Week key={week} cells={cells} maxReviews={maxReviews} isOld={week < weeksShown - weeksOnPhone} />
           ))}
         </div>
         <div className="mt-2 flex items-center justify-end gap-1">
@@ -72,7 +72,7 @@ export function Calendar({ days, reviews, today }: { days: StudyDays; reviews: n
           {shades.map((shade) => (
             <span key={shade} className={`size-2.5 ${shade}`} />
           ))}
-          {counted(most, 'review')}
+          {counted(maxReviews, 'review')}
         </div>
       </div>
       {rows.length > 0 && (

@@ -10,20 +10,20 @@ type Props = { readonly counts: readonly number[]; readonly today: string };
 const tallestRem = 7;
 
 function Bars({ counts, today }: Props): ReactNode {
-  const most = Math.max(...counts);
+  const maxCount = Math.max(...counts);
   return (
     <div
       role="img"
-      aria-label={`At most ${counted(most, 'card')} a day in the next ${counts.length} days`}
+      aria-label={`At most ${counted(maxCount, 'card')} a day in the next ${counts.length} days`}
       className="text-xs text-muted tabular-nums"
     >
       <div className="flex items-end gap-0.5 border-b border-ink sm:gap-1.5">
         {counts.map((count, ahead) => (
           <div key={ahead} className="flex min-w-0 flex-1 flex-col items-center whitespace-nowrap">
-            {count > 0 && <span className={ahead === counts.indexOf(most) ? '' : 'max-sm:hidden'}>{count}</span>}
+            {count > 0 && <span className={ahead === counts.indexOf(maxCount) ? '' : 'max-sm:hidden'}>{count}</span>}
             <div
               className={`w-full forced-color-adjust-none ${ahead === 0 ? 'bg-ink' : 'bg-read'}`}
-              style={{ height: `${(count / most) * tallestRem}rem` }}
+              style={{ height: `${(count / maxCount) * tallestRem}rem` }}
             />
           </div>
         ))}

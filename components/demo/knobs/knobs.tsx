@@ -140,9 +140,9 @@ function fits(setting: Setting, knobs: Choices): boolean {
   return scenarioOf(to).kind === 'scenario';
 }
 
-function upTo(most: number, now: number): readonly number[] {
-  const usual = Array.from({ length: most }, (_, index) => index + 1);
-  return now > most ? [...usual, now] : usual;
+function upTo(max: number, now: number): readonly number[] {
+  const usual = Array.from({ length: max }, (_, index) => index + 1);
+  return now > max ? [...usual, now] : usual;
 }
 
 const field =

@@ -202,28 +202,28 @@ function word<T extends string>(flag: string, words: readonly T[]): Format<T> {
 }
 
 /** A whole number, or one of a few words with a special meaning. */
-function whole<T = never>(flag: string, least: number, most: number, words: Words<T> = {}): Format<number | T> {
+function whole<T = never>(flag: string, min: number, max: number, words: Words<T> = {}): Format<number | T> {
   return single<number | T>(
     flag,
     (value) => Object.keys(words).find((name) => words[name] === value) ?? `${value}`,
     (text, place) => {
       if (Object.hasOwn(words, text)) return words[text];
-      return place === 'address' ? readWhole(text, least, most) : readWhole(text, 0, ANY);
+      return place === 'address' ? readWhole(text, min, max) : readWhole(text, 0, ANY);
     },
     (place) => {
-      const limits = place === 'address' ? ` from ${least} to ${most.toLocaleString('en-US')}` : '';
+      const limits = place === 'address' ? ` from ${min} to ${max.toLocaleString('en-US')}` : '';
       return listed([...Object.keys(words), `a whole number${limits}`], 'or');
     },
   );
 }
 
-function readWhole(text: string, least: number, most: number): number | undefined {
+function readWhole(text: string, min: number, max: number): number | undefined {
   const value = /^\d{1,9}$/.test(text) ? Number(text) : -1;
-  return value >= least && value <= most ? value : undefined;
+  return value >= min && value <= max ? value : undefined;
 }
 
-function readRange(text: string, most: Ms): Window | undefined {
-  const [from, to, ...more] = text.split('-').map((part) => readWhole(part, 0, most));
+function readRange(text: string, max: Ms): Window | undefined {
+  const [from, to, ...more] = text.split('-').map((part) => readWhole(part, 0, max));
   return from === undefined || to === undefined || more.length > 0 || from > to ? undefined : [from, to];
 }
 
@@ -269,8 +269,8 @@ function readOption(text: string, place: Medium): readonly [name: string, value:
   const [, name = '', separator, word] = /^([A-Za-z]{1,24})([:=])([\w-]{1,30})$/.exec(text) ?? [];
   if (word === undefined || separator !== SEPARATORS[place].option) return undefined;
   if (!/^\d/.test(word)) return [name, Object.hasOwn(OPTION_WORDS, word) ? OPTION_WORDS[word] : word];
-  const most = place === 'address' ? MAX_MS : ANY;
-  const value = word.includes('-') ? readRange(word, most) : readWhole(word, 0, most);
+  const max = place === 'address' ? MAX_MS : ANY;
+  const value = word.includes('-') ? readRange(word, max) : readWhole(word, 0, max);
   return value === undefined ? undefined : [name, value];
 }
 

@@ -14,12 +14,12 @@ export type SearchResult = {
   readonly end: { readonly faults: number; readonly moves: number } | null;
 };
 
-/** Returns null if there are more than `most` states. */
+/** Returns null if there are more than `maxStates` states. */
 export function plainSearch(
   system: System,
   property: Property | null,
   timing: Timing,
-  most: number,
+  maxStates: number,
 ): SearchResult | null {
   const searched: System = { ...system, properties: property ? [property] : [] };
   const endsAt = (world: World) =>
@@ -36,7 +36,7 @@ export function plainSearch(
         const print = fingerprint(world);
         if (done.has(print)) continue;
         done.add(print);
-        if (done.size > most) return null;
+        if (done.size > maxStates) return null;
         furthest = Math.max(furthest, depth);
         if (endsAt(world)) return { states: done.size, depth: furthest, end: { faults, moves: depth } };
         for (const move of moves(searched, world)) {

@@ -79,13 +79,13 @@ export function progressOf({ seen, bounds, depth, visited, faults }: Round): Pro
   return { states, depth, queued: states - visited, faults };
 }
 
-/** Visits at least one state and at most `most`. Returns false if the round has none left. */
-export function advance(round: Round, most: number): boolean {
+/** Visits at least one state and at most `maxStates`. Returns false if the round has none left. */
+export function advance(round: Round, maxStates: number): boolean {
   while (round.done === round.level.length) if (!descend(round)) return false;
   const { level, done, end } = round;
   round.depth = Math.max(round.depth, round.moves);
   if (done === end) round.found = level[done]!;
-  const count = done === end ? 1 : expand(round, Math.min(end - done, most));
+  const count = done === end ? 1 : expand(round, Math.min(end - done, maxStates));
   round.done += count;
   round.visited += count;
   return true;
@@ -113,10 +113,10 @@ function descend(round: Round): boolean {
 }
 
 /**
- * Visits at most `most` states and returns how many. In the batch, the tag of a successor is the place of its state
- * among these, from 1.
+ * Visits at most `maxStates` states and returns how many. In the batch, the tag of a successor is the place of its
+ * state among these, from 1.
  */
-function expand(round: Round, most: number): number {
+function expand(round: Round, maxStates: number): number {
   const { steps, seen, level, done } = round;
   const { batch } = steps;
   const mayMove = round.moves < round.bounds.depth;
@@ -128,7 +128,7 @@ function expand(round: Round, most: number): number {
     return endedAt !== 0;
   };
   let count = 0;
-  while (count < most && batch.size < BATCH) {
+  while (count < maxStates && batch.size < BATCH) {
     readState(seen, level[done + count]!, steps.here);
     count += 1;
     if (mayMove) successors(steps, count, flush);
@@ -143,7 +143,7 @@ function addSuccessors(round: Round): number {
   const { seen, level, done, deeper, later, endsAt } = round;
   const { batch } = round.steps;
   const depth = round.moves + 1;
-  const most = round.bounds.states;
+  const maxStates = round.bounds.states;
   for (let index = 0; index < batch.size; index += 1) {
     const waiting = batch.rows[index]!;
     const added = add(seen, waiting);
@@ -152,7 +152,7 @@ function addSuccessors(round: Round): number {
     if (added < 0 && depthOf(seen, state) <= depth) continue;
     const { row, tag } = waiting;
     const place = Math.abs(tag);
-    round.full = seen.size > most;
+    round.full = seen.size > maxStates;
     if (round.full) return place;
     setWay(seen, state, level[done + place - 1]!, depth);
     if (tag < 0) {

@@ -9,7 +9,7 @@ export type Line = { readonly start: number; readonly pieces: readonly Piece[]; 
 
 /** Lengths in characters. A longer sentence is taken for speech without punctuation. */
 const maxSentence = 200;
-const lineLength = { shortest: 40, usual: 140 };
+const lineLength = { min: 40, usual: 140 };
 
 /** The lines join to the whole text. Each finding is in one line: where its first evidence starts. */
 export function linesOf(text: string, findings: readonly Heard[]): readonly Line[] {
@@ -39,7 +39,7 @@ function pausesIn(text: string, { start, end }: Span, evidence: readonly Span[])
   for (const space of text.slice(start, end).matchAll(/\s+/g)) {
     const at = start + endOf(space);
     const length = at - (pauses.at(-1) ?? start);
-    if (Math.min(length, end - at) < lineLength.shortest) continue;
+    if (Math.min(length, end - at) < lineLength.min) continue;
     const isLong = length >= lineLength.usual && !evidence.some((span) => covers(span, at));
     if (isLong || evidence.some((span) => span.start === at)) pauses.push(at);
   }

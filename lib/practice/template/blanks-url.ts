@@ -25,9 +25,9 @@ export function parseSeconds(value: string, atLeast: number): number | null {
   return seconds >= atLeast && seconds <= maxSeconds ? seconds : null;
 }
 
-function text(value: string, longest: number): string {
+function text(value: string, maxLength: number): string {
   const tidy = value.replace(/\r\n?/g, '\n').trim();
-  return tidy.length <= longest ? tidy : '';
+  return tidy.length <= maxLength ? tidy : '';
 }
 
 export function parseBlanks(given: Given): Blanks {

@@ -3,8 +3,8 @@
 import type { Given, Rule } from './rule.ts';
 import { sayDuration } from './template.ts';
 
-const shortest = 5;
-const longest = 120;
+const minTtlSeconds = 5;
+const maxTtlSeconds = 120;
 const comfortable = 60;
 
 type Times = { readonly ttl: number; readonly heartbeat: number };
@@ -117,7 +117,7 @@ export const timeRules: readonly Rule[] = [
     lesson: 'three-mistakes',
     check: ({ kind, blanks }) => {
       const ttl = blanks.ttlSeconds;
-      if (kind !== 'lease' || ttl === null || ttl <= longest) return null;
+      if (kind !== 'lease' || ttl === null || ttl <= maxTtlSeconds) return null;
       return {
         finding: `This TTL is long. After a crash, other clients may have to wait ${sayDuration(ttl)}.`,
         why: 'The lock does expire eventually, but every crash causes an outage, and an even longer pause still breaks the lock. Use a short TTL and renew it.',
@@ -131,7 +131,7 @@ export const timeRules: readonly Rule[] = [
     lesson: 'leases',
     check: ({ kind, blanks }) => {
       const ttl = blanks.ttlSeconds;
-      if (kind !== 'lease' || ttl === null || ttl >= shortest) return null;
+      if (kind !== 'lease' || ttl === null || ttl >= minTtlSeconds) return null;
       return {
         finding: `A TTL of ${sayDuration(ttl)} can easily expire while the holder is still working.`,
         why: 'A garbage collection pause, a throttled CPU or a slow renewal could leave two clients working at the same time. Allow for the longest pause that you want to survive.',
@@ -166,7 +166,7 @@ export const timeRules: readonly Rule[] = [
     lesson: 'leases',
     check: ({ kind, blanks }) => {
       const ttl = blanks.ttlSeconds;
-      if (kind !== 'lease' || ttl === null || ttl < shortest || ttl > comfortable) return null;
+      if (kind !== 'lease' || ttl === null || ttl < minTtlSeconds || ttl > comfortable) return null;
       return {
         finding: `After a crash, other clients wait about ${sayDuration(ttl)}.`,
         why: 'Explain the trade-off: a shorter TTL gives you a faster takeover, but healthy holders lose the lock more often. Whatever TTL you choose, a pause can last longer.',

@@ -41,7 +41,7 @@ export function rowsOf<C extends Columns>(db: Database, table: string, columns: 
   return db.prepare<[], Row<C>>(`SELECT ${values.join()} FROM ${table} ORDER BY ${order}`).iterate();
 }
 
-export function hasMoreRows(db: Database, table: string, most: number): boolean {
+export function hasMoreRows(db: Database, table: string, maxRows: number): boolean {
   checkTable(db, table);
-  return db.prepare(`SELECT 1 FROM ${table} LIMIT 1 OFFSET ${most}`).get() !== undefined;
+  return db.prepare(`SELECT 1 FROM ${table} LIMIT 1 OFFSET ${maxRows}`).get() !== undefined;
 }

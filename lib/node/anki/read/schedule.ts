@@ -24,7 +24,7 @@ const cardType = { new: 0, learning: 1, review: 2, relearning: 3 } as const;
 const reviewType = { learning: 0, relearning: 2, filtered: 3 } as const;
 const suspendedQueue = -1;
 
-const clamp = (value: number, least: number, most: number): number => Math.min(Math.max(value, least), most);
+const clamp = (value: number, min: number, max: number): number => Math.min(Math.max(value, min), max);
 
 /** Allows for a clock that is a minute fast. */
 export const isPast = (at: number, now: number): boolean => at >= longAgo && at <= now + 60_000;

@@ -64,11 +64,16 @@ function narrowWindow(frame: Buffer): void {
   if (frame[4] === 0 && frame.readUInt8(6) & 1) frame[5] = 0x38;
 }
 
-/** An entry's bytes, in parts. Newer packages compress them again with zstd. Throws `tooLarge` past `most`. */
-export function unpack({ source, entries }: Zip, name: string, most: number, tooLarge: Error): readonly Uint8Array[] {
+/** An entry's bytes, in parts. Newer packages compress them again with zstd. Throws `tooLarge` past `maxBytes`. */
+export function unpack(
+  { source, entries }: Zip,
+  name: string,
+  maxBytes: number,
+  tooLarge: Error,
+): readonly Uint8Array[] {
   const entry = entries.get(name);
   if (!entry) return [];
-  if (Math.max(entry.size, entry.packed) > most) throw tooLarge;
+  if (Math.max(entry.size, entry.packed) > maxBytes) throw tooLarge;
   const bytes = uncounted(() => inflated(source, entry));
   if (bytes.toString('hex', 0, 4) !== '28b52ffd') return [bytes];
   narrowWindow(bytes);
@@ -76,7 +81,7 @@ export function unpack({ source, entries }: Zip, name: string, most: number, too
   let size = 0;
   new Decompress((part) => {
     size += part.length;
-    if (size > most) throw tooLarge;
+    if (size > maxBytes) throw tooLarge;
     allow('unpackedByte', part.length);
     parts.push(part);
   }).push(bytes, true);

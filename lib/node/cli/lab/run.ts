@@ -16,7 +16,7 @@ import { propertiesOf, scenarioOf } from './asked.ts';
 import type { Flags, Print } from './flags.ts';
 
 /** A longer run is cut off, since some client waits forever. */
-const longest = 1000;
+const maxSteps = 1000;
 const faultOdds = 0.1;
 
 export function runCommand(flags: Flags, print: Print): void {
@@ -49,5 +49,5 @@ export function runCommand(flags: Flags, print: Print): void {
 
 function traceOf({ seed, script }: Flags, system: System): Trace {
   if (script !== null) return replay(system, script);
-  return run(system, seed === null ? natural() : seeded(seed, faultOdds), longest);
+  return run(system, seed === null ? natural() : seeded(seed, faultOdds), maxSteps);
 }

@@ -7,7 +7,7 @@ import { levels, type Rubric } from '#lib/practice/rubric.ts';
 import { slug } from '../mdx/slug.ts';
 
 const text = z.string().trim().min(1);
-const words = (most: number) => text.refine((given) => given.split(/\s+/).length <= most, `at most ${most} words`);
+const words = (max: number) => text.refine((given) => given.split(/\s+/).length <= max, `at most ${max} words`);
 const entry = { id: slug, lesson: slug, ask: words(22).endsWith('?'), reply: words(50) };
 
 const point = z.strictObject({

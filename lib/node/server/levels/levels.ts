@@ -3,7 +3,7 @@
 import 'server-only';
 import { z } from 'zod';
 import { breakLevelById, repairLevelById } from '#content/levels/index.ts';
-import { longest, movesToBreak, verdictOn } from '#lib/levels/judgement.ts';
+import { maxSteps, movesToBreak, verdictOn } from '#lib/levels/judgement.ts';
 import { arePicks } from '#lib/levels/repair.ts';
 import { costOf, judge } from '#lib/levels/repair-judgement.ts';
 import { transact } from '#lib/node/store/database.ts';
@@ -35,7 +35,7 @@ function winning<Schema extends z.ZodType<{ level: string }>>(
 const level = z.string().min(1).max(80);
 
 export const saveBreak = winning(
-  z.strictObject({ level, script: z.array(z.string().min(1).max(200)).max(longest) }),
+  z.strictObject({ level, script: z.array(z.string().min(1).max(200)).max(maxSteps) }),
   (input) => {
     const found = breakLevelById(input.level);
     return found && movesToBreak(found, input.script);
