@@ -46,7 +46,7 @@ export async function serve(settings: Settings, dev: boolean): Promise<void> {
   setDatabase(() => openSqlite(settings.databaseFile));
   const server = http.createServer({ keepAliveTimeout });
   closeOnSignal(server);
-  // Now, so that the first save does not wait for it. If it fails, the next request tries again and reports why.
+  // Now, so that no request waits for it. If it fails, the next request tries again and reports why.
   await database().catch(() => {});
   server.on('request', front(await startNext(settings, dev), dev));
   await once(server.listen(settings.PORT, settings.LISTEN_ADDRESS), 'listening');
