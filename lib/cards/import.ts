@@ -3,11 +3,10 @@ import type { CardSides } from './gaps.ts';
 
 export const megabyte = 1024 * 1024;
 
-/** In megabytes. */
-export const largest = { file: 100, text: 10, collection: 128, mediaFile: 5, allMedia: 100, memory: 300 } as const;
+export const maxMegabytes = { file: 100, text: 10, collection: 128, mediaFile: 5, allMedia: 100, memory: 300 } as const;
 export const maxReviews = 500_000;
 
-export const fileTooLarge = `This file is larger than ${largest.file} MB. Export one deck, or leave out the media.`;
+export const fileTooLarge = `This file is larger than ${maxMegabytes.file} MB. Export one deck, or leave out the media.`;
 
 export const separators = { tab: '\t', semicolon: ';', comma: ',', pipe: '|', colon: ':', space: ' ' } as const;
 export type Separator = keyof typeof separators;

@@ -1,6 +1,6 @@
 // Takes a file of cards as the body. With `?write=true` it is imported, else only previewed.
 import { z } from 'zod';
-import { encodings, fileTooLarge, firstRows, largest, megabyte, refused, separators } from '#lib/cards/import.ts';
+import { encodings, fileTooLarge, firstRows, maxMegabytes, megabyte, refused, separators } from '#lib/cards/import.ts';
 import { importUpload, type Upload } from '#lib/node/server/cards/import/import.ts';
 import { isFromThisSite } from '#lib/node/server/request/posted-json.ts';
 import { viewer, viewerOrGuest } from '#lib/node/server/session/viewer.ts';
@@ -23,7 +23,7 @@ export async function POST(request: Request): Promise<Response> {
   if (!isFromThisSite(request)) return refusal(403, 'Import from this site’s own page.');
   const query = querySchema.safeParse(Object.fromEntries(new URL(request.url).searchParams));
   if (!query.success) return refusal(400, 'The options are not valid. Reload the page.');
-  if (Number(request.headers.get('content-length')) > largest.file * megabyte) return refusal(413, fileTooLarge);
+  if (Number(request.headers.get('content-length')) > maxMegabytes.file * megabyte) return refusal(413, fileTooLarge);
   const { write = false, ...chosen } = query.data;
   // A preview makes no guest. No row has an empty id, so a visitor is compared with an empty deck.
   const userId = async (): Promise<string> => (await (write ? viewerOrGuest() : viewer()))?.id ?? '';

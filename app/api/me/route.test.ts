@@ -6,7 +6,7 @@ import { appendEvent } from '#lib/node/server/cards/reviews.ts';
 import { openSite, type Site, sessionCookie } from '#lib/node/server/fresh-site.fixture.ts';
 import { storeLessonRead } from '#lib/node/server/lessons/reading.ts';
 import { storeLevel } from '#lib/node/server/levels/levels.ts';
-import { storeAnswer } from '#lib/node/server/quiz/quiz-answers.ts';
+import { storeAnswer } from '#lib/node/server/quiz/save-answer.ts';
 import { startSession } from '#lib/node/server/session/session.ts';
 import { GET } from './route.ts';
 

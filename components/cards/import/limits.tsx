@@ -1,17 +1,17 @@
 // The limits of an import, folded away until someone asks.
 import type { ReactNode } from 'react';
 import { counted } from '#components/ui/figures.ts';
-import { largest, maxReviews } from '#lib/cards/import.ts';
+import { maxMegabytes, maxReviews } from '#lib/cards/import.ts';
 import { maxOwnCards, maxSide } from '#lib/cards/own-card.ts';
 
 const limits = {
-  'Anki file': `${largest.file} MB, ${counted(maxReviews, 'review')}`,
-  'Its cards, unpacked': `${largest.collection} MB`,
-  'CSV or TSV file': `${largest.text} MB`,
+  'Anki file': `${maxMegabytes.file} MB, ${counted(maxReviews, 'review')}`,
+  'Its cards, unpacked': `${maxMegabytes.collection} MB`,
+  'CSV or TSV file': `${maxMegabytes.text} MB`,
   'Your own cards': maxOwnCards.toLocaleString('en'),
   'One side of a card': counted(maxSide, 'character'),
-  'Pictures and sounds': `${largest.mediaFile} MB each, ${largest.allMedia} MB in all`,
-  'Memory to read a file': `${largest.memory} MB`,
+  'Pictures and sounds': `${maxMegabytes.mediaFile} MB each, ${maxMegabytes.allMedia} MB in all`,
+  'Memory to read a file': `${maxMegabytes.memory} MB`,
 };
 
 export function Limits(): ReactNode {

@@ -1,5 +1,12 @@
 // Sends a file to be previewed or imported. Unlike fetch, XMLHttpRequest tells how much has been sent.
-import { fileTooLarge, type ImportResult, largest, megabyte, refused, type TextFormat } from '#lib/cards/import.ts';
+import {
+  fileTooLarge,
+  type ImportResult,
+  maxMegabytes,
+  megabyte,
+  refused,
+  type TextFormat,
+} from '#lib/cards/import.ts';
 
 export type Sending = { readonly file: File; readonly chosen: Partial<TextFormat>; readonly write: boolean };
 
@@ -16,7 +23,7 @@ export async function sendFile(
   signal: AbortSignal,
   onSent: (share: number) => void,
 ): Promise<ImportResult> {
-  if (file.size > largest.file * megabyte) return refused(fileTooLarge);
+  if (file.size > maxMegabytes.file * megabyte) return refused(fileTooLarge);
   const request = new XMLHttpRequest();
   request.open('POST', `/api/import?${new URLSearchParams({ ...chosen, write: String(write) })}`);
   request.setRequestHeader('Content-Type', 'application/octet-stream');

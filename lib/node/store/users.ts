@@ -28,13 +28,16 @@ export const findLoginByReset = (resetHash: string, now: number): Promise<Login 
 export const findLoginByIdentity = (provider: string, providerAccountId: string): Promise<Login | null> =>
   findLogin({ accounts: { some: { provider, providerAccountId } } });
 
+export const hasResetHash = async ({ prisma, userId: id }: Transaction, resetHash: string): Promise<boolean> =>
+  (await prisma.user.count({ where: { id, resetHash } })) > 0;
+
 /** Changes the user, or creates one. */
 export async function saveUser({ prisma, userId: id }: Transaction, change: UserChange = {}): Promise<void> {
   await prisma.user.upsert({ where: { id }, create: { id, ...change }, update: change, select: { id: true } });
 }
 
-/** Whether saving a user failed because another one has that e-mail. */
-export const isEmailTaken = (error: unknown): boolean => (error as { code?: string }).code === 'P2002';
+/** Whether saving failed because another user has that e-mail or identity. */
+export const isUniqueViolation = (error: unknown): boolean => (error as { code?: string }).code === 'P2002';
 
 /** Every table refers to its user with ON DELETE CASCADE. */
 export async function deleteUser({ prisma, userId }: Transaction): Promise<void> {

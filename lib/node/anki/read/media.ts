@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { unescape as percentDecoded } from 'node:querystring';
-import { largest, leaveOut, megabyte } from '#lib/cards/import.ts';
+import { leaveOut, maxMegabytes, megabyte } from '#lib/cards/import.ts';
 import { extensionOf } from '../media-formats.ts';
 import { allow } from './allowance.ts';
 import type { Losses } from './file-note.ts';
@@ -29,12 +29,12 @@ function listOf(zip: Zip): ReadonlyMap<string, string> {
 
 function bytesReader(zip: Zip | null): (name: string) => Buffer {
   const list = zip && listOf(zip);
-  const tooLarge = new Skip(`Media larger than ${largest.mediaFile} MB`);
+  const tooLarge = new Skip(`Media larger than ${maxMegabytes.mediaFile} MB`);
   return (name) => {
     if (name.startsWith('data:')) return Buffer.from(name.slice(name.indexOf(',') + 1), 'base64');
     const entry = list?.get(name.normalize()) ?? list?.get(percentDecoded(name).normalize()) ?? '';
     if (!zip?.entries.has(entry)) throw new Skip('Media missing from the file');
-    return Buffer.concat(unpack(zip, entry, largest.mediaFile * megabyte, tooLarge));
+    return Buffer.concat(unpack(zip, entry, maxMegabytes.mediaFile * megabyte, tooLarge));
   };
 }
 
@@ -47,14 +47,15 @@ export function mediaName(bytes: Buffer): string {
 export function mediaFinder(zip: Zip | null, folder: string, losses: Losses): FindMedia {
   const bytesOf = bytesReader(zip);
   const found = new Map<string, string | null>();
-  let room = largest.allMedia * megabyte;
+  let room = maxMegabytes.allMedia * megabyte;
   const take: FindMedia = (name) => {
     try {
       const bytes = bytesOf(name);
       allow('mediaFile');
       allow('unpackedByte', bytes.length);
       room -= bytes.length;
-      if (room < 0) throw new Refusal(`This file has more than ${largest.allMedia} MB of media. Export it without.`);
+      if (room < 0)
+        throw new Refusal(`This file has more than ${maxMegabytes.allMedia} MB of media. Export it without.`);
       const stored = mediaName(bytes);
       writeFileSync(path.join(folder, stored), bytes);
       return stored;

@@ -1,6 +1,6 @@
 // Reads an uploaded file of any format. The format is told by content, since mail programs and browsers rename files.
 import { appendFileSync, closeSync, fstatSync, mkdirSync, openSync, readSync } from 'node:fs';
-import { largest, megabyte, refused } from '#lib/cards/import.ts';
+import { maxMegabytes, megabyte, refused } from '#lib/cards/import.ts';
 import { uncounted } from '../read/allowance.ts';
 import { readCollection } from '../read/collection.ts';
 import { isSqlite, openCollection } from '../read/database.ts';
@@ -42,8 +42,8 @@ function unpackCollection(zip: Zip, file: string): void {
   ) {
     throw new Refusal('This format is too new. Export it again with “Support older Anki versions”.');
   }
-  const tooLarge = new Refusal(`These cards unpack to more than ${largest.collection} MB. Export a smaller deck.`);
-  const parts = unpack(zip, name, largest.collection * megabyte, tooLarge);
+  const tooLarge = new Refusal(`These cards unpack to more than ${maxMegabytes.collection} MB. Export a smaller deck.`);
+  const parts = unpack(zip, name, maxMegabytes.collection * megabyte, tooLarge);
   if (!parts[0] || !isSqlite(parts[0])) throw new Refusal(damaged);
   for (const part of parts) uncounted(() => appendFileSync(file, part));
 }
@@ -67,8 +67,8 @@ function fromSource(job: Job, source: Source, losses: Losses): Found {
   if (isSqlite(start)) return fromAnki(job, null, losses);
   const [, message] = otherFormats.find(([pattern]) => pattern.test(start.toString('latin1'))) ?? [];
   if (message) throw new Refusal(message);
-  if (source.size > largest.text * megabyte) {
-    throw new Refusal(`This is not an Anki package, and a text file can have at most ${largest.text} MB.`);
+  if (source.size > maxMegabytes.text * megabyte) {
+    throw new Refusal(`This is not an Anki package, and a text file can have at most ${maxMegabytes.text} MB.`);
   }
   const find = mediaFinder(null, pathIn(job, 'media'), losses);
   const { notes, format } = readText(source.read(0, source.size), job.chosen, find, losses);

@@ -2,7 +2,7 @@
 // never yields.
 import { writeSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
-import { largest, megabyte } from '#lib/cards/import.ts';
+import { maxMegabytes, megabyte } from '#lib/cards/import.ts';
 import { allow, allowance } from '../read/allowance.ts';
 import { readFile } from './file.ts';
 import type { Job } from './job.ts';
@@ -12,7 +12,7 @@ const job = JSON.parse(process.argv[2] ?? '') as Job;
 allow('start');
 
 /** Leaves room for what the process can take between two checks. */
-const maxBytes = (largest.memory - 30) * megabyte;
+const maxBytes = (maxMegabytes.memory - 30) * megabyte;
 
 const maxMicroseconds = 60_000_000;
 

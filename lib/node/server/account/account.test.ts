@@ -16,13 +16,15 @@ import { storeFit } from '../cards/stats/store.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
 import { loadDeck } from '../plan/due-cards.ts';
-import { storeAnswer } from '../quiz/quiz-answers.ts';
+import { storeAnswer } from '../quiz/save-answer.ts';
 import { takeGuess } from '../session/limits.ts';
 import { findViewer } from '../session/viewer.ts';
 import { userOfOAuth as sessionOfOAuth, signUp } from './account.ts';
 import { authOptions, outsideProviders } from './auth.ts';
+import { changeEmail, changePassword } from './changes.ts';
 import { emailSchema, passwordSchema } from './credentials.ts';
 import { mergeGuest } from './merge-guest.ts';
+import { accountOfToken, createResetLink } from './reset.ts';
 import { checkPassword } from './sign-in.ts';
 
 // With the real parameters each hash takes a third of a second. password.test.ts tests those.
@@ -376,6 +378,12 @@ describe('an identity from a provider', () => {
     expect((await loadDeck(user, dayAt(now + 300 * day, 'UTC'))).cards.map((one) => one.card.id)).toEqual([first]);
   });
 
+  test('that signs in twice at once gets one user', async () => {
+    const who = identity();
+    const [one, other] = await Promise.all([userOfOAuth(who, null), userOfOAuth(who, await site.newUser())]);
+    expect(other).toBe(one);
+  });
+
   test('with the same number from another provider belongs to another user', async () => {
     const id = randomUUID();
     const github = await userOfOAuth(identity(id), null);
@@ -386,6 +394,15 @@ describe('an identity from a provider', () => {
     const gone = randomUUID();
     expect(await userOfOAuth(identity(), gone)).not.toBe(gone);
   });
+});
+
+test('a link that ends while its new password is checked changes nothing', async () => {
+  const email = `${randomUUID()}@example.org`;
+  const session = await signUp(null, email, password);
+  const token = new URL(await createResetLink(email, 'http://localhost', now)).searchParams.get('token');
+  const permit = await accountOfToken(token, now);
+  await changeEmail(session, `new-${email}`);
+  expect(await changePassword(permit, 'another long phrase')).toEqual({ kind: 'signed-out' });
 });
 
 describe('the settings of next-auth', () => {

@@ -6,7 +6,7 @@ import { transact } from '#lib/node/store/database.ts';
 import type { Identity } from '#lib/node/store/oauth-accounts.ts';
 import { addIdentity } from '#lib/node/store/oauth-accounts.ts';
 import type { UserChange } from '#lib/node/store/users.ts';
-import { findLoginByIdentity, findProfile, isEmailTaken, saveUser } from '#lib/node/store/users.ts';
+import { findLoginByIdentity, findProfile, isUniqueViolation, saveUser } from '#lib/node/store/users.ts';
 import { newVersion, type Session } from '../session/session.ts';
 import { mergeGuest } from './merge-guest.ts';
 import { hashPassword } from './password.ts';
@@ -22,7 +22,7 @@ export async function signUp(guestId: string | null, email: string, password: st
     const session = await makeAccount(guestId, { email, passwordHash });
     return session ? { kind: 'saved', ...session } : { kind: 'has-account' };
   } catch (error) {
-    if (isEmailTaken(error)) return { kind: 'email-taken' };
+    if (isUniqueViolation(error)) return { kind: 'email-taken' };
     throw error;
   }
 }
@@ -50,8 +50,13 @@ export async function userOfOAuth(
 ): Promise<Session> {
   const owner = await findOwner(identity);
   if (owner && currentUserId) await mergeGuest(currentUserId, owner.userId);
-  // A user who has an account does not get the identity. It gets a new user.
-  return (
-    owner ?? (await makeAccount(currentUserId, { name }, identity)) ?? (await makeAccount(null, { name }, identity))!
-  );
+  if (owner) return owner;
+  try {
+    // A user who has an account does not get the identity. It gets a new user.
+    return (await makeAccount(currentUserId, { name }, identity)) ?? (await makeAccount(null, { name }, identity))!;
+  } catch (error) {
+    // Another sign-in with this identity came first.
+    if (isUniqueViolation(error)) return userOfOAuth({ name, ...identity }, currentUserId);
+    throw error;
+  }
 }

@@ -3,28 +3,32 @@
 import 'server-only';
 import { transact } from '#lib/node/store/database.ts';
 import type { UserChange } from '#lib/node/store/users.ts';
-import { findProfile, isEmailTaken, saveUser } from '#lib/node/store/users.ts';
+import { findProfile, hasResetHash, isUniqueViolation, saveUser } from '#lib/node/store/users.ts';
 import { newVersion, type Session } from '../session/session.ts';
 import { hashPassword } from './password.ts';
 
 export type ChangeResult = ({ readonly kind: 'saved' } & Session) | { readonly kind: 'signed-out' | 'email-taken' };
 
+/** With `resetHash`, it is a link for a new password that allows the change, and that link must still hold. */
+export type Permit = Session & { readonly resetHash?: string };
+
 /** Also ends a link for a new password. Returns the session that follows. */
-async function change({ userId, version }: Session, data: UserChange): Promise<ChangeResult> {
+async function change({ userId, version, resetHash }: Permit, data: UserChange): Promise<ChangeResult> {
   try {
     return await transact(userId, async (tx) => {
       if ((await findProfile(tx))?.sessionVersion !== version) return { kind: 'signed-out' };
+      if (resetHash && !(await hasResetHash(tx, resetHash))) return { kind: 'signed-out' };
       await saveUser(tx, { ...data, resetHash: null, resetUntil: null });
       return { kind: 'saved', userId, version: data.sessionVersion ?? version };
     });
   } catch (error) {
-    if (isEmailTaken(error)) return { kind: 'email-taken' };
+    if (isUniqueViolation(error)) return { kind: 'email-taken' };
     throw error;
   }
 }
 
-export const changePassword = async (session: Session, password: string): Promise<ChangeResult> =>
-  change(session, { passwordHash: await hashPassword(password), sessionVersion: newVersion() });
+export const changePassword = async (permit: Permit, password: string): Promise<ChangeResult> =>
+  change(permit, { passwordHash: await hashPassword(password), sessionVersion: newVersion() });
 
 export const changeEmail = (session: Session, email: string): Promise<ChangeResult> => change(session, { email });
 

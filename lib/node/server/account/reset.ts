@@ -6,7 +6,7 @@ import { env } from '#lib/node/settings/schema.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { findLoginByEmail, findLoginByReset, findProfile, saveUser } from '#lib/node/store/users.ts';
 import { mayMail } from '../session/limits.ts';
-import type { Session } from '../session/session.ts';
+import type { Permit } from './changes.ts';
 
 export const resetMinutes = 60;
 
@@ -53,7 +53,8 @@ export async function mailResetLink(email: string, now: number): Promise<void> {
 export async function accountOfToken(
   token: string,
   now: number,
-): Promise<(Session & { readonly email: string }) | null> {
-  const user = await findLoginByReset(hashOfToken(token), now);
-  return user?.email ? { userId: user.id, version: user.sessionVersion, email: user.email } : null;
+): Promise<(Permit & { readonly email: string }) | null> {
+  const resetHash = hashOfToken(token);
+  const user = await findLoginByReset(resetHash, now);
+  return user?.email ? { userId: user.id, version: user.sessionVersion, email: user.email, resetHash } : null;
 }

@@ -1,7 +1,7 @@
 // A learner's pictures and sounds.
 import 'server-only';
 import { readdir, readFile, stat } from 'node:fs/promises';
-import { largest, megabyte } from '#lib/cards/import.ts';
+import { maxMegabytes, megabyte } from '#lib/cards/import.ts';
 import { mediaTypeOf } from '#lib/node/anki/media-formats.ts';
 import { transact } from '#lib/node/store/database.ts';
 import type { MediaRow } from '#lib/node/store/media.ts';
@@ -17,7 +17,7 @@ export async function loadMedia(userId: string, name: string): Promise<MediaFile
 }
 
 const sum = (sizes: Iterable<number>): number => [...sizes].reduce((total, size) => total + size, 0);
-const hasRoom = (sizes: Iterable<number>): boolean => sum(sizes) <= largest.allMedia * megabyte;
+const hasRoom = (sizes: Iterable<number>): boolean => sum(sizes) <= maxMegabytes.allMedia * megabyte;
 
 /**
  * Which files of this folder are new; null if they do not fit. If room is short, files that no card shows are dropped.
@@ -37,7 +37,14 @@ export async function mediaPlan(userId: string, folder: string): Promise<MediaPl
  * Stores a few files in each transaction, so that other saves get their turn. False if another import took the room.
  */
 export async function storeMedia(userId: string, { folder, added, dropped }: MediaPlan): Promise<boolean> {
-  if (dropped.length > 0) await transact(userId, (tx) => deleteMedia(tx, dropped));
+  await transact(userId, async (tx) => {
+    // A card may have begun to show one of them since.
+    const used = new Set(dropped.length > 0 ? await findMediaInUse(tx) : []);
+    await deleteMedia(
+      tx,
+      dropped.filter((name) => !used.has(name)),
+    );
+  });
   const left = [...added];
   while (left.length > 0) {
     const files: MediaRow[] = [];

@@ -1,6 +1,7 @@
 // Evenings that a learner has begun. The steps are stored as planned; their progress is computed from what the learner
 // has done since, such as grading a card or reading a lesson. So work outside the plan counts too.
 import 'server-only';
+import { isDeepStrictEqual } from 'node:util';
 import { isOwnId } from '#lib/cards/card.ts';
 import { isFinished } from '#lib/cards/schedule/review.ts';
 import type { Day } from '#lib/day.ts';
@@ -118,10 +119,21 @@ export function endStep(
   });
 }
 
-/** Replaces the open steps. An evening without finished steps is deleted and begins again. */
-export function replaceOpenSteps(userId: string, day: Day, instead: readonly Step[], now: number): Promise<void> {
+/**
+ * Replaces the open steps. An evening without finished steps is deleted and begins again. False if the evening is no
+ * longer the one that was `seen`, from which the new steps were planned.
+ */
+export function replaceOpenSteps(
+  userId: string,
+  day: Day,
+  seen: EveningNow,
+  instead: readonly Step[],
+  now: number,
+): Promise<boolean> {
   return transact(userId, async (tx) => {
-    const over = stepsOver((await eveningNow(tx, day))?.steps ?? []);
+    if (!isDeepStrictEqual(await eveningNow(tx, day), seen)) return false;
+    const over = stepsOver(seen.steps);
     await (over.length > 0 ? saveEvening(tx, day.date, [...over, ...instead], now) : deleteEvening(tx, day.date));
+    return true;
   });
 }

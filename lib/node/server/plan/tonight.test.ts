@@ -164,6 +164,18 @@ describe('an evening', () => {
     expect(await eveningToPlan(user, now + 6, today)).toEqual({ now: now + 6, day: today });
   });
 
+  test('does not bring back a step that is postponed while the plan is saved', async () => {
+    const user = await newLearner();
+    const { steps } = await startTonight(user, now, today, levels);
+    const at = steps.findIndex(({ kind }) => kind === 'lesson');
+    await Promise.all([
+      replanTonight(user, now, today, levels),
+      endStep(user, { date: today.date, at, outcome: 'moved' }, now),
+    ]);
+    const { evening } = await loadTonight(user, now, today, levels);
+    expect(evening.steps.filter(({ id }) => id === steps[at].id).map(({ state }) => state)).toEqual(['moved']);
+  });
+
   test('keeps postponed steps postponed, and counts the cards that were asked, when the plan is saved again', async () => {
     const user = await newLearner();
     const settings = (await findSettings(user))!;

@@ -146,5 +146,6 @@ export async function replanTonight(
   const left = Math.round(settings.minutes - spent);
   const without = running.steps.flatMap(({ step, state }) => (state === 'moved' ? idsOf(step) : []));
   const { plan } = await loadPlan(userId, now, day, levels, { minutes: Math.max(left, minMinutes), without });
-  await replaceOpenSteps(userId, day, left < minMinutes ? [] : plan.tonight, now);
+  const isReplaced = await replaceOpenSteps(userId, day, running, left < minMinutes ? [] : plan.tonight, now);
+  if (!isReplaced) await replanTonight(userId, now, day, levels, { hasMoreMinutes });
 }

@@ -12,7 +12,8 @@ import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
 import { dueCount, loadDeck } from '../plan/due-cards.ts';
 import { resultsByQuestion, storeAttempt, storeTicks } from '../practice/attempts.ts';
-import { answersWithSureness, newestAnswers, storeAnswer } from '../quiz/quiz-answers.ts';
+import { answersWithSureness, newestAnswers } from '../quiz/quiz-answers.ts';
+import { storeAnswer } from '../quiz/save-answer.ts';
 import { isReturning, keptCards, loadCounts, readSlugs } from './progress.ts';
 
 const day = 86_400_000;

@@ -9,7 +9,7 @@ import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
 import { storeAttempt, storeTicks } from '../practice/attempts.ts';
-import { storeAnswer } from '../quiz/quiz-answers.ts';
+import { storeAnswer } from '../quiz/save-answer.ts';
 import { loadReadiness } from './readiness.ts';
 
 const day = 86_400_000;

@@ -5,7 +5,6 @@ import { scenarioById } from '#content/scenarios/index.ts';
 import { isDate } from '#lib/day.ts';
 import { cardById } from '#lib/node/course/cards.ts';
 import { lessonAsking, lessonBySlug } from '#lib/node/course/lessons.ts';
-import { judgeAnswer } from '#lib/node/course/quiz/bank.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { type Posed, pose } from '#lib/quiz/prediction.ts';
 import type { WorkInputs } from '#lib/sync/operation.ts';
@@ -18,7 +17,7 @@ import { endStep } from '../plan/evenings.ts';
 import { saveMove, saveTicks } from '../practice/inputs.ts';
 import { addMissedPointCards } from '../practice/interviews.ts';
 import { storePrediction } from '../quiz/predictions.ts';
-import { answerFault, storeAnswer } from '../quiz/quiz-answers.ts';
+import { answerFault, storeAnswer } from '../quiz/save-answer.ts';
 import { action } from '../session/action.ts';
 
 const id = z.uuid();
@@ -73,11 +72,7 @@ export function saversFor(operationId: string, at: number, waited: boolean): Sav
       (viewer, { slug }) => storeLessonRead(viewer.id, slug, at),
       ({ slug }) => (lessonBySlug(slug) ? null : ({ kind: 'no-such-lesson' } as const)),
     ),
-    answer: action(
-      answer,
-      (viewer, input) => storeAnswer(viewer.id, input, at, judgeAnswer),
-      (input) => answerFault(input, judgeAnswer),
-    ),
+    answer: action(answer, (viewer, input) => storeAnswer(viewer.id, input, at), answerFault),
     keep: action(
       keeping,
       (viewer, input) => appendEvent(viewer.id, { ...input, kind: 'bring', seenVersion: 'any', waited }, at),

@@ -1,7 +1,7 @@
 // Importing into a real database: what is stored, and what is never overwritten.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { fileTooLarge, largest, megabyte } from '#lib/cards/import.ts';
+import { fileTooLarge, maxMegabytes, megabyte } from '#lib/cards/import.ts';
 import { fold, standardRules } from '#lib/cards/schedule/fold.ts';
 import {
   ankiPackage,
@@ -18,6 +18,7 @@ import { memoryOf } from '#lib/node/store/rows.fixture.ts';
 import { mergeGuest } from '../../account/merge-guest.ts';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
 import { ownCardId } from '../cards.ts';
+import { storeMedia } from '../media.ts';
 import { appendEvent } from '../reviews.ts';
 import { importFile } from './import.fixture.ts';
 import { maxUploads } from './import.ts';
@@ -29,7 +30,7 @@ vi.mock('#lib/node/anki/reader/process.ts', () => ({
 // Small limits are quicker to reach.
 vi.mock('#lib/cards/own-card.ts', async (original) => ({ ...(await original()), maxOwnCards: 300 }));
 
-Object.assign(largest, { file: 2, allMedia: 1 });
+Object.assign(maxMegabytes, { file: 2, allMedia: 1 });
 
 let site: Site;
 let userId: string;
@@ -157,5 +158,12 @@ test('media past the quota is refused, until no card shows the old files', async
   expect(await importFile(userId, fileWith({}))).toMatchObject({ message: expect.stringContaining('would pass 1 MB') });
   await site.db.ownCard.updateMany({ where: { userId }, data: { back: 'y' } });
   expect(await importFile(userId, fileWith({}))).toMatchObject({ added: 1 });
+  expect(await site.db.media.count({ where: { userId } })).toBe(1);
+});
+
+test('a file that a card has begun to show is not dropped for room', async () => {
+  await site.db.media.create({ data: { userId, name: 'late.png', bytes: png } });
+  await importFile(userId, Buffer.from('x,/api/media/late.png'));
+  await storeMedia(userId, { folder: '', added: [], dropped: ['late.png'] });
   expect(await site.db.media.count({ where: { userId } })).toBe(1);
 });

@@ -4,7 +4,14 @@
 import 'server-only';
 import { mkdtemp, open, readFile, rm } from 'node:fs/promises';
 import os from 'node:os';
-import { fileTooLarge, type ImportReport, type ImportResult, largest, megabyte, refused } from '#lib/cards/import.ts';
+import {
+  fileTooLarge,
+  type ImportReport,
+  type ImportResult,
+  maxMegabytes,
+  megabyte,
+  refused,
+} from '#lib/cards/import.ts';
 import { maxOwnCards } from '#lib/cards/own-card.ts';
 import type { FileNote } from '#lib/node/anki/read/file-note.ts';
 import { type Job, pathIn, type Read } from '#lib/node/anki/reader/job.ts';
@@ -37,7 +44,7 @@ async function saveUpload(body: Upload['body'], path: string): Promise<boolean> 
   try {
     for await (const part of body) {
       size += part.length;
-      if (size > largest.file * megabyte) return false;
+      if (size > maxMegabytes.file * megabyte) return false;
       await file.appendFile(part);
     }
     return true;
@@ -53,7 +60,7 @@ async function takeCards(job: Job, { batches, ...read }: Read, upload: Upload): 
   const userId = await upload.userId();
   const media = await mediaPlan(userId, pathIn(job, 'media'));
   if (!media || (write && !(await storeMedia(userId, media))))
-    return refused(`Your pictures and sounds would pass ${largest.allMedia} MB. Export without media.`);
+    return refused(`Your pictures and sounds would pass ${maxMegabytes.allMedia} MB. Export without media.`);
   const counts = { added: 0, updated: 0, unchanged: 0, reviews: 0, media: media.added.length };
   const report: ImportReport = { ...read, ...counts, kind: 'report', samples: [] };
   const run: Run = { userId, write, now, report, room: await roomFor(userId) };

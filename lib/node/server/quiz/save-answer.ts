@@ -1,0 +1,44 @@
+// The server judges each quiz answer itself. That loads the lock engine, which reading the answers does not need.
+import 'server-only';
+import { judgeAnswer } from '#lib/node/course/quiz/bank.ts';
+import { transact } from '#lib/node/store/database.ts';
+import { addQuizAnswer } from '#lib/node/store/quiz-answers.ts';
+import type { Sureness } from '#lib/quiz/calibration.ts';
+import type { Given } from '#lib/quiz/quiz.ts';
+
+type AnswerResult =
+  | { readonly kind: 'saved'; readonly correct: boolean }
+  | { readonly kind: 'no-such-question' }
+  | { readonly kind: 'bad-input'; readonly message: string };
+
+type GivenAnswer = {
+  readonly id: string;
+  readonly quizId: string;
+  readonly given: Given;
+  /** How certain the learner was, if the question asked. */
+  readonly sureness?: Sureness | undefined;
+};
+
+type Fault = Exclude<AnswerResult, { kind: 'saved' }>;
+
+function judge({ quizId, given }: GivenAnswer): boolean | Fault {
+  const judged = judgeAnswer(quizId, given);
+  if (judged === 'no-such-question') return { kind: judged };
+  return judged === 'no-answer' ? { kind: 'bad-input', message: 'given: not an answer to this question' } : judged;
+}
+
+/** Why this answer cannot be saved, or null. Checks only the course, not the database. */
+export function answerFault(answer: GivenAnswer): Fault | null {
+  const judged = judge(answer);
+  return typeof judged === 'boolean' ? null : judged;
+}
+
+/** Saves an answer. The client makes the `id`; repeating it changes nothing. */
+export async function storeAnswer(userId: string, input: GivenAnswer, now: number): Promise<AnswerResult> {
+  const { quizId } = input;
+  const correct = judge(input);
+  if (typeof correct !== 'boolean') return correct;
+  const answer = { quizId, given: input.given, correct, sureness: input.sureness ?? null, at: now };
+  const stored = await transact(userId, (tx) => addQuizAnswer(tx, input.id, answer));
+  return stored === null ? { kind: 'bad-input', message: 'id: already used' } : { kind: 'saved', correct: stored };
+}
