@@ -1,15 +1,41 @@
 // What the site relies on although Next does not document it: content/decisions/0012-a-front-before-next.mdx.
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from '@playwright/test';
+import constants from 'next/dist/lib/constants.js';
 import { hydrated } from '../support/scripts.ts';
-import { startSite } from '../support/site/own-site.ts';
+import { root, startSite } from '../support/site/own-site.ts';
 import { newFolder } from './client.ts';
+
+const inBuild = (name: string): string => path.join(root, '.next', name);
 
 test('the front finds the built pages, and joins their scripts', async ({ request }) => {
   const response = await request.get('/lessons/fencing');
   expect(response.headers()).not.toHaveProperty('x-nextjs-prerender');
   expect(response.headers()['content-security-policy']).not.toContain('nonce');
   expect(response.headers()['content-security-policy'].match(/sha256-/g).length).toBeLessThan(10);
+  for (const name of ['_not-found', '_global-error']) expect(existsSync(inBuild(`server/app/${name}.html`))).toBe(true);
+});
+
+test('the key in the package does not render a built page again', async ({ request }) => {
+  const { preview } = JSON.parse(readFileSync(inBuild('prerender-manifest.json'), 'utf8'));
+  const headers = { [constants.PRERENDER_REVALIDATE_HEADER]: preview.previewModeId };
+  expect((await request.head('/lessons/fencing', { headers })).headers()['x-nextjs-cache']).toBe('HIT');
+});
+
+test('the site writes no page into its build', async ({ request }) => {
+  const files = () => readdirSync(inBuild('server'), { recursive: true });
+  const before = files();
+  for (const part of ['lessons', 'use-cases', 'decisions', 'manual']) await request.get(`/${part}/none-${Date.now()}`);
+  await request.get('/api/health');
+  expect(files()).toEqual(before);
+});
+
+test('the service worker knows every script of the build', async ({ request }) => {
+  const worker = await (await request.get('/sw.js')).text();
+  const scripts = readdirSync(inBuild('static/chunks')).filter((name) => name.endsWith('.js'));
+  expect(scripts.length).toBeGreaterThan(50);
+  expect(scripts.filter((name) => !worker.includes(name))).toEqual([]);
 });
 
 test('a start prints our two lines, and nothing of the framework', async () => {
