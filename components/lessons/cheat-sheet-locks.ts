@@ -1,7 +1,7 @@
 // The table of locks on the cheat sheet: what tokens a lock gives out, when it ends, and what one client pause does to
 // an update, without and with a store that checks tokens. The engine answers with about forty small searches, during
 // the build.
-import { answer, backends, cells, matrixRows, optionsFor, type Trouble, USUAL } from '#lib/lock/index.ts';
+import { answer, backends, cells, type MatrixFault, matrixRows, optionsFor, USUAL } from '#lib/lock/index.ts';
 
 type LockLine = {
   readonly title: string;
@@ -11,7 +11,7 @@ type LockLine = {
   readonly fenced: string;
 };
 
-const shownFault: Trouble = 'client pause';
+const shownFault: MatrixFault = 'client pause';
 
 const tokens = { none: 'none', unordered: 'no order', rising: 'rises' } as const;
 const ends = { lease: 'its lease', session: 'its session', transaction: 'its transaction' } as const;

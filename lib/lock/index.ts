@@ -25,8 +25,8 @@ export {
   cells,
   choicesOf,
   MATRIX_FAULTS,
+  type MatrixFault,
   matrixRows,
-  type Trouble,
 } from './experiment/matrix.ts';
 export { optionTexts } from './experiment/options-text.ts';
 export { problems } from './experiment/problems.ts';

@@ -1,9 +1,9 @@
 // Holds the state of a review, and continues it after a reload or a visit to another page.
 import {
   hasStep,
-  storeAnswer,
   storedAnswer,
   storedSteps,
+  storeOpenAnswer,
   storeSteps,
   undoKey,
 } from '#lib/browser/storage/review-storage.ts';
@@ -41,7 +41,7 @@ function withOpenAnswer(state: SessionState, viewerId: string, now: number): Ses
 function save(viewerId: string, before: SessionState, state: SessionState): void {
   if (state.undoable !== before.undoable) storeSteps(viewerId, before.undoable, state.undoable);
   const open = state.revealed ? shownCard(state) : null;
-  storeAnswer(
+  storeOpenAnswer(
     viewerId,
     open && { cardId: open.id, reps: open.memory.reps, date: state.today.date, typed: state.typed },
   );

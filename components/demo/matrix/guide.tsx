@@ -1,5 +1,5 @@
 // How to explain the matrix in an interview, and what it is based on. The lengths come from the experiment itself.
-import { MATRIX_FAULTS, matrixRows, type Trouble, USUAL } from '#lib/lock/index.ts';
+import { MATRIX_FAULTS, type MatrixFault, matrixRows, USUAL } from '#lib/lock/index.ts';
 
 export function Guide() {
   return (
@@ -34,7 +34,7 @@ export function Guide() {
 const { clients, ttl, hold } = USUAL;
 const long = 2 * ttl;
 
-const meanings: { readonly [trouble in Trouble]: string } = {
+const meanings: { readonly [trouble in MatrixFault]: string } = {
   'no fault': 'Nothing fails. Only the order of events varies.',
   'client pause': `One client freezes for ${long} ms, then continues without noticing.`,
   'holder crash': 'One client crashes at any point and stays down.',

@@ -2,7 +2,7 @@
 // all reads come before all writes, which gives two diagonals of marks. With a lock, one row is long and the others are
 // short.
 import { memo, type ReactNode } from 'react';
-import type { CrowdPicture, CrowdRow } from '#lib/timeline/crowd.ts';
+import { type CrowdPicture, type CrowdRow, soldAt } from '#lib/timeline/crowd.ts';
 
 const rowHeight = 7;
 const gap = 14;
@@ -21,7 +21,7 @@ export function Crowd({
   row?: number;
   unseen?: boolean;
 }) {
-  const sold = picture.writes.filter((step) => step <= cursor).length;
+  const sold = soldAt(picture, cursor);
   const requests = picture.groups.reduce((sum, { rows }) => sum + rows.length, 0);
   const second = picture.writes[1];
   const height = picture.groups.reduce((sum, { rows }) => sum + gap + rows.length * row, 0);

@@ -8,6 +8,7 @@ import readline from 'node:readline';
 /** By process id: how to end it, and the folder that goes with it. */
 const left = new Map();
 
+/** @param {{ pid: number, signal: NodeJS.Signals, folder?: string }} entry */
 function end({ pid, signal, folder }) {
   try {
     process.kill(pid, signal);

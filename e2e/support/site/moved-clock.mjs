@@ -6,7 +6,7 @@ const RealDate = Date;
 let ahead = 0;
 
 function read() {
-  ahead = Number(readFileSync(process.env.MOVED_CLOCK, 'utf8'));
+  ahead = Number(readFileSync(process.env.MOVED_CLOCK ?? '', 'utf8'));
 }
 
 read();

@@ -47,6 +47,6 @@ export function storedAnswer(viewerId: string): Partial<OpenAnswer> {
   return readLocal(answerKey(viewerId), 'sessionStorage') ?? {};
 }
 
-export function storeAnswer(viewerId: string, answer: OpenAnswer | null): void {
+export function storeOpenAnswer(viewerId: string, answer: OpenAnswer | null): void {
   writeLocal(answerKey(viewerId), answer, 'sessionStorage');
 }

@@ -18,7 +18,7 @@ export const MATRIX_FAULTS = [
   'clock jump',
   'partition',
 ] as const;
-export type Trouble = (typeof MATRIX_FAULTS)[number];
+export type MatrixFault = (typeof MATRIX_FAULTS)[number];
 
 export const ASKED = ['one-believer', 'no-lost-update', 'nobody-stuck'] as const satisfies readonly PropertyId[];
 
@@ -109,7 +109,7 @@ export function matrixRows(): readonly MatrixRow[] {
 export type Cell = {
   readonly row: string;
   readonly lock: BackendId;
-  readonly trouble: Trouble;
+  readonly trouble: MatrixFault;
   /** Does the resource check tokens ('reads-and-writes')? */
   readonly fenced: boolean;
   readonly property: PropertyId;
@@ -166,7 +166,7 @@ function whileCutOff(choices: Choices): Partial<Choices> {
   return leased ? { hold: CUT_OFF, renew: 'third', onLost: 'ignore', recheck: false } : { hold: CUT_OFF };
 }
 
-const FAULTS: { readonly [trouble in Trouble]: FaultChoice | null } = {
+const FAULTS: { readonly [trouble in MatrixFault]: FaultChoice | null } = {
   'no fault': null,
   'client pause': { kind: 'pause', atMost: 1 },
   'holder crash': { kind: 'crash', atMost: 1 },
