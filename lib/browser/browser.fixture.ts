@@ -40,5 +40,6 @@ export async function openTab() {
     ...(await import('./evening.ts')),
     ...(await import('./interview.ts')),
     ...(await import('./notes.ts')),
+    ...(await import('./switch-user.ts')),
   };
 }

@@ -1,4 +1,5 @@
 import { expect, test, vi } from 'vitest';
+import { mergedNote } from '#lib/cards/note.ts';
 import { openTab, server } from './browser.fixture.ts';
 
 const key = { viewerId: 'ada', about: 'lesson:fencing' };
@@ -23,4 +24,14 @@ test('a note that is too long stays in the browser until it is shortened', async
   await vi.runAllTimersAsync();
   expect(server.received.at(-1).input).toMatchObject({ text: 'short', seen: ['old'] });
   expect((await openTab()).writtenText(key.about)).toBeUndefined();
+});
+
+test('a window does not replace an unsent edit that it has not shown', async () => {
+  const [one, other] = [await openTab(), await openTab()];
+  one.writeNote(key, '', 'first window');
+  other.writeNote(key, '', 'second');
+  other.writeNote(key, 'second', 'second window');
+  await vi.runAllTimersAsync();
+  const stored = server.received.reduce((text, { input }) => mergedNote(text, input), '');
+  expect(stored).toBe('first window\n\nsecond window');
 });

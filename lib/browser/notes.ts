@@ -46,8 +46,10 @@ export function statusOf(about: string): string | undefined {
 }
 
 export function writeNote({ viewerId, about }: NoteKey, before: string, text: string): void {
-  const earlier = unsentNote(about);
-  let seen = openEdit(about)?.seen ?? [before];
+  // Another window's edit, which this one has not shown, stays in the outbox. The server joins the two.
+  const replaced = openEdit(about)?.text === before ? openEdit(about) : null;
+  const earlier = replaced && unsentNote(about);
+  let seen = replaced?.seen ?? [before];
   // Its answer may get lost, so this edit has to replace that draft too. The first text and the first draft stay named.
   if (earlier && outbox.withdraw(earlier.id))
     seen = [...seen.slice(0, 2), ...seen.slice(2).slice(-1), earlier.input.text];

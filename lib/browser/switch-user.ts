@@ -21,7 +21,9 @@ export async function switchUser(next: BrowserUser): Promise<void> {
   // What an older release left has to be in the outbox before it changes hands.
   outbox.waiting();
   const former = browserUser();
-  writeLocal(userKey, next.id === visitor.id ? null : next);
+  const isMerged = former.guest && ![visitor.id, next.id].includes(former.id);
+  const formerGuest = isMerged ? former.id : former.id === next.id ? former.formerGuest : undefined;
+  writeLocal(userKey, next.id === visitor.id ? null : { ...next, formerGuest });
   if (next.id !== visitor.id) {
     writeLocal(guestKeyName, null);
     for (const store of [answered, unsent]) store.transfer(visitor.id, next.id);

@@ -70,10 +70,12 @@ export class Outbox {
     const cardId = cardIdOf(operation);
     // A merge gives the card a version that this page cannot know yet.
     const followsMerge = this.waiting().some((one) => cardId && cardIdOf(one) === cardId && !this.#live.has(one.id));
-    if (!isFromCopy && this.state.trouble !== 'offline' && !followsMerge) this.#live.add(operation.id);
+    const isFormerGuest = owner === browserUser().formerGuest;
+    if (!isFromCopy && !isFormerGuest && this.state.trouble !== 'offline' && !followsMerge)
+      this.#live.add(operation.id);
     this.#own.add(operation.id);
     this.#untried.add(operation.id);
-    unsent.add([{ ...operation, owner }]);
+    unsent.add([{ ...operation, owner: isFormerGuest ? browserUser().id : owner }]);
     if (delayMs === undefined) void this.flush();
     else this.#flushIn(delayMs);
   }

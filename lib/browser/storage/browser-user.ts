@@ -3,8 +3,8 @@ import { visitorId } from '#lib/sync/operation.ts';
 import { newId } from './id.ts';
 import { readLocal, readText, writeText } from './local-store.ts';
 
-/** A visitor counts as a guest. */
-export type BrowserUser = { readonly id: string; readonly guest: boolean };
+/** A visitor counts as a guest. `formerGuest` was merged into this user, but other tabs may still show their pages. */
+export type BrowserUser = { readonly id: string; readonly guest: boolean; readonly formerGuest?: string | undefined };
 
 export const userKey = 'fencepost-user';
 export const visitor: BrowserUser = { id: visitorId, guest: true };

@@ -1,0 +1,18 @@
+import { expect, test, vi } from 'vitest';
+import { openTab } from './browser.fixture.ts';
+
+vi.mock('./deck-copy.ts', () => ({ forgetCopy: async () => {} }));
+vi.mock('./offline/media.ts', () => ({ forgetMedia: async () => {} }));
+
+const guest = { id: 'guest', guest: true };
+const account = (id) => ({ id, guest: false });
+
+test.each([
+  ['signed in', [account('ada'), account('ada')], 'ada'],
+  ['signed up, before another user signed in', [account('guest'), account('bob')], 'guest'],
+])('a guest’s open page works for the right user after another tab has %s', async (_name, users, owner) => {
+  const [open, other] = [await openTab(), await openTab()];
+  for (const user of [guest, ...users]) await other.switchUser(user);
+  open.writeNote({ viewerId: guest.id, about: 'lesson:fencing' }, '', 'a note');
+  expect(open.outbox.waiting()).toMatchObject([{ owner }]);
+});
