@@ -1,9 +1,11 @@
 'use client';
 // Offered after any miss: makes a card of it for today's review.
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
+import { outbox } from '#lib/browser/outbox/outbox.ts';
 import { save } from '#lib/browser/save.ts';
 import type { Miss } from '#lib/cards/miss.ts';
+import type { Receipt } from '#lib/sync/operation.ts';
 
 /** `label` tells several buttons apart for a screen reader. */
 type Props = { readonly miss: Miss; readonly label?: string };
@@ -17,9 +19,9 @@ const words = {
 } as const;
 type State = keyof typeof words | 'full';
 
-async function saveMiss(miss: Miss): Promise<State> {
-  const { kind = 'waiting' } = (await save({ kind: 'miss', input: miss })) ?? {};
-  return kind === 'saved' || kind === 'waiting' || kind === 'full' ? kind : 'failed';
+function stateOf(receipt: Receipt | null): State {
+  if (!receipt) return 'waiting';
+  return receipt.kind === 'saved' || receipt.kind === 'full' ? receipt.kind : 'failed';
 }
 
 export function MissButton({ miss, label }: Props): ReactNode {
@@ -28,10 +30,18 @@ export function MissButton({ miss, label }: Props): ReactNode {
   const state = pressed?.body === body ? pressed.state : 'idle';
   const isDone = state !== 'idle' && state !== 'failed';
 
+  useEffect(() => {
+    if (state !== 'waiting') return;
+    return outbox.subscribe((done) => {
+      const sent = done.find((one) => one.kind === 'miss' && JSON.stringify(one.input) === body);
+      if (sent) setPressed({ body, state: stateOf(sent.answer) });
+    });
+  }, [state, body]);
+
   async function press(): Promise<void> {
     if (isDone) return;
     setPressed({ body, state: 'saving' });
-    setPressed({ body, state: await saveMiss(miss) });
+    setPressed({ body, state: stateOf(await save({ kind: 'miss', input: miss })) });
   }
 
   if (state === 'full')

@@ -81,3 +81,13 @@ test('a second press makes no second card, and keeps the learner’s edit', asyn
   expect(await site.db.cardState.count()).toBe(8);
   expect(await site.db.ownCard.count({ where: { back: 'In my words' } })).toBe(6);
 });
+
+test.each([
+  { kind: 'point', of: 'booking', id: 'conditional-update' },
+  { kind: 'quiz', id: 'fencing-quiz-source' },
+])('a $kind miss that is sent again without an id is stored once', async (miss) => {
+  await press(miss);
+  const stored = await site.everything();
+  expect(await (await press(miss)).json()).toMatchObject({ kind: 'saved' });
+  expect(await site.everything()).toEqual(stored);
+});

@@ -106,3 +106,15 @@ export async function bringCards(
     await appendEventIn(tx, { id: `${causeId} ${cardId}`, cardId, kind: 'bring', seenVersion: 'any', waited }, at);
   }
 }
+
+/** The same for a miss, which can be reported again under a new id: a card that was just brought is left alone. */
+export async function bringMissedCards(
+  tx: Transaction,
+  cardIds: readonly string[],
+  causeId: string,
+  at: number,
+): Promise<void> {
+  for (const cardId of cardIds) {
+    if (standing(await findLog(tx, cardId)).at(-1)?.kind !== 'bring') await bringCards(tx, [cardId], causeId, at);
+  }
+}

@@ -3,8 +3,9 @@ import 'server-only';
 import { z } from 'zod';
 import { cardOfPoint, cardOfRule } from '#lib/node/course/misses/course-card.ts';
 import { missText } from '#lib/node/course/misses/miss-text.ts';
+import { transact } from '#lib/node/store/database.ts';
 import { viewerOrGuest } from '../session/viewer.ts';
-import { appendEvent } from './reviews.ts';
+import { bringMissedCards } from './reviews.ts';
 import { bringText } from './texts.ts';
 
 const id = z.string().min(1).max(80);
@@ -19,12 +20,11 @@ const unknown: Result = { kind: 'no-such-miss' };
 
 async function bringCard(cardId: string | undefined, id: string, now: number): Promise<Result> {
   if (!cardId) return unknown;
-  const event = { id, cardId, kind: 'bring', seenVersion: 'any' } as const;
-  const { kind } = await appendEvent((await viewerOrGuest()).id, event, now);
-  return { kind, ids: [cardId] };
+  await transact((await viewerOrGuest()).id, (tx) => bringMissedCards(tx, [cardId], id, now));
+  return { kind: 'saved', ids: [cardId] };
 }
 
-/** Repeating it with the same `eventId` changes nothing. */
+/** Repeating it changes nothing, and with the same `eventId` not even after a review. */
 export async function saveMiss(sent: unknown, eventId: string, now: number): Promise<Result> {
   const { data: miss } = named.safeParse(sent);
   if (!miss) return unknown;

@@ -12,7 +12,7 @@ import { findRules } from '#lib/node/store/rule-changes.ts';
 import { deleteCards } from './card-deletion.ts';
 import { storeEvents } from './card-log.ts';
 import { ownCardId } from './cards.ts';
-import { bringCards } from './reviews.ts';
+import { bringCards, bringMissedCards } from './reviews.ts';
 
 const lastChange = (rows: readonly OwnCardRow[]): number =>
   Math.max(...rows.map(({ changedAt }) => changedAt.getTime()));
@@ -82,7 +82,7 @@ export function bringText(userId: string, text: EditedText, eventId: string, now
   return transact(userId, async (tx) => {
     const ids = idsOf(await findTexts(tx, [text.guid]));
     if (ids.length === 0) return write(tx, text, eventId, now);
-    await bringCards(tx, ids, eventId, now);
+    await bringMissedCards(tx, ids, eventId, now);
     return { kind: 'saved', ids };
   });
 }
