@@ -1,8 +1,9 @@
 'use client';
 // A form about an account: a few fields, one button, and the server's messages beside their fields.
 import Link from 'next/link';
-import { type ComponentProps, type ReactNode, useActionState, useEffect, useRef } from 'react';
+import { type ComponentProps, type ReactNode, useEffect, useRef } from 'react';
 import { Button } from '#components/ui/button.tsx';
+import { notSaved, useFormAction } from '#components/ui/use-form-action.ts';
 import { Field } from './field.tsx';
 
 type State = { readonly email: string; readonly errors: Readonly<Record<string, string | undefined>> };
@@ -33,7 +34,10 @@ function withSignInLink(error: string | undefined): ReactNode {
 }
 
 export function AccountForm({ action, fields, button, children }: Props): ReactNode {
-  const [{ email, errors }, submit, busy] = useActionState(action, { email: '', errors: {} });
+  const [{ email, errors }, submit, busy] = useFormAction(action, { email: '', errors: {} }, (sent) => ({
+    email: String(sent.get('email') ?? ''),
+    errors: { form: notSaved },
+  }));
   const form = useRef<HTMLFormElement>(null);
   // A screen reader reads a field's message when the field gets the focus.
   useEffect(() => {

@@ -1,10 +1,11 @@
 'use client';
 // Asks for the date of the interview, the minutes per evening and the level. Each change plans the evenings below
 // again.
-import { type FormEvent, type ReactNode, useActionState, useEffect, useMemo, useRef, useState } from 'react';
+import { type FormEvent, type ReactNode, startTransition, useEffect, useMemo, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
+import { notSaved, useFormAction } from '#components/ui/use-form-action.ts';
 import { takeLevel, useDepth } from '#lib/browser/depth.ts';
 import { refreshMe } from '#lib/browser/me.ts';
 import { type Depth, depths } from '#lib/cards/card.ts';
@@ -35,7 +36,10 @@ type Props = {
 
 export function SetupForm({ today, settings, suggested, progress, names, isChange, save, children }: Props) {
   const next = progress.today.date;
-  const [posted, post, pending] = useActionState(save, null);
+  const [posted, post, pending] = useFormAction<PlanFault | null>(save, null, () => ({
+    field: 'form',
+    message: notSaved,
+  }));
   const [date, setDate] = useState(settings.interview ?? suggested);
   const [hasNone, setHasNone] = useState(settings.interview === null);
   const [minutes, setMinutes] = useState(settings.minutes);
@@ -65,12 +69,11 @@ export function SetupForm({ today, settings, suggested, progress, names, isChang
   function submit(event: FormEvent<HTMLFormElement>) {
     const { submitter } = event.nativeEvent as SubmitEvent;
     if (submitter?.getAttribute('name') === 'skip') return;
-    if (message !== null) {
-      event.preventDefault();
-      field.current?.focus();
-      return;
-    }
+    event.preventDefault();
+    if (message !== null) return field.current?.focus();
     takeLevel(level);
+    // After its own post React resets the form, and a failed one would lose the choices.
+    startTransition(() => post(new FormData(event.currentTarget)));
   }
 
   const row = 'grid gap-x-8 gap-y-2 border-t border-line py-4 sm:grid-cols-[12.5rem_1fr] sm:items-center';

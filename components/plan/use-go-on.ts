@@ -1,11 +1,20 @@
 'use client';
-// Opens the next page of an evening. Offline and without a service worker it stays, since the browser would show its
-// error page.
+// Opens the next page of an evening. Without the server and without a service worker it stays, since the browser would
+// show its error page.
 import { useRouter } from 'next/navigation';
 import { useEffect, useState, useTransition } from 'react';
 import { worksOffline } from '#lib/browser/offline/register.ts';
 
-export const offlineWords = 'No network. Your place is saved.';
+export const offlineWords = 'No connection. Your place is saved.';
+
+const maxProbeMs = 2_000;
+
+/** A server that is only slow counts as there. */
+const isServerThere = (): Promise<boolean> =>
+  fetch('/icon.svg', { method: 'HEAD', cache: 'no-store', signal: AbortSignal.timeout(maxProbeMs) }).then(
+    ({ ok }) => ok,
+    (error: Error) => error.name === 'TimeoutError',
+  );
 
 export function useGoOn() {
   const router = useRouter();
@@ -20,12 +29,13 @@ export function useGoOn() {
 
   /** `next` returns an address, or null for the home page. */
   async function goOn(next: () => Promise<string | null>): Promise<void> {
-    const isStuck = !navigator.onLine && !worksOffline();
-    setOffline(isStuck);
-    if (isStuck) return;
     setBusy(true);
-    const href = await next();
-    open(() => router.push(href ?? '/'));
+    const isStuck = !worksOffline() && !(await isServerThere());
+    setOffline(isStuck);
+    if (!isStuck) {
+      const href = await next();
+      open(() => router.push(href ?? '/'));
+    }
     setBusy(false);
   }
   return { goOn, busy: busy || isOpening, isOffline };

@@ -172,7 +172,7 @@ test('without the network the place is kept, and a finished evening can continue
   const before = page.url();
   await page.context().setOffline(true);
   await bar.getByRole('button').click();
-  await expect(bar).toContainText('No network. Your place is saved.');
+  await expect(bar).toContainText('No connection. Your place is saved.');
   expect(page.url()).toBe(before);
   await page.context().setOffline(false);
   await expect(bar).toContainText(/\d+ min left/);

@@ -95,3 +95,46 @@ test('a browser that can neither send nor store a save says so', async ({ page, 
   await press(page, 'Mark as read');
   await expect(notice(page, 'Keep this page open')).toBeInViewport();
 });
+
+const failPosts = (page: Page, address: string) =>
+  page.route(address, (route) => (route.request().method() === 'POST' ? route.abort() : route.continue()));
+
+test('forms that could not be sent say so and keep what was chosen', async ({ page }) => {
+  await failPosts(page, '/sign-up');
+  await page.goto('/sign-up');
+  await hydrated(button(page, 'Create the account'));
+  await page.getByLabel('E-mail').fill('ada@example.org');
+  await page.getByLabel('Password').fill('a long enough password');
+  await press(page, 'Create the account');
+  await expect(notice(page, 'Not saved')).toBeVisible();
+  await expect(page.getByLabel('E-mail')).toHaveValue('ada@example.org');
+
+  await failPosts(page, '/plan');
+  await page.goto('/plan');
+  await hydrated(button(page, /^Plan my evenings/));
+  const date = new Date(Date.now() + 40 * 86_400_000).toISOString().slice(0, 10);
+  await page.getByLabel('Date', { exact: true }).fill(date);
+  await page.getByText('Staff', { exact: true }).click();
+  await press(page, /^Plan my evenings/);
+  await expect(notice(page, 'Not saved')).toBeVisible();
+  await expect(page.getByLabel('Date', { exact: true })).toHaveValue(date);
+  await expect(page.getByRole('radio', { name: 'Staff' })).toBeChecked();
+  await page.unrouteAll();
+  await press(page, /^Plan my evenings/);
+  await expect(page.getByRole('heading', { level: 1, name: /^Tonight/ })).toBeVisible();
+});
+
+test('without the server, an evening stays on its page', async ({ page, context }) => {
+  await page.goto('/plan');
+  await press(page, /^Plan my evenings/);
+  await press(page, /^Start/);
+  await page.waitForURL(/lessons/);
+  await hydrated(button(page, /^Next step/));
+  const lesson = page.url();
+  await context.route('**', (route) => route.abort());
+  await press(page, /^Next step/);
+  await expect(page.getByRole('region', { name: 'Tonight' })).toContainText('No connection');
+  await context.unrouteAll();
+  await page.keyboard.press('n');
+  await expect(page).not.toHaveURL(lesson);
+});
