@@ -9,6 +9,7 @@ export default {
   env: { FENCEPOST_VERSION: version },
   poweredByHeader: false,
   devIndicators: false,
+  allowedDevOrigins: [URL.parse(process.env.NEXTAUTH_URL ?? '')?.hostname ?? 'localhost'],
   // Otherwise `next dev` writes an AGENTS.md into the project.
   agentRules: false,
   experimental: {

@@ -20,6 +20,9 @@ const directRoutes = new Map<string, DirectRoute>([
   ['GET /api/study', sendStudy],
 ]);
 
+/** Development has no built pages to take hashes from, and React needs `eval` to show where an error was thrown. */
+const devScripts = ["'unsafe-inline'", "'unsafe-eval'"];
+
 const badAddressPage = '/bad-address';
 /** Next fails on these if it cannot read or meet them. */
 const fragileHeaders = ['next-router-state-tree', 'range', 'if-match', 'if-unmodified-since'];
@@ -62,8 +65,6 @@ export function front(next: RequestListener, dev: boolean): RequestListener {
   const site = new URL(env().NEXTAUTH_URL);
   const addressOf = addressFinder(env().TRUSTED_PROXIES);
   const builtPage = dev ? () => undefined : builtPages(path.join('.next', 'server', 'app'));
-  // React's development build needs it to show where an error was thrown.
-  const forReact = dev ? ["'unsafe-eval'"] : [];
   const always = Object.entries({
     ...securityHeaders,
     ...(site.protocol === 'https:' && { 'Strict-Transport-Security': 'max-age=31536000' }),
@@ -92,7 +93,7 @@ export function front(next: RequestListener, dev: boolean): RequestListener {
       // Any address may answer with the page for “not found”, which also has the scripts of the layout.
       const possible = ['/_not-found', pathname, ...(response.statusCode >= 400 ? ['/_global-error'] : [])];
       const hashes = new Set(possible.flatMap((page) => builtPage(page)?.originalHashes ?? []));
-      const scripts = mayBePage ? [nonce, ...hashes, ...forReact] : [];
+      const scripts = dev ? devScripts : mayBePage ? [nonce, ...hashes] : [];
       response.setHeader('Content-Security-Policy', policyWith(scripts));
       // Next allows a proxy to keep a static page for a year, and so over an update.
       if (`${response.getHeader('Cache-Control')}`.includes('s-maxage'))
