@@ -54,7 +54,7 @@ async function erase(userId: string): Promise<FormErrors> {
   return {};
 }
 
-/** Without a password, a user types a word. `viewerId` keeps an old tab from deleting whoever signed in since. */
+/** Without a password, a user types a word. `viewerId` keeps an old tab from deleting a user who signed in later. */
 export const deleteAccount = formAction(
   { viewerId: z.string(), current: givenPasswordSchema },
   async ({ viewerId, current }, who) => {

@@ -3,16 +3,8 @@
 // with real text and links. The demo's code, engine included, is fetched later and takes over the same markup, so
 // nothing jumps, and focus, opened folds, chosen values and a pressed button carry over (handover.tsx).
 // React's own lazy hydration would send such a part at the end of a long page and move it into place by a script.
-import {
-  type ComponentType,
-  lazy,
-  startTransition,
-  useCallback,
-  useEffect,
-  useRef,
-  useState,
-  useSyncExternalStore,
-} from 'react';
+import { type ComponentType, lazy, startTransition, useCallback, useEffect, useRef, useState } from 'react';
+import { useHydrated } from '#components/ui/use-hydrated.ts';
 import type { Posed } from '#lib/quiz/prediction.ts';
 import { controls, Handover } from './handover.tsx';
 import type { TunedProps } from './knobs/tuned-demo.tsx';
@@ -53,10 +45,6 @@ const near = '600px 0px';
 /** Before the first scroll, only visible demos are fetched, since the page is still busy. */
 const inView = '0px';
 
-const subscribeToNothing = () => () => {};
-const onServer = () => true;
-const inBrowser = () => false;
-
 type LazyDemoProps = BodyProps & {
   /** The page is about this demo, so it is fetched at once. */
   readonly eager?: boolean;
@@ -64,7 +52,7 @@ type LazyDemoProps = BodyProps & {
 
 export function LazyDemo({ eager = false, ...props }: LazyDemoProps) {
   const [first] = useState(props);
-  const hydrating = useSyncExternalStore(subscribeToNothing, inBrowser, onServer);
+  const hydrating = !useHydrated();
   const [fromServer] = useState(hydrating);
   const [LiveDemo, setLiveDemo] = useState<Body | null>(() => (hydrating ? null : (fetched.get(keyOf(props)) ?? null)));
   const [failed, setFailed] = useState(false);

@@ -1,13 +1,12 @@
 'use client';
 // `useActionState` for a server action. If the post fails, the form stays and shows `failed`.
 import { unstable_rethrow } from 'next/navigation';
-import { useActionState, useSyncExternalStore } from 'react';
+import { useActionState } from 'react';
+import { useHydrated } from './use-hydrated.ts';
 
 type Action<State> = (before: Awaited<State>, form: FormData) => Promise<State>;
 
 export const notSaved = 'Not saved: the server did not answer. Try again.';
-
-const subscribeToNothing = () => () => {};
 
 export function useFormAction<State>(
   action: Action<State>,
@@ -21,10 +20,5 @@ export function useFormAction<State>(
       return failed(form);
     });
   // Only the server action itself makes a form that works without script.
-  const isHydrated = useSyncExternalStore(
-    subscribeToNothing,
-    () => true,
-    () => false,
-  );
-  return useActionState(isHydrated ? guarded : action, initial);
+  return useActionState(useHydrated() ? guarded : action, initial);
 }

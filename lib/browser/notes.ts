@@ -46,8 +46,9 @@ export function statusOf(about: string): string | undefined {
 }
 
 export function writeNote({ viewerId, about }: NoteKey, before: string, text: string): void {
+  const open = openEdit(about);
   // Another window's edit, which this one has not shown, stays in the outbox. The server joins the two.
-  const replaced = openEdit(about)?.text === before ? openEdit(about) : null;
+  const replaced = open?.text === before ? open : null;
   const earlier = replaced && unsentNote(about);
   let seen = replaced?.seen ?? [before];
   // Its answer may get lost, so this edit has to replace that draft too. The first text and the first draft stay named.

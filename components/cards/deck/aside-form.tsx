@@ -3,12 +3,13 @@
 // the form and loads the page with a message; with script the list and the message change in place.
 import { useRouter } from 'next/navigation';
 import { type FormEvent, type ReactNode, useActionState, useEffect, useRef, useState, useTransition } from 'react';
+import { notSaved } from '#components/ui/use-form-action.ts';
 import { refreshMe } from '#lib/browser/me.ts';
 
 export type AsideResult = { readonly kind: string; readonly message: string };
 type PostAside = (before: AsideResult | null, form: FormData) => Promise<AsideResult>;
 
-const unanswered: AsideResult = { kind: 'failed', message: 'Not saved: the server did not answer. Try again.' };
+const unanswered: AsideResult = { kind: 'failed', message: notSaved };
 
 export function AsideForm({ viewerId, post, children }: { viewerId: string; post: PostAside; children: ReactNode }) {
   const [posted, action] = useActionState(post, null);

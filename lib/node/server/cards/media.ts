@@ -3,7 +3,7 @@ import 'server-only';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { maxMegabytes, megabyte } from '#lib/cards/import.ts';
 import { mediaTypeOf } from '#lib/node/anki/media-formats.ts';
-import { transact } from '#lib/node/store/database.ts';
+import { type Transaction, transact } from '#lib/node/store/database.ts';
 import type { MediaRow } from '#lib/node/store/media.ts';
 import { addMedia, deleteMedia, findMedia, findMediaSizes } from '#lib/node/store/media.ts';
 import { findMediaInUse } from '#lib/node/store/own-cards.ts';
@@ -33,18 +33,18 @@ export async function mediaPlan(userId: string, folder: string): Promise<MediaPl
   return hasRoom([...used].map((name) => sizes.get(name) ?? 0)) ? { folder, added, dropped } : null;
 }
 
+/** A card may have begun to show one of them since the plan was made. */
+async function deleteUnused(tx: Transaction, names: readonly string[]): Promise<void> {
+  const used = new Set(await findMediaInUse(tx));
+  const unused = names.filter((name) => !used.has(name));
+  await deleteMedia(tx, unused);
+}
+
 /**
  * Stores a few files in each transaction, so that other saves get their turn. False if another import took the room.
  */
 export async function storeMedia(userId: string, { folder, added, dropped }: MediaPlan): Promise<boolean> {
-  await transact(userId, async (tx) => {
-    // A card may have begun to show one of them since.
-    const used = new Set(dropped.length > 0 ? await findMediaInUse(tx) : []);
-    await deleteMedia(
-      tx,
-      dropped.filter((name) => !used.has(name)),
-    );
-  });
+  if (dropped.length > 0) await transact(userId, (tx) => deleteUnused(tx, dropped));
   const left = [...added];
   while (left.length > 0) {
     const files: MediaRow[] = [];
