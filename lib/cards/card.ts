@@ -41,6 +41,8 @@ export type Card = {
   readonly practice?: string | undefined;
   /** For a learner's own card, whose question and answer are Markdown: the number of the gap that is asked, or 0. */
   readonly own?: { readonly gap: number } | undefined;
+  /** The same for own cards that give each other away: the gaps of one text, or a card and its reverse. */
+  readonly siblingKey?: string | undefined;
 };
 
 /** No id of the course has an underscore. */

@@ -84,7 +84,8 @@ export function CardEditor(props: EditorProps): ReactNode {
           {trouble ?? (lost > 0 && `Saving deletes the ${cardsOf(lost)} whose gap you removed, with the history.`)}
           {made[0] && (
             <>
-              Added <Anchor href={cardAddress(made[0])}>{cardsOf(made.length)}</Anchor> to{' '}
+              Added <Anchor href={cardAddress(made[0])}>{cardsOf(made.length)}</Anchor>
+              {made.length > 1 ? ', one a day. The first is in ' : ' to '}
               <Anchor href="/review">today’s review</Anchor>.
             </>
           )}

@@ -4,6 +4,7 @@ import { type Day, dayName, type LocalDay } from '#lib/day.ts';
 import type { Card, CardKind, Depth } from '../card.ts';
 import { dueDate, isDue } from '../schedule/queue.ts';
 import type { Memory } from '../schedule/schedule.ts';
+import { spreadApart } from '../schedule/siblings.ts';
 
 export type DeckCard = {
   readonly card: Card;
@@ -102,14 +103,14 @@ type ChosenCard = DeckCard & {
   readonly ahead: boolean;
 };
 
-/** The cards of a session: due ones, then new ones, then those not yet due, soonest first. */
+/** The cards of a session: due ones, then new ones, then those not yet due, soonest first. Siblings are apart. */
 export function chosenCards(deck: readonly DeckCard[], choice: Choice, today: Day): readonly ChosenCard[] {
   const asked = withoutAside(deck, choice, today);
   const byDue = (one: DeckCard, two: DeckCard) => (one.memory?.due ?? 0) - (two.memory?.due ?? 0);
   const of = (...wanted: readonly Standing[]) => asked.filter((item) => wanted.includes(standingOf(item, today)));
   const [due, fresh, ahead] = [of('learning', 'due').sort(byDue), of('new'), of('later').sort(byDue)];
   return [
-    ...[...due, ...fresh].map((item) => ({ ...item, ahead: false })),
-    ...ahead.map((item) => ({ ...item, ahead: true })),
+    ...[...spreadApart(due), ...spreadApart(fresh)].map((item) => ({ ...item, ahead: false })),
+    ...spreadApart(ahead).map((item) => ({ ...item, ahead: true })),
   ].slice(0, maxChosen);
 }

@@ -122,3 +122,23 @@ test.each([
   expect(day).toBeLessThanOrEqual(most);
   expect(deck.filter((entry) => late.includes(entry))).toEqual([]);
 });
+
+const gaps = (count: number, siblingKey: string, make = fresh): Entry[] =>
+  many(count, `own_${siblingKey}`, (id) => make(id, { siblingKey }));
+
+test('a day asks one card of a note, also after its grade and among more cards', () => {
+  const deck = [...gaps(3, 'a'), ...gaps(2, 'b', due)];
+  expect(asked(deck)).toEqual(['own_b0', 'own_a0']);
+  expect(asked(deck, learner, 40)).toEqual(['own_b0', 'own_a0']);
+  const done = knowing(deck, ['own_a0', 'own_b1']);
+  expect(reviewOf(done, learner, today, 40)).toMatchObject({ cards: [], more: null, nextDue: today.end });
+  expect(reviewOf(done, learner, dayOf(1)).cards.map(({ card }) => card.id)).toEqual(['own_b0', 'own_a1']);
+});
+
+test('a failed card stays the one of its note, and a plan cannot add a sibling', () => {
+  const deck = gaps(3, 'a');
+  const who = { ...learner, planned: { date: today.date, cards: ['own_a1', 'own_a2'], since: today.start } };
+  expect(asked(deck, who, 40)).toEqual(['own_a1']);
+  const failed = deck.with(2, pressed(deck[2]!, 1));
+  expect([asked(failed), asked(failed, who, 40)]).toEqual([['own_a2'], ['own_a2']]);
+});

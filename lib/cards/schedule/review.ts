@@ -5,6 +5,7 @@ import { secondsPerCard } from './effort.ts';
 import { type Entry, isFront, type Priorities } from './priority.ts';
 import { isDue, isNew } from './queue.ts';
 import { isBroughtToday, isGradedToday, shareOf } from './share.ts';
+import { noteOf, onePerNote } from './siblings.ts';
 
 /** The cards that a plan asks on one date, with those made, kept or missed today. Grades count from `since`. */
 export type Planned = {
@@ -59,9 +60,13 @@ function nextDueOf(deck: readonly Entry[], asked: ReadonlySet<Entry>, today: Day
 /** `upTo` adds cards until the day has that many. It is a total, so that loading the same address again adds none. */
 export function reviewOf<E extends Entry>(deck: readonly E[], learner: Learner, today: Day, upTo = 0): Review<E> {
   const { minutes, planned } = learner;
-  const { share, waiting } = shareOf(deck, learner, minutes, today);
-  const asked = new Set(planned?.date === today.date ? plannedCards(deck, share, planned, today) : share);
+  const { share, waiting: unplanned, hasPostponed } = shareOf(deck, learner, minutes, today);
   const isGraded = (entry: E): boolean => isGradedToday(entry, today);
+  const first = planned?.date === today.date ? plannedCards(deck, share, planned, today) : share;
+  const asked = new Set(onePerNote(first, deck.filter(isGraded)));
+  // The plan may have picked another card of a note than the share did.
+  const askedNotes = new Set([...asked].map(noteOf));
+  const waiting = unplanned.filter((entry) => asked.has(entry) || !askedNotes.has(noteOf(entry)));
   const total = (): number => deck.filter((entry) => asked.has(entry) || isGraded(entry)).length;
   if (upTo > 0) {
     const room = Math.max(0, Math.min(cardsPerMore, upTo - total()));
@@ -75,7 +80,8 @@ export function reviewOf<E extends Entry>(deck: readonly E[], learner: Learner, 
       ...(isFront(entry, learner) ? { front: true } : {}),
       ...(entry.memory && !isDue(entry.memory, today) ? { ahead: true } : {}),
     })),
-    nextDue: later.length > 0 ? today.end : nextDueOf(deck, asked, today),
+    nextDue:
+      later.length > 0 || hasPostponed || waiting.length < unplanned.length ? today.end : nextDueOf(deck, asked, today),
     sharedOver: Math.ceil((later.filter((entry) => !isNew(entry)).length * secondsPerCard) / (minutes * 60)),
     more: later.length > 0 ? total() + cardsPerMore : null,
   };

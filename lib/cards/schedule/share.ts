@@ -1,6 +1,6 @@
 // Today's share of a deck: as many cards as fit the learner's minutes, the most important first. A card that was graded
 // today costs the same as while it waited, so the share shrinks by one with each card and never refills. New cards get
-// only the time that due cards leave.
+// only the time that due cards leave. A note has one card in the share, and its others wait for the next days.
 import type { Day } from '#lib/day.ts';
 import { isOwnId } from '../card.ts';
 import { isBeyond } from '../depth.ts';
@@ -16,6 +16,7 @@ import {
   urgencyOf,
 } from './priority.ts';
 import { isDue, isNew, newCardsPerDay } from './queue.ts';
+import { onePerNote } from './siblings.ts';
 
 export const isGradedToday = ({ memory, importedReview }: Entry, today: Day): boolean =>
   (memory?.lastReview ?? 0) >= today.start && memory?.lastReview !== importedReview;
@@ -69,8 +70,10 @@ function within<E extends Entry>([course, own]: Lanes<E>, budget: number, cost: 
 
 export type Share<E> = {
   readonly share: readonly E[];
-  /** All cards that wait, in the share or not, best first. */
+  /** All cards that can be asked today, in the share or not, best first. */
   readonly waiting: readonly E[];
+  /** Whether other cards wait for a later day, because today belongs to a sibling. */
+  readonly hasPostponed: boolean;
 };
 
 /** `deck` is in the order in which new cards are learned. */
@@ -81,9 +84,13 @@ export function shareOf<E extends Entry>(
   today: Day,
 ): Share<E> {
   const asked = deck.filter((entry) => isWaiting(entry, learner, today));
-  const ranked = highestFirst(asked, (entry) => rankOf(entry, learner, today));
+  const all = highestFirst(asked, (entry) => rankOf(entry, learner, today));
+  const graded = deck.filter((entry) => isGradedToday(entry, today));
+  const brought = all.filter((entry) => isBroughtToday(entry, today));
+  const ofToday = new Set(onePerNote([...brought, ...all], graded));
+  const ranked = all.filter((entry) => ofToday.has(entry));
   const isFixed = (entry: E): boolean =>
-    isGradedToday(entry, today) || (isBroughtToday(entry, today) && isWaiting(entry, learner, today));
+    isGradedToday(entry, today) || (isBroughtToday(entry, today) && ofToday.has(entry));
   const lane = (isOwn: boolean): Lane<E> => ({
     fixed: deck.filter((entry) => isFixed(entry) && isOwnId(entry.card.id) === isOwn),
     open: ranked.filter((entry) => !isFixed(entry) && isOwnId(entry.card.id) === isOwn),
@@ -94,5 +101,9 @@ export function shareOf<E extends Entry>(
     wasNew(entry) ? secondsNew + secondsKnown : secondsPerCard,
   );
   const chosen = new Set(fitting.flatMap(({ fixed, open }) => [...fixed, ...open]));
-  return { share: ranked.filter((entry) => chosen.has(entry)), waiting: inTurns(ranked, ({ card }) => card.id) };
+  return {
+    share: ranked.filter((entry) => chosen.has(entry)),
+    waiting: inTurns(ranked, ({ card }) => card.id),
+    hasPostponed: ranked.length < all.length,
+  };
 }

@@ -26,11 +26,21 @@ export function cardOfRow({ id, gap, front, back, tags, lesson }: CardColumns): 
   };
 }
 
+// An import gives the other templates of a note its guid with `#2`, `#3` and so on. The first card must exist, because
+// a file may also number unrelated cards in that way.
+const stem = `rtrim(OwnCard.guid, '0123456789')`;
+const siblingKey = `coalesce(CASE WHEN OwnCard.guid GLOB '*#*[0-9]' AND ${stem} GLOB '*#' THEN
+  (SELECT guid FROM OwnCard AS other WHERE other.userId = :userId
+    AND other.guid = substr(OwnCard.guid, 1, length(${stem}) - 1)) END, OwnCard.guid)`;
+
 async function selectCards(owner: Owner, where: string, values: Record<string, string>): Promise<readonly Card[]> {
   const { query, userId } = await connect(owner);
-  const sql = `SELECT id, gap, front, back, tags, lesson FROM OwnCard WHERE userId = :userId AND ${where}`;
-  const rows = await query<[string, number, string, string, string, string | null]>(sql, { userId, ...values });
-  return rows.map(([id, gap, front, back, tags, lesson]) => cardOfRow({ id, gap, front, back, tags, lesson }));
+  const sql = `SELECT id, gap, front, back, tags, lesson, ${siblingKey} FROM OwnCard WHERE userId = :userId AND ${where}`;
+  const rows = await query<[string, number, string, string, string, string | null, string]>(sql, { userId, ...values });
+  return rows.map(([id, gap, front, back, tags, lesson, siblingKey]) => ({
+    ...cardOfRow({ id, gap, front, back, tags, lesson }),
+    siblingKey,
+  }));
 }
 
 export const findOwnCards = async (owner: Owner, ids: readonly string[]): Promise<readonly Card[]> =>
@@ -40,13 +50,18 @@ export const findOwnCards = async (owner: Owner, ids: readonly string[]): Promis
 export const listOwnCards = (owner: Owner, lesson = ''): Promise<readonly Card[]> =>
   selectCards(owner, `:lesson IN ('', lesson) ORDER BY createdAt, id`, { lesson });
 
-const selectExisting = `SELECT OwnCard.id FROM json_each(:ids) CROSS JOIN OwnCard
+const selectExisting = `SELECT OwnCard.id, ${siblingKey} FROM json_each(:ids) CROSS JOIN OwnCard
   ON userId = :userId AND OwnCard.id = value ORDER BY createdAt, OwnCard.id`;
+
+/** The `siblingKey` of those ids that name own cards of this learner, oldest first. */
+export async function findSiblingKeys(owner: Owner, ids: readonly string[]): Promise<ReadonlyMap<string, string>> {
+  const { query, userId } = await connect(owner);
+  return new Map(await query<[string, string]>(selectExisting, { userId, ids: JSON.stringify([...new Set(ids)]) }));
+}
 
 /** Those of the ids that name own cards of this learner, oldest first. */
 export async function filterOwnIds(owner: Owner, ids: readonly string[]): Promise<readonly string[]> {
-  const { query, userId } = await connect(owner);
-  return (await query<[string]>(selectExisting, { userId, ids: JSON.stringify([...new Set(ids)]) })).flat();
+  return [...(await findSiblingKeys(owner, ids)).keys()];
 }
 
 const selectUnstarted = `SELECT id FROM OwnCard WHERE userId = :userId

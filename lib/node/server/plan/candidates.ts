@@ -4,15 +4,13 @@ import type { Card } from '#lib/cards/card.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
 import { secondsPerCard } from '#lib/cards/schedule/effort.ts';
 import type { Entry, Priorities } from '#lib/cards/schedule/priority.ts';
-import { newCardsPerDay } from '#lib/cards/schedule/queue.ts';
-import { cardsPerMore } from '#lib/cards/schedule/review.ts';
 import type { Day } from '#lib/day.ts';
 import { cardsFor } from '#lib/node/course/cards.ts';
 import { lessonAsking } from '#lib/node/course/lessons.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
-import { findCourseStates, findStates, listOwnNearDue, type State, unstarted } from '#lib/node/store/card-states.ts';
+import { findCourseStates, findStates, type State, unstarted } from '#lib/node/store/card-states.ts';
 import { findLessonsRead } from '#lib/node/store/lessons-read.ts';
-import { filterOwnIds, listUnstarted } from '#lib/node/store/own-cards.ts';
+import { shortlistKeys } from '#lib/node/store/own-shortlist.ts';
 import { listSurprises } from '#lib/node/store/predictions.ts';
 import type { Activity } from '#lib/node/store/review-log.ts';
 import { findActivity } from '#lib/node/store/review-log.ts';
@@ -61,14 +59,14 @@ async function ownShortlist(
   minutes: number,
   wanted: readonly string[],
 ): Promise<{ own: readonly Candidate[]; total: number }> {
-  const { ids: fresh, total } = await listUnstarted(userId, newCardsPerDay + cardsPerMore + 1);
+  const { keys, total } = await shortlistKeys(userId, today, Math.ceil((minutes * 60) / secondsPerCard), wanted);
   if (total === 0) return { own: [], total };
-  // Cards that just fell due fade fastest, the oldest have waited longest, and a plan may ask the next ones early.
-  const nearDue = await listOwnNearDue(userId, today.end, Math.ceil((minutes * 60) / secondsPerCard));
-  const ids = await filterOwnIds(userId, [...wanted, ...nearDue, ...fresh]);
-  const states = await findStates(userId, ids);
+  const states = await findStates(userId, [...keys.keys()]);
   return {
-    own: ids.map((id) => ({ card: { id, lesson: '', depth: 'mid' }, ...(states.get(id) ?? unstarted) })),
+    own: [...keys].map(([id, siblingKey]) => ({
+      card: { id, lesson: '', depth: 'mid', siblingKey },
+      ...(states.get(id) ?? unstarted),
+    })),
     total,
   };
 }

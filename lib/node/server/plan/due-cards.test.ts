@@ -102,3 +102,20 @@ test('the planner gets one evening of a large imported deck', async () => {
   expect((await loadProgress(user, now, today, {})).cards).toHaveLength(75);
   expect((await loadDeck(user, today)).inDeck).toBe(600);
 });
+
+test('gaps and reversed cards come one a day, online and offline, and leave room for other new cards', async () => {
+  const userId = await site.newUser();
+  const guids = [...Array<string>(200).fill('long'), 'pair', 'pair#2', 'row#2', 'row#3'];
+  const text = { userId, front: 'Why?', back: 'Because.', changedAt: new Date(now) };
+  await site.db.ownCard.createMany({
+    data: guids.map((guid, at) => ({ ...text, id: `own_${at}`, guid, gap: at, createdAt: new Date(longAgo + at) })),
+  });
+  const expectAsked = async (ids: readonly string[]): Promise<void> => {
+    const { learner } = await loadToday(userId, today);
+    const offline = reviewOf(await wholeDeck(userId, today, learner), learner, today, 40);
+    expect([await asked(userId), offline.cards.map(({ card }) => card.id)]).toEqual([ids, ids]);
+  };
+  await expectAsked(['own_0', 'own_200', 'own_202', 'own_203']);
+  for (const id of ['own_0', 'own_201']) await put(userId, id, 'grade');
+  await expectAsked(['own_202', 'own_203']);
+});
