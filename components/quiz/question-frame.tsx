@@ -2,7 +2,6 @@
 // What every quiz question has in common: its kind, its text, and under it the verdict with what to do next. The
 // answers are its children. The room of the verdict is always there, so nothing moves when it comes.
 import type { ReactNode, Ref } from 'react';
-import { MissButton } from '#components/sync/miss-button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Verdict, verdictTint } from '#components/ui/verdict.tsx';
 import type { Quiz } from '#lib/quiz/quiz.ts';
@@ -13,16 +12,13 @@ const small = {
   title: 'mt-0! font-sans text-[1.0625rem]! font-[560]!',
   status: 'min-h-11',
 };
-/** In a lesson, on a page of its own, or one of a round. */
+const large = { section: 'max-w-[42rem]', title: 'text-xl leading-snug font-[560]', Heading: 'h2' } as const;
+/** In a lesson, on a page of its own, one of a round, or one of the placement test, which gives no verdict. */
 const looks = {
   lesson: { ...small, Heading: 'h3' },
   page: { ...small, Heading: 'h2' },
-  round: {
-    section: 'max-w-[42rem]',
-    title: 'text-xl leading-snug font-[560]',
-    status: 'min-h-12 gap-y-2 py-2',
-    Heading: 'h2',
-  },
+  round: { ...large, status: 'min-h-12 gap-y-2 py-2' },
+  placement: { ...large, status: 'min-h-3' },
 } as const;
 
 export function QuestionFrame({
@@ -32,7 +28,6 @@ export function QuestionFrame({
   above,
   verdict,
   next,
-  seed,
   sectionRef,
   titleRef,
   verdictRef,
@@ -42,12 +37,10 @@ export function QuestionFrame({
   place: keyof typeof looks;
   titleId: string;
   above?: ReactNode;
-  /** Once it is answered. A wrong answer can become a card. */
-  verdict: { readonly right: boolean; readonly words?: string } | null;
+  /** Once it is answered. An answer of an earlier visit `isOld`, and may have no card. */
+  verdict: { readonly right: boolean; readonly words?: string; readonly isOld?: boolean } | null;
   /** Shown beside the verdict. */
   next?: ReactNode;
-  /** Of the generated history, if the question has one. */
-  seed?: number | undefined;
   sectionRef?: Ref<HTMLElement>;
   titleRef?: Ref<HTMLHeadingElement>;
   verdictRef?: Ref<HTMLElement>;
@@ -57,7 +50,9 @@ export function QuestionFrame({
   return (
     <section ref={sectionRef} id={quiz.id} aria-labelledby={titleId} className={section}>
       {above}
-      <p className="text-[0.8125rem] text-muted">{place === 'round' ? quizKinds[quiz.kind] : quizKindWords(quiz)}</p>
+      <p className="text-[0.8125rem] text-muted">
+        {place === 'round' || place === 'placement' ? quizKinds[quiz.kind] : quizKindWords(quiz)}
+      </p>
       <Heading id={titleId} ref={titleRef} tabIndex={-1} className={`outline-none ${title}`}>
         <InlineCode text={quiz.question} />
       </Heading>
@@ -73,7 +68,9 @@ export function QuestionFrame({
               {verdict.words}
             </Verdict>
             {next}
-            {!verdict.right && <MissButton miss={{ kind: 'quiz', id: quiz.id, seed }} />}
+            {!verdict.right && !verdict.isOld && (
+              <span className="text-sm text-muted">It comes back in your review.</span>
+            )}
           </>
         )}
       </div>

@@ -7,12 +7,12 @@ import { Button } from '#components/ui/button.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { keyOf } from '#components/ui/shortcut.ts';
 import { useMe } from '#lib/browser/me.ts';
-import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { fitsQuestion, type Given, isCorrect, type Quiz } from '#lib/quiz/quiz.ts';
 import { AnswerFields } from './answer-fields.tsx';
 import { startingOrder } from './order-answer.tsx';
 import { QuestionFrame } from './question-frame.tsx';
+import { saveAnswer } from './save-answer.ts';
 
 export function QuizInline({ quiz, lesson }: { quiz: Quiz; lesson: string }) {
   const me = useMe(lesson);
@@ -40,8 +40,7 @@ export function QuizInline({ quiz, lesson }: { quiz: Quiz; lesson: string }) {
     // The field shows why it cannot be checked.
     if (!isReady || given === null) return void fields.current?.querySelector('input')?.reportValidity();
     setChecked(given);
-    const input = { id: newId(), quizId: quiz.id, given };
-    void save({ kind: 'answer', input });
+    saveAnswer({ id: newId(), quizId: quiz.id, given }, isCorrect(quiz, given));
   }
 
   function tryAgain() {
@@ -54,7 +53,7 @@ export function QuizInline({ quiz, lesson }: { quiz: Quiz; lesson: string }) {
       quiz={quiz}
       place="lesson"
       titleId={titleId}
-      verdict={answer === null ? null : { right: isCorrect(quiz, answer) }}
+      verdict={answer === null ? null : { right: isCorrect(quiz, answer), isOld: checked === undefined }}
       verdictRef={verdict}
       next={
         <Button variant="plain" size="small" className="px-0!" onClick={tryAgain}>

@@ -2,7 +2,6 @@
 // The result of a round: the questions missed, the most certain first, then the score by lesson and by certainty.
 import Link from 'next/link';
 import { type ReactNode, useEffect, useRef } from 'react';
-import { MissButton } from '#components/sync/miss-button.tsx';
 import { Button, buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Verdict } from '#components/ui/verdict.tsx';
@@ -66,6 +65,7 @@ export function RoundEnd({ questions, state, focus, depth, another, again }: Pro
           <h3 id="missed" className="text-lg font-[600]">
             Your mistakes, most confident first
           </h3>
+          <p className="text-muted">{missed.length === 1 ? 'It comes' : 'They come'} back in your review.</p>
           <ol className="mt-2 border-t border-line">
             {missed.map((one) => (
               <MissedQuestion key={one.question.quiz.id} {...one} />
@@ -137,7 +137,6 @@ function MissedQuestion({ question, answer }: Missed) {
             Open the run
           </Link>
         )}
-        <MissButton miss={{ kind: 'quiz', id: quiz.id, seed: history?.seed }} />
       </p>
     </li>
   );

@@ -1,8 +1,9 @@
 'use client';
 // A round of mixed questions, one at a time. The lesson of a question is named only after the answer, since it would
-// give part of it away. The page judges the answers and saves them in the background.
+// give part of it away. The page judges the answers and saves them in the background. The placement test is a
+// round without verdicts: it asks what was not taught yet, so it explains nothing and makes no cards.
 import Link from 'next/link';
-import { useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { save } from '#lib/browser/save.ts';
@@ -10,6 +11,7 @@ import { newId } from '#lib/browser/storage/id.ts';
 import { readText, writeText } from '#lib/browser/storage/local-store.ts';
 import type { Depth } from '#lib/cards/card.ts';
 import type { Sureness } from '#lib/quiz/calibration.ts';
+import { dontKnow, isDontKnow } from '#lib/quiz/placement.ts';
 import { fitsQuestion, type Given } from '#lib/quiz/quiz.ts';
 import {
   emptyRound,
@@ -27,21 +29,25 @@ import { startingOrder } from './order-answer.tsx';
 import { QuestionFrame } from './question-frame.tsx';
 import { limitOf, RoundClock } from './round-clock.tsx';
 import { RoundEnd } from './round-end.tsx';
+import { saveAnswer } from './save-answer.ts';
 import { SurenessChoice } from './sureness-choice.tsx';
 
 const key = 'fencepost-round';
 
-type Props = {
-  readonly questions: readonly RoundQuestion[];
+type Mixed = {
   readonly clock: boolean;
   /** The address of another round of the same kind. */
   readonly another: string;
   readonly depth: Depth;
 };
 
-export function Round({ questions, clock, depth, another }: Props) {
+type Props = { readonly questions: readonly RoundQuestion[] } & (Mixed | { readonly placementEnd: ReactNode });
+
+export function Round(props: Props) {
+  const { questions } = props;
+  const isPlacement = 'placementEnd' in props;
   const [state, setState] = useState<RoundState>(emptyRound);
-  const [ticking, setTicking] = useState(clock);
+  const [ticking, setTicking] = useState(!isPlacement && props.clock);
   /** Once the reader has done something in this visit, the focus follows what is shown. */
   const touched = useRef(false);
   const loaded = useRef(false);
@@ -49,12 +55,12 @@ export function Round({ questions, clock, depth, another }: Props) {
   const question = questions[place];
 
   // In a layout effect, so that a reload does not flash the first question. Only once: the server sends the questions
-  // again when the first answer has created a guest account.
+  // again when the first answer has created a guest account. The server knows where a placement test goes on.
   useLayoutEffect(() => {
-    if (loaded.current) return;
+    if (loaded.current || isPlacement) return;
     loaded.current = true;
     setState(fromStore(questions, readText(key, 'sessionStorage')));
-  }, [questions]);
+  }, [questions, isPlacement]);
   useEffect(() => {
     if (!loaded.current || (state === emptyRound && !touched.current)) return;
     writeText(key, toStore(questions, state), 'sessionStorage');
@@ -67,20 +73,26 @@ export function Round({ questions, clock, depth, another }: Props) {
   // The stored round of an older release may also have answers that are not in the outbox yet.
   useEffect(() => {
     if (state.answers.every(({ kept }) => kept)) return;
-    for (const [at, { id, given, sureness, kept }] of state.answers.entries()) {
-      if (!kept) void save({ kind: 'answer', input: { id, quizId: questions[at]!.quiz.id, given, sureness } });
+    for (const [at, { id, given, sureness, correct, kept }] of state.answers.entries()) {
+      if (kept) continue;
+      const { quiz, history } = questions[at]!;
+      // “I don’t know” is no guess, so it stays out of the learner's calibration.
+      const input = { id, quizId: quiz.id, given, ...(!isDontKnow(given) && { sureness }) };
+      if (isPlacement) void save({ kind: 'answer', input });
+      else saveAnswer(input, correct, history?.seed);
     }
     setState((before) => ({ ...before, answers: before.answers.map((one) => ({ ...one, kept: true })) }));
-  }, [questions, state.answers]);
+  }, [questions, state.answers, isPlacement]);
 
   if (!question) {
+    if (isPlacement) return state.answers.every(({ kept }) => kept) && props.placementEnd;
     return (
       <RoundEnd
         questions={questions}
         state={state}
         focus={touched.current}
-        depth={depth}
-        another={another}
+        depth={props.depth}
+        another={props.another}
         again={() => change(() => emptyRound)}
       />
     );
@@ -93,8 +105,9 @@ export function Round({ questions, clock, depth, another }: Props) {
       of={questions.length}
       answer={state.explaining ? (state.answers[place] ?? null) : null}
       focus={touched.current}
+      isPlacement={isPlacement}
       stopClock={ticking ? () => setTicking(false) : null}
-      check={(answer) => change(({ answers }) => ({ answers: [...answers, answer], explaining: true }))}
+      check={(answer) => change(({ answers }) => ({ answers: [...answers, answer], explaining: !isPlacement }))}
       next={() => change((before) => ({ ...before, explaining: false }))}
     />
   );
@@ -107,13 +120,14 @@ type AskedProps = {
   /** Null until the reader answers. */
   readonly answer: RoundAnswer | null;
   readonly focus: boolean;
+  readonly isPlacement: boolean;
   /** Null where no clock runs. */
   readonly stopClock: (() => void) | null;
   readonly check: (answer: RoundAnswer) => void;
   readonly next: () => void;
 };
 
-function AskedQuestion({ question, place, of, answer, focus, stopClock, check, next }: AskedProps) {
+function AskedQuestion({ question, place, of, answer, focus, isPlacement, stopClock, check, next }: AskedProps) {
   const { quiz, history, paragraph } = question;
   const titleId = useId();
   const [chosen, setChosen] = useState<Given | null>(quiz.kind === 'order' ? startingOrder(quiz) : null);
@@ -136,11 +150,14 @@ function AskedQuestion({ question, place, of, answer, focus, stopClock, check, n
     check({ id: newId(), given, sureness, correct, late: late.current, kept: false });
   }
 
+  function pass() {
+    check({ id: newId(), given: dontKnow, sureness: 1, correct: false, late: false, kept: false });
+  }
+
   return (
     <QuestionFrame
       quiz={quiz}
-      place="round"
-      seed={question.history?.seed}
+      place={isPlacement ? 'placement' : 'round'}
       titleId={titleId}
       titleRef={title}
       above={
@@ -190,11 +207,17 @@ function AskedQuestion({ question, place, of, answer, focus, stopClock, check, n
             <Button
               onClickCapture={pressOnce.onClickCapture}
               type="submit"
+              variant={isPlacement ? 'primary' : 'quiet'}
               className="mt-3"
               disabled={quiz.kind === 'number' ? sureness === null : !ready}
             >
-              Check
+              {isPlacement ? 'Next' : 'Check'}
             </Button>
+            {isPlacement && (
+              <Button onClickCapture={pressOnce.onClickCapture} className="mt-3 ml-3" onClick={pass}>
+                I don’t know
+              </Button>
+            )}
           </>
         )}
       </form>

@@ -5,13 +5,13 @@ import Link from 'next/link';
 import { useEffect, useId, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { useMe } from '#lib/browser/me.ts';
-import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import type { Scenario } from '#lib/lock/index.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
 import type { TraceQuestion } from '#lib/quiz/trace-question.ts';
 import { HistoryAnswer } from './history-answer.tsx';
 import { QuestionFrame } from './question-frame.tsx';
+import { saveAnswer } from './save-answer.ts';
 
 type Props = {
   readonly quiz: Quiz;
@@ -81,7 +81,6 @@ export function TraceInline({ quiz, first, scenario, lesson }: Props) {
       place={lesson === undefined ? 'page' : 'lesson'}
       titleId={titleId}
       verdict={answered ? { right: chosen === history.right } : null}
-      seed={history.seed}
       sectionRef={section}
       titleRef={title}
       verdictRef={verdict}
@@ -89,11 +88,11 @@ export function TraceInline({ quiz, first, scenario, lesson }: Props) {
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          if (chosen === null) return;
+          if (chosen === null || answered) return;
           touched.current = true;
           setAnswered(true);
           const input = { id: newId(), quizId: quiz.id, given: [history.seed, chosen] };
-          void save({ kind: 'answer', input });
+          saveAnswer(input, chosen === history.right, history.seed);
         }}
       >
         <HistoryAnswer

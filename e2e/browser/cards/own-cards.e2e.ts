@@ -1,7 +1,7 @@
 // A learner's own cards and notes, and cards made of misses.
 import { expect, type Locator, type Page } from '@playwright/test';
 import { objectionsInBothThemes } from '../../support/axe.ts';
-import { allSent, gradeCard, reveal } from '../../support/keys.ts';
+import { allSent, reveal } from '../../support/keys.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 
@@ -44,7 +44,8 @@ test('a visitor writes a card with gaps, keeps it through a failed save, reviews
   await page.keyboard.press('Escape');
   await expect(page.getByText('Saved', { exact: true })).toBeVisible();
   await page.keyboard.press('4');
-  await gradeCard(page, 4);
+  // The other gap waits for tomorrow.
+  await expect(region(page, 'Card')).toBeHidden();
   await allSent(page);
 
   await page.goto('/review/deck?tag=größe');
@@ -74,8 +75,8 @@ test('a visitor’s note and miss, made offline, are sent by the next page', asy
   await expect(page.getByText('Kept on this device until')).toBeVisible();
   const quiz = page.getByRole('region', { name: 'Which value makes a reliable fencing token?' });
   await quiz.getByRole('radio', { name: /clock/ }).check();
-  for (const name of ['Check', 'Make it a card']) await quiz.getByRole('button', { name }).click();
-  await expect(quiz).toContainText('Will be added when you are online');
+  await quiz.getByRole('button', { name: 'Check' }).click();
+  await expect(quiz).toContainText('It comes back in your review');
   await page.close();
   await context.setOffline(false);
   const next = await context.newPage();

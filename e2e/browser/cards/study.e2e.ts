@@ -46,8 +46,8 @@ test('a missed question explains every option and brings its card into today’s
   }
   expect(missed).toBe(true);
   expect(await question.locator('li p').count()).toBe(count);
-  await question.getByRole('button', { name: 'Make it a card' }).click();
-  await expect(question.getByText('In today’s review')).toBeVisible();
+  await expect(question.getByText('It comes back in your review')).toBeVisible();
+  await allSent(page);
   await page.reload();
   await expect(question.getByText('Wrong.', { exact: true })).toBeVisible();
   await page.goto('/review');
@@ -85,10 +85,6 @@ test('the answer of a card names its sources and the cards that it is often conf
 });
 
 test('every kind of question can be answered from the keyboard', async ({ page }) => {
-  let answered = 0;
-  page.on('response', (response) => {
-    if (response.request().method() === 'POST') answered += 1;
-  });
   await page.goto('/lessons/seat-14a');
   await openFolds(page);
   const order = page.locator('section').filter({ hasText: 'Put in order' }).last();
@@ -107,8 +103,7 @@ test('every kind of question can be answered from the keyboard', async ({ page }
   await number.getByRole('textbox').fill('12345');
   await page.keyboard.press('Enter');
   await expect(number.getByText('Wrong.', { exact: true })).toBeVisible();
-  // The page sends one answer at a time.
-  await expect.poll(() => answered).toBe(2);
+  await allSent(page);
   let sent = 0;
   page.on('request', (request) => {
     if (request.method() === 'POST') sent += 1;

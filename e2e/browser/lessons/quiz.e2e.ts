@@ -5,6 +5,7 @@ import { histories } from '#content/histories.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { judge, traceQuestionOf } from '#lib/node/course/quiz/judge.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
+import { allSent } from '../../support/keys.ts';
 import { alertsAt } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 import { expectVerdict } from '../../support/verdict.ts';
@@ -83,8 +84,7 @@ test('a newcomer does a round by keyboard alone, sees where they were certain an
   await expect(missed).toHaveCount(5 - right);
   await expectVerdict(missed.first().getByText('Wrong', { exact: true }), 'wrong');
   await expectVerdict(missed.first().getByText('Right', { exact: true }), 'right');
-  await missed.first().getByRole('button', { name: 'Make it a card' }).click();
-  await expect(missed.first().getByText('In today’s review')).toBeVisible();
+  await expect(page.getByText(/back in your review/)).toBeVisible();
   await page.getByRole('link', { name: /Retry the missed/ }).click();
   await expect(page).toHaveURL(/depth=senior&only=/);
   await expect(page.getByText(`Question 1 of ${5 - right}`)).toBeVisible();
@@ -186,8 +186,10 @@ test('after a wrong answer to a history, its card can be reviewed', async ({ pag
   await expectVerdict(verdict, 'wrong');
   await expectVerdict(page.getByText('Wrong, your answer'), 'wrong');
   await expectVerdict(page.getByText('Right, but you missed it'), 'right');
-  await page.getByRole('button', { name: 'Make it a card' }).click();
-  await expect(page.getByText('In today’s review')).toBeVisible();
+  await expect(page.getByText('It comes back in your review')).toBeVisible();
+  await allSent(page);
+  await page.goto('/review');
+  await expect(page.getByRole('region', { name: 'Card', exact: true })).toContainText(known.claim);
 });
 
 test('“Another history” shows a different one, and its address repeats it', async ({ page }) => {

@@ -36,6 +36,11 @@ export function roundOf({
   return mix(among, { seed, count }).flatMap((question) => shown(question, seed) ?? []);
 }
 
+/** In the given order. */
+export function questionsNamed(ids: readonly string[]): readonly RoundQuestion[] {
+  return ids.flatMap((id) => questionById(id) ?? []).flatMap((question) => shown(question, 0) ?? []);
+}
+
 function shown({ id, lesson, quiz }: Question, seed: number): RoundQuestion | null {
   const history = quiz.kind === 'trace' ? traceQuestionOf(quiz, seedOf(`${seed} ${id}`)) : null;
   const title = lessonBySlug(lesson)?.title;

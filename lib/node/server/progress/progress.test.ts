@@ -103,7 +103,7 @@ describe('an answer to a quiz question', () => {
     const user = await site.newUser();
     const before = await site.everything();
     const misfits: readonly (readonly [Quiz, Given])[] = [
-      [ofKind('single'), []],
+      [ofKind('predict'), []],
       [ofKind('single'), 0],
       [ofKind('several'), [0, 0]],
       [ofKind('order'), [0]],

@@ -1,14 +1,31 @@
 // Answers to quiz questions. All are stored, and the newest counts.
 import 'server-only';
-import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
+import { placement } from '#content/path.ts';
+import { listQuizAnswers, type QuizAnswer } from '#lib/node/store/quiz-answers.ts';
 import type { Predicted } from '#lib/quiz/calibration.ts';
+import { isDontKnow, showsKnowledge } from '#lib/quiz/placement.ts';
 import type { Given } from '#lib/quiz/quiz.ts';
 
 type KeptAnswer = { readonly quizId: string; readonly given: Given; readonly correct: boolean };
 
-/** The newest answer to each question, or only to the given questions. */
+const placementIds = placement.map(({ quiz }) => quiz);
+
+const firstToPlacement = (answers: readonly QuizAnswer[]): readonly QuizAnswer[] =>
+  placementIds.flatMap((id) => answers.find(({ quizId }) => quizId === id) ?? []);
+
+/** The first answer to each question of the placement test, wherever it was given. */
+export async function placementAnswers(userId: string): Promise<readonly QuizAnswer[]> {
+  return firstToPlacement(await listQuizAnswers(userId, placementIds));
+}
+
+/**
+ * The newest answer to each question, or only to the given questions. What the learner did not know in the placement
+ * test is left out, so that its lesson asks it again. Only rounds ask for sureness.
+ */
 export async function newestAnswers(userId: string, quizIds?: readonly string[]): Promise<readonly KeptAnswer[]> {
-  const answers = (await listQuizAnswers(userId, quizIds)).toReversed();
+  const all = await listQuizAnswers(userId, quizIds);
+  const untaught = firstToPlacement(all).filter((one) => one.sureness !== null && !showsKnowledge(one));
+  const answers = all.filter((one) => !isDontKnow(one.given) && !untaught.includes(one)).toReversed();
   const seen = new Set<string>();
   const newest = answers.filter(({ quizId }) => !seen.has(quizId) && seen.add(quizId));
   return newest.map(({ quizId, given, correct }) => ({ quizId, given, correct }));

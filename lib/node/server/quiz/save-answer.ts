@@ -1,9 +1,11 @@
 // The server judges each quiz answer itself. That loads the lock engine, which reading the answers does not need.
 import 'server-only';
+import { placement } from '#content/path.ts';
 import { judgeAnswer } from '#lib/node/course/quiz/bank.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { addQuizAnswer } from '#lib/node/store/quiz-answers.ts';
 import type { Sureness } from '#lib/quiz/calibration.ts';
+import { isDontKnow } from '#lib/quiz/placement.ts';
 import type { Given } from '#lib/quiz/quiz.ts';
 
 type AnswerResult =
@@ -22,6 +24,7 @@ type GivenAnswer = {
 type Fault = Exclude<AnswerResult, { kind: 'saved' }>;
 
 function judge({ quizId, given }: GivenAnswer): boolean | Fault {
+  if (isDontKnow(given) && placement.some(({ quiz }) => quiz === quizId)) return false;
   const judged = judgeAnswer(quizId, given);
   if (judged === 'no-such-question') return { kind: judged };
   return judged === 'no-answer' ? { kind: 'bad-input', message: 'given: not an answer to this question' } : judged;

@@ -1,0 +1,75 @@
+'use client';
+// The placement test and its result. The result comes from the server, so it is what the plan will use.
+import { useRouter } from 'next/navigation';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { useOutboxState } from '#components/sync/use-save.ts';
+import { buttonClass } from '#components/ui/button.tsx';
+import type { RoundQuestion } from '#lib/quiz/round-state.ts';
+import { Round } from './round.tsx';
+
+type Props = {
+  /** Those that the learner has never answered. */
+  readonly questions: readonly RoundQuestion[];
+  readonly known: number;
+  readonly topics: number;
+};
+
+export function Placement({ questions, known, topics }: Props): ReactNode {
+  // The server sends fewer questions after each answer, and the round must keep its own.
+  const [asked] = useState(questions);
+  const title = useRef<HTMLHeadingElement>(null);
+  const isOver = questions.length === 0;
+  const wasTakenBefore = asked.length === 0;
+  useEffect(() => {
+    if (isOver && !wasTakenBefore) title.current?.focus();
+  }, [isOver, wasTakenBefore]);
+
+  if (!isOver) {
+    return (
+      <>
+        <p className="-mt-5 mb-3 text-muted">Your plan skips what you get right without guessing.</p>
+        <Round questions={asked} placementEnd={<Saving />} />
+      </>
+    );
+  }
+  return (
+    <div className="max-w-[42rem]">
+      <h2 ref={title} tabIndex={-1} className="border-t border-ink pt-4 text-2xl font-[600] outline-none">
+        {known === 0 ? 'Your plan teaches every topic' : `Your plan skips ${known} of ${topics} topics`}
+      </h2>
+      <p className="mt-1 font-serif text-xl leading-snug">
+        {known === 0
+          ? 'It starts with the basics.'
+          : 'Reviews check what you skip. If you miss a card, its topic comes back.'}
+      </p>
+      {wasTakenBefore && (
+        <p className="mt-2 text-muted">You have answered these questions. Only first answers count.</p>
+      )}
+      <HomeLink />
+    </div>
+  );
+}
+
+/** Asks for the result once the server has every answer. */
+function Saving(): ReactNode {
+  const router = useRouter();
+  const { waiting, trouble } = useOutboxState();
+  useEffect(() => {
+    if (waiting === 0) router.refresh();
+  }, [waiting, router]);
+  return (
+    <div className="max-w-[42rem] border-t border-ink pt-4">
+      <p role="status">{trouble ? 'Your plan will use your answers once they are sent.' : 'Saving your answers…'}</p>
+      {trouble && <HomeLink />}
+    </div>
+  );
+}
+
+/** Loads the whole page, since the router may hold a plan from before the test. */
+function HomeLink(): ReactNode {
+  return (
+    <a href="/" className={`${buttonClass('primary')} mt-6 w-full sm:w-auto`}>
+      Go to your plan
+    </a>
+  );
+}

@@ -1,0 +1,38 @@
+// The placement test: what counts as known, that it makes no cards, and that a second visit changes nothing.
+import { expect } from '@playwright/test';
+import { placement } from '#content/path.ts';
+import { questionById } from '#lib/node/course/quiz/bank.ts';
+import { shownOrder } from '#lib/quiz/quiz.ts';
+import { allSent } from '../../support/keys.ts';
+import { test } from '../../support/test.ts';
+
+const ways = ['Certain', 'wrong', 'pass', 'A guess', 'Fairly sure', 'Certain', 'pass', 'Certain'] as const;
+
+test('only right answers that are no guess are skipped, and the lessons ask the others again', async ({ page }) => {
+  await page.goto('/quiz/placement', { waitUntil: 'networkidle' });
+  for (const [at, way] of ways.entries()) {
+    // A reload goes on with the questions that are left.
+    if (at === 4) {
+      await allSent(page);
+      await page.reload({ waitUntil: 'networkidle' });
+    }
+    const { quiz } = questionById(placement[at]!.quiz)!;
+    const question = page.locator(`#${quiz.id}`);
+    if (way === 'pass') {
+      await question.getByRole('button', { name: 'I don’t know' }).press('Enter');
+      continue;
+    }
+    const options = shownOrder(quiz).map((index, place) => ({ ...quiz.options[index]!, place }));
+    for (const { place } of options.filter(({ correct }) => correct !== (way === 'wrong')))
+      await question.locator('li input').nth(place).check();
+    await question.getByRole('radio', { name: way === 'wrong' ? 'Certain' : way }).check();
+    await question.getByRole('button', { name: 'Next' }).press('Enter');
+  }
+  const result = page.getByRole('heading', { name: 'Your plan skips 4 of 8 topics' });
+  await expect(result).toBeFocused();
+  await expect(page.getByRole('link', { name: 'Go to your plan' })).toHaveAttribute('href', '/');
+  await page.reload();
+  await expect(result).toBeVisible();
+  await expect(page.getByText('Only first answers count.')).toBeVisible();
+  expect(await (await page.request.get('/api/me?lesson=redis')).json()).toMatchObject({ due: 0, answers: [] });
+});
