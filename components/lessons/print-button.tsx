@@ -3,7 +3,7 @@ import { Button } from '#components/ui/button.tsx';
 
 export function PrintButton() {
   return (
-    <Button variant="primary" onClick={() => window.print()} className="print:hidden">
+    <Button onClick={() => window.print()} className="print:hidden">
       Print
     </Button>
   );

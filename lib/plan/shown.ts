@@ -1,7 +1,7 @@
 // An evening as the home page and the step bar show it. Plain data, so that the browser can keep it while the learner
 // moves between pages.
 export type ShownStep = {
-  readonly kind: 'cards' | 'lesson' | 'answer' | 'level';
+  readonly kind: 'cards' | 'lesson' | 'answer' | 'level' | 'sheet';
   /** Id of the lesson, question or level; empty for cards. */
   readonly id: string;
   /** `Recall 14 cards`. */

@@ -20,7 +20,7 @@ const routes = [
   ...['/use-cases', '/use-cases/booking', '/demos/pause-no-fence', '/demos/redlock-clock-jump', '/demos/seat-14a'],
   ...lessonsOfEachKind,
   ...['/demos/matrix', '/demos/matrix/nobody-stuck', '/drills', '/map', '/cheat-sheet', '/review/deck'],
-  '/review/stats',
+  ...['/review/stats', '/quiz/placement'],
   ...['/quiz', '/quiz?seed=3&n=5&depth=staff&of=seat-14a.fencing', '/quiz?seed=x'],
   ...['/quiz/history?q=history-pause-no-fence-step&seed=1', '/quiz/history?q=history-redlock-restart-safe&seed=1'],
   '/review/export',
@@ -212,10 +212,28 @@ test('the cheat sheet prints dark on white, also in the dark theme', async ({ pa
 
 test('the cheat sheet is one page of A4', async ({ page }) => {
   await page.goto('/cheat-sheet', { waitUntil: 'networkidle' });
-  await expect(page.getByRole('heading', { level: 1, name: 'Distributed locks on one page' })).toBeVisible();
+  await expect(page.getByRole('heading', { level: 1, name: 'Cheat sheet' })).toBeVisible();
+  await page.emulateMedia({ media: 'print' });
+  expect(await page.locator('.fold table').evaluate((table) => table.checkVisibility())).toBe(true);
   const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1');
   expect(pdf.match(/\/Type \/Page\b/g)).toHaveLength(1);
   expect(pdf).toMatch(/\/MediaBox \[0 0 59[45][.\d]* 84[12][.\d]*\]/);
+});
+
+test('the cheat sheet fits two phone screens, and missed points move nothing', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const end = async (): Promise<number> => {
+    await page.goto('/cheat-sheet', { waitUntil: 'networkidle' });
+    return page.locator('.cheat-sheet').evaluate((sheet) => sheet.getBoundingClientRect().bottom + window.scrollY);
+  };
+  const before = await end();
+  expect(before).toBeLessThan(2 * 844);
+  await page.goto('/practice/booking', { waitUntil: 'networkidle' });
+  await page.getByRole('textbox').fill('I take a Redis lock with a TTL, so only one server can sell the seat.');
+  await page.getByRole('button', { name: /^Done/ }).click();
+  await expect(page).toHaveURL(/booking\/.+/);
+  expect(await end()).toBeCloseTo(before, 0);
+  await expect(page.getByRole('heading', { name: 'What your last answers missed' })).toBeVisible();
 });
 
 test('the skip link leads past the navigation', async ({ page }) => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { debateInShort, decisionQuestions, threeMistakes } from './cheat-sheet.ts';
+import { debateInShort, threeMistakes } from './cheat-sheet.ts';
 
 test('each of the three mistakes is a quoted sentence, with one to say instead', () => {
   const mistakes = threeMistakes();
@@ -14,9 +14,4 @@ test('each of the three mistakes is a quoted sentence, with one to say instead',
 test('the debate in short is one paragraph with both sides', () => {
   expect(debateInShort()).toMatch(/^“.*Kleppmann.*Antirez.*”$/);
   expect(debateInShort().length).toBeLessThan(450);
-});
-
-test('there are four questions to ask before choosing a lock', () => {
-  expect(decisionQuestions()).toHaveLength(4);
-  for (const question of decisionQuestions()) expect(question).toMatch(/^[A-Z].{10,80}\?$/);
 });

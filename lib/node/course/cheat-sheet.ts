@@ -19,12 +19,6 @@ export function debateInShort(): string {
   return sayThisUnder(lessonNamed('redlock'), 'the-argument-in-one-minute');
 }
 
-/** The questions to ask before choosing a lock, in order. */
-export function decisionQuestions(): readonly string[] {
-  const section = sectionUnder(lessonNamed('decide'), 'four-questions-in-this-order');
-  return nodesOfType(section, 'listItem').map((item) => plainText(nodesOfType(item, 'strong')[0] ?? item));
-}
-
 function lessonNamed(slug: string): Lesson {
   const lesson = lessonBySlug(slug);
   if (!lesson) throw new Error(`there is no lesson '${slug}'`);
@@ -44,9 +38,4 @@ function sectionUnder({ slug, headings, tree }: Lesson, anchor: string): MdxNode
   if (start === undefined) throw new Error(`${slug} has no heading #${anchor}`);
   const end = headings[index + 1]?.line ?? Number.POSITIVE_INFINITY;
   return { type: 'root', children: tree.children?.filter((node) => lineOf(node) > start && lineOf(node) < end) ?? [] };
-}
-
-function nodesOfType(node: MdxNode, type: string): MdxNode[] {
-  const inside = (node.children ?? []).flatMap((child) => nodesOfType(child, type));
-  return node.type === type ? [node, ...inside] : inside;
 }

@@ -1,0 +1,38 @@
+// The short part of the cheat sheet. It has to fit two phone screens. Square brackets mark a blank and hold its label.
+
+export const answerWithLock =
+  'For [use case], a double run would [waste work / corrupt data]. The store rejects it with [its own check]. ' +
+  'I’d add [which lock] because [reason], with a TTL of [N seconds], renewed every [N/3]. ' +
+  'The store checks [the fencing token] on each write. If the lock service is down, we [stop / continue].';
+
+export const answerWithoutLock =
+  'For [use case], the rule is [what must stay true]. ' +
+  'The store enforces it with [a conditional update / a unique key / an idempotency key], so I don’t need a lock.';
+
+export const fiveLocks: readonly { readonly name: string; readonly use: string; readonly catch: string }[] = [
+  {
+    name: 'Redis',
+    use: 'When a duplicate only wastes work.',
+    catch: 'But a pause or a failover can let two clients act.',
+  },
+  {
+    name: 'Redlock',
+    use: 'When a Redis lock must survive a failed node.',
+    catch: 'But it depends on timing and has no fencing token.',
+  },
+  {
+    name: 'ZooKeeper',
+    use: 'For correctness.',
+    catch: 'But a paused client can lose its session, so the store must check a token: the `czxid`.',
+  },
+  {
+    name: 'etcd',
+    use: 'For correctness.',
+    catch: 'But the lease can expire during the work, so the store must check a token: the revision.',
+  },
+  {
+    name: 'The database',
+    use: 'When the data is in it: `FOR UPDATE`.',
+    catch: 'But it protects nothing outside that database.',
+  },
+];
