@@ -3,6 +3,7 @@
 import { randomUUID } from 'node:crypto';
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { placement } from '#content/path.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
@@ -106,9 +107,10 @@ test('the actions of every journey are among those found', () => {
 // ---- inputs with one wrong field ------------------------------------------------------------------------------------
 
 const card = allCards()[0]!.id;
+// Not of the placement test, where an empty answer means “I don’t know”.
 const quiz = allLessons()
   .flatMap((lesson) => lesson.quizzes)
-  .find((one) => one.kind === 'single')!;
+  .find((one) => one.kind === 'single' && !placement.some(({ quiz }) => quiz === one.id))!;
 const id = randomUUID();
 
 const right: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
