@@ -7,6 +7,7 @@ import { allLessons } from '#lib/node/course/lessons.ts';
 import { formOf, newAccount, newPassword, password } from '#lib/node/server/account/account.fixture.ts';
 import { ownCardId } from '#lib/node/server/cards/cards.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
+import { allCases } from '#lib/node/server/practice/mocks.ts';
 import { allActions } from './actions.fixture.ts';
 
 const secret = 'zebra crossing';
@@ -21,6 +22,7 @@ const spoken = 'I use one update that takes the seat only if it is still free, a
 
 const attempt = { id: attemptId!, questionId, reason: 'because' };
 const interview = { id: interviewId!, questionId, text: spoken };
+const caseKey = allCases.find((one) => one.questionId === questionId)?.key;
 const card = { viewerId: owner, guid: 'guid', front: 'Front', back: 'Back', tags: [], lesson: null, changedAt: null };
 const credentials = { email: `${owner}@example.org`, current: password, password: newPassword };
 const form = (fields: Record<string, string>): unknown[] => [null, formOf(fields)];
@@ -49,6 +51,8 @@ const inputs: Readonly<Record<string, readonly unknown[]>> = {
   'outbox ticks': [{ id: attemptId, questionId, ticked: [0] }],
   'practice saveAnswer': [{ ...interview, seconds: 1 }],
   'practice postAnswer': form(interview),
+  'practice askInterviewer': [{ caseKey, inquiry: { text: 'What went wrong?' } }],
+  'practice saveMockDesign': [{ id: interviewId, caseKey, inquiries: [], text: spoken, seconds: 1 }],
   'outbox move': [{ questionId, attemptId: interviewId, id: 'move', version: 0, move: { kind: 'finish' } }],
   'outbox miss': [{ kind: 'point', id: 'conditional-update', of: questionId }],
   'outbox note': [{ about: 'lesson:fencing', text: 'A note', seen: [''] }],

@@ -9,6 +9,7 @@ const root = path.dirname(import.meta.dirname);
 export const isolated = [
   'app/account/actions.test.ts',
   'app/api/health/route.test.ts',
+  'app/practice/mock-actions.test.ts',
   'components/shell/find/load-finder.test.ts',
   'lib/browser/**/*.test.ts',
   'lib/node/server/account/account.test.ts',

@@ -2,10 +2,14 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { PlaceLinks } from '#components/shell/place-links.tsx';
+import { buttonClass } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
+import { defaultDepth } from '#lib/cards/depth.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { type QuestionResult, resultsByQuestion } from '#lib/node/server/practice/attempts.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
+import { findDepth } from '#lib/node/store/plans.ts';
+import { countedPoints } from '#lib/practice/interview/score.ts';
 
 export const metadata: Metadata = {
   title: 'Practice',
@@ -30,6 +34,7 @@ function ResultLine({ result, points }: { result: QuestionResult | undefined; po
 export default async function PracticePage() {
   const who = await viewer();
   const found = who ? await resultsByQuestion(who.id) : {};
+  const level = who ? await findDepth(who.id) : defaultDepth;
   const questions = allQuestions();
   return (
     <article className="page">
@@ -39,6 +44,12 @@ export default async function PracticePage() {
           follow-ups and an attack on your design.
         </p>
       </PageHeader>
+      <p className="mb-8 flex flex-wrap items-center gap-x-4 gap-y-2">
+        <Link href="/practice/mock" prefetch={false} className={buttonClass('quiet')}>
+          Start a mock interview
+        </Link>
+        <span className="text-sm text-muted">15 minutes. You have to ask for the facts.</span>
+      </p>
       <ol>
         {questions.map((question, at) => (
           <li key={question.id} className="border-t border-line first:border-ink">
@@ -53,7 +64,7 @@ export default async function PracticePage() {
                 <span className="mt-0.5 block text-muted">{question.asks}</span>
               </span>
               <span className="text-sm text-muted max-sm:col-start-2 max-sm:mt-1 sm:pt-1 sm:text-right">
-                <ResultLine result={found[question.id]} points={question.points.length} />
+                <ResultLine result={found[question.id]} points={countedPoints(question, level).length} />
               </span>
             </Link>
           </li>

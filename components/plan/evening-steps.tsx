@@ -6,6 +6,7 @@ const posts: Readonly<Record<ShownStep['kind'], string>> = {
   lesson: 'bg-read',
   answer: 'bg-ink',
   level: 'bg-ink',
+  mock: 'bg-ink',
   sheet: 'bg-read',
 };
 

@@ -1,7 +1,7 @@
 // An evening as the home page and the step bar show it. Plain data, so that the browser can keep it while the learner
 // moves between pages.
 export type ShownStep = {
-  readonly kind: 'cards' | 'lesson' | 'answer' | 'level' | 'sheet';
+  readonly kind: 'cards' | 'lesson' | 'answer' | 'level' | 'sheet' | 'mock';
   /** Id of the lesson, question or level; empty for cards. */
   readonly id: string;
   /** `Recall 14 cards`. */
@@ -12,6 +12,7 @@ export type ShownStep = {
   readonly about: string;
   /** Why a question is asked again so soon. */
   readonly why?: string | undefined;
+  readonly isRehearsal?: boolean;
   readonly href: string;
   /** The heading at which to stop; null for the end. */
   readonly until: string | null;

@@ -8,8 +8,10 @@ import { learnerZone } from '#lib/node/server/session/zone.ts';
 import type { Attempt } from '#lib/node/store/attempts.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import { subjectOf } from '#lib/practice/interview/interview.ts';
+import { countedPoints } from '#lib/practice/interview/score.ts';
 
-export const addressOf = ({ questionId, id }: Attempt): string => `/practice/${questionId}/${id}`;
+export const addressOf = ({ questionId, id, interview }: Attempt): string =>
+  `/practice/${interview?.mock ? 'mock' : questionId}/${id}`;
 
 export async function savedInterview(userId: string, attempt: Attempt): Promise<SavedInterview> {
   const { id, questionId } = attempt;
@@ -19,10 +21,14 @@ export async function savedInterview(userId: string, attempt: Attempt): Promise<
 }
 
 /** Without their words, which would give the next answer away. */
-export async function listedAttempts(attempts: readonly Attempt[]): Promise<readonly ListedAttempt[]> {
+export async function listedAttempts(userId: string, attempts: readonly Attempt[]): Promise<readonly ListedAttempt[]> {
   const dates = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeZone: await learnerZone() });
+  const level = await findDepth(userId);
   return attempts.map((attempt) => {
-    const { ticked, mistakes, isSpoken, seconds, at } = attempt;
-    return { href: addressOf(attempt), when: dates.format(at), ticked, mistakes, isSpoken, seconds };
+    const { ticked, mistakes, isSpoken, seconds, at, interview } = attempt;
+    const rubric = rubricOf(attempt.questionId);
+    const counted = countedPoints(rubric, interview?.level ?? level, interview?.untaught);
+    const expected = counted.map((point) => rubric.points.indexOf(point));
+    return { href: addressOf(attempt), when: dates.format(at), ticked, expected, mistakes, isSpoken, seconds };
   });
 }

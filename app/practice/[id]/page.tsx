@@ -42,7 +42,8 @@ export default async function QuestionPage({ params, searchParams }: Props) {
   const { id, asks, prompt, seconds, points } = question;
   const who = await viewer();
   const attempts = who ? await listAttempts(who.id, id) : [];
-  const unfinished = query.again === undefined && attempts.slice(0, 1).find(isUnfinished);
+  const unfinished =
+    query.again === undefined && attempts.slice(0, 1).find((one) => isUnfinished(one) && !one.interview?.mock);
   if (who && unfinished && (await isTonightsStep(who.id, unfinished))) redirect(addressOf(unfinished));
   return (
     <article className="page">
@@ -61,12 +62,12 @@ export default async function QuestionPage({ params, searchParams }: Props) {
           Build an answer with the template
         </Anchor>
       </p>
-      {attempts.length > 0 && (
+      {who && attempts.length > 0 && (
         <section aria-labelledby="attempts" className="mt-8">
           <h2 id="attempts" className="mb-2 text-[0.9375rem] font-[600]">
             Your attempts
           </h2>
-          <AttemptList attempts={await listedAttempts(attempts)} points={points.length} />
+          <AttemptList attempts={await listedAttempts(who.id, attempts)} points={points.length} />
         </section>
       )}
     </article>

@@ -20,6 +20,8 @@ type Props = {
   readonly initial?: string | undefined;
   /** Resolves to null once the text is saved, or else to the reason. */
   readonly onDone: (text: string, seconds: number) => Promise<string | null>;
+  /** Why a text is not worth sending, if it is not an answer. */
+  readonly refuse?: (text: string) => string | null;
   /** For a browser without script: where the form posts, and why the last post was refused. */
   readonly action?: (form: FormData) => void;
   readonly refusal?: string | undefined;
@@ -66,7 +68,8 @@ export function AnswerField(props: Props) {
     pause();
     setMessage(null);
     setSending(true);
-    const refusal = refusalOf(text) ?? (await onDone(text, watch.seconds).catch(() => refusals.offline));
+    const refusal =
+      (props.refuse ?? refusalOf)(text) ?? (await onDone(text, watch.seconds).catch(() => refusals.offline));
     if (refusal === null) return drop();
     setMessage(refusal);
     setSending(false);
@@ -77,7 +80,7 @@ export function AnswerField(props: Props) {
       action={props.action}
       onSubmit={submit}
       onKeyDown={submitByKey}
-      className="mt-6 flex max-w-[46rem] grow flex-col"
+      className="mt-6 flex max-w-[46rem] grow scroll-mb-4 flex-col"
     >
       <div className="mb-2 flex flex-wrap items-baseline gap-x-3 text-[0.9375rem]">
         <label htmlFor={id} className="font-medium">

@@ -29,17 +29,17 @@ type Props = {
   live: LiveInterview;
   /** The button that leaves the attack once nothing breaks. */
   onward: ReactNode;
-  onBroken?: (isBroken: boolean) => void;
+  onResult?: (kind: AttackResult['kind'] | undefined) => void;
 };
 
-export function AttackScreen({ live, onward, onBroken }: Props) {
+export function AttackScreen({ live, onward, onResult }: Props) {
   const { questionId, interview, press } = live;
   const round = interview.rounds.at(-1);
   const { status, result, href, stop, retry } = useAttack(
     questionId,
     round && round.source !== 'unread' ? round.design : null,
   );
-  useEffect(() => onBroken?.(result?.kind === 'broken'), [onBroken, result]);
+  useEffect(() => onResult?.(result?.kind), [onResult, result]);
   if (!round) return null;
   const choose = (design: Design) =>
     press({ kind: 'attack', round: { source: 'chosen', design, text: '', threat: null } });

@@ -6,6 +6,8 @@ import type { Score } from '#lib/practice/interview/score.ts';
 import { describeScore } from '#lib/practice/interview/wording.ts';
 
 export type ListedAttempt = Score & {
+  /** The positions of the points that counted. */
+  readonly expected: readonly number[];
   readonly href: string;
   readonly when: string;
   readonly seconds: number;
@@ -25,11 +27,11 @@ export function AttemptList({ attempts, points }: { attempts: readonly ListedAtt
               {Array.from({ length: points }, (_, at) => (
                 <span
                   key={at}
-                  className={`size-2.5 ${attempt.ticked.includes(at) ? 'bg-held' : 'border border-muted'}`}
+                  className={`size-2.5 ${attempt.ticked.includes(at) ? 'bg-held' : attempt.expected.includes(at) ? 'border border-muted' : 'border border-line'}`}
                 />
               ))}
             </span>
-            <span className="grow group-hover:underline">{describeScore(attempt, points)}</span>{' '}
+            <span className="grow group-hover:underline">{describeScore(attempt, attempt.expected)}</span>{' '}
             <span className="text-muted">
               {attempt.when}
               {attempt.seconds > 0 && ` · took ${clock(attempt.seconds)}`}

@@ -7,10 +7,12 @@ import { buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { compareScores, isScored, scoreOf } from '#lib/practice/interview/score.ts';
+import type { MockSummary } from '#lib/practice/mock/report.ts';
 import { gapById, type Point } from '#lib/practice/rubric.ts';
 import { AttemptList, type ListedAttempt } from './attempt-list.tsx';
 import { Findings, VerdictHeading } from './findings-screen.tsx';
 import { verdictOn } from './follow-up-screens.tsx';
+import { MockReport } from './mock-report.tsx';
 import { Actions, mainButtonClass } from './screen.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
@@ -18,6 +20,7 @@ export type Ending = {
   readonly asks: string;
   readonly strong: readonly string[];
   readonly earlier: readonly ListedAttempt[];
+  readonly lastMock?: MockSummary | undefined;
 };
 
 type Link = { readonly href: string; readonly label: string };
@@ -25,11 +28,16 @@ type Link = { readonly href: string; readonly label: string };
 /** `onward` are the ways on, the main one first. */
 type Props = Ending & { live: LiveInterview; isTonight: boolean; onward: readonly [Link, Link] };
 
-export function EndScreen({ live, asks, strong, earlier, isTonight, onward: [main, other] }: Props) {
+export function EndScreen({ live, asks, strong, earlier, lastMock, isTonight, onward: [main, other] }: Props) {
   const { questionId, rubric, interview } = live;
+  const { mock } = interview;
   return (
     <>
-      <VerdictHeading live={live} asks={asks} isOver />
+      {mock ? (
+        <MockReport live={live} mock={mock} last={lastMock} />
+      ) : (
+        <VerdictHeading live={live} asks={asks} isOver />
+      )}
       <div className="grid grid-cols-1 gap-x-14 gap-y-8 lg:grid-cols-2">
         <Part title="Your answer">
           <Findings live={live} />
@@ -51,7 +59,7 @@ export function EndScreen({ live, asks, strong, earlier, isTonight, onward: [mai
         <Cards points={rubric.points.filter(({ id }) => interview.cards?.includes(id))} />
         <Comparison live={live} earlier={earlier} />
       </div>
-      <StepEnd kind="answer" id={questionId} isMain />
+      {mock ? <StepEnd kind="mock" isMain /> : <StepEnd kind="answer" id={questionId} isMain />}
       {isTonight ? (
         <Anchor href={main.href} className="self-start py-2.5">
           {main.label}

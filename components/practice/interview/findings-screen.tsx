@@ -9,14 +9,21 @@ import { Missing } from './missing.tsx';
 import { Actions, Heading, MainButton } from './screen.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
-export function FindingsScreen({ live, asks }: { live: LiveInterview; asks: string }) {
+/** A rehearsal has no follow-ups and no attack. */
+type Props = { live: LiveInterview; asks: string; isRehearsal: boolean };
+
+export function FindingsScreen({ live, asks, isRehearsal }: Props) {
   const { questionId, press } = live;
   return (
     <>
       <VerdictHeading live={live} asks={asks} isOver={false} />
       <Findings live={live} />
       <Actions>
-        <NextButton live={live} />
+        {isRehearsal ? (
+          <MainButton onClick={() => press({ kind: 'finish' })}>Show the strong answer</MainButton>
+        ) : (
+          <NextButton live={live} />
+        )}
         <Anchor
           href={`/practice/${questionId}?again`}
           className={buttonClass('plain')}
@@ -72,7 +79,7 @@ export function NextButton({ live: { rubric, interview, press } }: { live: LiveI
   const followUp = interview.followUps.length === 0 ? 'First follow-up' : 'Next follow-up';
   return (
     <MainButton onClick={() => press({ kind: 'next' })}>
-      {nextGap(rubric, interview) ? followUp : 'Attack my design'}
+      {nextGap(rubric, interview) ? followUp : interview.mock ? 'Next question' : 'Attack my design'}
     </MainButton>
   );
 }

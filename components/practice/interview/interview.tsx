@@ -6,41 +6,55 @@ import { buttonClass } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { showProgress, showStage, useEvening } from '#lib/browser/evening.ts';
 import { currentStep } from '#lib/plan/shown.ts';
+import type { AttackResult } from '#lib/practice/attack/result.ts';
 import { progressOf, type Stage } from '#lib/practice/interview/interview.ts';
 import { refusals } from '#lib/practice/interview/wording.ts';
 import { gapById } from '#lib/practice/rubric.ts';
+import { ReadAloud } from '../interviewer/read-aloud.tsx';
 import { AttackScreen } from './attack-screen.tsx';
 import { type Ending, EndScreen } from './end-screen.tsx';
 import { FindingsScreen, NextButton } from './findings-screen.tsx';
 import { FollowUpScreen, ReplyScreen } from './follow-up-screens.tsx';
 import { QuestionIdContext } from './gap-card-button.tsx';
+import { ChangeScreen, MockFindingsScreen } from './mock-screens.tsx';
 import { Actions, MainButton, mainButtonClass, Screen } from './screen.tsx';
 import { AttemptIdContext } from './test-question.tsx';
 import { type LiveInterview, type SavedInterview, useInterview } from './use-interview.ts';
 
-const stageNames: Partial<Record<Stage, string>> = { 'follow-up': 'Follow-up', reply: 'Follow-up', attack: 'Attack' };
+const stageNames: Partial<Record<Stage, string>> = {
+  'follow-up': 'Follow-up',
+  reply: 'Follow-up',
+  change: 'Change',
+  attack: 'Attack',
+};
 const quietLink = 'mt-4 inline-block py-3 text-sm text-muted underline underline-offset-4 hover:text-ink';
 
 export function SpokenInterview({ saved, ending }: { saved: SavedInterview; ending: Ending }) {
   const live = useInterview(saved);
-  const { stage, followUps } = live.interview;
-  const isTonight = useTonight(live);
+  const { stage, followUps, mock } = live.interview;
+  const { isTonight, isRehearsal } = useTonight(live);
   const gap = gapById(live.rubric, followUps.at(-1)?.gap ?? '');
-  const [isBroken, setBroken] = useState(false);
-  const finish = () => live.press({ kind: 'finish', isBroken });
+  const [result, setResult] = useState<AttackResult['kind']>();
+  const finish = () => live.press({ kind: 'finish', isBroken: result === 'broken', hasHeld: result === 'holds' });
   const onward = [
-    { href: `/practice/${live.questionId}?again`, label: 'Say it again' },
+    mock
+      ? { href: '/practice/mock', label: 'Start another mock' }
+      : { href: `/practice/${live.questionId}?again`, label: 'Say it again' },
     { href: '/practice', label: 'All questions' },
   ] as const;
 
+  const question = stage === 'change' ? mock?.change.suppose : stage === 'follow-up' ? gap?.ask : null;
+
   function screen(): ReactNode {
-    if (stage === 'findings') return <FindingsScreen live={live} asks={ending.asks} />;
+    if (mock && stage === 'findings') return <MockFindingsScreen live={live} mock={mock} />;
+    if (mock && stage === 'change') return <ChangeScreen live={live} mock={mock} />;
+    if (stage === 'findings') return <FindingsScreen live={live} asks={ending.asks} isRehearsal={isRehearsal} />;
     if (stage === 'end') return <EndScreen live={live} isTonight={isTonight} onward={onward} {...ending} />;
     if (stage === 'attack')
       return (
         <AttackScreen
           live={live}
-          onBroken={setBroken}
+          onResult={setResult}
           onward={<MainButton onClick={finish}>Show my result</MainButton>}
         />
       );
@@ -57,11 +71,16 @@ export function SpokenInterview({ saved, ending }: { saved: SavedInterview; endi
   return (
     <Frame live={live}>
       <Screen key={followUps.length}>{screen()}</Screen>
-      {stage !== 'end' && (
-        <button type="button" onClick={finish} className={`${quietLink} group-has-data-attack-over/interview:hidden`}>
-          Skip to the strong answer
+      {stage !== 'end' && !(isRehearsal && stage === 'findings') && (
+        <button
+          type="button"
+          onClick={finish}
+          className={`${quietLink} mr-6 group-has-data-attack-over/interview:hidden`}
+        >
+          {mock ? 'End the mock now' : 'Skip to the strong answer'}
         </button>
       )}
+      {mock && stage !== 'end' && <ReadAloud text={question ?? null} />}
     </Frame>
   );
 }
@@ -84,7 +103,7 @@ export function TemplateResult({
   return (
     <Frame live={live}>
       <Screen>
-        <EndScreen live={live} isTonight={useTonight(live)} onward={onward} {...ending} />
+        <EndScreen live={live} isTonight={useTonight(live).isTonight} onward={onward} {...ending} />
       </Screen>
     </Frame>
   );
@@ -139,13 +158,14 @@ function Frame({
 /**
  * Whether this question is, or was, the current step of tonight. While it is, the bar shows the interview's progress.
  */
-function useTonight({ questionId, interview }: LiveInterview): boolean {
+function useTonight({ questionId, interview }: LiveInterview): { isTonight: boolean; isRehearsal: boolean } {
   const evening = useEvening();
-  const own = evening?.steps.findLast(({ kind, id }) => kind === 'answer' && id === questionId);
+  const [kind, id] = interview.mock ? (['mock', ''] as const) : (['answer', questionId] as const);
+  const own = evening?.steps.findLast((step) => step.kind === kind && step.id === id);
   const isCurrent = evening !== null && own !== undefined && own === evening.steps[currentStep(evening)];
   const progress = progressOf(interview);
   useEffect(() => {
-    if (isCurrent) showProgress('answer', progress);
-  }, [isCurrent, progress]);
-  return isCurrent || own?.state === 'done';
+    if (isCurrent) showProgress(kind, progress);
+  }, [isCurrent, kind, progress]);
+  return { isTonight: isCurrent || own?.state === 'done', isRehearsal: isCurrent && own.isRehearsal === true };
 }

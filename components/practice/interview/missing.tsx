@@ -1,10 +1,11 @@
-// The points that the first answer lacks: those of the learner's level, those that came later, and the extras.
+// The points that the first answer lacks: those of the learner's level, those that came later, those that were
+// not taught yet, and the extras.
 import type { ReactNode } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { type Interview, saidIn, type Turn } from '#lib/practice/interview/interview.ts';
 import { verdictOf } from '#lib/practice/interview/verdict.ts';
 import { levelNames } from '#lib/practice/interview/wording.ts';
-import type { Point, Rubric } from '#lib/practice/rubric.ts';
+import { isAbove, type Point, type Rubric } from '#lib/practice/rubric.ts';
 import { GapCardButton } from './gap-card-button.tsx';
 import { LessonLink, Met, Objection } from './remark.tsx';
 import type { Pick } from './test-question.tsx';
@@ -30,7 +31,11 @@ export function Missing({
     .filter((point) => !isShown(point) && !later.includes(point))
     .sort((a, b) => b.weight - a.weight);
   const own = listed.filter((point) => expected.includes(point));
-  const row = (point: Point) => <MissingPoint key={point.id} point={point} turn={answer} onPick={onPick} />;
+  // A new point that passes its test stays in its group, so that the test keeps the focus.
+  const isNew = (point: Point) => !expected.includes(point) && !isAbove(point.level, level);
+  const row = (point: Point) => (
+    <MissingPoint key={point.id} point={point} turn={answer} onPick={onPick} isNew={isNew(point)} />
+  );
   const hasAll = own.every((point) => earned.includes(point));
   return (
     <div className="@container border-t border-ink">
@@ -44,7 +49,10 @@ export function Missing({
       <Group title={`${hasAll ? 'Shown' : 'Missing'} for ${levelNames[level].toLowerCase()}`} isOpen>
         {own.map(row)}
       </Group>
-      <Group title="Extras above your level">{listed.filter((point) => !own.includes(point)).map(row)}</Group>
+      <Group title="New to you" isOpen>
+        {listed.filter(isNew).map(row)}
+      </Group>
+      <Group title="Extras above your level">{listed.filter((point) => isAbove(point.level, level)).map(row)}</Group>
     </div>
   );
 }
@@ -71,7 +79,9 @@ function Group({
   );
 }
 
-function MissingPoint({ point, turn, onPick }: { point: Point; turn: Turn; onPick: Pick | undefined }) {
+type PointProps = { point: Point; turn: Turn; onPick: Pick | undefined; isNew: boolean };
+
+function MissingPoint({ point, turn, onPick, isNew }: PointProps) {
   const isEarned = turn.corrections[point.id] === true;
   const isTestedAbove = turn.hearing.points.some(({ id, sure }) => id === point.id && !sure);
   return (
@@ -81,7 +91,7 @@ function MissingPoint({ point, turn, onPick }: { point: Point; turn: Turn; onPic
       </p>
       <Objection gap={point} turn={turn} onPick={isTestedAbove ? undefined : onPick} words="I said this">
         <LessonLink label={point.label} section={point.section} />
-        {!isEarned && <GapCardButton kind="point" gap={point} />}
+        {!isEarned && !isNew && <GapCardButton kind="point" gap={point} />}
       </Objection>
     </li>
   );

@@ -2,15 +2,14 @@
 import { createContext, use, useId } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { Turn } from '#lib/practice/interview/interview.ts';
-import { optionsOf, rightOption } from '#lib/practice/interview/options.ts';
-import type { Gap } from '#lib/practice/rubric.ts';
+import { optionsOf, rightOption, type Tested } from '#lib/practice/interview/options.ts';
 
 export type Pick = (id: string, option: number) => void;
 
 export const AttemptIdContext = createContext('');
 
 /** `lead` replaces the question, where the screen shows that already. */
-type Props = { gap: Gap; turn: Turn; onPick: Pick; lead?: string };
+type Props = { gap: Tested; turn: { readonly picks?: Turn['picks'] }; onPick: Pick; lead?: string };
 
 export function TestQuestion({ gap, turn, onPick, lead = gap.ask }: Props) {
   const id = useId();

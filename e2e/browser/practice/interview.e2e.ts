@@ -96,7 +96,7 @@ async function compareAndRepeat(page: Page, press: Hand): Promise<void> {
   await expect(region(page, 'A strong answer')).toContainText('conditional update');
   await expect(region(page, 'Cards for your next review')).toContainText(card.q);
   await press(page, page.getByRole('link', { name: 'Say it again' }));
-  await expect(region(page, 'Your attempts')).toContainText('1 of 6 points');
+  await expect(region(page, 'Your attempts')).toContainText('1 of 5 points');
   await expect(field(page)).toHaveValue('');
   await say(page, press, mended);
   await press(page, button(page, 'Skip to the strong answer'));

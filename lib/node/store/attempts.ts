@@ -6,7 +6,7 @@ import { parseBlanks } from '#lib/practice/template/blanks-url.ts';
 import type { Blanks } from '#lib/practice/template/template.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
 import type { Attempt as Row } from './generated/client.ts';
-import { storedTime } from './sql.ts';
+import { inMs, storedTime } from './sql.ts';
 
 export type DatedScore = Score & { readonly questionId: string; readonly at: Date };
 
@@ -92,16 +92,52 @@ export async function listAttemptsSince(owner: Owner, since: number): Promise<re
   return (await prisma.attempt.findMany({ where, orderBy: { createdAt: 'asc' } })).map(fromRow);
 }
 
+export type ListedScore = DatedScore & { readonly untaught: readonly string[]; readonly isMock: boolean };
+
+type ScoreRow = [
+  questionId: string,
+  ticked: string,
+  mistakes: number | null,
+  at: number,
+  untaught: string | null,
+  isMock: number,
+];
+
+const isMock = "json_type(interview, '$.mock') IS NOT NULL";
+const selectScores = `SELECT questionId, ticked, mistakes, ${inMs('createdAt')},
+  json_extract(interview, '$.untaught'), ${isMock}
+  FROM Attempt WHERE userId = :userId ORDER BY createdAt, id`;
+
 /** Of all attempts, oldest first. */
-export async function listScores(owner: Owner): Promise<readonly DatedScore[]> {
+export async function listScores(owner: Owner): Promise<readonly ListedScore[]> {
+  const { query, userId } = await connect(owner);
+  return (await query<ScoreRow>(selectScores, { userId })).map(
+    ([questionId, ticked, mistakes, at, untaught, mock]) => ({
+      questionId,
+      at: new Date(at),
+      ticked: JSON.parse(ticked) as number[],
+      mistakes,
+      untaught: JSON.parse(untaught ?? '[]') as string[],
+      isMock: mock === 1,
+    }),
+  );
+}
+
+export async function findMock(owner: Owner, id: string): Promise<Attempt | null> {
   const { prisma, userId } = await connect(owner);
-  const select = { questionId: true, ticked: true, mistakes: true, createdAt: true };
-  const rows = await prisma.attempt.findMany({
-    where: { userId },
-    orderBy: [{ createdAt: 'asc' }, { id: 'asc' }],
-    select,
-  });
-  return rows.map(({ ticked, createdAt: at, ...row }) => ({ ...row, at, ticked: JSON.parse(ticked) as number[] }));
+  const row = await prisma.attempt.findFirst({ where: { id, userId } });
+  const attempt = row && fromRow(row);
+  return attempt?.interview?.mock ? attempt : null;
+}
+
+const selectMockBefore = `SELECT id FROM Attempt WHERE userId = :userId AND createdAt < :before AND ${isMock}
+  AND json_extract(interview, '$.stage') = 'end' ORDER BY createdAt DESC LIMIT 1`;
+
+/** The latest one that was finished. */
+export async function findMockBefore(owner: Owner, before: Date): Promise<Attempt | null> {
+  const { query, userId } = await connect(owner);
+  const [row] = await query<[id: string]>(selectMockBefore, { userId, before: storedTime(before.getTime()) });
+  return row ? findMock(owner, row[0]) : null;
 }
 
 /** `blanks` is null for a spoken answer. */

@@ -55,6 +55,7 @@ export function nextGap(rubric: Rubric, interview: Interview): Gap | undefined {
   // A test has shown its right answer already.
   const tested = interview.answer.picks ?? {};
   return openGaps(rubric, interview).find(
-    (gap) => !(gap.id in tested) && !closersOf(gap).some((id) => asked.includes(id)),
+    (gap) =>
+      !(gap.id in tested) && !interview.untaught?.includes(gap.id) && !closersOf(gap).some((id) => asked.includes(id)),
   );
 }

@@ -4,6 +4,7 @@ import type { Design } from '../attack/design.ts';
 import type { Target } from '../attack/target.ts';
 import type { Evidence } from '../claim.ts';
 import type { Heard, Hearing, Level, Rubric } from '../rubric.ts';
+import type { Mock } from './mock.ts';
 
 /** What a rule finds in the choices of the template. */
 export type Note = {
@@ -42,7 +43,8 @@ export type Round = {
   readonly threat: string | null;
 };
 
-export type Stage = 'findings' | 'follow-up' | 'reply' | 'attack' | 'end';
+/** Only a mock has a `change`. */
+export type Stage = 'findings' | 'follow-up' | 'reply' | 'change' | 'attack' | 'end';
 
 export type Interview = {
   /** The number of moves so far. */
@@ -52,6 +54,8 @@ export type Interview = {
   readonly stage: Stage;
   /** The learner's level when they answered. */
   readonly level: Level;
+  /** The ids of the points that the learner had not been taught then. They do not count. */
+  readonly untaught?: readonly string[];
   readonly answer: Turn;
   readonly followUps: readonly FollowUp[];
   readonly rounds: readonly Round[];
@@ -59,6 +63,7 @@ export type Interview = {
   readonly isBroken?: boolean;
   /** The ids of the points that became cards; null until the cards are made. */
   readonly cards: readonly string[] | null;
+  readonly mock?: Mock;
 };
 
 /** What the interview needs to know about its question. */
@@ -92,6 +97,7 @@ export function repliesOf({ followUps }: Interview): readonly Turn[] {
 /** The finished part, from 0 to 1. */
 export function progressOf({ stage, followUps }: Interview): number {
   if (stage === 'end') return 0.95;
+  if (stage === 'change') return 0.75;
   return stage === 'attack' ? 0.8 : 0.4 + 0.1 * followUps.length;
 }
 

@@ -11,7 +11,7 @@ import { describeScore } from './wording.ts';
 const correct = (id: string, said: boolean): HeardMove => ({ kind: 'correct', id, said });
 const toAttack = (start: Interview) => play(start, ...Array<HeardMove>(7).fill(next));
 const asked = (start: Interview) => toAttack(start).followUps.map(({ gap }) => gap);
-const heading = ({ answer }: Interview) => describeScore(scoreOf(rubric, answer), 6);
+const heading = ({ answer }: Interview) => describeScore(scoreOf(rubric, answer), [...rubric.points.keys()]);
 const points = rubric.points.map(({ id }) => id);
 
 test('a correction that waited in a browser still counts', () => {

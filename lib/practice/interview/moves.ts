@@ -5,6 +5,7 @@ import { type Gap, gapById, type Hearing } from '../rubric.ts';
 import { designOfTurn, designSoFar } from './designs.ts';
 import { isDoubtful, nextGap } from './gaps.ts';
 import type { Interview, Round, Subject, Turn } from './interview.ts';
+import { changeId } from './mock.ts';
 import { withPick } from './options.ts';
 
 export type Press =
@@ -12,7 +13,8 @@ export type Press =
   /** No screen sends this, but it can still wait in a browser. */
   | { readonly kind: 'correct'; readonly id: string; readonly said: boolean }
   | { readonly kind: 'next' }
-  | { readonly kind: 'finish'; readonly isBroken?: boolean | undefined }
+  /** Only the browser runs the attack, so it reports how that ended. */
+  | { readonly kind: 'finish'; readonly isBroken?: boolean | undefined; readonly hasHeld?: boolean | undefined }
   | { readonly kind: 'attack'; readonly round: Round };
 
 /** A reply to a follow-up, or to the attack by `threat`. Only the server can hear it. */
@@ -47,6 +49,7 @@ export function advance(subject: Subject, interview: Interview, move: HeardMove)
 function changeBy(subject: Subject, interview: Interview, move: HeardMove): Change {
   switch (move.kind) {
     case 'pick': {
+      if (interview.stage === 'change') return move.id === changeId ? pickDesign(interview, move.option) : null;
       const gap = gapById(subject.rubric, move.id);
       return gap ? pick(subject, interview, gap, move.option) : null;
     }
@@ -59,8 +62,17 @@ function changeBy(subject: Subject, interview: Interview, move: HeardMove): Chan
     case 'next':
       return next(subject, interview);
     case 'finish':
-      return { stage: 'end', ...(move.isBroken && { isBroken: true }) };
+      return { stage: 'end', ...(move.isBroken && { isBroken: true }), ...(move.hasHeld && held(interview)) };
   }
+}
+
+function held({ stage, mock }: Interview): Change {
+  return mock && stage === 'attack' ? { mock: { ...mock, hasHeld: true } } : null;
+}
+
+function pickDesign({ mock }: Interview, option: number): Change {
+  const isOpen = mock && mock.picked === undefined && option < mock.change.options.length;
+  return isOpen ? { mock: { ...mock, picked: option } } : null;
 }
 
 function pick({ rubric }: Subject, interview: Interview, gap: Gap, option: number): Change {
@@ -102,8 +114,9 @@ function next(subject: Subject, interview: Interview): Change {
   const { stage, followUps } = interview;
   if (stage === 'follow-up') return { stage: 'reply' };
   if (stage === 'attack' || stage === 'end') return null;
-  const gap = nextGap(subject.rubric, interview);
+  const gap = stage !== 'change' && nextGap(subject.rubric, interview);
   if (gap) return { stage: 'follow-up', followUps: [...followUps, { gap: gap.id, reply: null }] };
+  if (interview.mock && stage !== 'change') return { stage: 'change' };
   const design = designSoFar(subject, interview);
   return withRound(interview, {
     source: design ? 'heard' : 'unread',

@@ -4,10 +4,13 @@ import type { Turn } from './interview.ts';
 
 export type Option = { readonly value: number; readonly text: string };
 
+/** What a test needs of a point, a mistake or a mock's change. */
+export type Tested = Pick<Gap, 'id' | 'ask' | 'right' | 'wrong'>;
+
 export const rightOption = 0;
 
 /** In an order that is fixed for one attempt, and tells nothing. */
-export function optionsOf({ id, right, wrong }: Gap, attemptId: string): readonly Option[] {
+export function optionsOf({ id, right, wrong }: Tested, attemptId: string): readonly Option[] {
   const rankOf = ({ value }: Option): number =>
     [...`${value}${id}${attemptId}`].reduce(
       (hash, sign) => Math.imul(hash ^ (hash >>> 13) ^ sign.charCodeAt(0), 0x5bd1e995),

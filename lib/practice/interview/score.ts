@@ -1,5 +1,5 @@
 // The result of a first answer, and how it differs from an earlier one.
-import type { Point, Rubric } from '../rubric.ts';
+import { isAbove, type Level, type Point, type Rubric } from '../rubric.ts';
 import { saidIn, type Turn } from './interview.ts';
 
 /** `ticked` has positions in the rubric. `mistakes` is null for an attempt from before the grader. */
@@ -12,6 +12,11 @@ export function scoreOf(rubric: Rubric, answer: Turn): Score {
     ticked: rubric.points.flatMap(({ id }, at) => (points.includes(id) ? at : [])),
     mistakes: mistakes.length + wrongChoices.length,
   };
+}
+
+/** The points that an answer is expected to make: those up to its level that the learner had been taught. */
+export function countedPoints({ points }: Rubric, level: Level, untaught: readonly string[] = []): readonly Point[] {
+  return points.filter((point) => !isAbove(point.level, level) && !untaught.includes(point.id));
 }
 
 /** An attempt from before the grader has no score until the learner ticks a point. */

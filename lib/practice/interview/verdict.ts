@@ -1,9 +1,10 @@
 // Whether an interview meets the bar of the learner's level: every point up to that level, no mistake that stands, and
-// a design that was not left broken.
+// a design that was not left broken. A point that was not taught yet is not expected, but the bar still needs it.
 import { gapById, isAbove, isMistake, type Level, type Mistake, type Point, type Rubric } from '../rubric.ts';
 import { closes, openGaps } from './gaps.ts';
 import { doubtsIn, type Interview, repliesOf, saidIn } from './interview.ts';
 import { rightOption } from './options.ts';
+import { countedPoints } from './score.ts';
 
 export type Verdict = {
   readonly level: Level;
@@ -11,6 +12,8 @@ export type Verdict = {
   /** How often the interviewer had to ask, for the learner to get this far. */
   readonly prompts: number;
   readonly expected: readonly Point[];
+  /** The points of the level that were neither taught nor earned. */
+  readonly unlearnt: readonly Point[];
   /** In the first answer or since, extras included. */
   readonly earned: readonly Point[];
   readonly mistakes: number;
@@ -45,19 +48,33 @@ function promptsIn(rubric: Rubric, { level, answer, followUps, rounds }: Intervi
   return tests.length + asked.length + threats.size;
 }
 
+/** Without the suspected ones. Those of the first answer come first, gravest first. */
+export function standingMistakes(rubric: Rubric, interview: Interview): readonly Mistake[] {
+  const suspected = doubtsIn(interview.answer).mistakes;
+  const open = openGaps(rubric, interview).filter(isMistake);
+  return [...new Set([...open.filter(({ id }) => !suspected.includes(id)), ...mistakesInReplies(rubric, interview)])];
+}
+
 export function verdictOf(rubric: Rubric, interview: Interview): Verdict {
   const { level, answer, rounds } = interview;
   const open = openGaps(rubric, interview);
   const suspected = doubtsIn(answer).mistakes;
-  const standing = new Set([
-    ...open.filter((gap) => isMistake(gap) && !suspected.includes(gap.id)),
-    ...mistakesInReplies(rubric, interview),
-  ]);
-  const mistakes = standing.size + (answer.notes ?? []).filter(({ severity }) => severity === 'wrong').length;
+  const mistakes =
+    standingMistakes(rubric, interview).length +
+    (answer.notes ?? []).filter(({ severity }) => severity === 'wrong').length;
   const doubts = open.filter(({ id }) => suspected.includes(id)).length;
-  const expected = rubric.points.filter((point) => !isAbove(point.level, level));
+  const expected = countedPoints(rubric, level, interview.untaught);
   const earned = rubric.points.filter((point) => !open.includes(point));
   const isBroken = interview.isBroken === true || rounds.some(({ source }) => source === 'shown');
-  const isMet = mistakes + doubts === 0 && !isBroken && expected.every((point) => earned.includes(point));
-  return { level, isMet, prompts: promptsIn(rubric, interview), expected, earned, mistakes, doubts, isBroken };
+  const missing = countedPoints(rubric, level).filter((point) => !earned.includes(point));
+  const unlearnt = missing.filter((point) => !expected.includes(point));
+  const isMet = mistakes + doubts + missing.length === 0 && !isBroken;
+  const prompts = promptsIn(rubric, interview);
+  return { level, isMet, prompts, expected, unlearnt, earned, mistakes, doubts, isBroken };
+}
+
+/** Whether it is true to tell the learner that they can now answer this question. */
+export function canAnswer(rubric: Rubric, interview: Interview): boolean {
+  const { isMet, prompts } = verdictOf(rubric, interview);
+  return isMet && prompts <= 1;
 }

@@ -22,25 +22,32 @@ export function refusalOf(text: string): string | null {
 
 const numbers = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 const plural = (count: number, noun: string): string => (count === 1 ? noun : `${noun}s`);
-const inWords = (count: number, noun: string): string => `${numbers[count] ?? count} ${plural(count, noun)}`;
+export const inWords = (count: number, noun: string): string => `${numbers[count] ?? count} ${plural(count, noun)}`;
 
 export const levelNames = { mid: 'Mid-level', senior: 'Senior', staff: 'Staff' } as const;
 
 /** "Senior bar met, with one prompt". While the interview goes on, a bar is only not met yet. */
-export function headingOf({ level, isMet, prompts }: Verdict, isOver: boolean): string {
+export function headingOf(verdict: Verdict, isOver: boolean): string {
+  const { level, isMet, prompts, expected, earned, mistakes, doubts, isBroken } = verdict;
   const bar = `${levelNames[level]} bar`;
-  if (!isMet) return `${bar} not met${isOver ? '' : ' yet'}`;
-  if (prompts > 0) return `${bar} met, with ${inWords(prompts, 'prompt')}`;
-  return `${bar} met ${isOver ? 'on your own' : 'so far'}`;
+  const help = prompts > 0 ? `, with ${inWords(prompts, 'prompt')}` : '';
+  if (isMet) return `${bar} met${help || (isOver ? ' on your own' : ' so far')}`;
+  const lacksOnlyNew = mistakes + doubts === 0 && !isBroken && expected.every((point) => earned.includes(point));
+  if (!lacksOnlyNew) return `${bar} not met${isOver ? '' : ' yet'}`;
+  return expected.length === 0 ? 'This question is new to you' : `You made the points taught so far${help}`;
 }
 
+const counted = (count: number, noun: string): string | false => count > 0 && `${count} ${plural(count, noun)}`;
+const share = (own: number, all: number): string =>
+  all === 0 ? 'No point counts yet' : `${own} of ${all} ${plural(all, 'point')}`;
+
 /** "3 of 5 points, 1 extra, 1 mistake". The grader can miss a mistake, so this never says that there is none. */
-export function describeVerdict({ expected, earned, mistakes, doubts, isBroken }: Verdict): string {
+export function describeVerdict({ expected, unlearnt, earned, mistakes, doubts, isBroken }: Verdict): string {
   const own = earned.filter((point) => expected.includes(point)).length;
-  const counted = (count: number, noun: string) => count > 0 && `${count} ${plural(count, noun)}`;
   return [
-    `${own} of ${expected.length} points`,
+    share(own, expected.length),
     counted(earned.length - own, 'extra'),
+    unlearnt.length > 0 && `${unlearnt.length} new to you`,
     counted(mistakes, 'mistake'),
     counted(doubts, 'suspected mistake'),
     isBroken && 'broken by the attack',
@@ -49,9 +56,12 @@ export function describeVerdict({ expected, earned, mistakes, doubts, isBroken }
     .join(', ');
 }
 
-/** "2 of 6 points, 1 mistake". */
-export function describeScore(score: Score, points: number): string {
+/** "2 of 5 points, 1 extra, 1 mistake". `expected` has the positions of the points that count. */
+export function describeScore(score: Score, expected: readonly number[]): string {
   const { ticked, mistakes } = score;
   if (!isScored(score)) return 'not checked yet';
-  return `${ticked.length} of ${points} points${mistakes ? `, ${mistakes} ${plural(mistakes, 'mistake')}` : ''}`;
+  const own = ticked.filter((at) => expected.includes(at)).length;
+  return [share(own, expected.length), counted(ticked.length - own, 'extra'), counted(mistakes ?? 0, 'mistake')]
+    .filter(Boolean)
+    .join(', ');
 }

@@ -1,14 +1,14 @@
 // A saved attempt: an interview at the stage it has reached, or an answer in the template. Other viewers than its owner
 // get “not found”.
 import type { Metadata } from 'next';
-import { notFound } from 'next/navigation';
+import { notFound, redirect } from 'next/navigation';
 import { SpokenInterview, TemplateResult } from '#components/practice/interview/interview.tsx';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { strongAnswer } from '#lib/node/course/practice/strong-answer.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { findAttempt, listAttempts } from '#lib/node/store/attempts.ts';
 import { serialiseBlanks } from '#lib/practice/template/blanks-url.ts';
-import { listedAttempts, savedInterview } from '../interview-props.ts';
+import { addressOf, listedAttempts, savedInterview } from '../interview-props.ts';
 
 type Props = { params: Promise<{ id: string; attempt: string }> };
 
@@ -23,7 +23,9 @@ export default async function AttemptPage({ params }: Props) {
   const who = await viewer();
   const attempt = question && who ? await findAttempt(who.id, question.id, attemptId) : null;
   if (!question || !who || !attempt) notFound();
-  const earlier = await listedAttempts((await listAttempts(who.id, question.id)).filter(({ at }) => at < attempt.at));
+  if (attempt.interview?.mock) redirect(addressOf(attempt));
+  const before = (await listAttempts(who.id, question.id)).filter(({ at }) => at < attempt.at);
+  const earlier = await listedAttempts(who.id, before);
   const ending = { asks: question.asks, strong: strongAnswer(question), earlier };
   const saved = await savedInterview(who.id, attempt);
   if (attempt.isSpoken) return <SpokenInterview saved={saved} ending={ending} />;

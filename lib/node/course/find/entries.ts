@@ -16,6 +16,7 @@ const pages: readonly (readonly [href: string, title: string, text: string])[] =
   ['/wizard', 'Which lock should I use?', 'wizard decision'],
   ['/use-cases', 'Six use cases', 'race weak answer strong answer incident'],
   ['/practice', 'Practise the answer', 'template interview practice speak aloud follow-up attack'],
+  ['/practice/mock', 'Mock interview', 'mock rehearse clarify ask facts level report'],
   ['/review', 'Review', 'recall cards due today'],
   ['/review/deck', 'Your deck', 'all cards list set aside study ahead filter search'],
   ['/review/cards/new', 'New card', 'write add own cloze markdown'],

@@ -1,11 +1,17 @@
 // Saves answers that were built with the template, and sums up a learner's attempts.
 import 'server-only';
+import { targetOf } from '#content/attacks.ts';
 import { judgeTemplate } from '#lib/node/course/practice/judge-template.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { addAttempt, findAttempt, listScores, updateAttempt } from '#lib/node/store/attempts.ts';
 import { transact } from '#lib/node/store/database.ts';
+import { findDepth } from '#lib/node/store/plans.ts';
+import { subjectOf } from '#lib/practice/interview/interview.ts';
 import { scoreOf } from '#lib/practice/interview/score.ts';
+import { isAbove } from '#lib/practice/rubric.ts';
 import type { Blanks } from '#lib/practice/template/template.ts';
+import { untaughtPoints } from '../plan/taught.ts';
+import { interviewOf } from './open-attempt.ts';
 import { bringPointCards } from './point-cards.ts';
 
 type SaveResult =
@@ -16,7 +22,7 @@ type SaveResult =
 
 type TickResult = { readonly kind: 'saved' } | { readonly kind: 'no-such-attempt' };
 
-/** A learner's results at one question. `best` is null until a point was ticked in some attempt. */
+/** A learner's results at one question. `best` counts the points of their level; null until there is one. */
 export type QuestionResult = { readonly attempts: number; readonly best: number | null; readonly last: Date };
 
 /** Saves a filled template, and makes cards of its missed points. The client makes the `id`, so a repeat is safe. */
@@ -36,18 +42,29 @@ export async function storeAttempt(
     ...score,
   };
   const missed = question.points.filter((_, at) => !score.ticked.includes(at)).map(({ id }) => id);
+  const untaught = (await untaughtPoints(userId)).get(question.id) ?? [];
+  const subject = subjectOf(question, targetOf(question.id));
+  // Only an interview has a place for the untaught points.
+  const interview =
+    untaught.length > 0
+      ? { ...interviewOf(subject, { ...attempt, isSpoken: false }, await findDepth(userId)), untaught }
+      : null;
+  const forgotten = missed.filter((point) => !untaught.includes(point));
   return transact(userId, async (tx) => {
-    if (!(await addAttempt(tx, attempt))) return { kind: 'id-taken' };
-    await bringPointCards(tx, question.id, missed, id, now);
+    if (!(await addAttempt(tx, { ...attempt, interview }))) return { kind: 'id-taken' };
+    await bringPointCards(tx, question.id, forgotten, id, now);
     return { kind: 'saved', id, questionId: question.id };
   });
 }
 
 export async function resultsByQuestion(userId: string): Promise<Readonly<Record<string, QuestionResult>>> {
   const found: Record<string, QuestionResult> = {};
+  const level = await findDepth(userId);
   for (const { questionId, ticked, at } of await listScores(userId)) {
+    const points = questionById(questionId)?.points ?? [];
+    const own = points.filter((point, place) => ticked.includes(place) && !isAbove(point.level, level));
     const before = found[questionId];
-    const best = Math.max(before?.best ?? 0, ticked.length);
+    const best = Math.max(before?.best ?? 0, own.length);
     found[questionId] = { attempts: (before?.attempts ?? 0) + 1, best: best === 0 ? null : best, last: at };
   }
   return found;

@@ -31,7 +31,7 @@ const move = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('correct'), id: name, said: z.boolean() }),
   z.strictObject({ kind: z.literal('pick'), id: name, option: z.int().min(0) }),
   z.strictObject({ kind: z.literal('next') }),
-  z.strictObject({ kind: z.literal('finish'), isBroken: z.boolean().optional() }),
+  z.strictObject({ kind: z.literal('finish'), isBroken: z.boolean().optional(), hasHeld: z.boolean().optional() }),
   z.strictObject({ kind: z.literal('attack'), round }),
   z.strictObject({ kind: z.literal('say'), text: textSchema, threat }),
 ]);

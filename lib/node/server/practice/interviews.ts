@@ -11,11 +11,13 @@ import type { Transaction } from '#lib/node/store/database.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import { beginInterview, type Interview, type Subject } from '#lib/practice/interview/interview.ts';
+import type { Mock } from '#lib/practice/interview/mock.ts';
 import type { AddressedMove } from '#lib/practice/interview/moves.ts';
 import { advance, type HeardMove, type Move, type MoveResult } from '#lib/practice/interview/moves.ts';
 import { scoreOf } from '#lib/practice/interview/score.ts';
 import type { Hearing } from '#lib/practice/rubric.ts';
 import { maxBatch } from '#lib/sync/operation.ts';
+import { untaughtPoints } from '../plan/taught.ts';
 import { interviewOf } from './open-attempt.ts';
 import { bringPointCards } from './point-cards.ts';
 
@@ -25,12 +27,18 @@ type SpokenAnswer = {
   readonly text: string;
   readonly seconds: number;
   readonly hearing: Hearing;
+  readonly mock?: Mock;
 };
 
 /** Returns the attempt's id. A repeat changes nothing. Another answer under a taken id (after Back) gets a new one. */
 export async function startInterview(userId: string, answer: SpokenAnswer, now: number): Promise<string> {
-  const { questionId, text, seconds, hearing } = answer;
-  const interview = beginInterview(text, hearing, await findDepth(userId));
+  const { questionId, text, seconds, hearing, mock } = answer;
+  const untaught = (await untaughtPoints(userId)).get(questionId) ?? [];
+  const interview: Interview = {
+    ...beginInterview(text, hearing, await findDepth(userId)),
+    untaught,
+    ...(mock && { mock }),
+  };
   const score = scoreOf(rubricOf(questionId), interview.answer);
   const attempt = { questionId, seconds, blanks: null, paragraph: text, interview, ...score, at: new Date(now) };
   return transact(userId, async (tx) => {
@@ -75,8 +83,11 @@ function withHearing(questionId: string, { stage, followUps }: Interview, move: 
 }
 
 /** Returns the ids of the missed points that became cards. */
-async function bringMissed(tx: Transaction, { id, questionId, ticked }: Attempt, now: number): Promise<string[]> {
-  const missed = (questionById(questionId)?.points ?? []).filter((_, at) => !ticked.includes(at));
+async function bringMissed(tx: Transaction, attempt: Attempt, now: number): Promise<string[]> {
+  const { id, questionId, ticked, interview } = attempt;
+  const missed = (questionById(questionId)?.points ?? []).filter(
+    (point, at) => !ticked.includes(at) && !interview?.untaught?.includes(point.id),
+  );
   const missedIds = missed.map((point) => point.id);
   const cardIds = (await bringPointCards(tx, questionId, missedIds, id, now)).map((card) => card.id);
   return missed.filter((point) => cardIds.includes(pointCard(questionId, point).id)).map((point) => point.id);

@@ -1,0 +1,95 @@
+// A mock and the untaught points, with the real grader and a real database.
+import { randomUUID } from 'node:crypto';
+import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { cases } from '#content/mock-cases.ts';
+import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
+import { storeAttempt } from '#lib/node/server/practice/attempts.ts';
+import { allCases, caseByKey, nextMock } from '#lib/node/server/practice/mocks.ts';
+import { viewerOrGuest } from '#lib/node/server/session/viewer.ts';
+import { saversFor } from '#lib/node/server/sync/work.ts';
+import { findMock, findMockBefore, listScores } from '#lib/node/store/attempts.ts';
+import { emptyBlanks } from '#lib/practice/template/template.ts';
+import { saveAnswer } from './interview-actions.ts';
+import { askInterviewer, saveMockDesign } from './mock-actions.ts';
+
+vi.mock('next/headers', () => import('#lib/node/server/request/next-headers.fixture.ts'));
+const untaught = vi.hoisted(() => new Map<string, readonly string[]>());
+vi.mock('#lib/node/server/plan/taught.ts', () => ({ untaughtPoints: async () => untaught }));
+
+let site: Site;
+beforeAll(async () => {
+  site = await openSite();
+});
+afterAll(() => site.close());
+beforeEach(() => {
+  site.cookies.clear();
+  untaught.clear();
+});
+
+const questionId = 'booking';
+const caseKey = allCases.find((one) => one.questionId === questionId)!.key;
+const text = 'I use one update that takes the seat only if it is still free, and check how many rows changed.';
+const finish = (attemptId: string) =>
+  saversFor(randomUUID(), Date.now(), false).move({
+    questionId,
+    attemptId,
+    id: 'move',
+    version: 0,
+    move: { kind: 'finish' },
+  });
+const cardsOf = async (userId: string) =>
+  (await site.db.cardState.findMany({ where: { userId } })).map(({ cardId }) => cardId).join();
+
+test('the interviewer gives only the fact that was asked for, and makes no guest', async () => {
+  expect(await askInterviewer({ caseKey, inquiry: { text: 'How long does it take?' } })).toEqual({
+    kind: 'replied',
+    facts: [{ topic: 'duration', text: cases.booking.facts.duration }],
+  });
+  expect(await askInterviewer({ caseKey: questionId, inquiry: { hint: 'what' } })).toEqual({ kind: 'bad-input' });
+  expect(site.cookies.size).toBe(0);
+});
+
+test('a design for no case is refused', async () => {
+  const result = await saveMockDesign({ id: randomUUID(), caseKey: 'gone', inquiries: [], text, seconds: 1 });
+  expect(result.kind).toBe('bad-input');
+});
+
+test('a mock is an attempt that remembers the questions, and the next one has another case', async () => {
+  const id = randomUUID();
+  const inquiries = [{ text: 'What went wrong?' }, { hint: 'store' }] as const;
+  expect(await saveMockDesign({ id, caseKey, inquiries, text, seconds: 1 })).toEqual({
+    kind: 'saved',
+    href: `/practice/mock/${id}`,
+  });
+  const user = (await viewerOrGuest()).id;
+  const facts = (await findMock(user, id))?.interview?.mock?.facts.filter(({ isDeciding }) => isDeciding);
+  expect(facts?.map(({ found }) => found)).toEqual(['asked', 'no', 'hinted']);
+  expect(await findMock(randomUUID(), id)).toBeNull();
+  expect(await listScores(user)).toMatchObject([{ questionId, isMock: true, untaught: [] }]);
+  const later = new Date(Date.now() + 1000);
+  expect(await findMockBefore(user, later)).toBeNull();
+  await finish(id);
+  expect((await findMockBefore(user, later))?.id).toBe(id);
+  const following = await nextMock(user);
+  expect(await nextMock(user)).toEqual(following);
+  expect(following.number).toBe(2);
+  expect(caseByKey(following.key)?.questionId).not.toBe(questionId);
+});
+
+test('a mock takes the case that has been taught', async () => {
+  for (const id of Object.keys(cases)) if (id !== 'cron') untaught.set(id, [rubricOf(id).points[0].id]);
+  expect(caseByKey((await nextMock((await viewerOrGuest()).id)).key)?.questionId).toBe('cron');
+});
+
+test.each(['aloud', 'in the template'])('an untaught point makes no card, %s', async (how) => {
+  untaught.set(questionId, ['expiring-hold']);
+  const [id, user] = [randomUUID(), (await viewerOrGuest()).id];
+  if (how === 'aloud') {
+    await saveAnswer({ id, questionId, text, seconds: 1 });
+    await finish(id);
+  } else await storeAttempt(user, { id, questionId, blanks: { ...emptyBlanks, reason: text }, seconds: 1 }, Date.now());
+  expect(await listScores(user)).toMatchObject([{ isMock: false, untaught: ['expiring-hold'] }]);
+  expect(await cardsOf(user)).toContain('unique-constraint');
+  expect(await cardsOf(user)).not.toContain('expiring-hold');
+});

@@ -1,0 +1,51 @@
+'use server';
+// The interviewer's replies at the start of a mock, and the design that turns it into an attempt.
+import { z } from 'zod';
+import { hearAnswer } from '#lib/node/course/practice/grader.ts';
+import { textSchema } from '#lib/node/server/practice/inputs.ts';
+import { startInterview } from '#lib/node/server/practice/interviews.ts';
+import { caseByKey, mockOf } from '#lib/node/server/practice/mocks.ts';
+import { action } from '#lib/node/server/session/action.ts';
+import { topics } from '#lib/practice/interview/mock.ts';
+import { maxInquiries, replyTo } from '#lib/practice/mock/facts.ts';
+import { maxQuestion } from '#lib/practice/mock/hear-question.ts';
+
+const caseKey = z.string().refine((key) => caseByKey(key) !== undefined);
+const inquiry = z.union([
+  z.strictObject({ text: z.string().max(maxQuestion) }),
+  z.strictObject({ hint: z.enum(topics) }),
+]);
+const question = z.strictObject({ caseKey, inquiry });
+
+/** Stores nothing, so a visitor does not become a guest. */
+export async function askInterviewer(input: z.input<typeof question>) {
+  const { data } = question.safeParse(input);
+  if (!data) return { kind: 'bad-input' } as const;
+  return { kind: 'replied', facts: replyTo(caseByKey(data.caseKey)!, data.inquiry) } as const;
+}
+
+const design = z
+  .strictObject({
+    id: z.uuid(),
+    caseKey,
+    inquiries: z.array(inquiry).max(maxInquiries).readonly(),
+    text: textSchema,
+    seconds: z.int().min(0).max(86_400).catch(0),
+  })
+  .transform((given) => {
+    const hidden = caseByKey(given.caseKey)!;
+    return { ...given, hidden, questionId: hidden.questionId, hearing: hearAnswer(hidden.questionId, given.text) };
+  });
+
+const runDesign = action(
+  design,
+  async (viewer, { hidden, inquiries, ...answer }) => {
+    const id = await startInterview(viewer.id, { ...answer, mock: mockOf(hidden, inquiries, answer.id) }, Date.now());
+    return { kind: 'saved', href: `/practice/mock/${id}` } as const;
+  },
+  ({ hearing }) => (hearing.tooLittle ? ({ kind: 'too-little' } as const) : null),
+);
+
+export async function saveMockDesign(input: z.input<typeof design>) {
+  return runDesign(input);
+}

@@ -1,0 +1,36 @@
+// The start of a mock interview. The page's data has the prompt, but neither the facts nor the question behind it.
+import { randomUUID } from 'node:crypto';
+import type { Metadata } from 'next';
+import { redirect } from 'next/navigation';
+import { MockStart } from '#components/practice/mock/mock-start.tsx';
+import { nextMock } from '#lib/node/server/practice/mocks.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
+import { learnerDay } from '#lib/node/server/session/zone.ts';
+import { isUnfinished, listAttemptsSince } from '#lib/node/store/attempts.ts';
+import { addressOf } from '../[id]/interview-props.ts';
+import { askInterviewer, saveMockDesign } from '../mock-actions.ts';
+
+export const metadata: Metadata = {
+  title: 'Mock interview',
+  description: 'A mock interview about distributed locks: ask for the facts, give your design, and defend it.',
+};
+
+export default async function MockPage() {
+  const who = await viewer();
+  const today = who ? await listAttemptsSince(who.id, (await learnerDay(Date.now())).start) : [];
+  const last = today.findLast(({ interview }) => interview?.mock);
+  if (last && isUnfinished(last)) redirect(addressOf(last));
+  const { key, prompt, number } = await nextMock(who?.id ?? null);
+  const name = `mock.${number}.${key}`;
+  return (
+    <MockStart
+      key={name}
+      id={randomUUID()}
+      caseKey={key}
+      draftName={name}
+      prompt={prompt}
+      ask={askInterviewer}
+      save={saveMockDesign}
+    />
+  );
+}

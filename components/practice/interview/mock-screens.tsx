@@ -1,0 +1,85 @@
+// The two screens that only a mock has: the facts that the learner did not ask for, and the changed constraint.
+import { Button } from '#components/ui/button.tsx';
+import { InlineCode } from '#components/ui/inline-code.tsx';
+import { changeId, type Mock } from '#lib/practice/interview/mock.ts';
+import { rightOption } from '#lib/practice/interview/options.ts';
+import { decidingFacts } from '#lib/practice/mock/facts.ts';
+import { gapById } from '#lib/practice/rubric.ts';
+import { FactList } from '../interviewer/fact-list.tsx';
+import { NextButton } from './findings-screen.tsx';
+import { Actions, Heading, MainButton, Quote } from './screen.tsx';
+import { TestQuestion } from './test-question.tsx';
+import type { LiveInterview } from './use-interview.ts';
+
+type Props = { live: LiveInterview; mock: Mock };
+
+/** Like a real interviewer, it does not say what the design lacks. */
+export function MockFindingsScreen({ live, mock }: Props) {
+  const { rubric, interview, press } = live;
+  const { answer } = interview;
+  const unasked = decidingFacts(mock.facts, 'no');
+  const doubts = [...answer.hearing.mistakes, ...answer.hearing.points].filter(({ sure }) => !sure);
+  return (
+    <>
+      <Heading>{unasked.length > 0 ? 'What you did not ask' : 'You had the facts that matter'}</Heading>
+      <p className="mt-2 mb-6 text-lg text-muted">
+        {unasked.length > 0 ? 'The design depends on these facts.' : 'Your result comes at the end.'}
+      </p>
+      {unasked.length > 0 && <FactList facts={unasked} />}
+      {doubts.map(({ id, evidence }) => {
+        const gap = gapById(rubric, id);
+        return (
+          gap && (
+            <div key={id} className="max-w-[46rem] border-t border-line py-3">
+              <Quote text={evidence[0]?.text} />
+              <TestQuestion gap={gap} turn={answer} onPick={(_, option) => press({ kind: 'pick', id, option })} />
+            </div>
+          )
+        );
+      })}
+      <Actions>
+        <NextButton live={live} />
+      </Actions>
+    </>
+  );
+}
+
+export function ChangeScreen({ live: { press }, mock: { change, picked } }: Props) {
+  const [right = '', ...wrong] = change.options.map(({ title }) => title);
+  const next = () => press({ kind: 'next' });
+  const explained = picked === undefined ? [] : [...new Set([picked, rightOption])];
+  return (
+    <>
+      <Heading isLong>{change.suppose}</Heading>
+      <div className="mt-5">
+        <TestQuestion
+          gap={{ id: changeId, ask: 'Which design fits now?', right, wrong }}
+          turn={{ picks: picked === undefined ? {} : { [changeId]: picked } }}
+          onPick={(id, option) => press({ kind: 'pick', id, option })}
+        />
+      </div>
+      <div aria-live="polite" className="max-w-[46rem]">
+        {explained.map((option) => (
+          <p key={option} className="mt-3 font-serif text-[1.0625rem]">
+            <b className="font-sans text-[0.9375rem] font-medium">
+              {option === rightOption ? 'Why the right one fits.' : 'Why yours fails.'}
+            </b>{' '}
+            <InlineCode text={change.options[option]!.why} />
+          </p>
+        ))}
+      </div>
+      <Actions>
+        {picked === undefined ? (
+          <Button variant="plain" onClick={next}>
+            Skip
+          </Button>
+        ) : (
+          <>
+            <p className="mb-2 w-full text-sm text-muted">The attack goes back to the first facts.</p>
+            <MainButton onClick={next}>Attack my design</MainButton>
+          </>
+        )}
+      </Actions>
+    </>
+  );
+}

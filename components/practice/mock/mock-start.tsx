@@ -1,0 +1,110 @@
+'use client';
+// The start of a mock: the learner asks for the facts, then gives a design. The saved attempt takes over from there.
+import { useRouter } from 'next/navigation';
+import { useEffect, useState } from 'react';
+import { Button } from '#components/ui/button.tsx';
+import { showProgress } from '#lib/browser/evening.ts';
+import { refreshMe } from '#lib/browser/me.ts';
+import { emptyMockDraft, type MockDraft, readMockDraft, writeMockDraft } from '#lib/browser/mock-draft.ts';
+import { dropDraft } from '#lib/browser/storage/draft.ts';
+import { type Fact, topics } from '#lib/practice/interview/mock.ts';
+import { refusals } from '#lib/practice/interview/wording.ts';
+import { type Inquiry, maxInquiries } from '#lib/practice/mock/facts.ts';
+import { AnswerField } from '../interview/answer-field.tsx';
+import { Heading, Screen } from '../interview/screen.tsx';
+import { FactList } from '../interviewer/fact-list.tsx';
+import { ReadAloud } from '../interviewer/read-aloud.tsx';
+import { Questions, replyOf } from './questions.tsx';
+
+const secondsToDesign = 180;
+
+type Design = { id: string; caseKey: string; inquiries: readonly Inquiry[]; text: string; seconds: number };
+
+type Props = {
+  readonly id: string;
+  readonly caseKey: string;
+  readonly draftName: string;
+  readonly prompt: string;
+  readonly ask: (question: {
+    caseKey: string;
+    inquiry: Inquiry;
+  }) => Promise<{ kind: 'replied'; facts: readonly Fact[] } | { kind: 'bad-input' }>;
+  readonly save: (design: Design) => Promise<{ kind: 'saved'; href: string } | { kind: keyof typeof refusals }>;
+};
+
+export function MockStart({ id, caseKey, draftName, prompt, ask, save }: Props) {
+  const router = useRouter();
+  const [{ exchanges, isDesigning }, setDraft] = useState(emptyMockDraft);
+  useEffect(() => setDraft(readMockDraft(draftName)), [draftName]);
+  const heard = exchanges.flatMap(({ facts }) => facts);
+  const known = topics.flatMap((topic) => heard.find((fact) => fact.topic === topic) ?? []);
+  const progress = isDesigning ? 0.25 : 0.03 * known.length;
+  useEffect(() => showProgress('mock', progress), [progress]);
+
+  /** Starts from the stored draft, which is newer than this render if a reply came meanwhile. */
+  function change(changeOf: (before: MockDraft) => Partial<MockDraft>): void {
+    const before = readMockDraft(draftName);
+    const after = { ...before, ...changeOf(before) };
+    writeMockDraft(draftName, after);
+    setDraft(after);
+  }
+
+  async function inquire(inquiry: Inquiry): Promise<string | null> {
+    if (exchanges.length >= maxInquiries) return 'That is enough questions. Give your design.';
+    const result = await ask({ caseKey, inquiry });
+    if (result.kind !== 'replied') return refusals[result.kind];
+    change((before) => ({ exchanges: [...before.exchanges, { inquiry, facts: result.facts }] }));
+    return null;
+  }
+
+  async function send(text: string, seconds: number): Promise<string | null> {
+    const inquiries = exchanges.slice(0, maxInquiries).map(({ inquiry }) => inquiry);
+    const result = await save({ id, caseKey, inquiries, text, seconds });
+    if (result.kind !== 'saved') return refusals[result.kind];
+    dropDraft(draftName);
+    refreshMe();
+    router.replace(result.href);
+    return null;
+  }
+
+  const last = exchanges.at(-1);
+  return (
+    <article className="page">
+      <Screen key={String(isDesigning)}>
+        <p className="mb-2 text-sm text-muted">Mock interview</p>
+        <Heading isLong>{prompt}</Heading>
+        {isDesigning ? (
+          <>
+            <div className="mt-4">
+              {known.length > 0 ? <FactList facts={known} /> : <p className="text-muted">You have no facts yet.</p>}
+            </div>
+            <AnswerField
+              draftName={`${draftName}.design`}
+              seconds={secondsToDesign}
+              rows={7}
+              label="Your design"
+              onDone={send}
+            >
+              <Button variant="plain" onClick={() => change(() => ({ isDesigning: false }))}>
+                Ask more
+              </Button>
+            </AnswerField>
+          </>
+        ) : (
+          <Questions
+            draftName={draftName}
+            exchanges={exchanges}
+            onAsk={inquire}
+            onDesign={() => change(() => ({ isDesigning: true }))}
+          />
+        )}
+      </Screen>
+      <ReadAloud text={isDesigning ? null : last ? replyOf(last) : prompt} />
+      <noscript>
+        <p className="mt-4">
+          The mock interview needs JavaScript. <a href="/practice">Answer a practice question</a>
+        </p>
+      </noscript>
+    </article>
+  );
+}

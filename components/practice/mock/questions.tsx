@@ -1,0 +1,107 @@
+// The learner's questions with the interviewer's replies, and the field for the next question.
+import { useEffect, useRef, useState } from 'react';
+import { Button } from '#components/ui/button.tsx';
+import type { Exchange } from '#lib/browser/mock-draft.ts';
+import { type Topic, topics } from '#lib/practice/interview/mock.ts';
+import type { Inquiry } from '#lib/practice/mock/facts.ts';
+import { maxQuestion } from '#lib/practice/mock/hear-question.ts';
+import { topicWords } from '#lib/practice/mock/wording.ts';
+import { AnswerField } from '../interview/answer-field.tsx';
+
+const noReply = 'The server did not answer. Check your connection and ask again.';
+
+export const replyOf = ({ facts }: Exchange): string =>
+  facts.map(({ text }) => text).join(' ') || 'I can’t tell what you are asking. Try other words.';
+
+function refusalOfQuestion(text: string): string | null {
+  if (text.trim() === '') return 'Ask a question, or give your design.';
+  return text.length > maxQuestion ? 'That is too long. Ask one or two things at a time.' : null;
+}
+
+type Props = {
+  readonly draftName: string;
+  readonly exchanges: readonly Exchange[];
+  /** Resolves to null once there is a reply, or else to the reason. */
+  readonly onAsk: (inquiry: Inquiry) => Promise<string | null>;
+  readonly onDesign: () => void;
+};
+
+export function Questions({ draftName, exchanges, onAsk, onDesign }: Props) {
+  const log = useRef<HTMLOListElement>(null);
+  const count = exchanges.length;
+  const ask = (inquiry: Inquiry) => onAsk(inquiry).catch(() => noReply);
+  const unknown = topics.filter((topic) => !exchanges.some(({ facts }) => facts.some((fact) => fact.topic === topic)));
+
+  // Each question gets a new field. A phone's keyboard stays closed, so that the reply can be read.
+  useEffect(() => {
+    const reply = log.current?.lastElementChild;
+    if (count === 0 || !(reply instanceof HTMLElement)) return;
+    const field = matchMedia('(pointer: fine)').matches ? document.querySelector<HTMLElement>('main textarea') : null;
+    (field ?? reply).focus({ preventScroll: true });
+    document.querySelector('main form')?.scrollIntoView({ block: 'nearest' });
+    reply.scrollIntoView({ block: 'nearest' });
+  }, [count]);
+
+  return (
+    <>
+      {count === 0 && <p className="mt-3 text-muted">Ask what you need to know. You only get the facts you ask for.</p>}
+      <ol ref={log} aria-label="Your questions" aria-live="polite" className="mt-4 max-w-[46rem] empty:mt-0">
+        {exchanges.map((exchange, at) => (
+          <li key={at} tabIndex={-1} className="scroll-mt-20 border-t border-line py-2.5 outline-none">
+            <p className="text-sm text-muted wrap-anywhere">
+              {'hint' in exchange.inquiry
+                ? `Hint: ${topicWords[exchange.inquiry.hint].question}`
+                : exchange.inquiry.text}
+            </p>
+            <p className="font-serif text-[1.0625rem] sm:text-[1.1875rem]">{replyOf(exchange)}</p>
+          </li>
+        ))}
+      </ol>
+      {exchanges.at(-1)?.facts.length === 0 && <Hints key={`hints ${count}`} unknown={unknown} onAsk={ask} />}
+      <AnswerField
+        key={count}
+        draftName={`${draftName}.question.${count}`}
+        seconds={null}
+        rows={2}
+        label="Your question"
+        button="Ask"
+        refuse={refusalOfQuestion}
+        onDone={(text) => ask({ text })}
+      >
+        <Button className="min-h-13" onClick={onDesign}>
+          Give my design
+        </Button>
+      </AnswerField>
+    </>
+  );
+}
+
+/** It shows only the names of the topics, so the learner still has to choose what matters. */
+function Hints({ unknown, onAsk }: { unknown: readonly Topic[]; onAsk: Props['onAsk'] }) {
+  const [message, setMessage] = useState<string | null>(null);
+  const isAsking = useRef(false);
+  async function take(hint: Topic): Promise<void> {
+    if (isAsking.current) return;
+    isAsking.current = true;
+    setMessage(await onAsk({ hint }));
+    isAsking.current = false;
+  }
+  if (unknown.length === 0) return null;
+  return (
+    <fieldset>
+      <legend className="mb-2 text-sm text-muted">Or pick a topic. That counts as a hint.</legend>
+      <div className="flex flex-wrap gap-2">
+        {unknown.map((topic) => (
+          <Button key={topic} size="small" onClick={() => take(topic)}>
+            {topicWords[topic].label}
+          </Button>
+        ))}
+      </div>
+      {message && (
+        <p role="alert" className="mt-3 border-l-2 border-ink pl-3">
+          {message}
+        </p>
+      )}
+    </fieldset>
+  );
+}

@@ -1,0 +1,62 @@
+// A mock interview from the vague prompt to its report.
+import { expect, type Page } from '@playwright/test';
+import { cases } from '#content/mock-cases.ts';
+import { questionById } from '#lib/node/course/practice/questions.ts';
+import { strongAnswer } from '#lib/node/course/practice/strong-answer.ts';
+import { objectionsInBothThemes } from '../../support/axe.ts';
+import { collectErrors, hydrated } from '../../support/scripts.ts';
+import { test } from '../../support/test.ts';
+
+const heading = (page: Page) => page.getByRole('heading', { level: 1 });
+const button = (page: Page, name: RegExp | string) => page.getByRole('button', { name }).first();
+const replies = (page: Page) => page.getByRole('list', { name: 'Your questions' }).getByRole('listitem');
+
+async function ask(page: Page, text: string): Promise<void> {
+  const before = await replies(page).count();
+  await page.getByRole('textbox', { name: 'Your question' }).fill(text);
+  await button(page, /^Ask/).click();
+  await expect(replies(page)).toHaveCount(before + 1);
+}
+
+async function expectScreen(page: Page, title: RegExp | string): Promise<void> {
+  await expect(heading(page)).toContainText(title);
+  expect(await objectionsInBothThemes(page, { within: 'main', targets: true })).toEqual([]);
+}
+
+test('a mock reveals only what is asked, and a strong design without the facts is no more than mid-level', async ({
+  page,
+}) => {
+  const errors = collectErrors(page);
+  await page.setViewportSize({ width: 390, height: 844 });
+  const html = await (await page.goto('/practice/mock'))?.text();
+  for (const { facts } of Object.values(cases)) expect(html).not.toContain(facts.what);
+  await hydrated(heading(page));
+  await ask(page, 'What exactly goes wrong?');
+  const reply = await replies(page).innerText();
+  const [id] = Object.entries(cases).find(([, { facts }]) => reply.includes(facts.what))!;
+  await ask(page, 'Nice weather today.');
+  await page.reload();
+  await expect(replies(page).last()).toContainText('I can’t tell what you are asking');
+  await expectScreen(page, '?');
+  await button(page, 'Regions').click();
+  await expect(replies(page)).toHaveCount(3);
+
+  await button(page, 'Give my design').click();
+  await page.getByRole('textbox', { name: 'Your design' }).fill(strongAnswer(questionById(id)!).join('\n'));
+  await page.keyboard.press('Control+Enter');
+  await expectScreen(page, 'What you did not ask');
+  const address = page.url();
+  await page.goto('/practice/mock');
+  await expect(page).toHaveURL(address);
+  await hydrated(heading(page));
+
+  await button(page, /^Next question/).click();
+  await expectScreen(page, 'Now suppose');
+  await page.getByRole('group', { name: 'Which design fits now?' }).getByRole('button').first().click();
+  await expect(page.getByText('Why the right one fits.')).toBeVisible();
+  await button(page, /^Attack my design/).click();
+  await button(page, /^Show my result/).click();
+  await expectScreen(page, 'Level reached: mid-level');
+  await expect(page.getByRole('region', { name: 'Fix first' })).toContainText('Ask before you design');
+  expect(errors).toEqual([]);
+});

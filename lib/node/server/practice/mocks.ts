@@ -1,0 +1,71 @@
+// Chooses a learner's next mock, and builds what its attempt stores. Until the design is given, the browser knows the
+// case only by a key that tells nothing.
+import 'server-only';
+import { createHash } from 'node:crypto';
+import { settings } from '#content/mock.ts';
+import { cases } from '#content/mock-cases.ts';
+import { wizard } from '#content/wizard.ts';
+import { defaultDepth } from '#lib/cards/depth.ts';
+import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { type ListedScore, listScores } from '#lib/node/store/attempts.ts';
+import { findDepth } from '#lib/node/store/plans.ts';
+import type { Mock } from '#lib/practice/interview/mock.ts';
+import { countedPoints } from '#lib/practice/interview/score.ts';
+import type { MockCase } from '#lib/practice/mock/case.ts';
+import { chooseCase, hashOf } from '#lib/practice/mock/choose.ts';
+import { factsAfter, type Inquiry } from '#lib/practice/mock/facts.ts';
+import type { Level } from '#lib/practice/rubric.ts';
+import { wizardHref } from '#lib/wizard/address.ts';
+import { untaughtPoints } from '../plan/taught.ts';
+import { changeOf } from './mock-change.ts';
+
+export type HiddenCase = MockCase & {
+  readonly key: string;
+  readonly setting: string;
+  readonly prompt: string;
+  readonly questionId: string;
+};
+
+export const allCases: readonly HiddenCase[] = settings.flatMap(({ id: setting, prompt, questions }) =>
+  questions.map((questionId) => {
+    const key = createHash('sha256').update(`${setting} ${questionId}`).digest('hex').slice(0, 12);
+    return { ...cases[questionId]!, key, setting, prompt, questionId };
+  }),
+);
+
+export const caseByKey = (key: string): HiddenCase | undefined => allCases.find((one) => one.key === key);
+
+/** It had a mistake, or less than half of the points that counted. */
+function isWeak({ questionId, ticked, mistakes, untaught }: ListedScore, level: Level): boolean {
+  const rubric = rubricOf(questionId);
+  const counted = countedPoints(rubric, level, untaught);
+  const said = counted.filter((point) => ticked.includes(rubric.points.indexOf(point)));
+  return (mistakes ?? 0) > 0 || said.length < counted.length / 2;
+}
+
+/** `userId` is null for a visitor. `number` counts the learner's mocks, from 1. */
+export async function nextMock(userId: string | null): Promise<{ key: string; prompt: string; number: number }> {
+  const [level, scores, untaught] = userId
+    ? await Promise.all([findDepth(userId), listScores(userId), untaughtPoints(userId)])
+    : [defaultDepth, [], null];
+  const candidates = allCases.map(({ key, prompt, questionId }) => {
+    const last = scores.findLast((score) => score.questionId === questionId);
+    const own = countedPoints(rubricOf(questionId), level);
+    const unknown = own.filter(({ id }) => untaught?.get(questionId)?.includes(id));
+    return { key, prompt, questionId, untaught: unknown.length, isWeak: last !== undefined && isWeak(last, level) };
+  });
+  const mocks = scores.filter(({ isMock }) => isMock);
+  const { key, prompt } = chooseCase(candidates, mocks.at(-1)?.questionId, `${mocks.length} ${userId}`);
+  return { key, prompt, number: mocks.length + 1 };
+}
+
+export function mockOf(hidden: HiddenCase, inquiries: readonly Inquiry[], attemptId: string): Mock {
+  const { setting, prompt, changes, answers } = hidden;
+  return {
+    setting,
+    prompt,
+    facts: factsAfter(hidden, inquiries),
+    change: changeOf(hidden, changes[hashOf(attemptId) % changes.length]!),
+    wizardHref: wizardHref(wizard, answers),
+  };
+}

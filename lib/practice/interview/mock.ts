@@ -1,0 +1,39 @@
+// What a mock adds to an interview. It holds its own words, so an old mock reads the same after the cases change.
+
+export const topics = ['what', 'harm', 'duration', 'store', 'regions', 'load', 'failures'] as const;
+export type Topic = (typeof topics)[number];
+
+export type Fact = { readonly topic: Topic; readonly text: string };
+
+export type MockFact = Fact & {
+  /** The design depends on it. */
+  readonly isDeciding: boolean;
+  /** `hinted`: the learner picked it from the offered topics. */
+  readonly found: 'asked' | 'hinted' | 'no';
+};
+
+export type ChangeOption = { readonly title: string; readonly why: string };
+
+/** The changed constraint. The first option is the right one. */
+export type MockChange = {
+  readonly suppose: string;
+  readonly options: readonly ChangeOption[];
+  /** The lesson of the right design. */
+  readonly lesson: string;
+};
+
+export type Mock = {
+  readonly setting: string;
+  readonly prompt: string;
+  readonly facts: readonly MockFact[];
+  readonly change: MockChange;
+  /** The wizard's advice for the first facts. */
+  readonly wizardHref: string;
+  /** The option that the learner picked for the change. */
+  readonly picked?: number;
+  /** The attack ran to its end, and the last design held. */
+  readonly hasHeld?: boolean;
+};
+
+/** The id under which the change is picked. */
+export const changeId = 'change';

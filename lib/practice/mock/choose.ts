@@ -1,0 +1,28 @@
+// Chooses the case of a learner's next mock. The same history gives the same case, so a reload changes nothing.
+
+type Candidate = {
+  readonly questionId: string;
+  /** The points up to the learner's level that they have not been taught. */
+  readonly untaught: number;
+  /** Their last answer to this question was weak. */
+  readonly isWeak: boolean;
+};
+
+export const hashOf = (text: string): number =>
+  [...text].reduce((hash, sign) => Math.imul(hash ^ (hash >>> 13) ^ sign.charCodeAt(0), 0x5bd1e995) >>> 0, 1) >>> 8;
+
+/** `seed` differs by learner and by their number of mocks. */
+export function chooseCase<One extends Candidate>(
+  all: readonly One[],
+  lastQuestionId: string | undefined,
+  seed: string,
+): One {
+  const fewest = Math.min(...all.map(({ untaught }) => untaught));
+  const wishes: readonly ((one: Candidate) => boolean)[] = [
+    ({ untaught }) => untaught === fewest,
+    ({ questionId }) => questionId !== lastQuestionId,
+    ({ isWeak }) => isWeak,
+  ];
+  const left = wishes.reduce((some, wish) => (some.some(wish) ? some.filter(wish) : some), all);
+  return left[hashOf(seed) % left.length]!;
+}
