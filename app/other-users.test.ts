@@ -45,6 +45,7 @@ const inputs: Readonly<Record<string, readonly unknown[]>> = {
   ],
   'plan savePlan': form({ skip: '1' }),
   'plan startEvening': [],
+  'plan endPlan': form({ next: 'stop' }).slice(-1),
   'outbox step': [{ date: today.date, at: 0, outcome: 'done' }],
   'practice saveAttempt': [attempt],
   'practice postAttempt': form(attempt),

@@ -1,6 +1,7 @@
 import Link from 'next/link';
 import { modelOf } from '#components/demo/demo-by-id.tsx';
 import { Done } from '#components/home/done.tsx';
+import { GoodLuck, HowDidItGo, Stopped } from '#components/home/ending.tsx';
 import { FirstMinute } from '#components/home/first-minute.tsx';
 import { Tonight as TonightSteps } from '#components/home/tonight.tsx';
 import { CalendarLink } from '#components/plan/calendar-link.tsx';
@@ -8,19 +9,23 @@ import { NewDay } from '#components/plan/new-day.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { cardsOf } from '#lib/cards/card.ts';
+import type { LocalDay } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
-import { namedLevels } from '#lib/node/course/path.ts';
 import { namesOfCourse } from '#lib/node/course/plan-names.ts';
 import { changedLessons } from '#lib/node/server/lessons/reading.ts';
 import { dueCount } from '#lib/node/server/plan/due-cards.ts';
-import { loadTonight, type Tonight } from '#lib/node/server/plan/tonight.ts';
+import { breakBefore } from '#lib/node/server/plan/history.ts';
+import { isUnderWay } from '#lib/node/server/plan/plan.ts';
+import { knownIdeas } from '#lib/node/server/plan/taught.ts';
+import { loadTonight, wholePlan } from '#lib/node/server/plan/tonight.ts';
 import { isReturning } from '#lib/node/server/progress/progress.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { findSettings, type StoredSettings } from '#lib/node/store/plans.ts';
+import { isOver } from '#lib/plan/dates.ts';
 import { currentStep } from '#lib/plan/shown.ts';
-import { startEvening } from './plan/actions.ts';
+import { endPlan, startEvening } from './plan/actions.ts';
 import { Setup } from './plan/setup.tsx';
 
 export const dynamic = 'force-dynamic';
@@ -31,6 +36,9 @@ const firstDemos = ['seat-14a', 'seat-14a-locked', 'seat-14a-paused', 'seat-14a-
 /** A visitor who has just kept their first cards is still in the introduction, so the page must not change yet. */
 const firstVisitMs = 10 * 60_000;
 
+/** Later, the plan has taught most of what the placement test asks. */
+const placementEvenings = 2;
+
 export default async function HomePage() {
   const who = await viewer();
   const now = Date.now();
@@ -39,12 +47,17 @@ export default async function HomePage() {
   const day = await learnerDay(now);
   const changed = await changedLessons(who.id);
   if (settings) {
-    const tonight = await loadTonight(who.id, now, day, namedLevels);
     return (
-      <>
+      <article className="page page-wide">
         <NewDay today={day} />
-        <Planned {...tonight} settings={settings} guest={who.guest} changed={changed} />
-      </>
+        <Planned userId={who.id} settings={settings} now={now} day={day} />
+        <ChangedLessons changed={changed} />
+        {who.guest && (
+          <p className="mt-10 text-sm text-muted">
+            Saved for this browser. <Link href="/sign-up">Add an account</Link> to use other devices.
+          </p>
+        )}
+      </article>
     );
   }
   const due = await dueCount(who.id, day);
@@ -62,34 +75,34 @@ export default async function HomePage() {
 }
 
 /** The home page of a learner with a plan. It puts the next step first. */
-function Planned({
-  guest,
-  changed,
-  ...tonight
-}: Tonight & {
+async function Planned({
+  userId,
+  settings,
+  now,
+  day,
+}: {
+  userId: string;
   settings: StoredSettings;
-  guest: boolean;
-  changed: Awaited<ReturnType<typeof changedLessons>>;
+  now: number;
+  day: LocalDay;
 }) {
+  if (settings.isStopped) return <Stopped outcome={settings.outcome} />;
+  // A plan that is made on the day itself is for an interview that is still to come.
+  if (isOver(settings.interview, day, now) && settings.startedOn !== day.date) return <HowDidItGo end={endPlan} />;
+  const tonight = await loadTonight(userId, now, day);
   const { plan, evening, begun } = tonight;
-  const names = namesOfCourse();
-  const isOver = begun && currentStep(evening) < 0;
-  const shown = { ...tonight, names, start: startEvening };
-  return (
-    <article className="page page-wide">
-      {isOver || plan.tonight.length + evening.steps.length === 0 ? (
-        <Done {...shown} calendar={<CalendarLink />} />
-      ) : (
-        <TonightSteps {...shown} />
-      )}
-      <ChangedLessons changed={changed} />
-      {guest && (
-        <p className="mt-10 text-sm text-muted">
-          Saved for this browser. <Link href="/sign-up">Add an account</Link> to use other devices.
-        </p>
-      )}
-    </article>
-  );
+  const { finished, coming } = await wholePlan(userId, settings, tonight);
+  const shown = { ...tonight, settings, finished, names: namesOfCourse(), start: startEvening };
+  if (currentStep(evening) < 0) {
+    return settings.interview === day.date ? (
+      <GoodLuck end={endPlan} />
+    ) : (
+      <Done {...shown} coming={coming} calendar={<CalendarLink />} />
+    );
+  }
+  const pause = begun || !isUnderWay(settings, day.date) ? null : await breakBefore(userId, day, finished, plan);
+  const isEarly = !begun && finished.length < placementEvenings && evening.steps.some(({ kind }) => kind === 'lesson');
+  return <TonightSteps {...shown} pause={pause} offersPlacement={isEarly && (await knownIdeas(userId)) === null} />;
 }
 
 function ChangedLessons({ changed }: { changed: Awaited<ReturnType<typeof changedLessons>> }) {

@@ -127,7 +127,7 @@ sound:
       - '(?:delete|release)s? (?:\w+ ){0,2}only if|only (?:delete|release)s? (?:\w+ ){0,2}if'
   - id: backoff
     name: Backing off
-    section: other-mistakes#ignoring-contention
+    section: follow-ups#ten-thousand-clients-wait-for-that-lock
     cards: [other-mistakes-jitter]
   - id: lease
     name: Lease

@@ -4,11 +4,11 @@ import { cardById, quizById, recallTable } from '#lib/node/course/cards.ts';
 import { allLessons, lessonBySlug } from '#lib/node/course/lessons.ts';
 import { allQuestions, questionById } from '#lib/node/course/practice/questions.ts';
 import { topicOf, topicOfQuiz } from '#lib/node/course/topics.ts';
-import { path, pathQuestions } from './path.ts';
+import { mainLessons, path } from './path.ts';
 import { topics } from './topics.ts';
 
 const parts = topics.flatMap((topic) => topic.parts);
-const onPath = allLessons().filter(({ slug }) => path.includes(slug));
+const onPath = allLessons().filter(({ slug }) => mainLessons.includes(slug));
 
 function exists(part: string): boolean {
   const [lesson, anchor] = part.split('#') as [string, string?];
@@ -22,8 +22,8 @@ describe('topics', () => {
     expect(topics.flatMap(({ questions }) => questions).filter((id) => !questionById(id))).toEqual([]);
   });
 
-  test('include the practice questions of the path', () => {
-    expect(topics.flatMap(({ questions }) => questions)).toEqual(expect.arrayContaining([...pathQuestions]));
+  test('include every card that a plan asks', () => {
+    expect(path.flatMap(({ cards = [] }) => cards).filter((id) => !topicOf(cardById(id)))).toEqual([]);
   });
 
   test('have no part and no name in common', () => {

@@ -4,8 +4,6 @@
 export type Topic = {
   readonly id: string;
   readonly title: string;
-  /** Its name inside a sentence: “answer a question on payments”. */
-  readonly inText: string;
   readonly parts: readonly string[];
   /** Ids of practice questions. */
   readonly questions: readonly string[];
@@ -15,7 +13,6 @@ export const topics: readonly Topic[] = [
   {
     id: 'booking',
     title: 'Booking',
-    inText: 'booking',
     parts: [
       'seat-14a',
       'use-cases#inventory-and-booking',
@@ -28,20 +25,20 @@ export const topics: readonly Topic[] = [
   {
     id: 'payments',
     title: 'Payments',
-    inText: 'payments',
     parts: [
       'use-cases#payments',
       'alternatives#make-retries-harmless',
       'alternatives#building-idempotency-yourself',
       'alternatives#how-stripe-and-airbnb-do-it',
       'alternatives-abort',
+      'sagas',
+      'lost-replies',
     ],
     questions: ['payments'],
   },
   {
     id: 'hot-rows',
     title: 'Hot rows',
-    inText: 'hot rows',
     parts: [
       'use-cases#rate-limiting',
       'use-cases-quiz-4',
@@ -60,7 +57,6 @@ export const topics: readonly Topic[] = [
   {
     id: 'scheduled-jobs',
     title: 'Scheduled jobs',
-    inText: 'scheduled jobs',
     parts: [
       'use-cases#cron-jobs',
       'alternatives#give-each-key-one-owner',
@@ -75,14 +71,12 @@ export const topics: readonly Topic[] = [
   {
     id: 'row-locks',
     title: 'Row locks',
-    inText: 'row locks',
     parts: ['sql', 'options#the-database', 'options-db-insert', 'alternatives'],
     questions: ['transfer'],
   },
   {
     id: 'redis-locks',
     title: 'Redis locks',
-    inText: 'Redis locks',
     parts: [
       'redis',
       'leases',
@@ -93,13 +87,14 @@ export const topics: readonly Topic[] = [
       'recall-ttl-too-short',
       'recall-ttl-too-long',
       'recall-ttl-dilemma',
+      'failover',
+      'three-mistakes',
     ],
     questions: ['redis-lock', 'cache-stampede'],
   },
   {
     id: 'fencing',
     title: 'Fencing',
-    inText: 'fencing',
     parts: [
       'fencing',
       'use-cases#files-and-objects',
@@ -113,13 +108,13 @@ export const topics: readonly Topic[] = [
       'answer-template#example-a-nightly-job-with-a-lock',
       'follow-ups#how-would-you-test-it',
       'recall-fencing-token',
+      'pauses',
     ],
     questions: ['file'],
   },
   {
     id: 'leader-election',
     title: 'Leader election',
-    inText: 'leader election',
     parts: [
       'use-cases#leader-election',
       'options#zookeeper',
@@ -128,6 +123,8 @@ export const topics: readonly Topic[] = [
       'options-k8s-lease',
       'follow-ups-cap',
       'leases-client-go',
+      'leader-election',
+      'kubernetes-lease',
       'follow-ups#and-across-two-regions',
     ],
     questions: ['leader', 'kubernetes-leader'],
@@ -135,7 +132,6 @@ export const topics: readonly Topic[] = [
   {
     id: 'choosing',
     title: 'Choosing a lock',
-    inText: 'choosing a lock',
     parts: [
       'thirty-seconds',
       'use-cases',
@@ -144,13 +140,13 @@ export const topics: readonly Topic[] = [
       'follow-ups',
       'recall-table',
       'thirty-seconds-definition',
+      'lock-service',
     ],
     questions: ['lock-service'],
   },
   {
     id: 'redlock',
     title: 'Redlock',
-    inText: 'Redlock',
     parts: ['redlock', 'options#redlock', 'recall-redlock'],
     questions: [],
   },

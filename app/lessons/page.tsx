@@ -17,7 +17,7 @@ export const metadata: Metadata = {
 
 export default function LessonsPage() {
   const path = pathLessons();
-  const minutes = (depth: Depth): number => path.reduce((sum, { sections }) => sum + minutesAt(sections, depth), 0);
+  const minutes = (depth: Depth): number => path.reduce((sum, { passages }) => sum + minutesAt(passages, depth), 0);
   const inDepth = lessonsInDepth();
   return (
     <article className="page">
@@ -66,7 +66,7 @@ function Row({ lesson, number }: { lesson: Lesson; number?: number }) {
           <span className="mt-0.5 block text-muted">{lesson.question}</span>
         </span>
         <span className="pt-1 text-right text-sm whitespace-nowrap text-muted">
-          <AtLevel text={(depth) => `${minutesAt(lesson.sections, depth)} min`} />
+          <AtLevel text={(depth) => `${minutesAt(lesson.passages, depth)} min`} />
           <span className="block">
             <ReadTick slug={lesson.slug} />
           </span>

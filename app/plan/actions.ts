@@ -4,15 +4,14 @@ import { redirect } from 'next/navigation';
 import { z } from 'zod';
 import type { PlanFault } from '#components/plan/setup-form.tsx';
 import { depths } from '#lib/cards/card.ts';
-import { namedLevels } from '#lib/node/course/path.ts';
-import { storeSettings } from '#lib/node/server/plan/plan.ts';
+import { storeEnding, storeSettings } from '#lib/node/server/plan/plan.ts';
 import { replanTonight, startTonight } from '#lib/node/server/plan/tonight.ts';
 import { action } from '#lib/node/server/session/action.ts';
 import { learnerDay, learnerZone } from '#lib/node/server/session/zone.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { dateFault, defaultSettings } from '#lib/plan/settings.ts';
 import { currentStep } from '#lib/plan/shown.ts';
-import type { Settings } from '#lib/plan/types.ts';
+import { outcomes, type Settings } from '#lib/plan/types.ts';
 
 const settings = z.strictObject({
   interview: z.string().max(10).nullable(),
@@ -26,7 +25,7 @@ const runSave = action(settings, async (viewer, input) => {
   const before = await findSettings(viewer.id);
   await storeSettings(viewer.id, { ...input, zone: await learnerZone() }, now);
   const hasMoreMinutes = before !== null && input.minutes > before.minutes;
-  await replanTonight(viewer.id, now, await learnerDay(now), namedLevels, { hasMoreMinutes });
+  await replanTonight(viewer.id, now, await learnerDay(now), { hasMoreMinutes });
   return { kind: 'saved' as const };
 });
 
@@ -57,7 +56,7 @@ const runStart = action(
     const now = Date.now();
     // A visitor without a plan has not seen tonight's steps, so they cannot start them.
     const isPlanned = (await findSettings(viewer.id)) !== null;
-    return isPlanned ? startTonight(viewer.id, now, await learnerDay(now), namedLevels) : null;
+    return isPlanned ? startTonight(viewer.id, now, await learnerDay(now)) : null;
   },
   (_, who) => (who ? null : ({ kind: 'no-plan' } as const)),
 );
@@ -67,4 +66,21 @@ export async function startEvening(): Promise<void> {
   const evening = await runStart({});
   if (!evening || !('steps' in evening)) return;
   redirect(evening.steps[currentStep(evening)]?.href ?? '/');
+}
+
+const runEnd = action(
+  z.strictObject({ outcome: z.enum(outcomes).nullable(), next: z.enum(['stop', 'go-on']) }),
+  async (viewer, { outcome, next }) => {
+    const now = Date.now();
+    await storeEnding(viewer.id, outcome, next === 'stop', (await learnerDay(now)).date, now);
+    return { kind: 'saved' as const };
+  },
+  (_, who) => (who ? null : ({ kind: 'no-plan' } as const)),
+);
+
+/** Stores how the interview went, and whether the learner stops or goes on. */
+export async function endPlan(form: FormData): Promise<void> {
+  if (!(form instanceof FormData)) return;
+  const result = await runEnd({ outcome: form.get('outcome'), next: form.get('next') } as Parameters<typeof runEnd>[0]);
+  if (result.kind === 'saved') redirect('/');
 }

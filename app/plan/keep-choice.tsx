@@ -1,8 +1,8 @@
 // What the plan leaves out because there are too few evenings. A ticked box keeps an item, and the plan drops another
 // rarely asked one instead.
 import { namesOfCourse } from '#lib/node/course/plan-names.ts';
-import { type Progress, planFor } from '#lib/plan/progress.ts';
-import type { Settings } from '#lib/plan/types.ts';
+import { planFor } from '#lib/plan/plan.ts';
+import type { Progress, Settings } from '#lib/plan/types.ts';
 
 export function KeepChoice({
   progress,

@@ -3,9 +3,8 @@
 import { NewDay } from '#components/plan/new-day.tsx';
 import { SetupForm } from '#components/plan/setup-form.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { namedLevels } from '#lib/node/course/path.ts';
 import { namesOfCourse } from '#lib/node/course/plan-names.ts';
-import { loadProgress } from '#lib/node/server/plan/plan.ts';
+import { isUnderWay, loadProgress } from '#lib/node/server/plan/plan.ts';
 import { eveningToPlan } from '#lib/node/server/plan/tonight.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
@@ -23,13 +22,14 @@ export async function Setup() {
   const day = await learnerDay(now);
   const stored = who ? await findSettings(who.id) : null;
   const suggested = defaultSettings(day.date);
-  const isOver = stored?.interview != null && stored.interview < day.date;
+  const isOver = stored?.interview != null && (stored.interview < day.date || stored.isStopped);
   const settings =
     stored && !isOver ? stored : { ...suggested, ...(stored && { ...stored, interview: suggested.interview }) };
   const { kept = [] } = stored ?? {};
   // On the day of the interview the plan stays on that day.
   const from = who && settings.interview !== day.date ? await eveningToPlan(who.id, now, day) : { now, day };
-  const progress = await loadProgress(who?.id ?? noUser, from.now, from.day, { kept, levels: namedLevels });
+  const found = await loadProgress(who?.id ?? noUser, from.now, from.day);
+  const progress = isUnderWay(stored, day.date) ? found : { ...found, startedOn: day.date };
   return (
     <>
       <NewDay today={day} />

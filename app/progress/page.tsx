@@ -1,41 +1,45 @@
-// How ready a learner is, topic by topic, and what to do next. Below: how often they are right when they are certain,
-// and the levels.
+// How ready a learner is, measured against their plan and their spoken answers. Below: how often they are right when
+// they are certain, and the levels.
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { AtLevel } from '#components/lessons/at-level.tsx';
 import { NewDay } from '#components/plan/new-day.tsx';
 import { Calibration } from '#components/progress/calibration.tsx';
 import { type CampaignPart, Levels } from '#components/progress/levels.tsx';
-import { NextStep } from '#components/progress/next-step.tsx';
+import { type QuestionRow, Questions } from '#components/progress/questions.tsx';
 import { type Surprise, Surprises } from '#components/progress/surprises.tsx';
 import { TopicTable } from '#components/progress/topic-table.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { breakLevels, repairLevels } from '#content/levels/index.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
+import { cardsOf } from '#lib/cards/card.ts';
+import { defaultDepth, depthNames } from '#lib/cards/depth.ts';
 import { dayName } from '#lib/day.ts';
 import { lessonAsking } from '#lib/node/course/lessons.ts';
 import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
-import { pathLessons } from '#lib/node/course/path.ts';
+import { pathLessons, pathParts } from '#lib/node/course/path.ts';
+import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { interviewCourse } from '#lib/node/course/topics.ts';
 import { loadDeck } from '#lib/node/server/plan/due-cards.ts';
-import { loadPlan } from '#lib/node/server/plan/plan.ts';
-import { eveningToPlan } from '#lib/node/server/plan/tonight.ts';
+import { isUnderWay } from '#lib/node/server/plan/plan.ts';
+import { loadTonight, wholePlan } from '#lib/node/server/plan/tonight.ts';
 import { loadReadiness, type ReadinessNow } from '#lib/node/server/progress/readiness.ts';
+import { loadSpoken } from '#lib/node/server/progress/spoken.ts';
 import { answersWithSureness } from '#lib/node/server/quiz/quiz-answers.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { listLevelsWon } from '#lib/node/store/level-results.ts';
-import { findDepth } from '#lib/node/store/plans.ts';
 import { listPredictions, type StoredPrediction } from '#lib/node/store/predictions.ts';
+import { eveningsOf, topicsOf } from '#lib/plan/posts.ts';
 import type { Course } from '#lib/plan/readiness.ts';
-import type { Plan, Step } from '#lib/plan/types.ts';
+import { cardsIn, type Evening, ranks } from '#lib/plan/types.ts';
 import { calibrationOf, firstOfEach } from '#lib/quiz/calibration.ts';
 import { pose } from '#lib/quiz/prediction.ts';
 
 export const metadata: Metadata = {
   title: 'Progress',
-  description: 'What you should recall on the day of your interview, topic by topic, and what to do next.',
+  description: 'Which questions you can answer, and what you should recall on the day of your interview.',
 };
 export const dynamic = 'force-dynamic';
 
@@ -46,11 +50,15 @@ export default async function ProgressPage() {
   if (!who) return <NothingYet />;
   const now = Date.now();
   const day = await learnerDay(now);
-  const course = interviewCourse(await findDepth(who.id));
-  const from = await eveningToPlan(who.id, now, day);
-  const [ready, { settings, plan }, predictions, answers, deck, won] = await Promise.all([
+  const tonight = await loadTonight(who.id, now, day);
+  const { settings } = tonight;
+  const level = settings?.level ?? defaultDepth;
+  const { finished = [], coming = [] } = settings ? await wholePlan(who.id, settings, tonight) : {};
+  const planned = plannedIds(isUnderWay(settings, day.date) || settings?.interview === day.date ? coming : null);
+  const course = interviewCourse(level, planned);
+  const [ready, spoken, predictions, answers, deck, won] = await Promise.all([
     loadReadiness(who.id, course, now, day),
-    loadPlan(who.id, from.now, from.day),
+    loadSpoken(who.id, level),
     listPredictions(who.id),
     answersWithSureness(who.id),
     loadDeck(who.id, day),
@@ -60,30 +68,50 @@ export default async function ProgressPage() {
   const hasStudied = ready.rows.some(({ recalled, answered, said }) =>
     [recalled, answered, said].some(({ age }) => age !== null),
   );
-  if (!hasStudied && deck.inDeck + judged.length + won.length === 0) return <NothingYet />;
+  if (!settings && !hasStudied && deck.inDeck + judged.length + won.length === 0) return <NothingYet />;
   const isWon = new Set(won.map(({ level }) => level));
   const waitingIn = (slug: string) => deck.cards.filter(({ card, front }) => front && card.lesson === slug).length;
   const surprises = firstOfEach(predictions)
     .filter(({ sureness, correct }) => sureness === 3 && !correct)
     .toReversed()
     .flatMap((one) => surpriseOf(one, waitingIn) ?? []);
-  const known = settings ? plan : { tonight: [cardsStep(deck.cards.map(({ card }) => card.id))], later: [] };
-  const begins = beginnings(course, known, from.day.date, day.date);
+  const begins = beginnings(course, coming, day.date);
+  const questions = allQuestions().flatMap(({ id, title }): readonly QuestionRow[] => {
+    const evening = coming.find(({ steps }) => topicsOf(steps.filter(({ kind }) => kind === 'answer')).includes(id));
+    const unsaid = planned.has(id) && { canAnswer: false, state: evening ? whenIs(evening.date, day.date) : 'not yet' };
+    const row = spoken.questions.get(id) ?? unsaid;
+    return row ? [{ id, title, ...row }] : [];
+  });
+  const evenings = finished.length + coming.filter(({ date }) => date !== settings?.interview).length;
   const date = ready.interview && dayAndMonth.format(Date.parse(ready.interview));
   return (
     <article className="page page-wide">
       <NewDay today={day} />
       <h1 className="mb-2 font-serif text-[2rem] leading-[1.15] font-[600] tracking-[-0.015em] text-balance md:text-[2.5rem]">
-        {titleOf(ready)}
+        {questions.length > 0
+          ? `You can answer ${questions.filter(({ canAnswer }) => canAnswer).length} of ${questions.length} questions`
+          : 'Progress'}
       </h1>
-      {ready.next && <NextStep next={ready.next} />}
+      <p className="text-[1.0625rem] text-pretty text-muted md:text-lg">
+        At {depthNames[level].toLowerCase()} level.{' '}
+        {ready.interview && `${finished.length} of ${eveningsOf(evenings)} done. `}
+        {recallInWords(ready)} {spoken.mock}
+      </p>
+      <Link href="/" className={`${buttonClass('primary')} mt-6 mb-8 max-md:min-h-13 max-md:w-full`}>
+        {settings ? 'Back to the plan' : 'Plan my evenings'}
+      </Link>
+      <Questions rows={questions} />
       <section aria-label="Topics" className="mt-8">
-        <TopicTable rows={ready.rows} begins={begins} expected={date ? `Expected on ${date}` : 'Expected today'} />
+        <TopicTable
+          rows={ready.rows.filter(({ recalled, answered, said }) => recalled.of + answered.of + said.of > 0)}
+          begins={begins}
+          expected={date ? `Expected on ${date}` : 'Expected today'}
+        />
         <p className="mt-3 max-w-[42rem] text-sm text-pretty text-muted">
           {date
             ? `Expected: the share of cards that you will still know on ${date}, without another review.`
             : 'Expected: the share of cards that you know today.'}{' '}
-          It counts the {ready.cards} cards in the main lessons. A card that you have not seen counts as not known.
+          It counts the {ready.cards} cards of your plan. A card that you have not seen counts as not known.
           {!date && (
             <>
               {' '}
@@ -131,36 +159,36 @@ export default async function ProgressPage() {
   );
 }
 
-/** Without a plan, only the due cards are known. */
-const cardsStep = (cards: readonly string[]): Step => ({ kind: 'cards', cards, minutes: 0 });
+/** The cards and questions of the coming evenings. Without a date, those that interviews ask often. */
+function plannedIds(coming: readonly Evening[] | null): ReadonlySet<string> {
+  const steps = coming?.flatMap((evening) => evening.steps);
+  if (steps) return new Set([...cardsIn(steps), ...topicsOf(steps.filter(({ kind }) => kind === 'answer'))]);
+  const often = pathParts().filter(({ rank }) => rank <= ranks.often);
+  return new Set(
+    often.flatMap((part) =>
+      part.kind === 'reading' ? part.cards.map(({ id }) => id) : part.kind === 'answer' ? part.question : [],
+    ),
+  );
+}
 
-/** For each topic, the evening on which its first card is asked or its first lesson is read: `tomorrow`. */
-function beginnings(
-  { topics }: Course,
-  { tonight, later }: Pick<Plan, 'tonight' | 'later'>,
-  first: string,
-  today: string,
-): Readonly<Record<string, string>> {
-  const asked = new Set(tonight.flatMap((step) => (step.kind === 'cards' ? step.cards : [])));
-  const evenings = [
-    { date: first, lessons: tonight.flatMap((step) => (step.kind === 'lesson' ? [step.slug] : [])) },
-    ...later,
-  ];
+const whenIs = (date: string, today: string): string => (date === today ? 'tonight' : dayName(date, today));
+
+/** For each topic, the evening on which its first card is asked: `tomorrow`. */
+function beginnings({ topics }: Course, coming: readonly Evening[], today: string): Readonly<Record<string, string>> {
   return Object.fromEntries(
     topics.flatMap(({ id, cards }) => {
-      const begun = cards.some((card) => asked.has(card.id))
-        ? evenings[0]
-        : evenings.find(({ lessons }) => cards.some(({ lesson }) => lessons.includes(lesson)));
-      return begun ? [[id, begun.date === today ? 'tonight' : dayName(begun.date, today)]] : [];
+      const first = coming.find(({ steps }) => cards.some((card) => cardsIn(steps).includes(card.id)));
+      return first ? [[id, whenIs(first.date, today)]] : [];
     }),
   );
 }
 
-/** When most cards were never seen, the predicted share would only say that. */
-function titleOf({ seen, cards, expected, interview }: ReadinessNow): string {
-  if (seen === 0) return 'You have not reviewed a card yet';
-  if (seen * 2 < cards) return `You have seen ${seen} of ${cards} cards`;
-  return `You should recall ${Math.round(expected * 100)}% ${interview ? 'on the day' : 'today'}`;
+/** While cards are still to come, the predicted share would only say that. */
+function recallInWords({ seen, cards, expected, interview }: ReadinessNow): string {
+  if (seen < cards) return `You have learnt ${seen} of ${cardsOf(cards)}.`;
+  return cards > 0
+    ? `You should recall ${Math.round(expected * 100)}% of your cards ${interview ? 'on the day' : 'today'}.`
+    : '';
 }
 
 function NothingYet() {
@@ -172,7 +200,7 @@ function NothingYet() {
       </PageHeader>
       {first && (
         <Link href={`/lessons/${first.slug}`} className={`${buttonClass('primary')} max-md:min-h-13 max-md:w-full`}>
-          <AtLevel text={(depth) => `Read the first lesson, ${minutesAt(first.sections, depth)} min`} />
+          <AtLevel text={(depth) => `Read the first lesson, ${minutesAt(first.passages, depth)} min`} />
         </Link>
       )}
     </article>

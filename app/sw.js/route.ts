@@ -2,7 +2,7 @@
 // be listed here.
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
-import { path as pathOfLessons } from '#content/path.ts';
+import { mainLessons } from '#content/path.ts';
 import { scenarios } from '#content/scenarios/index.ts';
 import type { Build } from '#lib/browser/worker/build.ts';
 
@@ -25,7 +25,7 @@ function thisBuild(): Build {
   };
   const pages = [
     ...new Set(Object.values(standIns)),
-    ...pathOfLessons.map((slug) => `/lessons/${slug}`),
+    ...mainLessons.map((slug) => `/lessons/${slug}`),
     ...['/lessons', '/cheat-sheet', '/find.json', '/manifest.webmanifest', '/icon.svg', '/icons/192.png'],
   ];
   return { id: readFileSync(inBuild('BUILD_ID'), 'utf8'), assets: assets(), pages, standIns };

@@ -1,15 +1,15 @@
 // The end of an evening: what the learner can answer now, and what comes next.
-import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { EveningPosts } from '#components/plan/evening-posts.tsx';
 import { StartButton } from '#components/plan/start-button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { addDays, dayName } from '#lib/day.ts';
-import { capitalised, type Names, type Post, postsOf, purposeOf } from '#lib/plan/posts.ts';
+import { capitalised, type Names, type Post, postOf, purposeOf } from '#lib/plan/posts.ts';
 import { minutesLeft, type ShownEvening } from '#lib/plan/shown.ts';
-import type { Plan, Settings } from '#lib/plan/types.ts';
+import type { Evening, Settings } from '#lib/plan/types.ts';
+import { PlanLinks } from './plan-links.tsx';
 
-/** The questions behind tonight's lessons and answers; if there were none, the other finished steps. */
+/** The questions whose bar the learner met tonight; if there were none, the finished steps. */
 function Answers({ evening }: { evening: ShownEvening }) {
   const questions = [...new Set(evening.steps.flatMap(({ isLearnt, about }) => (isLearnt && about ? [about] : [])))];
   const others = evening.steps.flatMap(({ state, title }) => (state === 'done' ? [`${title}.`] : []));
@@ -23,7 +23,7 @@ function Answers({ evening }: { evening: ShownEvening }) {
         {(questions.length > 0 ? questions : others).map((question) => (
           <li
             key={question}
-            className="border-b border-line py-5 font-serif text-xl leading-snug text-balance sm:text-2xl"
+            className={`border-b border-line font-serif leading-snug text-balance ${questions.length > 0 ? 'py-5 text-xl sm:text-2xl' : 'py-2 text-lg'}`}
           >
             {question}
           </li>
@@ -55,7 +55,8 @@ function Next({ posts, today, children }: { posts: readonly Post[]; today: strin
 export function Done({
   settings: { interview, level },
   more,
-  tomorrow,
+  finished,
+  coming,
   evening,
   names,
   start,
@@ -64,7 +65,8 @@ export function Done({
   settings: Settings;
   /** More steps for tonight, if there are any. */
   more: ShownEvening | null;
-  tomorrow: Plan | null;
+  finished: readonly Evening[];
+  coming: readonly Evening[];
   evening: ShownEvening;
   names: Names;
   start: () => Promise<void>;
@@ -72,7 +74,7 @@ export function Done({
 }) {
   const today = evening.date;
   const next = addDays(today, 1);
-  const posts = tomorrow && next !== interview ? postsOf(tomorrow, next, names) : [];
+  const posts = coming.filter(({ date }) => date > today).map((one) => postOf(one, names));
   const hasDate = interview !== null && interview > today;
   return (
     <>
@@ -81,7 +83,7 @@ export function Done({
         <Answers evening={evening} />
         <Next posts={posts.slice(0, 2)} today={today}>
           {next === interview ? (
-            <p>Your interview is tomorrow. Ten cards in the morning are enough.</p>
+            <p>Your interview is tomorrow. The morning has ten cards and your cheat sheet.</p>
           ) : (
             hasDate && calendar
           )}
@@ -96,13 +98,14 @@ export function Done({
           start={start}
         />
       )}
-      {hasDate && posts.length > 0 ? (
-        <EveningPosts posts={posts} interview={interview} change />
-      ) : (
-        <p className="mt-10">
-          <Link href="/plan">Change the plan</Link>
-        </p>
+      {hasDate && (
+        <EveningPosts
+          posts={[...finished.map((one) => postOf(one, names, true)), ...posts]}
+          interview={interview}
+          change
+        />
       )}
+      <PlanLinks hasEvenings={hasDate} />
     </>
   );
 }

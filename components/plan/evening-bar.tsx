@@ -33,22 +33,16 @@ function isInSight(element: HTMLElement): boolean {
 /** A step can continue on a page below its own, for example that of a saved answer. */
 const isAt = (here: string, { href }: ShownStep) => `${here}/`.startsWith(`${href.split('#')[0]}/`);
 
-/** How much of tonight's part of a lesson has been scrolled past. The part is between two headings. */
-function scrolledPart(from: string | undefined, until: string | null): number {
-  const topOf = (anchor: string | null | undefined, otherwise: number) => {
-    const heading = anchor ? document.getElementById(anchor) : null;
-    return heading ? heading.getBoundingClientRect().top + window.scrollY : otherwise;
-  };
-  const main = document.getElementById('main');
-  const end = main ? main.offsetTop + main.offsetHeight : document.documentElement.scrollHeight;
-  const [start, stop] = [topOf(from, 0), topOf(until, end)];
-  return (window.scrollY + window.innerHeight - start) / Math.max(1, stop - start);
+/** How much of the page has been scrolled past. It shows only tonight's part of its lesson. */
+function scrolledPart(): number {
+  const end = document.querySelector('[data-step-end]')?.getBoundingClientRect().top ?? document.body.scrollHeight;
+  return (window.scrollY + window.innerHeight) / Math.max(1, end + window.scrollY);
 }
 
 /** Shows the progress in a lesson while its page is open. */
 function useReadingProgress(step: ShownStep | undefined, here: string): void {
-  const [page, from] = step?.kind === 'lesson' ? step.href.split('#') : [];
-  const until = step?.until ?? null;
+  const page = step?.kind === 'lesson' ? step.href.split('#')[0] : undefined;
+  const part = `${here} ${step?.passages?.[0]}`;
   const isReading = page === here;
   useEffect(() => {
     if (!isReading) return;
@@ -56,18 +50,18 @@ function useReadingProgress(step: ShownStep | undefined, here: string): void {
     let isScheduled = false;
     function update() {
       isScheduled = false;
-      furthest = Math.max(furthest, scrolledPart(from, until));
-      keepPlace(here);
+      furthest = Math.max(furthest, scrolledPart());
+      keepPlace(part);
       showProgress('lesson', Math.min(0.95, furthest));
     }
     function scrolled() {
       if (!isScheduled) requestAnimationFrame(update);
       isScheduled = true;
     }
-    if (window.scrollY === 0) goToPlace(here);
+    if (window.scrollY === 0) goToPlace(part);
     window.addEventListener('scroll', scrolled, { passive: true });
     return () => window.removeEventListener('scroll', scrolled);
-  }, [isReading, here, from, until]);
+  }, [isReading, part]);
 }
 
 /** Steps that were ended offline reach the server after it has rendered the home page. */

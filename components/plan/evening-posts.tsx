@@ -40,12 +40,14 @@ export function EveningPosts({
   const { drawn, areWeeks } = drawnPosts(posts);
   const highest = Math.max(...drawn.map(({ cards, lesson, answer }) => cards + lesson + answer), 1);
   const shown = selected === null ? null : drawn[Math.min(selected, drawn.length - 1)];
-  const words = (post: Post) => `${areWeeks ? 'Week of ' : ''}${shortDate(post.date)}: ${purposeOf(post)}`;
+  const words = (post: Post) =>
+    `${areWeeks ? 'Week of ' : ''}${shortDate(post.date)}${post.isDone ? ', done' : ''}: ${purposeOf(post)}`;
+  const done = posts.filter(({ isDone }) => isDone).length;
   return (
     <section aria-labelledby="evenings" className="mt-10">
       <div className="flex justify-between gap-4 text-sm text-muted">
         <h2 id="evenings" className="font-medium text-ink">
-          {eveningsOf(posts.length)}
+          {done > 0 ? `${done} of ${eveningsOf(posts.length)} done` : eveningsOf(posts.length)}
         </h2>
         <p>
           Interview,{' '}
@@ -69,9 +71,18 @@ export function EveningPosts({
               key={post.date}
               className={`flex w-2.5 min-w-0 flex-col gap-px sm:w-3.5 ${selected === null || selected === at ? '' : 'opacity-45'}`}
             >
-              <Part minutes={post.cards} className="border-[1.5px] border-read" />
-              <Part minutes={post.lesson} className="bg-read" />
-              <Part minutes={post.answer} className="bg-ink" />
+              {post.isDone ? (
+                <>
+                  <span className="self-center text-xs font-[600] text-held">✓</span>
+                  <Part minutes={post.cards + post.lesson + post.answer} className="bg-held" />
+                </>
+              ) : (
+                <>
+                  <Part minutes={post.cards} className="border-[1.5px] border-read" />
+                  <Part minutes={post.lesson} className="bg-read" />
+                  <Part minutes={post.answer} className="bg-ink" />
+                </>
+              )}
             </span>
           ))}
           <span className="h-[6.5rem] w-[3px] shrink-0 bg-ink" />

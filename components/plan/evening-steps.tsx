@@ -7,10 +7,13 @@ const posts: Readonly<Record<ShownStep['kind'], string>> = {
   answer: 'bg-ink',
   level: 'bg-ink',
   mock: 'bg-ink',
+  wizard: 'bg-read',
   sheet: 'bg-read',
 };
 
 export function EveningSteps({ steps }: { steps: readonly ShownStep[] }) {
+  // On a phone, only the first lesson shows its question, so that the button stays in view.
+  const first = steps.findIndex(({ kind, state }) => kind === 'lesson' && state === 'open');
   return (
     <ol className="max-w-none! border-b border-line">
       {steps.map(({ kind, title, about, why, minutes, state }, at) => {
@@ -19,7 +22,7 @@ export function EveningSteps({ steps }: { steps: readonly ShownStep[] }) {
           <li
             key={at}
             className="relative grid grid-cols-[1fr_auto] content-start gap-x-4 border-t border-line py-2 pl-7 sm:grid-cols-[20rem_1fr_auto] sm:py-2.5 sm:pl-9"
-            style={{ minHeight: isOver ? undefined : `${minutes * 9}px` }}
+            style={{ minHeight: isOver ? undefined : `${minutes * 7}px` }}
           >
             <span
               aria-hidden="true"
@@ -34,7 +37,9 @@ export function EveningSteps({ steps }: { steps: readonly ShownStep[] }) {
               {state === 'open' ? `${minutes} min` : state === 'done' ? 'Done' : 'Another evening'}
             </span>
             {about && !isOver && (
-              <p className="col-span-full pr-8 text-[0.9375rem] text-muted sm:col-span-1 sm:col-start-2 sm:row-start-1 sm:pt-0.5 sm:font-serif sm:text-lg">
+              <p
+                className={`col-span-full pr-8 text-[0.9375rem] text-muted sm:col-span-1 sm:col-start-2 sm:row-start-1 sm:pt-0.5 sm:font-serif sm:text-lg ${kind === 'lesson' && at !== first ? 'max-sm:hidden' : ''}`}
+              >
                 {about}
                 {why && <span className="mt-1 block font-sans text-sm text-ink">{why}</span>}
               </p>

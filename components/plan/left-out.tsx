@@ -1,4 +1,4 @@
-// Says in one sentence what there is no time for, with a link that changes the plan.
+// Says in one sentence which essential parts have no time, with a link that changes the plan.
 import Link from 'next/link';
 import { capitalised, type Names } from '#lib/plan/posts.ts';
 import type { Plan } from '#lib/plan/types.ts';
@@ -15,7 +15,7 @@ function counted(count: number, one: string): string {
 }
 
 export function LeftOut({
-  leftOut: { lessons, questions, cards },
+  leftOut: { lessons, questions },
   names,
   hasKept,
 }: {
@@ -27,7 +27,6 @@ export function LeftOut({
   const parts = [
     ...(lessons.length > maxNamed ? [counted(lessons.length, 'lesson')] : lessons.map((id) => names[id] ?? id)),
     ...(questions.length > 0 ? [counted(questions.length, 'practice answer')] : []),
-    ...(cards > 0 ? ['some cards'] : []),
   ];
   if (parts.length === 0) return null;
   const words = listed(parts);

@@ -11,10 +11,11 @@ import { refreshMe } from '#lib/browser/me.ts';
 import { type Depth, depths } from '#lib/cards/card.ts';
 import { depthNames } from '#lib/cards/depth.ts';
 import { addDays } from '#lib/day.ts';
+import { planFor } from '#lib/plan/plan.ts';
 import { type Names, postsOf } from '#lib/plan/posts.ts';
-import { type Progress, planFor } from '#lib/plan/progress.ts';
 import { dateFault, maxDays, minutesOffered } from '#lib/plan/settings.ts';
-import type { Settings } from '#lib/plan/types.ts';
+import type { Progress, Settings } from '#lib/plan/types.ts';
+import { Choice, formRow } from './choice.tsx';
 import { EveningPosts } from './evening-posts.tsx';
 
 export type PlanFault = { readonly field: 'interview' | 'form'; readonly message: string };
@@ -76,11 +77,10 @@ export function SetupForm({ today, settings, suggested, progress, names, isChang
     startTransition(() => post(new FormData(event.currentTarget)));
   }
 
-  const row = 'grid gap-x-8 gap-y-2 border-t border-line py-4 sm:grid-cols-[12.5rem_1fr] sm:items-center';
   return (
     <form action={post} onSubmit={submit} noValidate className="max-w-none!">
       <div className="border-b border-line">
-        <div className={row}>
+        <div className={formRow}>
           <label htmlFor="interview" className="text-muted">
             Date
           </label>
@@ -119,20 +119,18 @@ export function SetupForm({ today, settings, suggested, progress, names, isChang
         <Choice
           legend="Minutes per evening"
           name="minutes"
-          row={row}
-          options={[...new Set([...minutesOffered, settings.minutes])].sort((a, b) => a - b)}
+          options={[...new Set([...minutesOffered, settings.minutes])]
+            .sort((a, b) => a - b)
+            .map((value) => ({ value, label: String(value) }))}
           chosen={minutes}
           choose={setMinutes}
-          label={String}
         />
         <Choice
           legend="Level"
           name="level"
-          row={row}
-          options={depths}
+          options={depths.map((value) => ({ value, label: depthNames[value] }))}
           chosen={level}
           choose={setLevel}
-          label={(depth) => depthNames[depth]}
         />
       </div>
       {children}
@@ -159,47 +157,5 @@ export function SetupForm({ today, settings, suggested, progress, names, isChang
       </p>
       <EnterClicksMainButton />
     </form>
-  );
-}
-
-function Choice<T extends string | number>({
-  legend,
-  name,
-  row,
-  options,
-  chosen,
-  choose,
-  label,
-}: {
-  legend: string;
-  name: string;
-  row: string;
-  options: readonly T[];
-  chosen: T;
-  choose: (option: T) => void;
-  label: (option: T) => string;
-}) {
-  return (
-    <fieldset className={row}>
-      <legend className="float-left text-muted">{legend}</legend>
-      <span className="flex sm:w-fit">
-        {options.map((option) => (
-          <label
-            key={option}
-            className="-ml-px flex min-h-11 flex-1 cursor-pointer items-center justify-center border border-muted px-3 first:ml-0 first:rounded-l-[3px] last:rounded-r-[3px] hover:bg-raised has-checked:bg-ink has-checked:text-paper has-[:focus-visible]:z-1 has-[:focus-visible]:outline-2 has-[:focus-visible]:outline-offset-2 has-[:focus-visible]:outline-accent sm:min-w-[6.5rem]"
-          >
-            <input
-              type="radio"
-              name={name}
-              value={option}
-              checked={chosen === option}
-              onChange={() => choose(option)}
-              className="absolute size-px opacity-0"
-            />
-            {label(option)}
-          </label>
-        ))}
-      </span>
-    </fieldset>
   );
 }

@@ -6,7 +6,8 @@ import { endCurrentStep, useEvening } from '#lib/browser/evening.ts';
 import { currentStep, type ShownStep } from '#lib/plan/shown.ts';
 import { offlineWords, useGoOn } from './use-go-on.ts';
 
-const words = (step: ShownStep | undefined) => (step ? `Next: ${step.title}` : 'Finish the evening');
+const words = (step: ShownStep | undefined, kind: ShownStep['kind']): string =>
+  step ? `Next: ${step.title}` : kind === 'sheet' ? 'I am ready' : 'Finish the evening';
 
 /** `id` names the page's lesson, question or level; cards have none. Enter presses the button if it `isMain`. */
 export function StepEnd({ kind, id = '', isMain = false }: { kind: ShownStep['kind']; id?: string; isMain?: boolean }) {
@@ -16,7 +17,8 @@ export function StepEnd({ kind, id = '', isMain = false }: { kind: ShownStep['ki
   const step = evening?.steps[at];
   // The server may count the cards or the answer as done before this page does.
   const own = evening?.steps.findLast((one) => one.kind === kind && one.id === id);
-  const isOver = kind === 'cards' ? step?.kind !== 'cards' : kind === 'answer' && own?.state === 'done';
+  const isOver =
+    kind === 'cards' ? step?.kind !== 'cards' : (kind === 'answer' || kind === 'mock') && own?.state === 'done';
   if (!evening || !(isOver || (step?.kind === kind && step.id === id))) return null;
   const next = isOver ? step : evening.steps.slice(at + 1).find(({ state }) => state === 'open');
   // The server knows whether the level was solved. If it was not, the level comes again on another evening.
@@ -31,7 +33,7 @@ export function StepEnd({ kind, id = '', isMain = false }: { kind: ShownStep['ki
         disabled={busy}
         className="min-h-[3.25rem] w-full sm:w-auto"
       >
-        {words(next)} <Kbd>n</Kbd>
+        {words(next, kind)} <Kbd>n</Kbd>
       </Button>
       <span role="status" className="block min-h-6 text-muted">
         {isOffline && offlineWords}

@@ -113,7 +113,7 @@ function Expected({ share }: { share: number }) {
       >
         <span className="block h-full bg-ink" style={{ width: `${percent}%` }} />
       </span>
-      <span className="font-medium md:w-11 md:text-right">{percent}%</span>
+      <span className="font-medium whitespace-nowrap md:w-12 md:text-right">{percent}%</span>
     </span>
   );
 }

@@ -2,6 +2,7 @@
 // change it.
 import Link from 'next/link';
 import type { ReactNode } from 'react';
+import { StepEnd } from '#components/plan/step-end.tsx';
 import { SourceList } from '#components/sources/cite.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
@@ -70,7 +71,8 @@ export function WizardOutcome({
         </p>
       </section>
 
-      <ul aria-label="Next steps" className="mt-6 flex flex-wrap items-center gap-x-6 gap-y-2">
+      <StepEnd kind="wizard" />
+      <ul aria-label="Next steps" data-silent-tonight="" className="mt-6 flex flex-wrap items-center gap-x-6 gap-y-2">
         {practice && (
           <li>
             <Link href={practiceHref(practice, blanks)} prefetch={false} className={buttonClass('primary')}>

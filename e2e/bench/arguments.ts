@@ -7,7 +7,7 @@ import { type Question, questions } from './engines/questions.ts';
 export const usage = `usage: npm run bench -- [--runs N] [--question ID]… [--engine ID]… [--json] [--page] [--recall] [--grader] [--review] [--load] [--help]
 
 With --page, how a demo's page answers in Chromium while a knob is turned and while a search runs. With --recall, how much
-simulated learners recall on the morning of an interview, by how their cards are chosen (N learners, 20 unless told). With
+simulated learners recall on the morning of an interview, following the real plan (N learners, 20 unless told). With
 --grader, how well and how fast the grader judges inputs that it has not learnt from. With --review, the server's processor time
 for /review with 50,000 reviews in the log. With --load, what a grade and /review cost at 1 and at 20 connections, beside a
 bare statement and a bare page, and the first save of a fresh server. A run that names no question or engine ends with both. Without,

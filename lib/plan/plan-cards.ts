@@ -3,7 +3,7 @@ import { isOwnId } from '#lib/cards/card.ts';
 import { type Entry, importanceOf, isFront, type Priorities } from '#lib/cards/schedule/priority.ts';
 import { isBroughtToday, isWaiting, shareOf } from '#lib/cards/schedule/share.ts';
 import type { Day } from '#lib/day.ts';
-import type { Progress } from './progress.ts';
+import type { Progress } from './types.ts';
 
 /**
  * Of the own cards that wait, the planner gets only today's share, so that an imported deck does not become the plan.
@@ -12,6 +12,7 @@ export function planCards(
   deck: readonly Entry[],
   learner: Priorities & { readonly minutes: number },
   today: Day,
+  lessonsOfPath: readonly string[],
 ): Progress['cards'] {
   const share = new Set(shareOf(deck, learner, learner.minutes, today).share);
   const waits = (entry: Entry): boolean => isWaiting(entry, learner, today);
@@ -21,6 +22,7 @@ export function planCards(
       id: entry.card.id,
       depth: entry.card.depth,
       memory: entry.memory,
+      ...(isOwnId(entry.card.id) || !lessonsOfPath.includes(entry.card.lesson) ? { extra: true } : {}),
       importance: importanceOf(entry.card, learner),
       ...(waits(entry) && (isFront(entry, learner) || isBroughtToday(entry, today)) ? { first: true } : {}),
     }));

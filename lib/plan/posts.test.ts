@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { daysLeft, drawnPosts, type Post, postsInWords, postsOf, shortDate } from './posts.ts';
+import { breakInWords, daysLeft, drawnPosts, type Post, postsInWords, postsOf, shortDate } from './posts.ts';
 import type { Plan } from './types.ts';
 
 const post = (cards: number, lesson: number, answer: number): Post => ({
@@ -17,15 +17,22 @@ test('tonight is the first post and says what it is for', () => {
   const plan: Plan = {
     tonight: [
       { kind: 'cards', cards: ['a'], minutes: 5 },
-      { kind: 'lesson', slug: 'redlock', from: null, until: null, minutes: 11 },
+      { kind: 'lesson', slug: 'redlock', passages: ['intro'], minutes: 11 },
       { kind: 'answer', question: 'booking', minutes: 8 },
     ],
-    later: [{ date: '2026-10-08', cards: 25, lesson: 0, answer: 0, lessons: [], questions: [] }],
-    leftOut: { lessons: [], questions: [], cards: 0 },
+    later: [{ date: '2026-10-08', steps: [{ kind: 'cards', cards: [], minutes: 25 }] }],
+    leftOut: { lessons: [], questions: [] },
   };
   expect(postsOf(plan, '2026-10-07', { redlock: 'Redlock', booking: 'Sell each seat once' })).toEqual([
-    { date: '2026-10-07', cards: 5, lesson: 11, answer: 8, parts: ['“Redlock”', '“Sell each seat once” aloud'] },
-    { date: '2026-10-08', cards: 25, lesson: 0, answer: 0, parts: [] },
+    {
+      date: '2026-10-07',
+      cards: 5,
+      lesson: 11,
+      answer: 8,
+      parts: ['“Redlock”', '“Sell each seat once” aloud'],
+      isDone: false,
+    },
+    { date: '2026-10-08', cards: 25, lesson: 0, answer: 0, parts: [], isDone: false },
   ]);
 });
 
@@ -41,4 +48,14 @@ test('formats dates and the days until the interview', () => {
   expect(shortDate('2026-10-19')).toBe('Mon 19 Oct');
   expect(daysLeft('2026-10-06', '2026-10-19')).toBe('13 days');
   expect(daysLeft('2026-10-18', '2026-10-19')).toBe('1 day');
+});
+
+test('after a break, one line says what moved', () => {
+  const names = { sagas: 'Sagas' };
+  expect(breakInWords({ moved: 'sagas', dropped: [] }, names)).toBe(
+    'Welcome back. “Sagas” moved to tonight. Every topic still fits.',
+  );
+  expect(breakInWords({ moved: null, dropped: ['sagas', 'a', 'b'] }, names)).toBe(
+    'Welcome back. “Sagas” and 2 other topics dropped out.',
+  );
 });

@@ -1,7 +1,9 @@
 // The evenings until the interview, drawn as the posts of a fence: the height of each part, and what the evening is
 // for.
+
+import { cardsOf } from '#lib/cards/card.ts';
 import { daysBetween } from '#lib/day.ts';
-import type { Plan, Step } from './types.ts';
+import type { Evening, Plan, Step } from './types.ts';
 
 export type Post = {
   readonly date: string;
@@ -11,6 +13,7 @@ export type Post = {
   readonly answer: number;
   /** `“Redlock”` and `“Charge an order once” aloud`; empty when it is all cards. */
   readonly parts: readonly string[];
+  readonly isDone: boolean;
 };
 
 /** Titles of lessons and practice questions, by their ids. */
@@ -22,28 +25,57 @@ const minutesOf = (steps: readonly Step[], ...kinds: readonly Step['kind'][]) =>
 /** What an evening is for, as a list. */
 export const purposeOf = ({ parts }: Post): string => (parts.length > 0 ? parts.join(', ') : 'cards');
 
-function partsOf(names: Names, lessons: readonly string[], questions: readonly string[]): readonly string[] {
-  return [...lessons.map((id) => `“${names[id] ?? id}”`), ...questions.map((id) => `“${names[id] ?? id}” aloud`)];
+/** The ids of the lessons and questions of these steps. */
+export const topicsOf = (steps: readonly Step[]): readonly string[] => [
+  ...new Set(
+    steps.flatMap((step) => (step.kind === 'lesson' ? step.slug : step.kind === 'answer' ? step.question : [])),
+  ),
+];
+
+const plainWords = { level: 'break a lock', wizard: 'the wizard', mock: 'a mock interview', sheet: 'the cheat sheet' };
+
+export function stepInWords(step: Step, names: Names): string {
+  if (step.kind === 'cards') return step.areNew ? `learn ${cardsOf(step.cards.length)}` : 'recall cards';
+  if (step.kind === 'lesson') return `“${names[step.slug] ?? step.slug}”`;
+  if (step.kind !== 'answer') return plainWords[step.kind];
+  return `“${names[step.question] ?? step.question}” ${step.isRehearsal ? 'again' : 'aloud'}`;
 }
 
-/** Tonight's post first, then one for each evening before the interview. */
-export function postsOf({ tonight, later }: Plan, today: string, names: Names): readonly Post[] {
-  const lessons = tonight.flatMap((step) => (step.kind === 'lesson' ? [step.slug] : []));
-  const questions = tonight.flatMap((step) => (step.kind === 'answer' ? [step.question] : []));
-  const first: Post = {
-    date: today,
-    cards: minutesOf(tonight, 'cards'),
-    lesson: minutesOf(tonight, 'lesson'),
-    answer: minutesOf(tonight, 'answer', 'level'),
-    parts: partsOf(names, lessons, questions),
+export function postOf({ date, steps }: Evening, names: Names, isDone = false): Post {
+  return {
+    ...{ date, isDone },
+    cards: minutesOf(steps, 'cards'),
+    lesson: minutesOf(steps, 'lesson', 'wizard', 'sheet'),
+    answer: minutesOf(steps, 'answer', 'level', 'mock'),
+    parts: steps.flatMap((step) => (step.kind === 'cards' ? [] : stepInWords(step, names))),
   };
+}
+
+/** The finished evenings, tonight, and each evening before the interview. */
+export function postsOf(
+  { tonight, later }: Plan,
+  today: string,
+  names: Names,
+  finished: readonly Evening[] = [],
+): readonly Post[] {
   return [
-    first,
-    ...later.map(({ date, cards, lesson, answer, ...rest }) => ({
-      ...{ date, cards, lesson, answer },
-      parts: partsOf(names, rest.lessons, rest.questions),
-    })),
+    ...finished.map((evening) => postOf(evening, names, true)),
+    ...[{ date: today, steps: tonight }, ...later].map((evening) => postOf(evening, names)),
   ];
+}
+
+export type Break = {
+  /** The lesson or question of the first missed evening, if tonight has it. */
+  readonly moved: string | null;
+  /** Ids of the lessons and questions that the plan had before the break and has no longer. */
+  readonly dropped: readonly string[];
+};
+
+export function breakInWords({ moved, dropped }: Break, names: Names): string {
+  const [first, second] = dropped.map((id) => `“${names[id] ?? id}”`);
+  const others = dropped.length > 2 ? ` and ${dropped.length - 1} other topics` : second ? ` and ${second}` : '';
+  const out = first ? `${first}${others} dropped out.` : 'Every topic still fits.';
+  return `Welcome back. ${moved ? `“${names[moved] ?? moved}” moved to tonight. ` : ''}${out}`;
 }
 
 /** With more evenings than this, each post is a week, since the posts would be too thin to see. */
@@ -59,6 +91,7 @@ export function drawnPosts(posts: readonly Post[]): { readonly drawn: readonly P
     const parts = [...new Set(week.flatMap((post) => post.parts))];
     return {
       date: week[0]!.date,
+      isDone: week.every(({ isDone }) => isDone),
       ...{ cards: sum(week, 'cards'), lesson: sum(week, 'lesson'), answer: sum(week, 'answer') },
       parts: parts.length > maxNamed ? [...parts.slice(0, maxNamed), 'and more'] : parts,
     };
@@ -67,7 +100,8 @@ export function drawnPosts(posts: readonly Post[]): { readonly drawn: readonly P
 }
 
 /** For screen readers: `13 evenings: 3 with a lesson, 10 with answers and cards.` */
-export function postsInWords(posts: readonly Post[]): string {
+export function postsInWords(all: readonly Post[]): string {
+  const posts = all.filter(({ isDone }) => !isDone);
   const lessons = posts.filter(({ lesson }) => lesson > 0).length;
   const parts = [
     ...(lessons > 0 ? [`${lessons} with a lesson`] : []),

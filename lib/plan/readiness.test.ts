@@ -4,15 +4,8 @@ import { describe, expect, test } from 'vitest';
 import type { Depth } from '#lib/cards/card.ts';
 import { type GradeNumber, graded, type Memory, newMemory } from '#lib/cards/schedule/schedule.ts';
 import { dayAt } from '#lib/day.ts';
-import {
-  ageInDays,
-  type CardDone,
-  type Course,
-  type Done,
-  interviewMorning,
-  readiness,
-  type TopicParts,
-} from './readiness.ts';
+import { interviewMorning } from './dates.ts';
+import { ageInDays, type CardDone, type Course, type Done, readiness, type TopicParts } from './readiness.ts';
 
 const now = Date.parse('2026-12-18T20:00:00Z');
 const today = dayAt(now, 'UTC');
@@ -29,22 +22,18 @@ const forgotten = (): CardDone => ({ memory: memory([3, 3, 1]), knew: false, asi
 const topic = (id: string, cards: number): TopicParts => ({
   id,
   title: id,
-  inText: id,
   cards: Array.from({ length: cards }, (_, at) => ({ id: `${id}-${at}`, lesson: id, depth: 'mid' })),
   quizzes: [1, 2, 3].map((at) => ({ id: `${id}-quiz-${at}`, depth: 'mid' })),
   questions: [{ id: `${id}-aloud`, points: 6, minutes: 8 }],
 });
 const course: Course = {
   topics: [topic('booking', 4), topic('payments', 4), { ...topic('redlock', 4), questions: [] }],
-  lessons: ['booking', 'payments', 'redlock'].map((slug) => ({ slug, title: slug.toUpperCase(), minutes: 9 })),
 };
-const nothing: Done = { cards: new Map(), answers: new Map(), said: new Map(), read: new Set(), due: 0 };
+const nothing: Done = { cards: new Map(), answers: new Map(), said: new Map() };
 const cardsDone = (one: () => CardDone, ...ids: string[]) =>
   new Map(
     course.topics.filter(({ id }) => ids.includes(id)).flatMap(({ cards }) => cards.map(({ id }) => [id, one()])),
   );
-const everyCard = cardsDone(known, 'booking', 'payments', 'redlock');
-const allRead = new Set(['booking', 'payments', 'redlock']);
 const at = (done: Partial<Done>, when = now, level: Depth = 'senior') =>
   readiness(course, { ...nothing, ...done }, { level, day: today, when });
 
@@ -72,7 +61,7 @@ describe('readiness', () => {
     const said = new Map([['booking-aloud', { points: 4, at: now }]]);
     expect(at({ cards, answers, said }).rows[0]).toMatchObject({
       recalled: { count: 2, of: 4, age: 0 },
-      answered: { count: 1, of: 3, age: 2 },
+      answered: { count: 1, of: 2, age: 2 },
       said: { count: 4, of: 6, age: 0 },
       seen: 3,
     });
@@ -136,72 +125,15 @@ describe('readiness', () => {
             { memory: memory(grades, ago), knew: grades.at(-1) !== 1, aside: false },
           ]),
         );
-        const { rows, expected, next } = at({ cards, read: allRead }, now + ahead * dayMs);
+        const { rows, expected } = at({ cards }, now + ahead * dayMs);
         const shares = rows.map((row) => row.expected);
         expect(Math.min(...shares)).toBeGreaterThanOrEqual(0);
         expect(Math.max(...shares)).toBeLessThanOrEqual(1);
         expect(expected).toBeGreaterThanOrEqual(Math.min(...shares) - 1e-9);
         expect(expected).toBeLessThanOrEqual(Math.max(...shares) + 1e-9);
-        expect(next?.minutes).toBeGreaterThan(0);
       }),
       { seed: 14 },
     );
-  });
-});
-
-describe('what comes next', () => {
-  const next = (done: Partial<Done>) => at(done).next;
-  const saidAll = (points: number) =>
-    new Map(['booking-aloud', 'payments-aloud'].map((id, after) => [id, { points, at: now - (9 - after) * dayMs }]));
-
-  test('is the first lesson, for a beginner', () => {
-    expect(next({})).toEqual({
-      what: 'read “BOOKING”',
-      why: 'It has 4 new cards on booking.',
-      action: 'Read',
-      minutes: 9,
-      href: '/lessons/booking',
-    });
-  });
-
-  test('is to say aloud what the learner knows and has never said, before anything else', () => {
-    const step = next({ cards: cardsDone(known, 'payments'), due: 30 });
-    expect(step).toMatchObject({ what: 'answer a question on payments aloud', href: '/practice/payments-aloud' });
-    expect(step?.why).toBe('You know the cards but have not answered aloud yet.');
-  });
-
-  test('is a review if many cards are due, otherwise the next lesson', () => {
-    expect(next({ due: 12 })).toMatchObject({ what: 'review 12 cards', minutes: 4, href: '/review' });
-    const begun = new Map([['booking-0', known()]]);
-    expect(next({ due: 3, read: new Set(['booking']), cards: begun })?.href).toBe('/lessons/payments');
-  });
-
-  test('is a review, however short, if a plan has chosen its cards', () => {
-    const done = {
-      cards: cardsDone(known, 'booking'),
-      said: new Map([['booking-aloud', { points: 6, at: now }]]),
-      due: 3,
-    };
-    expect(at(done).next?.what).toBe('read “PAYMENTS”');
-    expect(at({ ...done, planned: true }).next?.what).toBe('review 3 cards');
-  });
-
-  test('is the first review for a learner who has only read', () => {
-    expect(next({ due: 3, read: new Set(['booking']) })?.what).toBe('review 3 cards');
-  });
-
-  test('is to correct mistakes, once everything is read and said', () => {
-    const done = { cards: everyCard, read: allRead };
-    const answers = new Map(
-      ['booking-quiz-1', 'redlock-quiz-2', 'redlock-quiz-3'].map((id) => [id, { correct: false, at: now }]),
-    );
-    expect(next({ ...done, said: saidAll(6), answers })?.href).toBe('/quiz?n=2&only=redlock-quiz-2.redlock-quiz-3');
-    expect(next({ ...done, said: saidAll(3) })?.why).toBe('You left out 3 of 6 points.');
-    expect(next({ ...done, said: saidAll(6), due: 1 })?.what).toBe('review 1 card');
-    expect(next({ ...done, said: saidAll(6) })).toMatchObject({
-      href: '/practice/booking-aloud',
-      why: 'You have practised all the others more recently.',
-    });
   });
 });
 

@@ -1,8 +1,10 @@
 // An evening as the home page and the step bar show it. Plain data, so that the browser can keep it while the learner
 // moves between pages.
+import type { Step } from './types.ts';
+
 export type ShownStep = {
-  readonly kind: 'cards' | 'lesson' | 'answer' | 'level' | 'sheet' | 'mock';
-  /** Id of the lesson, question or level; empty for cards. */
+  readonly kind: Step['kind'];
+  /** Id of the lesson, question or level; else empty. */
   readonly id: string;
   /** `Recall 14 cards`. */
   readonly title: string;
@@ -12,12 +14,15 @@ export type ShownStep = {
   readonly about: string;
   /** Why a question is asked again so soon. */
   readonly why?: string | undefined;
-  readonly isRehearsal?: boolean;
   readonly href: string;
-  /** The heading at which to stop; null for the end. */
+  /** The anchors of the passages to read. */
+  readonly passages?: readonly string[] | undefined;
+  /** For a lesson that an older release planned: the heading at which it stops. */
   readonly until: string | null;
+  /** The answer alone, without follow-ups. */
+  readonly isRehearsal?: boolean | undefined;
   readonly minutes: number;
-  /** Whether the learner can now answer this topic. */
+  /** Whether the learner can now answer this question. */
   readonly isLearnt: boolean;
   readonly state: 'open' | 'done' | 'moved';
   /** The finished part, from 0 to 1. */

@@ -13,24 +13,39 @@ export type Settings = {
   readonly level: Depth;
 };
 
+/** How the interview went. */
+export const outcomes = ['well', 'unsure', 'badly'] as const;
+export type Outcome = (typeof outcomes)[number];
+
 export const defaultMinutes = 25;
 export const defaultDays = 21;
 
-/** A section at whose end the learner can stop. */
-type Section = {
-  /** The anchor of its heading; null for the text before the first heading. */
-  readonly from: string | null;
-  readonly minutes: number;
-};
+/** Stands in for the anchor of the text before a lesson's first heading. */
+export const intro = 'intro';
 
-/** A lesson of the path that is not fully read. */
-export type OpenLesson = {
-  readonly slug: string;
-  /** The unread sections, in order. */
-  readonly sections: readonly Section[];
-  /** Ids of the cards at the learner's level that enter the deck once the lesson is read. */
-  readonly cards: readonly string[];
-};
+/** A section without its folds, or one fold. `depth` is the lowest level that reads it. */
+export type Passage = { readonly anchor: string; readonly minutes: number; readonly depth: Depth };
+
+export const passageKey = (lesson: string, anchor: string): string => `${lesson}#${anchor}`;
+
+/** Parts of a lower rank get their time first. A plan names the essential ones if it has no time for them. */
+export const ranks = { kept: 0, essential: 1, often: 3, rest: 5 } as const;
+
+/** `depth` is the lowest level that it is meant for. */
+export type AtDepth = { readonly id: string; readonly depth: Depth };
+
+/** A piece of the path, which a plan takes whole or not at all. */
+export type Part = { readonly rank: number } & (
+  | {
+      readonly kind: 'reading';
+      readonly lesson: string;
+      readonly passages: readonly Passage[];
+      /** Learnt after the passages. */
+      readonly cards: readonly AtDepth[];
+    }
+  | { readonly kind: 'answer'; readonly question: string }
+  | { readonly kind: 'level' | 'wizard' }
+);
 
 export type Strength = {
   /** The share of the points for the learner's level that an answer had, by weight. */
@@ -50,86 +65,74 @@ export type Weakness = (typeof weaknesses)[number];
 
 export type PracticeQuestion = {
   readonly id: string;
+  /** With follow-ups and the attack. */
   readonly minutes: number;
-  /** Not on the path: asked when time is left, and never reported as left out. */
-  readonly extra?: boolean | undefined;
+  /** For the answer alone. */
+  readonly rehearsalMinutes: number;
+  /** The keys of the unread passages that teach its points. */
+  readonly needs: readonly AtDepth[];
   /** The last answer; null before the first. */
   readonly said: Said | null;
 };
 
-/** A level of “Break it” that is not won yet. */
-export type OpenLevel = { readonly id: string; readonly minutes: number };
-export type NamedLevel = OpenLevel & { readonly title: string };
-
 /** A card of the deck: kept, graded, or of a lesson that was read. */
 export type PlanCard = {
   readonly id: string;
+  readonly depth: Depth;
   /** Null before the first event. */
   readonly memory: Memory | null;
   /** How much it matters in an interview; 1 by default. */
   readonly importance?: number;
-  /** Made, kept or missed today, or the learner was certain and wrong: asked before all others. */
+  /** Made, kept or missed today, or the learner was certain and wrong. */
   readonly first?: boolean;
+  /** Imported, or of a lesson outside the path. Such cards get a limited share of an evening. */
+  readonly extra?: boolean;
 };
 
-export type PlanInput = {
-  readonly settings: Settings;
+/** What a learner has left to do, at any level. The browser plans with it while they choose their settings. */
+export type Progress = {
   readonly now: number;
   readonly today: Day;
-  /** In the order of the path: most asked in interviews first. */
-  readonly lessons: readonly OpenLesson[];
-  /** Most asked in interviews first. */
+  /** The first day of the plan. */
+  readonly startedOn: string;
+  /** What is left of the path, in order. */
+  readonly parts: readonly Part[];
   readonly questions: readonly PracticeQuestion[];
-  readonly levels: readonly OpenLevel[];
+  /** Ids of the levels of “Break it” that are not won yet. */
+  readonly levels: readonly string[];
   readonly cards: readonly PlanCard[];
-  /** Whether the learner has read any part of the path. */
-  readonly hasRead?: boolean | undefined;
+  /** The date of the last mock interview. */
+  readonly lastMock: string | null;
+  /** Whether the learner has read any passage. */
+  readonly hasRead: boolean;
   /** How many cards were graded for the first time today. */
-  readonly begunToday?: number | undefined;
+  readonly begunToday: number;
 };
 
-export type Step =
-  | { readonly kind: 'cards'; readonly cards: readonly string[]; readonly minutes: number }
-  | {
-      readonly kind: 'lesson';
-      readonly slug: string;
-      /** Anchors of the headings where reading starts and stops; null for the beginning and the end. */
-      readonly from: string | null;
-      readonly until: string | null;
-      readonly minutes: number;
-    }
+export type Step = { readonly minutes: number } & (
+  | { readonly kind: 'cards'; readonly cards: readonly string[]; readonly areNew?: true | undefined }
+  | { readonly kind: 'lesson'; readonly slug: string; readonly passages: readonly string[] }
   | {
       readonly kind: 'answer';
       readonly question: string;
-      readonly minutes: number;
       readonly weakness?: Weakness | undefined;
+      /** The answer alone, without follow-ups. */
+      readonly isRehearsal?: true | undefined;
     }
-  | { readonly kind: 'level'; readonly level: string; readonly minutes: number };
+  | { readonly kind: 'level'; readonly level: string }
+  | { readonly kind: 'wizard' | 'mock' | 'sheet' }
+);
 
 export const cardsIn = (steps: readonly Step[]): readonly string[] =>
   steps.flatMap((step) => (step.kind === 'cards' ? step.cards : []));
 
-/** A coming evening, as far as it can be predicted today. */
-export type LaterEvening = {
-  readonly date: string;
-  /** Minutes for each kind of step; 0 where it has none. */
-  readonly cards: number;
-  readonly lesson: number;
-  readonly answer: number;
-  /** Slugs of the lessons read, and ids of the questions answered. */
-  readonly lessons: readonly string[];
-  readonly questions: readonly string[];
-};
+/** In a coming evening, the reviews have their expected minutes but no cards yet. */
+export type Evening = { readonly date: string; readonly steps: readonly Step[] };
 
 export type Plan = {
   readonly tonight: readonly Step[];
   /** One for each evening after tonight and before the interview; empty without a date. */
-  readonly later: readonly LaterEvening[];
-  /** What does not fit before the date. The least asked topics are dropped first. */
-  readonly leftOut: {
-    readonly lessons: readonly string[];
-    readonly questions: readonly string[];
-    /** Includes cards of unread lessons. */
-    readonly cards: number;
-  };
+  readonly later: readonly Evening[];
+  /** The essential lessons and questions that do not fit before the date. */
+  readonly leftOut: { readonly lessons: readonly string[]; readonly questions: readonly string[] };
 };

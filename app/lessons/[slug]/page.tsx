@@ -11,8 +11,7 @@ import { RestoreFolds } from '#components/lessons/restore-folds.tsx';
 import { ChangedNote, WhatHasChanged } from '#components/lessons/revisions.tsx';
 import { LessonLevels } from '#components/levels/lesson-levels.tsx';
 import { DepthChoice } from '#components/plan/depth.tsx';
-import { StepEnd } from '#components/plan/step-end.tsx';
-import { StopHere } from '#components/plan/stop-here.tsx';
+import { TonightsPart } from '#components/plan/tonights-part.tsx';
 import { SourcesSection } from '#components/sources/sources-section.tsx';
 import { AimedLink } from '#components/ui/aimed-link.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
@@ -52,8 +51,8 @@ export default async function LessonPage({ params }: Props) {
       <PageHeader
         eyebrow={
           // One string, so that the text after it does not move when the web fonts load.
-          <AimedLink href="/lessons" className="text-muted hover:text-ink">
-            <AtLevel text={(depth) => `${place}, ${minutesAt(lesson.sections, depth)} minutes`} />
+          <AimedLink href="/lessons" data-whole-lesson="" className="text-muted hover:text-ink">
+            <AtLevel text={(depth) => `${place}, ${minutesAt(lesson.passages, depth)} minutes`} />
           </AimedLink>
         }
         title={lesson.title}
@@ -63,22 +62,26 @@ export default async function LessonPage({ params }: Props) {
         <span key={id} id={id} />
       ))}
       <ChangedNote revised={lesson.revised} />
-      <p className="prose mb-2">
+      <p className="prose mb-2" data-lesson-question="">
         <span className="sr-only">The interviewer asks: </span>
         <i className="text-xl">{`“${lesson.question}”`}</i>
       </p>
-      <DepthChoice />
-      <div className="prose mt-6">
+      <div data-whole-lesson="">
+        <DepthChoice />
+      </div>
+      <div className="prose mt-6" data-lesson-text="">
         <Body components={registry(parts)} />
         <MoreExercises lesson={parts} />
       </div>
-      <div className="mt-6">
-        <LazyNote key={lesson.slug} about={aboutLesson(lesson.slug)} />
+      <div data-whole-lesson="">
+        <div className="mt-6">
+          <LazyNote key={lesson.slug} about={aboutLesson(lesson.slug)} />
+        </div>
+        <LessonLevels levels={levelsOfLesson(lesson.slug)} />
+        <ReadMarker slug={lesson.slug} />
       </div>
-      <LessonLevels levels={levelsOfLesson(lesson.slug)} />
-      <ReadMarker slug={lesson.slug} />
-      <StepEnd kind="lesson" id={lesson.slug} />
-      <StopHere slug={lesson.slug} />
+      <RestoreFolds slug={lesson.slug} />
+      <TonightsPart key={lesson.slug} slug={lesson.slug} />
       <nav
         aria-label="Previous and next lesson"
         data-silent-tonight=""
@@ -99,7 +102,6 @@ export default async function LessonPage({ params }: Props) {
       </nav>
       <SourcesSection cites={lesson.cites} />
       <WhatHasChanged revised={lesson.revised} />
-      <RestoreFolds slug={lesson.slug} />
       <OpenLinkedFold />
     </article>
   );

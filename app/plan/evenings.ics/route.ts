@@ -1,6 +1,5 @@
 // The viewer's evenings as a calendar file. `?at=19:30` sets the time at which they begin.
 import { addDays } from '#lib/day.ts';
-import { namedLevels } from '#lib/node/course/path.ts';
 import { namesOfCourse } from '#lib/node/course/plan-names.ts';
 import { calendarFile, isTimeOfDay, startsAt, usualTime } from '#lib/node/server/plan/calendar.ts';
 import { loadTonight } from '#lib/node/server/plan/tonight.ts';
@@ -22,7 +21,7 @@ export async function GET(request: Request): Promise<Response> {
   const who = await viewer();
   const now = Date.now();
   const day = await learnerDay(now);
-  const tonight = who && (await loadTonight(who.id, now, day, namedLevels));
+  const tonight = who && (await loadTonight(who.id, now, day));
   const interview = tonight?.settings?.interview ?? null;
   if (!who || !tonight || interview === null || interview < day.date) {
     return sentence(404, 'There are no evenings to add yet. Set the date of your interview first.');

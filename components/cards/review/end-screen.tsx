@@ -53,7 +53,7 @@ export function EndScreen({
       <p className="mt-3 min-h-14 text-lg">
         {graded > 0 && `You graded ${cardsOf(graded)}. `}
         {aside > 0 && `You set ${cardsOf(aside)} aside. `}
-        {whatIsNext(others, sharedOver, next && onDay(next, today))}
+        <span data-silent-tonight="">{whatIsNext(others, sharedOver, next && onDay(next, today))}</span>
       </p>
       <StepEnd kind="cards" />
       <p className="mt-4 flex flex-wrap gap-3" data-silent-tonight="">

@@ -1,46 +1,82 @@
-// `npm run bench -- --recall`: how much of a deck a learner recalls on the morning of the interview, for different ways
-// to choose each evening's cards.
-import { learn, type Task } from './learner.ts';
-import { ways } from './ways.ts';
+// `npm run bench -- --recall`: how many of the cards that a plan shows on its first evening a learner recalls on the
+// morning of the interview, with the real plan and its real minutes.
+import { chance } from '#lib/chance.ts';
+import { type Life, live } from '#lib/node/course/learner.fixture.ts';
+import { minutesOf } from '#lib/plan/minutes.ts';
+import { cardsIn } from '#lib/plan/types.ts';
 
+type Task = Pick<Life, 'days' | 'minutes' | 'level'> & { readonly missed: number };
+
+/** Means over the learners. A planned card that was never asked counts as not recalled. */
 type RecallRow = Task & {
   readonly way: string;
-  /** The mean share of the deck that is recalled. */
+  readonly cards: number;
   readonly recall: number;
-  /** Mean minutes spent until the interview. */
+  /** Minutes spent on cards until the interview, and those that the plan gave them. */
   readonly spent: number;
+  readonly planned: number;
 };
 
-const tasks: readonly Task[] = [
-  { days: 7, cards: 120, minutes: 20 },
-  { days: 21, cards: 120, minutes: 8 },
-  { days: 21, cards: 330, minutes: 20 },
-  { days: 60, cards: 330, minutes: 8 },
+const plans = [
+  { days: 7, minutes: 25 },
+  { days: 12, minutes: 15 },
+  { days: 12, minutes: 25 },
+  { days: 21, minutes: 25 },
+  { days: 60, minutes: 15 },
 ];
+/** One evening in six is missed. */
+const tasks: readonly Task[] = plans.flatMap((plan) =>
+  [0, Math.round(plan.days / 6)].map((missed) => ({ ...plan, level: 'senior', missed })),
+);
 
-/** All ways have the same learners, who miss the same evenings. */
+/** Any evenings but the first. */
+function missedEvenings({ days, missed }: Task, seed: number): readonly number[] {
+  const [draw, found] = [chance(seed + 1000), new Set<number>()];
+  while (found.size < missed) found.add(1 + draw(days - 1));
+  return [...found];
+}
+
+function measure(task: Task, seed: number): Pick<RecallRow, 'cards' | 'recall' | 'spent' | 'planned'> {
+  const { evenings, recallOf } = live({ ...task, seed, missed: missedEvenings(task, seed) });
+  const { tonight, later } = evenings[0]!.plan;
+  const cards = cardsIn([...tonight, ...later.flatMap(({ steps }) => steps)]);
+  return {
+    cards: cards.length,
+    recall: cards.reduce((sum, id) => sum + recallOf(id), 0) / cards.length,
+    spent: evenings.reduce((sum, { cardMinutes }) => sum + cardMinutes, 0),
+    planned: minutesOf(evenings.flatMap(({ plan }) => plan.tonight).filter(({ kind }) => kind === 'cards')),
+  };
+}
+
 export function benchOfRecall(learners: number): readonly RecallRow[] {
-  return tasks.flatMap((task) =>
-    ways.map((way) => {
-      const results = Array.from({ length: learners }, (_, seed) => learn(way, task, seed + 1));
-      const mean = (of: (result: (typeof results)[number]) => number) =>
-        results.reduce((sum, result) => sum + of(result), 0) / learners;
-      return { ...task, way: way.title, recall: mean(({ recall }) => recall), spent: mean(({ minutes }) => minutes) };
-    }),
-  );
+  return tasks.map((task) => {
+    const results = Array.from({ length: learners }, (_, seed) => measure(task, seed + 1));
+    const mean = (name: keyof (typeof results)[number]): number =>
+      results.reduce((sum, result) => sum + result[name], 0) / learners;
+    return {
+      ...task,
+      way: 'Fencepost',
+      cards: mean('cards'),
+      recall: mean('recall'),
+      spent: mean('spent'),
+      planned: mean('planned'),
+    };
+  });
 }
 
 export function recallTable(rows: readonly RecallRow[], learners: number): string {
-  const titles = Math.max(...ways.map(({ title }) => title.length));
-  const blocks = tasks.map((task) => {
-    const lines = rows
-      .filter((row) => row.days === task.days && row.cards === task.cards)
-      .map(({ way, recall, spent }) => {
-        const share = `${(100 * recall).toFixed(1)} %`.padStart(7);
-        return `  ${way.padEnd(titles)}  ${share}  ${spent.toFixed(0).padStart(4)} min`;
-      });
-    return [`${task.days} days, ${task.cards} cards, at most ${task.minutes} min an evening`, ...lines].join('\n');
-  });
-  const head = `Recalled on the morning of the interview, and minutes spent; mean of ${learners} simulated learners`;
-  return [head, ...blocks].join('\n\n');
+  const lines = rows.map(({ days, minutes, missed, cards, recall, spent, planned }) => [
+    days,
+    minutes,
+    missed,
+    cards,
+    `${(100 * recall).toFixed(1)} %`,
+    spent.toFixed(0),
+    planned.toFixed(0),
+  ]);
+  const columns = ['evenings', 'minutes', 'missed', 'cards', 'recalled', 'card min', 'planned'];
+  return [
+    `The first plan's cards that are recalled on the morning of the interview; mean of ${learners} simulated seniors`,
+    ...[columns, ...lines].map((cells) => cells.map((cell) => String(cell).padStart(9)).join(' ')),
+  ].join('\n');
 }

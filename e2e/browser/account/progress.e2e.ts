@@ -41,17 +41,17 @@ test('a newcomer gets one sentence and the first lesson', async ({ page }) => {
   await expect(page).toHaveURL(`/lessons/${first.slug}`);
 });
 
-test('after the first cards a topic has its row, and the next step can be started by keyboard', async ({ page }) => {
+test('after the first cards a topic has its row, and a question of the plan can be opened by keyboard', async ({
+  page,
+}) => {
   await studyFirstLesson(page);
   await page.goto('/progress');
-  await expect(page.getByRole('heading', { level: 1 })).toHaveText(
-    new RegExp(`^You have seen ${cards} of \\d+ cards$`),
-  );
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^You can answer 0 of \d+ questions$/);
+  await expect(page.getByText(`You have learnt ${cards} of`)).toBeVisible();
   await expect(page.getByRole('columnheader', { name: 'Expected today' })).toBeVisible();
   const booking = page.getByRole('row', { name: /^Booking/ });
   await expect(booking.getByRole('cell').first()).toHaveText(new RegExp(`^${cards}/\\d+ today$`));
-  await expect(booking.getByRole('cell').last()).toHaveText(/^[1-9]\d?%$/);
-  await expect(page.getByText('You know the cards but have not answered aloud yet.')).toBeVisible();
+  await expect(booking.getByRole('cell').last()).toHaveText(/^(9\d|100)%$/);
   expect(await objections(page, { targets: true })).toEqual([]);
   await page.setViewportSize({ width: 320, height: 700 });
   const sideways = () =>
@@ -70,7 +70,7 @@ test('after the first cards a topic has its row, and the next step can be starte
       .getByRole('cell')
       .last(),
   ).not.toHaveText('not seen yet');
-  await page.getByRole('link', { name: /^Answer aloud, \d+ min$/ }).press('Enter');
+  await page.getByRole('link', { name: 'Sell each seat once' }).press('Enter');
   await expect(page).toHaveURL('/practice/booking');
 });
 

@@ -169,7 +169,7 @@ test('an evening survives a reload with a fast clock, and a double click skips o
   await page.reload();
   const [press, next] = [await handOf(page, false), button(page, /^Next step/)];
   await press(next, [0]);
-  await page.waitForURL((url) => !url.pathname.startsWith('/lessons'));
+  await page.waitForURL((url) => url.pathname !== '/lessons/seat-14a');
   await expect(next).toBeEnabled();
   await press(next, [450]);
   const stored = await page.evaluate((key) => localStorage.getItem(key), tonightKey);

@@ -266,8 +266,11 @@ test.describe('review', () => {
       const me = await response.json();
       await route.fulfill({ response, json: { ...me, now: me.now + 24 * 60 * 60_000 } });
     });
-    await page.clock.fastForward('24:00:00');
-    await expect.poll(() => renders.length).toBeGreaterThan(0);
+    // The page skips a check while the one before is still under way.
+    await expect(async () => {
+      await page.clock.fastForward('24:00:00');
+      await expect.poll(() => renders.length, { timeout: 1000 }).toBeGreaterThan(0);
+    }).toPass();
   });
 
   test('an outdated tab gets a message and overwrites nothing', async ({ context }) => {

@@ -5,11 +5,11 @@ import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
 import { test } from '../../support/test.ts';
 
-const { cards, quizzes, sections, moved } = lessonBySlug('fencing')!;
+const { cards, quizzes, passages, moved } = lessonBySlug('fencing')!;
 const fold = (page: Page, level: Depth): Locator => page.locator(`[data-passage=${level}]`).first();
 
 async function expectLevel(page: Page, level: Depth): Promise<void> {
-  await expect(page.getByRole('link', { name: `, ${minutesAt(sections, level)} minutes` })).toBeVisible();
+  await expect(page.getByRole('link', { name: `, ${minutesAt(passages, level)} minutes` })).toBeVisible();
   await expect(fold(page, 'senior')).toHaveJSProperty('open', level !== 'mid');
   await expect(fold(page, 'staff')).toHaveJSProperty('open', level === 'staff');
 }

@@ -86,7 +86,8 @@ test('after a cold start offline, lessons, a demo and ten cards arrive once when
       await withDatabase((db) =>
         Promise.all([db.lessonRead.count(own), db.quizAnswer.count(own), db.reviewLog.count(own)]),
       ),
-    ).toEqual([2, 1, 12]);
+      'ten grades, two kept cards, and the card of the wrong quiz answer',
+    ).toEqual([2, 1, 13]);
     await expect(other.getByRole('row', { name: /^Fairly sure 1 of 1 right/ })).toBeVisible();
   } finally {
     await app.close();

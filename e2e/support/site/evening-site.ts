@@ -56,6 +56,8 @@ export async function learnerAt(
   look: BrowserContextOptions,
 ): Promise<Page> {
   const context = await browser.newContext({ baseURL: site.address, ...look });
+  // These tests are long, and a missing button should not use up their time.
+  context.setDefaultTimeout(20_000);
   await context.clock.install({ time: moment });
   return context.newPage();
 }

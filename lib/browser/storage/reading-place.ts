@@ -6,7 +6,8 @@ const key = 'fencepost-reading-place';
 /** The last heading above the middle of the screen. */
 function headingHere(): string | null {
   const headings = [...document.querySelectorAll<HTMLElement>('.prose h2[id]')];
-  return headings.findLast((heading) => heading.getBoundingClientRect().top < window.innerHeight / 2)?.id ?? null;
+  const shown = headings.filter((heading) => heading.offsetParent !== null);
+  return shown.findLast((heading) => heading.getBoundingClientRect().top < window.innerHeight / 2)?.id ?? null;
 }
 
 export function keepPlace(page: string): void {

@@ -29,9 +29,9 @@ describe('every lesson', () => {
     ).toEqual([]);
   });
 
-  test('takes at most 15 minutes, and no section more than 6', () => {
+  test('takes at most 15 minutes, and no passage more than 4', () => {
     const long = lessons.filter(
-      ({ sections }) => minutesAt(sections, 'senior') > 15 || sections.some((section) => section.minutes.staff > 6),
+      ({ passages }) => minutesAt(passages, 'senior') > 15 || passages.some(({ minutes }) => minutes > 4),
     );
     expect(long.map(({ slug }) => slug)).toEqual([]);
   });

@@ -1,6 +1,6 @@
 // Reads single lessons. A mistake stops the build with its file and line, and never makes an incomplete page.
 import { describe, expect, test } from 'vitest';
-import { allLessons, lessonBySlug, readLesson, sectionOf } from './lessons.ts';
+import { allLessons, lessonBySlug, passageOf, readLesson } from './lessons.ts';
 
 const name = '080-fencing.mdx';
 const front = {
@@ -74,11 +74,11 @@ describe('a good lesson', () => {
     const body = `## One\n\n<Depth level="staff">\n\n### Deep\n\n${card}\n\n</Depth>\n\n${card}\n\n## Two\n`;
     const folded = readLesson(name, lesson(body, { extra: 'moved: { old: deep }' }));
     expect(folded.cards.map(({ heading }) => heading)).toEqual(['deep', 'one']);
-    expect(['old', 'deep', 'two', 'gone'].map((anchor) => sectionOf(folded, anchor))).toEqual([
+    expect(['old', 'deep', 'two', 'gone'].map((anchor) => passageOf(folded, anchor)?.section)).toEqual([
       'one',
       'one',
       'two',
-      null,
+      undefined,
     ]);
   });
 

@@ -17,7 +17,7 @@ import {
   plainText,
   splitFrontMatter,
 } from './mdx/mdx.ts';
-import { type LessonSection, sectionsOf } from './mdx/minutes.ts';
+import { type LessonPassage, passagesOf } from './mdx/minutes.ts';
 import { type PartId, partOf } from './parts.ts';
 import {
   type Claim,
@@ -40,7 +40,7 @@ export type Lesson = FrontMatter & {
   readonly body: string;
   /** The syntax tree of `body`. */
   readonly tree: MdxNode;
-  readonly sections: readonly LessonSection[];
+  readonly passages: readonly LessonPassage[];
   readonly cards: readonly Card[];
   readonly quizzes: readonly Quiz[];
   readonly claims: readonly Claim[];
@@ -129,7 +129,7 @@ function read(name: string, text: string): Lesson {
     part: partOf(Number(order)),
     body,
     tree,
-    sections: sectionsOf(tree),
+    passages: passagesOf(tree),
     cards,
     quizzes: elements(tree, 'Quiz').map((node) => readQuiz(node, where)),
     claims: every('Claim', claimSchema),
@@ -174,8 +174,10 @@ export function lessonBySlug(slug: string): Lesson | undefined {
   return allLessons().find((lesson) => lesson.slug === slug);
 }
 
-/** The anchor of the section that has this heading, which may have been renamed or folded. */
-export function sectionOf({ headings, moved }: Lesson, anchor: string): string | null {
+/** The passage that has this heading, which may have been renamed. */
+export function passageOf({ headings, moved, passages }: Lesson, anchor: string): LessonPassage | undefined {
   const at = headings.findIndex((heading) => heading.anchor === (moved[anchor] ?? anchor));
-  return headings.slice(0, at + 1).findLast(({ depth }) => depth === 2)?.anchor ?? null;
+  const section = headings.slice(0, at + 1).findLast(({ depth }) => depth === 2);
+  const named = (name: string | undefined) => passages.find((passage) => passage.anchor === name);
+  return named(moved[anchor] ?? anchor) ?? named(section?.anchor);
 }

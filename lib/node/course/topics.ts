@@ -1,24 +1,21 @@
-// The topics of the interview with the cards and questions of the path for each. Lessons that are not on the path are
-// for reference, so a learner is never behind on them.
+// The topics of the interview with the cards and questions of each. Only those of the plan are expected, so a learner
+// is never behind on the others.
 import type { Topic } from '#content/topics.ts';
 import { topics } from '#content/topics.ts';
 import type { Depth } from '#lib/cards/card.ts';
+import { isBeyond } from '#lib/cards/depth.ts';
 import type { Course } from '#lib/plan/readiness.ts';
-import { recallTable } from './cards.ts';
-import { minutesAt } from './mdx/minutes.ts';
-import { isOnPath, pathLessons } from './path.ts';
+import { allCards } from './cards.ts';
+import { allLessons } from './lessons.ts';
 import { pointCard } from './practice/point-cards.ts';
-import { allQuestions, minutesToAnswer } from './practice/questions.ts';
+import { allQuestions } from './practice/questions.ts';
 
-export function interviewCourse(level: Depth): Course {
-  const lessons = pathLessons();
-  const ofPath = lessons.flatMap((lesson) => lesson.cards);
-  // A newcomer begins with these, before any lesson.
-  const first = recallTable().filter((card) => !ofPath.includes(card));
-  const cards = [...ofPath, ...first.map((card) => ({ ...card, extra: true }))];
+/** `planned` has the ids of the plan's cards and questions. */
+export function interviewCourse(level: Depth, planned: ReadonlySet<string>): Course {
+  const lessons = allLessons();
+  const cards = allCards().map((card) => ({ ...card, extra: !planned.has(card.id) }));
   const quizzes = lessons.flatMap((lesson) =>
     lesson.quizzes.map(({ id, depth, card }) => {
-      // A question about a card outside the path counts for the lesson that contains the question.
       const about = cards.find((one) => one.id === card) ?? { id: card, lesson: lesson.slug, heading: null };
       return { id, depth, topic: topicOfQuiz(id, about) };
     }),
@@ -28,11 +25,9 @@ export function interviewCourse(level: Depth): Course {
     points.map((point) => ({ ...pointCard(id, point), practice: id, extra: true })),
   );
   return {
-    lessons: lessons.map(({ slug, title, sections }) => ({ slug, title, minutes: minutesAt(sections, level) })),
     topics: topics.map((topic) => ({
       id: topic.id,
       title: topic.title,
-      inText: topic.inText,
       cards: [
         ...cards.filter((card) => topicOf(card) === topic),
         ...ofPoints.filter(({ practice }) => topic.questions.includes(practice)),
@@ -42,9 +37,8 @@ export function interviewCourse(level: Depth): Course {
         .filter(({ id }) => topic.questions.includes(id))
         .map((question) => ({
           id: question.id,
-          points: question.points.length,
-          minutes: minutesToAnswer(question),
-          extra: !isOnPath(question),
+          points: question.points.filter((point) => !isBeyond(point.level, level)).length,
+          extra: !planned.has(question.id),
         })),
     })),
   };

@@ -72,13 +72,11 @@ export async function findAttempt(owner: Owner, questionId: string, id: string):
   return row && fromRow(row);
 }
 
-/** The latest 20 attempts at one question or at all of them, newest first. */
-export async function listAttempts(owner: Owner, questionId?: string): Promise<readonly Attempt[]> {
+/** The latest attempts at one question or at all of them, newest first. */
+export async function listAttempts(owner: Owner, questionId?: string, take = 20): Promise<readonly Attempt[]> {
   const { prisma, userId } = await connect(owner);
   const where = { userId, ...(questionId !== undefined && { questionId }) };
-  return (await prisma.attempt.findMany({ where, orderBy: [{ createdAt: 'desc' }, { id: 'asc' }], take: 20 })).map(
-    fromRow,
-  );
+  return (await prisma.attempt.findMany({ where, orderBy: [{ createdAt: 'desc' }, { id: 'asc' }], take })).map(fromRow);
 }
 
 const selectAnySince = 'SELECT 1 FROM Attempt WHERE userId = :userId AND createdAt >= :since LIMIT 1';

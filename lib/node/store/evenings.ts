@@ -5,8 +5,17 @@ import { connect, type Owner, type Transaction } from './database.ts';
 import { inMs } from './sql.ts';
 
 export type Outcome = 'done' | 'moved';
+/** Older releases store the headings at which reading starts and stops; null for the beginning and the end. */
+type OldLessonStep = {
+  readonly kind: 'lesson';
+  readonly slug: string;
+  readonly from: string | null;
+  readonly until: string | null;
+  readonly minutes: number;
+};
+export type LessonStep = Extract<Step, { kind: 'lesson' }> | OldLessonStep;
 /** `moved`: postponed to another evening. Without an outcome, the learner's progress decides. */
-export type StoredStep = Step & { readonly outcome?: Outcome | undefined };
+export type StoredStep = (Step | OldLessonStep) & { readonly outcome?: Outcome | undefined };
 
 export type StoredEvening = {
   readonly date: string;
@@ -16,11 +25,20 @@ export type StoredEvening = {
 
 const text = z.string().max(100);
 const common = { minutes: z.number().nonnegative(), outcome: z.enum(['done', 'moved']).optional() };
-const stepSchema = z.discriminatedUnion('kind', [
-  z.object({ ...common, kind: z.literal('cards'), cards: z.array(text) }),
+const flag = z.literal(true).optional();
+const stepSchema = z.union([
+  z.object({ ...common, kind: z.literal('cards'), cards: z.array(text), areNew: flag }),
+  z.object({ ...common, kind: z.literal('lesson'), slug: text, passages: z.array(text) }),
   z.object({ ...common, kind: z.literal('lesson'), slug: text, from: text.nullable(), until: text.nullable() }),
-  z.object({ ...common, kind: z.literal('answer'), question: text, weakness: z.enum(weaknesses).optional() }),
+  z.object({
+    ...common,
+    kind: z.literal('answer'),
+    question: text,
+    weakness: z.enum(weaknesses).optional(),
+    isRehearsal: flag,
+  }),
   z.object({ ...common, kind: z.literal('level'), level: text }),
+  z.object({ ...common, kind: z.enum(['wizard', 'mock', 'sheet']) }),
 ]);
 const stepsSchema = z.array(stepSchema);
 

@@ -1,4 +1,5 @@
 // The table LessonRead: when a learner read each lesson.
+import { type Depth, depths } from '#lib/cards/card.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
 import { inMs } from './sql.ts';
 
@@ -10,11 +11,25 @@ export async function findLessonsRead(owner: Owner): Promise<ReadonlyMap<string,
   return new Map(await query<[string, number]>(select, { userId }));
 }
 
-export async function saveLessonRead({ prisma, userId }: Transaction, slug: string, time: number): Promise<void> {
-  const at = new Date(time);
+const selectLevels = 'SELECT slug, level FROM LessonRead WHERE userId = :userId';
+
+/** The level at which each lesson was read. An older row has none. */
+export async function findLevelsRead(owner: Owner): Promise<ReadonlyMap<string, Depth | undefined>> {
+  const { query, userId } = await connect(owner);
+  const rows = await query<[string, string | null]>(selectLevels, { userId });
+  return new Map(rows.map(([slug, level]) => [slug, depths.find((depth) => depth === level)]));
+}
+
+export async function saveLessonRead(
+  { prisma, userId }: Transaction,
+  slug: string,
+  time: number,
+  level: Depth,
+): Promise<void> {
+  const row = { at: new Date(time), level };
   await prisma.lessonRead.upsert({
     where: { userId_slug: { userId, slug } },
-    create: { userId, slug, at },
-    update: { at },
+    create: { userId, slug, ...row },
+    update: row,
   });
 }

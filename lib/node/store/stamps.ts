@@ -14,7 +14,7 @@ const selectProgress = `SELECT ${[
   from('Attempt', `group_concat(ticked || ifnull(mistakes, ''))`),
   from('Evening', 'total(length(steps))'),
   from('Fit', 'at'),
-  ...['LessonRead', 'LevelResult', 'OwnCard', 'Prediction'].map((table) => from(table, 'count(*)')),
+  ...['LessonRead', 'LevelResult', 'OwnCard', 'Prediction', 'QuizAnswer'].map((table) => from(table, 'count(*)')),
 ]}`;
 
 /** Changes with everything that the planner reads, except the grades from `since` on. */

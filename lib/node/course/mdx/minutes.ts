@@ -1,7 +1,9 @@
-// How long each section of a lesson takes at each depth, for a reader who runs every demo and answers every question in
+// The passages of a lesson, and how long each takes for a reader who runs every demo and answers every question in
 // view.
-import { type Depth, depths } from '#lib/cards/card.ts';
-import { shownAt } from './folds.ts';
+import type { Depth } from '#lib/cards/card.ts';
+import { isBeyond } from '#lib/cards/depth.ts';
+import { intro, type Passage } from '#lib/plan/types.ts';
+import { levelOf, shownAt } from './folds.ts';
 import { attributes, headingsOf, lineOf, type MdxNode } from './mdx.ts';
 import { wordsIn } from './word-count.ts';
 
@@ -12,12 +14,8 @@ const minutesPerPrediction = 0.75;
 /** Choosing and checking an answer, on top of reading. */
 const minutesToAnswer = 0.1;
 
-/** A part of a lesson at whose end a reader can stop. */
-export type LessonSection = {
-  /** The anchor of its heading; null for the text before the first heading. */
-  readonly from: string | null;
-  readonly minutes: Readonly<Record<Depth, number>>;
-};
+/** `section` is the anchor of the section that it is, or is folded into. */
+export type LessonPassage = Passage & { readonly section: string };
 
 /** The time for this node without its children. */
 function ownMinutes(node: MdxNode): number {
@@ -31,25 +29,27 @@ function minutesOf(node: MdxNode): number {
   return (node.children ?? []).reduce((sum, child) => sum + minutesOf(child), ownMinutes(node));
 }
 
-/** The sections of a lesson's text, each starting at a heading of the second level. */
-export function sectionsOf(tree: MdxNode): readonly LessonSection[] {
+/** The text before the first heading, each section without its folds, and each fold, in the order of their headings. */
+export function passagesOf(tree: MdxNode): readonly LessonPassage[] {
   const headings = headingsOf(tree);
-  const blocks: { from: string | null; nodes: MdxNode[] }[] = [{ from: null, nodes: [] }];
-  for (const node of tree.children ?? []) {
-    const heading = headings.find(({ line, depth }) => depth === 2 && line === lineOf(node));
-    if (heading) blocks.push({ from: heading.anchor, nodes: [] });
-    blocks.at(-1)!.nodes.push(node);
+  const headingAt = (node: MdxNode) => headings.find(({ line }) => line === lineOf(node));
+  let section = { anchor: intro, section: intro, depth: 'mid' as Depth, minutes: 0 };
+  const passages = [section];
+  for (const block of tree.children ?? []) {
+    const minutes = minutesOf(shownAt({ type: 'root', children: [block] }, 'staff'));
+    const fold = block.name === 'Depth' && block.children?.[0] && headingAt(block.children[0]);
+    const heading = headingAt(block);
+    if (fold) passages.push({ anchor: fold.anchor, section: section.anchor, depth: levelOf(block), minutes });
+    else if (heading?.depth === 2) {
+      section = { anchor: heading.anchor, section: heading.anchor, depth: 'mid', minutes };
+      passages.push(section);
+    } else section.minutes += minutes;
   }
-  return blocks
-    .filter(({ nodes }) => nodes.length > 0)
-    .map(({ from, nodes }) => {
-      const section: MdxNode = { type: 'root', children: nodes };
-      const minutes = Object.fromEntries(depths.map((depth) => [depth, minutesOf(shownAt(section, depth))]));
-      return { from, minutes: minutes as Record<Depth, number> };
-    });
+  return passages;
 }
 
-/** Whole minutes for all of these sections. */
-export function minutesAt(sections: readonly LessonSection[], depth: Depth): number {
-  return Math.max(1, Math.round(sections.reduce((sum, { minutes }) => sum + minutes[depth], 0)));
+/** Whole minutes for the passages that are open at this level. */
+export function minutesAt(passages: readonly Passage[], level: Depth): number {
+  const open = passages.filter(({ depth }) => !isBeyond(depth, level));
+  return Math.max(1, Math.round(open.reduce((sum, { minutes }) => sum + minutes, 0)));
 }

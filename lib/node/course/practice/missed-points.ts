@@ -3,14 +3,16 @@ import { isScored, type Score } from '#lib/practice/interview/score.ts';
 import { isAbove, type Level, type Point } from '#lib/practice/rubric.ts';
 import { allQuestions, questionById } from './questions.ts';
 
-type QuestionScore = Score & { readonly questionId: string };
+type QuestionScore = Score & { readonly questionId: string; readonly untaught?: readonly string[] };
 
 const maxPoints = 5;
 
 /** The points that count against an answer. */
-function lackedBy({ questionId, ticked }: QuestionScore, level: Level): readonly Point[] {
+function lackedBy({ questionId, ticked, untaught = [] }: QuestionScore, level: Level): readonly Point[] {
   const points = questionById(questionId)?.points ?? [];
-  return points.filter((point, at) => !ticked.includes(at) && !isAbove(point.level, level));
+  return points.filter(
+    (point, at) => !ticked.includes(at) && !untaught.includes(point.id) && !isAbove(point.level, level),
+  );
 }
 
 /** Heaviest first, and each idea once. */

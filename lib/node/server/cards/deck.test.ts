@@ -50,7 +50,7 @@ test('the deck has all kept cards and those of lessons that were read, set aside
 
 test('new staff cards are offered only to a learner at staff level', async () => {
   const user = await site.newUser();
-  await storeLessonRead(user, 'fencing', now);
+  await storeLessonRead(user, 'consul', now);
   const offered = async (): Promise<string[]> => (await loadDeck(user, dayOf(now))).cards.map((one) => one.card.depth);
   expect(new Set(await offered())).toEqual(new Set(['mid', 'senior']));
   await storeSettings(user, { interview: null, minutes: 60, level: 'staff', zone: 'UTC', kept: [] }, now);

@@ -1,17 +1,21 @@
 // When a learner read each lesson, and which corrections came later. Reading again changes the date only if the lesson
 // was corrected in between, so that each correction is shown once.
 import 'server-only';
+import { isBeyond } from '#lib/cards/depth.ts';
 import { allLessons, lessonBySlug } from '#lib/node/course/lessons.ts';
 import { lastRevised, revisedSince } from '#lib/node/course/revised.ts';
 import { type Transaction, transact } from '#lib/node/store/database.ts';
-import { findLessonsRead, saveLessonRead } from '#lib/node/store/lessons-read.ts';
+import { findLessonsRead, findLevelsRead, saveLessonRead } from '#lib/node/store/lessons-read.ts';
+import { findDepth } from '#lib/node/store/plans.ts';
 
 /** Saves that this learner read the lesson at this time. */
 export async function storeReading(tx: Transaction, slug: string, at: number): Promise<void> {
   const before = (await findLessonsRead(tx)).get(slug);
   const lesson = lessonBySlug(slug);
   const revised = (lesson && lastRevised(lesson)?.getTime()) ?? 0;
-  if (before === undefined || (before < revised && revised <= at)) await saveLessonRead(tx, slug, at);
+  const [level, earlier] = [await findDepth(tx), (await findLevelsRead(tx)).get(slug)];
+  const time = before === undefined || (before < revised && revised <= at) ? at : before;
+  await saveLessonRead(tx, slug, time, earlier && isBeyond(earlier, level) ? earlier : level);
 }
 
 export async function storeLessonRead(

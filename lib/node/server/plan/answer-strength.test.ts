@@ -1,14 +1,11 @@
 // When an answer returns to tonight's session, on a real database and with the real course.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { pathQuestions } from '#content/path.ts';
 import { addDays, dayAt } from '#lib/day.ts';
-import { defaultSettings, minutesOffered } from '#lib/plan/settings.ts';
-import type { ShownStep } from '#lib/plan/shown.ts';
+import { defaultSettings } from '#lib/plan/settings.ts';
 import type { Settings } from '#lib/plan/types.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { loadPlan, storeSettings } from './plan.ts';
-import { startTonight } from './tonight.ts';
 
 const timeOn = (day: number) => Date.UTC(2026, 2, 2 + day, 19);
 const first = dayAt(timeOn(0), 'UTC');
@@ -26,7 +23,7 @@ async function newLearner(settings: Partial<Settings> = {}): Promise<string> {
   return user;
 }
 
-async function answer(userId: string, day: number, points: readonly number[], mistakes = 0): Promise<void> {
+async function answer(userId: string, day: number, points: readonly number[], more = {}): Promise<void> {
   const row = {
     id: randomUUID(),
     userId,
@@ -34,59 +31,53 @@ async function answer(userId: string, day: number, points: readonly number[], mi
     blanks: '{"lock":""}',
     paragraph: '',
     seconds: 60,
-    mistakes,
+    mistakes: 0,
   };
-  await site.db.attempt.create({ data: { ...row, ticked: JSON.stringify(points), createdAt: new Date(timeOn(day)) } });
+  await site.db.attempt.create({
+    data: { ...row, ...more, ticked: JSON.stringify(points), createdAt: new Date(timeOn(day)) },
+  });
 }
 
-async function askedOn(user: string, day: number): Promise<ShownStep | undefined> {
-  const { steps } = await startTonight(user, timeOn(day), dayAt(timeOn(day), 'UTC'), []);
-  return steps.find(({ kind }) => kind === 'answer');
-}
+const planOn = async (user: string, day: number) => (await loadPlan(user, timeOn(day), dayAt(timeOn(day), 'UTC'))).plan;
+const weaknessOn = async (user: string, day: number) =>
+  (await planOn(user, day)).tonight.find(({ question }) => question === 'cron')?.weakness;
 
-test.each<Partial<Settings>>([{}, { minutes: 15 }, { interview: null }, { interview: addDays(first.date, 90) }])(
-  'an answer with few points returns after three days, before unanswered questions: %o',
+test.each<Partial<Settings>>([{}, { interview: null }, { interview: addDays(first.date, 90), minutes: 15 }])(
+  'an answer with few points returns after three days: %o',
   async (settings) => {
     const user = await newLearner(settings);
     await answer(user, 0, [0]);
-    expect((await askedOn(user, 2))?.id).not.toBe('cron');
-    expect(await askedOn(user, 3)).toMatchObject({ id: 'cron', why: 'Your last answer missed key points.' });
+    expect([await weaknessOn(user, 2), await weaknessOn(user, 3)]).toEqual([undefined, 'few-points']);
   },
 );
 
 test('a mistake brings back an answer with every point, and a strong answer ends that', async () => {
   const user = await newLearner();
-  await answer(user, 0, everyPoint, 1);
-  expect(await askedOn(user, 3)).toMatchObject({ id: 'cron', why: 'Your last answer had a mistake.' });
+  await answer(user, 0, everyPoint, { mistakes: 1 });
+  expect(await weaknessOn(user, 3)).toBe('mistake');
   await answer(user, 3, everyPoint);
-  expect(await askedOn(user, 3)).toMatchObject({ state: 'done', isLearnt: true });
-  for (const day of [6, 10]) expect((await askedOn(user, day))?.id).toBe('booking');
+  expect(await weaknessOn(user, 6)).toBeUndefined();
 });
 
 test.each([
-  ['senior', 'booking'],
-  ['staff', 'cron'],
-] as const)('the level decides how many points are few: %s gets %s', async (level, asked) => {
+  ['senior', undefined],
+  ['staff', 'few-points'],
+] as const)('the level decides how many points are few: %s', async (level, weakness) => {
   const user = await newLearner({ level });
   await answer(user, 0, [0, 1]);
-  expect((await askedOn(user, 3))?.id).toBe(asked);
+  expect(await weaknessOn(user, 3)).toBe(weakness);
 });
 
 test('an answer that is weak on a second day waits six days, so that other questions get a turn', async () => {
   const user = await newLearner({ interview: null });
   for (const day of [0, 0, 3]) await answer(user, day, []);
-  expect((await askedOn(user, 8))?.id).toBe('booking');
-  expect((await askedOn(user, 9))?.id).toBe('cron');
+  expect([await weaknessOn(user, 8), await weaknessOn(user, 9)]).toEqual([undefined, 'few-points']);
 });
 
-test('everything fits for the default learner', async () => {
-  const { plan } = await loadPlan(await newLearner(), timeOn(0), first);
-  expect(plan.leftOut).toEqual({ lessons: [], questions: [], cards: 0 });
-});
-
-test('the shortest evenings have time for every question of the path', async () => {
-  const [minutes] = minutesOffered;
-  const { plan } = await loadPlan(await newLearner({ minutes }), timeOn(0), first);
-  expect(plan.later.flatMap(({ questions }) => questions)).toEqual(expect.arrayContaining([...pathQuestions]));
-  expect(Math.max(...plan.later.map((evening) => evening.answer))).toBeLessThan(minutes);
+test('an answer that came before its lesson is not weak, and the question is asked in full after the lesson', async () => {
+  const user = await newLearner();
+  await answer(user, 0, [], { interview: JSON.stringify({ untaught: ['run-key'] }) });
+  expect(await weaknessOn(user, 3)).toBeUndefined();
+  const steps = (await planOn(user, 1)).later.flatMap((evening) => evening.steps);
+  expect(steps).toContainEqual({ kind: 'answer', question: 'cron', minutes: 10 });
 });

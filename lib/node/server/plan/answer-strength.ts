@@ -3,14 +3,15 @@ import 'server-only';
 import type { Depth } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
 import { dateAt } from '#lib/day.ts';
-import { isOnPath } from '#lib/node/course/path.ts';
-import { allQuestions, minutesToAnswer } from '#lib/node/course/practice/questions.ts';
-import { listScores } from '#lib/node/store/attempts.ts';
-import { findDepth } from '#lib/node/store/plans.ts';
+import { allQuestions, questionById } from '#lib/node/course/practice/questions.ts';
+import type { Attempt, listScores } from '#lib/node/store/attempts.ts';
 import { weaknessOf } from '#lib/plan/question-choice.ts';
-import type { PracticeQuestion, Said, Strength } from '#lib/plan/types.ts';
+import type { Said, Strength } from '#lib/plan/types.ts';
 import type { Score } from '#lib/practice/interview/score.ts';
+import { canAnswer } from '#lib/practice/interview/verdict.ts';
 import type { Rubric } from '#lib/practice/rubric.ts';
+
+type Scores = Awaited<ReturnType<typeof listScores>>;
 
 export function strengthOf({ points }: Rubric, { ticked, mistakes }: Score, level: Depth): Strength {
   const weights = points.map((point) => (isBeyond(point.level, level) ? 0 : point.weight));
@@ -26,13 +27,26 @@ function lastOf(answers: readonly Said[]): Said | null {
   return last ? { ...last, weakDays: new Set(weak.map(({ on }) => on)).size } : null;
 }
 
-/** Every question with the learner's last answer, for the planner. */
-export async function practiceQuestions(userId: string, zone: string): Promise<readonly PracticeQuestion[]> {
-  const [level, rows] = await Promise.all([findDepth(userId), listScores(userId)]);
-  return allQuestions().map((question) => {
-    const answers = rows
-      .filter(({ questionId }) => questionId === question.id)
-      .map((row) => ({ on: dateAt(row.at.getTime(), zone), ...strengthOf(question, row, level) }));
-    return { id: question.id, minutes: minutesToAnswer(question), extra: !isOnPath(question), said: lastOf(answers) };
-  });
+/** An answer that lacked points which were not taught yet does not count, so the plan asks again after the lesson. */
+export function lastAnswers(scores: Scores, level: Depth, zone: string): ReadonlyMap<string, Said> {
+  return new Map(
+    allQuestions().flatMap((question) => {
+      const wasEarly = ({ untaught, ticked }: Scores[number]): boolean =>
+        question.points.some(
+          (point, at) => untaught.includes(point.id) && !ticked.includes(at) && !isBeyond(point.level, level),
+        );
+      const last = lastOf(
+        scores
+          .filter((row) => row.questionId === question.id && !wasEarly(row))
+          .map((row) => ({ on: dateAt(row.at.getTime(), zone), ...strengthOf(question, row, level) })),
+      );
+      return last ? [[question.id, last] as const] : [];
+    }),
+  );
+}
+
+/** Whether this attempt shows that the learner can answer its question at this level, in their own words. */
+export function meetsBar({ questionId, isSpoken, interview }: Attempt, level: Depth): boolean {
+  const question = questionById(questionId);
+  return question !== undefined && isSpoken && interview !== null && canAnswer(question, { ...interview, level });
 }

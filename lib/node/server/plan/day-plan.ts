@@ -12,7 +12,7 @@ import { findLogs } from '#lib/node/store/review-log.ts';
 import { findRules } from '#lib/node/store/rule-changes.ts';
 import { findProgressStamp } from '#lib/node/store/stamps.ts';
 import { wholeMinutes } from '#lib/plan/minutes.ts';
-import type { OpenLevel, Plan, Step } from '#lib/plan/types.ts';
+import type { Plan, Step } from '#lib/plan/types.ts';
 import { type Candidate, loadCandidates } from './candidates.ts';
 import { loadPlan } from './plan.ts';
 
@@ -33,17 +33,12 @@ const plans = perProcess('day plans', () => makeMemo<Promise<Plan>>(200));
 /** Planned for seven in the evening, so that the hour of a visit changes nothing. */
 const afterDayStartMs = 15 * 3_600_000;
 
-export async function dayPlan(
-  userId: string,
-  today: LocalDay,
-  settings: StoredSettings | null,
-  levels: readonly OpenLevel[],
-): Promise<Plan> {
+export async function dayPlan(userId: string, today: LocalDay, settings: StoredSettings | null): Promise<Plan> {
   const progress = await findProgressStamp(userId, today.start);
-  return plans(JSON.stringify([userId, today, settings, levels.map(({ id }) => id), progress]), async () => {
+  return plans(JSON.stringify([userId, today, settings, progress]), async () => {
     const candidates = await loadCandidates(userId, today, settings);
     const deck = { ...candidates, entries: await beforeGrades(userId, candidates.entries, today) };
-    return (await loadPlan(userId, today.start + afterDayStartMs, today, levels, { deck })).plan;
+    return (await loadPlan(userId, today.start + afterDayStartMs, today, { deck })).plan;
   });
 }
 

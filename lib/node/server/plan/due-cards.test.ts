@@ -6,7 +6,6 @@ import { reviewOf } from '#lib/cards/schedule/review.ts';
 import { graded, newMemory } from '#lib/cards/schedule/schedule.ts';
 import { dayAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
-import { namedLevels } from '#lib/node/course/path.ts';
 import { columnsOf } from '#lib/node/store/rows.fixture.ts';
 import { wholeDeck } from '../cards/deck.ts';
 import { appendEvent } from '../cards/reviews.ts';
@@ -65,12 +64,12 @@ describe.each([
       ...(await addOwn(user, 30)),
     ]);
     await storeSettings(user, { interview, minutes: 15, level: 'senior', zone: 'UTC', kept: [] }, now);
-    if (isBegun) await startTonight(user, now, today, namedLevels);
+    if (isBegun) await startTonight(user, now, today);
     const [first, ...rest] = await asked(user);
     expect(rest.length).toBeLessThan(45);
     expect(rest.filter(isOwnId)).toHaveLength(Math.floor((rest.length + 1) / 3));
     await put(user, first!, 'grade');
-    const { evening } = await loadTonight(user, now, today, namedLevels);
+    const { evening } = await loadTonight(user, now, today);
     expect(evening.steps[0]?.title).toBe(`Recall ${rest.length} cards`);
     const { learner } = await loadToday(user, today);
     const deck = await wholeDeck(user, today, learner);
@@ -99,7 +98,7 @@ test('an undone grade and an imported one use up none of today’s new cards', a
 test('the planner gets one evening of a large imported deck', async () => {
   const user = await site.newUser();
   await makeDue(user, (await addOwn(user, 600)).slice(0, 300));
-  expect((await loadProgress(user, now, today, {})).cards).toHaveLength(75);
+  expect((await loadProgress(user, now, today)).cards).toHaveLength(75);
   expect((await loadDeck(user, today)).inDeck).toBe(600);
 });
 

@@ -5,7 +5,6 @@ import { type Card, isOwnId } from '#lib/cards/card.ts';
 import type { Deck } from '#lib/cards/review/pick-study.ts';
 import { type Learner, reviewOf } from '#lib/cards/schedule/review.ts';
 import type { LocalDay } from '#lib/day.ts';
-import { namedLevels } from '#lib/node/course/path.ts';
 import { findOwnCards } from '#lib/node/store/own-cards.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { cardsIn } from '#lib/plan/types.ts';
@@ -19,15 +18,18 @@ type Today = Candidates & { readonly learner: Learner; readonly tonight: readonl
 export async function loadToday(userId: string, today: LocalDay): Promise<Today> {
   const [settings, running] = [await findSettings(userId), await eveningNow(userId, today)];
   const begun = running?.steps.find((step) => isOpen(step) && step.cardsLeft.length > 0)?.cardsLeft;
-  const steps = settings && !running ? (await dayPlan(userId, today, settings, namedLevels)).tonight : [];
-  const found = await loadCandidates(userId, today, settings, begun ?? cardsIn(steps));
+  const steps = settings && !running ? (await dayPlan(userId, today, settings)).tonight : [];
+  const found = await loadCandidates(userId, today, settings, begun ?? cardsIn(steps).filter(isOwnId));
+  // Before the evening, the cards of its lessons are not taught yet.
+  const isTaught = (id: string): boolean => found.entries.some(({ card }) => card.id === id);
   const planned = {
     date: today.date,
     cards: begun ?? stepsLeft(steps, found.entries, today).find((step) => step.kind === 'cards')?.cards ?? [],
     since: running?.startedAt ?? today.start,
   };
   const tonight =
-    running?.steps.filter(isOpen).map(({ cardsLeft }) => cardsLeft) ?? steps.map((step) => cardsIn([step]));
+    running?.steps.filter(isOpen).map(({ cardsLeft }) => cardsLeft) ??
+    steps.map((step) => cardsIn([step]).filter(isTaught));
   return { ...found, tonight, learner: { ...found.learner, planned: settings || running ? planned : null } };
 }
 

@@ -2,49 +2,59 @@
 // has done since, such as grading a card or reading a lesson. So work outside the plan counts too.
 import 'server-only';
 import { isDeepStrictEqual } from 'node:util';
-import { isOwnId } from '#lib/cards/card.ts';
+import { type Depth, isOwnId } from '#lib/cards/card.ts';
 import { isFinished } from '#lib/cards/schedule/review.ts';
 import type { Day } from '#lib/day.ts';
 import { cardById } from '#lib/node/course/cards.ts';
-import { questionById } from '#lib/node/course/practice/questions.ts';
-import { isUnfinished, listAttemptsSince } from '#lib/node/store/attempts.ts';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { cardsAfter } from '#lib/node/course/path.ts';
+import { type Attempt, isUnfinished, listAttemptsSince } from '#lib/node/store/attempts.ts';
 import { findStates, unstarted } from '#lib/node/store/card-states.ts';
 import type { Owner } from '#lib/node/store/database.ts';
 import { transact } from '#lib/node/store/database.ts';
-import type { Outcome, StoredStep } from '#lib/node/store/evenings.ts';
-import { deleteEvening, findEvening, saveEvening } from '#lib/node/store/evenings.ts';
-import { findLessonsRead } from '#lib/node/store/lessons-read.ts';
+import type { LessonStep, Outcome, StoredStep } from '#lib/node/store/evenings.ts';
+import { deleteEvening, findEvening, listEvenings, saveEvening } from '#lib/node/store/evenings.ts';
+import { findLevelsRead } from '#lib/node/store/lessons-read.ts';
 import { listLevelsWon } from '#lib/node/store/level-results.ts';
 import { filterOwnIds } from '#lib/node/store/own-cards.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
-import { weaknessOf } from '#lib/plan/question-choice.ts';
-import { cardsIn, type Step } from '#lib/plan/types.ts';
+import { passageKey, type Step } from '#lib/plan/types.ts';
 import { storeReading } from '../lessons/reading.ts';
-import { strengthOf } from './answer-strength.ts';
+import { meetsBar } from './answer-strength.ts';
+import { openPassages, passagesIn, passagesRead } from './taught.ts';
 
 export type StepNow = {
-  readonly step: StoredStep;
+  readonly step: Step;
+  /** For a lesson that an older release planned: the headings at which it starts and stops. */
+  readonly from?: string | null;
+  readonly until?: string | null;
   readonly state: 'open' | Outcome;
   /** The finished part, from 0 to 1. */
   readonly done: number;
   /** For a step with cards: the cards still to be asked tonight. */
   readonly cardsLeft: readonly string[];
-  /** For an answer: whether the learner gave one tonight that was not weak. */
+  /** For an answer: whether the learner met the bar of their level tonight. */
   readonly isGood: boolean;
 };
 
 export type EveningNow = { readonly date: string; readonly startedAt: number; readonly steps: readonly StepNow[] };
+
+export function plannedStep({ outcome: _, ...step }: StoredStep, level: Depth): Step {
+  return step.kind === 'lesson'
+    ? { kind: 'lesson', slug: step.slug, passages: passagesIn(step, level), minutes: step.minutes }
+    : step;
+}
 
 /** The evening of this day with its progress; null if it was not begun. */
 export async function eveningNow(owner: Owner, day: Day): Promise<EveningNow | null> {
   const evening = await findEvening(owner, day.date);
   if (!evening) return null;
   const { startedAt } = evening;
-  const wanted = cardsIn(evening.steps);
+  const wanted = evening.steps.flatMap((step) => (step.kind === 'cards' ? step.cards : []));
   const [cards, own, read, won, said, level] = await Promise.all([
     findStates(owner, wanted),
     filterOwnIds(owner, wanted.filter(isOwnId)),
-    findLessonsRead(owner),
+    findLevelsRead(owner),
     listLevelsWon(owner),
     listAttemptsSince(owner, startedAt),
     findDepth(owner),
@@ -54,28 +64,48 @@ export async function eveningNow(owner: Owner, day: Day): Promise<EveningNow | n
   const isOver = (id: string): boolean => isFinished(cards.get(id) ?? unstarted, startedAt, day) || isGone(id);
   /** Unfinished cards that were asked once tonight. */
   const isHalfDone = (id: string): boolean => (cards.get(id)?.memory?.lastReview ?? 0) >= startedAt;
-  const isDone = (step: StoredStep): boolean => {
-    if (step.kind === 'cards') return step.cards.every(isOver);
-    if (step.kind === 'lesson') return read.has(step.slug);
-    if (step.kind === 'answer') {
-      // An interview keeps its step open until it ends, or until the learner moves on.
-      return said.some((one) => one.questionId === step.question && (step.outcome || !isUnfinished(one)));
+  // The cards of a lesson that was put off wait for it.
+  const putOff = evening.steps.flatMap((step) =>
+    step.kind === 'lesson' && step.outcome === 'moved' && !read.has(step.slug) ? cardsAfter(step.slug) : [],
+  );
+  const isTaught = (id: string): boolean => cards.has(id) || !putOff.includes(id);
+  const answers = said.filter(({ interview }) => !interview?.mock);
+  const isDone = (step: Step, outcome: Outcome | undefined): boolean => {
+    // An interview keeps its step open until it ends, or until the learner moves on.
+    const isEnded = (attempt: Attempt): boolean => outcome !== undefined || !isUnfinished(attempt);
+    switch (step.kind) {
+      case 'cards':
+        return step.cards.every(isOver);
+      case 'lesson': {
+        const open = read.has(step.slug) ? openPassages(lessonBySlug(step.slug), read.get(step.slug) ?? level) : [];
+        return open.length > 0 && step.passages.every((anchor) => open.includes(anchor));
+      }
+      case 'answer':
+        return answers.some((one) => one.questionId === step.question && isEnded(one));
+      case 'mock':
+        return said.some((one) => !answers.includes(one) && !isUnfinished(one));
+      case 'level':
+        return won.some((win) => win.level === step.level);
+      default:
+        return false;
     }
-    return won.some((win) => win.level === step.level);
   };
   return {
     date: evening.date,
     startedAt,
-    steps: evening.steps.map((step): StepNow => {
-      const state = isDone(step) ? 'done' : (step.outcome ?? 'open');
+    steps: evening.steps.map((stored): StepNow => {
+      const planned = plannedStep(stored, level);
+      const step =
+        planned.kind === 'cards' && planned.areNew ? { ...planned, cards: planned.cards.filter(isTaught) } : planned;
+      const isEmpty = step.kind === 'cards' && step.areNew && step.cards.length === 0;
+      const state = isEmpty ? 'moved' : isDone(step, stored.outcome) ? 'done' : (stored.outcome ?? 'open');
       const cardsLeft = step.kind === 'cards' ? step.cards.filter((id) => !isOver(id)) : [];
       const open = cardsLeft.length - cardsLeft.filter(isHalfDone).length / 2;
       const part = step.kind === 'cards' ? 1 - open / Math.max(1, step.cards.length) : 0;
-      const answer =
-        step.kind === 'answer' ? said.findLast(({ questionId }) => questionId === step.question) : undefined;
-      const question = answer && questionById(answer.questionId);
-      const isGood = answer && question ? !weaknessOf(strengthOf(question, answer, level)) : false;
-      return { step, state, done: state === 'open' ? part : 1, cardsLeft, isGood };
+      const answer = step.kind === 'answer' && answers.findLast(({ questionId }) => questionId === step.question);
+      const isGood = answer ? meetsBar(answer, level) : false;
+      const { from = null, until = null } = 'until' in stored ? stored : {};
+      return { step, from, until, state, done: state === 'open' ? part : 1, cardsLeft, isGood };
     }),
   };
 }
@@ -103,6 +133,13 @@ function stepsOver(steps: readonly StepNow[]): readonly StoredStep[] {
   });
 }
 
+async function isWhollyRead(owner: Owner, step: LessonStep): Promise<boolean> {
+  if ('until' in step) return step.until === null;
+  const level = await findDepth(owner);
+  const read = await passagesRead(owner, level, await listEvenings(owner));
+  return openPassages(lessonBySlug(step.slug), level).every((anchor) => read.has(passageKey(step.slug, anchor)));
+}
+
 /** Ends a step. Repeating it changes nothing; a step that is not in the evening is refused. */
 export function endStep(
   userId: string,
@@ -114,7 +151,8 @@ export function endStep(
     const step = steps[at];
     if (!step) return { kind: 'no-such-step' };
     if (!step.outcome) await saveEvening(tx, date, steps.with(at, { ...step, outcome }), now);
-    if (step.kind === 'lesson' && step.until === null && outcome === 'done') await storeReading(tx, step.slug, now);
+    if (step.kind === 'lesson' && outcome === 'done' && (await isWhollyRead(tx, step)))
+      await storeReading(tx, step.slug, now);
     return { kind: 'saved' };
   });
 }

@@ -1,113 +1,147 @@
 // A learner's settings and the plan computed from them and their progress. The plan itself is not stored, so a missed
 // or an extra evening needs no repair.
 import 'server-only';
-import type { Depth } from '#lib/cards/card.ts';
-import { defaultDepth, isBeyond } from '#lib/cards/depth.ts';
+import { breakLevels } from '#content/levels/index.ts';
+import { defaultDepth } from '#lib/cards/depth.ts';
+import { isNew } from '#lib/cards/schedule/queue.ts';
 import { isBegunToday } from '#lib/cards/schedule/share.ts';
-import type { LocalDay } from '#lib/day.ts';
-import { type Lesson, sectionOf } from '#lib/node/course/lessons.ts';
-import { pathLessons } from '#lib/node/course/path.ts';
+import { dateAt, type LocalDay } from '#lib/day.ts';
+import { openPath } from '#lib/node/course/open-path.ts';
+import { lessonsOfPath } from '#lib/node/course/path.ts';
+import { listScores } from '#lib/node/store/attempts.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { listEvenings, type StoredEvening } from '#lib/node/store/evenings.ts';
-import { findLessonsRead } from '#lib/node/store/lessons-read.ts';
 import { listLevelsWon } from '#lib/node/store/level-results.ts';
-import type { StoredSettings } from '#lib/node/store/plans.ts';
-import { findSettings, saveSettings } from '#lib/node/store/plans.ts';
+import { findSettings, type StoredSettings, saveSettings } from '#lib/node/store/plans.ts';
+import { planFor, type Tonight } from '#lib/plan/plan.ts';
 import { planCards } from '#lib/plan/plan-cards.ts';
-import { type Progress, planFor } from '#lib/plan/progress.ts';
-import { defaultMinutes, type OpenLesson, type OpenLevel, type Plan } from '#lib/plan/types.ts';
-import { practiceQuestions } from './answer-strength.ts';
+import {
+  defaultMinutes,
+  type Outcome,
+  type Part,
+  type Plan,
+  type Progress,
+  type Settings,
+  type Step,
+} from '#lib/plan/types.ts';
+import { lastAnswers } from './answer-strength.ts';
 import { type Candidates, loadCandidates } from './candidates.ts';
+import { knownIdeas, passagesKnown, passagesRead } from './taught.ts';
 
-export function storeSettings(userId: string, settings: StoredSettings, now: number): Promise<void> {
-  return transact(userId, (tx) => saveSettings(tx, settings, now));
+type Choices = Pick<StoredSettings, keyof Settings | 'zone' | 'kept'>;
+
+/** Whether new settings belong to the same plan: one that is on its way to an interview. */
+export const isUnderWay = (settings: StoredSettings | null, today: string): boolean =>
+  settings !== null && !settings.isStopped && settings.interview !== null && settings.interview > today;
+
+export function storeSettings(userId: string, choices: Choices, now: number): Promise<void> {
+  return transact(userId, async (tx) => {
+    const [before, today] = [await findSettings(tx), dateAt(now, choices.zone)];
+    const startedOn = before && isUnderWay(before, today) ? before.startedOn : today;
+    await saveSettings(tx, { ...choices, startedOn, outcome: null, isStopped: false }, now);
+  });
 }
 
-/** The unread sections of a lesson after the heading at which the learner stopped. */
-function openLesson(lesson: Lesson, level: Depth, stoppedAt: string | undefined): OpenLesson {
-  const anchor = stoppedAt === undefined ? null : sectionOf(lesson, stoppedAt);
-  const from = lesson.sections.findIndex((section) => section.from === anchor);
-  // If the course no longer has this heading, the lesson starts from its beginning.
-  const sections = lesson.sections.slice(Math.max(0, from));
-  return {
-    slug: lesson.slug,
-    sections: sections.map((section) => ({ from: section.from, minutes: section.minutes[level] })),
-    cards: lesson.cards.filter((card) => !isBeyond(card.depth, level)).map(({ id }) => id),
-  };
-}
-
-/** The heading at which the learner last stopped in each lesson, from the finished evenings. */
-function stopsIn(evenings: readonly StoredEvening[]): ReadonlyMap<string, string> {
-  const done = evenings.flatMap(({ steps }) => steps.filter((step) => step.outcome === 'done'));
-  return new Map(done.flatMap((step) => (step.kind === 'lesson' && step.until ? [[step.slug, step.until]] : [])));
-}
-
-/** `levels` are those of “Break it”, in order. `deck` replaces the cards as they are now. */
-export async function loadProgress(
+/** After the interview, the plan stops or goes on without a date. */
+export function storeEnding(
   userId: string,
+  outcome: Outcome | null,
+  isStopped: boolean,
+  today: string,
   now: number,
-  today: LocalDay,
-  {
-    kept = [],
-    levels = [],
-    deck,
-  }: { kept?: readonly string[]; levels?: readonly OpenLevel[]; deck?: Candidates | undefined },
-): Promise<Progress> {
-  const { entries, learner } = deck ?? (await loadCandidates(userId, today, await findSettings(userId)));
-  const [isRead, evenings, questions, won] = await Promise.all([
-    findLessonsRead(userId),
+): Promise<void> {
+  return transact(userId, async (tx) => {
+    const before = await findSettings(tx);
+    if (!before?.interview || before.interview > today) return;
+    await saveSettings(tx, { ...before, interview: isStopped ? before.interview : null, outcome, isStopped }, now);
+  });
+}
+
+/** A step that was put off this often is not offered again. */
+const maxSkips = 2;
+
+/** The date on which a step of this kind was last done, or skipped for good. */
+function settledOn(evenings: readonly StoredEvening[], kind: Step['kind']): string | undefined {
+  const withOutcome = (outcome: string) =>
+    evenings.filter(({ steps }) => steps.some((step) => step.kind === kind && step.outcome === outcome));
+  return (withOutcome('done').at(-1) ?? withOutcome('moved')[maxSkips - 1])?.date;
+}
+
+/** `deck` replaces the cards as they are now. */
+export async function loadProgress(userId: string, now: number, today: LocalDay, deck?: Candidates): Promise<Progress> {
+  const settings = await findSettings(userId);
+  const { level = defaultDepth, kept = [], startedOn = today.date } = settings ?? {};
+  const { entries, learner } = deck ?? (await loadCandidates(userId, today, settings));
+  const [evenings, scores, won, known] = await Promise.all([
     listEvenings(userId),
-    practiceQuestions(userId, today.zone),
+    listScores(userId),
     listLevelsWon(userId),
+    knownIdeas(userId),
   ]);
-  const isWon = new Set(won.map(({ level }) => level));
-  const stops = stopsIn(evenings);
-  const open = keptFirst(
-    pathLessons().filter(({ slug }) => !isRead.has(slug)),
-    ({ slug }) => kept.includes(slug),
-  );
-  const at = (level: Depth) => open.map((lesson) => openLesson(lesson, level, stops.get(lesson.slug)));
+  const read = await passagesRead(userId, level, evenings);
+  const mock = scores.findLast(({ isMock }) => isMock);
+  const mocks = [mock && dateAt(mock.at.getTime(), today.zone), settledOn(evenings, 'mock')];
+  const path = openPath({
+    taught: new Set([...read, ...passagesKnown(known)]),
+    begun: new Set(entries.flatMap((entry) => (entry.aside || !isNew(entry) ? entry.card.id : []))),
+    said: lastAnswers(scores, level, today.zone),
+    played: new Set(
+      (['level', 'wizard'] as const).filter(
+        (kind) => settledOn(evenings, kind) || (kind === 'level' && won.length > 0),
+      ),
+    ),
+    kept,
+  });
   return {
-    now,
-    today,
+    ...{ ...path, now, today, startedOn },
     begunToday: entries.filter((entry) => isBegunToday(entry, today)).length,
-    hasRead: stops.size > 0 || pathLessons().some(({ slug }) => isRead.has(slug)),
-    lessonsAt: { mid: at('mid'), senior: at('senior'), staff: at('staff') },
-    questions: keptFirst(questions, ({ id }) => kept.includes(id)),
-    levels: levels.filter(({ id }) => !isWon.has(id)),
-    cards: planCards(entries, learner, today),
+    hasRead: read.size > 0,
+    lastMock:
+      mocks
+        .filter((date) => date !== undefined)
+        .sort()
+        .at(-1) ?? null,
+    levels: breakLevels.flatMap(({ id }) => (won.some(({ level }) => level === id) ? [] : id)),
+    cards: planCards(entries, learner, today, lessonsOfPath()),
   };
 }
 
-function keptFirst<T>(list: readonly T[], isKept: (item: T) => boolean): readonly T[] {
-  return [...list.filter(isKept), ...list.filter((item) => !isKept(item))];
+/** Without the steps that were put off tonight, and without the questions that need them. */
+function withoutSteps(progress: Progress, moved: readonly Step[]): Progress {
+  const has = (kind: Step['kind']): boolean => moved.some((step) => step.kind === kind);
+  const lessons = moved.flatMap((step) => (step.kind === 'lesson' ? step.slug : []));
+  const questions = progress.questions.filter(
+    ({ id, needs }) =>
+      !moved.some((step) => step.kind === 'answer' && step.question === id) &&
+      !needs.some((need) => lessons.includes(need.id.split('#')[0]!)),
+  );
+  const stays = (part: Part): boolean =>
+    part.kind === 'reading' ? !lessons.includes(part.lesson) : part.kind === 'answer' || !has(part.kind);
+  return {
+    ...{ ...progress, questions, parts: progress.parts.filter(stays) },
+    levels: has('level') ? [] : progress.levels,
+    lastMock: has('mock') ? progress.today.date : progress.lastMock,
+  };
 }
 
-/**
- * The current plan; without settings, one without a date. For the rest of an evening, pass the minutes left and the
- * lessons and questions that were postponed.
- */
+const noPlan: Plan = { tonight: [], later: [], leftOut: { lessons: [], questions: [] } };
+
+type Options = Tonight & {
+  readonly deck?: Candidates;
+  /** The steps that were put off tonight. */
+  readonly moved?: readonly Step[];
+};
+
+/** The current plan; without settings, one without a date. */
 export async function loadPlan(
   userId: string,
   now: number,
   today: LocalDay,
-  levels: readonly OpenLevel[] = [],
-  {
-    minutes,
-    without = [],
-    deck,
-  }: { readonly deck?: Candidates; readonly minutes?: number; readonly without?: readonly string[] } = {},
+  { deck, moved = [], ...tonight }: Options = {},
 ): Promise<{ readonly settings: StoredSettings | null; readonly plan: Plan }> {
   const settings = await findSettings(userId);
-  const all = await loadProgress(userId, now, today, { kept: settings?.kept ?? [], levels, deck });
-  const isOn = (id: string) => !without.includes(id);
-  const at = (level: Depth) => all.lessonsAt[level].filter(({ slug }) => isOn(slug));
-  const progress = {
-    ...all,
-    lessonsAt: { mid: at('mid'), senior: at('senior'), staff: at('staff') },
-    questions: all.questions.filter(({ id }) => isOn(id)),
-    levels: all.levels.filter(({ id }) => isOn(id)),
-  };
+  if (settings?.isStopped) return { settings, plan: noPlan };
+  const progress = withoutSteps(await loadProgress(userId, now, today, deck), moved);
   const wanted = settings ?? { interview: null, minutes: defaultMinutes, level: defaultDepth };
-  return { settings, plan: planFor(progress, { ...wanted, minutes: minutes ?? wanted.minutes }) };
+  return { settings, plan: planFor(progress, wanted, tonight) };
 }

@@ -1,11 +1,12 @@
 // The texts and links of an evening's steps.
 import 'server-only';
+import { breakLevelById } from '#content/levels/index.ts';
 import { cardsOf } from '#lib/cards/card.ts';
 import type { Day } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import type { ShownEvening, ShownStep } from '#lib/plan/shown.ts';
-import type { NamedLevel, Weakness } from '#lib/plan/types.ts';
+import { intro, type Step, type Weakness } from '#lib/plan/types.ts';
 import type { EveningNow, StepNow } from './evenings.ts';
 
 const whyAgain: Readonly<Record<Weakness, string>> = {
@@ -13,57 +14,73 @@ const whyAgain: Readonly<Record<Weakness, string>> = {
   'few-points': 'Your last answer missed key points.',
 };
 
-/** For a lesson or tonight's part of it: before and after the step is done. */
-const verbs = { begin: ['Begin', 'Began'], finish: ['Finish', 'Finished'], read: ['Read', 'Read'] } as const;
+type Words = Pick<ShownStep, 'id' | 'title' | 'name' | 'about' | 'href'> & Partial<ShownStep>;
 
-function shownStep({ step, state, done, cardsLeft, isGood }: StepNow, levels: readonly NamedLevel[]): ShownStep {
-  const common = { state, done, minutes: step.minutes, until: null, isLearnt: false };
-  const isDone = state === 'done';
-  if (step.kind === 'cards') {
-    const count = state === 'open' ? cardsLeft.length : step.cards.length;
-    const title = isDone ? `Recalled ${cardsOf(count)}` : `Recall ${cardsOf(count)}`;
-    return { ...common, kind: 'cards', id: '', title, name: 'Cards', about: '', href: '/review' };
-  }
-  if (step.kind === 'answer') {
-    const question = questionById(step.question);
-    return {
-      ...common,
-      kind: 'answer',
-      id: step.question,
-      title: isDone ? 'Answered aloud' : step.weakness ? 'Answer again' : 'Answer aloud',
-      name: 'Answer aloud',
-      about: question?.asks ?? '',
-      href: question ? `/practice/${question.id}` : '/practice',
-      isLearnt: isGood,
-      ...(step.weakness ? { why: whyAgain[step.weakness] } : {}),
-    };
-  }
-  if (step.kind === 'level') {
-    const title = levels.find(({ id }) => id === step.level)?.title ?? 'a lock';
-    const href = `/demos/break/${step.level}`;
-    return { ...common, kind: 'level', id: step.level, title: `Break “${title}”`, name: title, about: '', href };
-  }
-  const lesson = lessonBySlug(step.slug);
-  const title = lesson?.title ?? step.slug;
-  const verb = verbs[step.until ? 'begin' : step.from ? 'finish' : 'read'][isDone ? 1 : 0];
-  const href = `/lessons/${step.slug}${step.from ? `#${step.from}` : ''}`;
-  return {
-    ...common,
-    kind: 'lesson',
-    id: step.slug,
-    title: `${verb} “${title}”`,
-    name: title,
-    about: lesson?.question ?? '',
-    href,
-    until: step.until,
-    isLearnt: isDone && step.until === null,
-  };
+/** The steps that have one page, and no id. */
+const pages = {
+  wizard: {
+    name: 'Wizard',
+    href: '/wizard',
+    title: 'Walk the wizard',
+    about: 'Find the right tool for a system you know.',
+  },
+  mock: { name: 'Mock interview', href: '/practice/mock', title: 'Mock interview', about: 'Ask first, then design.' },
+  sheet: { name: 'Cheat sheet', href: '/cheat-sheet', title: 'Read your cheat sheet', about: '' },
+} as const;
+
+function lessonWords({ slug, passages }: Extract<Step, { kind: 'lesson' }>, isDone: boolean): Words {
+  const lesson = lessonBySlug(slug);
+  const name = lesson?.title ?? slug;
+  const isFirst = passages.includes(intro);
+  const about = isFirst ? lesson?.question : lesson?.headings.find(({ anchor }) => passages.includes(anchor))?.text;
+  const verb = isFirst || isDone ? 'Read' : 'Continue';
+  return { id: slug, title: `${verb} “${name}”`, name, about: about ?? '', href: `/lessons/${slug}`, passages };
 }
 
-export function shownEvening(
-  evening: Pick<EveningNow, 'date' | 'steps'>,
-  day: Day,
-  levels: readonly NamedLevel[],
-): ShownEvening {
-  return { date: evening.date, ends: day.end, steps: evening.steps.map((step) => shownStep(step, levels)) };
+function wordsOf({ step, state, cardsLeft, isGood }: StepNow): Words {
+  const isDone = state === 'done';
+  switch (step.kind) {
+    case 'cards': {
+      const count = cardsOf(state === 'open' ? cardsLeft.length : step.cards.length);
+      const verb = (step.areNew ? ['Learn', 'Learnt'] : ['Recall', 'Recalled'])[Number(isDone)];
+      return { id: '', title: `${verb} ${count}`, name: 'Cards', about: '', href: '/review' };
+    }
+    case 'answer': {
+      const question = questionById(step.question);
+      return {
+        id: step.question,
+        title: isDone ? 'Answered aloud' : step.weakness || step.isRehearsal ? 'Answer again' : 'Answer aloud',
+        name: 'Answer aloud',
+        about: question?.asks ?? '',
+        href: question ? `/practice/${question.id}` : '/practice',
+        isLearnt: isGood,
+        ...(step.weakness && { why: whyAgain[step.weakness] }),
+        ...(step.isRehearsal && { isRehearsal: true }),
+      };
+    }
+    case 'level': {
+      const name = breakLevelById(step.level)?.title ?? 'a lock';
+      return {
+        id: step.level,
+        title: `${isDone ? 'Broke' : 'Break'} “${name}”`,
+        name,
+        about: '',
+        href: `/demos/break/${step.level}`,
+      };
+    }
+    case 'lesson':
+      return lessonWords(step, isDone);
+    default:
+      return { id: '', ...pages[step.kind] };
+  }
+}
+
+export function shownEvening({ date, steps }: Pick<EveningNow, 'date' | 'steps'>, day: Day): ShownEvening {
+  const shown = steps.map((now): ShownStep => {
+    const { step, state, done, from, until = null } = now;
+    const words = wordsOf(now);
+    const href = from ? `${words.href}#${from}` : words.href;
+    return { kind: step.kind, state, done, minutes: step.minutes, until, isLearnt: false, ...words, href };
+  });
+  return { date, ends: day.end, steps: shown };
 }

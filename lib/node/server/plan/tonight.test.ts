@@ -3,6 +3,8 @@ import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { addDays, dayAt } from '#lib/day.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
+import { hearAnswer } from '#lib/node/course/practice/grader.ts';
+import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { listEvenings } from '#lib/node/store/evenings.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { currentStep, minutesLeft, type ShownEvening } from '#lib/plan/shown.ts';
@@ -11,17 +13,18 @@ import { mergeGuest } from '../account/merge-guest.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
-import { storeAttempt, storeTicks } from '../practice/attempts.ts';
+import { storeAttempt } from '../practice/attempts.ts';
+import { startInterview } from '../practice/interviews.ts';
 import { readSlugs } from '../progress/progress.ts';
-import { endStep } from './evenings.ts';
-import { loadPlan, storeSettings } from './plan.ts';
+import { beginEvening, endStep } from './evenings.ts';
+import { finishedEvenings } from './history.ts';
+import { loadPlan, storeEnding, storeSettings } from './plan.ts';
 import { eveningToPlan, loadTonight, replanTonight, runningEvening, startTonight } from './tonight.ts';
 
 const zone = 'Europe/Berlin';
 const now = Date.UTC(2026, 2, 2, 19);
 const today = dayAt(now, zone);
 const tomorrow = dayAt(now + 86_400_000, zone);
-const levels = [{ id: 'unlocked-seat', title: 'The unlocked seat', minutes: 4 }];
 
 let site: Site;
 beforeAll(async () => {
@@ -32,6 +35,14 @@ afterAll(() => site.close());
 async function newLearner(interview: string | null = addDays(today.date, 21)): Promise<string> {
   const user = await site.newUser();
   await storeSettings(user, { interview, minutes: 25, level: 'senior', zone, kept: [] }, now);
+  return user;
+}
+
+/** One whose first question is taught, so that tonight asks it. */
+async function taughtLearner(): Promise<string> {
+  const user = await newLearner();
+  for (const slug of ['seat-14a', 'thirty-seconds', 'answer-template', 'need-a-lock'])
+    await storeLessonRead(user, slug, now - 1);
   return user;
 }
 
@@ -51,23 +62,49 @@ describe('the settings', () => {
       level: 'mid',
       zone: 'Asia/Tokyo',
       kept: ['redlock'],
+      startedOn: today.date,
+      outcome: null,
+      isStopped: false,
     });
     expect(await findSettings(await site.newUser())).toBeNull();
   });
 
-  test('a lesson that the learner keeps comes first', async () => {
-    const user = await newLearner();
-    const settings = (await findSettings(user))!;
-    await storeSettings(user, { ...settings, kept: ['redlock'] }, now);
-    const { plan } = await loadPlan(user, now, today);
-    expect(plan.tonight.find((step) => step.kind === 'lesson')).toMatchObject({ slug: 'redlock' });
+  test('a lesson that the learner keeps is planned, however short the time', async () => {
+    const user = await newLearner(addDays(today.date, 2));
+    const leftOut = async () => (await loadPlan(user, now, today)).plan.leftOut.lessons;
+    expect(await leftOut()).toContain('sagas');
+    await storeSettings(user, { ...(await findSettings(user))!, kept: ['sagas'] }, now);
+    expect(await leftOut()).not.toContain('sagas');
+  });
+
+  test('keep the first day of a plan that is changed, and begin a new one after the interview', async () => {
+    const user = await newLearner(addDays(today.date, 3));
+    const changeOn = async (day: number) => {
+      await storeSettings(
+        user,
+        { ...(await findSettings(user))!, interview: addDays(today.date, day + 3) },
+        now + day * 86_400_000,
+      );
+      return (await findSettings(user))!.startedOn;
+    };
+    expect([await changeOn(1), await changeOn(9)]).toEqual([today.date, addDays(today.date, 9)]);
+  });
+
+  test('end only after the interview: stopped, nothing is planned; going on, there is no date', async () => {
+    const [early, stops, goesOn] = [await newLearner(), await newLearner(today.date), await newLearner(today.date)];
+    await storeEnding(early, 'well', true, today.date, now);
+    await storeEnding(stops, 'well', true, today.date, now);
+    await storeEnding(goesOn, 'badly', false, today.date, now);
+    expect(await findSettings(early)).toMatchObject({ outcome: null, isStopped: false });
+    expect((await loadPlan(stops, now, tomorrow)).plan.tonight).toEqual([]);
+    expect(await findSettings(goesOn)).toMatchObject({ interview: null, outcome: 'badly', isStopped: false });
   });
 });
 
 describe('a guest’s plan and evenings', () => {
   test('move to the account that they sign in to, if it has none of its own', async () => {
     const [guest, account, busy] = [await newLearner(), await site.newUser(), await newLearner(null)];
-    await startTonight(guest, now, today, levels);
+    await startTonight(guest, now, today);
     const [settings, evenings] = [await findSettings(guest), await listEvenings(guest)];
     await mergeGuest(guest, account);
     expect(await findSettings(account)).toEqual(settings);
@@ -82,31 +119,31 @@ describe('a guest’s plan and evenings', () => {
 describe('an evening', () => {
   test('is planned again until it is begun, and then keeps its steps', async () => {
     const user = await newLearner();
-    const planned = await loadTonight(user, now, today, levels);
+    const planned = await loadTonight(user, now, today);
     expect(planned.begun).toBe(false);
     expect(stepAt(planned.evening)).toMatchObject({ kind: 'lesson', id: 'seat-14a', href: '/lessons/seat-14a' });
-    const begun = await startTonight(user, now, today, levels);
+    const begun = await startTonight(user, now, today);
     expect(begun).toEqual(planned.evening);
-    expect(await startTonight(user, now + 1, today, levels)).toEqual(begun);
-    expect((await loadTonight(user, now, today, levels)).begun).toBe(true);
-    expect(await runningEvening(user, tomorrow, levels)).toBeNull();
+    expect(await startTonight(user, now + 1, today)).toEqual(begun);
+    expect((await loadTonight(user, now, today)).begun).toBe(true);
+    expect(await runningEvening(user, tomorrow)).toBeNull();
   });
 
   test('includes work outside the plan: a lesson read, a card graded, an answer saved', async () => {
-    const user = await newLearner();
+    const user = await taughtLearner();
     const cards = pathLessons()[0]!.cards.slice(0, 2);
     for (const card of cards) {
       const event = { id: randomUUID(), cardId: card.id, kind: 'bring', seenVersion: 'any' } as const;
       await appendEvent(user, event, now - 1);
     }
-    const begun = await startTonight(user, now, today, levels);
+    const begun = await startTonight(user, now, today);
     expect(begun.steps.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['cards', 'lesson', 'answer']));
     const [evening] = await listEvenings(user);
     const asked = evening!.steps.flatMap((step) => (step.kind === 'cards' ? step.cards : []));
     const first = cards.map(({ id }) => id).find((id) => asked.includes(id))!;
     const easy = { kind: 'grade', grade: 4, seenVersion: 'any' } as const;
     await appendEvent(user, { ...easy, id: randomUUID(), cardId: first }, now + 10_000);
-    const half = await runningEvening(user, today, levels);
+    const half = await runningEvening(user, today);
     const step = half?.steps.find(({ kind }) => kind === 'cards');
     expect(step?.state).toBe('open');
     expect(step?.done).toBeCloseTo(1 / asked.length);
@@ -118,35 +155,35 @@ describe('an evening', () => {
       const attempt = { id: randomUUID(), questionId: step.id, blanks: { ...emptyBlanks, reason: 'So.' }, seconds: 60 };
       if (step.kind === 'answer') await storeAttempt(user, attempt, now + 40_000);
     }
-    const { evening: over } = await loadTonight(user, now + 50_000, today, levels);
+    const { evening: over } = await loadTonight(user, now + 50_000, today);
     expect(over.steps.filter(({ kind, state }) => kind !== 'level' && state !== 'done')).toEqual([]);
   });
 
   test('ends a step once: repeating that, even with another outcome, changes nothing', async () => {
     const user = await newLearner();
-    const begun = await startTonight(user, now, today, levels);
+    const begun = await startTonight(user, now, today);
     const at = begun.steps.findIndex(({ kind }) => kind === 'lesson');
     const end = (outcome: 'done' | 'moved') => endStep(user, { date: today.date, at, outcome }, now + 1);
     expect(await end('done')).toEqual({ kind: 'saved' });
-    const after = await runningEvening(user, today, levels);
+    const after = await runningEvening(user, today);
     expect(await end('moved')).toEqual({ kind: 'saved' });
-    expect(await runningEvening(user, today, levels)).toEqual(after);
+    expect(await runningEvening(user, today)).toEqual(after);
     expect(after?.steps[at]).toMatchObject({ state: 'done' });
-    expect(await readSlugs(user)).toEqual(['seat-14a']);
+    expect(await readSlugs(user), 'only a part of it was read').toEqual([]);
   });
 
   test('gets shorter when the learner chooses fewer minutes, and counts what is already done', async () => {
     const user = await newLearner();
     const settings = (await findSettings(user))!;
     await storeSettings(user, { ...settings, minutes: 60 }, now);
-    const begun = await startTonight(user, now, today, levels);
+    const begun = await startTonight(user, now, today);
     const choose = async (minutes: number) => {
       await storeSettings(user, { ...settings, minutes }, now + 2);
-      await replanTonight(user, now + 2, today, levels);
-      return loadTonight(user, now + 3, today, levels);
+      await replanTonight(user, now + 2, today);
+      return loadTonight(user, now + 3, today);
     };
     expect((await choose(40)).begun, 'nothing was done, so it is planned again').toBe(false);
-    await startTonight(user, now, today, levels);
+    await startTonight(user, now, today);
     const at = begun.steps.findIndex(({ kind }) => kind === 'lesson');
     await endStep(user, { date: today.date, at, outcome: 'done' }, now + 1);
     const { evening } = await choose(25);
@@ -158,32 +195,32 @@ describe('an evening', () => {
     expect(await eveningToPlan(user, now + 4, today)).toEqual({ now: today.end, day: tomorrow });
     expect(currentStep((await choose(10)).evening), 'what is over stays over').toBe(-1);
     await storeSettings(user, { ...settings, minutes: 25 }, now + 5);
-    await replanTonight(user, now + 5, today, levels, { hasMoreMinutes: true });
-    const { evening: longer } = await loadTonight(user, now + 6, today, levels);
+    await replanTonight(user, now + 5, today, { hasMoreMinutes: true });
+    const { evening: longer } = await loadTonight(user, now + 6, today);
     expect(minutesLeft(longer), 'until more minutes are asked for').toBeGreaterThan(5);
     expect(await eveningToPlan(user, now + 6, today)).toEqual({ now: now + 6, day: today });
   });
 
   test('does not bring back a step that is postponed while the plan is saved', async () => {
     const user = await newLearner();
-    const { steps } = await startTonight(user, now, today, levels);
+    const { steps } = await startTonight(user, now, today);
     const at = steps.findIndex(({ kind }) => kind === 'lesson');
     await Promise.all([
-      replanTonight(user, now, today, levels),
+      replanTonight(user, now, today),
       endStep(user, { date: today.date, at, outcome: 'moved' }, now),
     ]);
-    const { evening } = await loadTonight(user, now, today, levels);
+    const { evening } = await loadTonight(user, now, today);
     expect(evening.steps.filter(({ id }) => id === steps[at].id).map(({ state }) => state)).toEqual(['moved']);
   });
 
   test('keeps postponed steps postponed, and counts the cards that were asked, when the plan is saved again', async () => {
-    const user = await newLearner();
+    const user = await taughtLearner();
     const settings = (await findSettings(user))!;
     for (const { id } of pathLessons()[0]!.cards.slice(0, 4)) {
       await appendEvent(user, { id: randomUUID(), cardId: id, kind: 'bring', seenVersion: 'any' }, now - 1);
     }
     await storeLessonRead(user, 'seat-14a', now - 1);
-    const begun = await startTonight(user, now, today, levels);
+    const begun = await startTonight(user, now, today);
     const answer = begun.steps.findIndex(({ kind }) => kind === 'answer');
     await endStep(user, { date: today.date, at: answer, outcome: 'moved' }, now + 1);
     const [evening] = await listEvenings(user);
@@ -193,8 +230,8 @@ describe('an evening', () => {
     }
     const save = async (minutes: number) => {
       await storeSettings(user, { ...settings, minutes }, now + 3);
-      await replanTonight(user, now + 3, today, levels);
-      return (await loadTonight(user, now + 3, today, levels)).evening;
+      await replanTonight(user, now + 3, today);
+      return (await loadTonight(user, now + 3, today)).evening;
     };
     const once = await save(40);
     const same = once.steps.filter(({ id }) => id === begun.steps[answer]!.id);
@@ -202,23 +239,52 @@ describe('an evening', () => {
     expect(minutesLeft(await save(40))).toBeLessThanOrEqual(minutesLeft(once) + 1);
   });
 
-  test('says that the learner can answer a question only if their answer had most of its points', async () => {
-    const user = await newLearner();
-    const begun = await startTonight(user, now, today, levels);
-    const { id, about } = begun.steps.find(({ kind }) => kind === 'answer')!;
-    const answer = async (ticked: number[]) => {
-      const attempt = { id: randomUUID(), questionId: id, blanks: { ...emptyBlanks, reason: 'So.' }, seconds: 60 };
-      await storeAttempt(user, attempt, now + 1 + ticked.length);
-      await storeTicks(user, { id: attempt.id, questionId: attempt.questionId, ticked: ticked }, Date.now());
-      return (await runningEvening(user, today, levels))?.steps.find((step) => step.id === id);
+  test('says that the learner can answer a question only if their spoken answer met the bar', async () => {
+    const user = await taughtLearner();
+    const { id: questionId } = (await startTonight(user, now, today)).steps.find(({ kind }) => kind === 'answer')!;
+    const say = async (count: number) => {
+      const text = rubricOf(questionId)
+        .points.slice(0, count)
+        .map(({ reply }) => reply)
+        .join(' ');
+      await startInterview(
+        user,
+        { id: randomUUID(), questionId, text, seconds: 60, hearing: hearAnswer(questionId, text) },
+        now + count,
+      );
+      return (await runningEvening(user, today))?.steps.filter(({ isLearnt }) => isLearnt).map(({ id }) => id);
     };
-    expect(await answer([])).toMatchObject({ state: 'done', isLearnt: false });
-    expect(await answer([0, 1, 2, 3])).toMatchObject({ about, isLearnt: true });
+    expect(await say(4)).toEqual([]);
+    expect(await say(5)).toEqual([questionId]);
+  });
+
+  test('does not ask the cards of a lesson that was put off', async () => {
+    const user = await newLearner();
+    const { steps } = await startTonight(user, now, today);
+    const cardsNow = async () => (await runningEvening(user, today))!.steps.find(({ kind }) => kind === 'cards');
+    await endStep(user, { date: today.date, at: 0, outcome: 'moved' }, now);
+    expect(await cardsNow()).toMatchObject({ title: 'Learn 2 cards', state: 'open' });
+    for (const [at, { kind }] of steps.entries())
+      if (kind === 'lesson') await endStep(user, { date: today.date, at, outcome: 'moved' }, now);
+    expect(await cardsNow()).toMatchObject({ state: 'moved' });
+  });
+
+  test('stays ticked off if the work of its day ended it, without a press of its last button', async () => {
+    const user = await newLearner();
+    await beginEvening(user, today, [{ kind: 'cards', cards: ['seat-14a-race'], minutes: 1 }], now);
+    const finished = async () => finishedEvenings(user, (await findSettings(user))!, tomorrow.date);
+    expect(await finished()).toEqual([]);
+    await appendEvent(
+      user,
+      { id: randomUUID(), cardId: 'seat-14a-race', kind: 'grade', grade: 4, seenVersion: 'any' },
+      now + 1,
+    );
+    expect(await finished()).toMatchObject([{ date: today.date }]);
   });
 
   test('refuses unknown steps and dates, and other users', async () => {
     const user = await newLearner();
-    const begun = await startTonight(user, now, today, levels);
+    const begun = await startTonight(user, now, today);
     const stranger = await site.newUser();
     const first = { date: today.date, at: 0, outcome: 'done' } as const;
     expect(await endStep(user, { ...first, at: begun.steps.length }, now)).toEqual({ kind: 'no-such-step' });
@@ -229,18 +295,16 @@ describe('an evening', () => {
 
   test('continues with more steps when it is over, and tomorrow resumes an interrupted lesson', async () => {
     const user = await site.newUser();
-    await storeSettings(user, { interview: null, minutes: 10, level: 'staff', zone, kept: [] }, now);
-    const begun = await startTonight(user, now, today, levels);
+    await storeSettings(user, { interview: null, minutes: 5, level: 'staff', zone, kept: [] }, now);
+    const begun = await startTonight(user, now, today);
     const broken = begun.steps.find(({ kind }) => kind === 'lesson');
-    expect(broken?.until, 'ten minutes are too few for a whole lesson').not.toBeNull();
     for (const at of begun.steps.keys()) await endStep(user, { date: today.date, at, outcome: 'done' }, now + 1);
-    const over = await loadTonight(user, now + 2, today, levels);
+    const over = await loadTonight(user, now + 2, today);
     expect(currentStep(over.evening)).toBe(-1);
-    expect(over.tomorrow?.tonight.find((step) => step.kind === 'lesson')).toMatchObject({
-      slug: 'seat-14a',
-      from: broken?.until,
-    });
-    const more = await startTonight(user, now + 3, today, levels);
+    const rest = over.tomorrow?.tonight.find((step) => step.kind === 'lesson');
+    expect(rest.slug).toBe('seat-14a');
+    expect(rest.passages.filter((anchor) => broken.passages.includes(anchor))).toEqual([]);
+    const more = await startTonight(user, now + 3, today);
     expect(more, 'what the page offers is what begins').toEqual(over.more);
     expect(more.steps.length).toBeGreaterThan(begun.steps.length);
     expect(more.steps.slice(0, begun.steps.length).map(({ state }) => state)).toEqual(begun.steps.map(() => 'done'));

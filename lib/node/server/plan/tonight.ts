@@ -1,14 +1,16 @@
 // Tonight for one learner: the steps of the plan, or of the evening they have begun, with the texts and links that a
 // page needs.
 import 'server-only';
-import { type Day, dayAt, type LocalDay } from '#lib/day.ts';
+import { addDays, type Day, dayAt, type LocalDay } from '#lib/day.ts';
 import { findSettings, type StoredSettings } from '#lib/node/store/plans.ts';
+import { minutesOf } from '#lib/plan/minutes.ts';
 import type { ShownEvening } from '#lib/plan/shown.ts';
-import { cardsIn, type NamedLevel, type Plan, type Step } from '#lib/plan/types.ts';
+import { cardsIn, type Evening, type Plan, type Step } from '#lib/plan/types.ts';
 import { loadCandidates } from './candidates.ts';
 import { dayPlan, stepsLeft } from './day-plan.ts';
 import { loadDeck } from './due-cards.ts';
 import { beginEvening, type EveningNow, eveningNow, isOpen, replaceOpenSteps, type StepNow } from './evenings.ts';
+import { finishedEvenings } from './history.ts';
 import { loadPlan } from './plan.ts';
 import { shownEvening } from './shown-evening.ts';
 
@@ -25,6 +27,8 @@ export type Tonight = {
   readonly settings: StoredSettings | null;
   readonly plan: Plan;
   readonly evening: ShownEvening;
+  /** The steps of `evening` that were not put off. */
+  readonly steps: readonly Step[];
   /** Whether the evening was begun. Then its steps stay, even if the plan changes. */
   readonly begun: boolean;
   /** The evening with more steps, for a learner who has finished it and wants to go on; else null. */
@@ -32,6 +36,9 @@ export type Tonight = {
   /** Tomorrow's plan, once all steps of tonight are over; else null. */
   readonly tomorrow: Plan | null;
 };
+
+/** Fewer minutes are not worth offering after an evening. */
+const minMore = 3;
 
 const dayAfter = ({ end, zone }: LocalDay): LocalDay => dayAt(end, zone);
 
@@ -45,20 +52,24 @@ export async function eveningToPlan(
   return isAllOver(running) ? { now: day.end, day: dayAfter(day) } : { now, day };
 }
 
-const isAllOver = (running: EveningNow | null): running is EveningNow =>
-  running !== null && !running.steps.some(isOpen);
+const isAllOver = (running: EveningNow | null): boolean => running !== null && !running.steps.some(isOpen);
 
 /** What is left of the day's plan; for an evening that was begun, what could be added to it. */
 async function planTonight(
   userId: string,
   now: number,
   day: LocalDay,
-  levels: readonly NamedLevel[],
   running: EveningNow | null,
 ): ReturnType<typeof loadPlan> {
-  if (running) return loadPlan(userId, now, day, levels);
+  if (running) {
+    // What was done tonight is no longer in the plan, and has used up its minutes.
+    const minutes = isAllOver(running)
+      ? undefined
+      : Math.round(minutesOf(running.steps.filter(isOpen).map(({ step }) => step)));
+    return loadPlan(userId, now, day, { minutes, isExtra: isAllOver(running) });
+  }
   const settings = await findSettings(userId);
-  const plan = await dayPlan(userId, day, settings, levels);
+  const plan = await dayPlan(userId, day, settings);
   const { entries } = await loadCandidates(userId, day, settings, cardsIn(plan.tonight));
   return { settings, plan: { ...plan, tonight: stepsLeft(plan.tonight, entries, day) } };
 }
@@ -67,60 +78,59 @@ async function planTonight(
 async function asReviewed(userId: string, day: LocalDay, steps: readonly StepNow[]): Promise<readonly StepNow[]> {
   const next = steps.find((step) => isOpen(step) && step.cardsLeft.length > 0);
   const cardsLeft = next ? (await loadDeck(userId, day)).cards.map(({ card }) => card.id) : [];
-  return steps.map((step) => (step === next && cardsLeft.length > 0 ? { ...step, cardsLeft } : step));
+  // Before the evening, the review lacks the cards of tonight's lessons.
+  const all = [...new Set([...cardsLeft, ...(next?.cardsLeft ?? [])])];
+  return steps.map((step) => (step === next ? { ...step, cardsLeft: all } : step));
 }
 
-export async function loadTonight(
-  userId: string,
-  now: number,
-  day: LocalDay,
-  levels: readonly NamedLevel[],
-): Promise<Tonight> {
+export async function loadTonight(userId: string, now: number, day: LocalDay): Promise<Tonight> {
   const running = await eveningNow(userId, day);
-  const { settings, plan } = await planTonight(userId, now, day, levels, running);
+  const { settings, plan } = await planTonight(userId, now, day, running);
   const evening = {
     date: day.date,
     steps: await asReviewed(userId, day, running?.steps ?? plan.tonight.map(notBegun)),
   };
   const isOver = isAllOver(running);
-  const more = isOver && { date: day.date, steps: [...running.steps, ...plan.tonight.map(notBegun)] };
-  const next = isOver ? await loadPlan(userId, day.end, dayAfter(day), levels) : null;
+  const more = isOver && running && { date: day.date, steps: [...running.steps, ...plan.tonight.map(notBegun)] };
+  const next = isOver ? await loadPlan(userId, day.end, dayAfter(day)) : null;
   return {
     settings,
     plan,
-    evening: shownEvening(evening, day, levels),
+    evening: shownEvening(evening, day),
+    steps: evening.steps.flatMap(({ step, state }) => (state === 'moved' ? [] : step)),
     begun: running !== null,
-    more: more && plan.tonight.length > 0 ? shownEvening(more, day, levels) : null,
+    more: more && minutesOf(plan.tonight) >= minMore ? shownEvening(more, day) : null,
     tomorrow: next?.plan ?? null,
   };
 }
 
-export async function runningEvening(
-  userId: string,
-  day: Day,
-  levels: readonly NamedLevel[],
-): Promise<ShownEvening | null> {
+export type WholePlan = Pick<Plan, 'leftOut'> & Readonly<Record<'finished' | 'coming', readonly Evening[]>>;
+
+/** Every evening of the plan. Tonight is among the finished ones once all its steps are over. */
+export async function wholePlan(userId: string, settings: StoredSettings, tonight: Tonight): Promise<WholePlan> {
+  const { evening, steps, plan, tomorrow } = tonight;
+  const before = await finishedEvenings(userId, settings, evening.date);
+  const today = { date: evening.date, steps };
+  if (!tomorrow) return { finished: before, coming: [today, ...plan.later], leftOut: plan.leftOut };
+  const coming = [{ date: addDays(evening.date, 1), steps: tomorrow.tonight }, ...tomorrow.later];
+  return {
+    finished: steps.length > 0 && today.date !== settings.interview ? [...before, today] : before,
+    coming: coming.filter(({ date }) => settings.interview === null || date < settings.interview),
+    leftOut: tomorrow.leftOut,
+  };
+}
+
+export async function runningEvening(userId: string, day: Day): Promise<ShownEvening | null> {
   const running = await eveningNow(userId, day);
-  return running && shownEvening(running, day, levels);
+  return running && shownEvening(running, day);
 }
 
 /** Begins tonight's planned evening, continues it, or adds steps when it is over. */
-export async function startTonight(
-  userId: string,
-  now: number,
-  day: LocalDay,
-  levels: readonly NamedLevel[],
-): Promise<ShownEvening> {
-  const { plan } = await planTonight(userId, now, day, levels, await eveningNow(userId, day));
+export async function startTonight(userId: string, now: number, day: LocalDay): Promise<ShownEvening> {
+  const { plan } = await planTonight(userId, now, day, await eveningNow(userId, day));
   await beginEvening(userId, day, plan.tonight, now);
-  const running = await runningEvening(userId, day, levels);
+  const running = await runningEvening(userId, day);
   return running ?? { date: day.date, ends: day.end, steps: [] };
-}
-
-function idsOf(step: Step): readonly string[] {
-  if (step.kind === 'lesson') return [step.slug];
-  if (step.kind === 'answer') return [step.question];
-  return step.kind === 'level' ? [step.level] : [];
 }
 
 /** Fewer minutes are not worth an evening. */
@@ -134,7 +144,6 @@ export async function replanTonight(
   userId: string,
   now: number,
   day: LocalDay,
-  levels: readonly NamedLevel[],
   { hasMoreMinutes = false }: { readonly hasMoreMinutes?: boolean } = {},
 ): Promise<void> {
   const [running, settings] = await Promise.all([eveningNow(userId, day), findSettings(userId)]);
@@ -144,8 +153,8 @@ export async function replanTonight(
     0,
   );
   const left = Math.round(settings.minutes - spent);
-  const without = running.steps.flatMap(({ step, state }) => (state === 'moved' ? idsOf(step) : []));
-  const { plan } = await loadPlan(userId, now, day, levels, { minutes: Math.max(left, minMinutes), without });
+  const moved = running.steps.flatMap(({ step, state }) => (state === 'moved' ? step : []));
+  const { plan } = await loadPlan(userId, now, day, { minutes: Math.max(left, minMinutes), moved });
   const isReplaced = await replaceOpenSteps(userId, day, running, left < minMinutes ? [] : plan.tonight, now);
-  if (!isReplaced) await replanTonight(userId, now, day, levels, { hasMoreMinutes });
+  if (!isReplaced) await replanTonight(userId, now, day, { hasMoreMinutes });
 }

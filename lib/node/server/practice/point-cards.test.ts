@@ -89,7 +89,7 @@ test('a guest’s cards move to their account, and one that was set aside stays 
 test('a card counts for the topic of its question once it is graded', async () => {
   const user = await newLearner();
   const recalled = async () => {
-    const { rows } = await loadReadiness(user, interviewCourse('senior'), now, today);
+    const { rows } = await loadReadiness(user, interviewCourse('senior', new Set()), now, today);
     return rows.find(({ id }) => id === 'scheduled-jobs')!.recalled;
   };
   const before = await recalled();

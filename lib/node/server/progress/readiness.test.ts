@@ -102,6 +102,6 @@ describe('readinessOf', () => {
     await storeAnswer(one, { id: randomUUID(), quizId: quiz.id, given: right }, now);
     await storeLessonRead(one, 'seat-14a', now);
     expect(await at(two)).toEqual(nothing);
-    expect(nothing).toMatchObject({ seen: 0, expected: 0, next: { href: '/lessons/seat-14a' } });
+    expect(nothing).toMatchObject({ seen: 0, expected: 0 });
   });
 });

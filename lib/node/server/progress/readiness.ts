@@ -1,24 +1,17 @@
-// Loads what shows how ready a learner is: their cards, newest answers, practice attempts and the lessons they have
-// read.
+// Loads what shows how ready a learner is: their cards, newest answers and practice attempts.
 import 'server-only';
-import { defaultDepth } from '#lib/cards/depth.ts';
+import type { Depth } from '#lib/cards/card.ts';
+import { defaultDepth, isBeyond } from '#lib/cards/depth.ts';
 import { eventToUndo } from '#lib/cards/schedule/fold.ts';
 import type { LocalDay } from '#lib/day.ts';
+import { questionById } from '#lib/node/course/practice/questions.ts';
 import { listScores } from '#lib/node/store/attempts.ts';
 import { findCourseStates } from '#lib/node/store/card-states.ts';
-import { findLessonsRead } from '#lib/node/store/lessons-read.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
-import {
-  type CardDone,
-  type Course,
-  type Done,
-  interviewMorning,
-  type Readiness,
-  readiness,
-} from '#lib/plan/readiness.ts';
-import { dueCount } from '../plan/due-cards.ts';
+import { interviewMorning } from '#lib/plan/dates.ts';
+import { type CardDone, type Course, type Done, type Readiness, readiness } from '#lib/plan/readiness.ts';
 
 export type ReadinessNow = Readiness & {
   /** The date of the interview for which recall is predicted; null to predict it for now. */
@@ -26,18 +19,16 @@ export type ReadinessNow = Readiness & {
 };
 
 export async function loadReadiness(userId: string, course: Course, now: number, day: LocalDay): Promise<ReadinessNow> {
-  const [settings, cards, answers, said, read, due] = await Promise.all([
-    findSettings(userId),
+  const settings = await findSettings(userId);
+  const level = settings?.level ?? defaultDepth;
+  const [cards, answers, said] = await Promise.all([
     cardsDone(userId),
     listQuizAnswers(userId),
-    newestSaid(userId),
-    findLessonsRead(userId),
-    dueCount(userId, day),
+    newestSaid(userId, level),
   ]);
   const newest = new Map(answers.map((answer) => [answer.quizId, answer]));
   const morning = interviewMorning(settings?.interview ?? null, day, now);
-  const done = { cards, answers: newest, said, read: new Set(read.keys()), due, planned: morning !== null };
-  const level = settings?.level ?? defaultDepth;
+  const done = { cards, answers: newest, said };
   return {
     ...readiness(course, done, { level, day, when: morning ?? now }),
     interview: morning === null ? null : (settings?.interview ?? null),
@@ -68,10 +59,12 @@ async function cardsDone(userId: string): Promise<ReadonlyMap<string, CardDone>>
 }
 
 /** For each question the newest attempt that was heard or ticked, or the newest attempt if none was. */
-async function newestSaid(userId: string): Promise<Done['said']> {
+async function newestSaid(userId: string, level: Depth): Promise<Done['said']> {
   const found = new Map<string, { points: number; at: number }>();
   for (const { questionId, ticked, mistakes, at } of await listScores(userId)) {
-    const points = ticked.length;
+    const points = ticked.filter(
+      (at) => !isBeyond(questionById(questionId)?.points[at]?.level ?? 'staff', level),
+    ).length;
     const before = found.get(questionId);
     const isJudged = mistakes !== null || points > 0;
     if (isJudged || !before || before.points === 0) found.set(questionId, { points, at: at.getTime() });

@@ -9,10 +9,10 @@ import { type Forecast, forecastOf } from '#lib/cards/stats/forecast.ts';
 import { reviewCount } from '#lib/cards/stats/series.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { cardById } from '#lib/node/course/cards.ts';
-import { namedLevels } from '#lib/node/course/path.ts';
 import { findAllStates } from '#lib/node/store/card-states.ts';
 import { findFit } from '#lib/node/store/fits.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
+import { minutesOf } from '#lib/plan/minutes.ts';
 import { dayPlan } from '../../plan/day-plan.ts';
 import { loadToday } from '../../plan/due-cards.ts';
 import { findCard } from '../cards.ts';
@@ -43,8 +43,12 @@ async function forecastFor(userId: string, seen: readonly Seen[], today: LocalDa
   const asked = new Set(reviewOf(entries, learner, today).cards.map(({ card }) => card.id));
   const dues = seen.flatMap(({ id, due }) => (asked.has(id) ? [] : [due]));
   const settings = await findSettings(userId);
-  const later = settings ? (await dayPlan(userId, today, settings, namedLevels)).later : [];
-  return forecastOf(asked.size, dues, (day) => later[day - 1]?.cards ?? learner.minutes, today);
+  const later = settings ? (await dayPlan(userId, today, settings)).later : [];
+  const minutesOn = (day: number): number => {
+    const steps = later[day - 1]?.steps;
+    return steps ? learner.minutes - minutesOf(steps.filter(({ kind }) => kind !== 'cards')) : learner.minutes;
+  };
+  return forecastOf(asked.size, dues, minutesOn, today);
 }
 
 async function loadHardest(userId: string, seen: readonly Seen[]): Promise<Statistics['hardest']> {

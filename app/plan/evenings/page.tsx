@@ -1,0 +1,87 @@
+// The whole plan as a list: the evenings that are done, tonight, and those to come.
+import type { Metadata } from 'next';
+import Link from 'next/link';
+import { redirect } from 'next/navigation';
+import type { ReactNode } from 'react';
+import { CalendarLink } from '#components/plan/calendar-link.tsx';
+import { LeftOut } from '#components/plan/left-out.tsx';
+import { NewDay } from '#components/plan/new-day.tsx';
+import { buttonClass } from '#components/ui/button.tsx';
+import { PageHeader } from '#components/ui/page-header.tsx';
+import { namesOfCourse } from '#lib/node/course/plan-names.ts';
+import { isUnderWay } from '#lib/node/server/plan/plan.ts';
+import { loadTonight, wholePlan } from '#lib/node/server/plan/tonight.ts';
+import { viewer } from '#lib/node/server/session/viewer.ts';
+import { learnerDay } from '#lib/node/server/session/zone.ts';
+import { findSettings } from '#lib/node/store/plans.ts';
+import { minutesOf } from '#lib/plan/minutes.ts';
+import { capitalised, type Names, shortDate, stepInWords } from '#lib/plan/posts.ts';
+import type { Step } from '#lib/plan/types.ts';
+
+export const metadata: Metadata = { title: 'The whole plan', description: 'Every evening until your interview.' };
+export const dynamic = 'force-dynamic';
+
+const row = 'grid grid-cols-[6.5rem_1fr] gap-x-3 border-t border-line py-3';
+
+function Steps({ steps, names }: { steps: readonly Step[]; names: Names }): ReactNode {
+  return (
+    <ul>
+      {steps.map((step, at) => (
+        <li key={at} className="flex justify-between gap-3">
+          {capitalised(stepInWords(step, names))}
+          <span className="text-muted tabular-nums">
+            {step.minutes}
+            <span className="sr-only"> min</span>
+          </span>
+        </li>
+      ))}
+      {steps.length === 0 && <li className="text-muted">Free</li>}
+    </ul>
+  );
+}
+
+export default async function EveningsPage(): Promise<ReactNode> {
+  const who = await viewer();
+  const now = Date.now();
+  const day = await learnerDay(now);
+  const settings = who && (await findSettings(who.id));
+  if (!who || !settings || !isUnderWay(settings, day.date)) redirect('/plan');
+  const tonight = await loadTonight(who.id, now, day);
+  const { finished, coming, leftOut } = await wholePlan(who.id, settings, tonight);
+  const names = namesOfCourse();
+  return (
+    <article className="page">
+      <NewDay today={day} />
+      <PageHeader title="The whole plan">
+        <p>It adjusts to what you do.</p>
+      </PageHeader>
+      <ol className="border-b border-line text-[0.9375rem]">
+        {[...finished, ...coming].map(({ date, steps }, at) => (
+          <li key={date} className={`${row} ${at < finished.length ? 'text-muted' : ''}`}>
+            <h2 className={date === day.date ? 'font-[600]' : ''}>
+              {date === day.date ? 'Tonight' : shortDate(date)}
+              <span className="block text-sm font-normal text-muted">
+                {at < finished.length ? <span className="text-held">✓ Done</span> : `${minutesOf(steps)} min`}
+              </span>
+            </h2>
+            <Steps steps={steps} names={names} />
+          </li>
+        ))}
+        <li className={row}>
+          <h2 className="font-[600]">{shortDate(settings.interview!)}</h2>
+          <p>Ten cards, your cheat sheet, and the interview</p>
+        </li>
+      </ol>
+      <LeftOut leftOut={leftOut} names={names} hasKept={settings.kept.length > 0} />
+      <p className="mt-6 flex flex-wrap items-center gap-3">
+        <Link href="/" className={buttonClass('primary')}>
+          Back to tonight
+        </Link>
+        <CalendarLink />
+        <Link href="/plan" className={buttonClass('plain')}>
+          Change the plan
+        </Link>
+      </p>
+    </article>
+  );
+}

@@ -1,0 +1,97 @@
+// Does the steps of an evening as a learner would, with the session bar and the buttons to the next step.
+import { expect, type Locator, type Page } from '@playwright/test';
+import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { byThumb, type Hand } from '../hands.ts';
+import { hydrated } from '../scripts.ts';
+
+export const button = (page: Page, name: RegExp | string): Locator => page.getByRole('button', { name });
+const heading = (page: Page): Locator => page.getByRole('heading', { level: 1 });
+
+async function reviewCards(page: Page, press: Hand): Promise<void> {
+  const grades = page.getByRole('group', { name: 'How well did you know it?' });
+  const done = page.getByRole('heading', { name: 'Done for now.' });
+  const ask = button(page, /^(Show answer|Check|I do not know)/).first();
+  for (let cards = 0; cards < 80; cards += 1) {
+    await expect(ask.or(done).or(grades).first()).toBeVisible();
+    if (await done.isVisible()) return;
+    if (press === byThumb) {
+      // Away from Good: a test taps so fast that two taps at one place would be a double tap.
+      await ask.tap({ position: { x: 4, y: 20 } });
+      await grades.getByRole('button', { name: /^Good/ }).tap({ position: { x: 70, y: 20 } });
+    } else {
+      if (await page.getByRole('textbox').isVisible()) await press(page, ask);
+      else await page.keyboard.press(' ');
+      await expect(grades).toBeVisible();
+      await page.keyboard.press('3');
+    }
+  }
+  throw new Error('the cards of one evening do not end');
+}
+
+async function say(page: Page, press: Hand, label: string, text: string): Promise<void> {
+  const field = page.getByRole('textbox', { name: label });
+  await hydrated(field);
+  if (press === byThumb) await field.tap();
+  await expect(field).toBeFocused();
+  await page.keyboard.insertText(text);
+}
+
+/** The first question gets every point. The others get one, so that there are weak answers to rehearse. */
+async function answerAloud(page: Page, press: Hand): Promise<void> {
+  const question = page.url();
+  const id = question.split('/').at(-1)!;
+  const points = rubricOf(id).points.slice(0, id === 'booking' ? 5 : 1);
+  await say(page, press, 'Your answer', points.map(({ reply }) => reply).join(' '));
+  await press(page, button(page, /^Done/));
+  await expect(page.locator('[data-verdict]')).toBeVisible();
+  await expect(page.getByText('New to you')).toBeHidden();
+  // The step's address leads back into the interview.
+  await page.goto(question);
+  await hydrated(heading(page));
+  await press(page, button(page, /^(Skip to|Show) the strong answer/));
+}
+
+async function mockInterview(page: Page, press: Hand): Promise<void> {
+  await say(page, press, 'Your question', 'What does a duplicate cost?');
+  await press(page, button(page, /^Ask/).first());
+  await expect(page.getByRole('list', { name: 'Your questions' }).getByRole('listitem')).toHaveCount(1);
+  await press(page, button(page, 'Give my design'));
+  await say(
+    page,
+    press,
+    'Your design',
+    'I take a Redis lock with a TTL of 30 seconds, do the work and release the lock.',
+  );
+  await page.keyboard.press('Control+Enter');
+  await expect(heading(page)).toHaveText('What you did not ask');
+  await press(page, button(page, 'End the mock now'));
+  await expect(page.getByRole('region', { name: 'Fix first' })).toContainText('Ask before you design');
+}
+
+async function walkWizard(page: Page, press: Hand): Promise<void> {
+  for (const answer of [/A counter or a quota/, /Requests in a short time window/]) {
+    await press(page, page.getByRole('link', { name: answer }));
+  }
+  await expect(page.getByText(/^Recommendation after/)).toBeVisible();
+}
+
+/** Returns the paths of the steps. */
+export async function doTonight(page: Page, press: Hand): Promise<readonly string[]> {
+  const paths: string[] = [];
+  await press(page, button(page, /^Start/));
+  await page.waitForURL((url) => url.pathname !== '/');
+  for (let path = new URL(page.url()).pathname; path !== '/'; path = new URL(page.url()).pathname) {
+    expect(paths.push(path), 'the evening ends').toBeLessThan(12);
+    await expect(page.getByRole('region', { name: 'Tonight' })).toContainText(/\d+ min left/);
+    if (path === '/review') await reviewCards(page, press);
+    else if (path === '/practice/mock') await mockInterview(page, press);
+    else if (path === '/wizard') await walkWizard(page, press);
+    else if (path.startsWith('/practice/')) await answerAloud(page, press);
+    else if (path.startsWith('/lessons/'))
+      await expect(page.getByText('That is all of this lesson for tonight.')).toBeVisible();
+    const before = page.url();
+    await press(page, page.locator('[data-step-end]').getByRole('button'));
+    await page.waitForURL((url) => url.href !== before);
+  }
+  return paths;
+}

@@ -1,0 +1,113 @@
+// A simulated learner who follows the real plan. They forget as FSRS predicts with its default weights, study each
+// step's cards as the product's session does, and get a card for each point that an answer misses.
+
+import { secondsKnown, secondsNew } from '#lib/cards/schedule/effort.ts';
+import { type QueuedCard, remaining } from '#lib/cards/schedule/queue.ts';
+import { graded, type Memory, newMemory, retrievability } from '#lib/cards/schedule/schedule.ts';
+import { chance as draws } from '#lib/chance.ts';
+import { addDays, type Day, dayAt } from '#lib/day.ts';
+import { rightAtFirst } from '#lib/plan/card-choice.ts';
+import { planFor } from '#lib/plan/plan.ts';
+import { type Plan, type Progress, passageKey, type Said, type Settings, type Step } from '#lib/plan/types.ts';
+import { openPath } from './open-path.ts';
+
+export type Life = Omit<Settings, 'interview'> & {
+  readonly days: number;
+  /** Counted from 0. */
+  readonly missed?: readonly number[];
+  readonly seed?: number;
+  /** Days after 1 January 2026. */
+  readonly start?: number;
+};
+
+export type LivedEvening = {
+  readonly at: number;
+  readonly progress: Progress;
+  readonly plan: Plan;
+  /** The time that its cards really took. */
+  readonly cardMinutes: number;
+};
+
+export type Lived = {
+  readonly evenings: readonly LivedEvening[];
+  readonly morning: Plan;
+  /** The chance of knowing a card at nine on the day, before the morning's cards. */
+  recallOf(id: string): number;
+};
+
+const hourMs = 3_600_000;
+const levels = Array.from({ length: 20 }, (_, at) => `level-${at}`);
+
+function study(
+  deck: Map<string, Memory>,
+  ids: readonly string[],
+  start: number,
+  today: Day,
+  chance: () => number,
+): number {
+  let session = ids.map(
+    (id): QueuedCard => ({ id, memory: deck.get(id) ?? newMemory(start), version: 0, ahead: true }),
+  );
+  for (let seconds = 0; ; ) {
+    const now = start + seconds * 1000;
+    const [next] = remaining(session, now, today);
+    if (!next) return seconds;
+    const isNew = next.memory.reps === 0;
+    const isRight = chance() < (isNew ? rightAtFirst : retrievability(next.memory, now));
+    seconds += isNew ? secondsNew : secondsKnown;
+    const memory = graded(next.id, next.memory, isRight ? 3 : 1, now);
+    deck.set(next.id, memory);
+    session = session.map((card) => (card.id === next.id ? { id: card.id, memory, version: 1 } : card));
+  }
+}
+
+export function live({ days, minutes, level, missed = [], seed = 1, start = 0 }: Life): Lived {
+  const draw = draws(seed);
+  const chance = (): number => draw(1000) / 1000;
+  const firstEvening = Date.UTC(2026, 0, 1 + start, 20);
+  const startedOn = dayAt(firstEvening, 'UTC').date;
+  const settings = { interview: addDays(startedOn, days), minutes, level };
+  const [deck, taught, said] = [new Map<string, Memory>(), new Set<string>(), new Map<string, Said>()];
+  const played = new Set<'level' | 'wizard'>();
+  let lastMock: string | null = null;
+
+  function progressAt(now: number): Progress {
+    const begun = new Set([...deck].flatMap(([id, { reps }]) => (reps > 0 ? id : [])));
+    return {
+      ...openPath({ taught, begun, said, played, kept: [] }),
+      ...{ now, today: dayAt(now, 'UTC'), startedOn, levels, lastMock, hasRead: taught.size > 0, begunToday: 0 },
+      cards: [...deck].map(([id, memory]) => ({ id, memory, depth: 'mid' })),
+    };
+  }
+
+  function work(step: Step, now: number, today: Day): number {
+    if (step.kind === 'cards') return study(deck, step.cards, now, today, chance);
+    if (step.kind === 'lesson') for (const anchor of step.passages) taught.add(passageKey(step.slug, anchor));
+    if (step.kind === 'level' || step.kind === 'wizard') played.add(step.kind);
+    if (step.kind === 'mock') lastMock = today.date;
+    if (step.kind === 'answer') {
+      const points = Math.floor(chance() * 4);
+      said.set(step.question, { on: today.date, share: 1 - points / 5 });
+      for (let point = 0; point < points; point += 1) {
+        const id = `practice-${step.question}-${point}`;
+        if (!deck.has(id)) deck.set(id, newMemory(now));
+      }
+    }
+    return 0;
+  }
+
+  const evenings = Array.from({ length: days }, (_, at) => at)
+    .filter((at) => !missed.includes(at))
+    .map((at): LivedEvening => {
+      const progress = progressAt(firstEvening + at * 24 * hourMs);
+      const plan = planFor(progress, settings);
+      const seconds = plan.tonight.reduce(
+        (sum, step) => sum + work(step, progress.now + sum * 1000, progress.today),
+        0,
+      );
+      return { at, progress, plan, cardMinutes: seconds / 60 };
+    });
+  const nine = firstEvening + (days * 24 - 11) * hourMs;
+  const recallOf = (id: string): number => (deck.get(id)?.reps ? retrievability(deck.get(id)!, nine) : 0);
+  return { evenings, morning: planFor(progressAt(nine), settings), recallOf };
+}
