@@ -4,8 +4,8 @@ import { amountsIn } from '../language/amounts.ts';
 import type { Span } from '../language/clauses.ts';
 import { type Parsed, parse } from '../language/stance.ts';
 import { wordsOf } from '../language/words.ts';
-import type { Gap } from '../rubric.ts';
-import { cautious } from './caution.ts';
+import { closersOf, type Gap } from '../rubric.ts';
+import { askable, cautious } from './caution.ts';
 import { replySignals, scoreSignals } from './confidence.ts';
 import type { Context } from './context.ts';
 import { faultsIn } from './faults.ts';
@@ -93,6 +93,17 @@ function scoreOf({ networks }: Model, context: Context, claims: readonly Claim[]
   return Number((claimsShare * ofClaims + (1 - claimsShare) * probability(impression[0]!)).toFixed(3));
 }
 
+/** Read without its follow-up, the reply surely makes another point, and neither names nor states the asked one. */
+function isOffTopic(model: Model, context: Context, text: string, replyTo: Gap): boolean {
+  const { claims } = read(model, context, text);
+  const claimsOf = (isAsked: boolean) =>
+    context.points
+      .filter(({ id }) => closersOf(replyTo).includes(id) === isAsked)
+      .flatMap(({ idea }) => claims.filter((claim) => claim.idea === idea));
+  const isSure = ({ confidence }: Claim) => confidence >= thresholds.sure;
+  return claimsOf(false).some(isSure) && !claimsOf(true).some((claim) => claim.isNamed || isSure(claim));
+}
+
 /** `replyTo` is the point or mistake whose follow-up the text answers. */
 export function read(model: Model, context: Context, text: string, replyTo?: Gap): Reading {
   const parsed = parse(text, wordsOf(replyTo?.ask ?? context.prompt));
@@ -106,8 +117,14 @@ export function read(model: Model, context: Context, text: string, replyTo?: Gap
     codeIn(parsed, context.ideas),
     claimOf,
   );
-  const closes = (gap: Gap) =>
-    cautious('reply', confidenceOf(model.networks.reply, replySignals(model.networks, signals, gap)));
+  const closes = (gap: Gap): number => {
+    const confidence = cautious(
+      'reply',
+      confidenceOf(model.networks.reply, replySignals(model.networks, signals, gap)),
+    );
+    // The model takes any sound sentence for a good reply, so one about something else is tested.
+    return confidence >= thresholds.sure && isOffTopic(model, context, text, gap) ? askable : confidence;
+  };
   const stated = [
     ...(replyTo ? asReply(learnt, context, parsed, replyTo, closes(replyTo), claimOf) : learnt),
     ...literalClaims(context, parsed, signals.names, isReply, claimOf),

@@ -145,3 +145,12 @@ describe('the hard answers', () => {
     expect(failing((input) => input.design && kindOf(input) !== input.design)).toEqual(['leader-one-flaw-26']);
   });
 });
+
+test('a reply that makes another point than the asked one is tested', () => {
+  const rubric = allQuestions().find(({ id }) => id === 'booking')!;
+  const gap = rubric.points.find(({ id }) => id === 'unique-constraint')!;
+  const text =
+    'The hold has expired so the confirm update matches no row, because it checks the holder and the expiry on the database clock.';
+  const reply = turnOf('booking', text, gap.id);
+  expect([closes(rubric, reply, gap), isDoubtful(rubric, reply, gap)]).toEqual([false, true]);
+});
