@@ -18,6 +18,7 @@ export const cases: Readonly<Record<string, MockCase>> = {
       failures: 'A server can crash or stall during checkout, and customers press “Pay” again.',
     },
     deciding: ['what', 'duration', 'store'],
+    things: { telling: 'seat flight ticket', shared: 'provider' },
     answers: { ...takesRows, crowd: 'few' },
     changes: [
       {
@@ -43,6 +44,7 @@ export const cases: Readonly<Record<string, MockCase>> = {
       failures: 'Redis can fail over and lose its last writes. Buyers retry, also from a second device.',
     },
     deciding: ['what', 'load', 'duration', 'store'],
+    things: { telling: 'console stock sold.out oversell', shared: 'cache rebuild 429 bucket window' },
     answers: { ...takesRows, crowd: 'flood' },
     changes: [
       {
@@ -68,6 +70,7 @@ export const cases: Readonly<Record<string, MockCase>> = {
       failures: 'Servers can crash. Replies get lost, and then the guest presses “Book” again.',
     },
     deciding: ['what', 'duration', 'store'],
+    things: { telling: 'hotel room night guest' },
     answers: { ...takesRows, crowd: 'group' },
     changes: [
       {
@@ -94,6 +97,7 @@ export const cases: Readonly<Record<string, MockCase>> = {
       failures: 'Workers crash, the provider sometimes times out, and replies get lost.',
     },
     deciding: ['what', 'store', 'failures'],
+    things: { telling: 'provider stripe', shared: 'debit' },
     answers: { guarded: 'external', harm: 'wrong', key: 'yes' },
     changes: [
       {
@@ -119,6 +123,7 @@ export const cases: Readonly<Record<string, MockCase>> = {
       failures: 'Servers crash, and phones retry after a timeout.',
     },
     deciding: ['what', 'store', 'failures'],
+    things: { telling: 'wallet balance debit transfer' },
     answers: {
       guarded: 'rows',
       harm: 'wrong',
@@ -153,6 +158,7 @@ export const cases: Readonly<Record<string, MockCase>> = {
       failures: 'An instance can die in the middle of a run. The clocks differ by a few seconds.',
     },
     deciding: ['what', 'harm', 'duration'],
+    things: { telling: 'statement e-?mail cron scheduled', shared: 'checkpoint skip.locked' },
     answers: { guarded: 'job', harm: 'wrong' },
     changes: [
       {
@@ -179,6 +185,7 @@ export const cases: Readonly<Record<string, MockCase>> = {
       failures: 'Workers crash, or freeze for minutes. Now and then an input crashes every worker that opens it.',
     },
     deciding: ['what', 'harm', 'duration', 'store'],
+    things: { telling: 'bill billing report checkpoint skip.locked' },
     answers: { guarded: 'task', harm: 'wrong', hold: 'work' },
     changes: [
       {
@@ -206,6 +213,7 @@ export const cases: Readonly<Record<string, MockCase>> = {
       failures: 'Workers sometimes crash or pause, and Redis can restart.',
     },
     deciding: ['what', 'harm', 'duration', 'store'],
+    things: { telling: 'render rendering', shared: 'report' },
     answers: { guarded: 'file', harm: 'waste', run: 'redis' },
     changes: [
       {
@@ -232,6 +240,7 @@ export const cases: Readonly<Record<string, MockCase>> = {
         'The coordinator once froze for forty seconds. Nodes also lose power or the network, and we deploy daily.',
     },
     deciding: ['what', 'harm', 'store'],
+    things: { telling: 'coordinator assignment metadata.store', shared: 'reconcile' },
     answers: { guarded: 'role', harm: 'wrong', check: 'yes', run: 'etcd' },
     changes: [
       {
@@ -257,6 +266,7 @@ export const cases: Readonly<Record<string, MockCase>> = {
       failures: 'The active pod froze, and another took over. Pods also die halfway, or lose the API server.',
     },
     deciding: ['what', 'harm', 'store'],
+    things: { telling: 'operator custom.resource cloud.api reconcile resource.?version uid' },
     answers: { guarded: 'role', harm: 'wrong', check: 'yes', run: 'kubernetes', writes: 'objects' },
     changes: [
       {
@@ -282,6 +292,7 @@ export const cases: Readonly<Record<string, MockCase>> = {
       failures: 'A worker can crash or pause halfway through writing its files.',
     },
     deciding: ['what', 'harm', 'duration', 'store'],
+    things: { telling: 'manifest compact compaction e-?tag', shared: 'rebuild' },
     answers: { guarded: 'file', harm: 'wrong', effects: 'none', store: 'object' },
     changes: [
       {
@@ -307,6 +318,7 @@ export const cases: Readonly<Record<string, MockCase>> = {
       failures: 'A server can die during a rebuild, and Redis can go down.',
     },
     deciding: ['what', 'harm', 'duration'],
+    things: { telling: 'bestseller cache stampede rebuild old.copy' },
     answers: { guarded: 'cache', entry: 'hot' },
     changes: [
       {
@@ -332,6 +344,7 @@ export const cases: Readonly<Record<string, MockCase>> = {
       failures: 'A server can crash between two commands, and Redis is sometimes down for minutes.',
     },
     deciding: ['what', 'harm', 'store'],
+    things: { telling: '429 bucket window increx', shared: 'cache balance' },
     answers: { guarded: 'counter', count: 'window' },
     changes: [
       {

@@ -40,7 +40,8 @@ const design = z
 const runDesign = action(
   design,
   async (viewer, { hidden, inquiries, ...answer }) => {
-    const id = await startInterview(viewer.id, { ...answer, mock: mockOf(hidden, inquiries, answer.id) }, Date.now());
+    const mock = mockOf(hidden, inquiries, answer.text, answer.id);
+    const id = await startInterview(viewer.id, { ...answer, mock }, Date.now());
     return { kind: 'saved', href: `/practice/mock/${id}` } as const;
   },
   ({ hearing }) => (hearing.tooLittle ? ({ kind: 'too-little' } as const) : null),

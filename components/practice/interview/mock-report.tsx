@@ -8,7 +8,7 @@ import { decidingFacts } from '#lib/practice/mock/facts.ts';
 import {
   attackOutcome,
   changeOutcome,
-  describeTrend,
+  describeLast,
   fixFirst,
   type MockSummary,
   summaryOf,
@@ -18,7 +18,13 @@ import { Heading } from './screen.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
 const changeWords = { right: 'Right design', wrong: 'Wrong design', skipped: 'Skipped' } as const;
-const attackWords = { held: 'Your design held', broken: 'Your design broke', skipped: 'Not tested' } as const;
+const attackWords = {
+  held: 'Your design held',
+  mended: 'Broke, then mended',
+  picked: 'Held, but you picked the design instead of saying it',
+  broken: 'Your design broke',
+  skipped: 'Not tested',
+} as const;
 
 const describeAsking = ({ asked, deciding }: MockSummary): string => `${asked} of ${deciding} key facts`;
 
@@ -35,9 +41,7 @@ export function MockReport({ live: { rubric, interview }, mock, last }: Props) {
     ['Your design', `${describeVerdict({ ...verdict, isBroken: false })}${help}`],
     ['The change', changeWords[changeOutcome(mock)]],
     ['The attack', attackWords[attackOutcome(rubric, interview)]],
-    ...(last
-      ? [['Last mock', `${describeTrend(last.level, now.level)} You had asked for ${describeAsking(last)}.`]]
-      : []),
+    ...(last ? [['Last mock', describeLast(last)]] : []),
   ];
   return (
     <div className="mb-8 max-w-[46rem]">

@@ -4,21 +4,17 @@ import { InlineCode } from '#components/ui/inline-code.tsx';
 import { changeId, type Mock } from '#lib/practice/interview/mock.ts';
 import { rightOption } from '#lib/practice/interview/options.ts';
 import { decidingFacts } from '#lib/practice/mock/facts.ts';
-import { gapById } from '#lib/practice/rubric.ts';
 import { FactList } from '../interviewer/fact-list.tsx';
 import { NextButton } from './findings-screen.tsx';
-import { Actions, Heading, MainButton, Quote } from './screen.tsx';
+import { Actions, Heading, MainButton } from './screen.tsx';
 import { TestQuestion } from './test-question.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
 type Props = { live: LiveInterview; mock: Mock };
 
-/** Like a real interviewer, it does not say what the design lacks. */
+/** Like a real interviewer, it does not say what the design lacks. A test would give a follow-up's answer away. */
 export function MockFindingsScreen({ live, mock }: Props) {
-  const { rubric, interview, press } = live;
-  const { answer } = interview;
   const unasked = decidingFacts(mock.facts, 'no');
-  const doubts = [...answer.hearing.mistakes, ...answer.hearing.points].filter(({ sure }) => !sure);
   return (
     <>
       <Heading>{unasked.length > 0 ? 'What you did not ask' : 'You had the facts that matter'}</Heading>
@@ -26,17 +22,6 @@ export function MockFindingsScreen({ live, mock }: Props) {
         {unasked.length > 0 ? 'The design depends on these facts.' : 'Your result comes at the end.'}
       </p>
       {unasked.length > 0 && <FactList facts={unasked} />}
-      {doubts.map(({ id, evidence }) => {
-        const gap = gapById(rubric, id);
-        return (
-          gap && (
-            <div key={id} className="max-w-[46rem] border-t border-line py-3">
-              <Quote text={evidence[0]?.text} />
-              <TestQuestion gap={gap} turn={answer} onPick={(_, option) => press({ kind: 'pick', id, option })} />
-            </div>
-          )
-        );
-      })}
       <Actions>
         <NextButton live={live} />
       </Actions>

@@ -3,12 +3,13 @@ import { useEffect, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import type { Exchange } from '#lib/browser/mock-draft.ts';
 import { type Topic, topics } from '#lib/practice/interview/mock.ts';
-import type { Inquiry } from '#lib/practice/mock/facts.ts';
+import { hintsIn, type Inquiry } from '#lib/practice/mock/facts.ts';
 import { maxQuestion } from '#lib/practice/mock/hear-question.ts';
 import { topicWords } from '#lib/practice/mock/wording.ts';
 import { AnswerField } from '../interview/answer-field.tsx';
 
 const noReply = 'The server did not answer. Check your connection and ask again.';
+const bareNote = ' (A topic without a question counts as a hint.)';
 
 export const replyOf = ({ facts }: Exchange): string =>
   facts.map(({ text }) => text).join(' ') || 'I can’t tell what you are asking. Try other words.';
@@ -51,7 +52,7 @@ export function Questions({ draftName, exchanges, onAsk, onDesign }: Props) {
             <p className="text-sm text-muted wrap-anywhere">
               {'hint' in exchange.inquiry
                 ? `Hint: ${topicWords[exchange.inquiry.hint].question}`
-                : exchange.inquiry.text}
+                : `${exchange.inquiry.text}${hintsIn(exchange.inquiry).length > 0 ? bareNote : ''}`}
             </p>
             <p className="font-serif text-[1.0625rem] sm:text-[1.1875rem]">{replyOf(exchange)}</p>
           </li>

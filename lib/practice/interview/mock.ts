@@ -22,6 +22,13 @@ export type MockChange = {
   readonly lesson: string;
 };
 
+/** The design is about an `other` problem, or about that and this one (`mixed`). */
+export type Misfit = {
+  readonly kind: 'other' | 'mixed';
+  /** The learner's words for things that this problem does not have. */
+  readonly words: readonly string[];
+};
+
 export type Mock = {
   readonly setting: string;
   readonly prompt: string;
@@ -29,6 +36,7 @@ export type Mock = {
   readonly change: MockChange;
   /** The wizard's advice for the first facts. */
   readonly wizardHref: string;
+  readonly misfit?: Misfit;
   /** The option that the learner picked for the change. */
   readonly picked?: number;
   /** The attack ran to its end, and the last design held. */

@@ -16,6 +16,11 @@ export type CaseChange = {
 export type MockCase = {
   readonly facts: Readonly<Record<Topic, string>>;
   readonly deciding: readonly Topic[];
+  /**
+   * Patterns of words, with spaces between them. `telling` words mark a design as made for this case. `shared` words
+   * tell of a sibling case, but a right design for this one may need them too.
+   */
+  readonly things: { readonly telling: string; readonly shared?: string };
   readonly answers: WizardAnswers;
   readonly changes: readonly [CaseChange, CaseChange];
 };

@@ -6,6 +6,8 @@ type Candidate = {
   readonly untaught: number;
   /** Their last answer to this question was weak. */
   readonly isWeak: boolean;
+  /** When they last answered it, in milliseconds; 0 if never. */
+  readonly answeredAt: number;
 };
 
 export const hashOf = (text: string): number =>
@@ -24,5 +26,8 @@ export function chooseCase<One extends Candidate>(
     ({ isWeak }) => isWeak,
   ];
   const left = wishes.reduce((some, wish) => (some.some(wish) ? some.filter(wish) : some), all);
-  return left[hashOf(seed) % left.length]!;
+  // A fresh answer would be recited, not designed.
+  const oldest = Math.min(...left.map(({ answeredAt }) => answeredAt));
+  const unfamiliar = left.filter(({ answeredAt }) => answeredAt === oldest);
+  return unfamiliar[hashOf(seed) % unfamiliar.length]!;
 }

@@ -1,7 +1,7 @@
 // Which facts of a case the learner's questions reveal.
 import { type Fact, type MockFact, type Topic, topics } from '../interview/mock.ts';
 import type { MockCase } from './case.ts';
-import { topicsAskedIn } from './hear-question.ts';
+import { hearQuestion, topicsAskedIn } from './hear-question.ts';
 
 /** In the learner's own words, or one of the offered topics. */
 export type Inquiry = { readonly text: string } | { readonly hint: Topic };
@@ -10,6 +10,10 @@ export const maxInquiries = 30;
 
 const topicsOf = (inquiry: Inquiry): readonly Topic[] =>
   'hint' in inquiry ? [inquiry.hint] : topicsAskedIn(inquiry.text);
+
+/** A bare topic word is no more a question than a picked topic is. */
+export const hintsIn = (inquiry: Inquiry): readonly Topic[] =>
+  'hint' in inquiry ? [inquiry.hint] : hearQuestion(inquiry.text).bare;
 
 export function replyTo({ facts }: MockCase, inquiry: Inquiry): readonly Fact[] {
   return topicsOf(inquiry).map((topic) => ({ topic, text: facts[topic] }));
@@ -20,7 +24,7 @@ export function factsAfter({ facts, deciding }: MockCase, inquiries: readonly In
   const heard = inquiries.map(topicsOf);
   return topics.map((topic) => {
     const first = inquiries[heard.findIndex((some) => some.includes(topic))];
-    const found = first === undefined ? 'no' : 'hint' in first ? 'hinted' : 'asked';
+    const found = first === undefined ? 'no' : hintsIn(first).includes(topic) ? 'hinted' : 'asked';
     return { topic, text: facts[topic], isDeciding: deciding.includes(topic), found };
   });
 }

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Topic, topics } from '../interview/mock.ts';
-import { maxQuestion, topicsAskedIn } from './hear-question.ts';
+import { hearQuestion, maxQuestion, topicsAskedIn } from './hear-question.ts';
 import { topicWords } from './wording.ts';
 
 const wordings: Readonly<Record<Topic, string>> = {
@@ -10,7 +10,8 @@ const wordings: Readonly<Record<Topic, string>> = {
     |what do you sell|Could you give me an example?|What kind of work is it?|whats the use case|What happened last month?
     |Describe the incident.|What do you mean by more?|Which resource is shared?|What is being rebuilt?
     |I’d like to understand the requirements|What does the leader do?|what are these requests
-    |What do the workers do, exactly?|Wrong in what way?|How are jobs scheduled?`,
+    |What do the workers do, exactly?|Wrong in what way?|How are jobs scheduled?
+    |What's the system for?|whats it for|What is its purpose?`,
   harm: `What does a duplicate cost?|what happens if it runs twice|If two workers run it, what happens?|How bad is that?
     |Is this for correctness or efficiency?|is it ok to do it twice|Can we tolerate an occasional double run?
     |Is the work idempotent?|What’s the business impact?|Do we need exactly-once?|is stale data acceptable
@@ -61,6 +62,17 @@ test.each([
   'Which lock should I use?',
   'What is the answer?',
 ])('“%s” asks for no fact', (text) => expect(topicsAskedIn(text)).toEqual([]));
+
+test.each([
+  ['problem. cost.', 'what harm'],
+  ['regions. load.', 'regions load'],
+  ['failures', 'failures'],
+  ['Regions? Load?', 'regions load'],
+  ['How long does it take? Load?', 'load'],
+  ['Peak traffic?', ''],
+  ['one region or many', ''],
+  ['What about load and regions?', ''],
+])('“%s” only names: %s', (text, bare) => expect(hearQuestion(text).bare.join(' ')).toBe(bare));
 
 test('a pile of keywords reveals at most three facts', () => {
   const keywords = ['problem', 'duplicate', 'duration', 'database', 'regions', 'load', 'crash'];

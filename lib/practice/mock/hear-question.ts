@@ -74,7 +74,8 @@ const signs: readonly (readonly [Topic, RegExp])[] = [
       incident, use case, requirements?, context, background, more about, tell me more, more details?, example, mean,
       describe, explain, elaborate, walk me, goal, sell\\w*, product, business, domain, what (?:kind|sort|type)s?,
       what exactly, which (?!lock)\\w+, what way, schedul\\w+, trigger\\w*, rebuil\\w+, shared, locking, flow, scenario, trying to, in charge, scope,
-      what .*(?:work|jobs?|tasks?|system|service|app|leader|instance|requests|orders|thing|customers|users|money),
+      purpose, what(?:'?s)? (?:is )?(?:it|this|that) (?:used )?for,
+      what(?:'?s)? .*(?:work|jobs?|tasks?|system|service|app|leader|instance|requests|orders|thing|customers|users|money),
       what .*(?:workers?|servers?), (?:two|several|multiple) \\w+ .*same time,
       how does .*work, who are`),
   ],
@@ -99,12 +100,24 @@ const topicOf = (clause: string): Topic | undefined => signs.find(([, sign]) => 
 
 export const maxQuestion = 600;
 
-export function topicsAskedIn(text: string): readonly Topic[] {
+const grammar = any(`${verb.replaceAll('|', ',')}, ${questionWord.replaceAll('|', ',')}, or, if, we, you, it, per`);
+
+/** “Regions. Load.” names topics, as a hint does. “Peak traffic?” is a short question. */
+function isBare(sentence: string, clauses: readonly string[]): boolean {
+  if (clauses.some((clause) => opener.test(clause) || grammar.test(clause))) return false;
+  return !sentence.includes('?') || clauses.every((clause) => !clause.replace(/^(?:the|and) /, '').includes(' '));
+}
+
+export const topicsAskedIn = (text: string): readonly Topic[] => hearQuestion(text).topics;
+
+/** `bare` are those of the `topics` that the text only names. */
+export function hearQuestion(text: string): Readonly<Record<'topics' | 'bare', readonly Topic[]>> {
   const plain = text.normalize('NFKC').toLowerCase().replace(/[’‘]/g, "'");
   // “One region or many” needs no question mark.
   const isShort = plain.trim().split(/\s+/).length <= 4 && !/^(?:i|we)\b/.test(plain.trim());
   const asked: Topic[] = [];
   const fragments: Topic[] = [];
+  const worded = new Set<Topic>();
   for (const sentence of plain.match(/[^.?!\n]+[.?!]*/g) ?? []) {
     const clauses = sentence
       .replace(/[^\p{L}\p{N}',;:]+/gu, ' ')
@@ -114,9 +127,11 @@ export function topicsAskedIn(text: string): readonly Topic[] {
     for (const clause of withConditions(clauses)) {
       const topic = topicOf(clause);
       if (topic) (opener.test(clause.replace(/^.*, /, '')) || opener.test(clause) ? asked : fragments).push(topic);
+      if (topic && !isBare(sentence, clauses)) worded.add(topic);
     }
   }
-  return [...new Set([...asked, ...fragments.slice(0, maxFragments)])];
+  const topics = [...new Set([...asked, ...fragments.slice(0, maxFragments)])];
+  return { topics, bare: topics.filter((topic) => !worded.has(topic)) };
 }
 
 /** “If it runs twice, what happens?” is one question. */

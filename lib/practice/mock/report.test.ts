@@ -2,13 +2,16 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { cases } from '#content/mock-cases.ts';
-import { begin, next, pick, play, rubric } from '../interview/interview.fixture.ts';
-import type { Interview } from '../interview/interview.ts';
+import { emptyDesign } from '../attack/design.ts';
+import { nextGap } from '../interview/gaps.ts';
+import { begin, next, pick, play, rubric, say } from '../interview/interview.fixture.ts';
+import type { Interview, Round } from '../interview/interview.ts';
 import { changeId } from '../interview/mock.ts';
 import type { HeardMove } from '../interview/moves.ts';
+import { closersOf } from '../rubric.ts';
 import { chooseCase } from './choose.ts';
 import { factsAfter, type Inquiry } from './facts.ts';
-import { describeTrend, fixFirst, levelReached } from './report.ts';
+import { attackOutcome, describeLast, fixFirst, levelReached } from './report.ts';
 
 const all = rubric.points.map(({ id }) => id);
 const [what, time, store] = ['What went wrong?', 'How long does it take?', 'Which database?'].map((text) => ({ text }));
@@ -29,6 +32,29 @@ function finish(interview: Interview, option: number | null = 0, end: HeardMove 
   return play(interview, ...(option === null ? [] : [pick(changeId, option)]), next, end);
 }
 
+/** Replies well to each follow-up. */
+function prompted(interview: Interview): Interview {
+  const gap = nextGap(rubric, interview);
+  return gap ? prompted(play(interview, next, say(...closersOf(gap)))) : interview;
+}
+
+function afterRound(source: Round['source'], threat: string | null): Interview {
+  const round = { source, design: emptyDesign, text: '', threat };
+  return play(start(asked), next, pick(changeId, 0), next, { kind: 'attack', round }, held);
+}
+
+const central = rubric.mistakes.find((mistake) => mistake.central)!;
+
+test('a design that was mended or picked is not said to have held', () => {
+  const ends = [afterRound('mended', 'race'), afterRound('chosen', null), finish(start(asked))];
+  expect(ends.map((interview) => attackOutcome(rubric, interview))).toEqual(['mended', 'picked', 'held']);
+});
+
+test('a doubtful point is left to a follow-up', () => {
+  const interview = play(start(asked, [`${all[0]}?`, ...all.slice(1)]), next);
+  expect(interview.followUps.map(({ gap }) => gap)).toEqual([all[0]]);
+});
+
 test.each<[string, Interview, string | null, RegExp]>([
   ['everything right', finish(start(asked)), 'staff', /^$/],
   ['no staff point', finish(start(asked, all.slice(0, 5))), 'senior', /lock/],
@@ -42,6 +68,13 @@ test.each<[string, Interview, string | null, RegExp]>([
   ['a broken design', finish(start(asked), 0, { kind: 'finish', isBroken: true }), null, /broke/],
   ['an end before the attack', play(start(asked), held), null, /untested/],
   ['a mistake', finish(start(asked, ['coarse-lock'])), null, /./],
+  ['a mended design', afterRound('mended', 'race'), 'mid', /broke before/],
+  ['a picked design', afterRound('chosen', null), 'mid', /You picked/],
+  ['one prompt', finish(prompted(start(asked, all.slice(1)))), 'staff', /^$/],
+  ['two prompts', finish(prompted(start(asked, all.slice(2)))), 'mid', /two prompts/],
+  ['a central mistake that a reply mended', finish(prompted(start(asked, [...all, central.id]))), 'mid', /./],
+  ['all points only in a reply', finish(play(start(asked, []), next, say(...all))), null, /none of the points/],
+  ['bare topic words', finish(start([{ text: 'problem. duration.' }, store])), 'mid', /^Ask without a hint/],
   ['only untaught points', finish({ ...start(asked, []), untaught: all }), null, /./],
 ])('%s', (_, interview, level, fix) => {
   expect(interview.stage).toBe('end');
@@ -54,24 +87,23 @@ test('the change has one try, and only its three options', () => {
   expect(mock?.picked).toBe(1);
 });
 
-test('the trend names the last level', () => {
-  expect([describeTrend(null, 'mid'), describeTrend('senior', null), describeTrend('mid', 'mid')]).toEqual([
-    'Up from no level.',
-    'Down from senior.',
-    'The same as last time: mid-level.',
-  ]);
+test('the last mock is named without a rise or a fall', () => {
+  expect(describeLast({ level: 'staff', asked: 2, deciding: 3 })).toBe(
+    'Staff level, with 2 of 3 key facts asked for. Problems differ in difficulty.',
+  );
 });
 
-test('the next case has the fewest untaught points, then is not the last one, then is a weak one', () => {
+test('the next case has the fewest untaught points, then is not the last one, then is weak, then is the least familiar', () => {
   const candidate = fc.record({
     questionId: fc.constantFrom('a', 'b', 'c'),
     untaught: fc.nat(2),
     isWeak: fc.boolean(),
+    answeredAt: fc.nat(2),
   });
   fc.assert(
     fc.property(fc.array(candidate, { minLength: 1 }), fc.string(), (some, seed) => {
-      const rank = ({ untaught, questionId, isWeak }: (typeof some)[number]) =>
-        4 * untaught + 2 * Number(questionId === 'a') + Number(!isWeak);
+      const rank = ({ untaught, questionId, isWeak, answeredAt }: (typeof some)[number]) =>
+        4 * untaught + 2 * Number(questionId === 'a') + Number(!isWeak) + answeredAt / 4;
       return rank(chooseCase(some, 'a', seed)) === Math.min(...some.map(rank));
     }),
   );

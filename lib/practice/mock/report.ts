@@ -1,16 +1,16 @@
 // The result of a mock: the level that the learner reached, how each part went, and the one thing to fix first.
 
 import { openGaps } from '../interview/gaps.ts';
-import type { Interview } from '../interview/interview.ts';
-import type { Mock } from '../interview/mock.ts';
+import { type Interview, saidIn } from '../interview/interview.ts';
+import type { Misfit, Mock } from '../interview/mock.ts';
 import { rightOption } from '../interview/options.ts';
 import { standingMistakes, verdictOf } from '../interview/verdict.ts';
-import { levelNames } from '../interview/wording.ts';
-import { type Gap, isAbove, isMistake, type Level, levels, type Rubric } from '../rubric.ts';
+import { inWords, levelNames } from '../interview/wording.ts';
+import { type Gap, isAbove, isMistake, type Level, levels, type Mistake, type Rubric } from '../rubric.ts';
 import { decidingFacts } from './facts.ts';
 import { topicWords } from './wording.ts';
 
-type AttackOutcome = 'held' | 'broken' | 'skipped';
+type AttackOutcome = 'held' | 'mended' | 'picked' | 'broken' | 'skipped';
 type ChangeOutcome = 'right' | 'wrong' | 'skipped';
 
 export const changeOutcome = ({ picked }: Mock): ChangeOutcome =>
@@ -18,23 +18,45 @@ export const changeOutcome = ({ picked }: Mock): ChangeOutcome =>
 
 export function attackOutcome(rubric: Rubric, interview: Interview): AttackOutcome {
   if (verdictOf(rubric, interview).isBroken) return 'broken';
-  return interview.mock?.hasHeld ? 'held' : 'skipped';
+  if (!interview.mock?.hasHeld) return 'skipped';
+  if (interview.rounds.some(({ threat }) => threat !== null)) return 'mended';
+  // A pick does not record whether the design before it broke.
+  return interview.rounds.some(({ source }) => source === 'chosen') ? 'picked' : 'held';
 }
 
-/** The highest level that the learner's questions and the changed constraint allow. */
-function capOf(mock: Mock): Level | null {
+/** Above mid-level, a candidate leads. */
+const maxPrompts = 1;
+
+/** Also those that a reply has mended since. */
+function centralMistakes(rubric: Rubric, { answer }: Interview): readonly Mistake[] {
+  const { mistakes } = saidIn(rubric, answer);
+  return rubric.mistakes.filter(({ id, central }) => central && mistakes.includes(id));
+}
+
+const hasNoPoint = (rubric: Rubric, { answer }: Interview): boolean => saidIn(rubric, answer).points.length === 0;
+
+/** The highest level that the learner's questions, first design, changed constraint and attack allow. */
+function capOf(rubric: Rubric, interview: Interview, mock: Mock): Level | null {
+  const attack = attackOutcome(rubric, interview);
+  if (attack === 'broken' || attack === 'skipped') return null;
+  if (hasNoPoint(rubric, interview) || mock.misfit?.kind === 'other') return null;
   const unasked = decidingFacts(mock.facts, 'no').length;
   const hinted = decidingFacts(mock.facts, 'hinted').length;
   if (unasked === decidingFacts(mock.facts).length) return null;
   if (unasked > 0 || hinted > 1 || changeOutcome(mock) !== 'right') return 'mid';
+  if (attack !== 'held' || mock.misfit || centralMistakes(rubric, interview).length > 0) return 'mid';
   return hinted > 0 ? 'senior' : 'staff';
 }
 
 /** Null for “not yet”, and for an interview that is no mock. A level needs all its points, taught or not. */
 export function levelReached(rubric: Rubric, interview: Interview): Level | null {
-  const cap = interview.mock && capOf(interview.mock);
-  if (!cap || attackOutcome(rubric, interview) !== 'held') return null;
-  return levels.findLast((level) => !isAbove(level, cap) && verdictOf(rubric, { ...interview, level }).isMet) ?? null;
+  const cap = interview.mock && capOf(rubric, interview, interview.mock);
+  if (!cap) return null;
+  const isReached = (level: Level): boolean => {
+    const { isMet, prompts } = verdictOf(rubric, { ...interview, level });
+    return isMet && (level === 'mid' || prompts <= maxPrompts);
+  };
+  return levels.findLast((level) => !isAbove(level, cap) && isReached(level)) ?? null;
 }
 
 export type Fix = { readonly text: string; readonly href: string; readonly link: string };
@@ -43,6 +65,12 @@ const lesson = (text: string, section: string): Fix => ({ text, href: `/lessons/
 const fixOf = (gap: Gap): Fix => lesson(isMistake(gap) ? gap.correction : gap.advice, gap.section);
 const whatToAsk = 'decide#four-questions-in-this-order';
 
+function describeMisfit({ kind, words }: Misfit): string {
+  const quoted = words.map((word) => `“${word}”`).join(', ');
+  const subject = kind === 'other' ? 'Your design' : 'Part of your design';
+  return `${subject} is for another problem: it speaks of ${quoted}. Design for the facts that you were given.`;
+}
+
 /** Null if nothing is left to fix. */
 export function fixFirst(rubric: Rubric, interview: Interview, mock: Mock): Fix | null {
   const ask = (found: 'no' | 'hinted', lead: string): Fix | null => {
@@ -50,22 +78,29 @@ export function fixFirst(rubric: Rubric, interview: Interview, mock: Mock): Fix 
     return questions.length > 0 ? lesson(`${lead}: ${questions.join(' ')}`, whatToAsk) : null;
   };
   const open = openGaps(rubric, interview);
-  const { expected, unlearnt } = verdictOf(rubric, interview);
+  const { expected, unlearnt, prompts } = verdictOf(rubric, interview);
   const first = ([gap]: readonly Gap[]): Fix | null => (gap ? fixOf(gap) : null);
   const openAmong = (points: readonly Gap[]) => open.filter((gap) => points.includes(gap));
   const attack = attackOutcome(rubric, interview);
   const advice = (text: string): Fix => ({ text, href: mock.wizardHref, link: 'See a design that fits' });
-  const fixes: readonly (Fix | null | false)[] = [
+  const fixes: readonly (Fix | null | false | undefined)[] = [
     ask('no', 'Ask before you design'),
+    mock.misfit && advice(describeMisfit(mock.misfit)),
     first([...standingMistakes(rubric, interview), ...open.filter(isMistake)]),
     attack === 'broken' && advice('The attack broke your design. Say what refuses a late or repeated write.'),
     first(openAmong(expected)),
     attack === 'skipped' && advice('Let the attack test your design. An untested design reaches no level.'),
+    hasNoPoint(rubric, interview) &&
+      advice('Your first design had none of the points. Give them before you are asked.'),
+    first(centralMistakes(rubric, interview)),
+    attack === 'mended' && advice('Your design broke before you mended it. Name that safeguard from the start.'),
+    attack === 'picked' && advice('You picked the design that held. Say its lock and its check in your own words.'),
     changeOutcome(mock) !== 'right' &&
       lesson(
         `Learn the design for the changed constraint. ${mock.change.options[rightOption]!.title}.`,
         mock.change.lesson,
       ),
+    prompts > maxPrompts && advice(`You needed ${inWords(prompts, 'prompt')}. Make those points before you are asked.`),
     ask('hinted', 'Ask without a hint'),
     first(openAmong(unlearnt)),
     first(open),
@@ -81,9 +116,8 @@ export function summaryOf(rubric: Rubric, interview: Interview, { facts }: Mock)
   return { level: levelReached(rubric, interview), asked, deciding };
 }
 
-/** "Up from mid-level." */
-export function describeTrend(before: Level | null, now: Level | null): string {
-  const name = before ? levelNames[before].toLowerCase() : 'no level';
-  if (before === now) return `The same as last time: ${name}.`;
-  return `${now && (!before || isAbove(now, before)) ? 'Up' : 'Down'} from ${name}.`;
+/** It claims no rise or fall, because two mocks have different cases. */
+export function describeLast({ level, asked, deciding }: MockSummary): string {
+  const reached = level ? `${levelNames[level]}${level === 'mid' ? '' : ' level'}` : 'No level';
+  return `${reached}, with ${asked} of ${deciding} key facts asked for. Problems differ in difficulty.`;
 }

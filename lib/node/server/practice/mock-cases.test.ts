@@ -11,8 +11,11 @@ import { attacked } from '#lib/practice/attack/attack.fixture.ts';
 import { designSoFar } from '#lib/practice/interview/designs.ts';
 import { nextGap } from '#lib/practice/interview/gaps.ts';
 import { beginInterview, subjectOf } from '#lib/practice/interview/interview.ts';
+import { topics } from '#lib/practice/interview/mock.ts';
+import { fixFirst, levelReached } from '#lib/practice/mock/report.ts';
+import { topicWords } from '#lib/practice/mock/wording.ts';
 import { changeOf, outcomeOf } from './mock-change.ts';
-import { allCases } from './mocks.ts';
+import { allCases, type HiddenCase, mockOf } from './mocks.ts';
 
 test('there are at least six settings, every case is in one, and keys are distinct', () => {
   expect(settings.length).toBeGreaterThanOrEqual(6);
@@ -54,4 +57,38 @@ describe.each(Object.entries(cases))('%s', (id, one) => {
     'I would take a Redis lock with a TTL of thirty seconds, do the work and release it.',
     'I would use a transaction in the database with a unique constraint and an idempotency key.',
   ])('a design that ignores the facts is judged: %s', (text) => expect(hearAnswer(id, text).tooLittle).toBe(false));
+});
+
+const answerTo = (id: string): string => strongAnswer(questionById(id)!).join('\n');
+
+/** The result of a mock in which all but the design is perfect. */
+function resultOf(hidden: HiddenCase, text: string) {
+  const inquiries = topics.map((topic) => ({ text: topicWords[topic].question }));
+  const mock = { ...mockOf(hidden, inquiries, text, 'attempt'), picked: 0, hasHeld: true };
+  const interview = { ...beginInterview(text, hearAnswer(hidden.questionId, text), 'senior'), mock };
+  const rubric = questionById(hidden.questionId)!;
+  return { level: levelReached(rubric, interview), fix: fixFirst(rubric, interview, mock)?.text, misfit: mock.misfit };
+}
+
+describe.each(allCases)('$questionId behind the prompt $setting', (hidden) => {
+  const { questions } = settings.find(({ id }) => id === hidden.setting)!;
+  const own = answerTo(hidden.questionId);
+
+  test('its own strong answer reaches staff, even with a comparison in passing', () => {
+    expect(resultOf(hidden, own).level).toBe('staff');
+    expect(resultOf(hidden, `${own} It is like a hotel room.`).misfit).toBeUndefined();
+  });
+
+  test.each(questions.filter((id) => id !== hidden.questionId))('the answer to %s stays below senior', (id) => {
+    expect([null, 'mid']).toContain(resultOf(hidden, answerTo(id)).level);
+  });
+
+  test('all answers joined stay below senior', () => {
+    expect([null, 'mid']).toContain(resultOf(hidden, questions.map(answerTo).join('\n')).level);
+  });
+});
+
+test('a design for another problem is told so', () => {
+  const wallet = allCases.find(({ questionId }) => questionId === 'transfer')!;
+  expect(resultOf(wallet, answerTo('hotel-stay')).fix).toMatch(/^Your design is for another problem: .*“room”/);
 });

@@ -14,6 +14,7 @@ import { countedPoints } from '#lib/practice/interview/score.ts';
 import type { MockCase } from '#lib/practice/mock/case.ts';
 import { chooseCase, hashOf } from '#lib/practice/mock/choose.ts';
 import { factsAfter, type Inquiry } from '#lib/practice/mock/facts.ts';
+import { misfitOf } from '#lib/practice/mock/misfit.ts';
 import type { Level } from '#lib/practice/rubric.ts';
 import { wizardHref } from '#lib/wizard/address.ts';
 import { untaughtPoints } from '../plan/taught.ts';
@@ -52,20 +53,24 @@ export async function nextMock(userId: string | null): Promise<{ key: string; pr
     const last = scores.findLast((score) => score.questionId === questionId);
     const own = countedPoints(rubricOf(questionId), level);
     const unknown = own.filter(({ id }) => untaught?.get(questionId)?.includes(id));
-    return { key, prompt, questionId, untaught: unknown.length, isWeak: last !== undefined && isWeak(last, level) };
+    const past = { isWeak: last !== undefined && isWeak(last, level), answeredAt: last?.at.getTime() ?? 0 };
+    return { key, prompt, questionId, untaught: unknown.length, ...past };
   });
   const mocks = scores.filter(({ isMock }) => isMock);
   const { key, prompt } = chooseCase(candidates, mocks.at(-1)?.questionId, `${mocks.length} ${userId}`);
   return { key, prompt, number: mocks.length + 1 };
 }
 
-export function mockOf(hidden: HiddenCase, inquiries: readonly Inquiry[], attemptId: string): Mock {
+export function mockOf(hidden: HiddenCase, inquiries: readonly Inquiry[], design: string, attemptId: string): Mock {
   const { setting, prompt, changes, answers } = hidden;
+  const siblings = allCases.filter((one) => one.setting === setting && one.key !== hidden.key);
+  const misfit = misfitOf(design, hidden, siblings);
   return {
     setting,
     prompt,
     facts: factsAfter(hidden, inquiries),
     change: changeOf(hidden, changes[hashOf(attemptId) % changes.length]!),
     wizardHref: wizardHref(wizard, answers),
+    ...(misfit && { misfit }),
   };
 }
