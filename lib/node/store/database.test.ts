@@ -18,7 +18,8 @@ async function manyTurns(): Promise<void> {
 }
 
 const insertUser = ({ query, userId }: Transaction) => query('INSERT INTO User (id) VALUES (:userId)', { userId });
-const insertOrphan = ({ query }: Transaction) => query("INSERT INTO LessonRead VALUES ('nobody', 'x', '')", {});
+const insertOrphan = ({ query }: Transaction) =>
+  query("INSERT INTO LessonRead (userId, slug, at) VALUES ('nobody', 'x', '')", {});
 
 function lockedByAnother(): Sqlite.Database {
   const other = new Sqlite(site.file).exec('BEGIN IMMEDIATE');
