@@ -13,17 +13,10 @@ import { transact } from '#lib/node/store/database.ts';
 import { listEvenings, type StoredEvening } from '#lib/node/store/evenings.ts';
 import { listLevelsWon } from '#lib/node/store/level-results.ts';
 import { findSettings, type StoredSettings, saveSettings } from '#lib/node/store/plans.ts';
+import { afterSteps, withoutSteps } from '#lib/plan/adjusted.ts';
 import { planFor, type Tonight } from '#lib/plan/plan.ts';
 import { planCards } from '#lib/plan/plan-cards.ts';
-import {
-  defaultMinutes,
-  type Outcome,
-  type Part,
-  type Plan,
-  type Progress,
-  type Settings,
-  type Step,
-} from '#lib/plan/types.ts';
+import { defaultMinutes, type Outcome, type Plan, type Progress, type Settings, type Step } from '#lib/plan/types.ts';
 import { lastAnswers } from './answer-strength.ts';
 import { type Candidates, loadCandidates } from './candidates.ts';
 import { knownIdeas, passagesKnown, passagesRead } from './taught.ts';
@@ -106,30 +99,14 @@ export async function loadProgress(userId: string, now: number, today: LocalDay,
   };
 }
 
-/** Without the steps that were put off tonight, and without the questions that need them. */
-function withoutSteps(progress: Progress, moved: readonly Step[]): Progress {
-  const has = (kind: Step['kind']): boolean => moved.some((step) => step.kind === kind);
-  const lessons = moved.flatMap((step) => (step.kind === 'lesson' ? step.slug : []));
-  const questions = progress.questions.filter(
-    ({ id, needs }) =>
-      !moved.some((step) => step.kind === 'answer' && step.question === id) &&
-      !needs.some((need) => lessons.includes(need.id.split('#')[0]!)),
-  );
-  const stays = (part: Part): boolean =>
-    part.kind === 'reading' ? !lessons.includes(part.lesson) : part.kind === 'answer' || !has(part.kind);
-  return {
-    ...{ ...progress, questions, parts: progress.parts.filter(stays) },
-    levels: has('level') ? [] : progress.levels,
-    lastMock: has('mock') ? progress.today.date : progress.lastMock,
-  };
-}
-
 const noPlan: Plan = { tonight: [], later: [], leftOut: { lessons: [], questions: [] } };
 
 type Options = Tonight & {
   readonly deck?: Candidates;
   /** The steps that were put off tonight. */
   readonly moved?: readonly Step[];
+  /** The steps that tonight still has. */
+  readonly open?: readonly Step[];
 };
 
 /** The current plan; without settings, one without a date. */
@@ -137,11 +114,11 @@ export async function loadPlan(
   userId: string,
   now: number,
   today: LocalDay,
-  { deck, moved = [], ...tonight }: Options = {},
+  { deck, moved = [], open = [], ...tonight }: Options = {},
 ): Promise<{ readonly settings: StoredSettings | null; readonly plan: Plan }> {
   const settings = await findSettings(userId);
   if (settings?.isStopped) return { settings, plan: noPlan };
-  const progress = withoutSteps(await loadProgress(userId, now, today, deck), moved);
+  const progress = afterSteps(withoutSteps(await loadProgress(userId, now, today, deck), moved), open);
   const wanted = settings ?? { interview: null, minutes: defaultMinutes, level: defaultDepth };
   return { settings, plan: planFor(progress, wanted, tonight) };
 }

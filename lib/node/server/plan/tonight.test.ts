@@ -258,6 +258,21 @@ describe('an evening', () => {
     expect(await say(5)).toEqual([questionId]);
   });
 
+  test('leaves the coming evenings free of the steps that it still has', async () => {
+    const user = await newLearner(addDays(today.date, 12));
+    await startTonight(user, now, today);
+    await endStep(user, { date: today.date, at: 0, outcome: 'done' }, now);
+    await storeLessonRead(user, 'redis', now);
+    const { steps, plan } = await loadTonight(user, now, today);
+    const namesIn = (all) =>
+      all.flatMap(
+        ({ slug, passages, cards, level }) => passages?.map((anchor) => `${slug}#${anchor}`) ?? cards ?? level ?? [],
+      );
+    const tomorrow = namesIn(plan.later[0].steps);
+    expect(tomorrow).toContain('use-cases#cron-jobs');
+    expect(namesIn(steps).filter((name) => tomorrow.includes(name))).toEqual([]);
+  });
+
   test('does not ask the cards of a lesson that was put off', async () => {
     const user = await newLearner();
     const { steps } = await startTonight(user, now, today);

@@ -54,19 +54,18 @@ export async function eveningToPlan(
 
 const isAllOver = (running: EveningNow | null): boolean => running !== null && !running.steps.some(isOpen);
 
-/** What is left of the day's plan; for an evening that was begun, what could be added to it. */
+/** What is left of the day's plan; for an evening that is over, what could be added to it. */
 async function planTonight(
   userId: string,
   now: number,
   day: LocalDay,
   running: EveningNow | null,
 ): ReturnType<typeof loadPlan> {
+  if (isAllOver(running)) return loadPlan(userId, now, day, { isExtra: true });
   if (running) {
-    // What was done tonight is no longer in the plan, and has used up its minutes.
-    const minutes = isAllOver(running)
-      ? undefined
-      : Math.round(minutesOf(running.steps.filter(isOpen).map(({ step }) => step)));
-    return loadPlan(userId, now, day, { minutes, isExtra: isAllOver(running) });
+    const open = running.steps.filter(isOpen).map(({ step }) => step);
+    const { settings, plan } = await loadPlan(userId, now, day, { open, minutes: 0 });
+    return { settings, plan: { ...plan, tonight: open } };
   }
   const settings = await findSettings(userId);
   const plan = await dayPlan(userId, day, settings);

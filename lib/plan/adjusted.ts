@@ -1,0 +1,43 @@
+// A learner's progress as it should be planned from in the middle of an evening.
+import { afterAnswers } from './question-choice.ts';
+import { cardsIn, type Part, type Progress, passageKey, type Step } from './types.ts';
+
+const has = (steps: readonly Step[], kind: Step['kind']): boolean => steps.some((step) => step.kind === kind);
+const asks = (steps: readonly Step[], id: string): boolean =>
+  steps.some((step) => step.kind === 'answer' && step.question === id);
+
+/** Without the steps that were put off tonight, and without the questions that need them. */
+export function withoutSteps(progress: Progress, moved: readonly Step[]): Progress {
+  const lessons = moved.flatMap((step) => (step.kind === 'lesson' ? step.slug : []));
+  const questions = progress.questions.filter(
+    ({ id, needs }) => !asks(moved, id) && !needs.some((need) => lessons.includes(need.id.split('#')[0]!)),
+  );
+  const stays = (part: Part): boolean =>
+    part.kind === 'reading' ? !lessons.includes(part.lesson) : part.kind === 'answer' || !has(moved, part.kind);
+  return {
+    ...{ ...progress, questions, parts: progress.parts.filter(stays) },
+    levels: has(moved, 'level') ? [] : progress.levels,
+    lastMock: has(moved, 'mock') ? progress.today.date : progress.lastMock,
+  };
+}
+
+/** As if tonight's open steps were done, so that the coming evenings do not repeat them. */
+export function afterSteps(progress: Progress, open: readonly Step[]): Progress {
+  const read = open.flatMap((step) =>
+    step.kind === 'lesson' ? step.passages.map((anchor) => passageKey(step.slug, anchor)) : [],
+  );
+  const done = new Set([...read, ...cardsIn(open)]);
+  const isLeft = ({ id }: { readonly id: string }): boolean => !done.has(id);
+  const parts = progress.parts.flatMap((part): readonly Part[] => {
+    if (part.kind !== 'reading')
+      return (part.kind === 'answer' ? asks(open, part.question) : has(open, part.kind)) ? [] : [part];
+    const passages = part.passages.filter(({ anchor }) => !done.has(passageKey(part.lesson, anchor)));
+    return [{ ...part, passages, cards: part.cards.filter(isLeft) }];
+  });
+  const questions = progress.questions.map((question) => ({ ...question, needs: question.needs.filter(isLeft) }));
+  return {
+    ...{ ...progress, parts, cards: progress.cards.filter(isLeft) },
+    questions: afterAnswers(questions, open, progress.today.date),
+    lastMock: has(open, 'mock') ? progress.today.date : progress.lastMock,
+  };
+}
