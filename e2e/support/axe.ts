@@ -1,7 +1,7 @@
 // Finds accessibility problems with axe. A page gets axe once, however often it is checked.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import type { Page } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import type axe from 'axe-core';
 import { forget, markNewLooks } from './looks.ts';
 
@@ -60,6 +60,8 @@ export async function objections(
   page: Page,
   { within = ':root', targets = false }: Options = {},
 ): Promise<readonly string[]> {
+  // After a navigation, the title arrives later than the page.
+  if (within === ':root') await expect(page).toHaveTitle(/./);
   await markNewLooks(page, within);
   return run(page, within, { rules: { 'target-size': { enabled: targets } } });
 }

@@ -82,8 +82,6 @@ async function visitAsLearner(page: Page, look: (what: string) => Promise<void>)
   await look('tonight');
   await page.getByRole('button', { name: /^Start/ }).click();
   await expect(page.getByRole('region', { name: 'Tonight' }).getByText(/min left$/)).toBeVisible();
-  // The title arrives after the page.
-  await expect(page).toHaveTitle(/Seat 14A/);
   await look('a step of the evening');
   await page.getByRole('link', { name: 'Leave' }).click();
   await expect(page.getByRole('button', { name: /^(Start|Continue)/ })).toBeVisible();

@@ -48,6 +48,8 @@ async function answerAloud(page: Page, press: Hand): Promise<void> {
   // The step's address leads back into the interview.
   await page.goto(question);
   await hydrated(heading(page));
+  // A rehearsal gets its own button once the page knows of the evening.
+  await expect(page.getByRole('region', { name: 'Tonight' })).toContainText(/\d+ min left/);
   await press(page, button(page, /^(Skip to|Show) the strong answer/));
 }
 
