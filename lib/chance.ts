@@ -21,3 +21,10 @@ export function shuffled<T>(things: readonly T[], next: (below: number) => numbe
   }
   return mixed;
 }
+
+/** A 32-bit number that looks random and is always the same for this text. */
+export const hashOf = (text: string): number =>
+  [...text].reduce((hash, sign) => Math.imul(hash ^ (hash >>> 13) ^ sign.charCodeAt(0), 0x5bd1e995), 1);
+
+/** The item that this text draws. */
+export const drawnBy = <T>(text: string, items: readonly T[]): T => items[(hashOf(text) >>> 8) % items.length]!;

@@ -51,7 +51,7 @@ function atLevel(progress: Progress, { level, minutes }: Settings): Progress {
   };
 }
 
-export type Tonight = {
+export type PlanOptions = {
   /** For the rest of an evening that was begun: the minutes that are left. */
   readonly minutes?: number | undefined;
   /** The learner has finished tonight's steps and asks for more. */
@@ -61,7 +61,7 @@ export type Tonight = {
 export function planFor(
   all: Progress,
   wanted: Settings,
-  { minutes: minutesTonight = wanted.minutes, isExtra = false }: Tonight = {},
+  { minutes: minutesTonight = wanted.minutes, isExtra = false }: PlanOptions = {},
 ): Plan {
   const progress = atLevel(all, wanted);
   const { today, now, cards, startedOn } = progress;
@@ -70,7 +70,7 @@ export function planFor(
   const isBeginner = cards.every(isNew) && progress.questions.every(({ said }) => said === null);
   const days = interview === null ? 1 : daysBetween(today.date, interview);
   // A learner who starts on the day itself still gets the best use of the time.
-  if (days === 0 && !(isBeginner && !progress.hasRead))
+  if (days === 0 && (progress.hasRead || !isBeginner))
     return { tonight: morningOf(progress), later: [], leftOut: nothing };
 
   const lacksEssentials = progress.parts.some((part) => part.kind === 'reading' && part.rank <= ranks.essential);

@@ -1,29 +1,21 @@
 // Every card and every quiz question of the course, by permanent id.
 import type { Card } from '#lib/cards/card.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
-import { allLessons, type Lesson } from './lessons.ts';
+import { allLessons, perCourse } from './lessons.ts';
 import { pointCardsAmong } from './practice/point-cards.ts';
 
 type Index = {
-  readonly lessons: readonly Lesson[];
   readonly cards: ReadonlyMap<string, Card>;
   readonly quizzes: ReadonlyMap<string, Quiz>;
 };
 
-let kept: Index | undefined;
-
-/** Built once for each reading of the lessons, because some pages look up a card for every row. */
-function index(): Index {
-  const lessons = allLessons();
-  if (kept?.lessons !== lessons) {
-    kept = {
-      lessons,
-      cards: new Map(lessons.flatMap(({ cards }) => cards.map((card) => [card.id, card]))),
-      quizzes: new Map(lessons.flatMap(({ quizzes }) => quizzes.map((quiz) => [quiz.id, quiz]))),
-    };
-  }
-  return kept;
-}
+/** Some pages look up a card for every row. */
+const index = perCourse(
+  (): Index => ({
+    cards: new Map(allLessons().flatMap(({ cards }) => cards.map((card) => [card.id, card]))),
+    quizzes: new Map(allLessons().flatMap(({ quizzes }) => quizzes.map((quiz) => [quiz.id, quiz]))),
+  }),
+);
 
 /** The cards of the lessons, in the order of the course. */
 export function allCards(): readonly Card[] {

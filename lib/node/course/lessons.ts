@@ -163,6 +163,16 @@ export function allLessons(): readonly Lesson[] {
   return kept.lessons.all;
 }
 
+/** Computed once for each reading of the lessons. */
+export function perCourse<T>(compute: () => T): () => T {
+  let last: { readonly lessons: readonly Lesson[]; readonly value: T } | undefined;
+  return () => {
+    const lessons = allLessons();
+    if (last?.lessons !== lessons) last = { lessons, value: compute() };
+    return last.value;
+  };
+}
+
 /** The lesson that asks this question before this demo. */
 export function lessonAsking(demo: string, question: string): Lesson | undefined {
   return allLessons().find(({ predictions }) =>

@@ -12,7 +12,7 @@ import {
   ranks,
 } from '#lib/plan/types.ts';
 import { cardById } from './cards.ts';
-import { allLessons, type Lesson, lessonBySlug, passageOf } from './lessons.ts';
+import { allLessons, type Lesson, lessonBySlug, passageOf, perCourse } from './lessons.ts';
 import { allIdeas } from './practice/ideas.ts';
 import { allQuestions, minutesToAnswer, questionById } from './practice/questions.ts';
 
@@ -93,16 +93,6 @@ function withoutRepeats(parts: readonly Part[]): readonly Part[] {
     const cards = part.cards.filter(({ id }) => before.every((one) => one.cards.every((card) => card.id !== id)));
     return passages.length + cards.length > 0 ? [{ ...part, passages, cards }] : [];
   });
-}
-
-/** Computed once for each reading of the lessons, because every plan asks. */
-function perCourse<T>(compute: () => T): () => T {
-  let kept: { readonly lessons: readonly Lesson[]; readonly value: T } | undefined;
-  return () => {
-    const lessons = allLessons();
-    if (kept?.lessons !== lessons) kept = { lessons, value: compute() };
-    return kept.value;
-  };
 }
 
 /** The whole path in order. It ends with the rest of the main lessons. */

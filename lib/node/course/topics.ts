@@ -3,8 +3,8 @@
 import type { Topic } from '#content/topics.ts';
 import { topics } from '#content/topics.ts';
 import type { Depth } from '#lib/cards/card.ts';
-import { isBeyond } from '#lib/cards/depth.ts';
 import type { Course } from '#lib/plan/readiness.ts';
+import { countedPoints } from '#lib/practice/interview/score.ts';
 import { allCards } from './cards.ts';
 import { allLessons } from './lessons.ts';
 import { pointCard } from './practice/point-cards.ts';
@@ -37,7 +37,7 @@ export function interviewCourse(level: Depth, planned: ReadonlySet<string>): Cou
         .filter(({ id }) => topic.questions.includes(id))
         .map((question) => ({
           id: question.id,
-          points: question.points.filter((point) => !isBeyond(point.level, level)).length,
+          points: countedPoints(question, level).length,
           extra: !planned.has(question.id),
         })),
     })),

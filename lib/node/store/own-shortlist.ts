@@ -40,7 +40,7 @@ export async function shortlistKeys(
 ): Promise<{ keys: Keys; total: number }> {
   const { ids: fresh, total } = await listUnstarted(userId, freshCount);
   if (total === 0) return { keys: new Map(), total };
-  // Cards that just fell due fade fastest, the oldest have waited longest, and a plan may ask the next ones early.
+  // Cards that just fell due fade fastest, the oldest have waited longest, and the next ones give the next date.
   const nearDue = await withEnoughNotes(userId, (times) => listOwnNearDue(userId, today.end, dueCount * times), []);
   const listFresh = async (times: number): Promise<readonly string[]> =>
     times === 1 ? fresh : (await listUnstarted(userId, freshCount * times)).ids;

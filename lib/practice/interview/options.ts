@@ -1,4 +1,5 @@
 // The test for a doubtful point, mistake or reply: its follow-up, with one right option among plausible wrong ones.
+import { hashOf } from '#lib/chance.ts';
 import { closersOf, type Gap, isMistake } from '../rubric.ts';
 import type { Turn } from './interview.ts';
 
@@ -11,11 +12,7 @@ export const rightOption = 0;
 
 /** In an order that is fixed for one attempt, and tells nothing. */
 export function optionsOf({ id, right, wrong }: Tested, attemptId: string): readonly Option[] {
-  const rankOf = ({ value }: Option): number =>
-    [...`${value}${id}${attemptId}`].reduce(
-      (hash, sign) => Math.imul(hash ^ (hash >>> 13) ^ sign.charCodeAt(0), 0x5bd1e995),
-      1,
-    );
+  const rankOf = ({ value }: Option): number => hashOf(`${value}${id}${attemptId}`);
   return [right, ...wrong].map((text, value) => ({ value, text })).sort((one, two) => rankOf(one) - rankOf(two));
 }
 

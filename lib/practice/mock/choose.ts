@@ -1,4 +1,5 @@
 // Chooses the case of a learner's next mock. The same history gives the same case, so a reload changes nothing.
+import { drawnBy } from '#lib/chance.ts';
 
 type Candidate = {
   readonly questionId: string;
@@ -9,9 +10,6 @@ type Candidate = {
   /** When they last answered it, in milliseconds; 0 if never. */
   readonly answeredAt: number;
 };
-
-export const hashOf = (text: string): number =>
-  [...text].reduce((hash, sign) => Math.imul(hash ^ (hash >>> 13) ^ sign.charCodeAt(0), 0x5bd1e995) >>> 0, 1) >>> 8;
 
 /** `seed` differs by learner and by their number of mocks. */
 export function chooseCase<One extends Candidate>(
@@ -29,5 +27,5 @@ export function chooseCase<One extends Candidate>(
   // A fresh answer would be recited, not designed.
   const oldest = Math.min(...left.map(({ answeredAt }) => answeredAt));
   const unfamiliar = left.filter(({ answeredAt }) => answeredAt === oldest);
-  return unfamiliar[hashOf(seed) % unfamiliar.length]!;
+  return drawnBy(seed, unfamiliar);
 }

@@ -1,6 +1,6 @@
 // The points that the cheat sheet reminds a learner of, each as one line of advice.
-import { isScored, type Score } from '#lib/practice/interview/score.ts';
-import { isAbove, type Level, type Point } from '#lib/practice/rubric.ts';
+import { countedPoints, isScored, type Score } from '#lib/practice/interview/score.ts';
+import type { Level, Point } from '#lib/practice/rubric.ts';
 import { allQuestions, questionById } from './questions.ts';
 
 type QuestionScore = Score & { readonly questionId: string; readonly untaught?: readonly string[] };
@@ -8,11 +8,10 @@ type QuestionScore = Score & { readonly questionId: string; readonly untaught?: 
 const maxPoints = 5;
 
 /** The points that count against an answer. */
-function lackedBy({ questionId, ticked, untaught = [] }: QuestionScore, level: Level): readonly Point[] {
-  const points = questionById(questionId)?.points ?? [];
-  return points.filter(
-    (point, at) => !ticked.includes(at) && !untaught.includes(point.id) && !isAbove(point.level, level),
-  );
+function lackedBy({ questionId, ticked, untaught }: QuestionScore, level: Level): readonly Point[] {
+  const question = questionById(questionId);
+  if (!question) return [];
+  return countedPoints(question, level, untaught).filter((point) => !ticked.includes(question.points.indexOf(point)));
 }
 
 /** Heaviest first, and each idea once. */

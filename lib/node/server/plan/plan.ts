@@ -14,7 +14,7 @@ import { listEvenings, type StoredEvening } from '#lib/node/store/evenings.ts';
 import { listLevelsWon } from '#lib/node/store/level-results.ts';
 import { findSettings, type StoredSettings, saveSettings } from '#lib/node/store/plans.ts';
 import { afterSteps, withoutSteps } from '#lib/plan/adjusted.ts';
-import { planFor, type Tonight } from '#lib/plan/plan.ts';
+import { type PlanOptions, planFor } from '#lib/plan/plan.ts';
 import { planCards } from '#lib/plan/plan-cards.ts';
 import { defaultMinutes, type Outcome, type Plan, type Progress, type Settings, type Step } from '#lib/plan/types.ts';
 import { lastAnswers } from './answer-strength.ts';
@@ -101,7 +101,7 @@ export async function loadProgress(userId: string, now: number, today: LocalDay,
 
 const noPlan: Plan = { tonight: [], later: [], leftOut: { lessons: [], questions: [] } };
 
-type Options = Tonight & {
+type Options = PlanOptions & {
   readonly deck?: Candidates;
   /** The steps that were put off tonight. */
   readonly moved?: readonly Step[];

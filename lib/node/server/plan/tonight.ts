@@ -126,7 +126,9 @@ export async function runningEvening(userId: string, day: Day): Promise<ShownEve
 
 /** Begins tonight's planned evening, continues it, or adds steps when it is over. */
 export async function startTonight(userId: string, now: number, day: LocalDay): Promise<ShownEvening> {
-  const { plan } = await planTonight(userId, now, day, await eveningNow(userId, day));
+  const begun = await eveningNow(userId, day);
+  if (begun?.steps.some(isOpen)) return shownEvening(begun, day);
+  const { plan } = await planTonight(userId, now, day, begun);
   await beginEvening(userId, day, plan.tonight, now);
   const running = await runningEvening(userId, day);
   return running ?? { date: day.date, ends: day.end, steps: [] };

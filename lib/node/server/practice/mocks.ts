@@ -6,13 +6,14 @@ import { settings } from '#content/mock.ts';
 import { cases } from '#content/mock-cases.ts';
 import { wizard } from '#content/wizard.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
+import { drawnBy } from '#lib/chance.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { type ListedScore, listScores } from '#lib/node/store/attempts.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import type { Mock } from '#lib/practice/interview/mock.ts';
 import { countedPoints } from '#lib/practice/interview/score.ts';
 import type { MockCase } from '#lib/practice/mock/case.ts';
-import { chooseCase, hashOf } from '#lib/practice/mock/choose.ts';
+import { chooseCase } from '#lib/practice/mock/choose.ts';
 import { factsAfter, type Inquiry } from '#lib/practice/mock/facts.ts';
 import { misfitOf } from '#lib/practice/mock/misfit.ts';
 import type { Level } from '#lib/practice/rubric.ts';
@@ -69,7 +70,7 @@ export function mockOf(hidden: HiddenCase, inquiries: readonly Inquiry[], design
     setting,
     prompt,
     facts: factsAfter(hidden, inquiries),
-    change: changeOf(hidden, changes[hashOf(attemptId) % changes.length]!),
+    change: changeOf(hidden, drawnBy(attemptId, changes)),
     wizardHref: wizardHref(wizard, answers),
     ...(misfit && { misfit }),
   };
