@@ -9,12 +9,24 @@ import { asNth, pose } from '#lib/quiz/prediction.ts';
 import type { SearchedAnswer } from './knobs/tuned-demo.tsx';
 import { LazyDemo } from './lazy-demo.tsx';
 
-/** A demo in a lesson. `predict` names the question asked before it runs; `nth` counts the questions of a page. */
-export function Demo({ id, predict, nth }: { id: string; predict?: string | undefined; nth?: number | undefined }) {
+type Props = { id: string; predict?: string | undefined; nth?: number | undefined; children?: ReactNode };
+
+/**
+ * A demo in a lesson. `predict` names the question asked before it runs, and `children` explain its answer. `nth`
+ * counts the questions of a page.
+ */
+export function Demo({ id, predict, nth, children }: Props): ReactNode {
   const scenario = scenarioById(id);
   if (!scenario) return <p>There is no demo called “{id}”.</p>;
   const posed = predict === undefined ? undefined : asNth(pose(scenario, predict), nth);
-  return <LazyDemo scenario={scenario} model={modelOf(scenario)} posed={posed} />;
+  return (
+    <div data-demo={id}>
+      <div className="font-sans text-base leading-normal [--guess:75rem]">
+        <LazyDemo scenario={scenario} model={modelOf(scenario)} posed={posed} />
+      </div>
+      {children}
+    </div>
+  );
 }
 
 /** A demo on its own page. `query` is the address's: it can set knobs, a run and a moment. */

@@ -55,10 +55,10 @@ export function registry(parts: LessonParts): Record<string, ComponentType<never
     DontSay,
     Depth: DepthFold,
     Claim,
-    Demo: ({ id, predict }: { id: string; predict?: string }) => (
-      <div className="font-sans text-base leading-normal [--guess:75rem]">
-        <Demo id={id} predict={predict} nth={nthOf(id, predict)} />
-      </div>
+    Demo: ({ id, predict, children }: { id: string; predict?: string; children?: ReactNode }) => (
+      <Demo id={id} predict={predict} nth={nthOf(id, predict)}>
+        {children}
+      </Demo>
     ),
     Cite: ({ of }: { of: string }) => <Cite {...lookUp(of)} />,
     CiteNotes: ({ of }: { of: string }) => <CiteNotes cited={of.split(' ').map(lookUp)} />,
