@@ -1,5 +1,4 @@
 import Link from 'next/link';
-import { modelOf } from '#components/demo/demo-by-id.tsx';
 import { Done } from '#components/home/done.tsx';
 import { GoodLuck, HowDidItGo, Stopped } from '#components/home/ending.tsx';
 import { FirstMinute } from '#components/home/first-minute.tsx';
@@ -128,7 +127,7 @@ function Newcomer() {
   const cards = firstCards.flatMap((id) => allCards().find((card) => card.id === id) ?? []);
   const demos = firstDemos.flatMap((id) => {
     const scenario = scenarioById(id);
-    return scenario ? [{ scenario, model: modelOf(scenario) }] : [];
+    return scenario ? [{ scenario }] : [];
   });
   return (
     <article className="page page-wide">

@@ -5,17 +5,15 @@ import { AimedLink } from '#components/ui/aimed-link.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import type { DemoQuery } from '#lib/demo/demo-url.ts';
 import type { Scenario } from '#lib/lock/index.ts';
-import { DemoAtFullWidth } from './demo-by-id.tsx';
+import { DemoAtFullWidth } from './demo-page.tsx';
 
 type Props = { scenario: Scenario; query: DemoQuery; lessonTitle: string | undefined };
 
 export function DemoArticle({ scenario, query, lessonTitle }: Props): ReactNode {
   return (
     <article className="page page-wide">
-      <PageHeader eyebrow={<AimedLink href="/demos">Demos</AimedLink>} title={scenario.title}>
-        <p>{scenario.point}</p>
-      </PageHeader>
-      <DemoAtFullWidth key={scenario.id} id={scenario.id} query={query} />
+      <PageHeader eyebrow={<AimedLink href="/demos">Demos</AimedLink>} title={scenario.title} />
+      <DemoAtFullWidth key={scenario.id} scenario={scenario} query={query} />
       {lessonTitle && (
         <p className="mt-8">
           Related lesson: <Link href={`/lessons/${scenario.lesson}`}>{lessonTitle}</Link>

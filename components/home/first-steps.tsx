@@ -1,13 +1,14 @@
 'use client';
 // The steps of the first minute. Each opens before its run begins, so that it gives nothing away.
 import Link from 'next/link';
-import { useEffect, useRef, useState } from 'react';
-import { Crowd } from '#components/demo/picture/crowd-picture.tsx';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { Crowd, Tally } from '#components/story/crowd-picture.tsx';
+import { StoryPicture } from '#components/story/story-picture.tsx';
 import { AimedLink } from '#components/ui/aimed-link.tsx';
 import { Button, buttonClass } from '#components/ui/button.tsx';
-import type { Story } from '#lib/demo/story.ts';
+import type { DemoStory } from '#lib/demo/story.ts';
+import type { Story } from '#lib/story/story.ts';
 import { KeepThree } from './keep-three.tsx';
-import { Lanes } from './lanes.tsx';
 import { useStoryPlayer } from './use-player.ts';
 
 type Step = { readonly title: string; readonly text?: string; readonly end: string; readonly next: string };
@@ -26,7 +27,7 @@ const steps: readonly Step[] = [
   },
   {
     title: 'The holder is paused',
-    end: 'The lock expired while A was paused, and A did not notice.',
+    end: 'The lock’s time limit, its TTL, ran out while A was frozen, and A did not notice.',
     next: 'Refuse the second ticket',
   },
   {
@@ -39,7 +40,7 @@ const steps: readonly Step[] = [
 export function FirstSteps({
   stories,
   ...keeping
-}: { stories: readonly Story[] } & Omit<Parameters<typeof KeepThree>[0], 'again'>) {
+}: { stories: readonly DemoStory[] } & Omit<Parameters<typeof KeepThree>[0], 'again'>) {
   const [at, setAt] = useState(0);
   const heading = useRef<HTMLHeadingElement>(null);
   const moved = useRef(false);
@@ -69,7 +70,7 @@ export function FirstSteps({
   );
 }
 
-function Run({ story, step, at, go }: { story: Story; step: Step; at: number; go: (to: number) => void }) {
+function Run({ story, step, at, go }: { story: DemoStory; step: Step; at: number; go: (to: number) => void }) {
   const { cursor, words, begun, running, ended, press } = useStoryPlayer(story);
   const box = useRef<HTMLDivElement>(null);
   const label = `${story.title.split(',')[0]}: ${ended ? 'the whole run' : begun ? 'the run so far' : 'before the run'}`;
@@ -113,9 +114,9 @@ function Run({ story, step, at, go }: { story: Story; step: Step; at: number; go
       </div>
       <div className="mt-4">
         {story.kind === 'crowd' ? (
-          <Crowd picture={story.picture} cursor={cursor} label={label} row={5} unseen />
+          <Crowd picture={story.picture} cursor={cursor} label={label} isSimple />
         ) : (
-          <Lanes picture={story.picture} at={cursor} label={label} />
+          <TwoRequests story={story.picture} until={cursor} label={label} />
         )}
       </div>
       <p role="status" className="mt-3 min-h-12 sm:min-h-6">
@@ -136,5 +137,17 @@ function Run({ story, step, at, go }: { story: Story; step: Step; at: number; go
         </Link>
       </p>
     </div>
+  );
+}
+
+function TwoRequests({ story, until, label }: { story: Story; until: number; label: string }): ReactNode {
+  const tickets = story.arrows.filter(({ kind, to }) => kind === 'write' && to.x <= until).length;
+  return (
+    <>
+      <Tally before="2 requests, one lock," tickets={tickets} isOver={until === 1} />
+      <div className="mt-3">
+        <StoryPicture story={story} until={until} label={label} />
+      </div>
+    </>
   );
 }

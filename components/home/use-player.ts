@@ -1,16 +1,16 @@
 // Plays a run of the home page. A crowd is an animation of many short frames. With two clients, each frame has a
 // caption to read.
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import type { Story } from '#lib/demo/story.ts';
+import type { DemoStory } from '#lib/demo/story.ts';
 
 /** `cursor` is how far the picture is drawn: a number of steps for a crowd, a share of the width for lanes. */
 type Frame = { readonly cursor: number; readonly words: string };
 
 const crowdFrames = 75;
 /** Draws a little further than the mark, so that it can be seen. */
-const past = 0.02;
+const past = 0.03;
 
-export function framesOf(story: Story): readonly Frame[] {
+export function framesOf(story: DemoStory): readonly Frame[] {
   if (story.kind === 'crowd') {
     const { steps } = story.picture;
     return [...Array(crowdFrames + 1).keys()].map((frame) => {
@@ -27,7 +27,7 @@ const crowdFrameMs = 35;
 const readingMs = (words: string) => Math.max(1000, 60 * words.length);
 
 /** Apart from the player of demos, whose steps are those of the engine. */
-export function useStoryPlayer(story: Story) {
+export function useStoryPlayer(story: DemoStory) {
   const frames = useMemo(() => framesOf(story), [story]);
   const last = frames.length - 1;
   const [{ frame, running }, setState] = useState({ frame: 0, running: false });

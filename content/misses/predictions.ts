@@ -1,4 +1,4 @@
-// What the card of a missed prediction says before its question. In a lesson, the text and the picture tell this.
+// What a prediction says before its question, in its lesson and on the card for a miss.
 
 const paused = 'A checks its lease, then pauses before its write. The lease expires, and B gets the lock and writes.';
 const pausedLeader = 'Leader A pauses just before a write. Its Kubernetes Lease expires, and B takes over and writes.';
@@ -24,7 +24,7 @@ export const situations: Readonly<Record<string, string>> = {
   'fast-server-clock': 'A needs most of its lease, and B keeps asking. The lock server’s clock runs 50% too fast.',
   'hazelcast-fence': `${paused} The store checks the tokens of Hazelcast’s FencedLock.`,
   'leader-epoch': `${pausedLeader} The store checks the leader’s epoch.`,
-  'long-ttl': 'B keeps asking for a Redis lock with a TTL of 300 ms. The work takes 5 ms.',
+  'long-ttl': 'B keeps asking for a Redis lock with a TTL of five minutes. The work takes five seconds.',
   'mutex-thread': 'Threads A and B share a plain mutex in one process.',
   'pause-fence-seal': `${paused} The store checks tokens on reads and writes.`,
   'pause-fence-writes': `${paused} The store checks tokens on writes.`,

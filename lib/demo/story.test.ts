@@ -1,44 +1,92 @@
-import { expect, test } from 'vitest';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
 import { framesOf } from '#components/home/use-player.ts';
-import { scenarioById } from '#content/scenarios/index.ts';
-import { type Story, storyOf } from './story.ts';
+import { scenarioById, scenarios } from '#content/scenarios/index.ts';
+import { compile, run } from '#lib/lock/index.ts';
+import { layoutFaults } from '#lib/story/story.fixture.ts';
+import { storyOf, storyOfRun } from './story.ts';
+import { firstTrace } from './trace-of.ts';
 
-function story(id: string): Story {
-  const scenario = scenarioById(id);
-  if (!scenario) throw new Error(`no scenario ${id}`);
-  return storyOf(scenario);
-}
+const story = (id) => storyOf(scenarioById(id));
+const labels = ({ picture }) => picture.labels.map(({ text }) => text);
+const verdict = ({ picture }) => picture.labels.find(({ isEnding }) => isEnding).text;
+const withLanes = scenarios.filter(({ id }) => story(id).kind === 'lanes');
 
-const words = (id: string) =>
-  framesOf(story(id))
-    .map((frame) => frame.words)
-    .filter(Boolean);
+describe('every demo', () => {
+  test.each(withLanes.map(({ id }) => id))('%s is told in at most ten labels, without milliseconds', (id) => {
+    expect(labels(story(id)).length).toBeLessThanOrEqual(10);
+    expect(`${labels(story(id))} ${scenarioById(id).point}`).not.toMatch(/\d\sms|a guarantee breaks/);
+    expect(layoutFaults(story(id).picture)).toEqual([]);
+  });
 
-test('the run with a paused holder has seven captions', () => {
-  expect(words('seat-14a-paused')).toEqual([
-    'A gets the lock.',
-    'A sees that the seat is free.',
-    'A is paused.',
-    'The lock’s time limit, its TTL, is up.',
-    'B gets the lock.',
-    'B sells the seat.',
-    'A wakes up and sells it again.',
-  ]);
+  test('looks like a success only if its run harms nothing', () => {
+    const praised = scenarios.filter(({ id }) => !story(id).isBroken);
+    const harms = praised.flatMap((scenario) => firstTrace(compile(scenario)).broken);
+    expect([...new Set(harms)]).toEqual(['one-believer']);
+  });
 });
 
-test('the run with tokens says that each holder gets one and that the older one is refused', () => {
-  expect(words('seat-14a-fenced')).toEqual([
-    'A gets the lock, and token 1 from a counter.',
-    'A is paused.',
-    'B gets the lock, and token 2.',
-    'B sells the seat.',
-    'A wakes up. Its token is too old: no ticket.',
-  ]);
+test.each([
+  ['cron-two-clocks', true, 'runs twice', ['A runs it', 'B runs it', 'clock 40 s behind']],
+  ['seat-14a-paused', true, 'sold twice', ['frozen 1 min', 'expires after 30 s', 'B sells', 'A sells']],
+  ['seat-14a-fenced', false, 'refused: 1 < 2', ['B sells, token 2', 'A sells, token 1']],
+  ['pause-fence-seal', false, 'refused: 1 < 2', ['B reads, token 2']],
+  ['two-pauses-fence-writes', true, 'A’s write is lost', ['A writes, token 1']],
+  ['database-transaction', false, 'refused: transaction ended', ['A commits']],
+  ['blind-delete', true, 'B’s lock is deleted', ['A releases']],
+  ['safe-delete', false, 'B keeps its lock', ['A releases']],
+  ['charge-with-key', false, 'charged only once', ['reply lost', 'A retries, same key']],
+  ['long-ttl', true, 'blocked for 5 min', ['crashed']],
+  ['redlock-restart', true, 'both think they hold it', ['crashes and forgets it']],
+  ['slow-packet', true, 'B’s write is lost', ['A writes 1, 84 s on the way']],
+])('%s, broken: %s, ends with “%s”', (id, isBroken, ending, shown) => {
+  expect([story(id).isBroken, verdict(story(id))]).toEqual([isBroken, ending]);
+  expect(labels(story(id))).toEqual(expect.arrayContaining(shown));
 });
 
-test.each(['seat-14a', 'seat-14a-locked', 'seat-14a-paused', 'seat-14a-fenced'])('%s opens before its run', (id) => {
-  const frames = framesOf(story(id));
-  expect(frames[0]).toEqual({ cursor: 0, words: '' });
-  const cursors = frames.map(({ cursor }) => cursor);
-  expect(cursors).toEqual([...cursors].sort((a, b) => a - b));
+test('the story follows the run: with a check in the store, the same moves end well', () => {
+  const fenced = { ...scenarioById('pause-no-fence'), resource: 'writes' };
+  expect([verdict(story('pause-no-fence')), verdict(storyOf(fenced))]).toEqual(['B’s write is lost', 'refused: 1 < 2']);
+});
+
+test('any run of any demo can be laid out, and a run that harms data never looks like a success', () => {
+  const systems = withLanes.map((scenario) => compile(scenario));
+  const picks = fc.array(fc.nat(20), { minLength: 1, maxLength: 70, size: 'max' });
+  const told = fc.property(fc.constantFrom(...systems.keys()), picks, (index, choices) => {
+    const left = [...choices];
+    const pick = (moves) => {
+      const move = moves[left.pop() % moves.length];
+      return move ? { move, at: move.window[0] } : null;
+    };
+    const trace = run(systems[index], { pick }, choices.length);
+    const { picture, isBroken } = storyOfRun(systems[index], trace);
+    expect(layoutFaults(picture)).toEqual([]);
+    if (trace.broken.some((property) => property !== 'one-believer')) expect(isBroken).toBe(true);
+    if (trace.broken.length === 0) expect(isBroken).toBe(false);
+  });
+  fc.assert(told, { numRuns: 400 });
+});
+
+describe('on the home page', () => {
+  const words = (id) => framesOf(story(id)).flatMap((frame) => frame.words || []);
+
+  test('the run with a paused holder has a caption for each moment', () => {
+    expect(words('seat-14a-paused')).toEqual([
+      'A gets the lock.',
+      'A sees that the seat is free.',
+      'A freezes for 1 min.',
+      'A’s lock expires after 30 s.',
+      'B gets the lock.',
+      'B sees that the seat is free.',
+      'B sells the seat.',
+      'A sells the seat.',
+    ]);
+  });
+
+  test.each(['seat-14a', 'seat-14a-locked', 'seat-14a-paused', 'seat-14a-fenced'])('%s opens before its run', (id) => {
+    const frames = framesOf(story(id));
+    expect(frames[0]).toEqual({ cursor: 0, words: '' });
+    const cursors = frames.map(({ cursor }) => cursor);
+    expect(cursors).toEqual([...cursors].sort((a, b) => a - b));
+  });
 });

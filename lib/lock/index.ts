@@ -58,7 +58,7 @@ export {
   type Pause,
 } from './report/chronicle.ts';
 export { type Row, rowsOf, sentence, tokenNote } from './report/narration.ts';
-export { assemble, boundsOf, start } from './run/assemble.ts';
+export { boundsOf, start } from './run/assemble.ts';
 export { labelsOf, replay, run, scriptOf, traceOf } from './run/run.ts';
 export { natural, scripted, seeded } from './run/schedulers.ts';
 export { apply, ended, moves } from './run/step.ts';

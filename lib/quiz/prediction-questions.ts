@@ -35,8 +35,6 @@ export type Question = {
   readonly id: string;
   ask(facts: Facts): string;
   readonly options: readonly [Option, Option, ...Option[]];
-  /** The number of steps to show before asking. By default, up to the last fault. */
-  until?(facts: Facts): number;
   /** The property that it is about. The demo must check it. */
   readonly property?: PropertyId;
 };
@@ -71,7 +69,6 @@ const lateWrite: Question = {
       told: ({ subject }) => `${subject}’s write reaches the store first.`,
     },
   ],
-  until: untilSent,
 };
 
 const finalValue: Question = {
@@ -82,7 +79,6 @@ const finalValue: Question = {
     valueIs(1, 'one of the two additions is missing'),
     valueIs(2, 'both additions are there'),
   ],
-  until: untilSent,
 };
 
 const foreignDelete: Question = {
@@ -172,7 +168,6 @@ const winner: Question = {
       told: () => 'Neither client gets the seat.',
     },
   ],
-  until: () => 0,
 };
 
 const tickets: Question = {
@@ -200,7 +195,6 @@ const tickets: Question = {
       (sold, all) => sold > 1 && sold === all,
     ),
   ],
-  until: () => 0,
 };
 
 const effects: Question = {
@@ -279,21 +273,6 @@ export function factsOf(scenario: Scenario, trace: Trace): Facts {
   // Of several others, the last one that wrote.
   const other = (written.findLast(({ who }) => who !== subject)?.who ?? clients.find((id) => id !== subject)) || '';
   return { scenario, trace, story, clients, written, subject, other };
-}
-
-/** The number of steps up to and including the last fault before the first break; 0 if there is none. */
-export function lastFault({ steps, violations }: Trace): number {
-  const before = violations[0]?.step ?? steps.length;
-  return steps.slice(0, before).findLastIndex(({ move }) => move.kind === 'fault') + 1;
-}
-
-/** Up to the last fault; without one, until the client has sent the write that arrives last. */
-function untilSent({ trace, story, written }: Facts): number {
-  const faulty = lastFault(trace);
-  if (faulty > 0) return faulty;
-  const last = written.at(-1);
-  const sent = story.messages.find(({ from, endedIn }) => from === last?.who && endedIn === last?.step)?.sentIn;
-  return sent === undefined || sent === null ? 0 : sent + 1;
 }
 
 function wrote(written: readonly Access[], id: NodeId): boolean {

@@ -1,10 +1,10 @@
 // The right prediction is computed from the run, so it changes with the scenario.
 import { describe, expect, test } from 'vitest';
+import { situations } from '#content/misses/predictions.ts';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
-import { firstTrace } from '#lib/demo/trace-of.ts';
-import { compile, type Scenario } from '#lib/lock/index.ts';
+import type { Scenario } from '#lib/lock/index.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
-import { asNth, type Posed, pose } from './prediction.ts';
+import { type Posed, pose } from './prediction.ts';
 import { questions } from './prediction-questions.ts';
 
 const demo = (id: string): Scenario => {
@@ -53,25 +53,6 @@ test('a question needs a demo that checks its property, since the run would othe
   );
 });
 
-describe('before the answer', () => {
-  test.each(scenarios.map(({ id }) => id))('%s is named by its setup, without its own title or point', (id) => {
-    const question = questions.find((one) => {
-      try {
-        return pose(demo(id), one.id);
-      } catch {
-        return false;
-      }
-    });
-    if (!question) return;
-    const { title, setup } = pose(demo(id), question.id);
-    expect(title).toMatch(/^Predict: \S/);
-    expect(setup).toMatch(/^\d+ clients?, .*\.$/);
-    // The demo may be named after its lock, since that does not reveal the outcome.
-    expect(title === `Predict: ${demo(id).title}` || !`${title} ${setup}`.includes(demo(id).title)).toBe(true);
-    expect(`${title} ${setup}`).not.toContain(demo(id).point);
-  });
-});
-
 describe('the questions of the course', () => {
   const asked = allLessons().flatMap(({ slug, predictions }) => predictions.map((one) => ({ slug, ...one })));
   const posed: readonly (readonly [string, Posed])[] = asked.map(({ slug, demo: id, question }) => [
@@ -89,16 +70,14 @@ describe('the questions of the course', () => {
     expect(keys).toEqual([...new Set(keys)]);
   });
 
-  test.each(posed)('%s: two to four options, in words that differ, and not all of the run is shown', (_name, one) => {
+  test.each(posed)('%s: two to four options in words that differ, after its situation', (_name, one) => {
     expect(one.options.length).toBeGreaterThanOrEqual(2);
     expect(one.options.length).toBeLessThanOrEqual(4);
     expect(new Set(one.options.map(({ text }) => text)).size).toBe(one.options.length);
     expect(one.options.map(({ id }) => id)).toContain(one.right);
     expect(`${one.ask} ${one.told} ${one.options.map(({ text }) => text)}`).not.toMatch(/undefined|null|NaN| ’s/);
-    const { steps, violations } = firstTrace(compile(demo(one.demo)));
-    expect(one.until).toBeLessThan(steps.length);
-    // The question is about something that the reader has not seen yet.
-    for (const { step } of violations) expect(step).toBeGreaterThanOrEqual(one.until);
+    expect(situations[one.demo], 'the situation that it is asked in').toBeDefined();
+    expect(situations[one.demo]).not.toContain(demo(one.demo).point);
   });
 
   test('the answer is not always the same option', () => {
@@ -127,11 +106,4 @@ describe('a question that does not fit is refused', () => {
     }
     expect(fits).toBeGreaterThan(20);
   });
-});
-
-test('questions of one page about the same lock have different titles', () => {
-  const posed = pose(demo('pause-no-fence'), 'late-write');
-  expect(asNth(posed, undefined)).toBe(posed);
-  expect(asNth(posed, 1).title).not.toBe(asNth(posed, 2).title);
-  expect(asNth(posed, 2)).toEqual({ ...posed, title: posed.title.replace('Predict', 'Prediction 2') });
 });

@@ -1,24 +1,18 @@
-// A prediction that a demo asks for before it runs: the question, the right answer and the moment to ask, all computed
-// from the run that the demo opens with. Runs on the server and gives plain data.
-import { summaryOf } from '#lib/demo/knobs-words.ts';
+// A prediction that a demo asks for before it shows its run: the question and the right answer, computed from the run.
+// Runs on the server and gives plain data.
 import { firstTrace } from '#lib/demo/trace-of.ts';
-import { compile, type Scenario, USUAL } from '#lib/lock/index.ts';
+import { compile, type Scenario } from '#lib/lock/index.ts';
 import type { Sureness } from './calibration.ts';
-import { factsOf, lastFault, questions } from './prediction-questions.ts';
+import { factsOf, questions } from './prediction-questions.ts';
 
 export type Posed = {
   readonly demo: string;
   readonly question: string;
-  /** Replace the title and the sentence of the demo, which may reveal the outcome. */
-  readonly title: string;
-  readonly setup: string;
   readonly ask: string;
   readonly options: readonly { readonly id: string; readonly text: string }[];
   readonly right: string;
   /** The outcome, in one or two sentences. */
   readonly told: string;
-  /** The number of steps to show before asking. */
-  readonly until: number;
 };
 
 export type Prediction = {
@@ -40,11 +34,6 @@ export function pose(scenario: Scenario, questionId: string): Posed {
   return one;
 }
 
-/** Numbers the title, so that two predictions about the same lock have different names. */
-export function asNth(posed: Posed, nth: number | undefined): Posed {
-  return nth === undefined ? posed : { ...posed, title: posed.title.replace(/^Predict: /, `Prediction ${nth}: `) };
-}
-
 /** Throws if the lesson names an unknown question, or one that does not fit the run. */
 function makePosed(scenario: Scenario, questionId: string): Posed {
   const question = questions.find(({ id }) => id === questionId);
@@ -62,18 +51,12 @@ function makePosed(scenario: Scenario, questionId: string): Posed {
     const fitting = right ? `${1 + more.length} of its options are right` : 'none of its options is right';
     throw new Error(`'${questionId}' does not fit the demo '${scenario.id}': ${fitting}`);
   }
-  const settings = scenario.madeFrom?.choices ?? USUAL;
-  const [lock, ...setup] = summaryOf(scenario, settings, settings).map(({ text }) => text);
   return {
     demo: scenario.id,
     question: question.id,
-    title: `Predict: ${lock}`,
-    setup: `${setup.join(', ')}.`,
     ask: question.ask(facts),
     options: question.options.map(({ id, text }) => ({ id, text: text(facts) })),
     right: right.id,
     told: right.told(facts),
-    // At least one step must be left to run.
-    until: Math.min(question.until?.(facts) ?? lastFault(trace), trace.steps.length - 1),
   };
 }

@@ -2,7 +2,7 @@
 // experiment from the matrix shows the result there and a link back to its row.
 import type { Metadata } from 'next';
 import Link from 'next/link';
-import { ExperimentAtFullWidth } from '#components/demo/demo-by-id.tsx';
+import { ExperimentAtFullWidth } from '#components/demo/demo-page.tsx';
 import { AimedLink } from '#components/ui/aimed-link.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import type { DemoQuery } from '#lib/demo/demo-url.ts';

@@ -1,8 +1,8 @@
 'use client';
-// A demo with knobs: on its own page, where the address holds the settings, or in a lesson, once the reader opens the
-// knobs. A turned knob changes the run at once and keeps as much of it as possible.
+// A demo with knobs, whose address holds the settings. A turned knob changes the run at once and keeps as much of it as
+// possible.
 import { type ReactNode, useDeferredValue, useMemo, useState } from 'react';
-import { type DemoProps, DemoView, type Model, openingOf } from '#components/demo/player/demo-view.tsx';
+import { DemoView, type Model, openingOf } from '#components/demo/player/demo-view.tsx';
 import { type DemoState, firstState, useRun } from '#components/demo/player/use-demo.ts';
 import { traceText } from '#lib/demo/copy-text.ts';
 import { type DemoQuery, fromQuery, toQuery } from '#lib/demo/demo-url.ts';
@@ -21,33 +21,31 @@ import {
   verdictWords,
 } from '#lib/lock/index.ts';
 import { KnownVerdicts } from '../player/use-search.ts';
-import { VerdictPane } from '../player/verdict.tsx';
 import { CopyLink } from './copy-link.tsx';
 import { KnobsPane, KnobsSummary } from './knobs.tsx';
 import { KnobsResult } from './knobs-result.tsx';
 import { useKnobs } from './knobs-state.ts';
 
-/** `query` is the address of a demo on its own page. It can select any run and moment, and changes with the demo. */
-export type TunedProps = Omit<DemoProps, 'from' | 'backend'> & {
-  /** The settings of the address, if it turns a knob or is about an experiment. By default the original scenario. */
-  readonly setting?: Setting | undefined;
+type TunedProps = {
+  readonly scenario: Scenario;
+  /** The settings of the address. */
+  readonly setting: Setting;
   /** Why the address could not be read. */
   readonly trouble?: string | undefined;
-  readonly query?: DemoQuery | undefined;
+  /** It can select any run and moment, and changes with the demo. */
+  readonly query: DemoQuery;
   /** The result of an earlier search with these settings. */
   readonly answer?: SearchedAnswer | undefined;
-  /** The reader's place in the demo before they opened the knobs. */
-  readonly opened?: DemoState;
 };
 
 export type SearchedAnswer = { readonly property: PropertyId; readonly verdict: Verdict };
 
 /** An experiment whose first run breaks nothing opens at the start, where the reader can choose a move. */
-function openAt(system: System, setting: Setting, query: DemoQuery | undefined): DemoState {
+function openAt(system: System, setting: Setting, query: DemoQuery): DemoState {
   const state = firstState(system, openingOf(system.scenario));
   const quiet = setting.kind === 'experiment' && state.trace.violations.length === 0;
-  const asked = query && fromQuery(system, query);
-  if (asked?.kind === 'place') return { ...state, trace: asked.trace, cursor: asked.cursor };
+  const asked = fromQuery(system, query);
+  if (asked.kind === 'place') return { ...state, trace: asked.trace, cursor: asked.cursor };
   return quiet ? { ...state, cursor: 0 } : state;
 }
 
@@ -65,30 +63,10 @@ function searchedFor(setting: Setting): Model | null {
   return { system: made.system, address: `${pathOf(model)}${pairs && `?${pairs}`}` };
 }
 
-export function TunedDemo(props: TunedProps) {
-  const { scenario: base, model, setting } = props;
-  const first: Setting = setting ?? { kind: 'scenario', base, model: model ?? null, knobs: null };
-  return <Tuning {...props} first={first} />;
-}
-
-function Tuning({
-  scenario: base,
-  first: asked,
-  trouble: misread,
-  query,
-  opened,
-  answer,
-  ...view
-}: TunedProps & { first: Setting }) {
+export function TunedDemo({ scenario: base, setting: asked, trouble: misread, query, answer }: TunedProps): ReactNode {
   const [first] = useState(asked);
   const opening = useMemo(() => madeOf(first, base), [first, base]);
-  const {
-    system,
-    setting = first,
-    state,
-    send,
-    change,
-  } = useRun(opening, (made) => opened ?? openAt(made, first, query));
+  const { system, setting = first, state, send, change } = useRun(opening, (made) => openAt(made, first, query));
   const { trace, cursor } = state;
   const knobs = useKnobs(setting, system, (made, to, by) =>
     change(made, carriedOver(system, state, made), { setting: to, by }),
@@ -102,8 +80,8 @@ function Tuning({
   // While a run plays, the panels may update a little later.
   const calm = useDeferredValue(state);
   const trouble = useMemo(() => {
-    const place = query && fromQuery(opening, query);
-    return misread ?? (place?.kind === 'bad' ? place.why : null);
+    const place = fromQuery(opening, query);
+    return misread ?? (place.kind === 'bad' ? place.why : null);
   }, [opening, query, misread]);
   const known = useMemo(
     () => answer && { scenario: opening.scenario, found: { [answer.property]: answer.verdict } },
@@ -118,8 +96,8 @@ function Tuning({
           <a href={pathOf(setting)}>Continue with it</a>, or <a href="/demos">choose another demo</a>.
         </p>
       )}
-      {query !== undefined && <KnobsSummary {...knobs} scenario={system.scenario} />}
-      {query !== undefined && setting.kind === 'experiment' && (
+      <KnobsSummary {...knobs} scenario={system.scenario} />
+      {setting.kind === 'experiment' && (
         <p className="-mt-1 mb-3 min-h-6 text-sm leading-6">{troubleWords(system.scenario, calm.trace)}</p>
       )}
     </>
@@ -135,21 +113,17 @@ function Tuning({
   return (
     <KnownVerdicts value={known ?? null}>
       <DemoView
-        {...view}
         system={system}
         state={state}
         send={send}
         searched={searched}
-        Verdict={VerdictPane}
-        address={addressOf('')}
         knobs={
           <>
             <KnobsResult system={system} trace={calm.trace} />
             <KnobsPane {...knobs} />
           </>
         }
-        unfolded={opened !== undefined}
-        share={query && share}
+        share={share}
         above={above}
       />
     </KnownVerdicts>

@@ -1,8 +1,9 @@
 // The names of the lanes, in a column that stays in place while the picture scrolls. The name of a cluster is a button
 // that gives each of its servers a lane. Screen readers get only that button, since the picture has its own label.
+
+import { ClientSign } from '#components/story/shapes.tsx';
 import type { Lane } from '#lib/timeline/lanes.ts';
 import type { Picture } from '#lib/timeline/layout.ts';
-import { ClientSign } from './shapes.tsx';
 
 export function LaneNames({ picture, fold }: { picture: Picture; fold?: (() => void) | undefined }) {
   const { lanes, quorum, height, axisY } = picture;

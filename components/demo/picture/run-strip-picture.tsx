@@ -1,7 +1,8 @@
 // Draws the strip of a run (run-strip.ts), to compare it before and after a change of the settings.
+
+import { ClientSign, ink, soft } from '#components/story/shapes.tsx';
 import { LIMITS } from '#lib/lock/index.ts';
 import type { Strip } from '#lib/timeline/run-strip.ts';
-import { ClientSign, ink, soft } from './shapes.tsx';
 
 const percent = (share: number) => `${(share * 100).toFixed(2)}%`;
 

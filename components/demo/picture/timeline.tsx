@@ -2,11 +2,11 @@
 // so a step moves only that rectangle. Labels are above it, because they may reach past the current moment; labels of
 // later things are faint. Screen readers get one label here and the whole run as a table in as-text.tsx.
 import { memo, type Ref, useEffect, useId, useRef } from 'react';
+import { Svg } from '#components/story/svg.tsx';
 import { badgeEl, drawingOf, labelEl } from '#lib/timeline/drawing.ts';
 import type { Picture } from '#lib/timeline/layout.ts';
 import type { Label } from '#lib/timeline/wording.ts';
 import { LaneNames } from './lane-names.tsx';
-import { Svg } from './svg.tsx';
 import { useZoom, type ZoomBy } from './zoom.ts';
 
 /** The opacity of the rectangle over the future, and of labels there. */

@@ -1,6 +1,6 @@
 // The program of each client as code. It marks the line that runs next, and says why a client waits.
 import { memo } from 'react';
-import { ClientSign, ink, soft } from '#components/demo/picture/shapes.tsx';
+import { ClientSign, ink, soft } from '#components/story/shapes.tsx';
 import { codeOf } from '#lib/demo/program-code.ts';
 import { type NodeId, programState, type Scenario, type World } from '#lib/lock/index.ts';
 

@@ -11,8 +11,8 @@ import {
   leaseName,
   lockNames,
   locks,
-  shortDuration,
 } from '#lib/practice/attack/design.ts';
+import { shortDuration } from '#lib/units.ts';
 
 const leaseChoices: readonly number[] = [1, 5, 10, 15, 30, 60, 300, 600, 1800, 3600];
 

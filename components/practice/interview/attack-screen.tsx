@@ -1,15 +1,16 @@
 // The engine attacks the design. The learner mends it, and the engine attacks again, until nothing breaks.
 import { type ReactNode, useEffect, useState } from 'react';
+import { moreClass, StoryFigure } from '#components/story/story-figure.tsx';
+import { StoryPicture } from '#components/story/story-picture.tsx';
 import { MissButton } from '#components/sync/miss-button.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { targetOf } from '#content/attacks.ts';
 import type { Design } from '#lib/practice/attack/design.ts';
-import type { AttackResult, Broken } from '#lib/practice/attack/result.ts';
+import type { AttackResult, Broken, Defence } from '#lib/practice/attack/result.ts';
 import { designOfTurn, isSameDesign } from '#lib/practice/interview/designs.ts';
 import { secondsToReply } from '#lib/practice/interview/gaps.ts';
 import type { Round } from '#lib/practice/interview/interview.ts';
 import { subjectOf } from '#lib/practice/interview/interview.ts';
-import { AttackPicture } from '../attack/attack-picture.tsx';
 import { DesignLine, DesignPicker } from '../attack/design-line.tsx';
 import { useAttack } from '../attack/use-attack.ts';
 import { AnswerField } from './answer-field.tsx';
@@ -74,11 +75,7 @@ export function AttackScreen({ live, onward, onResult }: Props) {
           <Heading isLong>{result.kind === 'holds' ? `Nothing broke: ${result.bounds}.` : result.why}</Heading>
           {result.kind === 'holds' && result.defence && (
             <div className="mt-4">
-              <AttackPicture
-                {...result.defence}
-                ending={result.defence.isRefused ? 'refused' : 'harmless'}
-                href={href}
-              />
+              <Told {...result.defence} href={href} />
             </div>
           )}
           <p data-attack-over="" className="mt-3 font-serif text-lg">
@@ -152,7 +149,7 @@ function BrokenRun({ live: { questionId, attemptId, interview, press, say }, rou
         </p>
       )}
       <div className="mt-4">
-        <AttackPicture {...broken} ending={isRevealed ? 'broken' : 'hidden'} href={href} />
+        {isRevealed ? <Told {...broken} href={href} /> : <StoryPicture story={broken.story} asks />}
       </div>
       {isAnswered ? (
         <AnswerField {...field} seconds={null} label="Fix your answer" button="Attack again" initial={round.text}>
@@ -189,5 +186,18 @@ function AttackFirstAnswer({
     >
       Attack my first answer
     </Button>
+  );
+}
+
+function Told({ story, happened, href }: Pick<Defence, 'story' | 'happened'> & { href: string | null }): ReactNode {
+  const more = href && (
+    <a href={href} target="_blank" rel="noreferrer" className={moreClass}>
+      Full run<span className="sr-only"> (opens in a new tab)</span>
+    </a>
+  );
+  return (
+    <StoryFigure happened={happened} isBroken={story.ending.isBroken} more={more}>
+      <StoryPicture story={story} />
+    </StoryFigure>
   );
 }

@@ -9,7 +9,14 @@ export const databaseTransaction: Scenario = standard(
     id: 'database-transaction',
     title: 'PostgreSQL: lock and data in one transaction',
     lesson: 'sql',
-    point: 'The database aborts the paused client’s transaction, so its late write fails.',
+    point: 'The database aborts frozen A’s transaction and gives B the row, so A’s late commit fails.',
+    words: {
+      lock: 'row lock',
+      store: 'row',
+      writes: 'commits',
+      expires: 'aborted',
+      refused: 'refused: transaction ended',
+    },
     does: 'add one in a transaction',
     says: {
       acquire: 'await tx.query(`SELECT n FROM t FOR UPDATE`);',

@@ -2,6 +2,7 @@
 // abort one transaction.
 import type { Outline, Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
+import { transferWords } from '../programs/words.ts';
 
 export const transfer: Outline = {
   name: 'transfer between two accounts',
@@ -22,7 +23,8 @@ export const deadlockDetected: Scenario = standard(
     id: 'deadlock-detected',
     title: 'A deadlock that the database detects',
     lesson: 'sql',
-    point: 'Each transfer has one row and waits for the other, until PostgreSQL aborts one of them.',
+    point: 'Each transfer has one row and waits for the other, until PostgreSQL aborts A and lets B go on.',
+    words: { ...transferWords, fine: 'B has both rows' },
     says: { acquire: "const tx = await rows.acquire({ for: 'update' });", release: 'await tx.commit();' },
     outcomes: { done: 'money moved' },
     expect: { 'nobody-stuck': 'holds', 'somebody-finishes': 'holds' },

@@ -2,6 +2,7 @@
 // no TTL ends the wait.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
+import { transferWords } from '../programs/words.ts';
 import { transfer } from './deadlock-detected.ts';
 
 export const oppositeOrder: Choices = {
@@ -17,7 +18,8 @@ export const deadlockUndetected: Scenario = standard(oppositeOrder, {
   id: 'deadlock-undetected',
   title: 'A deadlock that no TTL ends',
   lesson: 'properties',
-  point: 'Each client has one lock and keeps renewing it while it waits for the other.',
+  point: 'Each transfer has one lock and keeps renewing it while it waits for the other.',
+  words: transferWords,
   outcomes: { done: 'money moved' },
   expect: { 'nobody-stuck': 'violated' },
   states: 420,

@@ -14,7 +14,9 @@ export const pooledConnection: Scenario = standard(
     id: 'pooled-connection',
     title: 'Two threads on one pooled connection',
     lesson: 'sql',
-    point: 'Both threads ask through the same connection, so PostgreSQL grants the advisory lock to both.',
+    point:
+      'Both threads ask through the same connection, so PostgreSQL grants the lock to both, and one update is lost.',
+    words: { client: 'thread', lock: 'lock of the shared connection' },
     says: {
       acquire: 'await pool.query("SELECT pg_advisory_lock(hashtext(\'lock\'))");',
       read: 'const n = await store.read();',

@@ -10,7 +10,14 @@ export const spannerAborts: Scenario = standard(
     id: 'spanner-aborts',
     title: 'Spanner: an idle transaction is aborted',
     lesson: 'decide',
-    point: 'A locks the row with FOR UPDATE, pauses and loses the lock to B, so A’s commit fails.',
+    point: 'A locks the row, freezes and loses the lock to B, so A’s commit fails.',
+    words: {
+      lock: 'row lock',
+      store: 'row',
+      writes: 'commits',
+      expires: 'aborted',
+      refused: 'refused: transaction ended',
+    },
     does: 'add one in a transaction',
     says: {
       acquire: 'await tx.run(`SELECT n FROM t FOR UPDATE`);',

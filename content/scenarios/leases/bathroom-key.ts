@@ -10,6 +10,14 @@ export const bathroomKey: Scenario = standard(
     title: 'The bathroom key',
     lesson: 'bathroom-key',
     point: 'Time runs out, so the staff let the next guest in while the first is still asleep inside.',
+    words: {
+      client: 'guest',
+      lock: 'bathroom key',
+      store: 'bathroom',
+      reads: 'goes in',
+      writes: 'uses it',
+      harm: { 'no-stale-write': 'two guests inside' },
+    },
     does: 'use the bathroom',
     says: {
       acquire: "const key = await counter.take('bathroom', { minutes: 5 });",

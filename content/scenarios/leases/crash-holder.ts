@@ -14,7 +14,7 @@ export const crashHolder: Scenario = standard(
     id: 'crash-holder',
     title: 'The holder crashes',
     lesson: 'leases',
-    point: 'A crashes while holding the lock, so B has to wait until the lease expires.',
+    point: 'A crashes while holding the lock, so B waits until the lock expires and then gets it.',
     expect: { 'no-lost-update': 'holds', 'one-believer': 'holds', 'somebody-finishes': 'holds' },
     states: 1418,
     script: [

@@ -7,7 +7,7 @@ export const deadHolder: Scenario = failing('F1', {
   id: 'dead-holder',
   title: 'Waiting for a dead holder’s lease',
   lesson: 'numbers',
-  point: 'The holder is dead, but the other clients are refused until its lease expires.',
+  point: 'The holder is dead, but B is blocked until its lock expires.',
   expect: { 'nobody-stuck': 'violated' },
   states: 287,
   script: [

@@ -15,7 +15,7 @@ export const longTtl: Scenario = standard(longLease, {
   id: 'long-ttl',
   title: 'A long TTL, to be safe',
   lesson: 'three-mistakes',
-  point: 'A dies just after acquiring a 300 ms lock, and B is still waiting 100 ms later.',
+  point: 'A dies just after taking a five-minute lock, so B is blocked for five minutes.',
   expect: { 'nobody-stuck': 'violated', 'one-believer': 'holds', 'somebody-finishes': 'holds' },
   states: 193,
   script: [

@@ -17,8 +17,8 @@ export const mutexThread: Scenario = standard(
     id: 'mutex-thread',
     title: 'A mutex in one process',
     lesson: 'thirty-seconds',
-    point:
-      'A mutex never expires, so a pause is safe, but a thread that dies without unlocking blocks the others forever.',
+    point: 'A mutex never expires: A’s pause does no harm, but when A dies without unlocking, B waits forever.',
+    words: { client: 'thread', lock: 'mutex', harm: { 'nobody-stuck': 'waits forever' } },
     does: 'add one under a mutex',
     says: {
       acquire: 'mutex.lock();',

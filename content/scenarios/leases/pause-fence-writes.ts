@@ -12,7 +12,7 @@ export const pauseFenceWrites: Scenario = standard(
     id: 'pause-fence-writes',
     title: 'A paused holder, tokens checked on writes',
     lesson: 'fencing',
-    point: 'A and B both believe they hold the lock, but the store has seen B’s higher token and refuses A’s write.',
+    point: 'A wakes up without the lock, but the store has seen B’s higher token and refuses A’s write.',
     expect: { 'no-stale-write': 'holds', 'one-believer': 'violated' },
     states: 17_422,
     script: [

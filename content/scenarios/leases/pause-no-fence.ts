@@ -15,7 +15,7 @@ export const pauseNoFence: Scenario = standard(onePause, {
   id: 'pause-no-fence',
   title: 'A paused holder, no fencing',
   lesson: 'fencing',
-  point: 'A checks its lease, pauses until after it expires, and then overwrites B’s update.',
+  point: 'A freezes until its lock has expired, then wakes up and overwrites B’s update.',
   expect: {
     'one-believer': 'violated',
     'no-stale-write': 'violated',

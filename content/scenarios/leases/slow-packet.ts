@@ -11,7 +11,7 @@ export const slowPacket: Scenario = standard(
     id: 'slow-packet',
     title: 'A packet slower than the lease',
     lesson: 'delayed-packets',
-    point: 'A’s write is delayed until its lease has expired, and arrives after B’s write.',
+    point: 'A’s write is delayed until its lock has expired, and then overwrites B’s write.',
     expect: { 'no-stale-write': 'violated', 'no-lost-update': 'violated', 'one-holder': 'holds' },
     states: 16_296,
     script: [

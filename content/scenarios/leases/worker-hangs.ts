@@ -7,7 +7,8 @@ export const workerHangs: Scenario = failing('F11', {
   id: 'worker-hangs',
   title: 'A heartbeat for work that hangs',
   lesson: 'leases',
-  point: 'A’s work hangs but its heartbeat keeps renewing the lease, so B keeps waiting.',
+  point: 'A’s work hangs but its heartbeat keeps renewing the lock, so B keeps waiting.',
+  words: { client: 'worker', busy: 'hangs for' },
   expect: { 'nobody-stuck': 'violated' },
   states: 579,
   script: [

@@ -17,7 +17,7 @@ type Op = Outline['steps'][number]['op'];
 
 export type Story = Pick<Scenario, 'id' | 'title' | 'lesson' | 'point' | 'expect'> &
   Required<Pick<Scenario, 'states' | 'script'>> &
-  Partial<Pick<Scenario, 'outcomes' | 'groups' | 'linePace'>> & {
+  Partial<Pick<Scenario, 'outcomes' | 'words' | 'groups' | 'linePace'>> & {
     /** The name of the program in this demo, and the code of each step. */
     readonly does?: string;
     readonly says?: { readonly [op in Op]?: string };

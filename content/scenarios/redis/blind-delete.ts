@@ -16,7 +16,7 @@ export const blindDelete: Scenario = standard(
     id: 'blind-delete',
     title: 'Release by a bare DEL',
     lesson: 'three-mistakes',
-    point: 'A wakes up late and deletes the lock that B now holds.',
+    point: 'A wakes up late and releases with a bare DEL, which deletes the lock that B now holds.',
     expect: { 'only-owner-releases': 'violated' },
     states: 11_736,
     script: [

@@ -7,7 +7,7 @@ export const refusedByOwnGrant: Scenario = failing('F7', {
   id: 'refused-by-own-grant',
   title: 'A client blocked by its own lock',
   lesson: 'lost-replies',
-  point: 'The reply to A’s acquire is lost, so A retries and is blocked by its own lock.',
+  point: 'The reply to A’s acquire is lost, so A does not know that it has the lock, and both wait until it expires.',
   expect: { 'nobody-stuck': 'violated', 'one-believer': 'holds' },
   states: 271,
   script: [

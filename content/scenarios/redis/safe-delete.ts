@@ -12,7 +12,7 @@ export const safeDelete: Scenario = standard(shortPause, {
   id: 'safe-delete',
   title: 'Release by compare-and-delete',
   lesson: 'options',
-  point: 'A wakes up late and deletes nothing, because the key no longer holds A’s value.',
+  point: 'A wakes up late, and its release deletes nothing, because the key now has B’s value.',
   expect: { 'only-owner-releases': 'holds' },
   states: 12_048,
   script: [

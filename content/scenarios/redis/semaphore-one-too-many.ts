@@ -29,7 +29,8 @@ export const semaphoreOneTooMany: Scenario = standard(
     id: 'semaphore-one-too-many',
     title: 'A semaphore with one holder too many',
     lesson: 'lock-service',
-    point: 'A pauses until its permit expires, so three clients use a system that allows two.',
+    point: 'A freezes until its permit has expired, so three clients use a system that allows two.',
+    words: { lock: 'permit', harm: { 'one-believer': '3 at once, limit 2' } },
     expect: { 'one-believer': 'violated', 'one-holder': 'holds' },
     states: 780,
     script: [

@@ -15,7 +15,8 @@ export const chubbyGrace: Scenario = standard(
     id: 'chubby-grace',
     title: 'Chubby: the lock survives a master failure',
     lesson: 'chubby',
-    point: 'A new master takes over within the grace period, so the holder keeps its lock.',
+    point: 'A new master takes over within the grace period, so A keeps its lock until it has finished.',
+    words: { fine: 'gets it only after A' },
     expect: { 'one-believer': 'holds', 'no-lost-update': 'holds', 'somebody-finishes': 'holds' },
     states: 32183,
     script: [

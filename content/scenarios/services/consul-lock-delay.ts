@@ -15,7 +15,9 @@ export const consulLockDelay: Scenario = standard(lockDelay, {
   id: 'consul-lock-delay',
   title: 'Consul: a pause longer than the lock-delay',
   lesson: 'consul',
-  point: 'A’s pause outlasts its session (one TTL here, about two in real Consul) and the lock-delay.',
+  point:
+    'A’s pause outlasts its session (about two TTLs in real Consul) and the lock-delay, so its late write overwrites B’s.',
+  words: { expires: 'session expires' },
   expect: {
     'one-believer': 'violated',
     'no-stale-write': 'violated',

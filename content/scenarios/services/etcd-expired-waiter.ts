@@ -14,7 +14,8 @@ export const etcdExpiredWaiter: Scenario = standard(
     id: 'etcd-expired-waiter',
     title: 'etcd: a turn that comes too late',
     lesson: 'etcd',
-    point: 'B’s lease expires in the queue, but B still takes its turn (a bug in older etcd versions).',
+    point:
+      'B’s lease expires in the queue, but B wakes up and takes its turn while C holds the lock (a bug in older etcd versions).',
     expect: { 'one-believer': 'violated', 'one-holder': 'holds' },
     states: 9894,
     script: [

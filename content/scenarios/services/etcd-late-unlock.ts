@@ -31,6 +31,7 @@ export const etcdLateUnlock: Scenario = standard(lateUnlock, {
   lesson: 'etcd',
   point:
     'A’s first delete arrives after A has locked again in the same session, so it removes the new key and B gets in.',
+  words: { request: 'first release' },
   outline: addTwice,
   expect: { 'one-believer': 'violated' },
   states: 1041,

@@ -8,6 +8,7 @@ export const zookeeperCutOff: Scenario = failing('F10', {
   title: 'ZooKeeper: the holder is cut off',
   lesson: 'zookeeper',
   point: 'A’s session expires and B gets the lock, but ZooKeeper cannot tell A, so A keeps working.',
+  words: { expires: 'session expires' },
   expect: {
     'one-believer': 'violated',
     'one-holder': 'holds',

@@ -10,6 +10,7 @@ export const zookeeperGuaranteedDelete: Scenario = standard(
     title: 'A delete that is repeated until it succeeds',
     lesson: 'zookeeper',
     point: 'B’s delete is lost, but B sends it again, so no orphan stays and C gets the lock.',
+    words: { request: 'delete' },
     expect: { 'nobody-stuck': 'holds', 'one-believer': 'holds' },
     states: 680,
     script: [

@@ -17,6 +17,7 @@ export const zookeeperOldNode: Scenario = standard(newSession, {
   title: 'A reconnect that takes the old session’s node',
   lesson: 'zookeeper',
   point: 'A opens a new session and trusts its old node, which disappears with the old session and lets B in.',
+  words: { expires: 'old session expires' },
   expect: { 'one-believer': 'violated', 'one-holder': 'holds' },
   states: 1712,
   script: [

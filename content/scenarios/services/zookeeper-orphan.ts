@@ -20,7 +20,8 @@ export const zookeeperOrphan: Scenario = standard(lostDelete, {
   id: 'zookeeper-orphan',
   title: 'An orphan node that blocks the queue',
   lesson: 'zookeeper',
-  point: 'B gives up and its delete is lost, so its node blocks the lock for as long as its session lives.',
+  point: 'B gives up but its delete is lost, so its node gets the lock and blocks C for as long as B’s session lives.',
+  words: { request: 'delete' },
   expect: { 'nobody-stuck': 'violated', 'one-believer': 'holds' },
   states: 543,
   script: [

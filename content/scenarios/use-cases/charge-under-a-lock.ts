@@ -3,6 +3,7 @@
 import type { Outline, Scenario } from '#lib/lock/index.ts';
 import { quiet } from '../programs/increment.ts';
 import { standard } from '../programs/standard.ts';
+import { chargeWords } from '../programs/words.ts';
 
 const charge: Outline = {
   name: 'charge order 42 under a lock',
@@ -22,6 +23,7 @@ export const chargeUnderALock: Scenario = standard(
     title: 'A card charged twice, under a lock',
     lesson: 'three-mistakes',
     point: 'The two workers take turns with the lock, but both charge the same order.',
+    words: chargeWords,
     groups: { 'worker 1': ['A'], 'worker 2': ['B'] },
     outcomes: { done: 'charged the card' },
     expect: { 'no-double-effect': 'violated', 'one-believer': 'holds' },

@@ -3,6 +3,7 @@
 import type { Outline, Scenario } from '#lib/lock/index.ts';
 import { unlocked } from '../programs/increment.ts';
 import { standard } from '../programs/standard.ts';
+import { chargeWords } from '../programs/words.ts';
 
 const charge: Outline = {
   name: 'charge order 42 once',
@@ -23,7 +24,8 @@ export const chargeWithKey: Scenario = standard(
     id: 'charge-with-key',
     title: 'A card charged once, with an idempotency key',
     lesson: 'lost-replies',
-    point: 'The reply is lost, so the worker retries with the same key and gets the original result.',
+    point: 'The reply is lost, so the worker retries with the same key, and the card is charged only once.',
+    words: chargeWords,
     groups: { 'worker 1': ['A'] },
     outcomes: { done: 'charge confirmed' },
     expect: { 'no-double-effect': 'holds', 'somebody-finishes': 'holds' },

@@ -2,6 +2,7 @@
 // clocks differ.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
+import { cronWords } from '../programs/words.ts';
 import { cronHosts } from './cron-two-clocks.ts';
 
 export const minimumHold: Choices = { ...plain, task: 'charge', recheck: false, stagger: 15, patience: 0, minHold: 20 };
@@ -10,7 +11,8 @@ export const cronMinimumHold: Scenario = standard(minimumHold, {
   id: 'cron-minimum-hold',
   title: 'A cron job with a minimum holding time',
   lesson: 'other-mistakes',
-  point: 'Host 1 finishes quickly but the lock stays taken, so host 2, whose clock is behind, skips the job.',
+  point: 'A finishes quickly but keeps the lock, so B, whose clock is behind, skips the job.',
+  words: { ...cronWords, fine: 'taken: B skips the job' },
   does: 'run the job of 02:00',
   says: {
     acquire: "const lease = await lock.acquire('backup', { ttl: 30 });",

@@ -2,6 +2,7 @@
 // lease is long enough; but a lock says nothing about what has already happened.
 import type { Scenario } from '#lib/lock/index.ts';
 import { failing } from '../programs/standard.ts';
+import { cronWords } from '../programs/words.ts';
 
 export const cronHosts = { 'host 1': ['A'], 'host 2': ['B'] };
 
@@ -9,7 +10,8 @@ export const cronTwoClocks: Scenario = failing('F17', {
   id: 'cron-two-clocks',
   title: 'A cron job that runs twice',
   lesson: 'use-cases',
-  point: 'When host 2’s slow clock reaches 02:00, host 1 has already run the job and released the lock.',
+  point: 'When B’s slow clock reaches 02:00, A has already run the job and released the lock, so B runs it again.',
+  words: cronWords,
   does: 'run the job of 02:00',
   says: {
     acquire: "const lease = await lock.acquire('backup', { ttl: 30 });",

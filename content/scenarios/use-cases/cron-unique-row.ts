@@ -2,6 +2,7 @@
 // A lock is gone after its release; a row stays, however late the other host comes.
 import type { Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
+import { cronWords } from '../programs/words.ts';
 import { cronHosts } from './cron-two-clocks.ts';
 
 export const cronUniqueRow: Scenario = standard(
@@ -10,7 +11,8 @@ export const cronUniqueRow: Scenario = standard(
     id: 'cron-unique-row',
     title: 'A cron job with a unique row',
     lesson: 'use-cases',
-    point: 'The row for this run already exists, so the second host skips the job.',
+    point: 'The row for this run already exists, so host B skips the job.',
+    words: { ...cronWords, store: 'table of runs', writes: 'claims 02:00', refused: 'refused: the row exists' },
     does: 'run the job of 02:00',
     says: {
       work: 'await sleep(); // time passes',

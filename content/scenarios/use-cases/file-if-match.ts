@@ -2,6 +2,7 @@
 // a conflict. The model is a row with a version column, which is what an ETag is.
 import type { Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
+import { fileWords } from '../programs/words.ts';
 
 export const fileIfMatch: Scenario = standard(
   { ...plain, lock: 'conditional-update', faults: [{ kind: 'pause', atMost: 1, target: 'A' }] },
@@ -10,6 +11,7 @@ export const fileIfMatch: Scenario = standard(
     title: 'A file protected by a version check',
     lesson: 'use-cases',
     point: 'A wakes up with an old version of the file, so the store refuses its write.',
+    words: { ...fileWords, refused: 'refused: old version' },
     does: 'append to a file',
     says: {
       read: "const { body, etag } = await s3.get('report');",

@@ -2,6 +2,7 @@
 // only the newer one can write. The epoch is leaseTransitions, which grows when the holder changes.
 import type { Scenario } from '#lib/lock/index.ts';
 import { standard } from '../programs/standard.ts';
+import { leaderWords } from '../programs/words.ts';
 import { leaders, leading, oldLeaderWrites } from './two-leaders.ts';
 
 export const leaderEpoch: Scenario = standard(
@@ -11,7 +12,8 @@ export const leaderEpoch: Scenario = standard(
     id: 'leader-epoch',
     title: 'Two leaders, with an epoch check',
     lesson: 'leader-election',
-    point: 'The new leader sends its epoch when it reads, so the store refuses the old leader’s write.',
+    point: 'The store has seen the new leader’s epoch, so it refuses the old leader’s late write.',
+    words: leaderWords,
     expect: { 'no-lost-update': 'holds', 'no-stale-write': 'holds', 'one-believer': 'violated' },
     states: 1246,
     script: [...oldLeaderWrites, 'deliver store→A: refused: token 1 < 2'],

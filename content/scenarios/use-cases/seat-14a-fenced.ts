@@ -4,6 +4,7 @@
 import type { Scenario } from '#lib/lock/index.ts';
 import { bookingWithShortLease } from '../programs/booking.ts';
 import { standard } from '../programs/standard.ts';
+import { bookingWords } from '../programs/words.ts';
 import { pausedBooking, seat14aPaused } from './seat-14a-paused.ts';
 
 export const seat14aFenced: Scenario = standard(
@@ -13,7 +14,8 @@ export const seat14aFenced: Scenario = standard(
     lesson: 'recall-table',
     id: 'seat-14a-fenced',
     title: 'Seat 14A, the token is checked',
-    point: 'The store has seen B’s token 2, so it refuses A’s token 1; an earlier write could still get through.',
+    point: 'One ticket is sold: the store has seen B’s token 2, so it refuses A’s token 1.',
+    words: bookingWords,
     outcomes: { ...seat14aPaused.outcomes, refused: 'no ticket: token too old' },
     expect: { 'no-double-effect': 'holds', 'no-stale-write': 'holds', 'one-believer': 'violated' },
     states: 12_155,

@@ -3,6 +3,7 @@ import type { Scenario } from '#lib/lock/index.ts';
 import { bookingOutcomes, bookingWithLock } from '../programs/booking.ts';
 import { unlocked } from '../programs/increment.ts';
 import { standard } from '../programs/standard.ts';
+import { bookingWords } from '../programs/words.ts';
 
 export const seat14aLockedTwo: Scenario = standard(
   { ...unlocked, lock: 'redis', ttl: 30_000, patience: 0, network: [1, 3] },
@@ -14,7 +15,8 @@ export const seat14aLockedTwo: Scenario = standard(
     outcomes: bookingOutcomes,
     id: 'seat-14a-locked-two',
     title: 'Seat 14A, two requests with a lock',
-    point: 'The second request finds that the lock is held or the seat is sold.',
+    point: 'The second request finds the lock taken, so only one ticket is sold.',
+    words: bookingWords,
     groups: { 'server 1': ['r1'], 'server 2': ['r2'] },
     expect: { 'no-double-effect': 'holds', 'one-believer': 'holds' },
     states: 648,

@@ -5,6 +5,7 @@ import type { Choices, Scenario } from '#lib/lock/index.ts';
 import { onePause } from '../leases/pause-no-fence.ts';
 import { bookingOutcomes, bookingWithShortLease } from '../programs/booking.ts';
 import { standard } from '../programs/standard.ts';
+import { bookingWords } from '../programs/words.ts';
 
 export const pausedBooking: Choices = { ...onePause, hold: 0 };
 
@@ -13,7 +14,8 @@ export const seat14aPaused: Scenario = standard(pausedBooking, {
   id: 'seat-14a-paused',
   title: 'Seat 14A, the holder pauses',
   lesson: 'need-a-lock',
-  point: 'A sees a free seat and pauses until after its lease expires, so both A and B book it.',
+  point: 'A sees a free seat and freezes until its lock has expired, so both A and B sell the seat.',
+  words: bookingWords,
   outcomes: bookingOutcomes,
   expect: { 'no-double-effect': 'violated', 'no-stale-write': 'violated', 'one-believer': 'violated' },
   states: 12_158,

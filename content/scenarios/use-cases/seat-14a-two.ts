@@ -4,6 +4,7 @@ import type { Scenario } from '#lib/lock/index.ts';
 import { bookingOutcomes, bookingWithoutLock } from '../programs/booking.ts';
 import { unlocked } from '../programs/increment.ts';
 import { standard } from '../programs/standard.ts';
+import { bookingWords } from '../programs/words.ts';
 
 export const seat14aTwo: Scenario = standard(
   { ...unlocked, network: [1, 3] },
@@ -17,6 +18,7 @@ export const seat14aTwo: Scenario = standard(
     id: 'seat-14a-two',
     title: 'Seat 14A, two requests',
     point: 'Both requests read before either writes, so the seat is sold twice without any fault.',
+    words: bookingWords,
     groups: { 'server 1': ['r1'], 'server 2': ['r2'] },
     states: 148,
     script: [

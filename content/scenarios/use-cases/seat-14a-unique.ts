@@ -4,6 +4,7 @@ import type { Outline, Scenario } from '#lib/lock/index.ts';
 import { bookingOutcomes } from '../programs/booking.ts';
 import { unlocked } from '../programs/increment.ts';
 import { standard } from '../programs/standard.ts';
+import { bookingWords } from '../programs/words.ts';
 
 const booking: Outline = {
   name: 'book seat 14A by inserting a row',
@@ -26,7 +27,8 @@ export const seat14aUnique: Scenario = standard(
     id: 'seat-14a-unique',
     title: 'Seat 14A, a unique key and no lock',
     lesson: 'need-a-lock',
-    point: 'A wakes up after B has booked the seat, and the unique key rejects A’s ticket.',
+    point: 'A wakes up after B has sold the seat, and the unique key refuses A’s ticket.',
+    words: { ...bookingWords, refused: 'refused: the row exists' },
     outcomes: { ...bookingOutcomes, conflict: 'sold: the row exists' },
     expect: { 'no-double-effect': 'holds' },
     states: 592,

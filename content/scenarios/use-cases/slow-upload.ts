@@ -3,12 +3,14 @@
 // store compare tokens.
 import type { Scenario } from '#lib/lock/index.ts';
 import { failing } from '../programs/standard.ts';
+import { fileWords } from '../programs/words.ts';
 
 export const slowUpload: Scenario = failing('F15', {
   id: 'slow-upload',
   title: 'An upload that outlasts the lock',
   lesson: 'use-cases',
-  point: 'A starts its upload just before its lease expires, and overwrites B’s file.',
+  point: 'A starts its upload just before its lock expires, and it arrives late and overwrites B’s file.',
+  words: fileWords,
   does: 'append to a file',
   says: {
     acquire: "const lease = await lock.acquire('report.lock', { ttl: 30 });",

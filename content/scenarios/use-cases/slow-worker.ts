@@ -17,6 +17,15 @@ export const slowWorker: Scenario = standard(longJob, {
   title: 'A job that outlasts its visibility timeout',
   lesson: 'leases',
   point: 'A is still working when the message becomes visible again, so B receives it and the job runs twice.',
+  words: {
+    client: 'worker',
+    lock: 'message in the queue',
+    store: 'invoice',
+    writes: 'sends it',
+    busy: 'works for',
+    expires: 'visible again',
+    harm: { 'no-double-effect': 'sent twice' },
+  },
   does: 'process one message',
   says: {
     acquire: 'const message = await queue.receive({ ttl: 30 });',

@@ -3,6 +3,7 @@
 // not guarantee that only one client acts as leader. The lengths are scaled down: 30 ms for 15 s.
 import type { Choices, Scenario } from '#lib/lock/index.ts';
 import { plain, standard } from '../programs/standard.ts';
+import { leaderWords } from '../programs/words.ts';
 
 export const leaders: Choices = {
   ...plain,
@@ -75,7 +76,8 @@ export const twoLeaders: Scenario = standard(leaders, {
   id: 'two-leaders',
   title: 'Two leaders at the same time',
   lesson: 'follow-ups',
-  point: 'The leader pauses until after its lease expires, a second leader is elected, and both write.',
+  point: 'Leader A freezes until its lease has expired, B becomes the leader, and A’s late write overwrites B’s.',
+  words: leaderWords,
   expect: { 'one-believer': 'violated', 'no-stale-write': 'violated', 'no-lost-update': 'violated' },
   states: 1236,
   script: oldLeaderWrites,

@@ -130,8 +130,7 @@ test('the scrubber is wide enough to aim with on every page', async ({ page }) =
   for (const [width, address] of [
     [390, '/demos/pause-no-fence'],
     [1280, '/demos/pause-no-fence'],
-    [1280, '/lessons/seat-14a'],
-    [1100, '/lessons/seat-14a'],
+    [1100, '/demos/seat-14a'],
   ] as const) {
     await page.setViewportSize({ width, height: 844 });
     await page.goto(address);

@@ -1,5 +1,4 @@
-// Creates the actors of a scenario. This file does not check the scenario (system.ts does). Tests check the scenarios
-// of the course, so a browser does not have to load the checks for them.
+// Creates the actors of a scenario. This file does not check the scenario; system.ts does.
 import { programActor } from '../client/program.ts';
 import { takesTwoLocks, twoLocks } from '../client/two-locks.ts';
 import { optionsOf } from '../model/options.ts';
@@ -15,7 +14,6 @@ export function boundsOf(scenario: Scenario): Bounds {
   return { ...DEFAULT_BOUNDS, ...scenario.bounds };
 }
 
-/** Only for scenarios of the course. For any other, `compile` finds its mistakes first. */
 export function assemble(scenario: Scenario, backend: Backend): System {
   const options = optionsOf(scenario, backend);
   const dataInside = backend.holdsData?.(options) ?? false;

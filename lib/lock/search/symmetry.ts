@@ -140,7 +140,8 @@ function patternOf(clients: readonly NodeId[]): RegExp {
 
 /** Is the scenario the same after the exchange? Titles, scripts and other texts do not count. */
 function isUnchanged(scenario: Scenario, rename: (text: string) => string): boolean {
-  const { title, lesson, point, groups, outcomes, expect, bounds, states, script, searchOn, ...decides } = scenario;
+  const { title, lesson, point, groups, outcomes, words, expect, bounds, states, script, searchOn, ...decides } =
+    scenario;
   const said = JSON.stringify(decides);
   const normal = (text: string) => JSON.stringify(JSON.parse(text), inOrder);
   return normal(said) === normal(rename(said));

@@ -8,6 +8,31 @@ import type { Choices, FencePolicy, Outline } from './settings.ts';
 import type { Ms, Window } from './time.ts';
 import type { NodeId, PropertyId } from './value.ts';
 
+/** The words in which the picture of a run tells it. Each has a plain default. */
+export type StoryWords = {
+  /** What a client, the lock and the store are: 'host', 'row lock', 'seat 14A'. */
+  readonly client?: string;
+  readonly lock?: string;
+  readonly store?: string;
+  readonly token?: string;
+  /** Verbs: 'sees it free', 'sells', 'session expires'. */
+  readonly reads?: string;
+  readonly writes?: string;
+  readonly expires?: string;
+  /** Longer wordings, for captions. */
+  readonly says?: { readonly read: string; readonly write: string };
+  /** Shows the work, with its length after these words: 'hangs for'. */
+  readonly busy?: string;
+  /** Shows the second client's later start as a clock that is behind. */
+  readonly lateClock?: boolean;
+  /** The request that is lost or delayed: 'release'. */
+  readonly request?: string;
+  /** The ending, if the run breaks this guarantee, if a write has no effect, and if all goes well otherwise. */
+  readonly harm?: { readonly [property: PropertyId]: string };
+  readonly refused?: string;
+  readonly fine?: string;
+};
+
 export type Scenario = {
   readonly id: string;
   readonly title: string;
@@ -22,6 +47,7 @@ export type Scenario = {
   readonly groups?: { readonly [group: string]: readonly NodeId[] };
   /** The scenario's own words for an outcome, such as `done: 'ticket confirmed'`. Only for display. */
   readonly outcomes?: { readonly [outcome in Outcome]?: string };
+  readonly words?: StoryWords;
   readonly resource: FencePolicy;
   readonly network: Window;
   readonly linePace: Window;

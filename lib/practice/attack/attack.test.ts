@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { assert, expect, test } from 'vitest';
 import { targetOf, targets } from '#content/attacks.ts';
 import { designIn } from '#lib/node/course/practice/grader.fixture.ts';
+import { layoutFaults } from '#lib/story/story.fixture.ts';
 import { attacked } from './attack.fixture.ts';
 import { attack } from './attack.ts';
 import { checks, type Design, emptyDesign, isLeased, locks } from './design.ts';
@@ -18,10 +19,11 @@ test.each([
   [600, '14 minutes', '14 min'],
   [0.3, '400 milliseconds', '400 ms'],
 ])('a lease of %s s meets a freeze of %s', (leaseSeconds, spoken, short) => {
-  const { question, sketch } = broken('booking', { lock: 'redis', leaseSeconds });
+  const { question, story } = broken('booking', { lock: 'redis', leaseSeconds });
   expect(question).toBe(`Your server freezes here for ${spoken} and wakes up. What stops its sale?`);
-  expect(sketch.text).toContain(`A is frozen ${short}.`);
-  expect(sketch.text).toMatch(/A’s lock expires. B gets the lock. B reads. B sells. A runs again. A sells.$/);
+  const text = story.captions.map(({ words }) => words).join(' ');
+  expect(text).toContain(`A freezes for ${short}.`);
+  expect(text).toMatch(/A’s lock expires after [^.]+. B gets the lock. B reads. B sells. A sells.$/);
 });
 
 test.each(locks.filter(isLeased))('neither renewal nor a look at the lock saves a paused holder of %s', (lock) => {
@@ -95,10 +97,13 @@ test.each<[string, Partial<Design>, string]>([
 });
 
 test('tokens are drawn where they are checked, in a win and in a loss', () => {
-  const { sketch } = attacked('leader', { lock: 'etcd', check: 'token' }).defence;
-  expect(sketch.holds.map(({ label }) => label)).toEqual(['token 2', 'token 3']);
-  expect(sketch.last).toMatchObject({ client: 0, token: 2 });
-  expect(broken('leader', { lock: 'redis', check: 'token' }).sketch.holds.map(({ token }) => token)).toEqual([1, 1]);
+  const texts = ({ story }) => story.labels.map(({ text }) => text);
+  expect(texts(attacked('leader', { lock: 'etcd', check: 'token' }).defence)).toEqual(
+    expect.arrayContaining(['A, token 2', 'B, token 3', 'refused: 2 < 3']),
+  );
+  expect(texts(broken('leader', { lock: 'redis', check: 'token' }))).toEqual(
+    expect.arrayContaining(['A, token 1', 'B, token 1']),
+  );
 });
 
 test('a search that reaches its limit does not count as holding', () => {
@@ -129,17 +134,15 @@ test.each(Object.keys(targets))('in %s, any design holds after at most three fix
     let design = first;
     let result = attacked(question, design);
     for (let round = 0; round < 3 && result.kind === 'broken'; round += 1) {
-      const { fix, sketch } = result;
-      expect(result.question.includes(' here')).toBe(sketch.here !== null);
-      expect(
-        [...sketch.holds, ...sketch.spells].filter(
-          ({ from, to, client }) => !(client >= 0 && from >= 0 && from <= to && to <= 1),
-        ),
-      ).toEqual([]);
+      const { fix, story } = result;
+      expect(story.ending.isBroken).toBe(true);
+      expect(story.labels.map(({ text }) => text)).not.toContain('a guarantee breaks');
+      expect(layoutFaults(story)).toEqual([]);
       design = isSaid ? designIn(question, fix.words, design) : fix.design;
       result = attacked(question, design);
     }
     expect(result.kind).toBe('holds');
+    expect(result.defence?.story.ending.isBroken).not.toBe(true);
   });
   fc.assert(mends, { seed: 15, numRuns: 6, examples: [[emptyDesign, true]] });
 });

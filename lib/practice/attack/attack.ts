@@ -15,7 +15,7 @@ import type { Design } from './design.ts';
 import { fixFor } from './fix.ts';
 import { type Model, modelOf } from './model.ts';
 import type { AttackResult, Broken } from './result.ts';
-import { sketchOf } from './sketch.ts';
+import { storyOfAttack } from './story.ts';
 import { type Target, type ThreatId, threatsTo } from './target.ts';
 import { threats } from './threats.ts';
 import { type Finding, happenedIn, questionAbout } from './wording.ts';
@@ -62,7 +62,8 @@ export function attackNow(
 
 function explain(model: Model, threat: ThreatId, scenario: Scenario, run: Broken['run']): Broken {
   const system = compile(scenario);
-  const story = chronicle(replay(system, run.script), system);
+  const trace = replay(system, run.script);
+  const story = chronicle(trace, system);
   const finding: Finding = { ...run, target: model.target, design: model.design, threat, story };
   return {
     kind: 'broken',
@@ -70,7 +71,7 @@ function explain(model: Model, threat: ThreatId, scenario: Scenario, run: Broken
     question: questionAbout(finding),
     happened: happenedIn(finding),
     fix: fixFor(model, threat),
-    sketch: sketchOf(finding, Object.keys(scenario.clients)),
+    story: storyOfAttack(finding, trace, Object.keys(scenario.clients)),
     run,
   };
 }

@@ -12,7 +12,7 @@ import {
 } from '#lib/lock/index.ts';
 import type { Model } from './model.ts';
 import type { Defence } from './result.ts';
-import { sketchOf } from './sketch.ts';
+import { storyOfAttack } from './story.ts';
 import { threats } from './threats.ts';
 import { defendedIn, type Finding, refusalIn } from './wording.ts';
 
@@ -61,8 +61,7 @@ export function defenceOf(model: Model): Defence | null {
   const finding: Finding = { target, design, threat, choices, property, story, holds: true };
   return {
     happened: defendedIn(finding),
-    isRefused: refusalIn(story) !== null,
-    sketch: sketchOf(finding, Object.keys(made.scenario.clients)),
+    story: storyOfAttack(finding, trace, Object.keys(made.scenario.clients)),
     run: { choices, property, script: scriptOf(trace) },
   };
 }

@@ -1,4 +1,5 @@
 // The part of an answer that the engine can attack. Plain JSON; the ids are permanent, because attempts store them.
+import { shortDuration } from '#lib/units.ts';
 
 export const lockNames = {
   none: 'no lock',
@@ -79,13 +80,6 @@ export const lacksMajority = ({ lock, quorum }: Design): boolean =>
 
 export function withinLeaseLimits(seconds: number): number {
   return Math.min(maxLeaseSeconds, Math.max(minLeaseSeconds, seconds));
-}
-
-/** 40 → "40 s", 600 → "10 min". */
-export function shortDuration(seconds: number): string {
-  if (seconds < 1) return `${Math.round(seconds * 1000)} ms`;
-  if (seconds % 3600 === 0) return `${seconds / 3600} h`;
-  return seconds % 60 === 0 ? `${seconds / 60} min` : `${seconds} s`;
 }
 
 export function leaseName(lease: number | 'forever'): string {

@@ -1,6 +1,7 @@
 // What can go wrong, each as one small search. Both clients run the same program, so faults strike only A.
 import { type Choices, FOREVER, type Ms, type PropertyId } from '#lib/lock/index.ts';
-import { isLeased, lacksMajority, lapses, shortDuration } from './design.ts';
+import { shortDuration } from '#lib/units.ts';
+import { isLeased, lacksMajority, lapses } from './design.ts';
 import type { Model } from './model.ts';
 import type { ThreatId } from './target.ts';
 

@@ -25,7 +25,7 @@ export function placeCites() {
 /** Names each source once. A fold may be closed, so the text after it names the fold's sources again. */
 function addNotes(parent: Node, named: Set<string>): void {
   parent.children = (parent.children ?? []).flatMap((block) => {
-    if (block.name === 'Depth') {
+    if (block.name === 'Depth' || block.name === 'Demo') {
       addNotes(block, new Set(named));
       return [block];
     }

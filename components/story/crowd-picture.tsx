@@ -4,42 +4,30 @@
 import { memo, type ReactNode } from 'react';
 import { type CrowdPicture, type CrowdRow, soldAt } from '#lib/timeline/crowd.ts';
 
-const rowHeight = 7;
 const gap = 14;
 
-/** `row` is the height of a request. `unseen` hides everything after the current moment. */
-export function Crowd({
-  picture,
-  cursor,
-  label,
-  row = rowHeight,
-  unseen = false,
-}: {
-  picture: CrowdPicture;
-  cursor: number;
-  label: string;
-  row?: number;
-  unseen?: boolean;
-}) {
+type Props = { picture: CrowdPicture; cursor: number; label: string; isSimple?: boolean };
+
+/** `isSimple` fits a phone, has no times, and hides everything after the current moment. */
+export function Crowd({ picture, cursor, label, isSimple = false }: Props): ReactNode {
+  const row = isSimple ? 5 : 7;
   const sold = soldAt(picture, cursor);
   const requests = picture.groups.reduce((sum, { rows }) => sum + rows.length, 0);
   const second = picture.writes[1];
   const height = picture.groups.reduce((sum, { rows }) => sum + gap + rows.length * row, 0);
   return (
     <div>
-      <p className="font-serif text-[1.625rem] leading-tight sm:text-[2.125rem]">
-        <span className="tabular-nums">{requests}</span> requests, {picture.groups.length} servers,{' '}
-        {picture.locks > 0 && 'one lock, '}
-        <span className={`font-[680] whitespace-nowrap ${sold > 1 ? 'text-broken' : ''}`}>
-          <span className="tabular-nums">{sold}</span> {sold === 1 ? 'ticket' : 'tickets'} sold
-        </span>
-      </p>
+      <Tally
+        before={`${requests} requests, ${picture.groups.length} servers,${picture.locks > 0 ? ' one lock,' : ''}`}
+        tickets={sold}
+        isOver={cursor === picture.steps}
+      />
       <div className="mt-4 flex border-y border-line py-2">
         <Names picture={picture} height={height} row={row} />
         <svg
           role="img"
           aria-label={label}
-          height={height + (unseen ? 0 : 18)}
+          height={height + (isSimple ? 0 : 18)}
           className="block min-w-0 flex-1 font-sans"
         >
           {second !== undefined && second <= cursor && (
@@ -48,12 +36,25 @@ export function Crowd({
               <line x1={1} x2={1} y1={0} y2={height} stroke="var(--broken)" strokeWidth={2} />
             </svg>
           )}
-          <Rows picture={picture} height={height} row={row} />
-          <Veil picture={picture} cursor={cursor} height={height} row={row} unseen={unseen} />
+          <Rows picture={picture} height={height} row={row} isSimple={isSimple} />
+          {(!isSimple || cursor < picture.steps) && (
+            <Veil picture={picture} cursor={cursor} height={height} row={row} isSimple={isSimple} />
+          )}
         </svg>
       </div>
-      <Legend lock={picture.locks > 0} more={!unseen || sold > 1} />
+      <Legend lock={picture.locks > 0} more={!isSimple || sold > 1} />
     </div>
+  );
+}
+
+export function Tally({ before, tickets, isOver }: { before: string; tickets: number; isOver: boolean }): ReactNode {
+  return (
+    <p className="font-serif text-[1.625rem] leading-tight sm:text-[2.125rem]">
+      {before}{' '}
+      <span className={`font-[680] whitespace-nowrap ${tickets > 1 ? 'text-broken' : isOver ? 'text-held' : ''}`}>
+        <span className="tabular-nums">{tickets}</span> {tickets === 1 ? 'ticket' : 'tickets'} sold
+      </span>
+    </p>
   );
 }
 
@@ -74,7 +75,7 @@ function linesOf({ groups }: CrowdPicture, height: number): readonly number[] {
   });
 }
 
-const Rows = memo(function Rows({ picture, height, row: size }: Size) {
+const Rows = memo(function Rows({ picture, height, row: size, isSimple }: Size & { isSimple: boolean }) {
   const lines = linesOf(picture, size);
   return (
     <>
@@ -83,18 +84,19 @@ const Rows = memo(function Rows({ picture, height, row: size }: Size) {
         .map((row, at) => (
           <Row key={row.id} row={row} y={lines[at] as number} picture={picture} />
         ))}
-      {picture.ticks.map(({ step, at }) => (
-        <text
-          key={step}
-          x={place(picture, step)}
-          y={height + 14}
-          textAnchor={step === 0 ? 'start' : step === picture.steps ? 'end' : 'middle'}
-          fontSize={11}
-          fill="var(--muted)"
-        >
-          {at} ms
-        </text>
-      ))}
+      {!isSimple &&
+        picture.ticks.map(({ step, at }) => (
+          <text
+            key={step}
+            x={place(picture, step)}
+            y={height + 14}
+            textAnchor={step === 0 ? 'start' : step === picture.steps ? 'end' : 'middle'}
+            fontSize={11}
+            fill="var(--muted)"
+          >
+            {at} ms
+          </text>
+        ))}
     </>
   );
 });
@@ -155,12 +157,12 @@ function Names({ picture, height, row }: Size) {
   );
 }
 
-function Veil({ picture, cursor, height, row, unseen }: Size & { cursor: number; unseen: boolean }) {
+function Veil({ picture, cursor, height, row, isSimple }: Size & { cursor: number; isSimple: boolean }) {
   const x = place(picture, cursor);
   return (
     <svg x={x} y={0} width="100%" height={height} overflow="hidden" aria-hidden="true">
-      <rect x={3} y={0} width="100%" height={height} fill="var(--paper)" opacity={unseen ? 1 : 0.55} />
-      {unseen &&
+      <rect x={3} y={0} width="100%" height={height} fill="var(--paper)" opacity={isSimple ? 1 : 0.55} />
+      {isSimple &&
         linesOf(picture, row).map((y) => (
           <line key={y} x1={3} x2="100%" y1={y} y2={y} stroke="var(--line)" strokeWidth={1} />
         ))}

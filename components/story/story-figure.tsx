@@ -1,0 +1,29 @@
+// A story with the sentence that says what happened, and the way to every message of its run.
+import type { ReactNode } from 'react';
+import { withUnits } from '#lib/units.ts';
+
+type Props = {
+  /** The picture. */
+  readonly children: ReactNode;
+  readonly happened: string;
+  readonly isBroken: boolean;
+  readonly more?: ReactNode;
+};
+
+export const moreClass =
+  'inline-flex min-h-11 items-center text-sm text-accent underline underline-offset-4 print:hidden';
+
+export function StoryFigure({ children, happened, isBroken, more }: Props): ReactNode {
+  return (
+    <figure className="max-w-[44rem] break-inside-avoid font-sans text-base leading-normal">
+      {children}
+      <figcaption className="mt-1">
+        <p className={`border-l-[3px] pl-3 font-medium ${isBroken ? 'border-broken' : 'border-held'}`}>
+          <span className="sr-only">{isBroken ? 'It breaks. ' : 'It works. '}</span>
+          {withUnits(happened)}
+        </p>
+        {more}
+      </figcaption>
+    </figure>
+  );
+}

@@ -1,0 +1,107 @@
+// The clients' part of a story: when each believes that it holds the lock, and what keeps it from working.
+import type { Message, NodeId } from '#lib/lock/index.ts';
+import type { Hold } from './lock-lanes.ts';
+import { duration, type Happening, isClient, type Moment, moment, never, type Run, type Span } from './run.ts';
+
+type Spell = { readonly kind: Span['kind']; readonly who: NodeId; readonly from: Moment; readonly to: Moment };
+
+const spell = (one: Spell, label: string, says = `${one.who} is ${label}.`): Span => ({
+  ...one,
+  lane: one.who,
+  labels: [label],
+  says,
+});
+
+export function beliefSpans({ events: { beliefs } }: Run): Span[] {
+  return beliefs.map(({ who, from, fromStep, until, untilStep }) => {
+    const to = until === null ? never : moment(until, untilStep);
+    return { kind: 'believed', lane: who, who, from: moment(from, fromStep), to, labels: [], says: null };
+  });
+}
+
+export function troubleSpans(run: Run): Span[] {
+  const { pauses, crashes, partitions } = run.events;
+  const frozen = pauses.map(({ who, from, until, step }) =>
+    spell(
+      { kind: 'frozen', who, from: moment(from, step), to: until },
+      `frozen ${duration(run, until - from)}`,
+      `${who} freezes for ${duration(run, until - from)}.`,
+    ),
+  );
+  const down = crashes.map(({ who, at, step, restartedAt, restartedIn }) => {
+    const to = restartedAt === null ? never : moment(restartedAt, restartedIn);
+    return spell({ kind: 'down', who, from: moment(at, step), to }, 'crashed', `${who} crashes.`);
+  });
+  const cut = partitions.map(({ who, at, step, until }) =>
+    spell({ kind: 'cut off', who, from: moment(at, step), to: until }, 'cut off from the lock'),
+  );
+  return [...frozen, ...down, ...cut, ...busySpans(run)].filter(({ lane }) => isClient(run, lane));
+}
+
+/** Long work and a late clock are settings, not faults, so they show only where the scenario has words for them. */
+function busySpans(run: Run): Span[] {
+  const { words, choices, events, clients } = run;
+  const [, second] = clients;
+  if (words.lateClock && second) {
+    const label = `clock ${duration(run, choices.stagger)} behind`;
+    return [
+      spell(
+        { kind: 'busy', who: second, from: 0, to: choices.stagger },
+        label,
+        `${second}’s ${label.replace(' ', ' is ')}.`,
+      ),
+    ];
+  }
+  if (!words.busy) return [];
+  const label = `${words.busy} ${duration(run, choices.hold)}`;
+  return events.beliefs.map(({ who, from, fromStep }) => {
+    const read = events.accesses.find((one) => one.who === who && one.what === 'read' && one.step > fromStep);
+    const start = read ? moment(read.at, read.step) : moment(from, fromStep);
+    return spell({ kind: 'busy', who, from: start, to: Math.floor(start) + choices.hold }, label, `${who} ${label}.`);
+  });
+}
+
+/** From a client's first request until it has the lock or gives up, if another client is in its way. */
+export function waitSpans(run: Run, holds: readonly Hold[], end: Moment): Span[] {
+  const { beliefs, endings, messages } = run.events;
+  const keys = [...new Set(holds.map(({ key }) => key))];
+  return run.clients.flatMap((who) => {
+    const first = holds[0];
+    const own = holds.find((one) => one.who === who);
+    const asked = messages.find(({ from }) => from === who);
+    if (!first || !asked || (who === first.who && keys.length === 1)) return [];
+    const belief = beliefs.find((one) => one.who === who);
+    const ended = endings.find((one) => one.who === who);
+    const from = Math.max(moment(asked.sentAt, asked.sentIn), keys.length > 1 && own ? own.start : first.start);
+    const to = belief ? moment(belief.from, belief.fromStep) : ended ? moment(ended.at, ended.step) : never;
+    const wanted = keys.length > 1 ? keys.find((key) => key !== own?.key) : undefined;
+    const label = wanted ? `waits for ${wanted}` : belief || to > end ? 'waits' : 'waits, gives up';
+    return from < to ? [spell({ kind: 'waiting', who, from, to }, label, `${who} ${label}.`)] : [];
+  });
+}
+
+/** Messages that a fault loses or delays, and clients that a server aborts. */
+export function clientFaults(run: Run, holds: readonly Hold[]): Happening[] {
+  const { messages, endings } = run.events;
+  const request = run.words.request ?? 'request';
+  const isLoss = ({ lostAt, endedIn }: Message): boolean => {
+    const move = run.trace.steps[endedIn ?? -1]?.move;
+    return lostAt !== null && move?.kind === 'fault' && move.fault.kind === 'loss';
+  };
+  const fault = (who: NodeId, at: Moment, label: string, says: string): Happening[] =>
+    isClient(run, who) ? [{ kind: 'fault', lane: who, who: null, at, label, says }] : [];
+  const lost = messages.filter(isLoss).flatMap(({ from, to, lostAt, endedIn }) => {
+    const [who, what] = isClient(run, from) ? [from, request] : [to, 'reply'];
+    return fault(who, moment(lostAt ?? 0, endedIn), `${what} lost`, `${who}’s ${what} is lost.`);
+  });
+  const late = messages.flatMap(({ from, to, sentAt, sentIn, deliveredAt, endedIn, delayedIn }): Happening[] => {
+    const lane = holds.find(({ server }) => server === to)?.lane;
+    if (delayedIn.length === 0 || deliveredAt === null || !lane || !isClient(run, from)) return [];
+    const [label, sent] = [`${from}’s ${request} arrives late`, { lane: from, at: moment(sentAt, sentIn) }];
+    return [{ kind: 'write', lane, at: moment(deliveredAt, endedIn), from: sent, who: from, label, says: `${label}.` }];
+  });
+  const aborted = endings
+    .filter(({ outcome }) => outcome === 'deadlock')
+    .flatMap(({ who, at, step }) => fault(who, moment(at, step), 'deadlock: aborted', `${who} is aborted.`));
+  return [...lost, ...late, ...aborted];
+}

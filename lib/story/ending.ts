@@ -1,0 +1,144 @@
+// How a story ends: where its run breaks a guarantee, or else where the design does its job.
+import type { NodeId } from '#lib/lock/index.ts';
+import type { Hold } from './lock-lanes.ts';
+import { duration, type Ending, type Happening, type Moment, moment, type Run, storeLane, tokenName } from './run.ts';
+import { type Attempt, overtaken } from './store-lane.ts';
+
+/**
+ * `about` decides what else the story shows. `move` is a last arrow that no other part draws. At `blockedAt`, a
+ * client has waited too long.
+ */
+export type Outcome = Ending & {
+  readonly about: 'data' | 'lock' | 'waiting';
+  readonly move?: Happening;
+  readonly blockedAt?: Moment;
+};
+
+type Parts = { readonly run: Run; readonly holds: readonly Hold[]; readonly attempts: readonly Attempt[] };
+type Broken = (parts: Parts, step: number) => Omit<Outcome, 'isBroken'> | undefined;
+
+const momentOf = ({ trace }: Run, step: number): Moment => moment(trace.steps[step]?.at.$at ?? 0, step);
+
+/** Leaves room for what begins at that moment. */
+const justAfter = (at: Moment): Moment => at + 0.000_01;
+
+function toLock(who: NodeId, { lane }: Hold, at: Moment, kind: 'write' | 'refused', verb: string): Happening {
+  return { kind, lane, at, from: { lane: who, at }, who, label: `${who} ${verb}`, says: `${who} ${verb}.` };
+}
+
+const atStore =
+  (label: (victim: NodeId | undefined) => string): Broken =>
+  ({ run }, step) => {
+    const write = run.events.accesses.findLast((one) => one.what === 'write' && one.step <= step);
+    if (!write) return undefined;
+    const at = moment(write.at, write.step);
+    return { about: 'data', lane: storeLane, at, label: label(overtaken(run, write)?.who) };
+  };
+
+const foreignRelease: Broken = ({ run, holds }, step) => {
+  const hold = holds.find(({ untilStep }) => untilStep === step);
+  const who = run.events.messages.find(({ endedIn }) => endedIn === step)?.from;
+  if (!hold || !who) return undefined;
+  const isAgain = holds.some((one) => one.who === who && one.ended === 'released');
+  const move = toLock(who, hold, hold.end, 'write', isAgain ? 'releases again' : 'releases');
+  return { about: 'lock', lane: hold.lane, at: hold.end, label: `${hold.who}’s lock is deleted`, move };
+};
+
+const sameToken: Broken = ({ run, holds }, step) => {
+  const hold = holds.find(({ fromStep }) => fromStep === step);
+  const isSame = holds.some((one) => one !== hold && one.fence === hold?.fence);
+  const label = isSame ? `the same ${tokenName(run)} again` : `a lower ${tokenName(run)}`;
+  return hold && { about: 'lock', lane: hold.lane, at: justAfter(hold.start), label };
+};
+
+/** Two believers do no harm in a run in which the store turns one of them away. */
+const twoBelievers: Broken = ({ run, attempts }, step) => {
+  const belief = run.events.beliefs.findLast(({ fromStep }) => fromStep <= step);
+  if (!belief || attempts.some(({ why }) => why !== null)) return undefined;
+  return { about: 'lock', lane: belief.who, at: momentOf(run, step), label: 'both think they hold it' };
+};
+
+const stuck: Broken = ({ run, holds }, step) => {
+  const { beliefs, crashes, endings, messages } = run.events;
+  const waiting = run.clients.filter(
+    (who) => !beliefs.some((one) => one.who === who && one.fromStep < step) && !crashes.some((one) => one.who === who),
+  );
+  const who = waiting.at(-1);
+  const [lane, at] = [holds.at(-1)?.lane, justAfter(momentOf(run, step))];
+  // The next client would wait, although none does yet.
+  if (!who) return lane === undefined ? undefined : { about: 'lock', lane, at, label: 'blocks every other client' };
+  const served = beliefs.find((one) => one.who === who);
+  const gaveUp = endings.find((one) => one.who === who && one.step < step);
+  const wait = { about: 'waiting', lane: who, blockedAt: momentOf(run, step) } as const;
+  if (served) {
+    const asked = messages.find(({ from }) => from === who)?.sentAt ?? 0;
+    const label = `blocked for ${duration(run, roughly(run, served.from - asked))}`;
+    return { ...wait, at: moment(served.from, served.fromStep), label };
+  }
+  return { ...wait, at: gaveUp ? moment(gaveUp.at, gaveUp.step) : at, label: 'still blocked' };
+};
+
+/** Whole minutes from two on. */
+function roughly({ msPerSecond }: Run, ms: number): number {
+  const minute = 60 * msPerSecond;
+  return ms < 2 * minute ? ms : minute * Math.floor(ms / minute);
+}
+
+/** The harm that a reader cares about most comes first. */
+const harms: readonly (readonly [property: string, find: Broken])[] = [
+  ['no-double-effect', atStore(() => 'done twice')],
+  ['no-lost-update', atStore((victim) => (victim ? `${victim}’s write is lost` : 'a write is lost'))],
+  ['no-stale-write', atStore((victim) => (victim ? `${victim}’s write is lost` : 'a late write gets in'))],
+  ['only-owner-releases', foreignRelease],
+  ['rising-tokens', sameToken],
+  ['one-believer', twoBelievers],
+  ['nobody-stuck', stuck],
+];
+
+export function endingOf(parts: Parts): Outcome {
+  const { run, attempts } = parts;
+  for (const [property, find] of harms) {
+    const step = run.broken.find((one) => one.property === property)?.step;
+    const found = step === undefined ? undefined : find(parts, step);
+    if (found) return { ...found, isBroken: true, label: run.words.harm?.[property] ?? found.label };
+  }
+  const refusal = attempts.find(({ why }) => why !== null);
+  const unexplained = run.broken.find(({ property }) => !(refusal && property === 'one-believer'));
+  if (unexplained) {
+    const at = momentOf(run, unexplained.step);
+    return { about: 'lock', isBroken: true, lane: run.clients[0] ?? storeLane, at, label: 'a guarantee breaks' };
+  }
+  if (refusal?.why) return { about: 'data', isBroken: false, lane: storeLane, at: refusal.at, label: refusal.why };
+  return { ...(harmlessRelease(parts) ?? orderlyEnd(parts)), isBroken: false };
+}
+
+function harmlessRelease({ run, holds }: Parts): Omit<Outcome, 'isBroken'> | undefined {
+  const failure = run.events.failures.find(({ op, why }) => op === 'release' && why === 'lost');
+  const request = run.events.messages.findLast(
+    ({ from, endedIn }) => from === failure?.who && endedIn !== null && endedIn < failure.step,
+  );
+  const at = moment(request?.deliveredAt ?? 0, request?.endedIn ?? null);
+  const hold = holds.find(({ who, start, end }) => who !== failure?.who && start < at && at < end);
+  if (!failure || !hold) return undefined;
+  const move = toLock(failure.who, hold, at, 'refused', 'releases');
+  return { about: 'lock', lane: hold.lane, at, label: `${hold.who} keeps its lock`, move };
+}
+
+/** The next client gets the lock or is turned away. Without a second client at the lock, the last write ends it. */
+function orderlyEnd({ run, holds, attempts }: Parts): Omit<Outcome, 'isBroken'> {
+  const { beliefs, failures, endsAt } = run.events;
+  const [first] = holds;
+  const next = beliefs.find(({ who }) => first && who !== first.who);
+  if (next) {
+    const label = run.words.fine ?? `${next.who} gets the lock`;
+    return { about: 'waiting', lane: next.who, at: moment(next.from, next.fromStep), label };
+  }
+  const refused = failures.find(({ op, why }) => op === 'acquire' && why === 'held');
+  if (refused && first) {
+    const at = moment(refused.at, refused.step);
+    const move = toLock(refused.who, first, at, 'refused', 'asks');
+    return { about: 'lock', lane: first.lane, at, label: run.words.fine ?? `${refused.who} is turned away`, move };
+  }
+  const at = attempts.at(-1)?.at ?? moment(endsAt, run.trace.steps.length);
+  return { about: 'data', lane: storeLane, at, label: run.words.fine ?? 'nothing breaks' };
+}

@@ -1,0 +1,40 @@
+// Picks the moments that explain the ending of a run, and leaves out the rest.
+import { beliefSpans, clientFaults, troubleSpans, waitSpans } from './client-lanes.ts';
+import { endingOf } from './ending.ts';
+import { expiries, heldSpans, holdsOf, serverFaults } from './lock-lanes.ts';
+import { isClient, type Plot, type Run, type Span, storeLane } from './run.ts';
+import { attemptsOf } from './store-lane.ts';
+
+export function plotOf(run: Run): Plot {
+  const [holds, attempts] = [holdsOf(run), attemptsOf(run)];
+  const { about, move, blockedAt, ...ending } = endingOf({ run, holds, attempts });
+  // After a refusal, the write that did go through belongs to the story.
+  const isWholeRun = !ending.isBroken && (about === 'data' || run.words.writes !== undefined);
+  const accesses = attempts.filter(({ at }) => isWholeRun || (about === 'data' && at <= ending.at));
+  const end = Math.max(ending.at, ...accesses.map(({ at }) => at));
+  const shown = holds.filter(({ start }) => start <= end);
+  const happenings = [
+    ...expiries(run, shown),
+    ...serverFaults(run, shown),
+    ...clientFaults(run, shown),
+    ...accesses.map(({ why: _why, step: _step, ...access }) => access),
+    ...(move ? [move] : []),
+  ].filter(({ at }) => at <= end);
+  const trouble = troubleSpans(run).filter(({ from }) => from < end);
+  const isUntroubled = (wait: Span): boolean =>
+    !trouble.some(({ lane, from, to }) => lane === wait.lane && from < wait.to && wait.from < to);
+  const spans = [
+    ...heldSpans(run, shown, blockedAt),
+    ...(shown.length > 0 ? beliefSpans(run) : []),
+    ...(about === 'waiting' ? waitSpans(run, shown, end).filter(isUntroubled) : []),
+    ...trouble,
+  ].filter(({ from }) => from <= end);
+  const lanes = new Set([...spans, ...happenings].map(({ lane }) => lane));
+  const lockLanes = [...lanes].filter((lane) => lane !== storeLane && !isClient(run, lane));
+  return {
+    lockLanes: lockLanes.every((lane) => /\d$/.test(lane)) ? lockLanes.sort() : lockLanes,
+    spans,
+    happenings,
+    ending,
+  };
+}

@@ -1,0 +1,71 @@
+// Gives each moment of a story its place across. A message takes a millisecond and a pause many seconds, so moments
+// keep their order and get the room that their labels need.
+import { textWidth } from '#lib/timeline/labels.ts';
+import { type Moment, type Plot, storeLane } from './run.ts';
+import { fontPx, minWidth } from './story.ts';
+
+/** In pixels at the least width. The estimate is for regular text, and labels are bolder. */
+export const widthOf = (text: string, isBold = false): number =>
+  Math.ceil((isBold ? 1.12 : 1.05) * textWidth(text, fontPx));
+export const barPadding = 10;
+
+const first = 8;
+const last = minWidth - 30;
+const minGap = 12;
+const leftEdge: Moment = -1;
+
+type Need = readonly [from: Moment, to: Moment, px: number];
+
+/**
+ * A moment's share of the width. What comes after the story is at the right edge. If there is room, arrows start
+ * beyond the names of the lanes.
+ */
+export function spread({ spans, happenings, ending }: Plot, nameWidth: number): (at: Moment) => number {
+  const end = Math.max(ending.at, ...happenings.map(({ at }) => at));
+  const labelled = spans.filter(({ labels }) => labels.length > 0);
+  const all = [
+    leftEdge,
+    ...labelled.flatMap(({ from, to }) => [from, to]),
+    ...happenings.flatMap(({ at, from }) => [at, from?.at ?? at]),
+    ending.at,
+  ];
+  const moments = [...new Set(all)].filter((at) => at <= end).sort((a, b) => a - b);
+  const gaps = moments.slice(1).map((_, at) => (at === 0 ? 0 : Math.min(minGap, (last - first) / moments.length)));
+  const spare = (): number => last - first - sum(gaps);
+  const indexOf = (at: Moment): number => (at > end ? gaps.length : moments.indexOf(at));
+
+  const widen = ([from, to, px]: Need): void => {
+    const [start, stop] = [indexOf(from), indexOf(to)];
+    // The first gap stays closed if a bar can fill the room.
+    const open = start === 0 && stop > 1 ? 1 : start;
+    const lack = px - sum(gaps.slice(start, stop)) - (to > end ? minWidth - last : 0);
+    if (lack <= 0 || lack > spare()) return;
+    for (let at = open; at < stop; at += 1) gaps[at] = (gaps[at] ?? 0) + lack / (stop - open);
+  };
+  const barNeeds = (pick: number): Need[] =>
+    labelled.map(({ from, to, labels }) => [from, to, widthOf(labels.at(pick) ?? '') + barPadding + 2]);
+  const atStore = happenings.filter(({ lane }) => lane === storeLane);
+  const storeNeeds = atStore.slice(1).map(({ at, label }, index): Need => {
+    const before = atStore[index] ?? { at, label };
+    return [before.at, at, (widthOf(before.label ?? '') + widthOf(label ?? '')) / 2 + 8];
+  });
+  const beforeEnding: Need = [moments[moments.indexOf(ending.at) - 1] ?? ending.at, ending.at, 26];
+  const firstArrow = Math.min(ending.at, ...happenings.flatMap(({ from }) => from?.at ?? []));
+  const beyondNames: Need = [leftEdge, firstArrow, nameWidth];
+  for (const need of [beforeEnding, ...barNeeds(-1), ...storeNeeds, ...barNeeds(0), beyondNames]) widen(need);
+
+  const extra = spare() / Math.max(1, gaps.length - 1);
+  const place = (index: number): number =>
+    (first + sum(gaps.slice(0, index)) + extra * Math.max(0, index - 1)) / minWidth;
+  return (at) => {
+    if (at > end) return 1;
+    const next = moments.findIndex((one) => one >= at);
+    // A moment without a label, such as the start of a belief, sits just after the one before it.
+    const share = moments[next] === at ? place(next) : (2 * place(next - 1) + place(next)) / 3;
+    return Math.round(1000 * share) / 1000;
+  };
+}
+
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, one) => total + one, 0);
+}

@@ -1,0 +1,113 @@
+// The store's part of a story: the reads and writes that matter, and the writes that had no effect.
+import type { Access, NodeId } from '#lib/lock/index.ts';
+import {
+  duration,
+  type Happening,
+  isClient,
+  moment,
+  type Place,
+  type Run,
+  showsTokens,
+  storeLane,
+  tokenName,
+} from './run.ts';
+
+/** `why` says why a write had no effect, and is null for one that had. */
+export type Attempt = Happening & { readonly step: number; readonly why: string | null };
+
+const verbOf = ({ words }: Run): string => words.writes ?? 'writes';
+const isWrite = ({ what }: Access): boolean => what === 'write';
+
+/** The accepted write of another client that this write has not seen. */
+export function overtaken({ events: { accesses } }: Run, write: Access): Access | undefined {
+  const read = accesses.findLast(({ who, what, step }) => who === write.who && what === 'read' && step < write.step);
+  return accesses.findLast(
+    (other) =>
+      isWrite(other) &&
+      other.accepted &&
+      other.who !== write.who &&
+      other.step < write.step &&
+      read !== undefined &&
+      read.step < other.step &&
+      (!write.accepted || other.value >= write.value),
+  );
+}
+
+/** Reads are shown where a client acts on an old one, or where a read has brought the newer token. */
+function showsReads(run: Run): boolean {
+  const writes = run.events.accesses.filter(isWrite);
+  const isStale = (write: Access): boolean =>
+    write.accepted || !showsTokens(run) ? overtaken(run, write) !== undefined : write === writes[0];
+  return writes.some(isStale) || aborts(run).length > 0;
+}
+
+export function attemptsOf(run: Run): Attempt[] {
+  const withReads = showsReads(run);
+  const shown = run.events.accesses.filter((access) => isWrite(access) || (withReads && access.accepted));
+  return [...shown.map((access) => attemptOf(run, access, withReads)), ...aborts(run), ...repeats(run)].sort(
+    (a, b) => a.at - b.at,
+  );
+}
+
+function attemptOf(run: Run, access: Access, withReads: boolean): Attempt {
+  const { who, at, step, accepted, fence, seen, value } = access;
+  const { words, choices } = run;
+  const hasRefusal = run.events.accesses.some((one) => !one.accepted);
+  const isChecked = showsTokens(run) && (isWrite(access) || (choices.fence === 'reads-and-writes' && hasRefusal));
+  // Values beside tokens would be read as tokens.
+  const hasValue = withReads && !showsTokens(run) && words.writes === undefined && accepted;
+  const verb = isWrite(access) ? verbOf(run) : (words.reads ?? 'reads');
+  const details = `${hasValue ? ` ${value}` : ''}${isChecked ? `, ${tokenName(run)} ${fence}` : ''}`;
+  const label = `${who} ${verb}${details}`;
+  const sent = isWrite(access) ? sentEarly(run, access) : null;
+  const delay = sent && `${duration(run, at - Math.floor(sent.at))} on the way`;
+  const place = { lane: storeLane, at: moment(at, step) };
+  const refusal = showsTokens(run) ? `refused: ${fence} < ${seen}` : (words.refused ?? 'refused');
+  return {
+    ...place,
+    kind: !isWrite(access) ? 'read' : accepted ? 'write' : 'refused',
+    from: sent ?? { lane: who, at: place.at },
+    who,
+    step,
+    label: delay ? `${label}, ${delay}` : label,
+    says: `${who} ${words.says?.[access.what] ?? verb}${details}${delay ? `, after ${delay}` : ''}${accepted ? '' : ', but is refused'}.`,
+    why: accepted ? null : refusal,
+  };
+}
+
+/** Where a write left its client, if it took more than a third of the lease. */
+function sentEarly({ events, choices }: Run, { who, at, step }: Access): Place | null {
+  const message = events.messages.find(({ from, endedIn }) => from === who && endedIn === step);
+  if (!message || at - message.sentAt <= choices.ttl / 3) return null;
+  return { lane: who, at: moment(message.sentAt, message.sentIn) };
+}
+
+function withoutEffect(who: NodeId, at: number, step: number, label: string, why: string): Attempt {
+  const place = { lane: storeLane, at: moment(at, step) };
+  return { ...place, kind: 'refused', from: { lane: who, at: place.at }, who, step, label, says: `${label}.`, why };
+}
+
+/** A transaction that the database has ended never reaches the data. */
+function aborts(run: Run): Attempt[] {
+  const { endings, accesses, leases } = run.events;
+  return endings.flatMap(({ who, at, step, outcome }) => {
+    const own = accesses.filter((access) => access.who === who);
+    const isInLockServer = own.some(({ where }) => leases.some(({ server }) => server === where));
+    if (outcome !== 'lost' || !isInLockServer || own.some(isWrite)) return [];
+    return [withoutEffect(who, at, step, `${who} ${verbOf(run)}`, run.words.refused ?? 'refused')];
+  });
+}
+
+/** The same request as an accepted write, which the store recognises and does not apply again. */
+function repeats(run: Run): Attempt[] {
+  const { messages, accesses } = run.events;
+  const hasAccess = (step: number | null): boolean => accesses.some((access) => access.step === step);
+  const applied = messages.filter(({ endedIn }) => accesses.some((one) => one.step === endedIn && isWrite(one)));
+  return messages.flatMap(({ from, to, name, deliveredAt, endedIn }) => {
+    const first = applied.find((one) => one.name === name && one.to === to && (one.endedIn ?? 0) < (endedIn ?? 0));
+    const isKeyed = run.events.leases.length === 0 && isClient(run, from);
+    if (!first || !isKeyed || deliveredAt === null || endedIn === null || hasAccess(endedIn)) return [];
+    const label = `${from} ${first.from === from ? 'retries' : verbOf(run)}, same key`;
+    return [withoutEffect(from, deliveredAt, endedIn, label, run.words.refused ?? 'not done again')];
+  });
+}

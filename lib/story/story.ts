@@ -1,0 +1,50 @@
+// The story of a run, ready to draw: the few moments that explain it, in their order and not to scale. Plain JSON, so
+// a page can show it without the engine. Places across are shares of the width; places down are pixels.
+
+/** `held`: the lock's own record. `believed`: the client's view. The others are what a client does meanwhile. */
+export type BarKind = 'held' | 'believed' | 'frozen' | 'down' | 'cut off' | 'busy' | 'waiting';
+
+/** `hue` is the place of a client among the clients, and null for what belongs to none. */
+type Hued = { readonly hue: number | null };
+type Point = { readonly x: number; readonly y: number };
+
+export type Lane = Hued & { readonly name: string; readonly role: string; readonly y: number; readonly nameY: number };
+export type Bar = Hued & {
+  readonly kind: BarKind;
+  readonly from: number;
+  readonly to: number;
+  readonly y: number;
+  /** A lease that runs out. */
+  readonly drains: boolean;
+};
+export type Arrow = Hued & { readonly from: Point; readonly to: Point; readonly kind: 'read' | 'write' | 'refused' };
+export type Label = Hued &
+  Point & {
+    readonly text: string;
+    /** In em, so that it can be kept inside the picture. */
+    readonly width: number;
+    /** Where its thin line leads. Null for a label inside a bar. */
+    readonly pointsTo: number | null;
+    /** It shows once the story has come this far. */
+    readonly since: number;
+    readonly isEnding: boolean;
+  };
+export type Caption = { readonly at: number; readonly words: string };
+
+export type Story = {
+  readonly height: number;
+  readonly lanes: readonly Lane[];
+  readonly bars: readonly Bar[];
+  readonly arrows: readonly Arrow[];
+  /** Faults that take no time, such as a lost message. */
+  readonly faults: readonly Point[];
+  readonly labels: readonly Label[];
+  readonly ending: Point & { readonly isBroken: boolean };
+  /** One sentence for each moment, without the ending's verdict. */
+  readonly captions: readonly Caption[];
+};
+
+export const fontPx = 13;
+/** Labels are placed for this width. Their text shrinks with a narrower picture. */
+export const minWidth = 340;
+export const barHeight = 24;
