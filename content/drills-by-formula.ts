@@ -46,15 +46,17 @@ export const formulaDrills: readonly Drill[] = [
     cites: [],
     make: (pick) => {
       const pause = pick(6, 4, 10, 12);
-      const missed = pick(2, 1, 3);
+      const lost = pick(1, 2, 3);
       const period = pick(4, 3, 5);
       const slack = pick(1, 2);
-      const ttl = pause + missed * period + slack;
-      const renewals = missed === 1 ? '1 missed renewal' : `${missed} missed renewals`;
+      const ttl = pause + (lost + 1) * period + slack;
+      const renewals = lost === 1 ? '1 lost renewal' : `${lost} lost renewals`;
       return {
-        question: `What minimum TTL survives a pause of ${s(pause)} and ${renewals}, including the paused one? You renew every ${s(period)} and allow ${s(slack)} for latency and drift.`,
+        question: `What minimum TTL survives a pause of ${s(pause)} and ${renewals}? You renew every ${s(period)} and allow ${s(slack)} for latency and drift.`,
         asked: [{ label: 'TTL', answer: ttl, unit: 's' }],
-        working: [`Add the pause, missed renewals and margin: ${pause} + ${missed} × ${period} + ${slack} = ${ttl}.`],
+        working: [
+          `Add one interval, and one per lost renewal: ${pause} + ${lost + 1} × ${period} + ${slack} = ${ttl}.`,
+        ],
       };
     },
   },

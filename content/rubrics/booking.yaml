@@ -32,7 +32,7 @@ points:
       - It reads the seat again just before its `UPDATE` and sees the sale.
     card:
       q: Two requests both read seat 14A as free. How do you write so that only one gets it?
-      a: Update the seat only where it is still free. The request that changes one row wins.
+      a: Update the seat only where it is still free. Only one request can change the row.
   - id: unique-constraint
     idea: unique-key
     label: A unique key as a safety net

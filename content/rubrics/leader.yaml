@@ -183,7 +183,7 @@ mistakes:
   - id: no-majority
     idea: no-majority
     label: Lets nodes take the lead without a majority or shared lease
-    correction: When the network splits, each side picks its own leader. Require a majority, or compete for one lease in a store such as etcd.
+    correction: When the network splits, each side picks its own leader. Require a majority, or compete for one lease in a lock service such as etcd.
     lesson: leader-election
     central: true
     fixedBy: [lease-timing, epoch-check]

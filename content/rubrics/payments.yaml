@@ -36,7 +36,7 @@ points:
   - id: record-first
     idea: record-first
     label: A unique row before the call
-    text: Writes a unique (order, attempt) row to the primary database before calling the provider.
+    text: Commits a payment row before calling the provider, with at most one pending or charged row per order.
     advice: Commit a unique payment row before you call the provider.
     lesson: lost-replies
     level: senior
@@ -49,7 +49,7 @@ points:
       - It finds the row that is written when the provider replies.
     card:
       q: What do you store before you call a payment provider?
-      a: A pending row, unique on order and attempt. Its id is the idempotency key.
+      a: A pending row, whose id is the idempotency key. Allow one pending or charged row per order.
   - id: conditional-state
     idea: conditional-write
     label: Conditional updates, call outside

@@ -208,7 +208,14 @@ export const coordinationServices: readonly Source[] = [
     title: 'CPSubsystemConfig.java',
     author: 'Hazelcast',
     url: 'https://github.com/hazelcast/hazelcast',
-    goodFor: 'Session TTL 300 s, heartbeat 5 s.',
+    goodFor: 'How CP sessions are kept alive and closed.',
+  },
+  {
+    key: 'hz-cp-manual',
+    title: 'Configuring the CP Subsystem, in the manual of Hazelcast 5.7',
+    author: 'Hazelcast',
+    url: 'https://github.com/hazelcast/hz-docs/blob/v/5.7/docs/modules/cp-subsystem/pages/configuration.adoc',
+    goodFor: 'Session TTL 60 s, heartbeat 5 s.',
   },
   {
     key: 'hz-unsafe',

@@ -79,11 +79,11 @@ export const queue: Candidate = {
   id: 'queue',
   title: 'No lock: a queue with one consumer for each key',
   name: 'Queue, one consumer per key',
-  say: 'I’d send all commands for a key to one partition with one consumer, so they run in order without a lock. A message can arrive twice, so the consumer remembers which ids it has processed.',
+  say: 'I’d send all commands for a key to one queue partition with one consumer, so they run in order without a lock. A message can arrive twice, so the consumer remembers which ids it has processed.',
   because:
     'Requests cannot race if one consumer handles them in order. The queue also absorbs traffic spikes, and the consumer can retry a failed step before moving on.',
   watch:
-    'During a rebalance, two consumers can briefly process the same partition. Each write should therefore check the consumer’s epoch (its generation number) or the message id. Store processed ids in the same transaction as the change. If a call to another system times out, check its result before you retry.',
+    'During a rebalance, two consumers can briefly process the same queue partition. Each write should therefore check the consumer’s epoch (its generation number) or the message id. Store processed ids in the same transaction as the change. If a call to another system times out, check its result before you retry.',
   cost: 'The caller does not get the result immediately.',
   verdicts: {
     conflict: {
@@ -128,16 +128,16 @@ export const queue: Candidate = {
   cases: [
     {
       when: { wait: ['later'] },
-      say: 'I’d send all commands for a key to one partition with one consumer, so they run in order. A message can arrive twice, so the consumer stores its id under a unique key before the call and records the result afterwards. If a claim has no result, I ask the other service what happened before I retry.',
+      say: 'I’d send all commands for a key to one queue partition with one consumer, so they run in order. A message can arrive twice, so the consumer stores its id under a unique key before the call and records the result afterwards. If a claim has no result, I ask the other service what happened before I retry.',
     },
     {
       when: { crowd: ['single'] },
       title: 'No lock: one writer for each item',
-      say: 'One lot or seat can’t be split, so I’d send all its requests to one partition with one consumer. That consumer decides them in order, rejects the losers without a query and saves in batches. Its write stays conditional, in case an old consumer is still running.',
+      say: 'One lot or seat can’t be split, so I’d send all its requests to one queue partition with one consumer. That consumer decides them in order, rejects the losers without a query and saves in batches. Its write stays conditional, in case an old consumer is still running.',
       because:
         'Thousands of transactions would all wait for one row. A single writer decides many requests per commit, and the queue records which came first.',
       watch:
-        'Confirm a winner only after the commit. A new consumer must reload the state and skip the ids already processed. In an auction, send the closing event through the same partition as the bids.',
+        'Confirm a winner only after the commit. A new consumer must reload the state and skip the ids already processed. In an auction, send the closing event through the same queue partition as the bids.',
       verdicts: {
         conflict: { condition: yes('The condition still protects the row when the consumer changes.') },
         guarded: { rows: yes('You can use the item’s id as the key.') },

@@ -305,7 +305,7 @@ export const leaseRow: Candidate = {
 };
 
 const confirming =
-  'Confirming is a conditional update, which fails if the reservation has expired or belongs to another buyer.';
+  'Confirming is a conditional update, which fails if the reservation has expired or belongs to another buyer. If it fails on a retry, I check whether my first attempt already confirmed it.';
 
 export const reservation: Candidate = {
   id: 'reservation',
@@ -579,7 +579,7 @@ export const exclusionConstraint: Candidate = {
   id: 'exclusion-constraint',
   title: 'An exclusion constraint on the item and its time range',
   name: 'Exclusion constraint',
-  say: 'In PostgreSQL, I’d add an exclusion constraint: no two bookings may have the same item and overlapping time ranges. The database refuses the second insert, and I show that as “already booked”.',
+  say: 'In PostgreSQL, I’d add an exclusion constraint: no two bookings may have the same item and overlapping time ranges. The database refuses the second insert, and I show that as “already booked”, unless a retry has found the user’s own booking.',
   because:
     'Searching for an overlap and then inserting is a race. The constraint does both in one step, for every code path that writes to the table.',
   watch:

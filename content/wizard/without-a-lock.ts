@@ -57,11 +57,11 @@ export const conditionalUpdate: Candidate = {
   id: 'conditional-update',
   title: 'No lock: one conditional update',
   name: 'Conditional update',
-  say: 'I’d put the condition in the write itself: for example, update only where the item is still free or the balance is high enough. Then I check the row count. If one row changed, I won. If none did, another request got there first.',
+  say: 'I’d put the condition in the write itself: for example, update only where the item is still free or the balance is high enough. Then I check the row count. If one row changed, I won. If none did, I read the row, because a retry may find my own earlier write. Otherwise another request got there first.',
   because:
     'The database checks and updates the row in one atomic step. A second request cannot slip in between the read and the write, and there is no lock holder that could crash or pause.',
   watch:
-    'Check the row count, and tell the user if the update failed. The condition must be in the write itself, because an earlier read can be out of date. If a retry changes no rows, check whether the row already has your id. Your first attempt may have succeeded.',
+    'The condition must be in the write itself, because an earlier read can be out of date. Save your request’s id in the row. If a retry changes no rows, that id tells you whether your first attempt succeeded.',
   cost: 'It needs an existing row and a rule that fits in one condition.',
   verdicts: {
     conflict: {
@@ -112,7 +112,7 @@ export const conditionalUpdate: Candidate = {
       because:
         'Each condition protects one row. The row count and the rollback make sure that a request never keeps half a group.',
       watch:
-        'Overlapping groups can deadlock, so lock the rows in id order and retry after an abort. If any free rows will do, pick them with `SKIP LOCKED`.',
+        'Overlapping groups can deadlock, and an `UPDATE` promises no order. Lock the rows first with `SELECT … ORDER BY id FOR UPDATE`, and retry after an abort. If any free rows will do, pick them with `SKIP LOCKED`.',
       alternatives: [
         { id: 'queue', when: 'Use this if groups often overlap. For example, give each pool of players one matcher.' },
       ],
@@ -170,7 +170,7 @@ export const versionColumn: Candidate = {
   because:
     'The read and the write are minutes apart, in different requests, so no transaction covers both. The version shows whether another person saved in between. This is called optimistic locking.',
   watch:
-    'Compare with the version from the form, not with one that you read while saving. Every writer must increment it. Do not retry automatically, because that would erase the other edit. Keep the user’s text when you show the conflict.',
+    'Compare with the version from the form, not with one that you read while saving. Every writer must increment it. Do not retry automatically, because that would erase the other edit. Keep the user’s text when you show the conflict. If a save is sent again after a lost reply, the newer version may be the user’s own.',
   cost: 'The second editor has to merge or redo the change.',
   verdicts: {
     guarded: {
@@ -280,7 +280,7 @@ export const uniqueConstraint: Candidate = {
   id: 'unique-constraint',
   title: 'No lock: a unique constraint',
   name: 'Unique constraint',
-  say: 'I’d add a unique constraint on the value that may exist only once. The database then refuses the second insert, and I show that error to the user as “already taken”.',
+  say: 'I’d add a unique constraint on the value that may exist only once. The database then refuses the second insert, and I show that error to the user as “already taken”, unless a retry has found the user’s own row.',
   because:
     'A unique index allows at most one row per key. It applies to every code path and every service that writes to the table.',
   watch:
@@ -583,7 +583,7 @@ export const conditionalPut: Candidate = {
   id: 'conditional-put',
   title: 'No lock: a conditional put',
   name: 'Conditional put (ETag)',
-  say: 'I’d read the object with its ETag and write it back with If-Match. For a new object I’d use If-None-Match. If I get a 412, another writer got there first, so I read it again and retry.',
+  say: 'I’d read the object with its ETag and write it back with If-Match. For a new object I’d use If-None-Match. If I get a 412, I read it again and retry, unless an earlier attempt of mine already made the change.',
   because:
     'The store checks the version and replaces the object in one step. If the object has changed, the store refuses the write, however long the writer was paused.',
   watch:

@@ -50,7 +50,6 @@ const different: readonly (readonly [one: string, other: string, why: string])[]
   // The same rule twice: once in words or with fixed numbers, once as a calculation whose numbers change.
   ['redlock-may-still-fail', 'redlock-votes-left', 'how many more may fail; how many more must say OK'],
   ['zookeeper-bounds', 'zookeeper-short-session', 'the longest session; the shortest, as a calculation'],
-  ['leases-formula', 'leases-least-ttl', 'what adds up; the calculation'],
 ];
 
 /** Higher than for cards, because many questions describe the same situation first. */
@@ -64,10 +63,8 @@ const differentQuizzes: typeof different = [
   ['consul-quiz-worst', 'leases-quiz-2', 'with the Go library, which pauses after a refusal; without'],
   ['bathroom-key-quiz-1', 'pauses-quiz-order', 'the outcome; the order of events'],
   ['lost-replies-quiz-order', 'properties-quiz-3', 'a retried release; a delayed write'],
-  ['properties-quiz-4', 'safety-and-liveness-quiz-trace', 'a delayed write; finding the step after a pause'],
   ['fencing-quiz-seal-run', 'properties-quiz-believers', 'the worst outcome; finding the step in a run'],
   ['properties-quiz-believers', 'recall-table-quiz-pause', 'finding the step in a run; the outcome'],
-  ['consul-quiz-run', 'safety-and-liveness-quiz-trace', 'the limit of a lock-delay; finding the step in a run'],
   ['failover-quiz-predict', 'redis-quiz-predict', 'a failover; a pause'],
   ['fencing-quiz-seal-run', 'pauses-quiz-fence', 'the worst outcome; what fencing does not cover'],
   ['jepsen-etcd-quiz-run', 'recall-table-quiz-pause', 'a store that checks no tokens; one that does'],

@@ -24,7 +24,7 @@ const taught: Readonly<Record<string, (...numbers: number[]) => number>> = {
   'consul-worst-wait': (ttl, delay) => 2 * ttl! + delay!,
   'dynamodb-takeover-at': (lease, _, seen) => lease! + seen!,
   'delayed-restart': (since, ttl) => ttl! - since!,
-  'lease-least-ttl': (pause, missed, period, slack) => pause! + missed! * period! + slack!,
+  'lease-least-ttl': (pause, lost, period, slack) => pause! + (lost! + 1) * period! + slack!,
   'lease-renew-every': (ttl, lost) => ttl! / (lost! + 2),
   'lease-stop-by': (sent, _, ttl, margin) => sent! + ttl! - margin!,
   'clock-rate-margin': (percent, lease) => (percent! / 100) * lease! * 1_000,
@@ -117,7 +117,7 @@ describe('a card whose numbers change, with any numbers', () => {
 
   test('asks the same for the same seed, and changes nothing but its numbers', () => {
     const words = ({ question }: CardFace) =>
-      question.replaceAll(/\d+/g, '#').replace(/# (missed|lost) renewals?( in a row)?/, '');
+      question.replaceAll(/\d+/g, '#').replace(/# lost renewals?( in a row)?/, '');
     fc.assert(
       fc.property(anyFace, ([rule, seed]) => {
         expect(faceOf(rule, seed)).toEqual(faceOf(rule, seed));

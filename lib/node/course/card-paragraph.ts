@@ -17,7 +17,7 @@ const stemsOf = (text: string): ReadonlySet<string> =>
 
 /** Leaves out quizzes and examples of what not to say, which are wrong on purpose. */
 function paragraphsIn(node: MdxNode): readonly Paragraph[] {
-  if (node.name && node.name !== 'Depth' && node.name !== 'SayThis') return [];
+  if (node.name && !['Depth', 'Demo', 'SayThis'].includes(node.name)) return [];
   if (node.type !== 'paragraph') return (node.children ?? []).flatMap(paragraphsIn);
   const text = plainText(node).replaceAll(/\s+/g, ' ').trim();
   // A paragraph that introduces a list or code says little alone.

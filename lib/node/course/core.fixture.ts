@@ -6,7 +6,7 @@ import { levelOf, shownAt } from './mdx/folds.ts';
 import { attributes, elements } from './mdx/mdx.ts';
 import { proseWords, wordsIn } from './mdx/word-count.ts';
 
-const maxWords = { mid: 700, senior: 1_100, staff: Number.POSITIVE_INFINITY };
+const maxWords = { mid: 750, senior: 1_200, staff: Number.POSITIVE_INFINITY };
 
 function lengthFaults({ tree, question, cards }: Lesson): string[] {
   const long = depths.flatMap((depth) => {

@@ -6,7 +6,7 @@ import { sourceByKey } from '#content/sources.ts';
 import { shownOrder } from '#lib/quiz/quiz.ts';
 import { coreFaults } from './core.fixture.ts';
 import { cards, lessons, quizzes } from './course.fixture.ts';
-import { render } from './mdx/mdx.ts';
+import { attributes, elements, headingsOf, lineOf, plainText, render } from './mdx/mdx.ts';
 import { minutesAt } from './mdx/minutes.ts';
 import { allUseCases } from './use-cases.ts';
 
@@ -65,6 +65,16 @@ describe('every lesson', () => {
     );
     expect(wrong).toEqual([]);
   });
+});
+
+test('a demo that asks for a prediction holds its explanation, without a heading, card or question', () => {
+  const wrong = lessons.flatMap(({ slug, tree }) =>
+    elements(tree, 'Demo')
+      .filter((demo) => attributes(demo).predict)
+      .filter((demo) => !plainText(demo) || headingsOf(demo).length > 0 || elements(demo, 'Card', 'Quiz').length > 0)
+      .map((demo) => `${slug}, line ${lineOf(demo)}`),
+  );
+  expect(wrong).toEqual([]);
 });
 
 describe('ids', () => {

@@ -46,16 +46,15 @@ const about: Readonly<Record<string, System>> = {
  * before you add it.
  */
 const own: Readonly<Record<string, readonly number[]>> = {
-  'properties, Redis': [1, 30, 100],
   'options, ZooKeeper': [1.2],
   'redlock, Redlock': [35, 200, 250, 9_863],
   // Sessions of 30 s and their thirds, the limits that depend on the tick in the code, and measured times.
   'zookeeper, ZooKeeper': [10_000, 20_000, 30_000, 60_000, 1.2, 1.4, 200],
   'etcd, etcd': [50, 400],
-  'spanner, Spanner': [5, 9, 30, 72.3, 103],
+  'spanner, Spanner': [5, 9, 72.3, 103],
   'chubby, Chubby': [90_000],
   'kubernetes-lease, client-go': [3_000, 4_400, 12_000, 24_000, 40_000],
-  'consul, Consul': [30, 90, 30_000, 50_000],
+  'consul, Consul': [30_000, 50_000],
   // Thirds and halves of the TTL beside them.
   'leases, etcd': [20_000],
   'leases, Consul': [7_500],
@@ -63,9 +62,8 @@ const own: Readonly<Record<string, readonly number[]>> = {
   'numbers, etcd': [20_000, 40_000],
   'numbers, Consul': [45_000],
   'numbers, client-go': [3_000, 4_400],
-  'numbers, Hazelcast': [295_000],
+  'numbers, Hazelcast': [55_000],
   'numbers, node-redlock': [52, 5_000],
-  'numbers, Redis': [22, 30],
   'numbers, ZooKeeper': [10_000, 30_000],
 };
 
