@@ -123,7 +123,7 @@ mistakes:
     central: true
     fixedBy: [conditional-update]
     ask: The whole process freezes just before its write, for longer than your TTL. What happens when it wakes up?
-    reply: It writes without the lock. So I make the update conditional on the seat still being free, and treat zero changed rows as a lost seat.
+    reply: It writes without the lock. So I make the update conditional on the seat still being free. If another buyer has it by then, the late write changes no row.
     right: It writes without the lock, so the update must require a free seat.
     wrong:
       - It still has the lock, because the watchdog kept renewing during the freeze.

@@ -93,7 +93,7 @@ points:
     level: staff
     weight: 1
     ask: You deploy every day. How does the coordinator shut down, and what would you monitor?
-    reply: On a planned shutdown it finishes its work first and then releases the lease, so the next node doesn’t wait for the TTL. I’d alert on refused writes, because each one means an old coordinator was still running.
+    reply: On a planned shutdown it finishes its work first and then releases the lease, so the next node doesn’t wait for the TTL. I’d alert on refused writes, which show an old coordinator still running, a delayed write, or epochs that went backwards.
     right: Finish the work, then release the lease. Alert on refused writes.
     wrong:
       - Release the lease, then finish the work. Alert on slow takeovers.

@@ -42,7 +42,7 @@ points:
     level: senior
     weight: 2
     ask: A worker dies in the middle of the call. How does the next one know that a charge was started?
-    reply: Before calling the provider, I commit a pending row that is unique on order and attempt. The next worker finds it on the primary and continues that attempt.
+    reply: Before calling the provider, I commit a pending row. A unique index allows one pending or charged row per order, so the next worker finds it on the primary and continues that attempt.
     right: It finds the pending row that was committed before the call.
     wrong:
       - It finds the pending row in the dead worker’s uncommitted transaction.
@@ -240,7 +240,7 @@ mistakes:
     central: false
     fixedBy: [record-first, same-key]
     ask: A customer places two separate orders for 20 euros within a minute. How many get paid?
-    reply: Only one, which is wrong. I’d insert a unique row per order and attempt before calling, and send its id as the idempotency key on every retry.
+    reply: Only one, which is wrong. I’d insert a unique pending row for each order before calling, and send its id as the idempotency key on every retry.
     right: Both, if the key identifies the order and its payment attempt.
     wrong:
       - Both, if the key is a hash of customer and amount.

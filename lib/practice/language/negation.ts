@@ -34,7 +34,7 @@ const refusal =
   /^\w+ (?:take|accept|allow|apply|let|honou?r) (?:\w+ ){0,4}(?:smaller|lower|older|old|earlier|stale|second|duplicate)|^not accept(?: it)?$/;
 const auxiliaries = wordSet('do does did is are was were has have had would could should must need can will be');
 const objectEnds = anyOf('and|is|are|gets?');
-const relatives = wordSet('that which who whoever whose provided sure check checks');
+const relativeClauseStarts = wordSet('that which who whoever whose provided sure check checks');
 const scopeEnds = wordSet('just simply instead rather =');
 /** In speech, “I need no lock one update decides” starts anew after the tool. */
 const tools = wordSet('lock locks token tokens lease mutex redlock redis zookeeper etcd queue');
@@ -81,7 +81,7 @@ function negationsAt(words: readonly Word[], sentence: readonly Clause[], at: nu
   const isRelative = before
     .slice(1)
     .slice(-3)
-    .some((word) => relatives.has(word));
+    .some((word) => relativeClauseStarts.has(word));
   const prevents = harms.test(rest) && !protects.test(rest) && !/^(?:i|we)$/.test(before[0] ?? '');
   if (
     words

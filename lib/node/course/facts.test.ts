@@ -1,0 +1,64 @@
+// Facts that the course once got wrong, in every place that teaches or grades them.
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { splitFrontMatter } from './mdx/mdx.ts';
+
+const files = ['lessons', 'use-cases', 'questions', 'rubrics', 'wizard']
+  .flatMap((folder) => readdirSync(`content/${folder}`).map((name) => `content/${folder}/${name}`))
+  .filter((file) => /(?<!\.test)\.(?:mdx|yaml|ts)$/.test(file));
+
+/** A paragraph of a text, or one line of data. A lesson's front matter is left out: its corrections name old errors. */
+const paragraphs = files.flatMap((file) => {
+  const whole = readFileSync(file, 'utf8');
+  const parts = file.endsWith('.mdx') ? splitFrontMatter(whole).body.split('\n\n') : whole.split('\n');
+  return parts.map((part) => ({ file, text: part.replaceAll(/\s+/g, ' ') }));
+});
+
+const saying = (pattern: RegExp) => paragraphs.filter(({ text }) => pattern.test(text));
+
+test.each([
+  {
+    fact: 'a write that changed nothing may be a retry of one that succeeded',
+    about:
+      /zero rows does|(?:if none did|if not|changes no row|no row change[sd]|412)\b.*\banother (?:buyer|request|writer) (?:got|was|won)/i,
+    names: /retry (?:may find|also changes)|earlier attempt|first attempt/,
+  },
+  {
+    fact: 'a payment is cancelled only after a look at who has the seat',
+    about: /cancel the (?:payment )?authorisation/,
+    names: /read the row|If the seat is (?:gone|no longer mine)/,
+  },
+  {
+    fact: 'rejected tokens have more causes than an old holder that is running',
+    about:
+      /(?:alert on|monitor).*(?:rejected|refused) (?:epoch|token|write)s\b.*(?:running|working|lease)|Rejected stale tokens|rejected epoch tell/i,
+    names: /delayed.*backwards/,
+  },
+  {
+    fact: 'the nights of a stay are locked in order before they are updated',
+    about: /UPDATE stock .*night BETWEEN/,
+    names: /ORDER BY night FOR UPDATE;.*UPDATE stock/,
+  },
+  {
+    fact: 'the token check is not offered for locks with several holders',
+    about: /Rejecting lower tokens/,
+    names: /exclusive locks only/,
+  },
+  {
+    fact: 'Hazelcast’s session timeout comes with a version',
+    about: /(?:Hazelcast|FencedLock)[^.|]*\|[^|]*\b(?:60|300) s|session expires \d+ s after the last one/,
+    names: /5\.7/,
+  },
+])('$fact', ({ about, names }) => {
+  expect(saying(about)).not.toEqual([]);
+  expect(saying(about).filter(({ text }) => !names.test(text))).toEqual([]);
+});
+
+test.each([
+  ['zero rows proves that another request won', /zero (?:changed )?rows (?:means|as a lost)/i],
+  ['a key on order and attempt stops a second charge', /unique[^.]*order(?: and|,) attempt/i],
+  ['only a database can stop a former holder', /only the database can also stop/i],
+  ['the lock service is a store, which is where the data lives', /lock store|store (?:such as|like) etcd/i],
+])('no text says that %s', (_, error) => {
+  expect(saying(error)).toEqual([]);
+});
