@@ -2,10 +2,8 @@
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { moreClass } from '#components/story/story-figure.tsx';
-import { InlineCode } from '#components/ui/inline-code.tsx';
-import { situations } from '#content/misses/predictions.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
-import { storyOf } from '#lib/demo/story.ts';
+import { storyOf, storyWithWrites } from '#lib/demo/story.ts';
 import { pose } from '#lib/quiz/prediction.ts';
 import { DemoStoryFigure } from './demo-story.tsx';
 import { AskFirst } from './prediction.tsx';
@@ -16,6 +14,7 @@ type Props = { id: string; predict?: string | undefined; nth?: number | undefine
 export function Demo({ id, predict, nth, children }: Props): ReactNode {
   const scenario = scenarioById(id);
   if (!scenario) return <p>There is no demo called “{id}”.</p>;
+  const story = predict === 'final-value' ? storyWithWrites(scenario) : storyOf(scenario);
   const more = (
     <Link href={`/demos/${id}#messages`} prefetch={false} className={moreClass}>
       Every message, knobs and search<span className="sr-only">: {scenario.title}</span>
@@ -25,7 +24,7 @@ export function Demo({ id, predict, nth, children }: Props): ReactNode {
     <div className="*:not-first:mt-[1.1em]">
       <div data-demo-story="">
         <p className="mb-2 font-sans text-base font-semibold">{scenario.title}</p>
-        <DemoStoryFigure story={storyOf(scenario)} happened={scenario.point} more={more} />
+        <DemoStoryFigure story={story} happened={scenario.point} more={more} />
       </div>
       {children}
     </div>
@@ -35,11 +34,7 @@ export function Demo({ id, predict, nth, children }: Props): ReactNode {
       {predict === undefined ? (
         told
       ) : (
-        <AskFirst
-          posed={pose(scenario, predict)}
-          name={nth === undefined ? 'Prediction' : `Prediction ${nth}`}
-          situation={<InlineCode text={situations[id] ?? ''} />}
-        >
+        <AskFirst posed={pose(scenario, predict)} name={nth === undefined ? 'Prediction' : `Prediction ${nth}`}>
           {told}
         </AskFirst>
       )}

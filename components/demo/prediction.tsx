@@ -17,9 +17,9 @@ type Answer = { readonly given: string | null };
 /** So that a reader who comes back from a demo's page is not asked again. */
 const answers = new Map<string, Answer>();
 
-type Props = { posed: Posed; name: string; situation: ReactNode; children: ReactNode };
+type Props = { posed: Posed; name: string; children: ReactNode };
 
-export function AskFirst({ posed, name, situation, children }: Props): ReactNode {
+export function AskFirst({ posed, name, children }: Props): ReactNode {
   const key = `${posed.demo} ${posed.question}`;
   const [answer, setAnswer] = useState(() => answers.get(key));
   const saving = useSave();
@@ -45,7 +45,7 @@ export function AskFirst({ posed, name, situation, children }: Props): ReactNode
   return (
     <section ref={box} tabIndex={-1} aria-label={name} className="scroll-mt-16 outline-none">
       <div className="font-sans text-base leading-normal print:hidden">
-        {!answer && <PredictionForm posed={posed} situation={situation} predict={predict} />}
+        {!answer && <PredictionForm posed={posed} predict={predict} />}
         <div role="status">{answer?.given && <Result posed={posed} given={answer.given} brought={brought} />}</div>
       </div>
       <details
@@ -75,9 +75,9 @@ const missingTexts: Record<Group, string> = {
   sureness: 'Say how sure you are, even if it is a guess.',
 };
 
-type FormProps = Pick<Props, 'posed' | 'situation'> & { predict: (given: string, sureness: Sureness) => void };
+type FormProps = { posed: Posed; predict: (given: string, sureness: Sureness) => void };
 
-function PredictionForm({ posed, situation, predict }: FormProps): ReactNode {
+function PredictionForm({ posed, predict }: FormProps): ReactNode {
   const [missing, setMissing] = useState<readonly Group[]>([]);
   const [fixed, setFixed] = useState<readonly Group[]>([]);
   const form = useRef<HTMLFormElement>(null);
@@ -106,7 +106,6 @@ function PredictionForm({ posed, situation, predict }: FormProps): ReactNode {
       className="border-t border-ink pt-2"
     >
       <p className="text-[0.8125rem] text-muted">Predict</p>
-      <p className="mb-2">{situation}</p>
       <Choices name="given" error={errorOf('given')} legend={<span className="font-[560]">{posed.ask}</span>}>
         <ul className="mt-1 list-none! pl-0!">
           {posed.options.map(({ id, text }) => (

@@ -1,4 +1,4 @@
-// What a prediction says before its question, in its lesson and on the card for a miss.
+// What the card of a missed prediction says before its question. In a lesson, the text before the demo tells this.
 
 const paused = 'A checks its lease, then pauses before its write. The lease expires, and B gets the lock and writes.';
 const pausedLeader = 'Leader A pauses just before a write. Its Kubernetes Lease expires, and B takes over and writes.';

@@ -4,7 +4,7 @@ import { framesOf } from '#components/home/use-player.ts';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { compile, run } from '#lib/lock/index.ts';
 import { layoutFaults } from '#lib/story/story.fixture.ts';
-import { storyOf, storyOfRun } from './story.ts';
+import { storyOf, storyOfRun, storyWithWrites } from './story.ts';
 import { firstTrace } from './trace-of.ts';
 
 const story = (id) => storyOf(scenarioById(id));
@@ -42,6 +42,11 @@ test.each([
 ])('%s, broken: %s, ends with “%s”', (id, isBroken, ending, shown) => {
   expect([story(id).isBroken, verdict(story(id))]).toEqual([isBroken, ending]);
   expect(labels(story(id))).toEqual(expect.arrayContaining(shown));
+});
+
+test('a story about the lock shows the writes to a reader who was asked about them', () => {
+  expect(labels(story('blind-delete'))).not.toContain('B writes 2');
+  expect(labels(storyWithWrites(scenarioById('blind-delete')))).toContain('B writes 2');
 });
 
 test('the story follows the run: with a check in the store, the same moves end well', () => {

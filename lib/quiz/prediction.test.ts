@@ -1,6 +1,5 @@
 // The right prediction is computed from the run, so it changes with the scenario.
 import { describe, expect, test } from 'vitest';
-import { situations } from '#content/misses/predictions.ts';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import type { Scenario } from '#lib/lock/index.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
@@ -70,14 +69,12 @@ describe('the questions of the course', () => {
     expect(keys).toEqual([...new Set(keys)]);
   });
 
-  test.each(posed)('%s: two to four options in words that differ, after its situation', (_name, one) => {
+  test.each(posed)('%s: two to four options in words that differ', (_name, one) => {
     expect(one.options.length).toBeGreaterThanOrEqual(2);
     expect(one.options.length).toBeLessThanOrEqual(4);
     expect(new Set(one.options.map(({ text }) => text)).size).toBe(one.options.length);
     expect(one.options.map(({ id }) => id)).toContain(one.right);
     expect(`${one.ask} ${one.told} ${one.options.map(({ text }) => text)}`).not.toMatch(/undefined|null|NaN| ’s/);
-    expect(situations[one.demo], 'the situation that it is asked in').toBeDefined();
-    expect(situations[one.demo]).not.toContain(demo(one.demo).point);
   });
 
   test('the answer is not always the same option', () => {

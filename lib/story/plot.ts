@@ -10,7 +10,9 @@ export function plotOf(run: Run): Plot {
   const { about, move, blockedAt, ...ending } = endingOf({ run, holds, attempts });
   // After a refusal, the write that did go through belongs to the story.
   const isWholeRun = !ending.isBroken && (about === 'data' || run.words.writes !== undefined);
-  const accesses = attempts.filter(({ at }) => isWholeRun || (about === 'data' && at <= ending.at));
+  const accesses = attempts.filter(
+    ({ at, kind }) => isWholeRun || (about === 'data' ? at <= ending.at : run.withWrites && kind !== 'read'),
+  );
   const end = Math.max(ending.at, ...accesses.map(({ at }) => at));
   const shown = holds.filter(({ start }) => start <= end);
   const happenings = [

@@ -11,6 +11,8 @@ export type Run = {
   /** The guarantees that it breaks, each with its step. */
   readonly broken: readonly { readonly property: string; readonly step: number }[];
   readonly words: StoryWords;
+  /** Shows every write, also in a story about the lock. */
+  readonly withWrites?: boolean;
   /** How many of the run's milliseconds are told as one second. */
   readonly msPerSecond: number;
 };

@@ -55,7 +55,7 @@ function attemptOf(run: Run, access: Access, withReads: boolean): Attempt {
   const hasRefusal = run.events.accesses.some((one) => !one.accepted);
   const isChecked = showsTokens(run) && (isWrite(access) || (choices.fence === 'reads-and-writes' && hasRefusal));
   // Values beside tokens would be read as tokens.
-  const hasValue = withReads && !showsTokens(run) && words.writes === undefined && accepted;
+  const hasValue = (withReads || run.withWrites) && !showsTokens(run) && words.writes === undefined && accepted;
   const verb = isWrite(access) ? verbOf(run) : (words.reads ?? 'reads');
   const details = `${hasValue ? ` ${value}` : ''}${isChecked ? `, ${tokenName(run)} ${fence}` : ''}`;
   const label = `${who} ${verb}${details}`;
