@@ -29,13 +29,16 @@ const learntWith = {
   reading: 'confidence context match passages signals table',
 };
 
-/** Changes with everything that the model depends on, except comments and layout. */
+/**
+ * Changes with everything that the model depends on, except comments, layout and the wording of the strong replies.
+ * Training moves close verdicts in every question, so a corrected reply only has to answer its follow-up.
+ */
 export function sealOf(course: Course): string {
   const code = Object.entries(learntWith).flatMap(([folder, names]) =>
     names.split(' ').map((name) => readFileSync(path.join('lib', 'practice', folder, `${name}.ts`), 'utf8')),
   );
   const content = course.map(({ context, samples }) => [
-    gapsOf(context).map(({ id, idea, ask, reply, right, wrong }) => [id, idea, ask, reply, right, wrong]),
+    gapsOf(context).map(({ id, idea, ask, right, wrong }) => [id, idea, ask, right, wrong]),
     samples,
   ]);
   const bare = code.map((text) => text.replace(/^\s*(?:\/\/|\/?\*).*$|\s/gm, ''));
