@@ -61,7 +61,7 @@ export function AskFirst({ posed, name, children }: Props): ReactNode {
           hidden={answer !== undefined}
           className="flex min-h-11 w-fit list-none items-center font-sans text-base text-accent underline underline-offset-4 print:hidden [&::-webkit-details-marker]:hidden"
         >
-          Skip, and show what happens
+          Skip the prediction
         </summary>
         {children}
       </details>
@@ -140,7 +140,7 @@ function PredictionForm({ posed, predict }: FormProps): ReactNode {
         </div>
       </Choices>
       <Button type="submit" variant="primary" className="mt-2">
-        Check my prediction
+        Show what happens
       </Button>
     </form>
   );

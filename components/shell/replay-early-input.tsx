@@ -42,8 +42,7 @@ function replayOf(field: Field): () => void {
 
 function earlyInput(): readonly (() => void)[] {
   const fields = document.querySelectorAll<Field>('input:enabled, select:enabled, textarea:enabled');
-  // A demo that is not hydrated takes over its own fields (demo/handover.tsx).
-  return [...fields].filter((field) => wasTouched(field) && !field.closest('[data-not-hydrated]')).map(replayOf);
+  return [...fields].filter(wasTouched).map(replayOf);
 }
 
 /** Must be last in the page, so that everything before it has been hydrated when its effect runs. */

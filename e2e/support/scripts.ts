@@ -17,7 +17,11 @@ export async function holdScripts(page: Page): Promise<() => void> {
 /** Waits until React has hydrated this element. A click before that may be lost, or React may replace the element. */
 export async function hydrated(element: Locator): Promise<void> {
   const isHydrated = () =>
-    element.evaluate((node) => Object.keys(node).some((property) => property.startsWith('__react')));
+    element.evaluate(
+      // React marks an element before it commits the page; Next adds its announcer after that.
+      (node) =>
+        Object.keys(node).some((key) => key.startsWith('__react')) && !!document.querySelector('next-route-announcer'),
+    );
   await expect.poll(isHydrated).toBe(true);
 }
 

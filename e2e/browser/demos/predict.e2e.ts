@@ -28,7 +28,7 @@ async function openLesson(page: Page) {
 async function predict(page: Page, answer: RegExp, sureness: string) {
   await page.getByRole('radio', { name: answer }).check();
   await page.getByRole('radio', { name: sureness, exact: true }).check();
-  await page.getByRole('button', { name: 'Check my prediction' }).click();
+  await page.getByRole('button', { name: 'Show what happens' }).click();
 }
 
 test('a demo reveals nothing before the answer, and then says whether the prediction was right', async ({ page }) => {
@@ -88,7 +88,7 @@ test('all of it works from the keyboard', async ({ page }) => {
 test('an unanswered question has a message beside it, and gets the focus', async ({ page }) => {
   await openLesson(page);
   const sure = page.getByRole('group', { name: 'How sure are you?' });
-  const go = page.getByRole('button', { name: 'Check my prediction' });
+  const go = page.getByRole('button', { name: 'Show what happens' });
   await expect(async () => {
     await go.click();
     await expect(asked(page).getByRole('alert')).toBeVisible({ timeout: 1000 });
@@ -113,10 +113,10 @@ test('a printed lesson has the picture and the explanation in place of the quest
 test('nothing shows before both questions are answered, and a skipped prediction is not saved', async ({ page }) => {
   await openLesson(page);
   await page.getByRole('radio', { name: truth }).check();
-  await page.getByRole('button', { name: 'Check my prediction' }).click();
+  await page.getByRole('button', { name: 'Show what happens' }).click();
   await expect(block(page).getByRole('alert')).toBeVisible();
   await expect(picture(page)).toBeHidden();
-  await block(page).getByText('Skip, and show what happens').click();
+  await block(page).getByText('Skip the prediction').click();
   await expect(picture(page)).toBeVisible();
   await expect(asked(page)).toHaveCount(0);
   await page.goto('/progress');

@@ -12,7 +12,7 @@ const width = (page: Page) => timeline(page).evaluate((box) => box.scrollWidth);
 
 /** Opens a demo and waits until it is hydrated. Only then does it know its available width. */
 async function open(page: Page, id: string) {
-  await page.goto(`/demos/${id}`);
+  await page.goto(`/demos/${id}#messages`);
   await hydrated(page.getByRole('button', { name: 'Zoom in' }));
 }
 

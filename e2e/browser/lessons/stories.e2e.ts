@@ -10,7 +10,7 @@ const maxHeight = 620;
 
 const pages = [
   ...allLessons().map(({ slug, demos }) => ({ address: `/lessons/${slug}`, demos })),
-  ...allUseCases().map(({ slug, demos }) => ({ address: `/use-cases/${slug}`, demos })),
+  ...allUseCases().map(({ id, demos }) => ({ address: `/use-cases/${id}`, demos })),
 ];
 
 /** Runs in the page. */

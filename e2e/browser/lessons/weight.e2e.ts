@@ -77,7 +77,7 @@ test.describe('without script', () => {
   test('a lesson shows the story of a demo, which leads to every message', async ({ page }) => {
     await page.goto(lesson);
     const demo = page.locator('[data-demo]').first();
-    await demo.getByText('Skip, and show what happens').click();
+    await demo.getByText('Skip the prediction').click();
     await expect(demo.getByRole('img', { name: /A’s reply is lost/ })).toBeVisible();
     await demo.getByRole('link', { name: /^Every message/ }).click();
     await expect(page).toHaveURL(/\/demos\//);
