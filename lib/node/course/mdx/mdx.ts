@@ -7,6 +7,7 @@ import * as runtime from 'react/jsx-runtime';
 import rehypeSlug from 'rehype-slug';
 import remarkGfm from 'remark-gfm';
 import { parse as parseYaml } from 'yaml';
+import { highlight } from './highlight.ts';
 import { keepUnits } from './keep-units.ts';
 import { parseOnce } from './parse-once.ts';
 import { placeCites } from './place-cites.ts';
@@ -17,6 +18,8 @@ export type MdxNode = {
   readonly name?: string | null;
   readonly value?: string;
   readonly depth?: number;
+  /** Of a code block. */
+  readonly lang?: string | null;
   /** Of a link or an image. */
   readonly url?: string;
   readonly attributes?: readonly { readonly type: string; readonly name?: string; readonly value?: unknown }[];
@@ -27,6 +30,7 @@ export type MdxNode = {
 type MdxComponents = Readonly<Record<string, ComponentType<never>>>;
 
 const remarkPlugins = [remarkGfm, placeCites];
+const rehypePlugins = [rehypeSlug, keepUnits, highlight];
 
 /** Splits a file into front matter (as plain data) and body. The body keeps its line numbers for messages. */
 export function splitFrontMatter(text: string): { readonly data: unknown; readonly body: string } {
@@ -43,7 +47,7 @@ export function parse(body: string): MdxNode {
 
 /** Evaluates a body written by the course's authors (never by a user: MDX can run code). */
 export async function render(body: string): Promise<ComponentType<{ components: MdxComponents }>> {
-  const { default: Body } = await evaluate(body, { ...runtime, remarkPlugins, rehypePlugins: [rehypeSlug, keepUnits] });
+  const { default: Body } = await evaluate(body, { ...runtime, remarkPlugins, rehypePlugins });
   return Body as ComponentType<{ components: MdxComponents }>;
 }
 

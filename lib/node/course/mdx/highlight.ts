@@ -1,0 +1,108 @@
+// Colours code blocks while a page is built, so that the browser needs no highlighter.
+import type { HighlighterCore, LanguageInput, LanguageRegistration, ThemeRegistration } from '@shikijs/core';
+
+type Node = {
+  readonly type: string;
+  readonly tagName?: string;
+  readonly value?: string;
+  properties?: { readonly className?: readonly string[]; readonly style?: string; readonly dataLanguage?: string };
+  children?: readonly Node[];
+};
+
+type Language = { readonly label: string; readonly grammar: string; readonly load: LanguageInput };
+
+// Compiling a grammar of this family takes longer than all others together, so its languages share one.
+const typescript = { grammar: 'tsx', load: () => import('@shikijs/langs/tsx') };
+
+/**
+ * The SQL grammar knows the words of SQL Server: it takes a column `status` for a keyword, and misses `RETURNING`. The
+ * course writes keywords in capitals, and parameters as `:name`.
+ */
+const sqlWords: LanguageRegistration = {
+  name: 'sql-words',
+  scopeName: 'sql.words',
+  injectTo: ['source.sql'],
+  injectionSelector: 'L:source.sql -comment -string',
+  patterns: [
+    { match: '\\b[A-Z]{2,}\\b', name: 'keyword' },
+    { match: '(?<!:):[a-z]\\w*|\\b(true|false)\\b', name: 'constant.language' },
+    { match: '\\b[a-z]\\w*' },
+  ],
+  repository: {},
+};
+const loadSql = async () => [sqlWords, ...(await import('@shikijs/langs/sql')).default];
+
+/** By the name after the backticks. Any other block stays plain. */
+const languages: ReadonlyMap<string, Language> = new Map([
+  ['sql', { label: 'SQL', grammar: 'sql', load: loadSql }],
+  ['lua', { label: 'Lua', grammar: 'lua', load: () => import('@shikijs/langs/lua') }],
+  ['ts', { label: 'TypeScript', ...typescript }],
+  ['tsx', { label: 'TypeScript', ...typescript }],
+  ['js', { label: 'JavaScript', ...typescript }],
+  ['go', { label: 'Go', grammar: 'go', load: () => import('@shikijs/langs/go') }],
+  ['java', { label: 'Java', grammar: 'java', load: () => import('@shikijs/langs/java') }],
+  ['sh', { label: 'Shell', grammar: 'shellscript', load: () => import('@shikijs/langs/shellscript') }],
+  ['yaml', { label: 'YAML', grammar: 'yaml', load: () => import('@shikijs/langs/yaml') }],
+  ['diff', { label: 'Diff', grammar: 'diff', load: () => import('@shikijs/langs/diff') }],
+]);
+
+const ink = 'var(--ink)';
+const colour = (foreground: string, scopes: string) => ({ scope: scopes.split(' '), settings: { foreground } });
+
+/** The site's own colours, which follow its theme and turn dark on paper. */
+const theme: ThemeRegistration = {
+  name: 'site',
+  fg: ink,
+  bg: 'var(--paper)',
+  settings: [
+    colour('var(--muted)', 'comment markup.deleted meta.diff'),
+    colour('var(--client-a)', 'keyword storage keyword.operator.new keyword.operator.expression entity.name.tag'),
+    colour('var(--held)', 'string markup.inserted'),
+    colour('var(--client-c)', 'constant.numeric constant.language'),
+    colour(ink, 'keyword.operator storage.type.function.arrow meta.template.expression string.unquoted'),
+  ],
+};
+
+/** Imported late, since most programs that read the course show no code. */
+async function startHighlighter(): Promise<HighlighterCore> {
+  const { createHighlighterCore } = await import('@shikijs/core');
+  const { createJavaScriptRegexEngine } = await import('@shikijs/engine-javascript');
+  return createHighlighterCore({ themes: [theme], langs: [], engine: createJavaScriptRegexEngine() });
+}
+
+let started: Promise<HighlighterCore> | undefined;
+
+const text = (value: string): Node => ({ type: 'text', value });
+
+async function coloured(source: string, { grammar, load }: Language): Promise<readonly Node[]> {
+  started ??= startHighlighter();
+  const highlighter = await started;
+  await highlighter.loadLanguage(load);
+  // With a time limit, a busy machine would leave some lines plain.
+  const lines = highlighter.codeToTokensBase(source, { lang: grammar, theme: 'site', tokenizeTimeLimit: 0 });
+  return lines.flatMap((tokens, at) => [
+    ...(at > 0 ? [text('\n')] : []),
+    ...tokens.map(({ content, color = ink }) =>
+      color === ink
+        ? text(content)
+        : { type: 'element', tagName: 'span', properties: { style: `color:${color}` }, children: [text(content)] },
+    ),
+  ]);
+}
+
+async function highlightIn(node: Node): Promise<void> {
+  if (node.tagName !== 'pre') {
+    for (const child of node.children ?? []) await highlightIn(child);
+    return;
+  }
+  const code = node.children?.[0];
+  const language = languages.get(code?.properties?.className?.[0]?.replace('language-', '') ?? '');
+  if (!code || !language) return;
+  node.properties = { dataLanguage: language.label };
+  code.children = await coloured(code.children?.[0]?.value ?? '', language);
+}
+
+/** For rehype. */
+export function highlight(): (tree: Node) => Promise<void> {
+  return highlightIn;
+}
