@@ -26,7 +26,7 @@ test.each([
   {
     fact: 'a payment is cancelled only after a look at who has the seat',
     about: /cancel the (?:payment )?authorisation/,
-    names: /read the row|If the seat is (?:gone|no longer mine)/,
+    names: /read the row|already sold to you|If the seat is (?:gone|no longer mine)/,
   },
   {
     fact: 'rejected tokens have more causes than an old holder that is running',
