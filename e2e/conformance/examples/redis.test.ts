@@ -1,0 +1,193 @@
+// Runs every Lua block of the course and its lock client, as printed, on a real Redis.
+import { once } from 'node:events';
+import { createRequire } from 'node:module';
+import { transformSync } from 'esbuild';
+import { Redis } from 'ioredis';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { type Cable, layCable } from '../cable.ts';
+import { connectRedis, type RedisServer, startRedis } from '../servers/redis.ts';
+import { describeWith } from '../servers/suite.ts';
+import { until } from '../servers/until.ts';
+import { printed, untested } from './printed.ts';
+
+const lua = {
+  release: printed('redis', "return redis.call('DEL'"),
+  extend: printed('redis', "redis.call('PEXPIRE'"),
+  token: printed('redis', "redis.call('INCR'"),
+  rateLimit: printed('use-cases', "redis.call('INCR'"),
+  semaphore: printed('lock-service', "redis.call('ZADD'"),
+};
+
+type WithLock = <T>(
+  redis: Redis,
+  key: string,
+  work: (stop: AbortSignal) => Promise<T>,
+  options?: { ttl?: number; maxWait?: number; maxRenew?: number },
+) => Promise<T>;
+
+function load(source: string): { withLock: WithLock } {
+  const module = { exports: {} as { withLock: WithLock } };
+  const { code } = transformSync(source, { loader: 'ts', format: 'cjs' });
+  new Function('module', 'require', code)(module, createRequire(import.meta.url));
+  return module.exports;
+}
+
+const { withLock } = load(printed('redis', 'function withLock'));
+
+test('every Lua and TypeScript block has a test', () => {
+  expect([...untested('lua'), ...untested('ts')]).toEqual([]);
+});
+
+describeWith(['redis'], 'the Redis code of the course', () => {
+  let server: RedisServer;
+  let redis: Redis;
+  let other: Redis;
+  const cabled: { client: Redis; cable: Cable }[] = [];
+  beforeAll(async () => {
+    server = await startRedis();
+    [redis, other] = await Promise.all([connectRedis(server.port), connectRedis(server.port)]);
+  });
+  afterAll(async () => {
+    for (const client of [redis, other, ...cabled.map(({ client }) => client)]) client?.disconnect();
+    await Promise.all(cabled.map(({ cable }) => cable.close()));
+    await server?.stop();
+  });
+
+  const expired = (key: string) => until(`${key} expires`, async () => (await redis.exists(key)) === 0);
+
+  describe('Lua', () => {
+    test('only the owner’s value releases a lock', async () => {
+      await redis.set('release', 'a');
+      expect(await redis.eval(lua.release, 1, 'release', 'b')).toBe(0);
+      expect(await redis.get('release')).toBe('a');
+      expect(await redis.eval(lua.release, 1, 'release', 'a')).toBe(1);
+      expect(await redis.get('release')).toBeNull();
+    });
+
+    test('only the owner extends a lock, counted from now, and an expired lock stays gone', async () => {
+      await redis.set('extend', 'a', 'PX', 60_000);
+      expect(await redis.eval(lua.extend, 1, 'extend', 'b', 900_000)).toBe(0);
+      expect(await redis.pttl('extend')).toBeLessThanOrEqual(60_000);
+      expect(await redis.eval(lua.extend, 1, 'extend', 'a', 120_000)).toBe(1);
+      expect(await redis.pttl('extend')).toSatisfy((left: number) => left > 60_000 && left <= 120_000);
+      await redis.pexpire('extend', 1);
+      await expired('extend');
+      expect([await redis.eval(lua.extend, 1, 'extend', 'a', 60_000), await redis.exists('extend')]).toEqual([0, 0]);
+    });
+
+    test('each grant gets the next token, and a refused client uses none', async () => {
+      const acquire = (value: string) => redis.eval(lua.token, 2, 'fenced', 'counter', value, 60_000);
+      expect([await acquire('a'), await acquire('b')]).toEqual([1, 0]);
+      expect(await redis.pttl('fenced')).toBeGreaterThan(0);
+      await redis.del('fenced');
+      expect([await acquire('b'), await redis.pttl('counter')]).toEqual([2, -1]);
+    });
+
+    test('the sixth of five requests is refused, and refusals do not prolong the window', async () => {
+      const request = (customer: string) => redis.eval(lua.rateLimit, 1, customer, 5, 60_000);
+      expect(await Promise.all(Array.from({ length: 6 }, () => request('ann')))).toEqual([1, 1, 1, 1, 1, 0]);
+      expect(await request('bob')).toBe(1);
+      expect(await redis.pttl('ann')).toBeGreaterThan(30_000);
+      await redis.pexpire('ann', 30_000);
+      expect(await request('ann')).toBe(0);
+      expect(await redis.pttl('ann')).toBeLessThanOrEqual(30_000);
+      await redis.pexpire('ann', 1);
+      await expired('ann');
+      expect(await request('ann')).toBe(1);
+    });
+
+    test('a full semaphore lets holders renew, and admits another after a release or an expiry', async () => {
+      const acquire = (id: string, ttl = 60_000) => redis.eval(lua.semaphore, 1, 'permits', id, ttl, 2);
+      expect([await acquire('a'), await acquire('b'), await acquire('c'), await acquire('a')]).toEqual([1, 1, 0, 1]);
+      await redis.zrem('permits', 'b');
+      expect([await acquire('c', 1), await acquire('a')]).toEqual([1, 1]);
+      await until('the permit of c expires', async () => (await acquire('d')) === 1);
+      expect(await acquire('c')).toBe(0);
+      expect((await redis.zrange('permits', '0', '-1')).sort()).toEqual(['a', 'd']);
+    });
+  });
+
+  // These wait for leases, so they run together, each with a key of its own.
+  describe.concurrent('the lock client', () => {
+    const ttl = 1500;
+    const aborted = (signal: AbortSignal) => signal.aborted || once(signal, 'abort');
+
+    /** A client with the library's own reconnecting, behind a connection that the test can cut. */
+    async function behindCable(commandTimeout: number): Promise<{ client: Redis; cable: Cable }> {
+      const cable = await layCable(server.port);
+      const client = new Redis({ host: '127.0.0.1', port: cable.port, commandTimeout });
+      client.on('error', () => {});
+      cabled.push({ client, cable });
+      await until('the client connects', () => client.ping());
+      return { client, cable };
+    }
+
+    test('lets two clients add to one counter without losing an update', async () => {
+      const add = async (client: Redis) => client.set('sum', Number(await client.get('sum')) + 1);
+      const clients = [redis, other, redis, other, redis, other];
+      await Promise.all(clients.map((client) => withLock(client, 'add', () => add(client), { maxWait: 30_000 })));
+      expect([await redis.get('sum'), await redis.exists('add')]).toEqual(['6', 0]);
+    });
+
+    test('keeps the lock beyond its TTL, while another client gives up at its deadline', async () => {
+      const work = async (signal: AbortSignal) => {
+        const start = performance.now();
+        await expect(withLock(other, 'long', async () => 'ran', { maxWait: ttl * 1.2 })).rejects.toThrow('busy');
+        expect(performance.now() - start).toBeGreaterThanOrEqual(ttl * 1.2);
+        return signal.aborted;
+      };
+      expect(await withLock(redis, 'long', work, { ttl })).toBe(false);
+    });
+
+    test('releases the lock when the work throws', async () => {
+      await expect(withLock(redis, 'throws', () => Promise.reject(new Error('no seat')))).rejects.toThrow('no seat');
+      expect(await redis.exists('throws')).toBe(0);
+    });
+
+    test('aborts the work at the first renewal after a loss, and leaves the next holder’s lock alone', async () => {
+      const start = performance.now();
+      const work = async (signal: AbortSignal) => other.set('lost', 'next').then(() => aborted(signal));
+      await withLock(redis, 'lost', work, { ttl: ttl * 2 });
+      expect(performance.now() - start).toBeLessThan(ttl * 2 * 0.85);
+      expect([await redis.get('lost'), await redis.pttl('lost')]).toEqual(['next', -1]);
+    });
+
+    test.each([
+      ['fail', 200],
+      ['hang', 60_000],
+    ])('aborts the work before the key expires when renewals %s', async (key, commandTimeout) => {
+      const { client, cable } = await behindCable(commandTimeout);
+      const work = async (signal: AbortSignal) => {
+        cable.cut();
+        await aborted(signal);
+        const left = await redis.pttl(key);
+        cable.mend();
+        return left;
+      };
+      const left = await withLock(client, key, work, { ttl: ttl * 2 });
+      expect(left).toBeGreaterThan(0);
+      // It has not given up at the first renewal.
+      expect(left).toBeLessThan(ttl / 2);
+    });
+
+    test('stops renewing for work that hangs', async () => {
+      const hang = async (signal: AbortSignal) => expired('hangs').then(() => signal.aborted);
+      expect(await withLock(redis, 'hangs', hang, { ttl, maxRenew: 1 })).toBe(true);
+    });
+
+    test('starts no work if the lease has run out before the reply is read', async () => {
+      let started = false;
+      const locking = withLock(redis, 'paused', async () => (started = true), { ttl: 2 });
+      // A pause of the whole process.
+      for (const start = performance.now(); performance.now() < start + 3; );
+      await expect(locking).rejects.toThrow('aborted');
+      expect(started).toBe(false);
+    });
+
+    test('does not wait forever for a Redis that does not answer', async () => {
+      const { client, cable } = await behindCable(200);
+      cable.cut();
+      await expect(withLock(client, 'silent', async () => 'ran')).rejects.toThrow('timed out');
+    });
+  });
+});

@@ -1,0 +1,323 @@
+// Runs every SQL block of the course, as printed, on a real PostgreSQL, and checks what its lesson says about it.
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { type PostgresServer, startPostgres } from '../servers/postgres.ts';
+import { describeWith } from '../servers/suite.ts';
+import { until } from '../servers/until.ts';
+import { blocks, placeOf, printed, untested } from './printed.ts';
+import { openSession, type Session, statementsOf, type Values } from './sql-session.ts';
+
+const sql = {
+  sell: printed('seat-14a', 'available = false'),
+  hold: printed('seat-14a', "SET status = 'held'"),
+  confirm: printed('seat-14a', "SET status = 'sold'"),
+  nights: printed('seat-14a', 'UPDATE stock'),
+  payments: printed('alternatives', 'CREATE TABLE payments'),
+  runs: printed('use-cases', 'CREATE TABLE runs'),
+  offer: printed('need-a-lock', 'UPDATE drivers'),
+  lease: printed('sql', 'UPDATE locks'),
+  rowLock: printed('sql', 'FROM seats'),
+  queue: printed('sql', 'SKIP LOCKED'),
+  transfer: printed('sql', 'UPDATE accounts'),
+  takeOver: printed('leases', 'UPDATE jobs'),
+  fence: printed('fencing', 'balance = :b, fence = :token'),
+  seal: printed('fencing', '-- Seal'),
+  version: printed('alternatives', 'UPDATE profiles'),
+  keys: printed('alternatives', 'CREATE TABLE idempotency_keys'),
+  outbox: printed('sagas', 'INSERT INTO outbox'),
+};
+
+test('every SQL block has a test', () => {
+  expect(untested('sql')).toEqual([]);
+});
+
+test('no SQL or Lua escapes its test under another name', () => {
+  const looksLikeIt = /^(SELECT|UPDATE|INSERT INTO|DELETE FROM|CREATE TABLE) |^[^`]*redis\.call/;
+  const others = blocks.filter(({ language, code }) => !['sql', 'lua'].includes(language) && looksLikeIt.test(code));
+  expect(others.map(placeOf)).toEqual([]);
+});
+
+describeWith(['postgres'], 'the SQL of the course', () => {
+  let server: PostgresServer;
+  let a: Session;
+  let b: Session;
+  let db: Session;
+  beforeAll(async () => {
+    server = await startPostgres();
+    [a, b, db] = await Promise.all([openSession(server.port), openSession(server.port), openSession(server.port)]);
+    // An index would return rows in order even without ORDER BY.
+    for (const one of [a, b]) await one.run("SET deadlock_timeout = '20ms'; SET enable_indexscan = off");
+  });
+  beforeEach(async () => {
+    await Promise.all([a, b, db].map((one) => one.run('ROLLBACK')));
+    await db.run('DROP SCHEMA public CASCADE; CREATE SCHEMA public');
+  });
+  afterAll(async () => {
+    await Promise.all([a, b, db].map((one) => one?.end()));
+    await server?.stop();
+  });
+
+  const waits = ({ pid }: Session) =>
+    until(
+      'a session waits for a lock',
+      async () => (await db.column('SELECT unnest(pg_blocking_pids(:pid))', { pid }))[0],
+    );
+
+  /** B sends the statement while A's is not yet committed. Gives the number of rows that each has changed. */
+  async function race(statement: string, first: Values = {}, second: Values = first): Promise<unknown[]> {
+    await a.run('BEGIN');
+    const won = await a.changes(statement, first);
+    const late = b.changes(statement, second);
+    await waits(b);
+    await a.run('COMMIT');
+    return [won, await late];
+  }
+
+  const expire = (table: string, column = 'expires_at') =>
+    db.run(`UPDATE ${table} SET ${column} = now() - interval '1 s'`);
+  const seat = () =>
+    db.run(`CREATE TABLE seats (id text PRIMARY KEY, available bool, status text, holder text, expires_at timestamptz);
+      INSERT INTO seats VALUES ('14A', true, 'free'), ('14B', true, 'free')`);
+  const [ann, bob] = [{ me: 'ann' }, { me: 'bob' }];
+
+  test('of two buyers at once, the second changes no row', async () => {
+    await seat();
+    expect(await race(sql.sell)).toEqual([1, 0]);
+    expect(await db.column('SELECT id FROM seats WHERE available')).toEqual(['14B']);
+  });
+
+  test('a hold keeps the next buyer out until it expires', async () => {
+    await seat();
+    expect(await race(sql.hold, ann, bob)).toEqual([1, 0]);
+    await expire('seats');
+    expect(await b.changes(sql.hold, bob)).toBe(1);
+  });
+
+  test('only the holder confirms a hold, and only in time', async () => {
+    await seat();
+    await a.run(sql.hold, ann);
+    expect(await b.changes(sql.confirm, bob)).toBe(0);
+    await expire('seats');
+    expect(await a.changes(sql.confirm, ann)).toBe(0);
+    await b.run(sql.hold, bob);
+    expect(await a.changes(sql.confirm, ann)).toBe(0);
+    expect(await b.changes(sql.confirm, bob)).toBe(1);
+  });
+
+  test('a retried confirmation succeeds even after the hold would have expired, and the seat stays sold', async () => {
+    await seat();
+    await a.run(sql.hold, ann);
+    expect(await race(sql.confirm, ann)).toEqual([1, 1]);
+    await expire('seats');
+    expect(await a.changes(sql.confirm, ann)).toBe(1);
+    expect([await b.changes(sql.hold, bob), await b.changes(sql.confirm, bob)]).toEqual([0, 0]);
+  });
+
+  /** One room a night, stored last night first. */
+  const stock = () =>
+    db.run(`CREATE TABLE stock (room_type text, night int, rooms int);
+      INSERT INTO stock SELECT 'double', generate_series(7, 1, -1), 1`);
+  const nights = statementsOf(sql.nights).filter((one) => !/^(BEGIN|COMMIT)/.test(one));
+
+  test('a stay that overlaps another changes too few rows, and no night is oversold', async () => {
+    await stock();
+    expect(await race(nights.join(';'), { first: 1, last: 5 }, { first: 3, last: 7 })).toEqual([5, 2]);
+    expect(await db.column('SELECT min(rooms) FROM stock')).toEqual([0]);
+  });
+
+  test('a stay locks its nights in order: while it waits for the first, it holds no later one', async () => {
+    await stock();
+    await a.run('BEGIN; SELECT FROM stock WHERE night = 1 FOR UPDATE');
+    const booking = b.run(sql.nights, { first: 1, last: 5 });
+    await waits(b);
+    const free = await db.changes('SELECT FROM stock FOR UPDATE SKIP LOCKED');
+    await a.run('COMMIT');
+    await booking;
+    expect(free).toBe(6);
+  });
+
+  test('an order gets a new payment, with a new key, only after its last one has failed', async () => {
+    const statements = statementsOf(sql.payments);
+    const insert = statements.pop()!;
+    await db.run(statements);
+    expect(await race(insert, { order: 1 })).toEqual([1, 0]);
+    const [failed] = await db.column("UPDATE payments SET state = 'failed' RETURNING id");
+    const [key] = await a.column(insert, { order: 1 });
+    expect(key).toEqual(expect.not.stringMatching(String(failed)));
+    expect(await db.changes("UPDATE payments SET state = 'charged' WHERE id = :key", { key: String(key) })).toBe(1);
+    expect([await a.changes(insert, { order: 1 }), await a.changes(insert, { order: 2 })]).toEqual([0, 1]);
+  });
+
+  test('a scheduled run starts once, also after it has ended, and the next one starts again', async () => {
+    const [create, insert] = statementsOf(sql.runs);
+    await db.run(create!);
+    const tonight = { job: 'statements', scheduled: '2026-03-01 02:00Z' };
+    expect(await race(insert!, { ...tonight, ...ann }, { ...tonight, ...bob })).toEqual([1, 0]);
+    expect(await db.column('UPDATE runs SET ended_at = now() RETURNING owner')).toEqual(['ann']);
+    expect(await b.changes(insert!, { ...tonight, ...bob })).toBe(0);
+    expect(await b.changes(insert!, { ...tonight, ...bob, scheduled: '2026-03-02 02:00Z' })).toBe(1);
+  });
+
+  test('a driver has one offer at a time, until it expires', async () => {
+    await db.run(`CREATE TABLE drivers (id int, status text, offer int, ride int, expires_at timestamptz);
+      INSERT INTO drivers VALUES (7, 'free')`);
+    const second = { driver: 7, offer: 2, ride: 20 };
+    expect(await race(sql.offer, { driver: 7, offer: 1, ride: 10 }, second)).toEqual([1, 0]);
+    await expire('drivers');
+    await b.run(sql.offer, second);
+    expect(await db.column('SELECT ride FROM drivers')).toEqual([20]);
+  });
+
+  test('a lease row has one holder, and the next one gets a higher token', async () => {
+    await db.run(`CREATE TABLE locks (name text, token int, owner text, expires_at timestamptz);
+      INSERT INTO locks VALUES ('report', 0, NULL, '-infinity')`);
+    expect(await race(sql.lease, ann, bob)).toEqual([1, 0]);
+    await expire('locks');
+    expect(await b.column(sql.lease, bob)).toEqual([2]);
+  });
+
+  test('FOR UPDATE makes the second buyer wait and then read “sold”, but blocks no plain read', async () => {
+    await seat();
+    const [begin, read, ...sell] = statementsOf(sql.rowLock);
+    expect(await a.column(`${begin}; ${read}`)).toEqual(['free']);
+    const late = b.column(`${begin}; ${read}`);
+    await waits(b);
+    expect(await db.column("SELECT status FROM seats WHERE id = '14A'")).toEqual(['free']);
+    await a.run(sell);
+    expect(await late).toEqual(['sold']);
+  });
+
+  test('workers claim different jobs without waiting, and a dead worker’s job comes back', async () => {
+    await db.run(`CREATE TABLE jobs (id int, due_at timestamptz, done bool, attempt int DEFAULT 0, owner text);
+      INSERT INTO jobs VALUES (2, '2020-01-02', false), (1, '2020-01-01', false), (3, '2019-01-01', true)`);
+    await a.run('BEGIN');
+    expect([await a.column(sql.queue, ann), await b.column(sql.queue, bob)]).toEqual([[1], [2]]);
+    await a.run('COMMIT');
+    expect(await b.column(sql.queue, bob)).toEqual([]);
+    await db.run('UPDATE jobs SET done = true WHERE id = 2');
+    await expire('jobs', 'due_at');
+    expect((await b.run(sql.queue, bob)).rows).toEqual([{ id: 1, attempt: 2 }]);
+  });
+
+  const accounts = () =>
+    db.run(`CREATE TABLE accounts (id int PRIMARY KEY, balance int); INSERT INTO accounts VALUES (2, 100), (1, 100);
+      CREATE TABLE transfers (id text PRIMARY KEY, payer int REFERENCES accounts, payee int REFERENCES accounts)`);
+  const balances = () => db.column('SELECT balance FROM accounts ORDER BY id');
+  const there = { id: 'there', payer: 1, payee: 2, amount: 80 };
+  const back = { id: 'back', payer: 2, payee: 1, amount: 30 };
+  const transfer = statementsOf(sql.transfer);
+
+  /** As the comments of the block say, it rolls back when a write changes no row. */
+  async function pay(session: Session, values: Values, statements = transfer): Promise<string> {
+    for (const statement of statements) {
+      const { command, rowCount } = await session.run(statement, values);
+      if (rowCount !== 0) continue;
+      await session.run('ROLLBACK');
+      return `no row in ${command}`;
+    }
+    return 'paid';
+  }
+
+  /** A has debited its account when B starts. */
+  async function payEachOther(statements: readonly string[]): Promise<string[]> {
+    const credit = statements.findLastIndex((one) => one.startsWith('UPDATE'));
+    await a.run(statements.slice(0, credit), there);
+    const late = pay(b, back, statements).catch(({ message }) => message);
+    await waits(b);
+    return Promise.all([pay(a, there, statements.slice(credit)).catch(({ message }) => message), late]);
+  }
+
+  test('opposite transfers do not deadlock', async () => {
+    await accounts();
+    expect(await payEachOther(transfer)).toEqual(['paid', 'paid']);
+    expect(await balances()).toEqual([50, 150]);
+  });
+
+  test('they do deadlock without the statement that locks both accounts', async () => {
+    await accounts();
+    expect(await payEachOther(transfer.filter((one) => !one.startsWith('SELECT')))).toContain('deadlock detected');
+  });
+
+  test('a transfer locks the lower id first, and does not wait for the foreign keys of another', async () => {
+    await accounts();
+    await a.run(transfer.slice(0, 2), there);
+    await a.run('SELECT FROM accounts WHERE id = 1 FOR NO KEY UPDATE');
+    const late = pay(b, back);
+    await waits(b);
+    expect([await pay(a, there, transfer.slice(2)), await late]).toEqual(['paid', 'paid']);
+  });
+
+  test('FOR UPDATE in its place does deadlock on those foreign keys', async () => {
+    await accounts();
+    const stronger = transfer.map((one) => one.replace('NO KEY ', ''));
+    await a.run(stronger.slice(0, 2), there);
+    const late = pay(b, back, stronger).catch(({ message }) => message);
+    await waits(b);
+    const first = pay(a, there, stronger.slice(2)).catch(({ message }) => message);
+    expect(await Promise.all([first, late])).toContain('deadlock detected');
+  });
+
+  test('a repeated transfer and an overdraft move no money', async () => {
+    await accounts();
+    expect(await pay(a, there)).toBe('paid');
+    expect(await pay(a, there)).toBe('no row in INSERT');
+    expect(await pay(a, { ...there, id: 'more' })).toBe('no row in UPDATE');
+    expect(await balances()).toEqual([20, 180]);
+  });
+
+  test('one worker takes over an expired job and gets its checkpoint; a finished job stays finished', async () => {
+    await db.run(`CREATE TABLE jobs (id int, state text, attempt int, checkpoint int, expires_at timestamptz, owner text);
+      INSERT INTO jobs VALUES (1, 'running', 1, 500, '-infinity'), (2, 'done', 1, 900, '-infinity')`);
+    const job = { id: 1, ttl: '30 s' };
+    expect(await race(sql.takeOver, { ...job, ...ann }, { ...job, ...bob })).toEqual([1, 0]);
+    await expire('jobs');
+    expect((await b.run(sql.takeOver, { ...job, ...bob })).rows).toEqual([{ attempt: 3, checkpoint: 500 }]);
+    expect(await b.changes(sql.takeOver, { ...job, ...bob, id: 2 })).toBe(0);
+  });
+
+  const account = () =>
+    db.run('CREATE TABLE account (id int, balance int, fence int); INSERT INTO account VALUES (7, 10, 0)');
+  const holder = (token: number, b = 0) => ({ id: 7, token, b });
+
+  test('the store accepts token 34 until it has seen 35, and accepts 35 again', async () => {
+    await account();
+    expect(await a.changes(sql.fence, holder(34, 11))).toBe(1);
+    expect(await race(sql.fence, holder(35, 15), holder(34, 12))).toEqual([1, 0]);
+    expect(await a.changes(sql.fence, holder(35, 16))).toBe(1);
+    expect(await db.column('SELECT balance FROM account')).toEqual([16]);
+  });
+
+  test('after a seal, the old holder can neither write nor seal', async () => {
+    await account();
+    const [seal, read, write] = statementsOf(sql.seal) as [string, string, string];
+    expect([await a.changes(seal, holder(34)), await b.changes(seal, holder(35))]).toEqual([1, 1]);
+    expect([await a.changes(write, holder(34, 11)), await a.changes(seal, holder(34))]).toEqual([0, 0]);
+    expect(await b.column(read, holder(35))).toEqual([10]);
+    expect(await b.changes(write, holder(35, 15))).toBe(1);
+  });
+
+  test('of two edits of one version, the second must read again', async () => {
+    await db.run("CREATE TABLE profiles (id int, bio text, version int); INSERT INTO profiles VALUES (1, '', 7)");
+    expect(await race(sql.version, { id: 1, version: 7, bio: 'a' }, { id: 1, version: 7, bio: 'b' })).toEqual([1, 0]);
+    expect(await b.changes(sql.version, { id: 1, version: 8, bio: 'b' })).toBe(1);
+  });
+
+  test('an idempotency key starts the work once for each client, and keeps its first response', async () => {
+    const [create, start, finish] = statementsOf(sql.keys) as [string, string, string];
+    await db.run(create);
+    const request = { client: 1, key: 'k', hash: 'h' };
+    expect(await race(start, request)).toEqual([1, 0]);
+    expect(await b.changes(start, { ...request, client: 2 })).toBe(1);
+    expect(await race(finish, { ...request, response: '201' }, { ...request, response: '500' })).toEqual([1, 0]);
+    expect(await db.column('SELECT response FROM idempotency_keys ORDER BY client_id')).toEqual([201, null]);
+  });
+
+  test('an order and its event appear together or not at all', async () => {
+    await db.run('CREATE TABLE orders (id int, state text); CREATE TABLE outbox (id text, event jsonb)');
+    const rows = () => db.column('SELECT state FROM orders UNION ALL SELECT id FROM outbox');
+    await expect(a.run(sql.outbox, { event: 'no JSON' })).rejects.toThrow('json');
+    await a.run('COMMIT');
+    expect(await rows()).toEqual([]);
+    await a.run(sql.outbox, { event: '{}' });
+    expect(await rows()).toEqual(['pending', 'order-42:created']);
+  });
+});
