@@ -1,5 +1,5 @@
 // The clients' part of a story: when each believes that it holds the lock, and what keeps it from working.
-import type { Message, NodeId } from '#lib/lock/index.ts';
+import type { Message, Ms, NodeId } from '#lib/lock/index.ts';
 import type { Hold } from './lock-lanes.ts';
 import { duration, type Happening, isClient, type Moment, moment, never, type Run, type Span } from './run.ts';
 
@@ -11,6 +11,28 @@ const spell = (one: Spell, label: string, says = `${one.who} is ${label}.`): Spa
   labels: [label],
   says,
 });
+
+/** A story draws no time for a quick message. So a belief starts with its grant, and lasts until its write arrives. */
+export function withQuickMessages(run: Run, holds: readonly Hold[]): Run {
+  const isQuick = (from: Ms, to: Ms): boolean => to - from <= Math.min(run.choices.ttl / 6, 5 * run.msPerSecond);
+  const beliefs = run.events.beliefs.map((belief) => {
+    const { who, from, fromStep, until, untilStep } = belief;
+    const grant = holds.findLast((one) => one.who === who && one.fromStep <= fromStep && isQuick(one.from, from));
+    const write = run.events.accesses.find((one) => one.who === who && one.step > (untilStep ?? never));
+    const isInTransit = write?.what === 'write' && until !== null && isQuick(until, write.at);
+    return {
+      ...belief,
+      ...(grant && { from: grant.from, fromStep: grant.fromStep }),
+      ...(isInTransit && { until: write.at, untilStep: write.step }),
+    };
+  });
+  // A deadlock's victim loses its locks first, and hears of it later.
+  const endings = run.events.endings.map((ending) => {
+    const own = ending.outcome === 'deadlock' ? holds.findLast(({ who }) => who === ending.who) : undefined;
+    return own?.untilStep ? { ...ending, at: own.until, step: own.untilStep } : ending;
+  });
+  return { ...run, events: { ...run.events, beliefs, endings } };
+}
 
 export function beliefSpans({ events: { beliefs } }: Run): Span[] {
   return beliefs.map(({ who, from, fromStep, until, untilStep }) => {
@@ -72,7 +94,10 @@ export function waitSpans(run: Run, holds: readonly Hold[], end: Moment): Span[]
     if (!first || !asked || (who === first.who && keys.length === 1)) return [];
     const belief = beliefs.find((one) => one.who === who);
     const ended = endings.find((one) => one.who === who);
-    const from = Math.max(moment(asked.sentAt, asked.sentIn), keys.length > 1 && own ? own.start : first.start);
+    const from = Math.max(
+      moment(asked.sentAt, asked.sentIn),
+      ...keys.map((key) => holds.find((one) => one.key === key)?.start ?? 0),
+    );
     const to = belief ? moment(belief.from, belief.fromStep) : ended ? moment(ended.at, ended.step) : never;
     const wanted = keys.length > 1 ? keys.find((key) => key !== own?.key) : undefined;
     const label = wanted ? `waits for ${wanted}` : belief || to > end ? 'waits' : 'waits, gives up';

@@ -120,7 +120,7 @@ function harmlessRelease({ run, holds }: Parts): Omit<Outcome, 'isBroken'> | und
   const at = moment(request?.deliveredAt ?? 0, request?.endedIn ?? null);
   const hold = holds.find(({ who, start, end }) => who !== failure?.who && start < at && at < end);
   if (!failure || !hold) return undefined;
-  const move = toLock(failure.who, hold, at, 'refused', 'releases');
+  const move = toLock(failure.who, hold, at, 'refused', 'tries to release');
   return { about: 'lock', lane: hold.lane, at, label: `${hold.who} keeps its lock`, move };
 }
 
@@ -131,7 +131,7 @@ function orderlyEnd({ run, holds, attempts }: Parts): Omit<Outcome, 'isBroken'> 
   const next = beliefs.find(({ who }) => first && who !== first.who);
   if (next) {
     const label = run.words.fine ?? `${next.who} gets the lock`;
-    return { about: 'waiting', lane: next.who, at: moment(next.from, next.fromStep), label };
+    return { about: 'waiting', lane: next.who, at: justAfter(moment(next.from, next.fromStep)), label };
   }
   const refused = failures.find(({ op, why }) => op === 'acquire' && why === 'held');
   if (refused && first) {

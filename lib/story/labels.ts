@@ -57,7 +57,8 @@ export function placeLabels(
       return [beside({ ...label, x: (x(from) + x(to)) / 2, hue: kind === 'held' ? hueOf(who) : null })];
     const middle = (left + right) / 2;
     taken.push(around(lane, null, middle, widthOf(text) / 2));
-    return [{ ...label, x: Math.round((1000 * middle) / minWidth) / 1000, hue: null, row: null }];
+    const share = Math.round((1000 * middle) / minWidth) / 1000;
+    return [{ ...label, x: share, since: share, hue: null, row: null }];
   };
 
   const at = (lane: string, moment: Moment) => ({ lane, x: x(moment), since: x(moment) });

@@ -6,7 +6,7 @@ import { spread, widthOf } from './spread.ts';
 import { barHeight, type Caption, fontPx, type Lane, type Story } from './story.ts';
 
 const rowHeight = 17;
-const laneGap = 5;
+const laneGap = 9;
 /** The shape before a client's name. */
 const signWidth = 22;
 
@@ -18,7 +18,7 @@ export function layOut(run: Run): Story {
   const ids = [...plot.lockLanes, ...run.clients, ...(hasStore ? [storeLane] : [])];
   const named = ids.map((id) => {
     const hue = run.clients.includes(id) ? hueOf(id) : null;
-    const name = id === storeLane ? (run.words.store ?? 'store') : id;
+    const name = id === storeLane ? plot.store : id;
     return { id, name, hue, role: hue === null ? '' : (run.words.client ?? 'client') };
   });
   const nameWidths = new Map(

@@ -63,7 +63,8 @@ function serverLane({ events: { leases, failovers }, words }: Run, server: NodeI
 
 /** Renewals are named only if they keep a client waiting at `blockedAt`. */
 export function heldSpans(run: Run, holds: readonly Hold[], blockedAt: Moment = never): Span[] {
-  return holds.map(({ who, fence, lane, start, end, ended, terms }) => {
+  return holds.map((hold) => {
+    const { who, fence, lane, start, end, terms } = hold;
     const token = showsTokens(run) ? `${tokenName(run)} ${fence}` : null;
     const isRenewed = start <= blockedAt && blockedAt < end && terms.length > 2;
     const plain = [...(isRenewed ? [`${who} keeps renewing it`, `${who} renews`] : []), `${who} holds it`, who];
@@ -75,23 +76,33 @@ export function heldSpans(run: Run, holds: readonly Hold[], blockedAt: Moment = 
       from: start,
       to: end,
       labels: token ? [`${who}, ${token}`] : plain,
-      drains: ended === 'expired' && terms.length === 1,
+      drains: letsAnotherIn(hold, holds) && terms.length === 1,
       says: `${who} gets the lock${token ? ` and ${token}` : ''}${where}.`,
     };
   });
 }
 
-/** Only an expiry that lets another client in is worth a label. */
+/** Only such an expiry is worth drawing. */
+const letsAnotherIn = ({ ended, end, who }: Hold, holds: readonly Hold[]): boolean =>
+  ended === 'expired' && holds.some((other) => other.start >= end && other.who !== who);
+
 export function expiries(run: Run, holds: readonly Hold[]): Happening[] {
   return holds
-    .filter((hold) => hold.ended === 'expired' && holds.some(({ start, who }) => start >= hold.end && who !== hold.who))
+    .filter((hold) => letsAnotherIn(hold, holds))
     .filter(({ untilStep }) => !run.events.clocks.some(({ step }) => step === untilStep))
     .map(({ who, lane, end, terms, from, until }) => {
       const isCutShort = run.events.clocks.some(({ at }) => at < until) && until - from < run.choices.ttl;
       const after =
         terms.length === 1 && until - from === run.choices.ttl ? ` after ${duration(run, until - from)}` : '';
       const label = `${run.words.expires ?? 'expires'}${isCutShort ? ' early' : after}`;
-      return { kind: 'note', lane, at: end, who: null, label, says: `${who}’s lock ${label}.` };
+      return {
+        kind: 'note',
+        lane,
+        at: end,
+        who: null,
+        label,
+        says: run.words.expires ? `${who} loses the lock: ${label}.` : `${who}’s lock ${label}.`,
+      };
     });
 }
 

@@ -1,12 +1,14 @@
 // Picks the moments that explain the ending of a run, and leaves out the rest.
-import { beliefSpans, clientFaults, troubleSpans, waitSpans } from './client-lanes.ts';
+import { beliefSpans, clientFaults, troubleSpans, waitSpans, withQuickMessages } from './client-lanes.ts';
 import { endingOf } from './ending.ts';
 import { expiries, heldSpans, holdsOf, serverFaults } from './lock-lanes.ts';
 import { isClient, type Plot, type Run, type Span, storeLane } from './run.ts';
-import { attemptsOf } from './store-lane.ts';
+import { attemptsOf, showsValues } from './store-lane.ts';
 
-export function plotOf(run: Run): Plot {
-  const [holds, attempts] = [holdsOf(run), attemptsOf(run)];
+export function plotOf(whole: Run): Plot {
+  const holds = holdsOf(whole);
+  const run = withQuickMessages(whole, holds);
+  const attempts = attemptsOf(run);
   const { about, move, blockedAt, ...ending } = endingOf({ run, holds, attempts });
   // After a refusal, the write that did go through belongs to the story.
   const isWholeRun = !ending.isBroken && (about === 'data' || run.words.writes !== undefined);
@@ -35,6 +37,7 @@ export function plotOf(run: Run): Plot {
   const lockLanes = [...lanes].filter((lane) => lane !== storeLane && !isClient(run, lane));
   return {
     lockLanes: lockLanes.every((lane) => /\d$/.test(lane)) ? lockLanes.sort() : lockLanes,
+    store: run.words.store ?? (showsValues(run) ? 'counter: each adds 1' : 'store'),
     spans,
     happenings,
     ending,

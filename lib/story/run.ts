@@ -53,6 +53,8 @@ export type Ending = Place & { readonly isBroken: boolean; readonly label: strin
 
 export type Plot = {
   readonly lockLanes: readonly string[];
+  /** The name of its lane. */
+  readonly store: string;
   readonly spans: readonly Span[];
   readonly happenings: readonly Happening[];
   readonly ending: Ending;

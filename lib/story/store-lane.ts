@@ -41,21 +41,25 @@ function showsReads(run: Run): boolean {
   return writes.some(isStale) || aborts(run).length > 0;
 }
 
+/** Values beside tokens would be read as tokens. */
+export function showsValues(run: Run): boolean {
+  return (run.withWrites === true || showsReads(run)) && !showsTokens(run) && run.words.writes === undefined;
+}
+
 export function attemptsOf(run: Run): Attempt[] {
   const withReads = showsReads(run);
   const shown = run.events.accesses.filter((access) => isWrite(access) || (withReads && access.accepted));
-  return [...shown.map((access) => attemptOf(run, access, withReads)), ...aborts(run), ...repeats(run)].sort(
+  return [...shown.map((access) => attemptOf(run, access)), ...aborts(run), ...repeats(run)].sort(
     (a, b) => a.at - b.at,
   );
 }
 
-function attemptOf(run: Run, access: Access, withReads: boolean): Attempt {
+function attemptOf(run: Run, access: Access): Attempt {
   const { who, at, step, accepted, fence, seen, value } = access;
   const { words, choices } = run;
   const hasRefusal = run.events.accesses.some((one) => !one.accepted);
   const isChecked = showsTokens(run) && (isWrite(access) || (choices.fence === 'reads-and-writes' && hasRefusal));
-  // Values beside tokens would be read as tokens.
-  const hasValue = (withReads || run.withWrites) && !showsTokens(run) && words.writes === undefined && accepted;
+  const hasValue = showsValues(run) && accepted;
   const verb = isWrite(access) ? verbOf(run) : (words.reads ?? 'reads');
   const details = `${hasValue ? ` ${value}` : ''}${isChecked ? `, ${tokenName(run)} ${fence}` : ''}`;
   const label = `${who} ${verb}${details}`;

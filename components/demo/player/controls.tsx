@@ -21,6 +21,7 @@ export function Controls({
   done = false,
   over,
   withNext = false,
+  isHarmless = false,
 }: {
   state: DemoState;
   send: (action: DemoAction) => void;
@@ -28,6 +29,8 @@ export function Controls({
   describe: string;
   /** Another element follows the player, so it leaves out the speed and the jump to the first break. */
   withNext?: boolean;
+  /** The run's only break does no harm, so there is no button that leads to it. */
+  isHarmless?: boolean;
   /** The reader has seen the run, so Run is no longer the primary button. */
   done?: boolean;
   /** Step has nothing to do. By default, the run decides. */
@@ -75,7 +78,7 @@ export function Controls({
         <span className="w-17 text-right text-sm whitespace-nowrap text-muted tabular-nums">{at} ms</span>
       </label>
       {!withNext && <SpeedChoice />}
-      {firstBreak && !withNext && (
+      {firstBreak && !withNext && !isHarmless && (
         <Button
           variant="plain"
           size="small"

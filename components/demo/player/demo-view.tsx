@@ -4,6 +4,7 @@ import { type ReactNode, useDeferredValue, useMemo, useRef } from 'react';
 import { RunPicture } from '#components/demo/picture/run-picture.tsx';
 import { Crowd } from '#components/story/crowd-picture.tsx';
 import { Button } from '#components/ui/button.tsx';
+import { storyOfRun } from '#lib/demo/story.ts';
 import { worldAt } from '#lib/demo/trace-of.ts';
 import { moves, type Row, rowsOf, type Scenario, type System, sentence, tokenNote } from '#lib/lock/index.ts';
 import { crowdOf, maxLaneClients } from '#lib/timeline/crowd.ts';
@@ -43,6 +44,7 @@ export function DemoView({ system, state, send, searched, knobs, share, above }:
   const { trace, cursor, running } = state;
   const rows = useMemo(() => rowsOf(trace, system), [trace, system]);
   const row = rows[cursor] ?? rows[0];
+  const isHarmless = useMemo(() => trace.violations.length > 0 && !storyOfRun(system, trace).isBroken, [trace, system]);
   const note = tokenNote(rows, system);
   // The panels may lag a little behind while a run plays; the picture may not.
   const calm = useDeferredValue(state);
@@ -88,9 +90,9 @@ export function DemoView({ system, state, send, searched, knobs, share, above }:
       <div ref={picture} data-picture="" className="flex scroll-mt-4 flex-col">
         <Figure system={system} state={state} />
         {note && !isCrowd(scenario) && <p className="mt-1 text-sm text-muted">{note}</p>}
-        <Broken state={state} seek={(to) => send({ do: 'seek', to })} />
+        <Broken state={state} isHarmless={isHarmless} seek={(to) => send({ do: 'seek', to })} />
         <div className="mt-3">
-          <Controls state={state} send={send} describe={moment} />
+          <Controls state={state} send={send} describe={moment} isHarmless={isHarmless} />
         </div>
         <div className="mt-2 flex flex-wrap items-start gap-x-6 gap-y-2">
           <p
@@ -127,7 +129,15 @@ export function Figure({ system, state: { trace, cursor } }: { system: System; s
  * One sentence for each broken guarantee, with its number in the picture. It takes its room from the start, so that
  * nothing moves; on a phone, where that is many lines, it comes after the player.
  */
-function Broken({ state: { trace, cursor }, seek }: { state: DemoState; seek: (to: number) => void }) {
+function Broken({
+  state: { trace, cursor },
+  isHarmless,
+  seek,
+}: {
+  state: DemoState;
+  isHarmless: boolean;
+  seek: (to: number) => void;
+}) {
   if (trace.violations.length === 0) return null;
   return (
     <ol className="mt-2 list-none pl-0 max-sm:order-1">
@@ -140,7 +150,8 @@ function Broken({ state: { trace, cursor }, seek }: { state: DemoState; seek: (t
             {at + 1}
           </span>
           <span className="min-w-0">
-            <span className="font-medium text-broken">{words}</span>{' '}
+            <span className={isHarmless ? undefined : 'font-medium text-broken'}>{words}</span>{' '}
+            {isHarmless && <span className="font-medium text-held">No harm: the late write is refused.</span>}{' '}
             <button
               type="button"
               className="text-sm whitespace-nowrap text-accent underline underline-offset-4"

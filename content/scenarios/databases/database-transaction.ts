@@ -14,8 +14,7 @@ export const databaseTransaction: Scenario = standard(
       lock: 'row lock',
       store: 'row',
       writes: 'commits',
-      expires: 'aborted',
-      refused: 'refused: transaction ended',
+      expires: 'idle: aborted',
     },
     does: 'add one in a transaction',
     says: {

@@ -15,8 +15,7 @@ export const spannerAborts: Scenario = standard(
       lock: 'row lock',
       store: 'row',
       writes: 'commits',
-      expires: 'aborted',
-      refused: 'refused: transaction ended',
+      expires: 'idle: aborted',
     },
     does: 'add one in a transaction',
     says: {

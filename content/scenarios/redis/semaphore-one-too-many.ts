@@ -29,7 +29,7 @@ export const semaphoreOneTooMany: Scenario = standard(
     id: 'semaphore-one-too-many',
     title: 'A semaphore with one holder too many',
     lesson: 'lock-service',
-    point: 'A freezes until its permit has expired, so three clients use a system that allows two.',
+    point: 'A freezes until its permit has expired, so three clients believe that they have one of two permits.',
     words: { lock: 'permit', harm: { 'one-believer': '3 at once, limit 2' } },
     expect: { 'one-believer': 'violated', 'one-holder': 'holds' },
     states: 780,

@@ -18,7 +18,8 @@ export const waitOneOfTwo: Scenario = standard(twoReplicas, {
   id: 'wait-one-of-two',
   title: 'WAIT 1 with two replicas',
   lesson: 'failover',
-  point: 'One replica confirms A’s lock, but the other one is promoted and grants the lock to B.',
+  point:
+    'Only one of two replicas has A’s lock when the primary dies, and the other one is promoted and grants it to B.',
   expect: { 'one-believer': 'violated' },
   states: 2294,
   script: [

@@ -17,7 +17,7 @@ export const seat14aTwo: Scenario = standard(
     expect: { 'no-double-effect': 'violated' },
     id: 'seat-14a-two',
     title: 'Seat 14A, two requests',
-    point: 'Both requests read before either writes, so the seat is sold twice without any fault.',
+    point: 'Both requests read before either writes, so the seat is sold twice, although nothing failed.',
     words: bookingWords,
     groups: { 'server 1': ['r1'], 'server 2': ['r2'] },
     states: 148,

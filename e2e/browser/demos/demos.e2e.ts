@@ -254,3 +254,11 @@ test('a whole demo by keyboard: to the break, back, another move, undone, run', 
   await page.getByRole('button', { name: 'Run', exact: true }).press('Enter');
   await expect(page.getByText('The run is over.', { exact: false })).toBeVisible();
 });
+
+test('a run in which the fix works says so, and offers no way to where it breaks', async ({ page }) => {
+  await page.goto('/demos/seat-14a-fenced');
+  await expect(page.locator('[data-ending=held]')).toBeVisible();
+  await expect(page.getByText(/^It works. One ticket is sold/)).toBeVisible();
+  await expect(page.getByText('No harm: the late write is refused.')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Where it breaks' })).toHaveCount(0);
+});
