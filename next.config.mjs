@@ -26,15 +26,6 @@ export default {
   // Types are checked by npm test; checking them again would only make the first npm start slower.
   typescript: { ignoreBuildErrors: true },
   turbopack: { root: import.meta.dirname },
-  async rewrites() {
-    // The keys that choose cards, as in lib/cards/deck/choice-address.ts.
-    const keys = ['q', 'lesson', 'kind', 'depth', 'tag', 'state', 'of'];
-    return {
-      beforeFiles: keys.map((key) => ({
-        source: '/review',
-        has: [{ type: 'query', key }],
-        destination: '/review/chosen',
-      })),
-    };
-  },
+  // Earlier releases rendered chosen cards there.
+  rewrites: async () => [{ source: '/review/chosen', destination: '/review' }],
 };

@@ -10,7 +10,7 @@ import { ThemeButton } from '#components/shell/theme.tsx';
 import { SaveNotice } from '#components/sync/save-notice.tsx';
 import { Sync } from '#components/sync/sync.tsx';
 import { AimedLink } from '#components/ui/aimed-link.tsx';
-import { reviewScript } from '#lib/browser/early-request.ts';
+import { earlyPressScript } from '#lib/browser/early-press.ts';
 import { installScript } from '#lib/browser/offline/install-offer.ts';
 import { tonightScript } from '#lib/browser/storage/evening-script.ts';
 import { depthScript, foldScript, themeScript, zoneScript } from '#lib/browser/storage/head-scripts.ts';
@@ -68,9 +68,9 @@ const faces = [inter, sourceSerif, sourceSerifItalic, jetBrainsMono].map((face) 
 
 const foot = [
   { href: '/cheat-sheet', name: 'Cheat sheet' },
+  { href: '/wizard', name: 'Wizard' },
   { href: '/demos', name: 'Demos' },
   { href: '/quiz', name: 'Quiz' },
-  { href: '/progress', name: 'Progress' },
   { href: '/manual', name: 'Manual' },
 ] as const;
 
@@ -97,7 +97,7 @@ export default function RootLayout({ children }: { children: ReactNode }) {
         <script dangerouslySetInnerHTML={{ __html: depthScript }} />
         <script dangerouslySetInnerHTML={{ __html: zoneScript }} />
         <script dangerouslySetInnerHTML={{ __html: tonightScript }} />
-        <script dangerouslySetInnerHTML={{ __html: reviewScript }} />
+        <script dangerouslySetInnerHTML={{ __html: earlyPressScript }} />
         <script dangerouslySetInnerHTML={{ __html: installScript }} />
       </head>
       <body className="flex flex-col">
@@ -114,7 +114,7 @@ export default function RootLayout({ children }: { children: ReactNode }) {
           {children}
         </main>
         <script dangerouslySetInnerHTML={{ __html: foldScript }} />
-        <footer className="border-t border-line print:hidden">
+        <footer data-leads-away="" className="border-t border-line print:hidden">
           <div className="mx-auto flex max-w-[72rem] flex-wrap gap-x-3 px-[1.125rem] py-2 text-sm text-muted sm:gap-x-5">
             {foot.map(({ href, name }) => (
               <AimedLink

@@ -1,17 +1,24 @@
+import { stringify } from 'node:querystring';
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
-import { FetchedReview } from '#components/cards/review/fetched-review.tsx';
+import { OnlineReview } from '#components/cards/review/online-review.tsx';
 import { PlaceLinks } from '#components/shell/place-links.tsx';
+import { reviewData } from '#lib/node/server/cards/review/review-data.ts';
+import type { Query } from '#lib/query.ts';
 
 export const metadata: Metadata = { title: 'Review', description: 'The recall cards that are due, one at a time.' };
+/** The first card is in the HTML, so that it shows before any script has loaded. */
+export const dynamic = 'force-dynamic';
 
-/** Static, because rendering any page for each request costs the server more than choosing the cards does. */
-export default function ReviewPage(): ReactNode {
+export default async function ReviewPage({ searchParams }: { searchParams: Promise<Query> }): Promise<ReactNode> {
+  const query = await searchParams;
+  // Without the database, the browser can still review its copy of the deck.
+  const rendered = await reviewData(query).catch((error: unknown) => void console.error(error));
   return (
     <article className="page">
       {/* Keeps the space for a card, so that the links below stay where they are. */}
       <div className="min-h-[40rem]">
-        <FetchedReview />
+        <OnlineReview key={stringify(query)} query={stringify(query)} rendered={rendered} />
       </div>
       <PlaceLinks here="/review" />
     </article>

@@ -1,8 +1,9 @@
 'use client';
 // Replays input made before hydration. The browser shows what was typed, but React has not seen the events, so the page
 // would show one value and use another.
-import { useLayoutEffect } from 'react';
+import { useEffect, useLayoutEffect } from 'react';
 import { type Field, setByHand, valueFromServer } from '#components/ui/fields.ts';
+import { replayEarlyPress } from '#lib/browser/early-press.ts';
 
 const isToggle = (field: Field): field is HTMLInputElement =>
   field instanceof HTMLInputElement && (field.type === 'radio' || field.type === 'checkbox');
@@ -55,5 +56,7 @@ export function ReplayEarlyInput() {
       for (const replay of replays) replay();
     });
   }, []);
+  // After the page's own effects, which may put another card on the screen.
+  useEffect(() => queueMicrotask(replayEarlyPress), []);
   return null;
 }

@@ -130,12 +130,13 @@ test('a proxy must ask again for a static page, and plain HTTP gets no HSTS', as
     const first = (await request.get(address, { headers })).headers();
     expect([first['cache-control'], first['strict-transport-security']], address).toEqual(['no-cache', undefined]);
   }
-  const { etag = '' } = (await request.get('/review')).headers();
-  expect((await request.get('/review', { headers: { 'if-none-match': etag } })).status()).toBe(304);
+  const { etag = '' } = (await request.get('/lessons')).headers();
+  expect((await request.get('/lessons', { headers: { 'if-none-match': etag } })).status()).toBe(304);
 });
 
 test("no cache may keep a learner's cards", async ({ request }) => {
   expect((await request.get('/api/study')).headers()['cache-control']).toBe('private, no-store');
+  expect((await request.get('/review')).headers()['cache-control']).toMatch(/^private, .*no-store/);
 });
 
 test('a callbackUrl leads only to this site, and an unreadable body is a 400', async ({ page, request, baseURL }) => {

@@ -1,18 +1,33 @@
-// Fetches the cards of a review in the browser.
+// Tells whether the cards that came with a page are outdated, and fetches them again.
 import type { ReviewData } from '#lib/cards/review/session-props.ts';
-import { addsCards } from '#lib/sync/operation.ts';
-import { takeEarlyRequest, timeoutMs } from './early-request.ts';
+import { addsCards, type Operation } from '#lib/sync/operation.ts';
+import { changesOf } from './outbox/operation-store.ts';
 import { outbox } from './outbox/outbox.ts';
+import { browserUser } from './storage/browser-user.ts';
+import { serverTime } from './storage/server-time.ts';
 
+const timeoutMs = 10_000;
 const maxFlushWaitMs = 3_000;
+
+/** The server chooses the cards without this work until it has heard of it. A session applies waiting grades itself. */
+const changesChoice = (operation: Operation): boolean => operation.kind === 'undo' || addsCards(operation);
+const isServerBehind = (): boolean => outbox.waiting().some(changesChoice);
+
+/** After Back, the router shows a page again with the cards that it had then. */
+const shown = new WeakSet<ReviewData>();
+export const noteShown = (rendered: ReviewData): void => void shown.add(rendered);
+
+/** `isFromRouter`: the outbox kept sending while the page loaded, so recent work may have been saved too late. */
+export function isOutdated(rendered: ReviewData, isFromRouter: boolean): boolean {
+  if (shown.has(rendered) || isServerBehind()) return true;
+  const isRecent = ({ at = 0 }: Operation): boolean => at > serverTime() - timeoutMs;
+  return isFromRouter && changesOf(browserUser().id).filter(changesChoice).some(isRecent);
+}
 
 /** Null if the server does not answer. */
 export async function fetchReview(query: string): Promise<ReviewData | null> {
-  const early = takeEarlyRequest();
-  // The server chooses the cards without this work until it has heard of it.
-  const isBehind = outbox.waiting().some((one) => one.kind === 'undo' || addsCards(one));
-  if (isBehind) await Promise.race([outbox.flush(), new Promise((resolve) => setTimeout(resolve, maxFlushWaitMs))]);
-  else if (early && query === '') return early;
+  if (isServerBehind())
+    await Promise.race([outbox.flush(), new Promise((resolve) => setTimeout(resolve, maxFlushWaitMs))]);
   return fetch(`/api/study?${query}`, { signal: AbortSignal.timeout(timeoutMs) })
     .then((response) => (response.ok ? response.json() : null))
     .catch(() => null);

@@ -21,7 +21,7 @@ export function EmptyDeck({ starter, refresh }: { starter: readonly string[]; re
         Your deck is empty. Cards come from the lessons you read and from single cards you keep. Or start with the
         essentials: {starter.length} cards, about {minutesFor(starter.length)} min.
       </p>
-      <p className="mt-6 mb-9 flex flex-wrap gap-3">
+      <p className="mt-6 mb-9 flex flex-wrap gap-3" data-early-press="">
         <Button
           variant="primary"
           {...pressOnce}

@@ -8,8 +8,8 @@ import { StudyHead } from '../deck/study-head.tsx';
 import { EmptyDeck } from './empty-deck.tsx';
 import { Session } from './session.tsx';
 
-/** `refresh` gets the data again. By default the server renders the page again. */
-export function ReviewScreen({ data, refresh }: { data: ReviewData; refresh?: () => void }): ReactNode {
+/** `refresh` gets the data again. */
+export function ReviewScreen({ data, refresh }: { data: ReviewData; refresh: () => void }): ReactNode {
   if (data.kind === 'empty') {
     return (
       <>

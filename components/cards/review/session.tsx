@@ -52,7 +52,7 @@ function UndoAndAside({ last, current, undo, setAside }: Review): ReactNode {
 }
 
 export function Session(props: SessionProps): ReactNode {
-  // The server may render the page again during the session, without the cards that are done.
+  // The cards may be fetched again during the session, without those that are done.
   const [page] = useState(props);
   const review = useSession(page);
   const { state, current } = review;
@@ -72,9 +72,11 @@ export function Session(props: SessionProps): ReactNode {
         </p>
       )}
       {current ? (
-        <ReviewCard key={`${current.id} ${current.memory.reps}`} shown={current} review={review}>
-          <LeechHelp shown={current} page={page} />
-        </ReviewCard>
+        <div data-early-press="space">
+          <ReviewCard key={`${current.id} ${current.memory.reps}`} shown={current} review={review}>
+            <LeechHelp shown={current} page={page} />
+          </ReviewCard>
+        </div>
       ) : (
         <EndScreen
           {...doneCounts(state)}

@@ -69,10 +69,7 @@ export async function casesOf(site: SiteServer, { statement, framework }: Peers,
   const veteran = await storeLearners(site.file, 50_000, 1);
   const newcomer = await storeLearners(site.file, threeWeeks, runs * maxConnections);
   const [grade, gradeVeteran] = [grader(site, threeWeeks), grader(site, 50_000)];
-  async function review(learner: StoredLearner): Promise<void> {
-    await ask(site, '/review', learner);
-    await ask(site, '/api/study', learner);
-  }
+  const review = (learner: StoredLearner): Promise<Buffer> => ask(site, '/review', learner);
   let evenings = 0;
   async function evening(): Promise<void> {
     const learner = newcomer(evenings++);

@@ -4,6 +4,7 @@ import { cardById } from '#lib/node/course/cards.ts';
 import { address } from '../../playwright.config.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { allSent, gradeCard, reveal } from '../../support/keys.ts';
+import { collectErrors, holdScripts } from '../../support/scripts.ts';
 import { evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
 import { openReviewOf, storedCards } from '../../support/site/seeded-review.fixture.ts';
 import { test } from '../../support/test.ts';
@@ -11,6 +12,28 @@ import { test } from '../../support/test.ts';
 const question = (page: Page): Locator => page.getByRole('heading', { level: 2 });
 const undo = (page: Page): Locator => page.getByRole('button', { name: /^Undo/ });
 const good = (page: Page): Locator => page.getByRole('button', { name: /^Good/ });
+
+test('the first card shows before the scripts arrive, and a press made then shows its answer', async ({ page }) => {
+  await openReviewOf(page, [{ id: 'leases-definition' }, { id: 'leases-formula' }]);
+  const errors = collectErrors(page);
+  const presses = {
+    'leases-definition': () => page.getByRole('button', { name: /Show answer/ }).click(),
+    'leases-formula': () => page.keyboard.press(' '),
+  };
+  for (const [id, press] of Object.entries(presses)) {
+    const wake = await holdScripts(page);
+    await page.reload({ waitUntil: 'commit' });
+    await expect(question(page)).toHaveText(cardById(id)!.question);
+    await expect(page.getByRole('button', { name: /Show answer/ })).toBeVisible();
+    await press();
+    wake();
+    await expect(good(page)).toBeVisible();
+    await expect(question(page)).toHaveText(cardById(id)!.question);
+    await page.keyboard.press('4');
+    await allSent(page);
+  }
+  expect(errors).toEqual([]);
+});
 
 test('undo and the open answer survive the lesson and a reload, and undo is exact even offline', async ({
   page,

@@ -111,8 +111,7 @@ export function front(next: RequestListener, dev: boolean): RequestListener {
     for (const [name, value] of always) response.setHeader(name, value);
     closeIfUnread(request, response);
     const pathname = pathOf(request);
-    // The query of /review may choose another page: see next.config.mjs.
-    const mayBeBuilt = method === 'GET' && !headers.rsc && !/^\/(_|review\?)/.test(request.url ?? '');
+    const mayBeBuilt = method === 'GET' && !headers.rsc && !request.url?.startsWith('/_');
     const page = mayBeBuilt && builtPage(request.url?.replace(/\?.*/, '') ?? '');
     if (page) return sendBuiltPage(page, request, response);
     const route = request.url?.startsWith('/') && directRoutes.get(`${method} ${pathname}`);

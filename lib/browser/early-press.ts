@@ -1,0 +1,15 @@
+// Keeps a press made before hydration. The server renders the first card, so its button shows before it can work.
+type EarlyPress = { readonly listening: AbortController; button?: HTMLElement };
+
+/**
+ * Runs in the head. It notes a click on a button inside `data-early-press`; where that is `space`, the key counts too.
+ * The default is prevented, or a form would load the page again.
+ */
+export const earlyPressScript = `{const p=window.fencepostPress={listening:new AbortController},o={signal:p.listening.signal},n=(e,b)=>{if(b){e.preventDefault();p.button=b}};addEventListener('click',e=>n(e,e.target.closest('[data-early-press] button')),o);addEventListener('keydown',e=>n(e,e.key==' '&&e.target==document.body&&document.querySelector('[data-early-press=space] button')),o)}`;
+
+/** If hydration has replaced the button, for instance with that of another card, the press is dropped. */
+export function replayEarlyPress(): void {
+  const press = (window as { fencepostPress?: EarlyPress }).fencepostPress;
+  press?.listening.abort();
+  if (press?.button?.isConnected) press.button.click();
+}
