@@ -3,10 +3,8 @@
 import type { PropertyId } from '#lib/lock/index.ts';
 
 export type Mark =
-  | { readonly kind: 'holds'; readonly states: number; readonly href: string }
-  /** `faults` is the number of faults in the shortest run that breaks it. It may be 0 although one was allowed. */
-  | { readonly kind: 'broken'; readonly faults: number; readonly moves: number; readonly href: string }
-  | { readonly kind: 'unknown'; readonly states: number; readonly href: string }
+  /** `href` opens the run that breaks it, or the bounds of the search. */
+  | { readonly kind: 'holds' | 'broken' | 'unknown'; readonly href: string }
   /** The question makes no sense here, and `why` is a sentence. */
   | { readonly kind: 'senseless'; readonly why: string };
 
@@ -18,11 +16,41 @@ export type Row = {
   readonly on: readonly Mark[];
 };
 
+type Question = {
+  readonly id: PropertyId;
+  /** The guarantee that a tick stands for. */
+  readonly name: string;
+  readonly asks: string;
+  /** What a cross means. */
+  readonly failure: string;
+  /** What to take from the table. A test checks each against the verdicts. */
+  readonly takeaway: string;
+};
+
 /** The three questions, in the order of an interview: what clients believe, what they do, how long they wait. */
-export const questions: readonly { readonly id: PropertyId; readonly name: string; readonly asks: string }[] = [
-  { id: 'one-believer', name: 'One believer', asks: 'Can two clients believe they hold the lock at the same time?' },
-  { id: 'no-lost-update', name: 'No lost update', asks: 'Can an accepted update be lost?' },
-  { id: 'nobody-stuck', name: 'No client stuck', asks: 'Can a client wait longer than the lock promises?' },
+export const questions: readonly Question[] = [
+  {
+    id: 'one-believer',
+    name: 'One holder at a time',
+    asks: 'Can two clients believe they hold the lock at the same time?',
+    failure: 'two clients both think they hold the lock',
+    takeaway: 'A pause breaks every lock that can expire, and fencing does not change that.',
+  },
+  {
+    id: 'no-lost-update',
+    name: 'No write is lost',
+    asks: 'Can an accepted update be lost?',
+    failure: 'one client overwrites another’s write',
+    takeaway: 'Where a lock has tokens, fencing saves every write, unless a Redis failover gives out a token twice.',
+  },
+  {
+    id: 'nobody-stuck',
+    name: 'No client is stuck',
+    asks: 'Can a client wait longer than the lock promises?',
+    failure: 'a client waits longer than the lock promises',
+    takeaway:
+      'When the holder crashes, a lock that expires frees itself, but a mutex or a key without expiry does not.',
+  },
 ];
 
 /** The property at /demos/matrix itself: the only one that fencing changes. */

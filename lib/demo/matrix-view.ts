@@ -53,54 +53,11 @@ export function sorted(rows: readonly Row[], { fencing, order }: View): readonly
   return rows.toSorted((a, b) => senseless(a) - senseless(b) || way * (broken(a) - broken(b)));
 }
 
-/** The one reason why no cell of this row makes sense; null if some do. */
-export function onlyWhy({ off, on }: Row): string | null {
-  const [first] = off;
+/** The one reason why none of these cells makes sense; null if some do, or if their reasons differ. */
+export function sharedWhy(marks: readonly Mark[]): string | null {
+  const [first] = marks;
   if (first?.kind !== 'senseless') return null;
-  return [...off, ...on].every((mark) => sameWhy(mark, first)) ? first.why : null;
+  return marks.every((mark) => mark.kind === 'senseless' && mark.why === first.why) ? first.why : null;
 }
 
-/**
- * One cell of the table as it is drawn. Neighbouring marks with the same reason are merged, first across columns and
- * then across lines. So are marks that break in the same way without any fault, since no fault makes a difference
- * there.
- */
-export type Drawn = { readonly mark: Mark; readonly column: number; readonly across: number; readonly down: number };
-
-export function drawn(lines: readonly (readonly Mark[])[]): readonly (readonly Drawn[])[] {
-  const merged = lines.map(acrossColumns);
-  const [first, second] = merged;
-  if (!first || !second) return merged;
-  const twin = (one: Drawn, others: readonly Drawn[]) =>
-    others.find(
-      (other) =>
-        one.mark.kind === 'senseless' &&
-        other.column === one.column &&
-        other.across === one.across &&
-        sameWhy(one.mark, other.mark),
-    );
-  return [
-    first.map((one) => (twin(one, second) ? { ...one, down: 2 } : one)),
-    second.filter((one) => !twin(one, first)),
-  ];
-}
-
-function acrossColumns(line: readonly Mark[]): readonly Drawn[] {
-  const cells: Drawn[] = [];
-  line.forEach((mark, column) => {
-    const before = cells.at(-1);
-    if (before && (sameWhy(before.mark, mark) || brokenAlike(before.mark, mark)))
-      cells[cells.length - 1] = { ...before, across: before.across + 1 };
-    else cells.push({ mark, column, across: 1, down: 1 });
-  });
-  return cells;
-}
-
-function brokenAlike(one: Mark, other: Mark): boolean {
-  if (one.kind !== 'broken' || other.kind !== 'broken') return false;
-  return one.faults === 0 && other.faults === 0 && one.moves === other.moves;
-}
-
-function sameWhy(one: Mark, other: Mark): boolean {
-  return one.kind === 'senseless' && other.kind === 'senseless' && one.why === other.why;
-}
+export const onlyWhy = ({ off, on }: Row): string | null => sharedWhy([...off, ...on]);

@@ -6,12 +6,12 @@ export function Guide() {
     <div className="prose">
       <h2 id="guide">How to read it in an interview</h2>
       <p>
-        Read along a row. Start with <em>One believer</em>: a pause breaks every lock that can expire, because a paused
-        client cannot notice that its time is up. Fencing does not change that. The semaphore has two permits, so there
-        the question is whether three clients can believe.
+        Read along a row. Start with <em>One holder at a time</em>: a pause breaks every lock that can expire, because a
+        paused client cannot notice that its time is up. Fencing does not change that. The semaphore has two permits, so
+        there the question is whether three clients can think they hold one.
       </p>
       <p>
-        Then say what data you are protecting, and switch to <em>No lost update</em>. Here fencing helps: a store that
+        Then say what data you are protecting, and switch to <em>No write is lost</em>. Here fencing helps: a store that
         checks and records tokens refuses the late write. Fencing fails if a failover issues the same token twice, or if
         the lock has no tokens to compare.
       </p>
@@ -19,13 +19,13 @@ export function Guide() {
         The approaches without a lock hold in every column. Mention them first: one rule in the database can be enough.
       </p>
       <p>
-        Finally, <em>No client stuck</em> shows why leases exist: if the holder of a plain mutex, or of a Redis lock
+        Finally, <em>No client is stuck</em> shows why leases exist: if the holder of a plain mutex, or of a Redis lock
         without expiry, dies, the other clients wait forever. An orphan node in ZooKeeper and an undetected deadlock
         block them too, although no client has died.
       </p>
       <p>
-        “Holds” only means that the search found no failure in this small experiment. It is not a proof for a real
-        system. “Broken” is stronger: it comes with a run that you can replay.
+        A tick only means that the search found no failure in this small experiment. It is not a proof for a real
+        system. A cross is stronger: it comes with a run that you can replay.
       </p>
     </div>
   );
@@ -54,8 +54,8 @@ export function Bounds() {
         lease, write, release. A lease lasts {ttl} ms and is not renewed, and every message takes 1 ms. The column’s
         fault happens at most once, at any step. “With fencing” means that the store checks and records the token on
         reads and writes. The search tries the moves in every order, but only at the earliest and latest time of each
-        move. The number under “holds” is how many states it visited. With “data outside”, a database’s sessions end
-        after being idle for one lease, and its tokens come from a counter.
+        move. With “data outside”, a database’s sessions end after being idle for one lease, and its tokens come from a
+        counter.
       </p>
       <dl className="grid grid-cols-[auto_1fr] gap-x-6 gap-y-1 font-sans text-[0.9375rem]">
         {MATRIX_FAULTS.map((trouble) => (

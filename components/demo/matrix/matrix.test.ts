@@ -5,11 +5,10 @@ import { choicesFromQuery } from '#lib/demo/choices-url.ts';
 import { fromQuery } from '#lib/demo/demo-url.ts';
 import { addressOf, first, type Mark, questions, type Row } from '#lib/demo/matrix-cell.ts';
 import {
-  drawn,
-  linesOf,
   onlyWhy,
   ordersOf,
   searchOf,
+  sharedWhy,
   sorted,
   usualView,
   type View,
@@ -28,9 +27,11 @@ import {
   MATRIX_FAULTS,
   matrixRows,
   optionsFor,
+  replay,
   USUAL,
 } from '#lib/lock/index.ts';
 import { markOf, rowFor } from '#lib/node/course/matrix/answers.ts';
+import { knownAnswer } from '#lib/node/course/matrix/verdicts.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
 
@@ -60,10 +61,10 @@ describe('a cell says what the engine answers', () => {
     expect(mark.href.startsWith('/demos/experiment?')).toBe(true);
     const { verdict } = found;
     if (verdict.kind !== 'violated') {
-      expect(mark).toMatchObject({ kind: verdict.kind, states: verdict.states });
+      expect(mark).toMatchObject({ kind: verdict.kind });
       return;
     }
-    expect(mark).toMatchObject({ kind: 'broken', moves: verdict.script.length, faults: verdict.faults });
+    expect(mark).toMatchObject({ kind: 'broken' });
     const made = experiment(found.choices, cell.property);
     if (made.kind === 'refused') throw new Error(made.why);
     const place = fromQuery(compile(made.scenario), queryOf(mark.href));
@@ -75,7 +76,7 @@ describe('a cell says what the engine answers', () => {
     const row = rowFor('mutex', 'nobody-stuck');
     expect(row.title).toBe(backends.mutex?.title);
     expect([row.off.length, row.on.length]).toEqual([MATRIX_FAULTS.length, MATRIX_FAULTS.length]);
-    expect(row.off[MATRIX_FAULTS.indexOf('holder crash')]).toMatchObject({ kind: 'broken', faults: 1 });
+    expect(row.off[MATRIX_FAULTS.indexOf('holder crash')]).toMatchObject({ kind: 'broken' });
     expect(row.off[MATRIX_FAULTS.indexOf('failover')]).toMatchObject({
       why: 'This fault does not apply to this lock.',
     });
@@ -90,13 +91,7 @@ test('every property that is asked has a page of its own', () => {
 });
 
 const anyMark: fc.Arbitrary<Mark> = fc.oneof(
-  fc.record({ kind: fc.constant('holds' as const), states: fc.nat(), href: fc.constant('/demos/experiment') }),
-  fc.record({
-    kind: fc.constant('broken' as const),
-    faults: fc.nat({ max: 2 }),
-    moves: fc.nat(),
-    href: fc.constant('/demos/experiment'),
-  }),
+  fc.record({ kind: fc.constantFrom('holds' as const, 'broken' as const), href: fc.constant('/demos/experiment') }),
   fc.record({ kind: fc.constant('senseless' as const), why: fc.constantFrom('No.', 'Never.') }),
 );
 const anyLine = fc.array(anyMark, { minLength: 4, maxLength: 4 });
@@ -137,8 +132,7 @@ describe('the view', () => {
   });
 
   test('sorted by a column, broken locks come first and those without an answer last', () => {
-    const mark = (kind: 'holds' | 'broken'): Mark =>
-      kind === 'holds' ? { kind, states: 1, href: '' } : { kind, faults: 1, moves: 1, href: '' };
+    const mark = (kind: 'holds' | 'broken'): Mark => ({ kind, href: '' });
     const no: Mark = { kind: 'senseless', why: 'No.' };
     const rows: Row[] = [
       { lock: 'a', title: 'a', off: [no, mark('broken')], on: [no, no] },
@@ -151,42 +145,12 @@ describe('the view', () => {
     expect(order({ order: 'safest' })).toEqual(['b', 'a', 'c']);
     expect(order({ order: 'listed' })).toEqual(['a', 'b', 'c']);
   });
-
-  test('every column of every line is drawn exactly once, however cells are merged', () => {
-    fc.assert(
-      fc.property(anyRow, fc.constantFrom('both' as const, 'off' as const, 'on' as const), (row, fencing) => {
-        const lines = linesOf(row, fencing);
-        const covered = lines.map(() => [0, 0, 0, 0]);
-        drawn(lines).forEach((cells, line) => {
-          for (const { column, across, down, mark } of cells) {
-            for (let y = line; y < line + down; y += 1) {
-              for (let x = column; x < column + across; x += 1) {
-                (covered[y] as number[])[x] = (covered[y]?.[x] ?? 0) + 1;
-                // Locks that break alike without a fault share one cell, with the run of the first.
-                const shown = lines[y]?.[x] as Mark;
-                const alike = 'href' in shown && across > 1 ? { ...shown, href: expect.any(String) } : shown;
-                expect(mark).toEqual(alike);
-                if (across > 1)
-                  expect(mark.kind === 'senseless' || (mark.kind === 'broken' && mark.faults === 0)).toBe(true);
-              }
-            }
-          }
-        });
-        expect(covered.flat().every((times) => times === 1)).toBe(true);
-      }),
-    );
-  });
 });
 
-describe('repeated answers are merged', () => {
-  test('a lock that breaks without a fault has one cell, and each line has one reason', () => {
-    const row = rowFor('none', 'no-lost-update');
-    const [off = [], on = []] = drawn(linesOf(row, 'both'));
-    expect(off.map(({ mark, across }) => [mark.kind, across])).toEqual([
-      ['broken', 4],
-      ['senseless', 4],
-    ]);
-    expect(on.map(({ mark, across }) => [mark.kind, across])).toEqual([['senseless', MATRIX_FAULTS.length]]);
+describe('a repeated reason is given once', () => {
+  test('for a line in which no cell makes sense, but not for a line with answers', () => {
+    const { off, on } = rowFor('none', 'no-lost-update');
+    expect([sharedWhy(off), sharedWhy(on)]).toEqual([null, 'This lock gives no tokens to check.']);
   });
 
   test('a solution without a lock has one answer for questions about locks, and more for those about updates', () => {
@@ -223,13 +187,14 @@ test.each([
   expect([one, other]).toEqual(['broken', 'holds']);
 });
 
-describe('the guide agrees with the table', () => {
+describe('the guide and the sentence above each table agree with the verdicts', () => {
+  const takeaway = (property: string) => questions.find(({ id }) => id === property)?.takeaway;
   /** The selected cells, each with its result. */
   const asked = (fits: (cell: Cell) => boolean) =>
     cells()
       .filter(fits)
       .map((cell) => {
-        const found = answer(cell);
+        const found = knownAnswer(cell);
         return { ...cell, is: found.kind === 'refused' ? 'senseless' : found.verdict.kind };
       });
   const locksWhere = (found: ReturnType<typeof asked>, is: string) =>
@@ -240,7 +205,8 @@ describe('the guide agrees with the table', () => {
     return choices.ttl < FOREVER && backend.expires(optionsFor(choices, backend));
   };
 
-  test('with a pause, every lock that ends by itself has two believers, and fencing does not change that', () => {
+  test('two clients that think they hold the lock', () => {
+    expect(takeaway('one-believer')).toMatch(/pause breaks every lock that can expire, and fencing does not change/);
     const paused = asked((cell) => cell.property === 'one-believer' && cell.trouble === 'client pause');
     const [off, on] = [paused.filter(({ fenced }) => !fenced), paused.filter(({ fenced }) => fenced)];
     expect(locksWhere(off, 'holds').filter(endsByItself)).toEqual([]);
@@ -249,13 +215,21 @@ describe('the guide agrees with the table', () => {
     expect(locksWhere(on, 'violated').length).toBeGreaterThan(6);
   });
 
-  test('with tokens a pause loses no update, but a failover that gives the same token twice does', () => {
-    const fenced = asked(
-      ({ property, trouble, fenced: on }) =>
-        property === 'no-lost-update' && on && (trouble === 'client pause' || trouble === 'failover'),
+  test('lost writes', () => {
+    expect(takeaway('no-lost-update')).toMatch(/saves every write, unless a Redis failover gives out a token twice/);
+    const fenced = asked((cell) => cell.property === 'no-lost-update' && cell.fenced);
+    const failed = fenced.filter(({ is }) => is !== 'holds' && is !== 'senseless');
+    expect(new Set(failed.map(({ lock, trouble }) => `${lock}, ${trouble}`))).toEqual(
+      new Set(['redis-replica, failover']),
     );
-    const broken = fenced.filter(({ is }) => is === 'violated');
-    expect(new Set(broken.map(({ trouble }) => trouble))).toEqual(new Set(['failover']));
+    for (const cell of failed) {
+      const found = knownAnswer(cell);
+      if (found.kind === 'refused' || found.verdict.kind !== 'violated') throw new Error('no run breaks it');
+      const made = experiment(found.choices, 'rising-tokens');
+      if (made.kind === 'refused') throw new Error(made.why);
+      const { violations } = replay(compile(made.scenario), found.verdict.script);
+      expect(JSON.stringify(violations)).toMatch(/both have token/);
+    }
   });
 
   test('the rows without a lock hold in every column', () => {
@@ -266,7 +240,8 @@ describe('the guide agrees with the table', () => {
     expect(new Set(found.map(({ is }) => is))).toEqual(new Set(['holds', 'senseless']));
   });
 
-  test('a lock without expiry waits for a dead holder forever, and no lease does', () => {
+  test('stuck clients', () => {
+    expect(takeaway('nobody-stuck')).toMatch(/crashes, a lock that expires frees itself, but a mutex or a key without/);
     const found = asked(
       ({ property, trouble, fenced }) => property === 'nobody-stuck' && trouble === 'holder crash' && !fenced,
     );

@@ -1,25 +1,22 @@
 'use client';
-// The matrix of one property as a table; on a phone, a list of the same cells for one lock at a time. Without
-// JavaScript the whole table is shown in the order of the course. With it, the reader chooses fencing and order, and
-// the address changes with them.
+// The matrix of one property as a table of ticks and crosses. Without JavaScript the whole table is shown in the order
+// of the course. With it, the reader chooses fencing and order, and the address changes with them.
 import Link from 'next/link';
-import { type CSSProperties, useCallback, useEffect, useId, useState } from 'react';
+import { useCallback, useEffect, useId, useState } from 'react';
 import { addressOf, type Mark, questions, type Row } from '#lib/demo/matrix-cell.ts';
 import {
-  type Drawn,
-  drawn,
   type Fencing,
   linesOf,
   type Order,
   onlyWhy,
   ordersOf,
   searchOf,
+  sharedWhy,
   sorted,
   usualView,
   type View,
   viewFrom,
 } from '#lib/demo/matrix-view.ts';
-import { listed } from '#lib/lock/index.ts';
 
 type MatrixProps = {
   readonly property: string;
@@ -29,13 +26,18 @@ type MatrixProps = {
 
 export function MatrixTable({ property, rows, troubles }: MatrixProps) {
   const [view, look] = useView(troubles.length);
-  const name = questions.find(({ id }) => id === property)?.name ?? property;
+  const { name = property, failure, takeaway } = questions.find(({ id }) => id === property) ?? {};
   const shown = sorted(rows, view);
   const asked = shown.filter((row) => onlyWhy(row) === null);
   const idle = shown.filter((row) => onlyWhy(row) !== null);
   return (
     <>
       <Properties property={property} search={searchOf(view)} />
+      <p className="mb-3 max-w-[42rem] font-serif text-xl leading-snug text-pretty">{takeaway}</p>
+      <p className="mb-5 text-sm text-muted">
+        <Sign kind="holds" /> holds. <Sign kind="broken" /> broken: {failure}. A dash: does not apply. Select a mark to
+        see its experiment. <a href="#guide">How to read the table</a>.
+      </p>
       <Choosers view={view} look={look} troubles={troubles} />
       <details className="mb-6 border-y border-line sm:hidden">
         <summary className="flex min-h-11 items-center font-medium text-accent">Go to a lock</summary>
@@ -51,16 +53,16 @@ export function MatrixTable({ property, rows, troubles }: MatrixProps) {
           </ul>
         </nav>
       </details>
-      <table className="block w-full border-collapse text-sm sm:table lg:table-fixed">
+      <table className="mb-10 w-full table-fixed border-collapse text-sm">
         <caption className="sr-only">
           {name}: each lock against each fault, without and with fencing. Each cell links to its run.
         </caption>
-        <thead className="hidden bg-paper shadow-[inset_0_-1px_0_var(--ink)] sm:sticky sm:top-0 sm:z-10 sm:table-header-group">
+        <thead className="sticky top-0 z-[4] bg-paper shadow-[inset_0_-1px_0_var(--ink)] in-data-tonight:top-[3.1875rem]">
           <tr className="border-b border-ink align-bottom">
             <Head order="name" view={view} look={look}>
               Lock
             </Head>
-            <th scope="col" className="py-2 pr-3 text-left font-medium text-muted lg:w-18">
+            <th scope="col" className="w-15 py-2 text-left font-medium text-muted sm:w-18">
               Fencing
             </th>
             {troubles.map((trouble, index) => (
@@ -174,6 +176,9 @@ function orderWords(order: Order, troubles: readonly string[]): string {
   }
 }
 
+/** Eight columns fit a phone only with their names on end. */
+const upright = 'max-lg:rotate-180 max-lg:whitespace-nowrap max-lg:[writing-mode:vertical-rl]';
+
 /** A column head sorts by its column. A second press restores the order of the course. */
 function Head({ order, view, look, children }: Looking & { order: Order; children: string }) {
   const on = view.order === order;
@@ -182,12 +187,12 @@ function Head({ order, view, look, children }: Looking & { order: Order; childre
     <th
       scope="col"
       aria-sort={on ? sort : undefined}
-      className={`py-2 pr-3 text-left font-medium ${order === 'name' ? 'lg:w-38' : ''}`}
+      className={`py-2 font-medium ${order === 'name' ? 'w-60 text-left max-sm:hidden' : ''}`}
     >
       <button
         type="button"
         onClick={() => look({ ...view, order: on ? 'listed' : order })}
-        className="text-left hover:underline"
+        className={`min-w-6 align-bottom hover:underline ${order === 'name' ? 'text-left' : upright}`}
       >
         {children}
         {on && <span aria-hidden="true">{order === 'name' ? ' ↓' : ' ✗↓'}</span>}
@@ -210,61 +215,53 @@ function Lock({
   const lines = linesOf(row, view.fencing);
   const fencing = view.fencing === 'both' ? (['off', 'on'] as const) : [view.fencing];
   return (
-    <tbody
-      id={row.lock}
-      className="mb-10 grid scroll-mt-4 grid-cols-[6rem_1fr_1fr] sm:scroll-mt-20 border-ink target:bg-accent-soft target:shadow-[-0.5rem_0_0_var(--accent-soft),0.5rem_0_0_var(--accent-soft)] sm:mb-0 sm:table-row-group sm:border-b sm:border-line"
-    >
-      <tr className="contents sm:hidden">
-        <th
-          scope="rowgroup"
-          colSpan={3}
-          className="col-span-3 border-b border-ink pb-1 text-left font-serif text-lg font-[580]"
-        >
+    <tbody id={row.lock} className={`border-b border-line target:bg-accent-soft ${belowHead}`}>
+      <tr className="sm:hidden">
+        <th scope="rowgroup" colSpan={troubles.length + 1} className={`pt-3 text-left ${lockName}`}>
           {row.title}
         </th>
       </tr>
-      {/* What a phone shows at the side of each list; a wide table has its heads. */}
-      <tr className="contents sm:hidden">
-        {troubles.map((trouble, index) => (
-          <td
-            key={trouble}
-            style={{ gridArea: `${index + 3} / 1` }}
-            className="border-b border-line py-2 pr-2 text-muted"
-          >
-            {trouble}
-          </td>
-        ))}
-      </tr>
-      {drawn(lines).map((cells, line) => (
-        <tr key={fencing[line]} className="contents sm:table-row sm:align-top">
-          {line === 0 && (
-            <th
-              scope="rowgroup"
-              rowSpan={lines.length}
-              className="hidden w-36 py-2 pr-3 text-left font-medium sm:table-cell"
-            >
-              {row.title}
+      {lines.map((marks, line) => {
+        const fenced = fencing[line] === 'on' ? 'with' : 'without';
+        const why = sharedWhy(marks);
+        return (
+          <tr key={fenced}>
+            {line === 0 && (
+              <th scope="rowgroup" rowSpan={lines.length} className={`py-2 pr-4 text-left max-sm:hidden ${lockName}`}>
+                {row.title}
+              </th>
+            )}
+            <th scope="row" className="text-left font-normal text-muted">
+              {fenced}
+              <span className="sr-only"> fencing</span>
             </th>
-          )}
-          <th
-            scope="row"
-            style={{ gridArea: `2 / ${line + 2}` }}
-            className="border-b border-line py-1.5 pr-3 text-left font-normal text-muted sm:w-16 sm:border-0 sm:py-2"
-          >
-            <span className="sm:hidden">{fencing[line] === 'on' ? 'with fencing' : 'without'}</span>
-            <span className="hidden sm:inline">{fencing[line] === 'on' ? 'with' : 'without'}</span>
-          </th>
-          {cells.map((cell) => (
-            <Cell
-              key={cell.column}
-              cell={cell}
-              line={line}
-              label={`${row.title}, ${listed(troubles.slice(cell.column, cell.column + cell.across), 'or')}, ${fencing[line] === 'on' ? 'with' : 'without'} fencing, ${property}`}
-            />
-          ))}
-        </tr>
-      ))}
+            {why ? (
+              <Reason why={why} columns={marks.length} />
+            ) : (
+              marks.map((mark, column) => (
+                <Cell
+                  key={column}
+                  mark={mark}
+                  label={`${row.title}, ${troubles[column]}, ${fenced} fencing, ${property}`}
+                />
+              ))
+            )}
+          </tr>
+        );
+      })}
     </tbody>
+  );
+}
+
+const lockName = 'font-serif text-base leading-snug font-[580]';
+/** A link to a lock must not land under the head of the table, which stays on the screen. */
+const belowHead = 'scroll-mt-36 lg:scroll-mt-16';
+
+function Reason({ why, columns }: { why: string; columns: number }) {
+  return (
+    <td colSpan={columns} className="py-2 pl-2.5 text-xs text-muted lg:pl-9">
+      {why}
+    </td>
   );
 }
 
@@ -272,77 +269,58 @@ function Lock({
 function Idle({ rows, columns }: { rows: readonly Row[]; columns: number }) {
   const reasons = [...new Set(rows.map(onlyWhy))];
   return (
-    <tbody className="mb-10 block sm:mb-0 sm:table-row-group">
+    <tbody className="border-b border-line">
       {reasons.map((why) => (
-        <tr key={why} className="block sm:table-row sm:align-top">
-          <th
-            scope="row"
-            colSpan={2}
-            className="block border-b border-ink pb-1 text-left font-medium sm:table-cell sm:border-0 sm:py-2 sm:pr-3"
-          >
+        <tr key={why}>
+          <td colSpan={columns + 1} className="py-3">
             {rows
               .filter((row) => onlyWhy(row) === why)
               .map(({ lock, title }) => (
-                <span
-                  key={lock}
-                  id={lock}
-                  className="block scroll-mt-4 sm:scroll-mt-20 max-sm:font-serif max-sm:text-lg max-sm:font-[580]"
-                >
+                <span key={lock} id={lock} className={`block ${lockName} ${belowHead}`}>
                   {title}
                 </span>
               ))}
-          </th>
-          <td colSpan={columns} className="block py-2 text-muted sm:table-cell sm:pr-3">
-            {why}
+            <span className="mt-1 block text-xs text-muted">{why}</span>
           </td>
+          <td className="max-sm:hidden" />
         </tr>
       ))}
     </tbody>
   );
 }
 
-function Cell({ cell, line, label }: { cell: Drawn; line: number; label: string }) {
-  const { mark, column, across, down } = cell;
-  const place: CSSProperties = { gridArea: `${column + 3} / ${line + 2} / span ${across} / span ${down}` };
+function Cell({ mark, label }: { mark: Mark; label: string }) {
+  if (mark.kind === 'senseless') {
+    return (
+      <td title={mark.why} className="text-center text-muted">
+        <span aria-hidden="true">–</span>
+        <span className="sr-only">{mark.why}</span>
+      </td>
+    );
+  }
   return (
-    <td
-      style={place}
-      colSpan={across}
-      rowSpan={down}
-      className="border-b border-line py-2 pr-3 align-top sm:border-0 sm:pr-2"
-    >
-      {mark.kind === 'senseless' ? (
-        <span className="block max-w-80 text-xs leading-4 text-muted sm:py-0.5">{mark.why}</span>
-      ) : (
-        <a
-          href={mark.href}
-          aria-label={`${signOf(mark).word}, ${detailOf(mark, across)}: ${label}`}
-          className={`group block no-underline ${signOf(mark).look}`}
-        >
-          <span className="font-medium whitespace-nowrap group-hover:underline">
-            <span aria-hidden="true">{signOf(mark).sign} </span>
-            {signOf(mark).word}
-          </span>{' '}
-          <span className="block text-xs text-muted tabular-nums">{detailOf(mark, across)}</span>
-        </a>
-      )}
+    <td className="p-0">
+      <a
+        href={mark.href}
+        aria-label={`${mark.kind}: ${label}`}
+        className={`flex min-h-11 items-center justify-center border border-paper bg-clip-padding text-lg no-underline hover:border-ink sm:min-h-9 ${mark.kind === 'broken' ? 'bg-broken-soft' : ''}`}
+      >
+        <Sign kind={mark.kind} />
+      </a>
     </td>
   );
 }
 
-type Asked = Exclude<Mark, { kind: 'senseless' }>;
+const signs = {
+  holds: { sign: '✓', look: 'text-held' },
+  broken: { sign: '✗', look: 'text-broken' },
+  unknown: { sign: '?', look: 'text-muted' },
+};
 
-function signOf({ kind }: Asked) {
-  return {
-    holds: { sign: '✓', word: 'holds', look: 'text-ink' },
-    broken: { sign: '✗', word: 'broken', look: 'text-broken' },
-    unknown: { sign: '?', word: 'unknown', look: 'text-muted' },
-  }[kind];
-}
-
-/** A merged mark says that no fault makes a difference. */
-function detailOf(mark: Asked, across: number): string {
-  if (mark.kind !== 'broken') return `${mark.states.toLocaleString('en-US')} states`;
-  if (mark.faults > 0) return `in ${mark.moves} moves`;
-  return across > 1 ? `in ${mark.moves} moves, whatever else goes wrong` : `in ${mark.moves} moves, no fault`;
+function Sign({ kind }: { kind: keyof typeof signs }) {
+  return (
+    <span aria-hidden="true" className={`font-[600] ${signs[kind].look}`}>
+      {signs[kind].sign}
+    </span>
+  );
 }

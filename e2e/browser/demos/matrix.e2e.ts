@@ -23,12 +23,12 @@ test('a broken cell opens the run that breaks it', async ({ page }) => {
 test('a cell that holds opens with its proof and its name, and links back to its row', async ({ page }) => {
   await page.goto('/demos/matrix');
   const cell = page.getByRole('link', { name: /^holds.*Redis, one server, client pause, with fencing/ });
-  const states = /[\d,]+ states/.exec((await cell.getAttribute('aria-label')) ?? '')?.[0] ?? 'no states';
+  await expect(cell).toHaveText('✓');
   await cell.press('Enter');
   await expect(page).toHaveURL(/\/demos\/experiment\?lock=redis&fence=reads-and-writes&/);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Redis, one server: client pause, with fencing');
-  await expect(page.getByRole('status').filter({ hasText: `Holds. No failure found` })).toContainText(states);
-  await expect(page.getByRole('region', { name: 'Search for a failure' })).toContainText(states);
+  await expect(page.getByRole('status').filter({ hasText: `Holds. No failure found` })).toContainText(/\d states/);
+  await expect(page.getByRole('region', { name: 'Search for a failure' })).toContainText(/\d states/);
   await expect(page.getByText(/^No fault has happened yet\. Allowed: pause \(60 ms\) once/)).toBeVisible();
   await page.getByRole('link', { name: 'Back to this row of the matrix' }).press('Enter');
   await expect(page).toHaveURL('/demos/matrix#redis');
@@ -85,7 +85,7 @@ test('fencing and order are chosen by keyboard, are in the address, and stay for
   await page.getByRole('button', { name: 'failover' }).press('Enter');
   await expect(page).toHaveURL('/demos/matrix?fencing=on&order=by-5');
   await expect(page.locator('tbody').first()).toHaveAttribute('id', 'redis-replica');
-  await page.getByRole('link', { name: 'No client stuck' }).press('Enter');
+  await page.getByRole('link', { name: 'No client is stuck' }).press('Enter');
   await expect(page).toHaveURL('/demos/matrix/nobody-stuck?fencing=on&order=by-5');
   await expect(page.getByLabel('Order', { exact: true })).toHaveValue('by-5');
 });
@@ -93,9 +93,7 @@ test('fencing and order are chosen by keyboard, are in the address, and stay for
 test.describe('on a phone, without script', () => {
   test.use({ viewport: { width: 390, height: 844 }, javaScriptEnabled: false });
 
-  test('every lock has a list of its own, found by its title, and nothing is wider than the screen', async ({
-    page,
-  }) => {
+  test('every lock has its rows, found by its title, and nothing is wider than the screen', async ({ page }) => {
     await page.goto('/demos/matrix?fencing=on');
     expect(await page.locator('tbody').count()).toBeGreaterThanOrEqual(Object.keys(backends).length);
     expect(await page.getByRole('link', { name: /^(holds|broken)/ }).count()).toBeGreaterThan(150);
@@ -105,6 +103,8 @@ test.describe('on a phone, without script', () => {
     await page.getByRole('link', { name: 'Redlock: a majority of independent Redis servers', exact: true }).click();
     await expect(page).toHaveURL(/#redlock$/);
     await expect(page.locator('tbody#redlock')).toBeInViewport();
+    await expect(page.getByRole('columnheader', { name: 'partition' })).toBeInViewport({ ratio: 1 });
+    await expect(page.locator('tbody#redlock').getByRole('link')).toHaveText([...'✓✗✓✗✓✗✗']);
   });
 });
 
@@ -114,15 +114,6 @@ test('a solution without a lock has one sentence where the question is about loc
   await page.goto('/demos/matrix/one-believer#queue');
   await expect(page.getByText('This approach takes no lock, so the question does not apply.')).toHaveCount(1);
   await expect(page.locator('#queue')).toBeInViewport();
-});
-
-test('without a lock nothing has to go wrong, and one cell says so', async ({ page }) => {
-  await page.goto('/demos/matrix');
-  const cell = page.locator('tbody#none').getByRole('link');
-  await expect(cell).toHaveCount(1);
-  await expect(cell).toHaveAccessibleName(
-    /^broken, in \d+ moves, whatever else goes wrong: No lock, no fault, client pause, .*or delayed message/,
-  );
 });
 
 test('an unknown property gives “not found”', async ({ page }) => {

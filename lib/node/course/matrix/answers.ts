@@ -32,11 +32,8 @@ export function markOf(found: CellResult): Mark {
   if (found.kind === 'refused') return { kind: 'senseless', why: sentenceOf(found.why) };
   const { verdict, choices, property } = found;
   const link = (script: readonly string[] | null) => experimentLink(choices, property, script);
-  if (verdict.kind === 'violated') {
-    const { faults, script } = verdict;
-    return { kind: 'broken', faults, moves: script.length, href: link(script) };
-  }
-  return { kind: verdict.kind, states: verdict.states, href: link(null) };
+  if (verdict.kind === 'violated') return { kind: 'broken', href: link(verdict.script) };
+  return { kind: verdict.kind, href: link(null) };
 }
 
 /** The engine's reason without the ids of lock and fault, since the row and the column name them. */
