@@ -16,7 +16,10 @@ import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { changeParameters } from './actions.ts';
 
 const title = 'Card statistics';
-export const metadata: Metadata = { title, description: 'Your coming reviews, true retention and study days.' };
+export const metadata: Metadata = {
+  title,
+  description: 'Your coming reviews, what you remember, and your study days.',
+};
 export const dynamic = 'force-dynamic';
 
 const reviewLink = (

@@ -1,5 +1,5 @@
-// The study days of a year, one column a week, with more ink for more reviews. A phone has room for the newest weeks
-// only.
+// The study days since the first, for a year at most: one column a week, with more ink for more reviews. A phone has
+// room for the newest weeks only.
 import type { ReactNode } from 'react';
 import { counted, numberText, shortDate } from '#components/ui/figures.ts';
 import { type StudyDays, streakOf } from '#lib/cards/stats/days.ts';
@@ -9,14 +9,18 @@ import { Folded, Table } from './table.tsx';
 
 type Cell = { readonly date: string; readonly reviews: number };
 
-const weeksShown = 53;
+const maxWeeks = 53;
+/** A shorter history makes no pattern, so it gets only the table. */
+const minWeeksForGrid = 6;
 const weeksOnPhone = 20;
 const shades = ['bg-line/50', 'bg-ink/45', 'bg-ink/70', 'bg-ink'];
 const months = new Intl.DateTimeFormat('en', { month: 'short', timeZone: 'UTC' });
 
 /** Weeks start on Monday, and the last one ends today. */
 function weeksOf(days: StudyDays, today: string): readonly (readonly Cell[])[] {
-  const oldest = (weeksShown - 1) * 7 + ((new Date(today).getUTCDay() + 6) % 7);
+  const sinceMonday = (new Date(today).getUTCDay() + 6) % 7;
+  const weeksShown = Math.min(maxWeeks, 1 + Math.ceil((Math.max(0, ...days.keys()) - sinceMonday) / 7));
+  const oldest = (weeksShown - 1) * 7 + sinceMonday;
   const cells = Array.from({ length: oldest + 1 }, (_, at) => ({
     date: addDays(today, at - oldest),
     reviews: days.get(oldest - at)?.reviews ?? 0,
@@ -27,7 +31,7 @@ function weeksOf(days: StudyDays, today: string): readonly (readonly Cell[])[] {
 function Week({ cells, maxReviews, isOld }: { cells: readonly Cell[]; maxReviews: number; isOld: boolean }): ReactNode {
   const first = cells.find(({ date }) => date.endsWith('-01'));
   return (
-    <div className={`flex min-w-0 flex-1 flex-col gap-0.5 ${isOld ? 'max-sm:hidden' : ''}`}>
+    <div className={`flex max-w-6 min-w-0 flex-1 flex-col gap-0.5 ${isOld ? 'max-sm:hidden' : ''}`}>
       <span className="h-4 whitespace-nowrap">{first && months.format(Date.parse(first.date))}</span>
       {cells.map(({ date, reviews }) => (
         <div
@@ -52,29 +56,31 @@ export function Calendar({ days, reviews, today }: { days: StudyDays; reviews: n
   const rows = studied.map((cell) => [shortDate(cell.date, today), numberText(cell.reviews)]).reverse();
   return (
     <Section id="calendar" title="Study days" finding={findingOf(days, reviews)}>
-      <div
-        role="img"
-        aria-label={`${counted(studied.length, 'study day')} in the last year`}
-        className="text-xs text-muted forced-color-adjust-none"
-      >
-        <div className="flex gap-0.5">
-          <div className="grid grid-rows-7 items-center pt-4.5 pr-1 leading-none">
-            <span>Mon</span>
-            <span className="row-start-4">Thu</span>
-            <span className="row-start-7">Sun</span>
+      {weeks.length >= minWeeksForGrid && (
+        <div
+          role="img"
+          aria-label={`${counted(studied.length, 'study day')} in the last year`}
+          className="text-xs text-muted forced-color-adjust-none"
+        >
+          <div className="flex gap-0.5">
+            <div className="grid grid-rows-7 items-center pt-4.5 pr-1 leading-none">
+              <span>Mon</span>
+              <span className="row-start-4">Thu</span>
+              <span className="row-start-7">Sun</span>
+            </div>
+            {weeks.map((cells, week) => (
+              <Week key={week} cells={cells} maxReviews={maxReviews} isOld={week < weeks.length - weeksOnPhone} />
+            ))}
           </div>
-          {weeks.map((cells, week) => (
-            <Week key={week} cells={cells} maxReviews={maxReviews} isOld={week < weeksShown - weeksOnPhone} />
-          ))}
+          <div className="mt-2 flex items-center gap-1">
+            0
+            {shades.map((shade) => (
+              <span key={shade} className={`size-2.5 ${shade}`} />
+            ))}
+            {counted(maxReviews, 'review')}
+          </div>
         </div>
-        <div className="mt-2 flex items-center justify-end gap-1">
-          0
-          {shades.map((shade) => (
-            <span key={shade} className={`size-2.5 ${shade}`} />
-          ))}
-          {counted(maxReviews, 'review')}
-        </div>
-      </div>
+      )}
       {rows.length > 0 && (
         <Folded summary="Study days as a table">
           <Table caption="Reviews by day" head={['Day', 'Reviews']} rows={rows} />

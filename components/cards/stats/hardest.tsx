@@ -23,7 +23,7 @@ export function Hardest({ cards }: { cards: readonly { card: Card; lapses: numbe
   ]);
   return (
     <Section id="hardest" title="Hardest cards">
-      <Table caption="Cards you forgot most often" head={['Card', 'Lapses']} rows={rows} />
+      <Table caption="Cards you forgot most often" head={['Card', 'Forgotten']} rows={rows} />
     </Section>
   );
 }

@@ -6,14 +6,13 @@ import { dateAt, type LocalDay } from '#lib/day.ts';
 import { type ChangeParameters, FitButtons } from './fit-buttons.tsx';
 import { Section } from './section.tsx';
 
-function explanationOf(fit: Fit | null, reviews: number): string {
+function explanationOf(fit: Fit | null): string {
   if (fit) {
     const gain = 1 - fit.lossAfter / fit.lossBefore;
     const error = `${gain < 0.01 ? 'slightly' : percent(gain)} less error`;
     const interval = `${counted(sampleInterval(fit.weights), 'day')} (standard: ${sampleInterval(null)})`;
     return `They predicted your latest reviews with ${error}. After three Good grades, a new card returns in about ${interval}.`;
   }
-  if (reviews < minReviews) return `After ${minReviews} reviews you can fit them to your memory. You have ${reviews}.`;
   return 'Fit them to your memory. They change only if the fit predicts your latest reviews better. You can go back.';
 }
 
@@ -28,13 +27,20 @@ export function Parameters({
   today: LocalDay;
   change: ChangeParameters;
 }): ReactNode {
+  if (!fit && reviews < minReviews) {
+    return (
+      <p id="parameters" className="mt-10 text-sm text-muted">
+        Your cards follow the standard schedule. After {minReviews} reviews you can fit it to your memory.
+      </p>
+    );
+  }
   const finding = fit
     ? `Your intervals use personal parameters, fitted on ${shortDate(dateAt(fit.at, today.zone), today.date)}.`
     : 'Your intervals use the standard parameters.';
   return (
     <Section id="parameters" title="Personal parameters" finding={finding}>
-      <p>{explanationOf(fit, reviews)}</p>
-      {(fit || reviews >= minReviews) && <FitButtons isPersonal={fit !== null} change={change} />}
+      <p>{explanationOf(fit)}</p>
+      <FitButtons isPersonal={fit !== null} change={change} />
     </Section>
   );
 }

@@ -1,20 +1,29 @@
 // True retention by period, held against the goal. Few reviews are shown as a count, because a percentage would look
 // too exact.
 import type { ReactNode } from 'react';
-import { numberText, percent } from '#components/ui/figures.ts';
+import { counted, numberText, percent } from '#components/ui/figures.ts';
 import { retentionGoal } from '#lib/cards/schedule/schedule.ts';
 import { matureDays, type StudyDays, type Tally } from '#lib/cards/stats/days.ts';
 import { minForShare, retentionByPeriod, retentionOver, verdictOn } from '#lib/cards/stats/retention.ts';
 import { Section } from './section.tsx';
 import { Table } from './table.tsx';
 
-const goal = `the goal of ${percent(retentionGoal)}`;
-const verdictWords = { below: `below ${goal}`, near: `in line with ${goal}`, above: `above ${goal}` };
+const goal = percent(retentionGoal);
+const comparisons = {
+  below: `That is below the goal of ${goal}.`,
+  unsure: `The goal is ${goal}, but it is too early to say that you are behind.`,
+  near: `That is close to the goal of ${goal}.`,
+  above: `That is above the goal of ${goal}.`,
+};
 
-function findingOf(month: Tally): string {
+function findingOf(days: StudyDays): string {
+  const month = retentionOver(days, 30).all;
+  const when = [...days.keys()].some((ago) => ago >= 30) ? ' in the last 30 days' : '';
+  if (month.of === 0) return when ? `No card came back${when}.` : 'You will see this when your first cards come back.';
   const verdict = verdictOn(month);
-  if (verdict === 'too-few') return `Too few recent reviews to compare with ${goal}.`;
-  return `You recalled ${percent(month.passed / month.of)} in the last 30 days, ${verdictWords[verdict]}.`;
+  if (verdict === 'too-few')
+    return `You recalled ${month.passed} of ${counted(month.of, 'card')} that came back${when}.`;
+  return `You recalled ${percent(month.passed / month.of)} of the cards that came back${when}. ${comparisons[verdict]}`;
 }
 
 function share({ passed, of }: Tally): ReactNode {
@@ -30,19 +39,22 @@ function share({ passed, of }: Tally): ReactNode {
 
 export function Retention({ days }: { days: StudyDays }): ReactNode {
   const periods = retentionByPeriod(days).filter(([, { all }]) => all.of > 0);
-  const rows = periods.map(([name, { young, mature, all }]) => [name, share(young), share(mature), share(all)]);
+  const hasLongGaps = periods.some(([, { mature }]) => mature.of > 0);
+  const head = hasLongGaps ? [`Under ${matureDays} days`, 'Longer', 'All'] : ['Recalled'];
+  const rows = periods.map(([name, { young, mature, all }]) => [
+    name,
+    ...(hasLongGaps ? [young, mature, all] : [all]).map(share),
+  ]);
   return (
-    <Section id="retention" title="True retention" finding={findingOf(retentionOver(days, 30).all)}>
-      {rows.length > 0 ? (
+    <Section id="retention" title="What you remember" finding={findingOf(days)}>
+      {rows.length > 0 && (
         <>
-          <Table caption="Cards recalled" head={['Period', 'Young', 'Mature', 'All']} rows={rows} />
+          <Table caption="Cards recalled" head={['Period', ...head]} rows={rows} />
           <p className="mt-3 text-sm text-muted">
-            Counts a card’s first review each day. Only Again fails. Mature: last seen at least {matureDays} days
-            earlier.
+            Only your first try of the day counts. Every grade but Again means that you recalled the card.
+            {hasLongGaps && ' The columns say how long you had not seen it.'}
           </p>
         </>
-      ) : (
-        <p className="text-sm text-muted">A card counts when it comes back on a later day.</p>
       )}
     </Section>
   );

@@ -42,7 +42,7 @@ test('a learner reads their statistics on a phone, fits parameters, reviews with
 
   await page.reload();
   await expect(part('Forecast')).toContainText('75 cards to review today, 75 tomorrow.');
-  await expect(part('True retention')).toContainText('below the goal of 90%');
+  await expect(part('What you remember')).toContainText('below the goal of 90%');
   await expect(part('Study days')).toContainText('1,000 reviews on');
   await page.getByText('Forecast as a table').click();
   await expect(part('Forecast').getByRole('rowheader')).toHaveCount(28);

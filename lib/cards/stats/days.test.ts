@@ -63,7 +63,9 @@ test('a streak lasts until a whole day is missed', () => {
 
 test.each([
   [5, 19, 'too-few'],
-  [16, 20, 'near'],
+  [16, 20, 'unsure'],
+  [20, 20, 'above'],
+  [22, 25, 'near'],
   [160, 200, 'below'],
   [8_900, 10_000, 'near'],
   [194, 200, 'above'],

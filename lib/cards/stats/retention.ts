@@ -4,7 +4,8 @@ import { retentionGoal } from '../schedule/schedule.ts';
 import type { StudyDays, Tally } from './days.ts';
 
 export type Retention = { readonly young: Tally; readonly mature: Tally; readonly all: Tally };
-export type Verdict = 'too-few' | 'below' | 'near' | 'above';
+/** `unsure`: under the goal, but chance may explain it. */
+export type Verdict = 'too-few' | 'below' | 'unsure' | 'near' | 'above';
 
 /** With fewer reviews, one slip moves a percentage by more than five points. */
 export const minForShare = 20;
@@ -37,11 +38,12 @@ export function retentionByPeriod(days: StudyDays): readonly (readonly [string, 
   ];
 }
 
-/** A share is off the goal only if chance does not explain it (two standard errors) and it matters (two points). */
+/** A share is near the goal within two points, and below it only if chance (two standard errors) cannot explain it. */
 export function verdictOn({ passed, of }: Tally): Verdict {
   if (of < minForShare) return 'too-few';
-  const distance = passed / of - retentionGoal;
-  const margin = Math.max(0.02, 2 * Math.sqrt((retentionGoal * (1 - retentionGoal)) / of));
-  if (Math.abs(distance) <= margin) return 'near';
-  return distance < 0 ? 'below' : 'above';
+  const points = Math.round((100 * passed) / of) - 100 * retentionGoal;
+  if (Math.abs(points) <= 2) return 'near';
+  if (points > 0) return 'above';
+  const chance = 2 * Math.sqrt((retentionGoal * (1 - retentionGoal)) / of);
+  return retentionGoal - passed / of > chance ? 'below' : 'unsure';
 }
