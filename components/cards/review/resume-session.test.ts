@@ -4,6 +4,7 @@ import { undoKey } from '#lib/browser/storage/review-storage.ts';
 import { begin, start as now } from '#lib/cards/review/session.fixture.ts';
 import { doneCounts, shownCard } from '#lib/cards/review/session-state.ts';
 import { graded, newMemory } from '#lib/cards/schedule/schedule.ts';
+import { dayAt } from '#lib/day.ts';
 import { resumeSession, type SessionStore } from './resume-session.ts';
 
 let viewer = '';
@@ -38,6 +39,15 @@ test('a page without those cards can undo the last 30 grades, but another learne
   expect(shownCard(next.state())).toMatchObject({ id: 'card-39', memory: newMemory(now), version: 2 });
   viewer = 'another';
   expect(undoable(open([]))).toEqual([]);
+});
+
+test('yesterday’s grades cannot be undone', () => {
+  grade(open(['a']));
+  const start = begin('b');
+  const tomorrow = { ...start, today: dayAt(start.today.end, start.today.zone) };
+  const store = resumeSession(viewer, tomorrow, ++pages, tomorrow.today.start);
+  expect(undoable(store)).toEqual([]);
+  expect(undoable(grade(store))).toEqual(['b']);
 });
 
 test('after Back, an outdated page asks no graded card again and keeps its count and open answer', () => {

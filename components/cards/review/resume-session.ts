@@ -58,7 +58,8 @@ export type SessionStore = {
 export function resumeSession(viewerId: string, start: SessionState, madeAt: number, now: number): SessionStore {
   const visits: Visits = visitsByViewer.get(viewerId) ?? { cards: new Map() };
   visitsByViewer.set(viewerId, visits);
-  let state = withOpenAnswer({ ...caughtUp(start, madeAt, visits), undoable: storedSteps(viewerId) }, viewerId, now);
+  const undoable = storedSteps(viewerId).filter(({ date }) => date === start.today.date);
+  let state = withOpenAnswer({ ...caughtUp(start, madeAt, visits), undoable }, viewerId, now);
   let notify: (() => void) | undefined;
 
   function dispatch(action: SessionStep): void {

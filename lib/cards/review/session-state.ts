@@ -34,6 +34,8 @@ export type Done = {
   readonly before: SessionCard;
   readonly grade: GradeNumber | null;
   readonly revealed: boolean;
+  /** The learner's day. A step can only be undone on that day. */
+  readonly date: string;
 };
 
 export type SessionState = {
@@ -46,7 +48,7 @@ export type SessionState = {
   readonly typed: number | null;
   /** What the learner did in this session. */
   readonly done: readonly Done[];
-  /** Newest last. Also has steps of earlier sessions. */
+  /** Newest last. Also has steps of today's earlier sessions. */
   readonly undoable: readonly Done[];
   /** For each card, the id of the last operation sent from here. */
   readonly sent: Readonly<Record<string, string>>;

@@ -48,7 +48,7 @@ function finish(state: SessionState, grade: GradeNumber | null, { id, now }: Sta
       ? { aside: true }
       : { memory: graded(before.id, before.memory, grade, now, state.weights), front: undefined, ahead: undefined };
   const next = withSent(state, { ...before, ...change, version: before.version + 1 }, id);
-  const done = { id, cardId: before.id, before, grade, revealed: state.revealed };
+  const done = { id, cardId: before.id, before, grade, revealed: state.revealed, date: state.today.date };
   return showNext({ ...next, done: [...state.done, done], undoable: [...state.undoable, done] }, now);
 }
 

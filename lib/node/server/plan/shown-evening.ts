@@ -43,7 +43,13 @@ function wordsOf({ step, state, cardsLeft, isGood }: StepNow): Words {
     case 'cards': {
       const count = cardsOf(state === 'open' ? cardsLeft.length : step.cards.length);
       const verb = (step.areNew ? ['Learn', 'Learnt'] : ['Recall', 'Recalled'])[Number(isDone)];
-      return { id: '', title: `${verb} ${count}`, name: 'Cards', about: '', href: '/review' };
+      return {
+        id: '',
+        title: `${verb} ${count}`,
+        name: 'Cards',
+        about: 'New and missed cards repeat.',
+        href: '/review',
+      };
     }
     case 'answer': {
       const question = questionById(step.question);
