@@ -3,12 +3,15 @@ import Link from 'next/link';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { allDecisions } from '#lib/node/course/decisions.ts';
 
-export const metadata: Metadata = { title: 'Decisions', description: 'How Fencepost itself is built, and why.' };
+export const metadata: Metadata = {
+  title: 'Software design notes',
+  description: 'How Fencepost itself is built, and why.',
+};
 
 export default function DecisionsPage() {
   return (
     <article className="page">
-      <PageHeader title="Decisions">
+      <PageHeader eyebrow={<Link href="/manual">Manual</Link>} title="Software design notes">
         <p>How Fencepost itself is built, and why.</p>
       </PageHeader>
       <ol className="border-t border-ink">

@@ -2,6 +2,7 @@ import type { Metadata } from 'next';
 import Link from 'next/link';
 import { AtLevel } from '#components/lessons/at-level.tsx';
 import { ReadTick } from '#components/lessons/read-tick.tsx';
+import { DepthChoice } from '#components/plan/depth.tsx';
 import { PlaceLinks } from '#components/shell/place-links.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import type { Depth } from '#lib/cards/card.ts';
@@ -27,7 +28,8 @@ export default function LessonsPage() {
           <AtLevel text={(depth) => `${(minutes(depth) / 60).toFixed(1)} hours.`} />
         </p>
       </PageHeader>
-      <ol aria-label="The path" className="mb-14">
+      <DepthChoice />
+      <ol aria-label="The path" className="mt-3 mb-14">
         {path.map((lesson, at) => (
           <Row key={lesson.slug} lesson={lesson} number={at + 1} />
         ))}

@@ -16,6 +16,9 @@ export default function ManualPage(): ReactNode {
             <Link href={`/manual/${slug}`}>{title}</Link>
           </li>
         ))}
+        <li className="border-b border-line py-3">
+          <Link href="/decisions">Software design notes</Link>
+        </li>
       </ul>
     </article>
   );

@@ -44,11 +44,17 @@ export default async function PracticePage() {
           follow-ups and an attack on your design.
         </p>
       </PageHeader>
-      <p className="mb-8 flex flex-wrap items-center gap-x-4 gap-y-2">
+      <p className="mb-2 flex flex-wrap items-center gap-x-4 gap-y-2">
         <Link href="/practice/mock" prefetch={false} className={buttonClass('quiet')}>
           Start a mock interview
         </Link>
         <span className="text-sm text-muted">15 minutes. You have to ask for the facts.</span>
+      </p>
+      <p className="mb-8 text-sm text-muted">
+        Not sure which lock fits?{' '}
+        <Link href="/wizard" prefetch={false} className="inline-flex min-h-11 items-center">
+          Ask the wizard
+        </Link>
       </p>
       <ol>
         {questions.map((question, at) => (

@@ -1,5 +1,5 @@
 'use client';
-// The mark beside a lesson that the reader has read. It has a fixed place, so nothing moves when it loads.
+// The tick beside a lesson that the reader has read. It has a fixed place, so nothing moves when it loads.
 import { useMe } from '#lib/browser/me.ts';
 
 export function ReadTick({ slug }: { slug: string }) {
@@ -7,7 +7,16 @@ export function ReadTick({ slug }: { slug: string }) {
   const isRead = me?.read.includes(slug) === true;
   return (
     <>
-      <span className="inline-block w-12 text-right text-sm text-muted">{isRead ? 'Read' : ''}</span>
+      <span className="inline-block size-5 align-bottom text-held">
+        {isRead && (
+          <>
+            <svg aria-hidden="true" viewBox="0 0 20 20" fill="none" stroke="currentColor" strokeWidth="2.4">
+              <path d="M3 11l5 5 9-11" />
+            </svg>
+            <span className="sr-only">Read</span>
+          </>
+        )}
+      </span>
       {me?.changed[slug] && (
         <span className="absolute right-0 bottom-1 text-[0.8125rem] leading-4 font-[550] text-ink">
           changed since you read it

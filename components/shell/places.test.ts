@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { placeOf, places } from './places.ts';
 
 test('the bar has four places', () => {
-  expect(places.map(({ name }) => name)).toEqual(['Lessons', 'Review', 'Wizard', 'Practice']);
+  expect(places.map(({ name }) => name)).toEqual(['Lessons', 'Review', 'Practice', 'Progress']);
 });
 
 test.each([
@@ -16,7 +16,9 @@ test.each([
   ['/drills', '/review'],
   ['/practice/booking', '/practice'],
   ['/', null],
-  ['/progress', null],
+  ['/wizard', '/practice'],
+  ['/progress', '/progress'],
+  ['/decisions', null],
   ['/lessonsandmore', null],
 ])('%s belongs to %s', (path, place) => {
   expect(placeOf(path)).toBe(place);

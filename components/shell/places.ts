@@ -13,7 +13,6 @@ export const places: readonly (SitePage & { readonly under: readonly SitePage[] 
       { href: '/use-cases', name: 'Use cases' },
       { href: '/cheat-sheet', name: 'Cheat sheet' },
       { href: '/sources', name: 'Sources' },
-      { href: '/decisions', name: 'Software design notes' },
     ],
   },
   {
@@ -26,15 +25,16 @@ export const places: readonly (SitePage & { readonly under: readonly SitePage[] 
       { href: '/review/export', name: 'Export' },
     ],
   },
-  { href: '/wizard', name: 'Wizard', under: [] },
   {
     href: '/practice',
     name: 'Practice',
     under: [
+      { href: '/wizard', name: 'Wizard' },
       { href: '/demos/break', name: 'Break it' },
       { href: '/demos/fix', name: 'Fix it' },
     ],
   },
+  { href: '/progress', name: 'Progress', under: [] },
 ];
 
 const isIn = (path: string, { href }: SitePage) => path === href || path.startsWith(`${href}/`);

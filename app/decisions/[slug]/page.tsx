@@ -31,7 +31,7 @@ export default async function DecisionPage(props: Props) {
       <PageHeader
         eyebrow={
           <Link href="/decisions" className="text-muted hover:text-ink">
-            Decision {decision.number}
+            Design note {decision.number}
           </Link>
         }
         title={decision.title}

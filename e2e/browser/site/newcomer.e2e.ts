@@ -141,7 +141,7 @@ test('on a phone the header is one row, and shows to which section a page belong
     ['/quiz', 'Review'],
     ['/demos', 'Lessons'],
     ['/demos/break', 'Practice'],
-    ['/wizard', 'Wizard'],
+    ['/wizard', 'Practice'],
   ] as const) {
     await page.goto(route);
     const bar = page.getByRole('banner');

@@ -82,6 +82,7 @@ async function visitAsLearner(page: Page, look: (what: string) => Promise<void>)
   await look('tonight');
   await page.getByRole('button', { name: /^Start/ }).click();
   await expect(page.getByRole('region', { name: 'Tonight' }).getByText(/min left$/)).toBeVisible();
+  await expect(page.getByRole('contentinfo')).toBeHidden();
   await look('a step of the evening');
   await page.getByRole('link', { name: 'Leave' }).click();
   await expect(page.getByRole('button', { name: /^(Start|Continue)/ })).toBeVisible();
@@ -236,6 +237,19 @@ test('the cheat sheet fits two phone screens, and missed points move nothing', a
   await expect(page).toHaveURL(/booking\/.+/);
   expect(await end()).toBeCloseTo(before, 0);
   await expect(page.getByRole('heading', { name: 'What your last answers missed' })).toBeVisible();
+});
+
+test('the wizard, the design notes and the level switch are where people look for them', async ({ page }) => {
+  const links = (href: string) => page.getByRole('main').locator(`a[href="${href}"]`);
+  await page.goto('/practice');
+  await expect(links('/wizard').first()).toBeInViewport();
+  await expect(page.getByRole('contentinfo').getByRole('link', { name: 'Wizard' })).toBeVisible();
+  await page.goto('/manual');
+  await expect(links('/decisions')).toBeVisible();
+  await page.goto('/lessons');
+  await expect(links('/decisions')).toHaveCount(0);
+  await page.getByRole('radio', { name: 'Staff' }).check();
+  await expect(page.locator('html')).toHaveAttribute('data-depth', 'staff');
 });
 
 test('the skip link leads past the navigation', async ({ page }) => {

@@ -37,7 +37,7 @@ const pages: readonly (readonly [href: string, title: string, text: string])[] =
   ['/progress', 'Progress', 'calibration predictions levels'],
   ['/manual', 'Manual', 'help install self-host backup restore proxy settings'],
   ['/account', 'Account', 'change password e-mail sign out delete'],
-  ['/decisions', 'Decisions', 'how this site is built and why'],
+  ['/decisions', 'Software design notes', 'decisions how this site is built and why'],
 ];
 
 /** Cards and questions are entries of their own. */
