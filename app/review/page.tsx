@@ -18,6 +18,7 @@ export default async function ReviewPage({ searchParams }: { searchParams: Promi
     <article className="page">
       {/* Keeps the space for a card, so that the links below stay where they are. */}
       <div className="min-h-[40rem]">
+        <noscript>The review needs JavaScript.</noscript>
         <OnlineReview key={stringify(query)} query={stringify(query)} rendered={rendered} />
       </div>
       <PlaceLinks here="/review" />

@@ -8,7 +8,7 @@ import { FindButton } from './find/find-button.tsx';
 import { placeOf, places } from './places.ts';
 
 const link =
-  'inline-flex min-h-11 items-center text-[0.8125rem] text-muted no-underline hover:text-ink max-[22rem]:text-xs sm:text-[0.9375rem] ' +
+  'inline-flex min-h-11 items-center text-[0.8125rem] text-muted no-underline hover:text-ink max-[24rem]:text-xs sm:text-[0.9375rem] ' +
   'aria-[current]:font-[560] aria-[current]:text-ink';
 
 function DueCount() {
@@ -38,7 +38,7 @@ export function SiteHeader() {
   const current = placeOf(here);
   return (
     <header className="border-b border-line print:hidden">
-      <div className="mx-auto flex max-w-[72rem] items-center justify-between gap-x-1 px-[1.125rem] sm:justify-start sm:gap-x-6">
+      <div className="mx-auto flex max-w-[72rem] items-center justify-between gap-x-1 px-[1.125rem] max-[22rem]:px-1.5 sm:justify-start sm:gap-x-6">
         <AimedLink
           href="/"
           aria-label="Fencepost"

@@ -41,7 +41,7 @@ export const questions: readonly Question[] = [
     name: 'No write is lost',
     asks: 'Can an accepted update be lost?',
     failure: 'one client overwrites another’s write',
-    takeaway: 'Where a lock has tokens, fencing saves every write, unless a Redis failover gives out a token twice.',
+    takeaway: 'Where a lock has tokens, fencing prevents lost writes, unless a Redis failover gives out a token twice.',
   },
   {
     id: 'nobody-stuck',

@@ -216,7 +216,7 @@ describe('the guide and the sentence above each table agree with the verdicts', 
   });
 
   test('lost writes', () => {
-    expect(takeaway('no-lost-update')).toMatch(/saves every write, unless a Redis failover gives out a token twice/);
+    expect(takeaway('no-lost-update')).toMatch(/prevents lost writes, unless a Redis failover gives out a token twice/);
     const fenced = asked((cell) => cell.property === 'no-lost-update' && cell.fenced);
     const failed = fenced.filter(({ is }) => is !== 'holds' && is !== 'senseless');
     expect(new Set(failed.map(({ lock, trouble }) => `${lock}, ${trouble}`))).toEqual(

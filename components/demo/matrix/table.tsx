@@ -96,7 +96,7 @@ function Properties({ property, search }: { property: string; search: string }) 
   return (
     <nav
       aria-label="Guarantee to check"
-      className="mb-5 flex flex-wrap gap-x-4 gap-y-1 border-b border-line text-[0.9375rem] sm:gap-x-6 sm:text-base"
+      className="mb-5 flex gap-x-4 border-b border-line text-[0.9375rem] sm:gap-x-6 sm:text-base"
     >
       {questions.map(({ id, name }) => (
         <Link
@@ -105,7 +105,7 @@ function Properties({ property, search }: { property: string; search: string }) 
           prefetch={false}
           scroll={false}
           aria-current={id === property ? 'page' : undefined}
-          className="-mb-px border-b-2 border-transparent py-2 text-muted no-underline hover:text-ink aria-[current]:border-ink aria-[current]:font-medium aria-[current]:text-ink"
+          className="-mb-px border-b-2 border-transparent py-2 leading-snug text-balance text-muted no-underline hover:text-ink max-sm:flex-1 aria-[current]:border-ink aria-[current]:font-medium aria-[current]:text-ink"
         >
           {name}
         </Link>
@@ -303,7 +303,7 @@ function Cell({ mark, label }: { mark: Mark; label: string }) {
       <a
         href={mark.href}
         aria-label={`${mark.kind}: ${label}`}
-        className={`flex min-h-11 items-center justify-center border border-paper bg-clip-padding text-lg no-underline hover:border-ink sm:min-h-9 ${mark.kind === 'broken' ? 'bg-broken-soft' : ''}`}
+        className={`flex min-h-11 items-center justify-center border border-transparent bg-clip-padding text-lg no-underline hover:border-ink sm:min-h-9 ${mark.kind === 'broken' ? 'bg-broken-soft' : ''}`}
       >
         <Sign kind={mark.kind} />
       </a>

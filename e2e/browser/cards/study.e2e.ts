@@ -1,5 +1,5 @@
 // Study and drill: a newcomer reads a lesson, answers its quiz, keeps cards, and reviews them by keyboard alone.
-import { expect, type Page, type Request } from '@playwright/test';
+import { expect, type Page } from '@playwright/test';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { allSent, gradeCard, reveal } from '../../support/keys.ts';
 import { openFolds } from '../../support/lesson-page.ts';
@@ -141,16 +141,8 @@ test.describe('a learner in Tokyo', () => {
     // next page.
     await page.goto('about:blank');
     await context.addCookies([{ name: 'fencepost-zone', value: 'Pacific/Pago_Pago', url: baseURL ?? '' }]);
-    const isRenewal = (request: Request) => {
-      const { rsc, 'next-router-prefetch': isAhead } = request.headers();
-      return rsc === '1' && isAhead === undefined;
-    };
-    // Next.js often aborts the request once it has read what it needs.
-    const renewed = Promise.race([
-      page.waitForEvent('requestfinished', isRenewal),
-      page.waitForEvent('requestfailed', isRenewal),
-    ]);
-    // The server renders chosen cards, before the browser can correct the cookie.
+    const renewed = page.waitForResponse('**/api/study?of=all');
+    // The server renders the cards before the browser can correct the cookie.
     await page.goto('/review?of=all');
     await renewed;
     await reveal(page);
