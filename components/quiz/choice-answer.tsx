@@ -2,9 +2,8 @@
 // Options to choose from: radio buttons if one is right, check boxes if several may be. Once checked, each option says
 // why it is right or wrong.
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import { verdictTint } from '#components/ui/verdict.tsx';
 import { type Given, type Quiz, shownOrder } from '#lib/quiz/quiz.ts';
-import { OptionVerdict } from './option-verdict.tsx';
+import { OptionVerdict, optionTint } from './option-verdict.tsx';
 
 export type AnswerProps = {
   readonly quiz: Quiz;
@@ -28,7 +27,7 @@ export function ChoiceAnswer({ quiz, given, answered, choose, titleId }: AnswerP
         {shownOrder(quiz).map((at) => {
           const option = quiz.options[at]!;
           const isChosen = chosen.includes(at);
-          const tint = answered && (option.correct || isChosen) ? verdictTint(option.correct) : '';
+          const tint = answered ? optionTint({ right: option.correct, chosen: isChosen }) : '';
           return (
             <li key={at} className={`mt-0! border-b border-line px-2 ${tint}`}>
               <label className="flex min-h-11 items-baseline gap-3 py-2">
@@ -41,7 +40,7 @@ export function ChoiceAnswer({ quiz, given, answered, choose, titleId }: AnswerP
                 />
                 <span className={answered && option.correct ? 'font-[560]' : ''}>
                   <InlineCode text={option.text} />
-                  {answered && <OptionVerdict right={option.correct} chosen={isChosen} />}
+                  {answered && <OptionVerdict right={option.correct} chosen={isChosen} several={several} />}
                 </span>
               </label>
               {answered && (

@@ -48,7 +48,13 @@ export function QuestionFrame({
 }) {
   const { section, title, status, Heading } = looks[place];
   return (
-    <section ref={sectionRef} id={quiz.id} aria-labelledby={titleId} className={section}>
+    <section
+      ref={sectionRef}
+      id={quiz.id}
+      aria-labelledby={titleId}
+      data-question={verdict ? 'answered' : 'open'}
+      className={section}
+    >
       {above}
       <p className="text-[0.8125rem] text-muted">
         {place === 'round' || place === 'placement' ? quizKinds[quiz.kind] : quizKindWords(quiz)}

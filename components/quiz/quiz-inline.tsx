@@ -8,7 +8,7 @@ import { pressOnce } from '#components/ui/press-once.ts';
 import { keyOf } from '#components/ui/shortcut.ts';
 import { useMe } from '#lib/browser/me.ts';
 import { newId } from '#lib/browser/storage/id.ts';
-import { fitsQuestion, type Given, isCorrect, type Quiz } from '#lib/quiz/quiz.ts';
+import { fitsQuestion, type Given, isCorrect, type Quiz, verdictWords } from '#lib/quiz/quiz.ts';
 import { AnswerFields } from './answer-fields.tsx';
 import { startingOrder } from './order-answer.tsx';
 import { QuestionFrame } from './question-frame.tsx';
@@ -25,6 +25,7 @@ export function QuizInline({ quiz, lesson }: { quiz: Quiz; lesson: string }) {
   const fields = useRef<HTMLDivElement>(null);
   const answer = checked === undefined ? (savedAnswer ?? null) : checked;
   const given = answer ?? chosen ?? (quiz.kind === 'order' ? startingOrder(quiz) : null);
+  const right = answer !== null && isCorrect(quiz, answer);
   const isReady = given !== null && fitsQuestion(quiz, given);
 
   // The pressed button is gone, so the focus moves to what replaced it. A saved answer that has only loaded takes no
@@ -53,7 +54,9 @@ export function QuizInline({ quiz, lesson }: { quiz: Quiz; lesson: string }) {
       quiz={quiz}
       place="lesson"
       titleId={titleId}
-      verdict={answer === null ? null : { right: isCorrect(quiz, answer), isOld: checked === undefined }}
+      verdict={
+        answer === null ? null : { right, words: verdictWords(quiz, answer, right), isOld: checked === undefined }
+      }
       verdictRef={verdict}
       next={
         <Button variant="plain" size="small" className="px-0!" onClick={tryAgain}>
@@ -72,6 +75,7 @@ export function QuizInline({ quiz, lesson }: { quiz: Quiz; lesson: string }) {
         <AnswerFields quiz={quiz} given={given} answered={answer !== null} choose={setChosen} titleId={titleId} />
         {answer === null && (
           <Button
+            variant={chosen !== null && isReady ? 'primary' : 'quiet'}
             size="small"
             className="mt-3"
             onClickCapture={pressOnce.onClickCapture}

@@ -7,6 +7,7 @@ import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Verdict } from '#components/ui/verdict.tsx';
 import type { Depth } from '#lib/cards/card.ts';
 import { surenessThen, surenessWords } from '#lib/quiz/calibration.ts';
+import { verdictWords } from '#lib/quiz/quiz.ts';
 import {
   byLesson,
   calibrationOfRound,
@@ -113,17 +114,15 @@ function MissedQuestion({ question, answer }: Missed) {
         <InlineCode text={quiz.question} />
         {history && <span className="font-normal text-muted"> {history.title}</span>}
       </p>
-      <dl className="mt-1 grid grid-cols-[auto_1fr] gap-x-3 gap-y-1 text-[0.9375rem]">
-        <dt>
-          <Verdict right={false}>Wrong</Verdict>
-        </dt>
+      <Verdict right={false} className="mt-1 block text-[0.9375rem]">
+        {verdictWords(quiz, answer.given, false)}
+      </Verdict>
+      <dl className="text-[0.9375rem]">
+        <dt className="mt-1 text-muted">You answered</dt>
         <dd className="whitespace-pre-line">
-          <span className="block text-muted">You answered:</span>
           <InlineCode text={givenWords(question, answer.given)} />
         </dd>
-        <dt>
-          <Verdict right>Right</Verdict>
-        </dt>
+        <dt className="mt-1 text-muted">The right answer</dt>
         <dd className="whitespace-pre-line">
           <InlineCode text={rightWords(question)} />
         </dd>

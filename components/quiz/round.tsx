@@ -12,7 +12,7 @@ import { readText, writeText } from '#lib/browser/storage/local-store.ts';
 import type { Depth } from '#lib/cards/card.ts';
 import type { Sureness } from '#lib/quiz/calibration.ts';
 import { dontKnow, isDontKnow } from '#lib/quiz/placement.ts';
-import { fitsQuestion, type Given } from '#lib/quiz/quiz.ts';
+import { fitsQuestion, type Given, verdictWords } from '#lib/quiz/quiz.ts';
 import {
   emptyRound,
   fromStore,
@@ -177,7 +177,9 @@ function AskedQuestion({ question, place, of, answer, focus, isPlacement, stopCl
           )}
         </p>
       }
-      verdict={answer && { right: answer.correct, words: verdictWords(answer) }}
+      verdict={
+        answer && { right: answer.correct, words: verdictWords(quiz, answer.given, answer.correct, remarkOn(answer)) }
+      }
       next={
         <Button ref={nextButton} variant="primary" size="small" onClick={next}>
           {place + 1 === of ? 'See the result' : 'Next question'}
@@ -235,7 +237,7 @@ function AskedQuestion({ question, place, of, answer, focus, isPlacement, stopCl
   );
 }
 
-function verdictWords({ correct, sureness }: RoundAnswer): string {
-  if (correct) return sureness === 1 ? 'Right, though you guessed.' : 'Right.';
-  return sureness === 3 ? 'Wrong, and you were certain.' : 'Wrong.';
+function remarkOn({ correct, sureness }: RoundAnswer): string {
+  if (correct) return sureness === 1 ? ', though you guessed' : '';
+  return sureness === 3 ? ', and you were certain' : '';
 }

@@ -1,7 +1,7 @@
 // For every kind of question: what counts as an answer, and which answer is right.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { fitsQuestion, type Given, isCorrect, type Quiz, type QuizKind, shownOrder } from './quiz.ts';
+import { fitsQuestion, type Given, isCorrect, type Quiz, type QuizKind, shownOrder, verdictWords } from './quiz.ts';
 
 function quizOf(kind: QuizKind, correct: readonly boolean[], more: Partial<Quiz> = {}): Quiz {
   const options = correct.map((right, at) => ({ text: `option ${at}`, why: 'because', correct: right }));
@@ -215,5 +215,22 @@ describe('the order in which options are shown', () => {
       expect(share).toBeGreaterThan(0.15);
       expect(share).toBeLessThan(0.35);
     }
+  });
+});
+
+describe('the verdict', () => {
+  const twoOfFour = quizOf('several', [true, true, false, false]);
+  const three = quizOf('order', [false, false, false]);
+  test.each([
+    [twoOfFour, [0, 1], 'Right: 2 of 2.'],
+    [twoOfFour, [1], 'Not quite: 1 of 2.'],
+    [twoOfFour, [0, 1, 2], 'Not quite: 2 of 2, with 1 wrong choice.'],
+    [twoOfFour, [2, 3], 'Wrong: 0 of 2, with 2 wrong choices.'],
+    [three, [0, 2, 1], 'Not quite: 1 of 3 in place.'],
+    [three, [1, 2, 0], 'Wrong: 0 of 3 in place.'],
+    [quizOf('single', [true, false]), [1], 'Wrong.'],
+    [quizOf('number', [], { answer: 3 }), 3, 'Right.'],
+  ])('counts the reader’s decisions (%#)', (quiz, given, words) => {
+    expect(verdictWords(quiz, given, isCorrect(quiz, given))).toBe(words);
   });
 });

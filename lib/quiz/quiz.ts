@@ -66,6 +66,27 @@ export function isCorrect(quiz: Quiz, given: Given): boolean {
   return right.length === given.length && right.every((at) => given.includes(at));
 }
 
+/** How much of an answer with several parts is right. Null for a question with one decision. */
+function scoreOf(quiz: Quiz, given: Given): { readonly found: number; readonly words: string } | null {
+  if (typeof given === 'number') return null;
+  if (quiz.kind === 'order') {
+    const found = given.filter((at, place) => at === place).length;
+    return { found, words: `${found} of ${given.length} in place` };
+  }
+  if (quiz.kind !== 'several') return null;
+  const found = given.filter((at) => quiz.options[at]?.correct).length;
+  const extra = given.length - found;
+  const words = `${found} of ${quiz.options.filter(({ correct }) => correct).length}`;
+  return { found, words: extra === 0 ? words : `${words}, with ${extra} wrong ${extra === 1 ? 'choice' : 'choices'}` };
+}
+
+/** “Right.”, or “Not quite: 1 of 2.” A `remark` follows the first words. */
+export function verdictWords(quiz: Quiz, given: Given, isRight: boolean, remark = ''): string {
+  const score = scoreOf(quiz, given);
+  const verdict = isRight ? 'Right' : score?.found ? 'Not quite' : 'Wrong';
+  return `${verdict}${remark}${score ? `: ${score.words}` : ''}.`;
+}
+
 /**
  * The order in which options are shown. It depends only on the question's id, so that a page rendered ahead of time and
  * the browser agree. An ordering is never shown solved.

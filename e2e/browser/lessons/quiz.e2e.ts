@@ -4,7 +4,7 @@ import { expect, type Page } from '@playwright/test';
 import { histories } from '#content/histories.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { judge, traceQuestionOf } from '#lib/node/course/quiz/judge.ts';
-import type { Quiz } from '#lib/quiz/quiz.ts';
+import { type Quiz, shownOrder } from '#lib/quiz/quiz.ts';
 import { allSent } from '../../support/keys.ts';
 import { alertsAt } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
@@ -47,10 +47,10 @@ async function answerByKeyboard(page: Page) {
   await expect(main.getByRole('radio', { name: 'Certain' })).toBeChecked();
   await page.keyboard.press('Enter');
   await expect(main.getByRole('button', { name: /Next question|See the result/ })).toBeFocused();
-  const verdict = main.getByRole('status').getByText(/^(Right|Wrong, and you were certain)\.$/);
-  await expectVerdict(verdict, (await verdict.textContent()) === 'Right.' ? 'right' : 'wrong');
-  // Wrong options that were not chosen stay grey.
-  const ofOptions = await main.locator('form b:has([data-mark]):not([class*=text-muted])').all();
+  const verdict = main.getByRole('status').getByText(/^(Right|(Wrong|Not quite), and you were certain)[.:]/);
+  const isRight = (await verdict.textContent())?.startsWith('Right');
+  await expect(verdict.locator(`[data-mark=${isRight ? 'tick' : 'cross'}]`)).toBeVisible();
+  const ofOptions = await main.locator('form b:has([data-mark])').all();
   expect(ofOptions.length).toBeGreaterThan(0);
   for (const one of ofOptions)
     await expectVerdict(one, (await one.textContent())?.startsWith('Right') ? 'right' : 'wrong');
@@ -82,12 +82,31 @@ test('a newcomer does a round by keyboard alone, sees where they were certain an
   if (right === 5) return;
   const missed = page.getByRole('list').filter({ hasText: 'You were certain' }).getByRole('listitem');
   await expect(missed).toHaveCount(5 - right);
-  await expectVerdict(missed.first().getByText('Wrong', { exact: true }), 'wrong');
-  await expectVerdict(missed.first().getByText('Right', { exact: true }), 'right');
+  await expect(missed.first().getByRole('term')).toHaveText(['You answered', 'The right answer']);
+  await expect(missed.locator('[data-mark=tick]')).toHaveCount(0);
   await expect(page.getByText(/back in your review/)).toBeVisible();
   await page.getByRole('link', { name: /Retry the missed/ }).click();
   await expect(page).toHaveURL(/depth=senior&only=/);
   await expect(page.getByText(`Question 1 of ${5 - right}`)).toBeVisible();
+});
+
+test('feedback marks what the reader decided, and half an answer is not right', async ({ page }) => {
+  const isRight = ({ correct }: Quiz['options'][number]): boolean => correct;
+  const fits = ({ kind, options }: Quiz): boolean => kind === 'several' && options.filter(isRight).length === 2;
+  const lesson = allLessons().find(({ quizzes }) => quizzes.some(fits))!;
+  const own = lesson.quizzes.find(fits)!;
+  await page.goto(`/lessons/${lesson.slug}#${own.id}`);
+  await hydrated(page);
+  const section = page.locator(`#${own.id}`);
+  const shown = shownOrder(own).map((at) => own.options[at]!);
+  await section.getByRole('checkbox').nth(shown.findIndex(isRight)).check();
+  await section.getByRole('button', { name: 'Check' }).click();
+  await expect(section.getByText('Not quite: 1 of 2.')).toBeFocused();
+  const rows = section.getByRole('listitem');
+  await expectVerdict(rows.nth(shown.findIndex(isRight)).getByText('Right, your answer'), 'right');
+  await expect(rows.nth(shown.findLastIndex(isRight))).toContainText('You missed this one');
+  await expect(rows.getByText('Rightly left empty')).toHaveCount(shown.length - 2);
+  await expect(rows.locator('[data-mark]')).toHaveCount(1);
 });
 
 test('a reload keeps the round and its progress, and another reader gets the same questions', async ({
@@ -185,7 +204,8 @@ test('after a wrong answer to a history, its card can be reviewed', async ({ pag
   await expect(verdict).toBeFocused();
   await expectVerdict(verdict, 'wrong');
   await expectVerdict(page.getByText('Wrong, your answer'), 'wrong');
-  await expectVerdict(page.getByText('Right, but you missed it'), 'right');
+  await expect(page.getByText('The right answer')).toBeVisible();
+  await expect(page.locator('[data-mark=tick]')).toHaveCount(0);
   await expect(page.getByText('It comes back in your review')).toBeVisible();
   await allSent(page);
   await page.goto('/review');
