@@ -1,8 +1,7 @@
-// The corrections of a lesson: at its top those since the last reading, at its end all of them.
-import { Fold } from '#components/ui/fold.tsx';
+// The corrections of a lesson since the reader last read it, at its top.
 import { InlineCode } from '#components/ui/inline-code.tsx';
 
-type Revision = { readonly at: string; readonly what: string; readonly where?: string | undefined };
+type Revision = { readonly what: string; readonly where?: string | undefined };
 type Props = { readonly revised: readonly Revision[] };
 
 /**
@@ -39,27 +38,5 @@ function Sentence({ what, where }: Revision) {
     <a href={`#${where}`} className="block py-1 text-ink decoration-accent hover:decoration-2">
       <InlineCode text={what} />
     </a>
-  );
-}
-
-const day = new Intl.DateTimeFormat('en-GB', { dateStyle: 'long', timeZone: 'UTC' });
-
-export function WhatHasChanged({ revised }: Props) {
-  if (revised.length === 0) return null;
-  return (
-    <Fold heading={<h2 id="what-has-changed">Corrections</h2>} note={revised.length}>
-      <ul className="mt-3 space-y-3 text-[0.9375rem]">
-        {revised.toReversed().map((revision) => (
-          <li key={revision.what} className="grid gap-x-4 sm:grid-cols-[9.5rem_1fr]">
-            <time dateTime={revision.at} className="text-muted">
-              {day.format(new Date(revision.at))}
-            </time>
-            <span>
-              <InlineCode text={revision.what} />
-            </span>
-          </li>
-        ))}
-      </ul>
-    </Fold>
   );
 }

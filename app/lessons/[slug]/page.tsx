@@ -8,9 +8,8 @@ import { OpenLinkedFold } from '#components/lessons/mdx/open-linked-fold.tsx';
 import { registry } from '#components/lessons/mdx/registry.tsx';
 import { ReadMarker } from '#components/lessons/read-marker.tsx';
 import { RestoreFolds } from '#components/lessons/restore-folds.tsx';
-import { ChangedNote, WhatHasChanged } from '#components/lessons/revisions.tsx';
+import { ChangedNote } from '#components/lessons/revisions.tsx';
 import { LessonLevels } from '#components/levels/lesson-levels.tsx';
-import { DepthChoice } from '#components/plan/depth.tsx';
 import { TonightsPart } from '#components/plan/tonights-part.tsx';
 import { SourcesSection } from '#components/sources/sources-section.tsx';
 import { AimedLink } from '#components/ui/aimed-link.tsx';
@@ -57,19 +56,16 @@ export default async function LessonPage({ params }: Props) {
         }
         title={lesson.title}
       />
-      {/* Old links to a retired card lead to the top of its lesson. */}
-      {lesson.retired.map((id) => (
+      {/* Old links to a retired card or to the list of corrections lead to the top of the lesson. */}
+      {[...lesson.retired, 'what-has-changed'].map((id) => (
         <span key={id} id={id} />
       ))}
       <ChangedNote revised={lesson.revised} />
-      <p className="prose mb-2" data-lesson-question="">
+      <p className="prose mb-6" data-lesson-question="">
         <span className="sr-only">The interviewer asks: </span>
         <i className="text-xl">{`“${lesson.question}”`}</i>
       </p>
-      <div data-whole-lesson="">
-        <DepthChoice />
-      </div>
-      <div className="prose mt-6" data-lesson-text="">
+      <div className="prose outline-none" data-lesson-text="" tabIndex={-1}>
         <Body components={registry(parts)} />
         <MoreExercises lesson={parts} />
       </div>
@@ -101,7 +97,6 @@ export default async function LessonPage({ params }: Props) {
         )}
       </nav>
       <SourcesSection cites={lesson.cites} />
-      <WhatHasChanged revised={lesson.revised} />
       <OpenLinkedFold />
     </article>
   );

@@ -1,6 +1,6 @@
 'use client';
 // A recall card in a lesson, beside the paragraph that answers it. Reading a lesson puts its cards into the review;
-// “Keep” puts a single card there earlier.
+// “Keep” puts one of the extra cards at its end there earlier.
 import type { ReactNode } from 'react';
 import { useSave } from '#components/sync/use-save.ts';
 import { InlineCode } from '#components/ui/inline-code.tsx';
@@ -11,16 +11,13 @@ import type { Card } from '#lib/cards/card.ts';
 
 /** `kind` goes above the question and `children` under the answer. The server renders both, so they need no script. */
 export function CardInline({ card, kind, children }: { card: Card; kind: string; children: ReactNode }) {
-  const me = useMe(card.lesson);
-  const saving = useSave();
-  const inDeck = saving.state === 'saved' || me?.kept.includes(card.id);
   return (
     <div
       id={card.id}
       role="group"
       {...pressOnce}
       aria-label={`Recall card: ${card.question}`}
-      className="recall-card scroll-mt-4 grid grid-cols-[1fr_auto] gap-x-4 border-y border-line py-3 font-sans text-base leading-normal"
+      className="recall-card scroll-mt-4 grid grid-cols-[1fr_auto] border-y border-line py-3 font-sans text-base leading-normal"
     >
       <details className="group">
         <summary className="grid cursor-pointer list-none grid-cols-[1.125rem_1fr] [&::-webkit-details-marker]:hidden">
@@ -34,7 +31,7 @@ export function CardInline({ card, kind, children }: { card: Card; kind: string;
             </span>
           </span>
         </summary>
-        <p className="mt-2 pl-[1.125rem]">
+        <p tabIndex={-1} className="mt-2 pl-[1.125rem] outline-none">
           <InlineCode text={card.answer} />
           {card.demo && (
             <>
@@ -45,20 +42,29 @@ export function CardInline({ card, kind, children }: { card: Card; kind: string;
         </p>
         <div className="pl-[1.125rem]">{children}</div>
       </details>
-      <p className="text-right text-sm leading-6 text-muted" role="status">
-        {inDeck ? (
-          'In your deck'
-        ) : (
-          <button
-            type="button"
-            onClick={() => saving.save(keeping(card.id))}
-            disabled={saving.state === 'saving'}
-            className="min-h-6 text-accent underline underline-offset-4 hover:decoration-2 pointer-coarse:min-h-11"
-          >
-            Keep<span className="sr-only"> this card: {card.question}</span>
-          </button>
-        )}
-      </p>
+      {!card.core && <Keep card={card} />}
     </div>
+  );
+}
+
+function Keep({ card }: { card: Card }): ReactNode {
+  const me = useMe(card.lesson);
+  const saving = useSave();
+  const inDeck = saving.state === 'saved' || me?.kept.includes(card.id);
+  return (
+    <p className="pl-4 text-right text-sm leading-6 text-muted" role="status">
+      {inDeck ? (
+        'In your deck'
+      ) : (
+        <button
+          type="button"
+          onClick={() => saving.save(keeping(card.id))}
+          disabled={saving.state === 'saving'}
+          className="min-h-6 text-accent underline underline-offset-4 hover:decoration-2 pointer-coarse:min-h-11"
+        >
+          Keep<span className="sr-only"> this card: {card.question}</span>
+        </button>
+      )}
+    </p>
   );
 }

@@ -2,7 +2,7 @@
 // scenario stops the build.
 import { scenarioById } from '#content/scenarios/index.ts';
 import { firstTrace } from '#lib/demo/trace-of.ts';
-import { compile, type PropertyId, propertyById } from '#lib/lock/index.ts';
+import { compile, type PropertyId } from '#lib/lock/index.ts';
 
 export function addressOfClaim(id: string, property: PropertyId): string {
   const scenario = scenarioById(id);
@@ -11,11 +11,4 @@ export function addressOfClaim(id: string, property: PropertyId): string {
   const at = violations.findIndex((violation) => violation.property === property);
   // Without `at`, the demo opens at its first break.
   return at > 0 ? `/demos/${id}?at=${(violations[at]?.step ?? 0) + 1}` : `/demos/${id}`;
-}
-
-/** One run proves a “sometimes” property; an “always” property needs all of them. */
-export function verdictOf(property: string, is: 'holds' | 'violated'): string {
-  const sometimes = propertyById(property)?.kind === 'sometimes';
-  if (sometimes) return is === 'holds' ? 'checked: it can happen' : 'checked: no such run found';
-  return is === 'holds' ? 'checked: no failure found' : 'checked: a run shows it';
 }

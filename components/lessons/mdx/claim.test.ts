@@ -6,7 +6,7 @@ import { scenarioById } from '#content/scenarios/index.ts';
 import { fromQuery } from '#lib/demo/demo-url.ts';
 import { compile } from '#lib/lock/index.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
-import { addressOfClaim, verdictOf } from './claim-address.ts';
+import { addressOfClaim } from './claim-address.ts';
 
 const claims = allLessons().flatMap(({ slug, claims: made }) => made.map((claim) => ({ ...claim, slug })));
 
@@ -35,11 +35,4 @@ describe.each(claims)('$slug: $scenario, $property is $is', ({ scenario: id, pro
 
 test('a claim about an unknown demo stops the build with its name', () => {
   expect(() => addressOfClaim('pause-with-luck', 'one-believer')).toThrow('“pause-with-luck”');
-});
-
-test('a property that only some runs must satisfy is not called unbroken', () => {
-  expect(verdictOf('no-lost-update', 'holds')).toBe('checked: no failure found');
-  expect(verdictOf('no-lost-update', 'violated')).toBe('checked: a run shows it');
-  expect(verdictOf('somebody-finishes', 'holds')).toBe('checked: it can happen');
-  expect(verdictOf('somebody-finishes', 'violated')).toBe('checked: no such run found');
 });

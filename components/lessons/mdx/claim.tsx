@@ -1,28 +1,26 @@
-// A sentence that the tests have checked by searching all schedules of a scenario, with a mark that links to the run.
-// The mark says “checked”, since “can break” beside a true sentence would read as a refutation.
+// A sentence that the tests have checked by searching all schedules of a scenario. It cites its run like a source.
 import Link from 'next/link';
 import type { ReactNode } from 'react';
-import { addressOfClaim, verdictOf } from './claim-address.ts';
+import { addressOfClaim } from './claim-address.ts';
 
 type ClaimProps = {
   readonly scenario: string;
   readonly property: string;
-  readonly is: 'holds' | 'violated';
   readonly children?: ReactNode;
 };
 
-export function Claim({ scenario, property, is, children }: ClaimProps) {
+export function Claim({ scenario, property, children }: ClaimProps) {
   return (
     <span className="claim">
-      {children}{' '}
+      {children}
       <Link
         href={addressOfClaim(scenario, property)}
         prefetch={false}
-        className="rounded-[3px] border border-line px-1.5 py-px font-sans text-[0.75rem] whitespace-nowrap text-muted no-underline hover:border-ink hover:text-ink"
-        title={`${property} in the scenario ${scenario}: ${is}. Run it yourself.`}
+        className="ml-px align-super font-sans text-[0.6875rem] leading-none no-underline hover:underline"
+        aria-label="Run the demo that checks this"
+        title="Run the demo that checks this"
       >
-        <span aria-hidden="true">✓ </span>
-        {verdictOf(property, is)}
+        {'\u2060[run]'}
       </Link>
     </span>
   );

@@ -3,6 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import type { Depth } from '#lib/cards/card.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
+import { hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 
 const { cards, quizzes, passages, moved } = lessonBySlug('fencing')!;
@@ -14,16 +15,21 @@ async function expectLevel(page: Page, level: Depth): Promise<void> {
   await expect(fold(page, 'staff')).toHaveJSProperty('open', level === 'staff');
 }
 
+async function chooseLevel(page: Page, name: string): Promise<void> {
+  await page.goto('/lessons');
+  await page.getByRole('radio', { name }).check();
+  await page.goto('/lessons/fencing');
+}
+
 test('a newcomer reads at senior level, and another level changes the folds and the minutes', async ({ page }) => {
   await page.goto('/lessons/fencing');
-  await expect(page.getByRole('radio', { name: 'Senior' })).toBeChecked();
   await expectLevel(page, 'senior');
-  await page.getByRole('radio', { name: 'Staff' }).check();
+  await chooseLevel(page, 'Staff');
   await expectLevel(page, 'staff');
   for (const { id, core } of [...cards, ...quizzes]) {
     await expect(page.locator(`#${id}`)).toBeVisible({ visible: core === true });
   }
-  await page.getByRole('radio', { name: 'Mid' }).check();
+  await chooseLevel(page, 'Mid');
   await expectLevel(page, 'mid');
   // The choice applies before the page's scripts have loaded.
   await page.route('**/_next/**/*.js', (route) => route.abort());
@@ -49,7 +55,7 @@ test('a link opens the fold that it leads into, also from a former anchor', asyn
 
 test('going back returns to the fold that the reader had opened', async ({ page }) => {
   await page.goto('/lessons/fencing');
-  await expect(page.getByRole('radio', { name: 'Senior' })).toBeChecked();
+  await hydrated(fold(page, 'staff'));
   await fold(page, 'staff').locator('> summary').click();
   const link = fold(page, 'staff').locator('.claim a').first();
   await link.click();
@@ -58,9 +64,10 @@ test('going back returns to the fold that the reader had opened', async ({ page 
   await expect(link).toBeInViewport();
 });
 
-test('a first plan takes the level chosen in a lesson, and a new device takes it from the plan', async ({ page }) => {
-  await page.goto('/lessons/fencing');
-  await page.getByRole('radio', { name: 'Staff' }).check();
+test('a first plan takes the level chosen for the lessons, and a new device takes it from the plan', async ({
+  page,
+}) => {
+  await chooseLevel(page, 'Staff');
   await page.goto('/plan');
   await expect(page.getByRole('radio', { name: 'Staff' })).toBeChecked();
   await page.getByRole('main').locator('[data-enter]').click();

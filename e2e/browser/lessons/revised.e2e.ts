@@ -9,10 +9,11 @@ import { data } from '../../playwright.config.ts';
 import { objections } from '../../support/axe.ts';
 import { test } from '../../support/test.ts';
 
-// A lesson that was corrected at two different times.
+// A lesson that was corrected at different times.
 const lesson = lessonBySlug('answer-template')!;
-const [older, newer] = lesson.revised as [(typeof lesson.revised)[number], (typeof lesson.revised)[number]];
+const newer = lesson.revised.at(-1)!;
 const address = `/lessons/${lesson.slug}`;
+const latest = lesson.revised.filter(({ at }) => at === newer.at);
 const words = 'Changed since you read it';
 
 /** Reads the lesson with a new account, and moves that reading into the past. */
@@ -45,7 +46,7 @@ test('a corrected lesson shows at its top and in the list what has changed since
 }) => {
   await haveRead(page, Date.parse(newer.at) - 1);
   await open(page, '/lessons');
-  const row = page.getByRole('link', { name: new RegExp(lesson.title) });
+  const row = page.getByRole('link', { name: lesson.title });
   await expect(row).toContainText('Read');
   await expect(row).toContainText('changed since you read it');
   await expect(page.getByText('changed since you read it')).toHaveCount(1);
@@ -55,7 +56,7 @@ test('a corrected lesson shows at its top and in the list what has changed since
 
   await open(page, address);
   await expect(note(page)).toBeVisible();
-  await expect(note(page).getByRole('listitem')).toHaveCount(1);
+  await expect(note(page).getByRole('listitem')).toHaveCount(latest.length);
   await expect(page.locator('body')).toBeFocused();
   await note(page)
     .getByRole('link', { name: plainText(newer.what) })
@@ -79,12 +80,14 @@ test('a corrected lesson shows at its top and in the list what has changed since
 test('a reader from before all corrections sees all of them, newest first, also on a phone and in the dark theme', async ({
   page,
 }) => {
-  await haveRead(page, Date.parse(older.at) - 1);
+  await haveRead(page, 0);
   for (const colorScheme of ['light', 'dark'] as const) {
     await page.emulateMedia({ colorScheme });
     await page.setViewportSize({ width: 390, height: 844 });
     await open(page, address);
-    await expect(note(page).getByRole('listitem')).toHaveText([newer.what, older.what].map(plainText));
+    await expect(note(page).getByRole('listitem')).toHaveText(
+      lesson.revised.map(({ what }) => plainText(what)).toReversed(),
+    );
     expect(await objections(page, { within: '[role=note]' })).toEqual([]);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
   }
@@ -100,17 +103,13 @@ test('reading it again to the end marks it as read, without a click', async ({ p
   await page.getByText('It has changed since you read it.').scrollIntoViewIfNeeded();
   await expect(page.getByText('You have read this lesson.')).toBeVisible();
   await open(page, '/lessons');
-  await expect(page.getByRole('link', { name: new RegExp(lesson.title) })).toContainText('Read');
+  await expect(page.getByRole('link', { name: lesson.title })).toContainText('Read');
   await expect(page.getByText('changed since you read it')).toHaveCount(0);
 });
 
-test('a new reader finds no note at the top, and all corrections at the end', async ({ page }) => {
+test('a new reader is told of no corrections', async ({ page }) => {
   await open(page, address);
-  const history = page.locator('.fold:has(#what-has-changed)');
-  await history.getByText('Corrections').click();
-  await expect(history.getByRole('listitem')).toHaveCount(lesson.revised.length);
-  await expect(history).toContainText('23 November 2026');
-  await expect(history).toContainText(plainText(older.what));
+  await expect(page.getByText(plainText(newer.what))).toBeHidden();
   await expect(note(page)).toHaveCount(0);
   await page.getByRole('button', { name: 'Mark as read' }).click();
   await expect(page.getByText('You have read this lesson.')).toBeVisible();
@@ -128,7 +127,7 @@ test('a note that loads late does not move the text that is being read', async (
     await route.continue();
   });
   await page.goto(address);
-  const heading = page.getByRole('heading', { name: 'What goes into each blank' });
+  const heading = page.locator('.section-head h2').first();
   await heading.evaluate((element) => element.scrollIntoView());
   await page.mouse.wheel(0, 20);
   const top = async () => (await heading.boundingBox())!.y;
@@ -139,17 +138,4 @@ test('a note that loads late does not move the text that is being read', async (
   await expect(note(page)).not.toBeInViewport();
   // Browsers scroll by whole pixels.
   expect(Math.abs((await top()) - before)).toBeLessThan(1);
-});
-
-test.describe('without script', () => {
-  test.use({ javaScriptEnabled: false });
-
-  test('the corrections are at the end of a corrected lesson, and of no other', async ({ page }) => {
-    await page.goto(address);
-    await expect(page.locator('.fold:has(#what-has-changed)')).toContainText(plainText(newer.what));
-    await expect(note(page)).toHaveCount(0);
-    await page.goto('/lessons/thirty-seconds');
-    await expect(page.getByRole('heading', { name: 'Sources' })).toBeVisible();
-    await expect(page.getByRole('heading', { name: 'Corrections' })).toHaveCount(0);
-  });
 });
