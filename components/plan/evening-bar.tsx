@@ -12,17 +12,15 @@ import {
   endCurrentStep,
   hasUnsentSteps,
   leaveEvening,
-  showProgress,
   takeOver,
   useEvening,
   useStageName,
 } from '#lib/browser/evening.ts';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
-import { goToPlace, keepPlace } from '#lib/browser/storage/reading-place.ts';
 import { currentStep, minutesLeft, type ShownEvening, type ShownStep } from '#lib/plan/shown.ts';
 import { offlineWords, useGoOn } from './use-go-on.ts';
 
-/** A reader who reaches the end sooner has only scrolled. */
+/** A reader who reaches the end sooner has only skimmed. */
 const minReadingMs = 60_000;
 
 function isInSight(element: HTMLElement): boolean {
@@ -33,36 +31,9 @@ function isInSight(element: HTMLElement): boolean {
 /** A step can continue on a page below its own, for example that of a saved answer. */
 const isAt = (here: string, { href }: ShownStep) => `${here}/`.startsWith(`${href.split('#')[0]}/`);
 
-/** How much of the page has been scrolled past. It shows only tonight's part of its lesson. */
-function scrolledPart(): number {
-  const end = document.querySelector('[data-step-end]')?.getBoundingClientRect().top ?? document.body.scrollHeight;
-  return (window.scrollY + window.innerHeight) / Math.max(1, end + window.scrollY);
-}
-
-/** Shows the progress in a lesson while its page is open. */
-function useReadingProgress(step: ShownStep | undefined, here: string): void {
-  const page = step?.kind === 'lesson' ? step.href.split('#')[0] : undefined;
-  const part = `${here} ${step?.passages?.[0]}`;
-  const isReading = page === here;
-  useEffect(() => {
-    if (!isReading) return;
-    let furthest = 0;
-    let isScheduled = false;
-    function update() {
-      isScheduled = false;
-      furthest = Math.max(furthest, scrolledPart());
-      keepPlace(part);
-      showProgress('lesson', Math.min(0.95, furthest));
-    }
-    function scrolled() {
-      if (!isScheduled) requestAnimationFrame(update);
-      isScheduled = true;
-    }
-    if (window.scrollY === 0) goToPlace(part);
-    window.addEventListener('scroll', scrolled, { passive: true });
-    return () => window.removeEventListener('scroll', scrolled);
-  }, [isReading, part]);
-}
+/** In a lesson, “Next step” would read as its next screen. */
+const skipWords = (step: ShownStep | undefined): string =>
+  step ? (step.kind === 'lesson' ? 'Skip lesson' : 'Next step') : 'Finish';
 
 /** Steps that were ended offline reach the server after it has rendered the home page. */
 function useRefreshHomeWhenSent(isHome: boolean): void {
@@ -88,7 +59,6 @@ export function EveningBar() {
   const at = evening ? currentStep(evening) : -1;
   const step = evening?.steps[at];
   const isShown = evening !== null && here !== '/';
-  useReadingProgress(step, here);
   useRefreshHomeWhenSent(here === '/');
 
   // The browser's back button can lead to the home page in the middle of an evening. Only a finished evening ends
@@ -176,7 +146,7 @@ export function EveningBar() {
               {...pressOnce}
               className="inline-flex min-h-11 items-center gap-2 text-muted hover:text-ink disabled:opacity-50"
             >
-              {step ? 'Next step' : 'Finish'} <Kbd>n</Kbd>
+              {skipWords(step)} <Kbd>n</Kbd>
             </button>
           </div>
           <Segments evening={evening} />

@@ -9,8 +9,17 @@ import { offlineWords, useGoOn } from './use-go-on.ts';
 const words = (step: ShownStep | undefined, kind: ShownStep['kind']): string =>
   step ? `Next: ${step.title}` : kind === 'sheet' ? 'I am ready' : 'Finish the evening';
 
-/** `id` names the page's lesson, question or level; cards have none. Enter presses the button if it `isMain`. */
-export function StepEnd({ kind, id = '', isMain = false }: { kind: ShownStep['kind']; id?: string; isMain?: boolean }) {
+type Props = {
+  readonly kind: ShownStep['kind'];
+  /** The page's lesson, question or level; cards have none. */
+  readonly id?: string;
+  /** Enter presses the button. */
+  readonly isMain?: boolean;
+  /** It fills its place in a bar, with no room around it. */
+  readonly isInBar?: boolean;
+};
+
+export function StepEnd({ kind, id = '', isMain = false, isInBar = false }: Props) {
   const evening = useEvening();
   const { goOn, busy, isOffline } = useGoOn();
   const at = evening ? currentStep(evening) : -1;
@@ -25,17 +34,17 @@ export function StepEnd({ kind, id = '', isMain = false }: { kind: ShownStep['ki
   const go = () =>
     goOn(async () => (isOver ? (step?.href ?? null) : endCurrentStep(kind === 'level' ? 'moved' : 'done')));
   return (
-    <p className="mt-8 font-sans" data-step-end="">
+    <p className={isInBar ? '' : 'mt-8 font-sans print:hidden'} data-step-end="">
       <Button
         variant="primary"
         data-enter={isMain ? '' : undefined}
         onClick={go}
         disabled={busy}
-        className="min-h-[3.25rem] w-full sm:w-auto"
+        className={`min-h-[3.25rem] w-full ${isInBar ? 'py-1! leading-tight' : 'sm:w-auto'}`}
       >
         {words(next, kind)} <Kbd>n</Kbd>
       </Button>
-      <span role="status" className="block min-h-6 text-muted">
+      <span role="status" className={`block text-muted ${isInBar ? '' : 'min-h-6'}`}>
         {isOffline && offlineWords}
       </span>
     </p>

@@ -1,8 +1,24 @@
 // What tests do on a lesson's page.
-import type { Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 
 export async function openFolds(page: Page): Promise<void> {
   await page.locator('.fold').evaluateAll((folds) => {
     for (const fold of folds) fold.setAttribute('open', '');
   });
+}
+
+/** In an evening: the way back, the position and the main button. */
+export const lessonBar = (page: Page): Locator => page.getByRole('navigation', { name: 'This lesson' });
+export const partEnd = (page: Page): Locator => page.getByText('That is all of this lesson for tonight.');
+
+/** Presses through tonight's screens from within the page, which is much quicker than a press each. */
+export async function skimToEnd(page: Page): Promise<void> {
+  await lessonBar(page).evaluate(async (bar) => {
+    for (let presses = 0; presses < 300 && !document.querySelector('[data-part-end]'); presses += 1) {
+      [...bar.querySelectorAll('button')].at(-1)?.click();
+      // React draws the next screen in a microtask.
+      await Promise.resolve();
+    }
+  });
+  await expect(partEnd(page)).toBeVisible();
 }

@@ -2,9 +2,10 @@
 // Opens the fold that a link leads into. Browsers do not do so for a fold's own heading, nor for links of the router.
 import { useEffect } from 'react';
 import { useDepth } from '#lib/browser/depth.ts';
+import { linkedElement, onAnchorChange } from '#lib/browser/linked-element.ts';
 
 function openFold(): void {
-  const target = document.getElementById(window.location.hash.slice(1));
+  const target = linkedElement();
   const fold = target?.closest<HTMLDetailsElement>('.fold');
   if (!target || !fold || fold.open) return;
   fold.open = true;
@@ -17,14 +18,7 @@ export function OpenLinkedFold(): null {
   useEffect(() => {
     if (!isLevelKnown) return;
     openFold();
-    // Links of the router change the address without a `hashchange`. Browsers with the Navigation API report them.
-    const { navigation } = window as { navigation?: EventTarget };
-    window.addEventListener('hashchange', openFold);
-    navigation?.addEventListener('currententrychange', openFold);
-    return () => {
-      window.removeEventListener('hashchange', openFold);
-      navigation?.removeEventListener('currententrychange', openFold);
-    };
+    return onAnchorChange(openFold);
   }, [isLevelKnown]);
   return null;
 }

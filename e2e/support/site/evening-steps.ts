@@ -2,6 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { byThumb, type Hand } from '../hands.ts';
+import { lessonBar, partEnd, skimToEnd } from '../lesson-page.ts';
 import { hydrated } from '../scripts.ts';
 
 export const button = (page: Page, name: RegExp | string): Locator => page.getByRole('button', { name });
@@ -26,6 +27,17 @@ async function reviewCards(page: Page, press: Hand): Promise<void> {
     }
   }
   throw new Error('the cards of one evening do not end');
+}
+
+async function readLesson(page: Page, press: Hand): Promise<void> {
+  const main = lessonBar(page).getByRole('button').last();
+  await expect(main).toBeVisible();
+  for (let presses = 0; !(await partEnd(page).isVisible()); presses += 1) {
+    expect(presses, 'the lesson ends').toBeLessThan(60);
+    // A test presses so fast that two taps at one place, or Enter twice, would be a double press.
+    if (press === byThumb) await main.tap({ position: { x: presses % 2 === 0 ? 4 : 50, y: 20 } });
+    else await press(page, main).then(() => page.keyboard.press('Shift'));
+  }
 }
 
 async function say(page: Page, press: Hand, label: string, text: string): Promise<void> {
@@ -77,7 +89,7 @@ async function walkWizard(page: Page, press: Hand): Promise<void> {
   await expect(page.getByText(/^Recommendation after/)).toBeVisible();
 }
 
-/** Returns the paths of the steps. */
+/** Returns the paths of the steps. To save time, only the first step is read press by press, if it is a lesson. */
 export async function doTonight(page: Page, press: Hand): Promise<readonly string[]> {
   const paths: string[] = [];
   await press(page, button(page, /^Start/));
@@ -89,8 +101,7 @@ export async function doTonight(page: Page, press: Hand): Promise<readonly strin
     else if (path === '/practice/mock') await mockInterview(page, press);
     else if (path === '/wizard') await walkWizard(page, press);
     else if (path.startsWith('/practice/')) await answerAloud(page, press);
-    else if (path.startsWith('/lessons/'))
-      await expect(page.getByText('That is all of this lesson for tonight.')).toBeVisible();
+    else if (path.startsWith('/lessons/')) await (paths.length === 1 ? readLesson(page, press) : skimToEnd(page));
     const before = page.url();
     await press(page, page.locator('[data-step-end]').getByRole('button'));
     await page.waitForURL((url) => url.href !== before);

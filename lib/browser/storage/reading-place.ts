@@ -1,21 +1,14 @@
 // Keeps the reader's place in a lesson, so that an evening that was interrupted continues there.
-import { readLocal, readText, writeText } from './local-store.ts';
+import { readLocal, writeLocal } from './local-store.ts';
 
 const key = 'fencepost-reading-place';
 
-/** The last heading above the middle of the screen. */
-function headingHere(): string | null {
-  const headings = [...document.querySelectorAll<HTMLElement>('.prose h2[id]')];
-  const shown = headings.filter((heading) => heading.offsetParent !== null);
-  return shown.findLast((heading) => heading.getBoundingClientRect().top < window.innerHeight / 2)?.id ?? null;
-}
+/** A passage, and how many screens after its start. A place that an older release kept has no `offset`. */
+export type Place = { readonly heading: string | null; readonly offset?: number };
 
-export function keepPlace(page: string): void {
-  const place = JSON.stringify({ page, heading: headingHere() });
-  if (place !== readText(key)) writeText(key, place);
-}
+export const keepPlace = (page: string, place: Place): void => writeLocal(key, { page, ...place });
 
-export function goToPlace(page: string): void {
-  const place = readLocal(key) as { page: string; heading: string | null } | null;
-  if (place?.page === page && place.heading) document.getElementById(place.heading)?.scrollIntoView();
+export function keptPlace(page: string): Place | null {
+  const place = readLocal(key) as (Place & { readonly page: string }) | null;
+  return place?.page === page ? place : null;
 }

@@ -1,0 +1,78 @@
+// Cuts tonight's part of a lesson into screens: each about as high as a phone, with one thing to do.
+import type { Place } from '#lib/browser/storage/reading-place.ts';
+
+/**
+ * `note` stands in the margin of the next block, and `reply` answers the block before it. `exhibit` is code, a table,
+ * a figure or a list. `exercise` is a card or a question.
+ */
+export type BlockKind = 'heading' | 'paragraph' | 'note' | 'quote' | 'reply' | 'exhibit' | 'demo' | 'exercise';
+
+export type Block = {
+  readonly kind: BlockKind;
+  /** Its height on a phone, in lines of text. */
+  readonly lines: number;
+  /** The anchor of the section or fold that it belongs to. */
+  readonly passage: string;
+  readonly endsWithColon: boolean;
+};
+
+/** What a phone shows between the evening's bar and the main button. */
+export const linesPerScreen = 23;
+
+const linesOf = (blocks: readonly Block[]): number => blocks.reduce((sum, { lines }) => sum + lines, 0);
+
+function cutWhere<T>(items: readonly T[], isCut: (before: T, after: T) => boolean): readonly (readonly T[])[] {
+  const starts = items.flatMap((item, at) => (at === 0 || isCut(items[at - 1]!, item) ? at : []));
+  return starts.map((start, at) => items.slice(start, starts[at + 1]));
+}
+
+/** An exercise is alone, and a demo ends its screen, because the text beside them would give the answer away. */
+function mustPart(before: Block, after: Block): boolean {
+  if (before.kind === 'heading') return false;
+  if (before.kind === 'demo' || before.kind === 'exercise' || before.passage !== after.passage) return true;
+  return after.kind === 'heading' || after.kind === 'exercise';
+}
+
+function mayPart(before: Block, after: Block): boolean {
+  const isLeadIn = before.kind === 'paragraph' && (before.endsWithColon || ['exhibit', 'demo'].includes(after.kind));
+  return !isLeadIn && before.kind !== 'heading' && after.kind !== 'reply';
+}
+
+/** Spreads the blocks evenly, so that the last screen is not left with a single line. */
+function spread<T extends Block>(blocks: readonly T[]): readonly (readonly T[])[] {
+  const share = linesOf(blocks) / Math.ceil(linesOf(blocks) / linesPerScreen);
+  const groups = cutWhere(blocks, mayPart);
+  const placed = groups.map((group, at) => {
+    const middle = linesOf(groups.slice(0, at).flat()) + linesOf(group) / 2;
+    return { group, screen: Math.floor(middle / share) };
+  });
+  return cutWhere(placed, (before, after) => before.screen !== after.screen).map((screen) =>
+    screen.flatMap(({ group }) => group),
+  );
+}
+
+export function screensOf<T extends Block>(blocks: readonly T[]): readonly (readonly T[])[] {
+  const text = blocks.filter(({ kind }) => kind !== 'note');
+  const parts = cutWhere(text.slice(0, text.findLastIndex(({ kind }) => kind !== 'heading') + 1), mustPart);
+  const withNote = (block: T): readonly T[] => {
+    const before = blocks[blocks.indexOf(block) - 1];
+    return before?.kind === 'note' ? [before, block] : [block];
+  };
+  return parts.flatMap(spread).map((screen) => screen.flatMap(withNote));
+}
+
+type Screens = readonly (readonly Block[])[];
+
+const startOf = (screens: Screens, heading: string | null): number =>
+  screens.findIndex((screen) => screen.some(({ passage }) => passage === heading));
+
+/** Names a screen in a way that survives changes to other passages. `at` may be one past the last screen. */
+export function placeOf(screens: Screens, at: number): Place {
+  const heading = (screens[at] ?? screens.at(-1))?.at(-1)?.passage ?? null;
+  return { heading, offset: at - startOf(screens, heading) };
+}
+
+export function screenAt(screens: Screens, place: Place | null): number {
+  const start = place ? startOf(screens, place.heading) : -1;
+  return start < 0 ? 0 : Math.min(screens.length, start + (place?.offset ?? 0));
+}
