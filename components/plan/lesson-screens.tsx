@@ -36,9 +36,14 @@ function waitingIn(screen: readonly PageBlock[], { waits }: Task): Element | und
   return [...document.querySelectorAll(waits)].find((one) => blocks.some((block) => block?.contains(one)));
 }
 
-function showAnswer(card: Element): void {
-  card.setAttribute('open', '');
-  card.querySelector<HTMLElement>(':scope > p')?.focus();
+/** Opens the answer of a card, or the picture behind a prediction. False if there is none. */
+function reveal(waiting: Element | undefined): boolean {
+  const fold = waiting?.closest('.recall-card, [data-demo]')?.querySelector('details');
+  if (!fold || fold.open) return false;
+  fold.open = true;
+  const answer = fold.querySelector<HTMLElement>(':scope > [tabindex]');
+  (answer ?? lessonText())?.focus({ preventScroll: !answer });
+  return true;
 }
 
 function useOpenTask(screen: readonly PageBlock[] | undefined): Task | undefined {
@@ -105,9 +110,7 @@ export function LessonScreens({ slug, passages, showWhole }: Props): ReactNode {
   }
 
   function press(): void {
-    const card = screen && task?.isMain && waitingIn(screen, task);
-    if (card) showAnswer(card);
-    else go(at + 1);
+    if (!reveal(screen && task && waitingIn(screen, task))) go(at + 1);
   }
 
   const isMain = task?.isMain ?? true;
@@ -133,13 +136,16 @@ export function LessonScreens({ slug, passages, showWhole }: Props): ReactNode {
             <Button variant="plain" className={`px-0! ${at === 0 ? 'invisible' : ''}`} onClick={() => go(at - 1)}>
               Back
             </Button>
-            <p role="status" className="min-w-14 text-[0.9375rem] whitespace-nowrap text-muted tabular-nums">
-              {screen ? `${at + 1} of ${screens.length}` : 'Done'}
+            <p
+              role="status"
+              className="min-w-14 empty:hidden text-[0.9375rem] whitespace-nowrap text-muted tabular-nums"
+            >
+              {screen && `${at + 1} of ${screens.length}`}
             </p>
             <div className="ml-auto max-w-80 min-w-0 flex-1" {...pressOnce}>
               {screen ? (
                 <Button
-                  variant={isMain ? 'primary' : 'quiet'}
+                  variant={isMain ? 'primary' : 'plain'}
                   data-enter={isMain ? '' : undefined}
                   className="min-h-[3.25rem] w-full"
                   onClick={press}

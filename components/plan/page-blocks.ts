@@ -17,7 +17,8 @@ export const lessonText = (): HTMLElement | null => document.querySelector(text)
 const kinds: readonly (readonly [BlockKind, string])[] = [
   ['heading', '.section-head, summary, h3, h4'],
   ['demo', '[data-demo]'],
-  ['exercise', '.recall-card, [data-question]'],
+  ['card', '.recall-card'],
+  ['question', '[data-question]'],
   ['note', '[aria-hidden]'],
   ['reply', '[data-reply]'],
   ['paragraph', 'p, .claim'],

@@ -25,8 +25,13 @@ test.each([
   ['short text stays together', 'heading, paragraph 8, quote 8', 'heading paragraph quote'],
   ['long text is spread evenly', 'quote 7, quote 7, quote 7, quote 4', 'quote quote | quote quote'],
   ['a heading starts a screen', 'paragraph, heading, heading, paragraph', 'paragraph | heading heading paragraph'],
-  ['an exercise is alone', 'paragraph, exercise, exercise, quote', 'paragraph | exercise | exercise | quote'],
-  ['an exercise keeps its heading', 'quote, heading, exercise', 'quote | heading exercise'],
+  ['a question is alone', 'paragraph, question, question, quote', 'paragraph | question | question | quote'],
+  [
+    'cards follow the text of their section',
+    'quote, card, quote, card, heading, quote',
+    'quote quote | card | card | heading quote',
+  ],
+  ['a question keeps its heading', 'quote, heading, question', 'quote | heading question'],
   [
     'a demo has its lead-in and ends its screen',
     'quote 14, paragraph, demo 23, quote',
@@ -35,7 +40,7 @@ test.each([
   ['code has its lead-in', 'quote 10, paragraph 4, exhibit 16', 'quote | paragraph exhibit'],
   ['a colon leads into anything', 'quote 10, paragraph: 4, quote 16', 'quote | paragraph quote'],
   ['a reply stays with its line', 'quote 10, quote 4, reply 16', 'quote | quote reply'],
-  ['a note goes with the next block', 'exercise, note 0, paragraph', 'exercise | note paragraph'],
+  ['a note goes with the next block', 'question, note 0, paragraph', 'question | note paragraph'],
   ['a note does not part a lead-in', 'paragraph 20, note 0, exhibit 20', 'paragraph note exhibit'],
   ['text after a fold starts a screen', 'heading 2 fold, quote 2 fold, paragraph', 'heading quote | paragraph'],
   ['a heading with nothing under it is left out', 'paragraph, heading', 'paragraph'],
@@ -45,7 +50,7 @@ test.each([
 
 const lessons = fc.array(
   fc.record({
-    kind: fc.constantFrom<BlockKind>('heading', 'paragraph', 'quote', 'reply', 'exhibit', 'demo', 'exercise'),
+    kind: fc.constantFrom<BlockKind>('heading', 'paragraph', 'quote', 'reply', 'exhibit', 'demo', 'question'),
     lines: fc.integer({ min: 1, max: linesPerScreen }),
     passage: fc.constantFrom('one', 'one', 'one', 'two'),
     endsWithColon: fc.boolean(),
@@ -61,7 +66,7 @@ test('every block shows once and in order, no screen ends with a heading, and no
       expect(screens.flat()).toEqual(blocks);
       for (const screen of screens) {
         expect(screen.at(-1)?.kind).not.toBe('heading');
-        expect(screen.filter(({ kind }) => kind === 'demo' || kind === 'exercise').length).toBeLessThan(2);
+        expect(screen.filter(({ kind }) => kind === 'demo' || kind === 'question').length).toBeLessThan(2);
       }
     }),
   );
@@ -77,7 +82,7 @@ test('the place of each screen, and of the end, leads back to it', () => {
 });
 
 test('a place outlasts changes to the lesson, and an older release’s place leads to its heading', () => {
-  const screens = screensOf(blocksOf('exercise, exercise, heading 2 two, exercise 2 two, exercise 2 two'));
+  const screens = screensOf(blocksOf('question, question, heading 2 two, question 2 two, question 2 two'));
   expect(screenAt(screens.slice(1), placeOf(screens, 3))).toBe(2);
   expect(screenAt(screens, { heading: 'two' })).toBe(2);
   expect(screenAt(screens, { heading: 'two', offset: 9 })).toBe(4);

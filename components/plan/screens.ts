@@ -3,9 +3,9 @@ import type { Place } from '#lib/browser/storage/reading-place.ts';
 
 /**
  * `note` stands in the margin of the next block, and `reply` answers the block before it. `exhibit` is code, a table,
- * a figure or a list. `exercise` is a card or a question.
+ * a figure or a list.
  */
-export type BlockKind = 'heading' | 'paragraph' | 'note' | 'quote' | 'reply' | 'exhibit' | 'demo' | 'exercise';
+export type BlockKind = 'heading' | 'paragraph' | 'note' | 'quote' | 'reply' | 'exhibit' | 'demo' | 'card' | 'question';
 
 export type Block = {
   readonly kind: BlockKind;
@@ -26,11 +26,22 @@ function cutWhere<T>(items: readonly T[], isCut: (before: T, after: T) => boolea
   return starts.map((start, at) => items.slice(start, starts[at + 1]));
 }
 
+const isExercise = ({ kind }: Block): boolean => kind === 'card' || kind === 'question';
+const startsPart = (before: Block, after: Block): boolean =>
+  after.kind === 'heading' || before.passage !== after.passage;
+
+/** A card waits for the end of its text, or it would cut that into scraps and ask for the sentence just read. */
+function withCardsLast<T extends Block>(blocks: readonly T[]): readonly T[] {
+  return cutWhere(blocks, startsPart).flatMap((part) => [
+    ...part.filter(({ kind }) => kind !== 'card'),
+    ...part.filter(({ kind }) => kind === 'card'),
+  ]);
+}
+
 /** An exercise is alone, and a demo ends its screen, because the text beside them would give the answer away. */
 function mustPart(before: Block, after: Block): boolean {
   if (before.kind === 'heading') return false;
-  if (before.kind === 'demo' || before.kind === 'exercise' || before.passage !== after.passage) return true;
-  return after.kind === 'heading' || after.kind === 'exercise';
+  return before.kind === 'demo' || isExercise(before) || isExercise(after) || startsPart(before, after);
 }
 
 function mayPart(before: Block, after: Block): boolean {
@@ -52,7 +63,7 @@ function spread<T extends Block>(blocks: readonly T[]): readonly (readonly T[])[
 }
 
 export function screensOf<T extends Block>(blocks: readonly T[]): readonly (readonly T[])[] {
-  const text = blocks.filter(({ kind }) => kind !== 'note');
+  const text = withCardsLast(blocks.filter(({ kind }) => kind !== 'note'));
   const parts = cutWhere(text.slice(0, text.findLastIndex(({ kind }) => kind !== 'heading') + 1), mustPart);
   const withNote = (block: T): readonly T[] => {
     const before = blocks[blocks.indexOf(block) - 1];

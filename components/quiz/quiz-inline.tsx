@@ -77,7 +77,7 @@ export function QuizInline({ quiz, lesson }: { quiz: Quiz; lesson: string }) {
           <Button
             variant={chosen !== null && isReady ? 'primary' : 'quiet'}
             size="small"
-            className="mt-3"
+            className="mt-3 min-w-28"
             onClickCapture={pressOnce.onClickCapture}
             onClick={check}
             disabled={!isReady && quiz.kind !== 'number'}

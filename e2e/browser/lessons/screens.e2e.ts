@@ -48,20 +48,21 @@ test('each screen is short and has one thing to do, and the last one says what c
       .evaluate(({ scrollWidth, scrollHeight }) => ({ scrollWidth, scrollHeight }));
     expect(size.scrollWidth, `width of screen ${at}`).toBe(phone.width);
     expect(size.scrollHeight, `height of screen ${at}`).toBeLessThanOrEqual(2 * phone.height);
-    const words = await mainButton(page).innerText();
-    asked.add(words);
-    if (words.startsWith('Skip')) {
+    // The answer of a card and the picture of a prediction show on the same screen.
+    for (
+      let presses = 0;
+      await lessonBar(page).getByText(`${at} of ${count}`, { exact: true }).isVisible();
+      presses += 1
+    ) {
+      expect(presses, `presses on screen ${at}`).toBeLessThan(2);
+      const words = await mainButton(page).innerText();
+      asked.add(words);
       await page.keyboard.press('Enter');
+      if (words === 'Show answer') await expect(text(page).locator('.recall-card details > p:focus')).toBeVisible();
+      if (!words.startsWith('Skip')) continue;
       await expect(position(page), 'Enter skips nothing').toHaveText(`${at} of ${count}`);
       await mainButton(page).dispatchEvent('click');
-      continue;
     }
-    if (words === 'Show answer') {
-      await page.keyboard.press('Enter');
-      await expect(text(page).locator('.recall-card details > p:visible').first()).toBeFocused();
-    }
-    await expect(mainButton(page)).toHaveText(/^Continue/);
-    await page.keyboard.press('Enter');
   }
   expect([...asked].sort()).toEqual(['Continue', 'Show answer', 'Skip the prediction', 'Skip the question']);
   await expect(partEnd(page)).toBeFocused();
