@@ -100,7 +100,9 @@ export function LessonScreens({ slug, passages, showWhole }: Props): ReactNode {
     start?.focus({ preventScroll: true });
   }, [part, screens, at]);
 
-  useEffect(() => source?.scrollIntoView({ block: 'nearest' }), [source]);
+  useEffect(() => {
+    source?.scrollIntoView({ block: 'nearest' });
+  }, [source]);
 
   function go(to: number): void {
     // A reload would otherwise return to the anchor.

@@ -35,7 +35,7 @@ async function readLesson(page: Page, press: Hand): Promise<void> {
   for (let presses = 0; !(await partEnd(page).isVisible()); presses += 1) {
     expect(presses, 'the lesson ends').toBeLessThan(60);
     // A test presses so fast that two taps at one place, or Enter twice, would be a double press.
-    if (press === byThumb) await main.tap({ position: { x: presses % 2 === 0 ? 4 : 50, y: 20 } });
+    if (press === byThumb) await main.tap({ position: { x: presses % 2 === 0 ? 4 : 180, y: 20 } });
     else await press(page, main).then(() => page.keyboard.press('Shift'));
   }
 }
