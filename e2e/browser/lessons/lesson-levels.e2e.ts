@@ -46,6 +46,7 @@ test('a link opens the fold that it leads into, also from a former anchor', asyn
   await expect(page.locator(`#${card.id}`)).toBeInViewport();
   await expectLevel(page, 'mid');
   await page.goto(`/lessons/fencing#${await fold(page, 'senior').locator('h3').first().getAttribute('id')}`);
+  await expect(fold(page, 'senior').locator('> p').first()).toBeInViewport();
   await page.reload();
   await expect(fold(page, 'senior').locator('> p').first()).toBeInViewport();
   const [former, now] = Object.entries(moved)[0]!;
@@ -57,6 +58,8 @@ test('going back returns to the fold that the reader had opened', async ({ page 
   await page.goto('/lessons/fencing');
   await hydrated(fold(page, 'staff'));
   await fold(page, 'staff').locator('> summary').click();
+  // The claim explains a prediction, so it shows only after that.
+  await fold(page, 'staff').locator('[data-demo] summary').first().click();
   const link = fold(page, 'staff').locator('.claim a').first();
   await link.click();
   await expect(page).toHaveURL(/\/demos\//);
