@@ -97,13 +97,16 @@ export async function doTonight(page: Page, press: Hand): Promise<readonly strin
   for (let path = new URL(page.url()).pathname; path !== '/'; path = new URL(page.url()).pathname) {
     expect(paths.push(path), 'the evening ends').toBeLessThan(12);
     await expect(page.getByRole('region', { name: 'Tonight' })).toContainText(/\d+ min left/);
+    const isSkimmed = path.startsWith('/lessons/') && paths.length > 1;
     if (path === '/review') await reviewCards(page, press);
     else if (path === '/practice/mock') await mockInterview(page, press);
     else if (path === '/wizard') await walkWizard(page, press);
     else if (path.startsWith('/practice/')) await answerAloud(page, press);
-    else if (path.startsWith('/lessons/')) await (paths.length === 1 ? readLesson(page, press) : skimToEnd(page));
+    else if (path.startsWith('/lessons/')) await (isSkimmed ? skimToEnd(page) : readLesson(page, press));
     const before = page.url();
-    await press(page, page.locator('[data-step-end]').getByRole('button'));
+    const stepEnd = page.locator('[data-step-end]').getByRole('button');
+    // After a skimmed lesson, a tap would come so soon after the last one that it counted as a double tap.
+    await (isSkimmed ? stepEnd.dispatchEvent('click') : press(page, stepEnd));
     await page.waitForURL((url) => url.href !== before);
   }
   return paths;
