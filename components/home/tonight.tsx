@@ -75,7 +75,9 @@ export function Tonight(props: TonightProps): ReactNode {
           Know some of this? <Link href="/quiz/placement">Skip what you know</Link>, 3 min
         </p>
       )}
-      <LeftOut leftOut={plan.leftOut} names={names} hasKept={settings.kept.length > 0} />
+      {!begun && interview !== evening.date && (
+        <LeftOut leftOut={plan.leftOut} names={names} hasKept={settings.kept.length > 0} />
+      )}
       {isAhead && <EveningPosts posts={postsOf(plan, evening.date, names, finished)} interview={interview} change />}
       <PlanLinks hasEvenings={isAhead} />
     </>

@@ -2,9 +2,8 @@
 // A run as a list of lines, and the answers to a question about it: either a line to point at, or a choice below. Once
 // answered, it marks the line that breaks the property and links to the run.
 import Link from 'next/link';
-import { verdictTint } from '#components/ui/verdict.tsx';
 import type { TraceQuestion } from '#lib/quiz/trace-question.ts';
-import { OptionVerdict } from './option-verdict.tsx';
+import { OptionVerdict, optionTint } from './option-verdict.tsx';
 
 type Props = {
   readonly history: TraceQuestion;
@@ -30,7 +29,7 @@ export function HistoryAnswer({ history, chosen, answered, choose, titleId }: Pr
   );
   const isMarked = (at: number) => answered && (at === right || at === chosen);
   const mark = (at: number) => isMarked(at) && <OptionVerdict right={at === right} chosen={at === chosen} />;
-  const tint = (at: number) => (isMarked(at) ? verdictTint(at === right) : '');
+  const tint = (at: number) => (answered ? optionTint({ right: at === right, chosen: at === chosen }) : '');
   return (
     <fieldset aria-labelledby={titleId} disabled={answered} className="min-w-0">
       <p className="text-[0.9375rem] text-muted">

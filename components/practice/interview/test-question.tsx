@@ -21,10 +21,11 @@ export function TestQuestion({ gap, turn, onPick, lead = gap.ask }: Props) {
         <InlineCode text={lead} />
       </p>
       {optionsOf(gap, use(AttemptIdContext)).map(({ value, text }) => {
-        const isRight = isOver && value === rightOption;
+        const isMissed = isOver && value === rightOption && value !== picked;
+        const isRight = value === rightOption && value === picked;
         const look = isRight
           ? 'border-held'
-          : value === picked
+          : value === picked || isMissed
             ? 'border-ink'
             : isOver
               ? 'border-line text-muted'
@@ -39,6 +40,7 @@ export function TestQuestion({ gap, turn, onPick, lead = gap.ask }: Props) {
           >
             <InlineCode text={text} />
             {isRight && <b className="ml-2 font-medium whitespace-nowrap text-held">✓ Right</b>}
+            {isMissed && <b className="ml-2 font-medium whitespace-nowrap">The right answer</b>}
             {!isRight && value === picked && <b className="ml-2 font-medium whitespace-nowrap">✕ Your pick</b>}
           </button>
         );

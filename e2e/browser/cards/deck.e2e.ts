@@ -146,18 +146,20 @@ test('without the network, a press in the list gives a message and loses nothing
 test('a card in the list leads to its place in the lesson, where a card that was set aside can be kept again', async ({
   page,
 }) => {
+  const extra = lesson.cards.find(({ core }) => !core)!;
+  const asked = plain(extra.question);
   await readLesson(page);
   await page.goto('/review/deck');
-  await pressByKey(page, `Set aside: ${first}`);
+  await pressByKey(page, `Set aside: ${asked}`);
   await expect(said(page)).toContainText('Set aside');
-  await page.getByRole('link', { name: first, exact: true }).click();
+  await page.getByRole('link', { name: asked, exact: true }).click();
   await page.getByRole('link', { name: `Lesson: ${lesson.title}` }).click();
-  const card = page.locator(`#${lesson.cards[0]!.id}`);
+  const card = page.locator(`#${extra.id}`);
   await expect(card).toBeInViewport();
   await card.getByRole('button', { name: /^Keep/ }).click();
   await expect(card.getByText('In your deck')).toBeVisible();
   await page.goto('/review/deck');
-  await expect(row(page, first)).toContainText('new');
+  await expect(row(page, asked)).toContainText('new');
 });
 
 test('an outdated deck page does not overwrite later changes', async ({ context }) => {

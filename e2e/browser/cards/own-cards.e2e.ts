@@ -104,7 +104,7 @@ test('a missed prediction, drill, claim, repair, answer and attack each become o
   await page.goto('/lessons/leases');
   await page.getByRole('radio', { name: 'B waits forever' }).check();
   await page.getByRole('radio', { name: 'Fairly sure' }).check();
-  await press(page, 'Predict and run');
+  await press(page, 'Show what happens');
   await makeCard();
   await page.goto('/drills');
   await hydrated(button(page, 'Check'));

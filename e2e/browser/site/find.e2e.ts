@@ -70,9 +70,7 @@ test('a word that occurs only in a paragraph leads to its section, and a long li
   await openByKey(page);
   const field = page.getByRole('combobox', { name: 'Find in the course' });
   await field.fill('lua');
-  await expect(
-    page.getByRole('option').filter({ hasText: 'A lock in Redis, command by command' }).first(),
-  ).toBeVisible();
+  await expect(page.getByRole('option').filter({ hasText: 'A lock in Redis' }).first()).toBeVisible();
   await field.fill('lease');
   await expect(page.getByText(/^The first 24 of \d+\.$/)).toBeVisible();
   await expect(page.getByRole('option')).toHaveCount(24);

@@ -1,4 +1,5 @@
 // The installed app: what works without a network, what is stored for that, and how a new build replaces the old one.
+
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { scenarioById } from '#content/scenarios/index.ts';
@@ -6,6 +7,7 @@ import { pathLessons } from '#lib/node/course/path.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { moment, ready } from '../../support/demo-page.ts';
 import { gradeCard } from '../../support/keys.ts';
+import { skimToEnd } from '../../support/lesson-page.ts';
 import { readyOffline, test } from '../../support/network.ts';
 import { holdScripts, hydrated } from '../../support/scripts.ts';
 import { deckCopied, viewerOf } from '../../support/site/stored-work.fixture.ts';
@@ -116,6 +118,7 @@ test('an evening goes on offline and is saved later, and no personal page is sto
   while (new URL(page.url()).pathname !== '/') {
     const here = page.url();
     if (here.endsWith('/review')) await gradeAll(page);
+    if (here.includes('/lessons/')) await skimToEnd(page);
     await button(page, /^(Next:|Finish the evening|Skip it tonight)/).press('Enter');
     await page.waitForURL((url) => url.href !== here);
   }

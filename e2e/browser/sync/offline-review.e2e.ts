@@ -3,6 +3,7 @@ import { type BrowserContext, expect, type Page } from '@playwright/test';
 import { address } from '../../playwright.config.ts';
 import { freshEmail, signUp } from '../../support/account-forms.ts';
 import { allSent, gradeCard } from '../../support/keys.ts';
+import { openFolds } from '../../support/lesson-page.ts';
 import { readyOffline, test } from '../../support/network.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { storedCards, withDatabase } from '../../support/site/seeded-review.fixture.ts';
@@ -23,7 +24,7 @@ async function studyLesson(page: Page): Promise<void> {
   await page.getByRole('group', { name: /What happens to B\?/ }).scrollIntoViewIfNeeded();
   await page.getByRole('radio', { name: /B gets it when A’s lease has run out/ }).check();
   await page.getByRole('radio', { name: 'Fairly sure', exact: true }).check();
-  await page.getByRole('button', { name: 'Predict and run' }).click();
+  await page.getByRole('button', { name: 'Show what happens' }).click();
   await expect(page.getByText(/^Right\. B waits/)).toBeVisible();
   await page.goto('/lessons/fencing');
   const quiz = page.locator('#fencing-quiz-enforcer');
@@ -32,6 +33,7 @@ async function studyLesson(page: Page): Promise<void> {
   await quiz.getByRole('button', { name: /^Check/ }).click();
   for (const slug of ['fencing', 'leases']) {
     await page.goto(`/lessons/${slug}`);
+    await openFolds(page);
     await page
       .getByRole('button', { name: /^Keep this card/ })
       .first()

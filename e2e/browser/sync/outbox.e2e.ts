@@ -30,11 +30,11 @@ test('a step that one tab could not send outlasts the progress of a second tab',
   await page.waitForURL(/lessons/);
   const second = await context.newPage();
   await second.goto(page.url());
-  await hydrated(button(second, /^Next step/));
+  await hydrated(button(second, /^Skip lesson/));
   await stopSaves(context);
-  await press(page, /^Next step/);
+  await press(page, /^Skip lesson/);
   await expect(page.getByRole('region', { name: 'Tonight' })).toContainText('Not saved yet');
-  await second.evaluate(() => window.scrollTo(0, document.body.scrollHeight / 2));
+  await button(second, /^Continue/).click();
   const back = await comeBack(context);
   await expect.poll(async () => (await (await back.request.get('/api/tonight')).json()).steps[0].state).toBe('moved');
 });
@@ -130,10 +130,10 @@ test('without the server, an evening stays on its page', async ({ page, context 
   await press(page, /^Plan my evenings/);
   await press(page, /^Start/);
   await page.waitForURL(/lessons/);
-  await hydrated(button(page, /^Next step/));
+  await hydrated(button(page, /^Skip lesson/));
   const lesson = page.url();
   await context.route('**', (route) => route.abort());
-  await press(page, /^Next step/);
+  await press(page, /^Skip lesson/);
   await expect(page.getByRole('region', { name: 'Tonight' })).toContainText('No connection');
   await context.unrouteAll();
   await page.keyboard.press('n');
