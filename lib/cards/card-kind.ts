@@ -13,6 +13,6 @@ const cardKinds: Readonly<Record<CardKind, string>> = {
 };
 
 /** With the level of interview that it is for, unless it is for all. */
-export function cardKindWords({ kind, depth }: Pick<Card, 'kind' | 'depth'>): string {
-  return cardKinds[kind] + depthWord(depth);
+export function cardKindWords({ kind, depth, diagram }: Pick<Card, 'kind' | 'depth' | 'diagram'>): string {
+  return (diagram ? 'Complete the diagram' : cardKinds[kind]) + depthWord(depth);
 }

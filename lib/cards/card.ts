@@ -1,5 +1,6 @@
 // A recall card as the authors write it. Its text is in git; the learner's memory of it is in the database, under the
 // card's permanent id.
+import type { Drawing } from '../diagram/diagram.ts';
 
 /**
  * Ways to ask: a question, a gap to fill, a number to type, a sum whose numbers change, which lock is meant, what comes
@@ -27,6 +28,8 @@ export type Card = {
   readonly contrast?: string | undefined;
   /** The demo that shows it. */
   readonly demo?: string | undefined;
+  /** A diagram to complete, already drawn: with its blanks, and with them filled in. */
+  readonly diagram?: { readonly id: string; readonly question: Drawing; readonly answer: Drawing } | undefined;
   /** For kind `sum`: the numeric drill that makes question and answer. `q` and `a` are the course's own example. */
   readonly sum?: string | undefined;
   /** For kinds `number` and `sum`: the expected number, the accepted difference, and the unit. */

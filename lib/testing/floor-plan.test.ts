@@ -8,12 +8,12 @@ const within = (parent: string, names: string): string[] => names.split(' ').map
 /** A folder imports only from those named before it. Loose files of `lib` and `lib/node` count as their folder. */
 const floors = [
   'lib',
-  ...within('lib', 'lock timeline cards plan practice wizard find demo quiz levels sync'),
+  ...within('lib', 'lock timeline diagram cards plan practice wizard find demo quiz levels sync'),
   'content',
   'lib/browser',
   'lib/node',
   ...within('lib/node', 'install settings anki course store server cli'),
-  ...within('components', 'ui sync sources demo plan cards quiz levels practice lessons wizard'),
+  ...within('components', 'ui diagram sync sources demo plan cards quiz levels practice lessons wizard'),
   ...within('components', 'progress account home offline shell'),
   ...['app', 'prisma', 'lib/testing', 'e2e'],
 ];

@@ -2,6 +2,7 @@
 // The card on the screen. The answer takes the place of its button, so a second press there hits only text. Grades and
 // links come below.
 import { type ReactNode, useEffect, useId, useRef } from 'react';
+import { Picture } from '#components/diagram/picture.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
@@ -25,7 +26,8 @@ function Question({ id, shown, takesFocus }: { id: string; shown: SessionCard; t
   }, [takesFocus]);
   // An own card has paragraphs and code blocks, which <h2> may not contain.
   const Heading = card.own ? 'div' : 'h2';
-  const size = card.question.length > maxHeadline ? 'text-xl' : 'text-[1.625rem] font-[560] text-balance';
+  const isLong = card.diagram || card.question.length > maxHeadline;
+  const size = isLong ? 'text-xl' : 'text-[1.625rem] font-[560] text-balance';
   return (
     <>
       <Heading
@@ -38,7 +40,7 @@ function Question({ id, shown, takesFocus }: { id: string; shown: SessionCard; t
       >
         <CardText card={card} side="question" />
       </Heading>
-      {(card.kind !== 'question' || card.depth !== 'mid') && (
+      {(card.diagram || card.kind !== 'question' || card.depth !== 'mid') && (
         <p className="mt-2 text-sm text-muted">{cardKindWords(card)}</p>
       )}
       {front && (
@@ -62,6 +64,7 @@ export function ReviewCard({ shown, review, children }: Props): ReactNode {
     <section aria-label="Card" className="mt-4 touch-manipulation border-t border-ink pt-6" {...pressOnce}>
       <div className="min-h-56">
         <Question id={questionId} shown={shown} takesFocus={hasActed} />
+        {card.diagram && <Picture drawing={card.diagram[state.revealed ? 'answer' : 'question']} className="mt-3" />}
         <div className="mt-6 min-h-26">
           <div aria-live="polite">
             {state.revealed && (

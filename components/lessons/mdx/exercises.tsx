@@ -1,6 +1,8 @@
 // The cards and questions of a lesson. Those of its core show in place; the others are folded at its end.
+import type { ReactNode } from 'react';
 import { CardBacking } from '#components/cards/card-backing.tsx';
 import { LazyNote } from '#components/cards/lazy-note.tsx';
+import { Picture } from '#components/diagram/picture.tsx';
 import { QuizInline } from '#components/quiz/quiz-inline.tsx';
 import { TraceInLesson } from '#components/quiz/trace-in-lesson.tsx';
 import { Fold } from '#components/ui/fold.tsx';
@@ -15,16 +17,38 @@ export type Exercises = {
   readonly slug: string;
   readonly cards: readonly Card[];
   readonly quizzes: readonly Quiz[];
+  readonly diagrams?: readonly { readonly id: string; readonly heading: string | null }[];
   readonly backing?: (card: Card) => Backing;
 };
 
+/** A card to try in place. Opening it fills in the blanks of its diagram, which needs no script. */
+export function RecallCard({ card, children }: { card: Card; children?: ReactNode }) {
+  const { diagram, ...text } = card;
+  const inline = (
+    <CardInline card={text} kind={cardKindWords(card)}>
+      {children}
+    </CardInline>
+  );
+  if (!diagram) return inline;
+  return (
+    <div className="recall-card group/card border-t border-line pt-4 *:border-t-0">
+      <Picture drawing={diagram.question} className="group-has-open/card:hidden" />
+      <Picture drawing={diagram.answer} className="hidden group-has-open/card:block" />
+      {inline}
+    </div>
+  );
+}
+
 export function LessonCard({ card, lesson }: { card: Card; lesson: Exercises }) {
   const backing = lesson.backing?.(card);
+  // Beside the whole diagram, there would be nothing to recall.
+  const isBeside =
+    card.core && lesson.diagrams?.some(({ id, heading }) => id === card.diagram?.id && heading === card.heading);
   return (
-    <CardInline card={card} kind={cardKindWords(card)}>
+    <RecallCard card={isBeside ? { ...card, diagram: undefined } : card}>
       {backing && <CardBacking {...backing} />}
       <LazyNote about={aboutCard(card.id)} />
-    </CardInline>
+    </RecallCard>
   );
 }
 

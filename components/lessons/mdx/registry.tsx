@@ -2,9 +2,11 @@
 // looked up in its data.
 import { Children, type ComponentType, type ReactNode } from 'react';
 import { Demo } from '#components/demo/demo-by-id.tsx';
+import { Figure } from '#components/diagram/figure.tsx';
 import { Cite, CiteNotes } from '#components/sources/cite.tsx';
 import { sourceByKey } from '#content/sources.ts';
 import type { Depth } from '#lib/cards/card.ts';
+import { lessonFigure } from '#lib/node/course/diagrams.ts';
 import { Claim } from './claim.tsx';
 import { DepthPassage } from './depth-passage.tsx';
 import { type Exercises, LessonCard, LessonQuiz } from './exercises.tsx';
@@ -60,6 +62,7 @@ export function registry(parts: LessonParts): Record<string, ComponentType<never
         {children}
       </Demo>
     ),
+    Diagram: ({ id }: { id: string }) => <Figure figure={lessonFigure(id)} />,
     Cite: ({ of }: { of: string }) => <Cite {...lookUp(of)} />,
     CiteNotes: ({ of }: { of: string }) => <CiteNotes cited={of.split(' ').map(lookUp)} />,
     Card: ({ id }: { id: string }) => {

@@ -1,11 +1,13 @@
 // The result of an attempt: the verdict, the strong answer beside the learner's, the cards that were made, and the
 // change since the last attempt.
 import { type ReactNode, useId } from 'react';
+import { Figure } from '#components/diagram/figure.tsx';
 import { StepEnd } from '#components/plan/step-end.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
+import type { Figure as Shown } from '#lib/diagram/diagram.ts';
 import { compareScores, isScored, scoreOf } from '#lib/practice/interview/score.ts';
 import type { MockSummary } from '#lib/practice/mock/report.ts';
 import { gapById, type Point } from '#lib/practice/rubric.ts';
@@ -19,6 +21,7 @@ import type { LiveInterview } from './use-interview.ts';
 export type Ending = {
   readonly asks: string;
   readonly strong: readonly string[];
+  readonly figure: Shown;
   readonly earlier: readonly ListedAttempt[];
   readonly lastMock?: MockSummary | undefined;
 };
@@ -28,7 +31,7 @@ type Link = { readonly href: string; readonly label: string };
 /** `onward` are the ways on, the main one first. */
 type Props = Ending & { live: LiveInterview; isTonight: boolean; onward: readonly [Link, Link] };
 
-export function EndScreen({ live, asks, strong, earlier, lastMock, isTonight, onward: [main, other] }: Props) {
+export function EndScreen({ live, asks, strong, figure, earlier, lastMock, isTonight, onward: [main, other] }: Props) {
   const { questionId, rubric, interview } = live;
   const { mock } = interview;
   return (
@@ -46,6 +49,7 @@ export function EndScreen({ live, asks, strong, earlier, lastMock, isTonight, on
         </Part>
         <Part title="A strong answer">
           <div className="space-y-3 border-t border-line py-3 font-serif text-[1.1875rem]/[1.6]">
+            <Figure figure={figure} />
             {strong.map((paragraph) => (
               <p key={paragraph}>
                 <InlineCode text={paragraph} />

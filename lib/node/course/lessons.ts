@@ -26,6 +26,7 @@ import {
   claimSchema,
   demoSchema,
   depthSchema,
+  diagramSchema,
   type FrontMatter,
   frontMatterSchema,
   optionSchema,
@@ -49,6 +50,8 @@ export type Lesson = FrontMatter & {
   readonly demos: readonly string[];
   /** Each use of a demo in the order of the text, with the heading above it. */
   readonly runs: readonly { readonly demo: string; readonly heading: string | null }[];
+  /** Each diagram with the heading above it. */
+  readonly diagrams: readonly { readonly id: string; readonly heading: string | null }[];
   /** The questions that are asked before a demo runs. */
   readonly predictions: readonly { readonly demo: string; readonly question: string }[];
   readonly headings: readonly Heading[];
@@ -136,6 +139,10 @@ function read(name: string, text: string): Lesson {
     cites: unique(every('Cite', citeSchema).map((cite) => cite.of)),
     demos: unique(demos.map((demo) => demo.id)),
     runs: elements(tree, 'Demo').map((node, at) => ({ demo: demos[at]!.id, heading: under(node) })),
+    diagrams: elements(tree, 'Diagram').map((node) => ({
+      ...checked(diagramSchema, attributes(node), where(node)),
+      heading: under(node),
+    })),
     predictions: demos.flatMap(({ id, predict }) => (predict === undefined ? [] : [{ demo: id, question: predict }])),
     headings,
   };

@@ -1,11 +1,14 @@
 // What a lesson file may contain. A misspelt field, a card that is too long or an option without an explanation stops
 // the build, with the file and line.
 import { z } from 'zod';
+import { lessonDiagrams } from '#content/diagrams/lessons.ts';
 import { type Card, cardKinds, depths } from '#lib/cards/card.ts';
 import { type Quiz, traceAsks } from '#lib/quiz/quiz.ts';
 import { faceOf } from './card-faces.ts';
+import { lessonCardSides } from './diagrams.ts';
 
 const permanentId = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'an id is lower-case words joined by hyphens');
+const diagramId = z.string().refine((id) => Object.hasOwn(lessonDiagrams, id), 'content/diagrams/lessons.ts lacks it');
 const keys = z.string().transform((text) => text.split(/\s+/).filter(Boolean));
 
 /** A correction of substance: what the lesson says now, and what was wrong before. */
@@ -58,6 +61,7 @@ export const cardSchema = z
     tags: keys.default([]),
     contrast: permanentId.optional(),
     demo: permanentId.optional(),
+    diagram: diagramId.optional(),
     value: number.optional(),
     tolerance: number.optional(),
     unit: z.string().optional(),
@@ -81,11 +85,12 @@ export const cardSchema = z
     if (kind === 'next' && demo === undefined) fault('a card that asks what happens next needs demo="…"');
   })
   .transform(
-    ({ q = '', a = '', cite, ...rest }): Omit<Card, 'lesson' | 'heading'> => ({
+    ({ q = '', a = '', cite, diagram, ...rest }): Omit<Card, 'lesson' | 'heading'> => ({
       ...rest,
       question: q,
       answer: a,
       cites: cite,
+      ...(diagram === undefined ? {} : lessonCardSides(diagram)),
       ...(rest.sum === undefined ? {} : faceOf(rest.sum, null)),
     }),
   );
@@ -139,6 +144,8 @@ export const citeSchema = z.strictObject({ of: z.string().min(1) });
 
 /** `predict` names the question that is asked before the demo runs. */
 export const demoSchema = z.strictObject({ id: permanentId, predict: permanentId.optional() });
+
+export const diagramSchema = z.strictObject({ id: diagramId });
 
 export const depthSchema = z.strictObject({ level: z.enum(['senior', 'staff']) });
 

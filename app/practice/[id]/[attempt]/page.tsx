@@ -3,6 +3,7 @@
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { SpokenInterview, TemplateResult } from '#components/practice/interview/interview.tsx';
+import { answerFigure } from '#lib/node/course/diagrams.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { strongAnswer } from '#lib/node/course/practice/strong-answer.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
@@ -26,7 +27,7 @@ export default async function AttemptPage({ params }: Props) {
   if (attempt.interview?.mock) redirect(addressOf(attempt));
   const before = (await listAttempts(who.id, question.id)).filter(({ at }) => at < attempt.at);
   const earlier = await listedAttempts(who.id, before);
-  const ending = { asks: question.asks, strong: strongAnswer(question), earlier };
+  const ending = { asks: question.asks, strong: strongAnswer(question), figure: answerFigure(question.id), earlier };
   const saved = await savedInterview(who.id, attempt);
   if (attempt.isSpoken) return <SpokenInterview saved={saved} ending={ending} />;
   const formHref = `/practice/${question.id}/build?${serialiseBlanks(attempt.blanks)}`;

@@ -2,12 +2,16 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';
+import { Figure } from '#components/diagram/figure.tsx';
+import { RecallCard } from '#components/lessons/mdx/exercises.tsx';
 import { StepEnd } from '#components/plan/step-end.tsx';
 import { Paragraph } from '#components/practice/template/paragraph.tsx';
 import { SourcesSection } from '#components/sources/sources-section.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
+import { answerFigure } from '#lib/node/course/diagrams.ts';
+import { pointCard } from '#lib/node/course/practice/point-cards.ts';
 import { allQuestions, modelAnswer, questionById } from '#lib/node/course/practice/questions.ts';
 
 type Props = { params: Promise<{ id: string }> };
@@ -27,6 +31,7 @@ export default async function ModelPage({ params }: Props) {
   const question = questionById((await params).id);
   if (!question) notFound();
   const Body = await modelAnswer(question);
+  const toComplete = question.points.map((point) => pointCard(question.id, point)).find(({ diagram }) => diagram);
   return (
     <article className="page">
       <PageHeader
@@ -40,8 +45,15 @@ export default async function ModelPage({ params }: Props) {
       <blockquote className="mb-8 border-l-2 border-line pl-5 font-serif text-lg text-muted">
         <p>{question.prompt}</p>
       </blockquote>
+      {toComplete && (
+        <div className="mb-8 max-w-xl">
+          <RecallCard card={toComplete} />
+        </div>
+      )}
       <h2 className="mb-3 text-sm font-[600]">In the template</h2>
       <Paragraph blanks={question.model} words={question.words} />
+      <h2 className="mt-10 -mb-3 text-sm font-[600]">On the whiteboard</h2>
+      <Figure figure={answerFigure(question.id)} />
       <div className="prose mt-10">
         <Body components={{}} />
       </div>

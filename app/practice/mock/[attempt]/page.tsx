@@ -2,6 +2,7 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { SpokenInterview } from '#components/practice/interview/interview.tsx';
+import { answerFigure } from '#lib/node/course/diagrams.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { strongAnswer } from '#lib/node/course/practice/strong-answer.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
@@ -24,6 +25,12 @@ export default async function MockAttemptPage({ params }: { params: Promise<{ at
   const question = attempt && questionById(attempt.questionId);
   if (!who || !attempt || !question) notFound();
   const lastMock = await lastMockOf(who.id, attempt.at);
-  const ending = { asks: question.asks, strong: strongAnswer(question), earlier: [], lastMock };
+  const ending = {
+    asks: question.asks,
+    strong: strongAnswer(question),
+    figure: answerFigure(question.id),
+    earlier: [],
+    lastMock,
+  };
   return <SpokenInterview saved={await savedInterview(who.id, attempt)} ending={ending} />;
 }

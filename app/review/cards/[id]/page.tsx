@@ -8,6 +8,7 @@ import { DeleteButton } from '#components/cards/editor/delete-button.tsx';
 import { NoteField } from '#components/cards/note-field.tsx';
 import { OwnText } from '#components/cards/own-text.tsx';
 import { CardHistory } from '#components/cards/stats/card-history.tsx';
+import { Picture } from '#components/diagram/picture.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
@@ -49,6 +50,7 @@ export default async function CardPage({ params }: { params: Promise<{ id: strin
       </section>
       <section aria-label="Answer" className="mt-5 border-t border-line pt-5 font-serif text-xl leading-relaxed">
         <Text card={card} side="answer" />
+        {card.diagram && <Picture drawing={card.diagram.answer} className="mt-4" />}
       </section>
       <Links card={card} />
       <NoteField viewerId={viewerId} about={about} text={notes[about] ?? ''} />

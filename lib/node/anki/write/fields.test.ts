@@ -18,10 +18,16 @@ const textOf = (html: string): string => DomUtils.textContent(parseDocument(html
 test('every course card shows its whole answer, and a blank becomes a gap', () => {
   expect(fieldsOf(cardById('use-cases-s3')!, {})[0]).toContain('{{c1::<code>If-Match</code>}}');
   for (const card of allCards()) {
-    const [front = '', back = ''] = fieldsOf(card, {});
+    const [front = '', back = ''] = fieldsOf({ ...card, diagram: undefined }, {});
     expect(textOf(withGap(front, 1, () => '____'))).toBe(card.question.replaceAll('`', ''));
     expect(textOf(isCloze(card) ? front : back)).toContain(card.answer.replaceAll('`', ''));
   }
+});
+
+test('a diagram goes along in words, and only the back fills in its blank', () => {
+  const [front, back] = fieldsOf(cardById('practice-transfer-guarded-debit')!, {});
+  expect(front).toContain('Check at Accounts: (blank).');
+  expect(back).toContain('Check at Accounts: debit only if balance ≥ amount.');
 });
 
 test.each([

@@ -23,8 +23,13 @@ function withGapsInsideBlocks(markdown: string): string {
 function sidesOf(card: Card): readonly [front: string, back: string] {
   if (card.own) return [htmlOf(withGapsInsideBlocks(card.question)), htmlOf(card.answer)];
   const [question, answer] = [courseHtml(card.question), courseHtml(card.answer)];
-  if (!isCloze(card)) return [question, answer];
-  return [question.replace(blank, () => makeGap(answer, 0, answer.length).text), ''];
+  const diagram = (side: 'question' | 'answer'): string =>
+    card.diagram ? `<p><small>${plainHtml(card.diagram[side].text)}</small></p>` : '';
+  if (!isCloze(card)) return [question + diagram('question'), answer + diagram('answer')];
+  return [
+    question.replace(blank, () => makeGap(answer, 0, answer.length).text) + diagram('question'),
+    diagram('answer'),
+  ];
 }
 
 /** Anki makes a card of a gap in any field of a note. */

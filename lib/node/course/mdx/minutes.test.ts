@@ -12,6 +12,10 @@ describe('the minutes of a text', () => {
     expect(minutes(`${words(400)}\n\n<Demo id="x" />`)).toEqual([3]);
   });
 
+  test('count a diagram like 60 words', () => {
+    expect(minutes('<Diagram id="x" />')).toEqual(minutes(words(60)));
+  });
+
   test('count a question with its options, their reasons and the time to answer', () => {
     const quiz = `<Quiz core question="${words(100)}">\n<Option why="${words(50)}">${words(50)}</Option>\n</Quiz>`;
     expect(minutes(quiz)[0]).toBeCloseTo(1.1);

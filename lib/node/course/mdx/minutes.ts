@@ -11,6 +11,8 @@ const wordsPerMinute = 200;
 /** Reading its captions and watching it once. */
 const minutesPerDemo = 1;
 const minutesPerPrediction = 0.75;
+/** About 40 words of labels, and following its arrows. */
+const minutesPerDiagram = 0.3;
 /** Choosing and checking an answer, on top of reading. */
 const minutesToAnswer = 0.1;
 
@@ -21,6 +23,7 @@ export type LessonPassage = Passage & { readonly section: string };
 function ownMinutes(node: MdxNode): number {
   if (!node.type.startsWith('mdx')) return wordsIn(node.value ?? '') / wordsPerMinute;
   const { q, a, question, why, predict } = attributes(node);
+  if (node.name === 'Diagram') return minutesPerDiagram;
   if (node.name === 'Demo') return minutesPerDemo + (predict ? minutesPerPrediction : 0);
   return wordsIn([q, a, question, why].join(' ')) / wordsPerMinute + (node.name === 'Quiz' ? minutesToAnswer : 0);
 }

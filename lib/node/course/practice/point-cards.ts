@@ -2,6 +2,7 @@
 // answer.
 import type { Card } from '#lib/cards/card.ts';
 import type { Point } from '#lib/practice/rubric.ts';
+import { pointCardSides } from '../diagrams.ts';
 import { allQuestions } from './questions.ts';
 
 const prefix = 'practice-';
@@ -18,6 +19,7 @@ export function pointCard(questionId: string, { id, card, level, lesson }: Point
     lesson,
     heading: null,
     practice: questionId,
+    ...pointCardSides(questionId, id),
   };
 }
 

@@ -1,0 +1,245 @@
+// The diagrams of the lessons, by the id that `<Diagram id="…" />` and a card's `diagram` name.
+import type { Diagram } from '#lib/diagram/diagram.ts';
+
+const writePath: Diagram = {
+  title: 'two clients, a lock service and a resource',
+  caption: 'Writes go straight to the resource, so the lock service cannot stop a late one.',
+  rows: ['lock', 'a b', 'resource'],
+  boxes: {
+    lock: { name: 'Lock service', note: 'never sees the writes', blank: 'note' },
+    a: { name: 'Client A', note: 'pauses, lease expires', look: 'a' },
+    b: { name: 'Client B', note: 'the new holder', look: 'b' },
+    resource: { name: 'Resource', note: 'a database or file store', check: 'must reject the late write' },
+  },
+  arrows: [
+    { step: 1, from: 'lock', to: 'a', label: 'grants the lock' },
+    { step: 2, from: 'lock', to: 'b', label: 'grants the lock' },
+    { step: 3, from: 'b', to: 'resource', label: 'writes' },
+    { step: 4, from: 'a', to: 'resource', label: 'wakes up, writes', fails: 'rejected' },
+  ],
+};
+
+const fencing: Diagram = {
+  title: 'a late write with a fencing token',
+  caption: 'The lock service issues the tokens, and the resource checks them.',
+  rows: ['lock', 'a b', 'resource'],
+  boxes: {
+    lock: { name: 'Lock service', note: 'counts up at every grant' },
+    a: { name: 'Client A', note: 'pauses, lease expires', look: 'a' },
+    b: { name: 'Client B', note: 'the new holder', look: 'b' },
+    resource: { name: 'Resource', check: 'token ≥ the highest it has seen', blank: 'where' },
+  },
+  arrows: [
+    { step: 1, from: 'lock', to: 'a', label: 'token 34' },
+    { step: 2, from: 'lock', to: 'b', label: 'token 35' },
+    { step: 3, from: 'b', to: 'resource', label: 'writes with 35' },
+    { step: 4, from: 'a', to: 'resource', label: 'writes with 34', fails: 'rejected: 34 < 35' },
+  ],
+};
+
+const checkout: Diagram = {
+  title: 'a checkout with two servers',
+  caption: 'The money is taken only after the seats table has confirmed the sale.',
+  rows: ['provider*2 .', 'a*2 b', 'seats'],
+  boxes: {
+    provider: { name: 'Payment provider', check: 'one effect per idempotency key' },
+    a: { name: 'Server A', note: 'first buyer', look: 'a' },
+    b: { name: 'Server B', note: 'second buyer', look: 'b' },
+    seats: { name: 'Seats table', check: 'every update checks the seat’s row' },
+  },
+  arrows: [
+    { step: 1, from: 'a', to: 'seats', label: 'holds 14A' },
+    { step: 2, from: 'a', to: 'provider', label: 'authorises', blank: 'label' },
+    { step: 3, from: 'a', to: 'seats', label: 'confirms' },
+    { step: 4, from: 'a', to: 'provider', label: 'captures', blank: 'label' },
+    { from: 'b', to: 'seats', label: 'tries to hold 14A', fails: '0 rows' },
+  ],
+};
+
+const seatStates: Diagram = {
+  title: 'the states of a seat',
+  caption: 'Each arrow is one conditional update.',
+  rows: ['free', 'held', 'sold'],
+  boxes: {
+    free: { name: 'Free', look: 'state' },
+    held: { name: 'Held', note: 'once expired, the next buyer can take it over', look: 'state' },
+    sold: { name: 'Sold', look: 'state' },
+  },
+  arrows: [
+    { from: 'free', to: 'held', label: 'hold for 10 min', check: 'only if free' },
+    { from: 'held', to: 'free', label: 'clean-up job', check: 'only if expired' },
+    {
+      from: 'held',
+      to: 'sold',
+      label: 'confirm',
+      check: 'only if the hold is mine and has not expired',
+      blank: 'check',
+    },
+  ],
+};
+
+/** The strong answer about a lock service has the same servers. */
+export const replicas = {
+  row: 'f1 f2 f3 f4',
+  boxes: {
+    f1: { name: 'Follower', note: 'has 34' },
+    f2: { name: 'Follower', note: 'not yet' },
+    f3: { name: 'Follower', note: 'has 34' },
+    f4: { name: 'Follower', note: 'not yet' },
+  },
+  groups: { zone2: { name: 'Zone 2', boxes: ['f1', 'f2'] }, zone3: { name: 'Zone 3', boxes: ['f3', 'f4'] } },
+  arrows: [
+    { step: 2, from: 'leader', to: 'zone2', label: 'copies log entry 34' },
+    { step: 2, from: 'leader', to: 'zone3', label: 'copies log entry 34' },
+  ],
+} as const;
+
+const lockService: Diagram = {
+  title: 'a lock service on five servers in three zones',
+  caption: 'The grant’s position in the log is its token. Losing any one zone leaves a majority.',
+  rows: ['client', 'leader', replicas.row],
+  boxes: {
+    client: { name: 'Client', note: 'keeps renewing its session', look: 'a' },
+    leader: {
+      name: 'Leader, in zone 1',
+      note: 'writes the log, runs the sessions’ timers',
+      check: 'replies once 3 of 5 have the entry on disk',
+      blank: 'check',
+    },
+    ...replicas.boxes,
+  },
+  groups: replicas.groups,
+  arrows: [
+    { step: 1, from: 'client', to: 'leader', label: 'acquire' },
+    ...replicas.arrows,
+    { step: 3, from: 'leader', to: 'client', label: 'token 34' },
+  ],
+};
+
+const split: Diagram = {
+  title: 'five nodes, split into two and three',
+  caption: 'Only the side with a majority can elect a leader and commit writes.',
+  rows: ['old*5 .*2.4 new*7', 'f1*5 .*2.4 f2*3.5 f3*3.5'],
+  boxes: {
+    old: { name: 'Old leader', note: 'cannot commit, steps down', look: 'a', blank: 'note' },
+    new: { name: 'New leader', check: '3 of 5 have the write: commits', look: 'b' },
+    f1: { name: 'Follower' },
+    f2: { name: 'Follower' },
+    f3: { name: 'Follower' },
+  },
+  groups: {
+    two: { name: 'Two nodes', boxes: ['old', 'f1'] },
+    three: { name: 'Three nodes', boxes: ['new', 'f2', 'f3'] },
+  },
+  arrows: [
+    { from: 'old', to: 'f1', label: 'copies' },
+    { from: 'new', to: 'f2', label: 'copies' },
+    { from: 'new', to: 'f3', label: 'copies' },
+    { from: 'two', to: 'three', fails: 'network split' },
+  ],
+};
+
+const saga: Diagram = {
+  title: 'a saga whose third step fails',
+  caption: 'Step 3 fails, so steps 4 and 5 undo the first two in reverse order.',
+  rows: ['orchestrator*3 .*3.3 stock*3.7', 'orchestrator*3 .*3.3 payment*3.7', 'orchestrator*3 .*3.3 delivery*3.7'],
+  boxes: {
+    orchestrator: { name: 'Orchestrator', note: 'saves the order’s progress in a row' },
+    stock: { name: 'Stock service', check: 'idempotency key' },
+    payment: { name: 'Payment service', check: 'idempotency key' },
+    delivery: { name: 'Delivery service', check: 'idempotency key' },
+  },
+  arrows: [
+    { step: 1, from: 'orchestrator', to: 'stock', label: 'reserve' },
+    { step: 2, from: 'orchestrator', to: 'payment', label: 'charge' },
+    { step: 3, from: 'orchestrator', to: 'delivery', label: 'book', fails: 'fails' },
+    { step: 4, from: 'orchestrator', to: 'payment', label: 'refund', blank: 'arrow' },
+    { step: 5, from: 'orchestrator', to: 'stock', label: 'release', blank: 'arrow' },
+  ],
+};
+
+const outbox: Diagram = {
+  title: 'a transactional outbox',
+  caption: 'The order and its event commit together. The relay may publish the event twice.',
+  rows: ['service', 'orders outbox', 'consumer*4 .*3 relay*3'],
+  boxes: {
+    service: { name: 'Order service' },
+    orders: { name: 'Orders table' },
+    outbox: { name: 'Outbox table' },
+    relay: { name: 'Relay', note: 'then marks it as sent' },
+    consumer: { name: 'Consumer', check: 'skips an event id that it has seen' },
+  },
+  groups: { transaction: { name: 'One transaction', boxes: ['orders', 'outbox'], blank: 'name' } },
+  arrows: [
+    { step: 1, from: 'service', to: 'orders', label: 'inserts the order' },
+    { step: 1, from: 'service', to: 'outbox', label: 'inserts the event' },
+    { step: 2, from: 'relay', to: 'outbox', label: 'reads the event' },
+    { step: 3, from: 'relay', to: 'consumer', label: 'publishes at least once' },
+  ],
+};
+
+const ttl: Diagram = {
+  title: 'what a TTL must cover, from left to right',
+  caption: 'In the worst case, the holder freezes just before a renewal is due.',
+  rows: ['start .*2 end', 'period*10 pause*4.6 trip*3.4 margin*4', 'ttl'],
+  isBar: true,
+  boxes: {
+    start: { name: 'Last renewal', look: 'words' },
+    period: { name: 'Renewal period', note: '10 s', look: 'a' },
+    pause: { name: 'Longest pause', note: '4 s', look: 'a', blank: 'name' },
+    trip: { name: 'Round trip' },
+    margin: { name: 'Clock margin' },
+    end: { name: 'Lease ends', look: 'words' },
+    ttl: { name: 'Shortest TTL: a little over 14 s', check: 'the next renewal arrives before the lease ends' },
+  },
+  arrows: [{ from: 'start', to: 'end', label: 'time' }],
+};
+
+const watches: Diagram = {
+  title: 'three clients in a ZooKeeper lock’s queue',
+  caption: 'When A releases the lock, only B wakes up.',
+  rows: ['. a*4 .', '. b*4 .', '. c*4 .'],
+  boxes: {
+    a: { name: 'Client A’s znode, number 1', check: 'the lowest holds the lock', look: 'a' },
+    b: { name: 'Client B’s znode, number 2', look: 'b' },
+    c: { name: 'Client C’s znode, number 3' },
+  },
+  arrows: [
+    { from: 'b', to: 'a', label: 'B watches', blank: 'arrow' },
+    { from: 'c', to: 'b', label: 'C watches', blank: 'arrow' },
+  ],
+};
+
+const majorities: Diagram = {
+  title: 'two clients ask five Redis nodes for a Redlock',
+  caption: 'Any two majorities share a node. While that node has A’s key, B cannot get its vote.',
+  rows: ['a*4 .*2', 'n1 n2 n3*2 n4 n5', '.*2 b*4'],
+  boxes: {
+    a: { name: 'Client A', note: '3 of 5, in time: holds the lock', look: 'a' },
+    n1: { name: 'Node 1', look: 'a' },
+    n2: { name: 'Node 2', look: 'a' },
+    n3: { name: 'Node 3', check: 'only if the key is absent', look: 'a', blank: 'check' },
+    n4: { name: 'Node 4', look: 'b' },
+    n5: { name: 'Node 5', look: 'b' },
+    b: { name: 'Client B', note: '2 of 5: releases, retries later', look: 'b' },
+  },
+  arrows: [
+    ...['n1', 'n2', 'n3'].map((to) => ({ from: 'a', to, label: 'SET' })),
+    { from: 'b', to: 'n3', label: 'SET', fails: 'refused' },
+    ...['n4', 'n5'].map((to) => ({ from: 'b', to, label: 'SET' })),
+  ],
+};
+
+export const lessonDiagrams: Readonly<Record<string, Diagram>> = {
+  'write-path': writePath,
+  fencing,
+  checkout,
+  'seat-states': seatStates,
+  'lock-service': lockService,
+  split,
+  saga,
+  outbox,
+  ttl,
+  watches,
+  majorities,
+};

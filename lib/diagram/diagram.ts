@@ -1,0 +1,60 @@
+// A whiteboard diagram as its author writes it: boxes in rows, and straight arrows between them. `blank` marks the
+// parts that its card asks for.
+
+export type Box = {
+  readonly name: string;
+  readonly note?: string;
+  /** What this box checks. Every diagram marks its checks in the same way. */
+  readonly check?: string;
+  /** `a` and `b` are clients, in their colours. A `state` is round, and `words` have no outline. */
+  readonly look?: 'a' | 'b' | 'state' | 'words';
+  /** `where` also hides which box has the check. */
+  readonly blank?: 'name' | 'note' | 'check' | 'where';
+};
+
+/** Joins boxes or groups that are side by side, or in neighbouring rows with one above the other. */
+export type Arrow = {
+  readonly from: string;
+  readonly to: string;
+  readonly step?: number;
+  readonly label?: string;
+  /** The condition under which the arrow is taken. */
+  readonly check?: string;
+  /** Why it has no effect. It ends in a cross. */
+  readonly fails?: string;
+  /** `arrow` also hides its line and its step. */
+  readonly blank?: 'label' | 'check' | 'arrow';
+};
+
+/** A dashed frame, such as a zone or a transaction. */
+export type Group = { readonly name: string; readonly boxes: readonly string[]; readonly blank?: 'name' };
+
+export type Diagram = {
+  /** What it shows, without giving its blank away. */
+  readonly title: string;
+  /** What to take from it, in one sentence. */
+  readonly caption: string;
+  /** Keys of boxes from left to right. `.` is an empty place, and `key*2` is twice as wide. A key may span rows. */
+  readonly rows: readonly string[];
+  /** The boxes of a row touch, like the parts of a time bar. */
+  readonly isBar?: true;
+  readonly boxes: Readonly<Record<string, Box>>;
+  readonly groups?: Readonly<Record<string, Group>>;
+  /** Arrows between the same two boxes are drawn in this order. */
+  readonly arrows: readonly Arrow[];
+};
+
+/** A lesson shows the `whole` diagram. A card's `question` leaves the blanks empty, and its `answer` fills them in. */
+export type View = 'whole' | 'question' | 'answer';
+
+/** All that a page needs to show a diagram: the markup, and the same in words. */
+export type Drawing = { readonly svg: string; readonly text: string };
+
+export type Figure = Drawing & { readonly caption: string };
+
+/** Why an arrow fails would give away a check that is asked for. */
+export function shownFailure({ boxes }: Diagram, { to, fails }: Arrow, view: View): string | undefined {
+  const blank = view === 'question' ? boxes[to]?.blank : undefined;
+  if (fails === undefined || blank === 'where') return undefined;
+  return blank === 'check' ? 'refused' : fails;
+}

@@ -1,0 +1,42 @@
+// The diagrams of lessons and strong answers, each drawn once.
+import { answerDiagrams } from '#content/diagrams/answers.ts';
+import { lessonDiagrams } from '#content/diagrams/lessons.ts';
+import type { Card } from '#lib/cards/card.ts';
+import { describe } from '#lib/diagram/describe.ts';
+import type { Diagram, Drawing, Figure, View } from '#lib/diagram/diagram.ts';
+import { svgOf } from '#lib/diagram/svg.ts';
+
+const drawn = new Map<Diagram, Readonly<Record<View, Drawing>>>();
+
+function viewsOf(diagram: Diagram): Readonly<Record<View, Drawing>> {
+  const draw = (view: View): Drawing => ({ svg: svgOf(diagram, view), text: describe(diagram, view) });
+  const views = drawn.get(diagram) ?? { whole: draw('whole'), question: draw('question'), answer: draw('answer') };
+  drawn.set(diagram, views);
+  return views;
+}
+
+const figureOf = (diagram: Diagram): Figure => ({ ...viewsOf(diagram).whole, caption: diagram.caption });
+
+function sidesOf(id: string, diagram: Diagram): Pick<Card, 'diagram'> {
+  const { question, answer } = viewsOf(diagram);
+  return { diagram: { id, question, answer } };
+}
+
+function named<T>(diagrams: Readonly<Record<string, T>>, id: string): T {
+  const diagram = diagrams[id];
+  if (!diagram) throw new Error(`content/diagrams has no diagram "${id}"`);
+  return diagram;
+}
+
+export const lessonFigure = (id: string): Figure => figureOf(named(lessonDiagrams, id));
+
+export const answerFigure = (questionId: string): Figure => figureOf(named(answerDiagrams, questionId));
+
+/** What a lesson's card needs to ask for this diagram's blanks. */
+export const lessonCardSides = (id: string): Pick<Card, 'diagram'> => sidesOf(id, named(lessonDiagrams, id));
+
+/** The same for the card of a rubric's point. Empty unless the strong answer's diagram leaves that point blank. */
+export function pointCardSides(questionId: string, pointId: string): Pick<Card, 'diagram'> {
+  const diagram = answerDiagrams[questionId];
+  return diagram?.point === pointId ? sidesOf(questionId, diagram) : {};
+}
