@@ -145,7 +145,7 @@ const flashSale: AnswerDiagram = {
     redis: { name: 'Redis count', note: 'only a filter' },
     database: {
       name: 'PostgreSQL',
-      check: 'subtract only where stock > 0\nunique: sale and customer',
+      check: 'one order per sale and customer\nsubtract only where stock > 0',
       blank: 'check',
     },
   },

@@ -185,7 +185,7 @@ const ttl: Diagram = {
   isBar: true,
   boxes: {
     start: { name: 'Last renewal', look: 'words' },
-    period: { name: 'Renewal period', note: '10 s', look: 'a' },
+    period: { name: 'Renewal interval', note: '10 s', look: 'a' },
     pause: { name: 'Longest pause', note: '4 s', look: 'a', blank: 'name' },
     trip: { name: 'Round trip' },
     margin: { name: 'Clock margin' },
@@ -212,7 +212,7 @@ const watches: Diagram = {
 
 const majorities: Diagram = {
   title: 'two clients ask five Redis nodes for a Redlock',
-  caption: 'Any two majorities share a node. While that node has A’s key, B cannot get its vote.',
+  caption: 'Any two majorities share a node. As long as that node keeps A’s key, B cannot get its vote.',
   rows: ['a*4 .*2', 'n1 n2 n3*2 n4 n5', '.*2 b*4'],
   boxes: {
     a: { name: 'Client A', note: '3 of 5, in time: holds the lock', look: 'a' },

@@ -17,7 +17,6 @@ export type Exercises = {
   readonly slug: string;
   readonly cards: readonly Card[];
   readonly quizzes: readonly Quiz[];
-  readonly diagrams?: readonly { readonly id: string; readonly heading: string | null }[];
   readonly backing?: (card: Card) => Backing;
 };
 
@@ -41,11 +40,8 @@ export function RecallCard({ card, children }: { card: Card; children?: ReactNod
 
 export function LessonCard({ card, lesson }: { card: Card; lesson: Exercises }) {
   const backing = lesson.backing?.(card);
-  // Beside the whole diagram, there would be nothing to recall.
-  const isBeside =
-    card.core && lesson.diagrams?.some(({ id, heading }) => id === card.diagram?.id && heading === card.heading);
   return (
-    <RecallCard card={isBeside ? { ...card, diagram: undefined } : card}>
+    <RecallCard card={card}>
       {backing && <CardBacking {...backing} />}
       <LazyNote about={aboutCard(card.id)} />
     </RecallCard>

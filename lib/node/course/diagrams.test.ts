@@ -17,7 +17,7 @@ test('every strong answer has a diagram, and a card that asks to complete it', (
 });
 
 test('every other diagram is in one lesson, and a card of that lesson asks to complete it', () => {
-  const shown = allLessons().flatMap(({ slug, diagrams }) => diagrams.map(({ id }) => [id, slug]));
+  const shown = allLessons().flatMap(({ slug, diagrams }) => diagrams.map((id) => [id, slug]));
   const asked = allCards().flatMap(({ diagram, lesson }) => (diagram ? [[diagram.id, lesson]] : []));
   expect(shown.map(([id]) => id).sort()).toEqual(Object.keys(lessonDiagrams).sort());
   expect(asked.sort()).toEqual(shown.sort());

@@ -48,10 +48,9 @@ export type Lesson = FrontMatter & {
   /** Source keys in the order in which the text first cites them. */
   readonly cites: readonly string[];
   readonly demos: readonly string[];
+  readonly diagrams: readonly string[];
   /** Each use of a demo in the order of the text, with the heading above it. */
   readonly runs: readonly { readonly demo: string; readonly heading: string | null }[];
-  /** Each diagram with the heading above it. */
-  readonly diagrams: readonly { readonly id: string; readonly heading: string | null }[];
   /** The questions that are asked before a demo runs. */
   readonly predictions: readonly { readonly demo: string; readonly question: string }[];
   readonly headings: readonly Heading[];
@@ -139,10 +138,7 @@ function read(name: string, text: string): Lesson {
     cites: unique(every('Cite', citeSchema).map((cite) => cite.of)),
     demos: unique(demos.map((demo) => demo.id)),
     runs: elements(tree, 'Demo').map((node, at) => ({ demo: demos[at]!.id, heading: under(node) })),
-    diagrams: elements(tree, 'Diagram').map((node) => ({
-      ...checked(diagramSchema, attributes(node), where(node)),
-      heading: under(node),
-    })),
+    diagrams: every('Diagram', diagramSchema).map(({ id }) => id),
     predictions: demos.flatMap(({ id, predict }) => (predict === undefined ? [] : [{ demo: id, question: predict }])),
     headings,
   };
