@@ -6,8 +6,8 @@ const writePath: Diagram = {
   caption: 'Writes go straight to the resource, so the lock service cannot stop a late one.',
   rows: ['lock', 'a b', 'resource'],
   boxes: {
-    lock: { name: 'Lock service', note: 'never sees the writes', blank: 'note' },
-    a: { name: 'Client A', note: 'pauses, lease expires', look: 'a' },
+    lock: { name: 'Lock service', note: 'never sees the writes' },
+    a: { name: 'Client A', note: 'pauses, lease expires', look: 'a', blank: 'note' },
     b: { name: 'Client B', note: 'the new holder', look: 'b' },
     resource: { name: 'Resource', note: 'a database or file store', check: 'must reject the late write' },
   },
@@ -15,7 +15,7 @@ const writePath: Diagram = {
     { step: 1, from: 'lock', to: 'a', label: 'grants the lock' },
     { step: 2, from: 'lock', to: 'b', label: 'grants the lock' },
     { step: 3, from: 'b', to: 'resource', label: 'writes' },
-    { step: 4, from: 'a', to: 'resource', label: 'wakes up, writes', fails: 'rejected' },
+    { step: 4, from: 'a', to: 'resource', label: 'writes late', fails: 'rejected' },
   ],
 };
 

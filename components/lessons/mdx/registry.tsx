@@ -6,7 +6,7 @@ import { Figure } from '#components/diagram/figure.tsx';
 import { Cite, CiteNotes } from '#components/sources/cite.tsx';
 import { sourceByKey } from '#content/sources.ts';
 import type { Depth } from '#lib/cards/card.ts';
-import { lessonFigure } from '#lib/node/course/diagrams.ts';
+import { lessonFigure } from '#lib/node/course/diagrams/drawings.ts';
 import { Claim } from './claim.tsx';
 import { DepthPassage } from './depth-passage.tsx';
 import { type Exercises, LessonCard, LessonQuiz } from './exercises.tsx';

@@ -5,7 +5,7 @@ import { lessonDiagrams } from '#content/diagrams/lessons.ts';
 import { type Card, cardKinds, depths } from '#lib/cards/card.ts';
 import { type Quiz, traceAsks } from '#lib/quiz/quiz.ts';
 import { faceOf } from './card-faces.ts';
-import { lessonCardSides } from './diagrams.ts';
+import { lessonCardSides } from './diagrams/drawings.ts';
 
 const permanentId = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'an id is lower-case words joined by hyphens');
 const diagramId = z.string().refine((id) => Object.hasOwn(lessonDiagrams, id), 'content/diagrams/lessons.ts lacks it');

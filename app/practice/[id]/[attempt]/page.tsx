@@ -3,7 +3,7 @@
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
 import { SpokenInterview, TemplateResult } from '#components/practice/interview/interview.tsx';
-import { answerFigure } from '#lib/node/course/diagrams.ts';
+import { answerFigure } from '#lib/node/course/diagrams/drawings.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { strongAnswer } from '#lib/node/course/practice/strong-answer.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';

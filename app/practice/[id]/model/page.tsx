@@ -10,7 +10,7 @@ import { SourcesSection } from '#components/sources/sources-section.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { answerFigure } from '#lib/node/course/diagrams.ts';
+import { answerFigure } from '#lib/node/course/diagrams/drawings.ts';
 import { pointCard } from '#lib/node/course/practice/point-cards.ts';
 import { allQuestions, modelAnswer, questionById } from '#lib/node/course/practice/questions.ts';
 

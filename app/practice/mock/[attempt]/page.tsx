@@ -2,7 +2,7 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { SpokenInterview } from '#components/practice/interview/interview.tsx';
-import { answerFigure } from '#lib/node/course/diagrams.ts';
+import { answerFigure } from '#lib/node/course/diagrams/drawings.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { strongAnswer } from '#lib/node/course/practice/strong-answer.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';

@@ -2,7 +2,7 @@
 // answer.
 import type { Card } from '#lib/cards/card.ts';
 import type { Point } from '#lib/practice/rubric.ts';
-import { pointCardSides } from '../diagrams.ts';
+import { pointCardSides } from '../diagrams/drawings.ts';
 import { allQuestions } from './questions.ts';
 
 const prefix = 'practice-';
