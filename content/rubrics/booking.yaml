@@ -32,7 +32,7 @@ points:
       - It reads the seat again just before its `UPDATE` and sees the sale.
     card:
       q: Two requests both read seat 14A as free. How do you write so that only one gets it?
-      a: Update the seat only where it is still free. The request that changes one row wins.
+      a: Update the seat only where it is still free. Only one request can change the row.
   - id: unique-constraint
     idea: unique-key
     label: A unique key as a safety net
@@ -123,7 +123,7 @@ mistakes:
     central: true
     fixedBy: [conditional-update]
     ask: The whole process freezes just before its write, for longer than your TTL. What happens when it wakes up?
-    reply: It writes without the lock. So I make the update conditional on the seat still being free, and treat zero changed rows as a lost seat.
+    reply: It writes without the lock. So I make the update conditional on the seat still being free. If another buyer has it by then, the late write changes no row.
     right: It writes without the lock, so the update must require a free seat.
     wrong:
       - It still has the lock, because the watchdog kept renewing during the freeze.
