@@ -52,7 +52,12 @@ export const path: readonly PathPart[] = [
     'the-race-in-four-steps the-fix-check-and-write-in-one-step holding-a-seat-during-checkout',
     'seat-14a-race seat-14a-conditional-update',
   ),
-  read(3, 'seat-14a', 'follow-up-questions booking-five-nights-together check-yourself', 'seat-14a-expired-hold'),
+  read(
+    3,
+    'seat-14a',
+    'follow-up-questions booking-five-nights-together check-yourself',
+    'seat-14a-expired-hold seat-14a-checkout-order',
+  ),
   read(
     1,
     'thirty-seconds',
@@ -95,7 +100,7 @@ export const path: readonly PathPart[] = [
     'too-short-or-too-long choosing-the-number when-the-work-takes-longer-than-the-lease when-the-holder-must-stop',
     'leases-crash leases-long-work leases-heartbeat-pause',
   ),
-  read(3, 'leases', 'a-worker-dies-during-an-hour-long-job', 'leases-takeover'),
+  read(3, 'leases', 'a-worker-dies-during-an-hour-long-job', 'leases-takeover leases-formula'),
   answer(2, 'redis-lock'),
   answer(4, 'hotel-stay'),
 
@@ -129,7 +134,12 @@ export const path: readonly PathPart[] = [
   read(3, 'leader-election', 'how-raft-elects-a-leader is-election-the-same-as-consensus'),
   answer(2, 'leader'),
   read(1, 'sagas', 'steps-and-compensations', 'sagas-compensate'),
-  read(3, 'sagas', 'why-not-two-phase-commit when-a-compensation-keeps-failing the-transactional-outbox'),
+  read(
+    3,
+    'sagas',
+    'why-not-two-phase-commit when-a-compensation-keeps-failing the-transactional-outbox',
+    'sagas-outbox',
+  ),
   answer(4, 'file', 'use-cases#files-and-objects'),
   read(
     1,

@@ -52,6 +52,9 @@ function Question({ id, shown, takesFocus }: { id: string; shown: SessionCard; t
   );
 }
 
+/** Under a diagram, the grades would cover the answer on a phone. */
+const bringIntoView = (answer: HTMLElement | null): void => answer?.scrollIntoView({ block: 'nearest' });
+
 type Props = { readonly shown: SessionCard; readonly review: Review; readonly children: ReactNode };
 
 /** Mount it again for each question, so that the focus moves. `children` show between the answer and the grades. */
@@ -70,7 +73,7 @@ export function ReviewCard({ shown, review, children }: Props): ReactNode {
             {state.revealed && (
               <>
                 <TypedVerdict card={card} typed={state.typed} />
-                <div className="font-serif text-xl leading-relaxed">
+                <div ref={card.diagram && bringIntoView} className="scroll-mb-28 font-serif text-xl leading-relaxed">
                   <CardText card={card} side="answer" />
                 </div>
               </>

@@ -68,8 +68,9 @@ test('a card fills in its diagram with the answer, on its page and in the review
 
   await page.goto('/review');
   await expect(picture).toHaveAccessibleName(blank);
-  const before = await picture.boundingBox();
   await page.getByRole('button', { name: /Show answer/ }).click();
   await expect(picture).toHaveAccessibleName(filled);
-  expect(await picture.boundingBox()).toEqual(before);
+  const answer = (await page.getByText(/^Debit with/).boundingBox())!;
+  const grade = (await page.getByRole('button', { name: /^Again/ }).boundingBox())!;
+  expect(answer.y + answer.height).toBeLessThan(grade.y);
 });
