@@ -1,8 +1,9 @@
 'use client';
 // Replays input made before hydration. The browser shows what was typed, but React has not seen the events, so the page
 // would show one value and use another.
-import { useLayoutEffect } from 'react';
+import { useEffect, useLayoutEffect } from 'react';
 import { type Field, setByHand, valueFromServer } from '#components/ui/fields.ts';
+import { replayEarlyPress } from '#lib/browser/early-press.ts';
 
 const isToggle = (field: Field): field is HTMLInputElement =>
   field instanceof HTMLInputElement && (field.type === 'radio' || field.type === 'checkbox');
@@ -42,8 +43,7 @@ function replayOf(field: Field): () => void {
 
 function earlyInput(): readonly (() => void)[] {
   const fields = document.querySelectorAll<Field>('input:enabled, select:enabled, textarea:enabled');
-  // A demo that is not hydrated takes over its own fields (demo/handover.tsx).
-  return [...fields].filter((field) => wasTouched(field) && !field.closest('[data-not-hydrated]')).map(replayOf);
+  return [...fields].filter(wasTouched).map(replayOf);
 }
 
 /** Must be last in the page, so that everything before it has been hydrated when its effect runs. */
@@ -55,5 +55,7 @@ export function ReplayEarlyInput() {
       for (const replay of replays) replay();
     });
   }, []);
+  // After the page's own effects, which may put another card on the screen.
+  useEffect(() => queueMicrotask(replayEarlyPress), []);
   return null;
 }
