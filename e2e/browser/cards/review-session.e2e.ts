@@ -104,7 +104,7 @@ test('from its sixth lapse a card offers its paragraph, a run and a simpler card
   await page.keyboard.press('3');
   await reveal(page);
   await expect(page.getByRole('region', { name: 'Card', exact: true })).toContainText(/Forgotten 6 times.*Again/);
-  await expect(help.getByRole('blockquote')).toContainText('the heartbeat thread stops too');
+  await expect(help.getByRole('blockquote')).toContainText('the watchdog stops too');
   await expect(help.getByRole('link', { name: 'Read the section' })).toHaveAttribute('href', /^\/lessons\/leases#when/);
   await expect(help.getByRole('link', { name: 'Watch it run' })).toHaveAttribute('href', /^\/demos\//);
   expect(await objectionsInBothThemes(page)).toEqual([]);
