@@ -26,6 +26,7 @@ import {
   claimSchema,
   demoSchema,
   depthSchema,
+  diagramSchema,
   type FrontMatter,
   frontMatterSchema,
   optionSchema,
@@ -47,6 +48,7 @@ export type Lesson = FrontMatter & {
   /** Source keys in the order in which the text first cites them. */
   readonly cites: readonly string[];
   readonly demos: readonly string[];
+  readonly diagrams: readonly string[];
   /** Each use of a demo in the order of the text, with the heading above it. */
   readonly runs: readonly { readonly demo: string; readonly heading: string | null }[];
   /** The questions that are asked before a demo runs. */
@@ -136,6 +138,7 @@ function read(name: string, text: string): Lesson {
     cites: unique(every('Cite', citeSchema).map((cite) => cite.of)),
     demos: unique(demos.map((demo) => demo.id)),
     runs: elements(tree, 'Demo').map((node, at) => ({ demo: demos[at]!.id, heading: under(node) })),
+    diagrams: every('Diagram', diagramSchema).map(({ id }) => id),
     predictions: demos.flatMap(({ id, predict }) => (predict === undefined ? [] : [{ demo: id, question: predict }])),
     headings,
   };
