@@ -97,7 +97,7 @@ export const cases: Readonly<Record<string, MockCase>> = {
       failures: 'Workers crash, the provider sometimes times out, and replies get lost.',
     },
     deciding: ['what', 'store', 'failures'],
-    things: { telling: 'provider stripe', shared: 'debit' },
+    things: { telling: 'provider stripe unpaid declined', shared: 'debit' },
     answers: { guarded: 'external', harm: 'wrong', key: 'yes' },
     changes: [
       {

@@ -195,7 +195,7 @@ export const path: readonly PathPart[] = [
   answer(3, 'lock-service', 'lock-service#the-api-and-the-data'),
 
   // The code that a candidate may be asked to write.
-  read(4, 'redis', 'a-whole-lock-client'),
+  read(3, 'redis', 'a-whole-lock-client'),
   read(4, 'seat-14a', 'confirming-a-hold-in-sql'),
   read(4, 'use-cases', 'the-table-of-runs the-rate-limiters-script'),
   read(4, 'alternatives', 'idempotency-tables-in-sql'),

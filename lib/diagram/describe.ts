@@ -1,4 +1,4 @@
-// A diagram in words, for screen readers and for Anki: its boxes, its groups, then its arrows in the order of the steps.
+// A diagram in words, for screen readers and for Anki: its boxes, its groups, then its arrows in their order.
 import { type Arrow, type Box, type Diagram, shownFailure, type View } from './diagram.ts';
 
 const unknown = '(blank)';

@@ -14,9 +14,9 @@ async function readLesson(page: Page, slug: string) {
 test('a lesson that was read is marked in the list, and its cards come into the review', async ({ page }) => {
   await readLesson(page, 'seat-14a');
   await page.goto('/lessons');
-  await expect(page.getByRole('link', { name: /Seat 14A/ })).toContainText('Read');
+  await expect(page.getByRole('link', { name: /seat 14A/i })).toContainText('Read');
   await page.reload();
-  await expect(page.getByRole('link', { name: /Seat 14A/ })).toContainText('Read');
+  await expect(page.getByRole('link', { name: /seat 14A/i })).toContainText('Read');
   await page.goto('/review');
   await expect(page.getByRole('button', { name: /Show answer/ })).toBeVisible();
 });
@@ -26,7 +26,7 @@ test('lessons are complete without script', async ({ browser }) => {
   await page.goto('/lessons/fencing');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(/Fencing/);
   await expect(page.getByRole('heading', { name: 'Sources' })).toBeVisible();
-  await expect(page.getByRole('main').locator('svg').first()).toBeVisible();
+  await expect(page.getByRole('main').locator('figure > [data-diagram]').first()).toBeVisible();
 });
 
 test('a missed question explains every option and brings its card into today’s review', async ({ page }) => {

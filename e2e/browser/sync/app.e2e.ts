@@ -40,13 +40,11 @@ function faultsOf(page: Page): string[] {
   return faults;
 }
 
-async function runFirstDemo(page: Page): Promise<void> {
-  const run = button(page, /^Run( it without a prediction)?$/);
-  await run.focus();
-  await hydrated(run);
-  await run.press('Enter');
-  await moment(page).first().fill('1');
-  await expect(moment(page).first()).toHaveAttribute('value', '1');
+async function showFirstDemo(page: Page): Promise<void> {
+  const demo = page.locator('[data-demo]').first();
+  await hydrated(demo);
+  for (const skip of await demo.getByText('Skip the prediction').all()) await skip.press('Enter');
+  await expect(demo.locator('[data-story]')).toBeVisible();
 }
 
 async function gradeAll(page: Page): Promise<void> {
@@ -74,7 +72,7 @@ test('after one visit, the lessons of the path, their demos and the search work 
   for (const lesson of pathLessons()) {
     await page.locator(`main a[href="/lessons/${lesson.slug}"]`).last().press('Enter');
     await expect(title(page)).toHaveText(lesson.title);
-    await runFirstDemo(page);
+    await showFirstDemo(page);
   }
 
   await page.goto('/demos/pause-no-fence?at=3');

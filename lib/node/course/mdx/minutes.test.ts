@@ -8,8 +8,8 @@ const words = (count: number) => Array.from({ length: count }, (_, at) => `word$
 describe('the minutes of a text', () => {
   const minutes = (text: string): number[] => passagesOf(parse(text)).map((passage) => passage.minutes);
 
-  test('count 200 words or a demo as one minute', () => {
-    expect(minutes(`${words(400)}\n\n<Demo id="x" />`)).toEqual([3]);
+  test('count 200 words as a minute, and a demo as half of one', () => {
+    expect(minutes(`${words(400)}\n\n<Demo id="x" />`)).toEqual([2.5]);
   });
 
   test('count a diagram like 60 words', () => {

@@ -1,5 +1,5 @@
-// The passages of a lesson, and how long each takes for a reader who runs every demo and answers every question in
-// view.
+// The passages of a lesson, and how long each takes for a reader who studies every picture and answers every question
+// in view.
 import type { Depth } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
 import { intro, type Passage } from '#lib/plan/types.ts';
@@ -8,8 +8,8 @@ import { attributes, headingsOf, lineOf, type MdxNode } from './mdx.ts';
 import { wordsIn } from './word-count.ts';
 
 const wordsPerMinute = 200;
-/** Reading its captions and watching it once. */
-const minutesPerDemo = 1;
+/** Ten labels, following their order, and one sentence. */
+const minutesPerDemo = 0.5;
 const minutesPerPrediction = 0.75;
 /** About 40 words of labels, and following its arrows. */
 const minutesPerDiagram = 0.3;
