@@ -55,7 +55,7 @@ export const path: readonly PathPart[] = [
   read(
     3,
     'seat-14a',
-    'follow-up-questions booking-five-nights-together check-yourself',
+    'would-a-lock-work follow-up-questions booking-five-nights-together check-yourself',
     'seat-14a-expired-hold seat-14a-checkout-order',
   ),
   read(

@@ -21,7 +21,7 @@ export function Demo({ id, predict, nth, children }: Props): ReactNode {
     </Link>
   );
   const told = (
-    <div className="*:not-first:mt-[1.1em]">
+    <div className="*:not-first:mt-[1.1em] [&>.claim]:block">
       <div data-demo-story="">
         <p className="mb-2 font-sans text-base font-semibold">{scenario.title}</p>
         <DemoStoryFigure story={story} happened={scenario.point} more={more} />

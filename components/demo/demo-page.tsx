@@ -1,5 +1,6 @@
 // A demo on its own page: the story of its run, and below it every message, the knobs and the search.
 import type { ReactNode } from 'react';
+import { moreClass } from '#components/story/story-figure.tsx';
 import { searchedScenario } from '#content/scenarios/index.ts';
 import { comparedFromQuery } from '#lib/demo/choices-url.ts';
 import { type DemoQuery, fromQuery } from '#lib/demo/demo-url.ts';
@@ -53,14 +54,24 @@ function Story({ scenario, query }: { scenario: Scenario; query: DemoQuery }): R
   const trace = place?.kind === 'place' ? place.trace : null;
   const story = system && trace ? storyOfRun(system, trace) : storyOf(scenario);
   const harm = story.isBroken ? trace?.violations.at(-1)?.words : 'This run does no harm.';
+  const more = (
+    <a href="#messages" className={`${moreClass} sm:hidden`}>
+      Every message, knobs and search
+    </a>
+  );
   return (
     <>
-      <DemoStoryFigure story={story} happened={(trace && harm) || scenario.point} />
+      {/* On a phone the story has the first screen to itself. */}
+      <div className="max-sm:min-h-[calc(100svh-12rem)]">
+        <DemoStoryFigure story={story} happened={(trace && harm) || scenario.point} more={more} />
+      </div>
       <h2 id="messages" className="mt-10 font-serif text-2xl font-[620]">
         Every message
       </h2>
       {story.kind === 'lanes' && isToyTime(scenario) && (
-        <p className="mb-2 text-sm text-muted">A second of the story is a millisecond here.</p>
+        <p className="mb-2 text-sm text-muted">
+          A second of the story is a millisecond here{scenario.words?.earlierGrants && ', and tokens start at 1'}.
+        </p>
       )}
     </>
   );

@@ -32,7 +32,7 @@ points:
       - It reads the seat again just before its `UPDATE` and sees the sale.
     card:
       q: Two requests both read seat 14A as free. How do you write so that only one gets it?
-      a: Update the seat only where it is still free. Only one request can change the row.
+      a: Hold the seat only where it is free or expired. Confirm only if your hold is still valid.
   - id: unique-constraint
     idea: unique-key
     label: A unique key as a safety net
@@ -240,7 +240,7 @@ mistakes:
     central: true
     fixedBy: [conditional-update, unique-constraint]
     ask: It is rare, but two requests for 14A reach your servers in the same millisecond. What happens?
-    reply: Both would succeed unless the write checks. I’d use one update that takes the seat only if it is free, and reject the request that changed no row.
+    reply: Both would succeed unless the write checks. I’d use one update that takes the seat only if it is free, and reject a request that changed no row, unless the seat is already its own.
     right: Both succeed if the update does not require a free seat.
     wrong:
       - One is always slightly earlier, so the other sees the seat as sold.

@@ -25,14 +25,14 @@ points:
     level: mid
     weight: 3
     ask: Two workers start from the same manifest and finish a second apart. What happens to the second upload?
-    reply: It writes with If-Match and the ETag it read, so the store refuses it with a 412. It reads the manifest again. If its input files are still listed, it reapplies its change. Otherwise it drops its work.
+    reply: It writes with If-Match and the ETag it read, so the store refuses it with a 412. It reads the manifest again. If its input files are still listed, it reapplies its change. If its own new files are listed, an earlier attempt succeeded. Otherwise it drops its work.
     right: "`If-Match` fails with a 412, so the worker rereads the manifest."
     wrong:
       - "`If-Match` fails with a 412, so the worker resends it with the new ETag."
       - The store merges it with the first. Both started from one ETag.
     card:
       q: How do you replace a shared object in S3 without erasing another writer’s change?
-      a: Put with `If-Match` and the ETag you read. After a 412, read again and redo the change.
+      a: Put with `If-Match` and the ETag you read. After a 412, read again, and redo the change unless your earlier attempt made it.
   - id: immutable-files
     idea: immutable-files
     label: New files, one pointer swap

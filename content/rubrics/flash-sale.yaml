@@ -15,7 +15,7 @@ points:
       - Its transaction aborts. Read committed forbids two updates to one row.
     card:
       q: How do you prevent overselling a stock count without a distributed lock?
-      a: Decrement it in one update, only where stock is above zero. Check that a row changed.
+      a: Decrement it in one update, only where stock is above zero. A unique key allows one order per customer.
   - id: limit-crowd
     idea: load-limit
     label: Keeps the crowd off the database

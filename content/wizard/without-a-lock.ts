@@ -121,7 +121,7 @@ export const conditionalUpdate: Candidate = {
     {
       when: { count: ['balance'] },
       title: 'No lock: a conditional update on the balance',
-      say: 'This number is worth money, so I’d keep it in the database: UPDATE … SET used = used + :n WHERE used + :n <= quota. If no row changed, I refuse the request. The same transaction adds a ledger entry with a unique request id, so a retry can’t spend twice.',
+      say: 'This number is worth money, so I’d keep it in the database: UPDATE … SET used = used + :n WHERE used + :n <= quota. The same transaction first adds a ledger entry with a unique request id, so a retry finds that entry and gets the first result. If the entry is new and no row changed, I roll back and refuse.',
       because:
         'The database checks the limit and records the spending in one durable step. A Redis counter can lose its latest increments in a failover.',
       watch:

@@ -30,6 +30,7 @@ test.each([
   ['cron-two-clocks', true, 'runs twice', ['A runs it', 'B runs it', 'clock 40 s behind']],
   ['seat-14a-paused', true, 'sold twice', ['frozen 1 min', 'expires after 30 s', 'B sells', 'A sells']],
   ['seat-14a-fenced', false, 'refused: 1 < 2', ['B sells, token 2', 'A sells, token 1']],
+  ['pause-fence-writes', false, 'refused: 34 < 35', ['A, token 34', 'B writes, token 35']],
   ['pause-fence-seal', false, 'refused: 1 < 2', ['B reads, token 2']],
   ['two-pauses-fence-writes', true, 'A’s write is lost', ['A writes, token 1']],
   ['database-transaction', false, 'refused', ['idle: aborted', 'A commits']],
@@ -38,6 +39,7 @@ test.each([
   ['safe-delete', false, 'B keeps its lock', ['A tries to release']],
   ['charge-with-key', false, 'charged only once', ['reply lost', 'A retries, same key']],
   ['long-ttl', true, 'blocked for 5 min', ['crashed']],
+  ['zookeeper-cut-off', true, 'both think they hold it', ['A writes 1', 'B writes 1']],
   ['redlock-restart', true, 'both think they hold it', ['crashes and forgets it']],
   ['slow-packet', true, 'B’s write is lost', ['A writes 1, 84 s on the way']],
 ])('%s, broken: %s, ends with “%s”', (id, isBroken, ending, shown) => {

@@ -11,6 +11,7 @@ import {
   type Span,
   showsTokens,
   tokenName,
+  tokenValue,
 } from './run.ts';
 
 export type Hold = Lease & { readonly lane: string; readonly start: Moment; readonly end: Moment };
@@ -65,7 +66,7 @@ function serverLane({ events: { leases, failovers }, words }: Run, server: NodeI
 export function heldSpans(run: Run, holds: readonly Hold[], blockedAt: Moment = never): Span[] {
   return holds.map((hold) => {
     const { who, fence, lane, start, end, terms } = hold;
-    const token = showsTokens(run) ? `${tokenName(run)} ${fence}` : null;
+    const token = showsTokens(run) ? `${tokenName(run)} ${tokenValue(run, fence)}` : null;
     const isRenewed = start <= blockedAt && blockedAt < end && terms.length > 2;
     const plain = [...(isRenewed ? [`${who} keeps renewing it`, `${who} renews`] : []), `${who} holds it`, who];
     const where = distinct(holds.map((one) => one.lane)).length > 1 ? ` (${lane})` : '';

@@ -3,7 +3,7 @@ import { beliefSpans, clientFaults, troubleSpans, waitSpans, withQuickMessages }
 import { endingOf } from './ending.ts';
 import { expiries, heldSpans, holdsOf, serverFaults } from './lock-lanes.ts';
 import { isClient, type Plot, type Run, type Span, storeLane } from './run.ts';
-import { attemptsOf, showsValues } from './store-lane.ts';
+import { attemptsOf, losesUpdate, showsValues } from './store-lane.ts';
 
 export function plotOf(whole: Run): Plot {
   const holds = holdsOf(whole);
@@ -12,8 +12,9 @@ export function plotOf(whole: Run): Plot {
   const { about, move, blockedAt, ...ending } = endingOf({ run, holds, attempts });
   // After a refusal, the write that did go through belongs to the story.
   const isWholeRun = !ending.isBroken && (about === 'data' || run.words.writes !== undefined);
+  const withWrites = run.withWrites || (ending.isBroken && losesUpdate(run));
   const accesses = attempts.filter(
-    ({ at, kind }) => isWholeRun || (about === 'data' ? at <= ending.at : run.withWrites && kind !== 'read'),
+    ({ at, kind }) => isWholeRun || (about === 'data' ? at <= ending.at : withWrites && kind !== 'read'),
   );
   const end = Math.max(ending.at, ...accesses.map(({ at }) => at));
   const shown = holds.filter(({ start }) => start <= end);

@@ -62,6 +62,7 @@ export type Plot = {
 
 export const duration = ({ msPerSecond }: Run, ms: Ms): string => shortDuration(ms / msPerSecond);
 export const isClient = ({ clients }: Run, node: NodeId): boolean => clients.includes(node);
+export const tokenValue = ({ words }: Run, fence: number): number => fence + (words.earlierGrants ?? 0);
 export const tokenName = ({ words }: Run): string => words.token ?? 'token';
 
 export function showsTokens({ choices: { fence }, broken }: Run): boolean {

@@ -10,6 +10,7 @@ import {
   showsTokens,
   storeLane,
   tokenName,
+  tokenValue,
 } from './run.ts';
 
 /** `why` says why a write had no effect, and is null for one that had. */
@@ -41,6 +42,12 @@ function showsReads(run: Run): boolean {
   return writes.some(isStale) || aborts(run).length > 0;
 }
 
+/** Does each client write once, and one of them over a write that it has not seen? */
+export function losesUpdate(run: Run): boolean {
+  const writes = run.events.accesses.filter(isWrite);
+  return writes.length <= run.clients.length && writes.some((write) => write.accepted && overtaken(run, write));
+}
+
 /** Values beside tokens would be read as tokens. */
 export function showsValues(run: Run): boolean {
   return (run.withWrites === true || showsReads(run)) && !showsTokens(run) && run.words.writes === undefined;
@@ -61,12 +68,14 @@ function attemptOf(run: Run, access: Access): Attempt {
   const isChecked = showsTokens(run) && (isWrite(access) || (choices.fence === 'reads-and-writes' && hasRefusal));
   const hasValue = showsValues(run) && accepted;
   const verb = isWrite(access) ? verbOf(run) : (words.reads ?? 'reads');
-  const details = `${hasValue ? ` ${value}` : ''}${isChecked ? `, ${tokenName(run)} ${fence}` : ''}`;
+  const details = `${hasValue ? ` ${value}` : ''}${isChecked ? `, ${tokenName(run)} ${tokenValue(run, fence)}` : ''}`;
   const label = `${who} ${verb}${details}`;
   const sent = isWrite(access) ? sentEarly(run, access) : null;
   const delay = sent && `${duration(run, at - Math.floor(sent.at))} on the way`;
   const place = { lane: storeLane, at: moment(at, step) };
-  const refusal = showsTokens(run) ? `refused: ${fence} < ${seen}` : (words.refused ?? 'refused');
+  const refusal = showsTokens(run)
+    ? `refused: ${tokenValue(run, fence)} < ${tokenValue(run, seen)}`
+    : (words.refused ?? 'refused');
   return {
     ...place,
     kind: !isWrite(access) ? 'read' : accepted ? 'write' : 'refused',

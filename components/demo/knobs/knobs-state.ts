@@ -46,7 +46,9 @@ export function useKnobs(
     (change: Partial<Choices>) => {
       const { setting: now } = latest.current;
       const by = sliders.find((name) => Object.keys(change).every((changed) => changed === name));
-      turned(now, { ...knobsOfSetting(now), ...change }, by);
+      const choices = { ...knobsOfSetting(now), ...change };
+      // A turn made during hydration arrives twice. The second would clear its notes and add a step to undo.
+      if (JSON.stringify(choices) !== JSON.stringify(knobsOfSetting(now))) turned(now, choices, by);
     },
     [turned],
   );

@@ -13,6 +13,7 @@ export const pauseFenceWrites: Scenario = standard(
     title: 'A paused holder, tokens checked on writes',
     lesson: 'fencing',
     point: 'A wakes up without the lock, but the store has seen B’s higher token and refuses A’s write.',
+    words: { earlierGrants: 33 },
     expect: { 'no-stale-write': 'holds', 'one-believer': 'violated' },
     states: 17_422,
     script: [

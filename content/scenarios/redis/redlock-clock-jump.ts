@@ -7,7 +7,7 @@ export const redlockClockJump: Scenario = failing('F5', {
   id: 'redlock-clock-jump',
   title: 'Redlock with a clock jump',
   lesson: 'redlock-debate',
-  point: 'One server’s clock jumps and expires A’s key early, so B gets a majority too.',
+  point: 'One server’s clock jumps and expires A’s key early, so B gets a majority too, and an update is lost.',
   expect: { 'one-believer': 'violated' },
   states: 4761,
   script: [

@@ -15,7 +15,7 @@ export const etcdExpiredWaiter: Scenario = standard(
     title: 'etcd: a turn that comes too late',
     lesson: 'etcd',
     point:
-      'B’s lease expires in the queue, but B wakes up and takes its turn while C holds the lock (a bug in older etcd versions).',
+      'B’s lease expires in the queue, but B wakes up and takes its turn while C holds the lock, which can lose an update (a bug in older etcd versions).',
     expect: { 'one-believer': 'violated', 'one-holder': 'holds' },
     states: 9894,
     script: [

@@ -7,7 +7,7 @@ export const zookeeperCutOff: Scenario = failing('F10', {
   id: 'zookeeper-cut-off',
   title: 'ZooKeeper: the holder is cut off',
   lesson: 'zookeeper',
-  point: 'A’s session expires and B gets the lock, but ZooKeeper cannot tell A, so A keeps working.',
+  point: 'A’s session expires and B gets the lock, but ZooKeeper cannot tell A, so both work, and an update is lost.',
   words: { expires: 'session expires' },
   expect: {
     'one-believer': 'violated',

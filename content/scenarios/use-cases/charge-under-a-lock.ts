@@ -22,7 +22,7 @@ export const chargeUnderALock: Scenario = standard(
     id: 'charge-under-a-lock',
     title: 'A card charged twice, under a lock',
     lesson: 'three-mistakes',
-    point: 'The two workers take turns with the lock, but both charge the same order.',
+    point: 'The lock works, but nothing records A’s charge, as after a crash, so B charges the same order again.',
     words: chargeWords,
     groups: { 'worker 1': ['A'], 'worker 2': ['B'] },
     outcomes: { done: 'charged the card' },

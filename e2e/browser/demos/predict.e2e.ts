@@ -107,7 +107,9 @@ test('a printed lesson has the picture and the explanation in place of the quest
   await openLesson(page);
   await page.emulateMedia({ media: 'print' });
   await expect(asked(page)).toBeHidden();
-  expect(await block(page).innerText()).toContain(demo.point);
+  const printed = (await page.locator('main').innerText()).replaceAll('\u00a0', ' ');
+  expect(printed).toContain(demo.point);
+  expect(printed).toContain(lesson.cards.find(({ core, kind }) => core && kind !== 'number')!.answer);
 });
 
 test('nothing shows before both questions are answered, and a skipped prediction is not saved', async ({ page }) => {

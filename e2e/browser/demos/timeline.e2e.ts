@@ -12,8 +12,9 @@ const width = (page: Page) => timeline(page).evaluate((box) => box.scrollWidth);
 
 /** Opens a demo and waits until it is hydrated. Only then does it know its available width. */
 async function open(page: Page, id: string) {
-  await page.goto(`/demos/${id}#messages`);
+  await page.goto(`/demos/${id}`);
   await hydrated(page.getByRole('button', { name: 'Zoom in' }));
+  await page.locator('[data-picture]').evaluate((picture) => picture.scrollIntoView());
 }
 
 test('plus and minus zoom, 0 fits the whole run in, and the arrows still step', async ({ page }) => {

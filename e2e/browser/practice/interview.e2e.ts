@@ -49,7 +49,7 @@ async function answerAndCorrect(page: Page, press: Hand): Promise<void> {
   const { label, right, wrong } = point('unique-constraint');
   await press(page, button(page, `I said this: ${label}`));
   await press(page, button(page, wrong[0]));
-  await expect(button(page, right)).toContainText('Right');
+  await expect(button(page, right)).toContainText('The right answer');
   await expect(button(page, right)).toBeDisabled();
   await expect(verdict(page)).toContainText(/^1 of 5 points/);
 }

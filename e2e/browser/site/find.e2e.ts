@@ -118,9 +118,9 @@ test('offline it goes to a place on the same page, and to another page when the 
   await expect(page.getByRole('heading', { name: 'Where the number comes from' })).toBeInViewport();
   await openByKey(page);
   await field.fill('clocks');
-  await expect(first).toContainText('Clocks');
+  await expect(first).toContainText('Clock drift');
   await page.keyboard.press('Enter');
-  const refusal = page.getByText('“Clocks” needs a connection.');
+  const refusal = page.getByText('“Clock drift and clock jumps” needs a connection.');
   await expect(refusal).toBeVisible();
   await expect(page).toHaveURL(/\/lessons\/fencing/);
   await context.setOffline(false);

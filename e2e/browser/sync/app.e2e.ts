@@ -41,7 +41,7 @@ function faultsOf(page: Page): string[] {
 }
 
 async function showFirstDemo(page: Page): Promise<void> {
-  const demo = page.locator('[data-demo]').first();
+  const demo = page.locator('[data-demo]:visible').first();
   await hydrated(demo);
   for (const skip of await demo.getByText('Skip the prediction').all()) await skip.press('Enter');
   await expect(demo.locator('[data-story]')).toBeVisible();

@@ -1,6 +1,6 @@
 // Hazelcast's FencedLock: lock() waits in a FIFO queue of the CP group and returns the fencing token. Sources:
 // cp/internal/datastructures/lock and cp/internal/session. The group is servers/hazelcast.ts. Each invocation has a
-// uid, so a repeated one gets the same token. When a session ends (after 300 s; heartbeats every 5 s), its locks are
+// uid, so a repeated one gets the same token. When a session ends (after 60 s; heartbeats every 5 s), its locks are
 // free. The library does not tell the holder, who learns it at the next call. CP persistence is off, as by default. The
 // library sends heartbeats only while a session is in use. A kept session (the option `session`) stands for one that
 // other locks of the process keep in use.

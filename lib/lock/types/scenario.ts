@@ -15,6 +15,8 @@ export type StoryWords = {
   readonly lock?: string;
   readonly store?: string;
   readonly token?: string;
+  /** Added to each token, where the lesson's story starts later than at 1. */
+  readonly earlierGrants?: number;
   /** Verbs: 'sees it free', 'sells', 'session expires'. */
   readonly reads?: string;
   readonly writes?: string;

@@ -240,7 +240,7 @@ const examples: Readonly<Record<string, { readonly fires: readonly Answer[]; rea
   },
   'heartbeat-load': {
     fires: [leader({ heartbeatSeconds: 1 })],
-    // client-go tries every 2 s of 15, Hazelcast every 5 s of 300: neither is a mistake.
+    // client-go tries every 2 s of 15, older Hazelcast every 5 s of 300: neither is a mistake.
     silent: [leader({ ttlSeconds: 15, heartbeatSeconds: 2 }), leader({ ttlSeconds: 300, heartbeatSeconds: 5 })],
   },
   'heartbeat-none': { fires: [leader({ heartbeatSeconds: 0 })], silent: [leader({ heartbeatSeconds: null })] },
