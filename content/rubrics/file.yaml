@@ -32,7 +32,7 @@ points:
       - The store merges it with the first. Both started from one ETag.
     card:
       q: How do you replace a shared object in S3 without erasing another writer’s change?
-      a: Put with `If-Match` and the ETag you read. After a 412, read again, and redo the change unless your earlier attempt made it.
+      a: Put with `If-Match` and the ETag you read. After a 412, read again; redo the change if it is missing.
   - id: immutable-files
     idea: immutable-files
     label: New files, one pointer swap

@@ -49,8 +49,9 @@ test('the wheel zooms with Control and scrolls the page without', async ({ page 
   }).toPass();
   await page.keyboard.up('Control');
   const zoomed = await width(page);
+  const scrolled = await page.evaluate(() => scrollY);
   await page.mouse.wheel(0, 200);
-  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
+  await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(scrolled);
   expect(await width(page)).toBe(zoomed);
 });
 
