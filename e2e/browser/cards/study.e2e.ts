@@ -94,7 +94,7 @@ test('every kind of question can be answered from the keyboard', async ({ page }
     .focus();
   await page.keyboard.press('Enter');
   await order.getByRole('button', { name: 'Check' }).press('Enter');
-  await expect(order.getByText(/^(Right\.|Wrong\.|Not quite: .*)$/)).toBeVisible();
+  await expect(order.getByText(/^(Right|Wrong|Not quite)(: .*)?\.$/)).toBeVisible();
   const number = page.locator('section').filter({ hasText: 'Type a number' }).last();
   await number.getByRole('textbox').fill('1e3');
   await page.keyboard.press('Enter');
@@ -119,7 +119,7 @@ test('every kind of question can be answered from the keyboard', async ({ page }
   await expect(choice.getByRole('button', { name: 'Check' })).toBeDisabled();
   await page.keyboard.press('Space');
   await page.keyboard.press('Enter');
-  await expect(choice.getByText(/^(Right\.|Wrong\.|Not quite: .*)$/)).toBeFocused();
+  await expect(choice.getByText(/^(Right|Wrong|Not quite)(: .*)?\.$/)).toBeFocused();
 });
 
 test.describe('a learner in Tokyo', () => {

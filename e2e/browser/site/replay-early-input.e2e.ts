@@ -39,7 +39,7 @@ test('a lesson checks the answers that were chosen and typed before it was hydra
     // A click before hydration is lost, so repeat it.
     await expect(async () => {
       await question.getByRole('button', { name: 'Check' }).click({ timeout: 2_000 });
-      await expect(question.getByText(/^(Right\.|Wrong\.|Not quite: .*)$/)).toBeVisible({ timeout: 2_000 });
+      await expect(question.getByText(/^(Right|Wrong|Not quite)(: .*)?\.$/)).toBeVisible({ timeout: 2_000 });
     }).toPass();
   }
   await expect(one!.getByRole('radio').first()).toBeChecked();
