@@ -3,10 +3,10 @@
 // outcome. The fold also opens without script, for a search in the page, and in print.
 import Link from 'next/link';
 import { type FormEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
-import { MissButton } from '#components/sync/miss-button.tsx';
 import { useSave } from '#components/sync/use-save.ts';
 import { Button } from '#components/ui/button.tsx';
 import { Verdict } from '#components/ui/verdict.tsx';
+import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { type Sureness, surenessWords } from '#lib/quiz/calibration.ts';
 import type { Posed } from '#lib/quiz/prediction.ts';
@@ -40,6 +40,8 @@ export function AskFirst({ posed, name, children }: Props): ReactNode {
     reveal(given, true);
     const input = { id: newId(), demo: posed.demo, question: posed.question, given, sureness };
     void saving.save({ kind: 'prediction', input });
+    if (given !== posed.right)
+      void save({ kind: 'miss', input: { kind: 'prediction', id: posed.question, of: posed.demo } });
   };
   const brought = (saving.receipt && 'brought' in saving.receipt && saving.receipt.brought) || 0;
   return (
@@ -189,8 +191,7 @@ function Result({ posed, given, brought }: { posed: Posed; given: string; brough
       </p>
       {!right && (
         <p className="text-[0.9375rem] text-muted">
-          You said: “{posed.options.find(({ id }) => id === given)?.text}”.{' '}
-          <MissButton miss={{ kind: 'prediction', id: posed.question, of: posed.demo }} />
+          You said: “{posed.options.find(({ id }) => id === given)?.text}”. It comes back in your review.
         </p>
       )}
       {brought > 0 && (

@@ -105,7 +105,7 @@ test('a missed prediction, drill, claim, repair, answer and attack each become o
   await page.getByRole('radio', { name: 'B waits forever' }).check();
   await page.getByRole('radio', { name: 'Fairly sure' }).check();
   await press(page, 'Show what happens');
-  await makeCard();
+  await expect(page.getByText(/It comes back in your review/)).toBeVisible();
   await page.goto('/drills');
   await hydrated(button(page, 'Check'));
   for (const field of await page.locator('main form').first().getByRole('textbox').all()) await field.fill('999');
