@@ -7,7 +7,8 @@ export const refusedByOwnGrant: Scenario = failing('F7', {
   id: 'refused-by-own-grant',
   title: 'A client blocked by its own lock',
   lesson: 'lost-replies',
-  point: 'The reply to A’s acquire is lost, so A does not know that it has the lock, and both wait until it expires.',
+  point:
+    'The reply to A’s acquire is lost, so A does not know that it has the lock, and its own key blocks everyone until it expires.',
   expect: { 'nobody-stuck': 'violated', 'one-believer': 'holds' },
   states: 271,
   script: [

@@ -49,20 +49,25 @@ function faultsOf(stories: Element[], limit: number): string[] {
   });
 }
 
-// The server draws the stories, so the pages need not hydrate.
+// The server draws the stories, so one page can show the others in turn, without scripts.
 test('at 390 px every demo is whole on one screen, no labels overlap, and nothing scrolls sideways', async ({
   page,
 }) => {
-  test.slow();
   await page.setViewportSize(phone);
   await page.route('**/*.js', (route) => route.abort());
+  await page.goto(pages[0].address);
+  await page.evaluate(() => Promise.all([...document.fonts].map((font) => font.load().catch(() => null))));
   for (const { address, demos } of pages) {
-    await page.goto(address);
-    const isWide = await page.evaluate(async () => {
-      for (const fold of document.querySelectorAll('details')) fold.open = true;
-      await Promise.all([...document.fonts].map((font) => font.load().catch(() => null)));
-      return document.documentElement.scrollWidth > innerWidth;
-    });
+    const isWide = await page.evaluate(
+      (html) => {
+        document
+          .querySelector('main')
+          .replaceWith(new DOMParser().parseFromString(html, 'text/html').querySelector('main'));
+        for (const fold of document.querySelectorAll('details')) fold.open = true;
+        return document.documentElement.scrollWidth > innerWidth;
+      },
+      await (await page.request.get(address)).text(),
+    );
     const stories = page.locator('[data-demo-story]');
     expect(await stories.count(), address).toBe(demos.length);
     expect.soft(await stories.evaluateAll(faultsOf, maxHeight), address).toEqual([]);
