@@ -125,16 +125,13 @@ function ChangedLessons({ changed }: { changed: Awaited<ReturnType<typeof change
 
 function Newcomer() {
   const cards = firstCards.flatMap((id) => allCards().find((card) => card.id === id) ?? []);
-  const demos = firstDemos.flatMap((id) => {
-    const scenario = scenarioById(id);
-    return scenario ? [{ scenario }] : [];
-  });
+  const scenarios = firstDemos.flatMap((id) => scenarioById(id) ?? []);
   return (
     <article className="page page-wide">
       <PageHeader title="Seat 14A has been sold 47 times.">
         <p>Distributed locks for your system-design interview. Watch each one break.</p>
       </PageHeader>
-      <FirstMinute cards={cards} demos={demos} />
+      <FirstMinute cards={cards} scenarios={scenarios} />
     </article>
   );
 }

@@ -57,7 +57,6 @@ export function AskFirst({ posed, name, children }: Props): ReactNode {
           if (target !== currentTarget || !currentTarget.open || answer) return;
           reveal(null, currentTarget.contains(document.activeElement));
         }}
-        className="print:details-content:[content-visibility:visible]"
       >
         <summary
           hidden={answer !== undefined}

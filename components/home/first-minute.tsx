@@ -6,11 +6,11 @@ import type { Scenario } from '#lib/lock/index.ts';
 import { FirstSteps } from './first-steps.tsx';
 
 export function FirstMinute({
-  demos,
+  scenarios,
   ...keeping
 }: Omit<ComponentProps<typeof FirstSteps>, 'stories'> & {
   /** The run of each step. */
-  demos: readonly { readonly scenario: Scenario }[];
+  scenarios: readonly Scenario[];
 }) {
-  return <FirstSteps {...keeping} stories={demos.map(({ scenario }) => storyOf(scenario))} />;
+  return <FirstSteps {...keeping} stories={scenarios.map(storyOf)} />;
 }

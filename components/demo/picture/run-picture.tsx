@@ -14,7 +14,6 @@ export function RunPicture({
   trace,
   cursor,
   over,
-  title = system.scenario.title,
   label,
   tools = true,
 }: {
@@ -23,7 +22,6 @@ export function RunPicture({
   cursor: number;
   /** Is the current moment the end of the run? */
   over: boolean;
-  title?: string;
   label: string;
   /** Shows buttons for the zoom. Wheel, fingers and keys always work. */
   tools?: boolean;
@@ -47,7 +45,7 @@ export function RunPicture({
       <Timeline
         picture={picture}
         cursor={cursor}
-        title={title}
+        title={system.scenario.title}
         label={label}
         over={over}
         zoom={zoom}

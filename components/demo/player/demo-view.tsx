@@ -44,7 +44,10 @@ export function DemoView({ system, state, send, searched, knobs, share, above }:
   const { trace, cursor, running } = state;
   const rows = useMemo(() => rowsOf(trace, system), [trace, system]);
   const row = rows[cursor] ?? rows[0];
-  const isHarmless = useMemo(() => trace.violations.length > 0 && !storyOfRun(system, trace).isBroken, [trace, system]);
+  const isHarmless = useMemo(
+    () => trace.violations.length > 0 && !isCrowd(system.scenario) && !storyOfRun(system, trace).isBroken,
+    [trace, system],
+  );
   const note = tokenNote(rows, system);
   // The panels may lag a little behind while a run plays; the picture may not.
   const calm = useDeferredValue(state);
