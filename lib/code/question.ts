@@ -1,0 +1,64 @@
+// What can be asked about a lock that is given as code, and the answers. Plain JSON, so a page needs no engine for it.
+import type { Story } from '#lib/story/story.ts';
+
+/** One fault at one client, or work that outlasts the lease. */
+export const troubles = ['none', 'crash', 'pause', 'delay', 'clockJump', 'longWork'] as const;
+export type Trouble = (typeof troubles)[number];
+
+export const guarantees = [
+  'one-believer',
+  'no-lost-update',
+  'only-owner-releases',
+  'nobody-stuck',
+  'rising-tokens',
+  'no-stale-write',
+] as const;
+export type Guarantee = (typeof guarantees)[number];
+
+export type Goal = { readonly trouble: Trouble; readonly guarantee: Guarantee };
+
+/** `line` counts from 1. It is null for what has no place, such as a missing export. */
+export type CodeFault = { readonly line: number | null; readonly words: string };
+
+/** Where a client is in the code. `line` is null between two calls. `hue` is its colour in the story. */
+export type Cursor = {
+  readonly who: string;
+  readonly hue: number;
+  readonly line: number | null;
+  readonly state: 'running' | 'working' | 'paused' | 'crashed' | 'done';
+};
+
+/** One step through a run. `until` is how much of the story's width shows. */
+export type Frame = { readonly until: number; readonly words: string; readonly cursors: readonly Cursor[] };
+
+export type BrokenRun = {
+  /** One sentence: what went wrong. */
+  readonly words: string;
+  readonly story: Story;
+  readonly frames: readonly Frame[];
+};
+
+export type Finding = Goal &
+  (
+    | { readonly kind: 'holds' | 'unknown' }
+    /** `isUnavoidable`: every lock that expires breaks this guarantee under this trouble, so it is no bug. */
+    | { readonly kind: 'violated'; readonly isUnavoidable: boolean; readonly run: BrokenRun }
+  );
+
+export type Outcome =
+  /** The code cannot run, or it never takes the lock or never works. */
+  | ({ readonly kind: 'rejected' } & CodeFault)
+  /** `bounds` has the sentences that say what "holds" rests on. */
+  | { readonly kind: 'checked'; readonly findings: readonly Finding[]; readonly bounds: readonly string[] };
+
+export type Attack = {
+  readonly source: string;
+  /** In order; the attack ends at the first that is violated. Without goals, all usual ones are tried. */
+  readonly goals?: readonly Goal[];
+};
+
+/** `done` is a share from 0 to 1. */
+export type AttackProgress = { readonly done: number; readonly states: number; readonly trouble: Trouble };
+
+/** The limit for a file, in characters. */
+export const maxSourceLength = 20_000;
