@@ -66,6 +66,8 @@ export type Backend = {
   readonly connections?: true;
   /** Do the servers time leases by the wall clock? Then a clock jump ends a lease early or late. */
   expiresByWallClock?(options: BackendOptions): boolean;
+  /** Are those the wall clocks of the clients, which compare them with an expiry that the server only stores? */
+  expiresByClientClock?(options: BackendOptions): boolean;
   /** What ends the lock if its holder does not release it. Default: 'lease'. */
   endsWith?(options: BackendOptions): 'lease' | 'session' | 'transaction';
   /** The property that people ask about first. Default: 'no-lost-update'. */

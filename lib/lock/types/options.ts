@@ -46,7 +46,14 @@ export type BackendOptions = {
   readonly renewDeadline: Ms;
   /** Is the protected data in the same database and transaction as the lock, or elsewhere? */
   readonly data: 'inside' | 'outside';
-  readonly rowLock: 'for-update' | 'advisory-session' | 'advisory-transaction';
+  /** A 'lease-row' stores an owner and an expiry. The other kinds end with the client's connection. */
+  readonly rowLock: 'for-update' | 'advisory-session' | 'advisory-transaction' | 'lease-row';
+  /** Whose wall clock sets the expiry in a lease row, and says whether it has passed. */
+  readonly expiryClock: 'database' | 'client';
+  /** Does a client that stops waiting for a lock return its connection to a pool, instead of closing it? */
+  readonly pool: boolean;
+  /** What dies in a crash. The host of a dead process closes its connections; a host without power cannot. */
+  readonly crashOf: 'process' | 'host';
   readonly whenLocked: 'wait' | 'nowait' | 'skip-locked';
   /** The database ends a transaction that has sent no statement for this long. */
   readonly idleTimeout: Ms;
