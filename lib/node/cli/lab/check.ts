@@ -1,10 +1,20 @@
 // `lab check`: searches, and prints each verdict with what it rests on.
 import { searchedScenario } from '#content/scenarios/index.ts';
-import { boundsOf, type PropertyId, propertyById, type Scenario, type Verdict, verdictWords } from '#lib/lock/index.ts';
+import {
+  boundsOf,
+  compile,
+  type PropertyId,
+  propertyById,
+  replay,
+  type Scenario,
+  type Verdict,
+  verdictWords,
+} from '#lib/lock/index.ts';
 import { Mistake } from '#lib/node/cli/mistake.ts';
 import { propertiesOf, scenarioOf } from './asked.ts';
 import { type Asked, basisOf } from './basis.ts';
 import { commandOf, commandOn } from './command.ts';
+import { counterexampleLines, timesOf } from './counterexample.ts';
 import type { Flags, Print } from './flags.ts';
 import type { Teller } from './progress.ts';
 import { nobodyFinishes, searchOf } from './search.ts';
@@ -47,10 +57,18 @@ export function checkCommand(flags: Flags, print: Print, teller: Teller): void {
         : null;
     const basis = basisOf(asked, verdict);
     say(...[...(note ? [note] : []), ...basis].map((line) => `  ${line}`));
-    if (verdict.kind === 'violated') say(...verdict.script.map((line) => `    ${line}`));
+    const trace = 'script' in verdict && verdict.script ? replay(compile(scenario), verdict.script) : null;
+    if (verdict.kind === 'violated' && trace) say(...counterexampleLines(trace));
     const { timing, states } = boundsOf(scenario);
     const command = name === undefined ? commandOf(flags.choices, property) : commandOn(name, property, timing, states);
-    return { ...reportOf(scenario, property, verdict, ms), note, basis, command, choices };
+    return {
+      ...reportOf(scenario, property, verdict, ms),
+      times: trace && timesOf(trace),
+      note,
+      basis,
+      command,
+      choices,
+    };
   });
   if (flags.json) print(JSON.stringify(reports.length === 1 ? reports[0] : reports, null, 2));
 }

@@ -48,6 +48,17 @@ describe('lab check', () => {
     ]);
   });
 
+  test('shows the time of each move of a counterexample, and the end of the lease', async () => {
+    const flags = '--lock redis --fault pause:1 --network 1-1 --property one-believer'.split(' ');
+    const { script, times } = await json('check', ...flags);
+    const { rows } = await json('run', ...flags, '--script', JSON.stringify(script));
+    expect(times).toEqual(rows.slice(1).map(({ at }: { at: number }) => at));
+    const lines: string[] = [];
+    await lab(['check', ...flags], (line) => lines.push(line));
+    expect(lines).toContain('     2 ms  deliver redis→A: OK token 1  (A counts on its lease until 30 ms)');
+    expect(lines.at(-1)).toMatch(/^ {4}3\d ms {2}deliver redis→B: OK token 2/);
+  });
+
   test('says that fencing on reads and writes holds, but that two clients still believe', async () => {
     const knobs = ['--lock', 'redis', '--fence', 'reads-and-writes', '--fault', 'pause:2', '--timing', 'corners'];
     expect(await json('check', ...knobs, '--property', 'no-lost-update')).toMatchObject({
