@@ -1,7 +1,7 @@
 // Random scripts for PostgreSQL on three connections. Each step has its SQL for the real server and its statements for
 // the simulated one. There are few rows, keys and advisory locks, so the connections often compete for one.
 import fc from 'fast-check';
-import type { postgres } from '#lib/lock/index.ts';
+import { FOREVER, type postgres } from '#lib/lock/index.ts';
 
 export type Statement = postgres.Statement;
 /** What a client can do on its connection: `vanish` closes the socket, and `terminate` is pg_terminate_backend. */
@@ -101,9 +101,11 @@ export const scripts: fc.Arbitrary<readonly Step[]> = fc
 export const tables = `
   CREATE TABLE t (id text PRIMARY KEY, n int NOT NULL, version int NOT NULL, by text);
   CREATE TABLE keys (key text PRIMARY KEY, value text);
+  CREATE TABLE locks (id text PRIMARY KEY, owner text, expires_at timestamptz, token int NOT NULL);
   CREATE SEQUENCE fence`;
 export const afresh = `
-  DELETE FROM t; DELETE FROM keys; ALTER SEQUENCE fence RESTART;
+  DELETE FROM t; DELETE FROM keys; DELETE FROM locks; ALTER SEQUENCE fence RESTART;
+  INSERT INTO locks VALUES ('k', NULL, NULL, 0), ('l', NULL, NULL, 0);
   INSERT INTO t VALUES ('a', 0, 0, NULL), ('b', 0, 0, NULL)`;
 
 /** Written from PostgreSQL's documentation, not from the names that the simulated server uses. */
@@ -144,5 +146,27 @@ export function sqlOf(statement: Statement): string {
     }
     case 'unlock':
       return `SELECT pg_advisory_unlock(${statement.key}) AS value`;
+    case 'take lease':
+      return `UPDATE locks SET token = token + 1, owner = '${statement.owner}', expires_at = ${expiryOf(statement)}
+        ${at(statement.key)} AND (owner IS NULL OR expires_at <= ${nowOf(statement)}) RETURNING token AS value`;
+    case 'renew lease':
+      return `UPDATE locks SET expires_at = ${expiryOf(statement)} ${at(statement.key)} AND owner = '${statement.owner}'`;
+    case 'clear lease': {
+      const and = statement.owner === null ? '' : ` AND owner = '${statement.owner}'`;
+      return `UPDATE locks SET owner = NULL, expires_at = NULL ${at(statement.key)}${and}`;
+    }
+    case 'read lease':
+      return `SELECT json_build_object('owner', owner, 'token', token) AS value FROM locks ${at(statement.key)}`;
   }
+}
+
+type Timed = Extract<Statement, { readonly ttl: number }>;
+
+function nowOf({ now }: Timed): string {
+  return now === null ? 'now()' : `to_timestamp(0) + interval '${now.$at} ms'`;
+}
+
+/** A lease without an end has no expiry, and NULL is never in the past. */
+function expiryOf(statement: Timed): string {
+  return statement.ttl >= FOREVER ? 'NULL' : `${nowOf(statement)} + interval '${statement.ttl} ms'`;
 }

@@ -1,275 +1,95 @@
-// A lock in the database that has the data: `SELECT … FOR UPDATE`, the write and COMMIT in one transaction
-// (`data: 'inside'`). Also advisory locks of a transaction or a session, NOWAIT and SKIP LOCKED. Source:
-// postgresql.org, "Explicit Locking". The server is servers/postgres.ts.
-// A paused client either still has its transaction and its lock, or has lost both. A write without the lock cannot be
-// committed, so no token is needed. That does not help if the lock protects something outside the database. The lock
-// has no lease, so `ttl` and `renew` have no effect. With an idle timeout, the client does not know when the lock ends,
-// so `validUntil` is null. `extend` only checks that the connection still works.
-// The option `token`: 'counter' is a sequence. 'record-version' is a column that the locking transaction raises, and
-// that a rollback sets back.
-// A lost message stands for a connection that has died silently, for example because a firewall dropped it. A client
-// that gives up closes its connection and cancels a running statement (here in one message). If that message is lost
-// too, the server keeps the lock, or keeps waiting for it, for a client that is gone.
-// Locks belong to a connection, not to a thread. With `session: 'shared'` the clients are threads on one connection, as
-// when a pool hands it on while it still has a lock. Each of them then gets the lock.
-// Two locks of a client are in one transaction. The deadlock timeout is 1 s in PostgreSQL and 10 ms here.
-// Left out: a pool with several connections, where an unlock may go to another connection than the lock.
-import {
-  type Acquire,
-  type Ask,
-  type Context,
-  conversation,
-  LOST,
-  type Next,
-  type Recipe,
-} from '../client/conversation.ts';
-import { SHARED_SESSION } from '../model/options.ts';
+// Locks in PostgreSQL. The option `rowLock` chooses between two families that fail in opposite ways: a lock that ends
+// with its connection and has no lease (sql/connection-lock.ts), and a lease in a row (sql/lease-row.ts). The server is
+// servers/postgres.ts.
+import { conversation } from '../client/conversation.ts';
 import { FOREVER } from '../model/time.ts';
 import { postgresServer } from '../servers/postgres.ts';
-import { close, POSTGRES, type PostgresReply, query, ROW, type Statement } from '../servers/postgres-statements.ts';
-import type { Backend, BackendOptions, DataResult, Fence, LockResult } from '../types/index.ts';
-
-/** Connection numbers repeat after eight, so that a client that is cut off reaches only finitely many states. */
-const CONNECTIONS = 8;
-
-type Own = {
-  /** The row or key that is locked; null for a client that writes without a lock. */
-  readonly lock: string | null;
-  readonly connection: string;
-  /** 'new' until the first answer; 'off' between two connections. */
-  readonly line: 'new' | 'open' | 'off' | 'lost';
-  /** The number of the last connection that the client gave up. */
-  readonly left: number;
-  readonly fence: Fence;
-  /** The connection already has another lock of this client. */
-  readonly second?: true;
-};
-
-function recipe(options: BackendOptions): Recipe<Own, PostgresReply> {
-  return {
-    begin(own, context) {
-      const { op, unique } = context;
-      return op.op === 'acquire' ? requestLock(options, own, op, unique) : sendStatement(options, own, context);
-    },
-    sharesConnection: true,
-    carryOver: (own, { key }) => ({ ...own, lock: key, second: true }),
-    onAnswer: (own, answer, _from, context) => onAnswer(options, own, answer, context),
-    onNoAnswer: (own, context) => onBroken(options, own, context, 'timeout', false),
-    // When a connection ends, the server rolls back. But a COMMIT that was on its way may have been carried out.
-    onClosed(own, _from, context) {
-      if (context !== null)
-        return own.line === 'off' ? { do: 'await-answers', own } : onBroken(options, own, context, 'lost', true);
-      if (own.lock === null || own.line === 'lost') return { own };
-      return { own: { ...own, line: 'lost' }, news: { kind: 'lost' } };
-    },
-    onMessage(own, { connection }, _from, context) {
-      if (connection !== own.connection || own.line === 'lost') return { own };
-      if (context !== null) return onBroken(options, own, context, 'lost', true);
-      return { own: { ...own, line: 'lost' }, news: { kind: 'lost' } };
-    },
-    ...(options.whenLocked === 'wait' ? { onPatienceOver } : {}),
-  };
-}
-
-// ---- requests
-
-function requestLock(options: BackendOptions, before: Own | null, op: Acquire, unique: string): Next<Own> {
-  const connection = options.session === 'shared' ? SHARED_SESSION : unique;
-  const known: Own = before ?? { lock: op.key, connection, line: 'off', left: 0, fence: 0 };
-  const own: Own = known.line === 'off' ? { ...known, line: 'new' } : known;
-  const asks = [query(own.connection, lockStatements(options, op, own), true, own.line === 'new' && own.left > 0)];
-  // A client in the queue cannot know whether it must wait or whether the answer was lost. If it may ask again, it uses
-  // a timeout and then loses its place.
-  const queued = op.patience > 0 && options.whenLocked === 'wait' && options.onTimeout === 'give-up';
-  return queued ? { do: 'ask', own, asks, queued } : { do: 'ask', own, asks };
-}
-
-/** Every operation other than an acquisition is one statement. */
-function sendStatement(options: BackendOptions, before: Own | null, context: Context): Next<Own> {
-  const { op, unique } = context;
-  const isPooled = options.session === 'shared';
-  const own: Own = before ?? { lock: null, connection: unique, line: 'new', left: 0, fence: 0 };
-  if (own.line === 'lost' && own.lock !== null) {
-    if (op.op === 'extend' || op.op === 'release') return { do: 'end', own, result: LOST };
-    return { do: 'answer', own, data: { ok: false, why: 'lost' } };
-  }
-  const unlock: Statement =
-    options.rowLock === 'advisory-session' ? { run: 'unlock', key: own.lock ?? '' } : { run: 'commit' };
-  const statement = op.op === 'release' ? unlock : dataStatement(context);
-  return { do: 'ask', own, asks: [query(own.connection, [statement], own.lock === null || isPooled)] };
-}
-
-function lockStatements(options: BackendOptions, { key, ofTwo, patience }: Acquire, own: Own): readonly Statement[] {
-  const { data, rowLock, whenLocked, token } = options;
-  const row = data === 'inside' && ofTwo !== 'other' ? ROW : key;
-  const begin: readonly Statement[] = own.second ? [] : [{ run: 'begin' }];
-  const named = ofTwo ? { named: true as const } : {};
-  const how = whenLocked === 'wait' && patience <= 0 ? 'nowait' : whenLocked;
-  const numbered: readonly Statement[] =
-    token === 'counter' ? [{ run: 'nextval' }] : token === 'record-version' ? [{ run: 'raise version', row }] : [];
-  switch (rowLock) {
-    case 'for-update':
-      return [...begin, { run: 'select for update', row, as: key, whenLocked: how, ...named }, ...numbered];
-    case 'advisory-transaction':
-      return [...begin, { run: 'lock', key, scope: 'transaction', waits: how === 'wait' }, ...numbered];
-    case 'advisory-session':
-      return [{ run: 'lock', key, scope: 'session', waits: how === 'wait' }, ...numbered];
-  }
-}
-
-function dataStatement({ op }: Context): Statement {
-  switch (op.op) {
-    case 'read':
-      return { run: 'select', row: ROW };
-    case 'write':
-      return { run: 'update', row: ROW, to: op.known + 1, where: null, by: null };
-    case 'compareAndWrite':
-      return { run: 'update', row: ROW, to: op.known + 1, where: { column: 'n', is: op.known }, by: null };
-    default:
-      return { run: 'ping' };
-  }
-}
-
-// ---- answers
-
-function onAnswer(options: BackendOptions, before: Own, answer: PostgresReply, { op, unique }: Context): Next<Own> {
-  const { connection, code, results } = answer;
-  // Ignore answers over a connection that the client has given up.
-  if (connection !== before.connection || before.line === 'off') return { do: 'await-answers', own: before };
-  const own: Own = { ...before, line: 'open' };
-  const last = results.at(-1);
-  switch (op.op) {
-    case 'acquire':
-      return onLockAnswer(options, own, answer, unique);
-    case 'extend': {
-      const result: LockResult = code === null ? { ok: true, fence: own.fence, validUntil: null } : LOST;
-      return { do: 'end', own, result };
-    }
-    case 'release': {
-      const freed = code === null && (last?.value === 'COMMIT' || last?.value === true);
-      const result: LockResult = freed ? { ok: true, fence: own.fence, validUntil: null } : LOST;
-      const endsBoth = own.second && options.rowLock !== 'advisory-session';
-      return { do: 'end', own, result, ...(endsBoth ? { endsBoth } : {}) };
-    }
-    case 'read': {
-      const row = last?.value as { readonly n: number } | undefined;
-      const data: DataResult = code === null && row ? { ok: true, value: row.n } : { ok: false, why: 'lost' };
-      return { do: 'answer', own, data };
-    }
-    default: {
-      const why = code === null ? 'conflict' : 'lost';
-      const done = code === null && last?.rows === 1;
-      return { do: 'answer', own, data: done ? { ok: true, value: Number(last.value) } : { ok: false, why } };
-    }
-  }
-}
-
-function onLockAnswer(options: BackendOptions, own: Own, { code, results }: PostgresReply, unique: string): Next<Own> {
-  const { rowLock, token } = options;
-  const last = results.at(-1);
-  if (own.second && code !== null)
-    return abandon(own, code === '40P01' ? 'deadlock' : code === '55P03' ? 'held' : 'lost');
-  if (code === '08003') return { do: 'again', own: reconnect(own, unique) };
-  if (last?.value === 'ROLLBACK') return { do: 'again', own };
-  const locked = rowLock === 'advisory-session' || own.second ? results[0] : results[1];
-  if (code === null && locked?.rows === 1 && locked.value !== false) {
-    const fence = token === 'none' ? 0 : Number(last?.value);
-    return { do: 'end', own: { ...own, fence }, result: { ok: true, fence, validUntil: null } };
-  }
-  if (own.second) return abandon(own, 'held');
-  if (rowLock === 'advisory-session') return { do: 'again', own };
-  // The lock is taken and the client does not wait, so end the transaction.
-  return { do: 'ask', own, step: 'rollback', asks: [query(own.connection, [{ run: 'rollback' }], false)] };
-}
-
-function onPatienceOver(own: Own, { op }: Context): Next<Own> {
-  if (op.op === 'acquire' && op.patience === 0) return { do: 'await-answers', own };
-  if (own.second) return abandon(own, 'held');
-  const tell = own.line === 'off' ? [] : closeConnection(own);
-  return { do: 'end', own: { ...own, line: 'lost' }, tell, result: { ok: false, why: 'held', definite: true } };
-}
-
-// ---- broken connections
-
-function closeConnection(own: Own): readonly Ask[] {
-  return [close(own.connection, own.line === 'new')];
-}
-
-function reconnect(own: Own, unique: string): Own {
-  const left = (own.left % CONNECTIONS) + 1;
-  return { ...own, connection: `${unique}.${left}`, line: 'off', left };
-}
-
-/** A second lock cannot be tried again alone, so the client closes the connection and loses the first too. */
-function abandon(own: Own, why: 'held' | 'lost' | 'timeout' | 'deadlock'): Next<Own> {
-  const result = { ok: false, why, definite: why !== 'timeout' } as const;
-  return { do: 'end', own: { ...own, line: 'lost' }, tell: closeConnection(own), result, endsBoth: true };
-}
-
-/** The connection is broken. The client can repeat its request only if no transaction was open. */
-function onBroken(
-  options: BackendOptions,
-  own: Own,
-  context: Context,
-  why: 'timeout' | 'lost',
-  definite: boolean,
-): Next<Own> {
-  const { op, unique } = context;
-  const givesUp = options.onTimeout === 'give-up';
-  const tell = own.line === 'off' ? [] : closeConnection(own);
-  const lost: Own = { ...own, line: 'lost' };
-  switch (op.op) {
-    case 'acquire':
-      if (own.second) return abandon(own, why);
-      if (givesUp) return { do: 'end', own: lost, tell, result: { ok: false, why, definite } };
-      return { do: 'again', own: reconnect(own, unique), tell };
-    case 'extend':
-    case 'release':
-      return { do: 'end', own: lost, tell, result: { ok: false, why, definite: false } };
-    default: {
-      if (own.lock !== null || givesUp) return { do: 'answer', own: lost, tell, data: { ok: false, why } };
-      const again = { ...reconnect(own, unique), line: 'new' as const };
-      return { do: 'ask', own: again, tell, asks: [query(again.connection, [dataStatement(context)], true, true)] };
-    }
-  }
-}
+import { POSTGRES } from '../servers/postgres-statements.ts';
+import type { Backend, BackendOptions } from '../types/index.ts';
+import { connectionLockRecipe } from './sql/connection-lock.ts';
+import { leaseRowRecipe } from './sql/lease-row.ts';
 
 export const sql: Backend = {
   id: 'sql',
   title: 'PostgreSQL, a lock in the database',
-  knobs: ['data', 'deadlockTimeout', 'durable', 'idleTimeout', 'rowLock', 'session', 'token', 'whenLocked'],
+  knobs: [
+    'crashOf',
+    'data',
+    'deadlockTimeout',
+    'durable',
+    'expiryClock',
+    'idleTimeout',
+    'pool',
+    'release',
+    'rowLock',
+    'session',
+    'token',
+    'whenLocked',
+  ],
   defaults: { data: 'inside', deadlockTimeout: 10 },
   connections: true,
   tokens({ token, rowLock }) {
+    if (rowLock === 'lease-row') return 'rising';
     if (token === 'none') return 'none';
     // A rollback sets the column back, so the next holder may get the same number.
     return token === 'counter' || rowLock === 'advisory-session' ? 'rising' : 'unordered';
   },
-  ownCounter: ({ token }) => (token === 'counter' ? 'a sequence' : token === 'record-version' ? 'a column' : null),
-  expires: ({ idleTimeout }) => idleTimeout < FOREVER,
+  ownCounter(options) {
+    if (options.token === 'counter') return 'a sequence';
+    return options.token === 'record-version' || isLeaseRow(options) ? 'a column' : null;
+  },
+  expires: (options) => isLeaseRow(options) || options.idleTimeout < FOREVER,
+  expiresByWallClock: isLeaseRow,
+  expiresByClientClock: (options) => isLeaseRow(options) && options.expiryClock === 'client',
+  mayLastForever: true,
   removals: ['break'],
-  endsWith: () => 'session',
-  holdsData: ({ data }) => data === 'inside',
+  endsWith: (options) => (isLeaseRow(options) ? 'lease' : 'session'),
+  holdsData: (options) => options.data === 'inside' && !isLeaseRow(options),
   // With a sequence, so that the resource has tokens to check.
   dataOutside: { data: 'outside', token: 'counter' },
-  problems({ data, rowLock, whenLocked, token, idleTimeout, session }) {
-    const found: string[] = [];
-    if (session === 'per-client')
-      found.push('a connection of its own is the usual case; for threads on one connection use session=shared');
-    const advisory = rowLock !== 'for-update';
-    if (idleTimeout === 0) found.push('idleTimeout must be above 0; leave it out for a session that may idle forever');
-    if (advisory && whenLocked === 'skip-locked')
-      found.push('SKIP LOCKED skips rows, but an advisory lock does not lock rows');
-    if (token !== 'none' && data === 'inside') {
-      found.push('the lock and the data are in one transaction, so nothing needs to check a token');
-    }
-    if (token !== 'none' && (whenLocked === 'skip-locked' || (advisory && whenLocked === 'nowait'))) {
-      found.push(
-        `the token comes with the lock, so it does not work with '${whenLocked}', which may return without a lock`,
-      );
-    }
-    return found;
-  },
+  problems: (options) => (isLeaseRow(options) ? leaseRowProblems(options) : connectionLockProblems(options)),
   servers: (options) => ({ [POSTGRES]: postgresServer(options, options.deadlockTimeout) }),
-  client: (options) => conversation(recipe(options), options),
+  client: (options) =>
+    isLeaseRow(options)
+      ? conversation(leaseRowRecipe(options), options)
+      : conversation(connectionLockRecipe(options), options),
 };
+
+function isLeaseRow({ rowLock }: BackendOptions): boolean {
+  return rowLock === 'lease-row';
+}
+
+function leaseRowProblems({ whenLocked, token, session, pool }: BackendOptions): readonly string[] {
+  const found: string[] = [];
+  if (whenLocked !== 'wait')
+    found.push('a lease row never makes a statement wait; to ask only once, use a patience of 0');
+  if (token !== 'none') found.push('a lease row counts its own tokens, so leave out the option token');
+  if (session !== 'per-acquisition' || pool)
+    found.push('a lease row does not belong to a connection, so sharing or pooling one changes nothing');
+  return found;
+}
+
+function connectionLockProblems(options: BackendOptions): readonly string[] {
+  const { data, rowLock, whenLocked, token, idleTimeout, session, release, expiryClock, pool } = options;
+  const found: string[] = [];
+  if (session === 'per-client')
+    found.push('a connection of its own is the usual case; for threads on one connection use session=shared');
+  const advisory = rowLock !== 'for-update';
+  if (idleTimeout === 0) found.push('idleTimeout must be above 0; leave it out for a session that may idle forever');
+  if (advisory && whenLocked === 'skip-locked')
+    found.push('SKIP LOCKED skips rows, but an advisory lock does not lock rows');
+  if (token !== 'none' && data === 'inside') {
+    found.push('the lock and the data are in one transaction, so nothing needs to check a token');
+  }
+  if (token !== 'none' && (whenLocked === 'skip-locked' || (advisory && whenLocked === 'nowait'))) {
+    found.push(
+      `the token comes with the lock, so it does not work with '${whenLocked}', which may return without a lock`,
+    );
+  }
+  if (release === 'delete')
+    found.push('only its own connection can release this lock; a blind release needs rowLock=lease-row');
+  if (expiryClock === 'client') found.push('this lock stores no expiry; expiryClock needs rowLock=lease-row');
+  if (pool && rowLock !== 'advisory-session')
+    found.push('a pool rolls back an open transaction, so only rowLock=advisory-session can stay on its connection');
+  return found;
+}

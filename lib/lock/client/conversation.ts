@@ -229,7 +229,7 @@ function proceed(
       // The client counts a lease from here: it may begin as soon as the request is sent. If it counted from the
       // answer, a slow answer would make it believe in the lock for longer than the server does.
       const asked: Call = { ...call, tag, sentAt: clock.monotonic };
-      commands.push(...next.asks.map((ask) => send(ask, tag)));
+      commands.push(...next.asks.map((ask) => send(call.inDoubt ? { ...ask, repeats: true } : ask, tag)));
       if (hasTimeout && next.queued) commands.push({ do: 'cancelTimer', key: ANSWER });
       if (hasTimeout && !next.queued) commands.push(timer(ANSWER, options.timeout + (next.longer ?? 0)));
       return { state: { ...state, call: asked }, commands };

@@ -17,13 +17,14 @@ import type {
   Window,
 } from '../types/index.ts';
 
-/** A request to a server. `after` and `anew` mean the same as in a 'send' command (types/actor.ts). */
+/** A request to a server. `after`, `anew` and `repeats` mean the same as in a 'send' command (types/actor.ts). */
 export type Ask = {
   readonly to: NodeId;
   readonly name: string;
   readonly body: { readonly [key: string]: Json };
   readonly after?: Window;
   readonly anew?: true;
+  readonly repeats?: true;
 };
 
 export type Acquire = Extract<LockOp, { readonly op: 'acquire' }>;

@@ -1,18 +1,21 @@
 // Faults of the network: lost, late and duplicated messages, partitions, and broken connections. A rule names its
-// targets and, in `from`, the nodes at the other end. `oneWay` limits it to one direction.
+// targets and, in `from`, the nodes at the other end. `oneWay` limits it to one direction. On a
+// connection, a loss or a partition only delays a message (tcp.ts).
 import { isMessage } from '../model/pending.ts';
 import { FOREVER, later, latest as latestOf } from '../model/time.ts';
-import type { Cut, FaultRule, NodeId, Pending, World } from '../types/index.ts';
+import type { Cut, FaultRule, Instant, NodeId, Pending, Window, World } from '../types/index.ts';
 import {
   type FaultMaker,
   isInside,
   isPaused,
   nodeOf,
   type Offer,
+  postpone,
   runningTargets,
   type Struckable,
   wrongMaker,
 } from './fault.ts';
+import { acrossCut, afterLoss } from './tcp.ts';
 
 type Message = Pending & { readonly input: { readonly kind: 'message'; readonly from: NodeId } };
 
@@ -22,10 +25,18 @@ export const loss: FaultMaker = {
     messagesOf(rule, system, world).map((message) =>
       offer({ kind: 'loss', id: message.id }, `lose ${nameOf(message)}`, now),
     ),
-  strike(world, fault) {
+  strike(world, fault, now, system) {
     if (fault.kind !== 'loss') return wrongMaker(fault);
     const message = messageIn(world, fault.id);
     const { to, name } = message;
+    const takes = afterLoss(system, message.input.from, to);
+    if (takes !== null) {
+      const late = noSoonerThan(message, now, takes);
+      return {
+        pending: world.pending.map((one) => (one === message ? late : one)),
+        events: [{ kind: 'delayed', from: message.input.from, to, name, until: late.latest, resent: true }],
+      };
+    }
     return {
       pending: world.pending.filter((one) => one !== message),
       events: [{ kind: 'lost', from: message.input.from, to, name, taken: true }],
@@ -100,16 +111,21 @@ export const partition: FaultMaker = {
         }),
       );
   },
-  strike(world, fault, now) {
+  strike(world, fault, now, system) {
     if (fault.kind !== 'partition') return wrongMaker(fault);
     // In the fault, `until` is a length, because the instant of the move was not known yet.
     const cuts = fault.cuts.map((cut) => ({ ...cut, until: later(now, cut.until.$at) }));
-    const severed = world.pending.filter(
-      (one): one is Message => isMessage(one) && cuts.some(({ from, to }) => from === one.input.from && to === one.to),
-    );
+    const severed: Message[] = [];
+    const pending = world.pending.flatMap((one) => {
+      const cut = cutOf(one, cuts);
+      if (!cut) return [one];
+      const takes = acrossCut(system, cut, now);
+      if (takes === null) severed.push(one as Message);
+      return takes === null ? [] : [noSoonerThan(one, now, takes)];
+    });
     return {
       cuts: [...world.cuts.filter((cut) => cut.until.$at > now.$at), ...cuts],
-      pending: world.pending.filter((one) => !severed.includes(one as Message)),
+      pending,
       events: [
         { kind: 'cut', who: fault.node, cuts },
         ...severed.map(({ input, to, name }) => ({ kind: 'lost' as const, from: input.from, to, name })),
@@ -121,8 +137,36 @@ export const partition: FaultMaker = {
 export const heal: FaultMaker = {
   offers: (_rule, _system, world, [now]) =>
     world.cuts.some((cut) => cut.until.$at > now.$at) ? [offer({ kind: 'heal' }, 'heal the network', now)] : [],
-  strike: () => ({ cuts: [], events: [{ kind: 'healed' }] }),
+  strike(world, _fault, now, system) {
+    const [soon, late] = system.scenario.network;
+    // What waits for the end of a cut happens sooner, too.
+    const pending = world.pending.map((one) => {
+      const ends = 'from' in one.input ? [one.input.from, one.to] : [];
+      const waits = world.cuts.some(
+        (cut) => ends.includes(cut.from) && ends.includes(cut.to) && isDueAfter(cut, one, system, now),
+      );
+      if (!waits) return one;
+      const freed = { ...one, earliest: later(now, soon), latest: later(now, late) };
+      return postpone(freed, nodeOf(world, one.to).resumesAt);
+    });
+    return { cuts: [], pending, events: [{ kind: 'healed' }] };
+  },
 };
+
+function isDueAfter(cut: Cut, { latest }: Pending, system: Struckable, now: Instant): boolean {
+  const takes = cut.until.$at > now.$at ? acrossCut(system, cut, now) : null;
+  return takes !== null && latest.$at === now.$at + takes[1];
+}
+
+/** The cut that a message in flight would have to cross. */
+function cutOf(one: Pending, cuts: readonly Cut[]): Cut | undefined {
+  return isMessage(one) ? cuts.find(({ from, to }) => from === one.input.from && to === one.to) : undefined;
+}
+
+function noSoonerThan(message: Pending, now: Instant, [soon, late]: Window): Pending {
+  const { earliest, latest } = message;
+  return { ...message, earliest: latestOf(earliest, later(now, soon)), latest: latestOf(latest, later(now, late)) };
+}
 
 /**
  * Breaks the connections of a client. Messages in flight are lost. The servers notice at once, the client a little

@@ -78,7 +78,8 @@ export const crash: FaultMaker = {
       nodes: { ...world.nodes, ...Object.fromEntries(dying.map((id) => [id, dead(id)])) },
       pending: world.pending.filter((one) => !dying.includes(one.to) && !isCallOf(dying, one, system)),
       events: dying.map((who) => ({ kind: 'crashed', who })),
-      closed: system.backend.connections ? closed : [],
+      // A dead process leaves its host to close its connections. If the host is dead too, nothing does.
+      closed: system.backend.connections && system.scenario.options?.crashOf !== 'host' ? closed : [],
       // A process notices at once that one of its threads is gone.
       told: system.servers
         .filter((id) => isInside(system, node, id))

@@ -16,7 +16,7 @@ export function messagesOf({ start, steps }: Trace): readonly Message[] {
       if (pending.id >= firstNewId) addSent(messages, pending, at, index, copy);
     }
     for (const event of step.events) {
-      if (event.kind === 'delayed' && fault?.kind === 'delay') markDelayed(messages, fault.id, index);
+      if (event.kind === 'delayed' && fault && 'id' in fault) markDelayed(messages, fault.id, index);
       if (event.kind === 'lost') addLostWhenSent(messages, event, at, index);
     }
   }

@@ -4,6 +4,7 @@
 // happen later. So leases and delays are searched exactly, and no clock runs anywhere.
 import { isPaused, postpone } from '../faults/fault.ts';
 import { faultMakers, offers } from '../faults/index.ts';
+import { acrossCut } from '../faults/tcp.ts';
 import { labelOf } from '../model/pending.ts';
 import { drifted, FOREVER, later, latest, localClock } from '../model/time.ts';
 import type {
@@ -129,19 +130,10 @@ function react(system: System, draft: Draft, id: NodeId, input: Input): void {
 }
 
 function obey(system: System, draft: Draft, id: NodeId, command: Command): void {
-  const { network, linePace } = system.scenario;
   switch (command.do) {
-    case 'send': {
-      const { to, name, body, after, anew } = command;
-      if (anew) draft.pending = draft.pending.filter((one) => !isEnd(one, id, to));
-      if (!nodeIn(draft, to).up || isCut(draft, id, to) || isBroken(draft, id, to))
-        draft.events.push({ kind: 'lost', from: id, to, name });
-      else {
-        const window = system.backend.connections ? behindEnd(draft, id, to, after ?? network) : (after ?? network);
-        schedule(draft, to, name, { kind: 'message', from: id, body }, window);
-      }
+    case 'send':
+      send(system, draft, id, command);
       return;
-    }
     case 'setTimer': {
       stopTimer(draft, id, command.key);
       const { drift } = nodeIn(draft, id);
@@ -154,7 +146,7 @@ function obey(system: System, draft: Draft, id: NodeId, command: Command): void 
       stopTimer(draft, id, command.key);
       return;
     case 'nextLine':
-      schedule(draft, id, command.name, { kind: 'line' }, command.after ?? linePace);
+      schedule(draft, id, command.name, { kind: 'line' }, command.after ?? system.scenario.linePace);
       return;
     case 'note':
       draft.events.push(command.event);
@@ -162,8 +154,27 @@ function obey(system: System, draft: Draft, id: NodeId, command: Command): void 
   }
 }
 
-function isCut({ cuts, now }: Draft, from: NodeId, to: NodeId): boolean {
-  return cuts.some((cut) => cut.from === from && cut.to === to && cut.until.$at > now.$at);
+function send(system: System, draft: Draft, id: NodeId, command: Command & { readonly do: 'send' }): void {
+  const { to, name, body, after, anew, repeats } = command;
+  const cut = cutBetween(draft, id, to);
+  const takes = cut ? acrossCut(system, cut, draft.now) : (after ?? system.scenario.network);
+  // After a timeout a client needs a new connection, and it cannot open one while either direction is cut.
+  const outage = cut ?? cutBetween(draft, to, id);
+  const failsIn = outage ? acrossCut(system, outage, draft.now) : null;
+  if (failsIn === null && anew) draft.pending = draft.pending.filter((one) => !isEnd(one, id, to));
+  if (failsIn !== null && repeats && !isBroken(draft, id, to)) {
+    schedule(draft, id, `connection to ${to} is gone`, { kind: 'closed', from: to }, failsIn);
+  }
+  if (takes === null || !nodeIn(draft, to).up || isBroken(draft, id, to)) {
+    draft.events.push({ kind: 'lost', from: id, to, name });
+    return;
+  }
+  const window = system.backend.connections ? behindEnd(draft, id, to, takes) : takes;
+  schedule(draft, to, name, { kind: 'message', from: id, body }, window);
+}
+
+function cutBetween({ cuts, now }: Draft, from: NodeId, to: NodeId): Cut | undefined {
+  return cuts.find((cut) => cut.from === from && cut.to === to && cut.until.$at > now.$at);
 }
 
 function isEnd({ to: whose, input }: Pending, id: NodeId, to: NodeId): boolean {

@@ -2,7 +2,7 @@
 // what the result depends on, so it must change if the rules in step.ts do:
 // - the state of the actor and the pending thing;
 // - the actor's timers, since it may stop them;
-// - cuts and nodes that are down, since messages to them are lost;
+// - cuts and nodes that are down, since messages to them are lost or late;
 // - connections that are about to close, since they delay messages that are sent afterwards.
 // The last two are the `surroundings`. If a receiver is paused, its messages wait; locals.ts does that. Other pending
 // things have no influence; successors.ts checks that now and then.

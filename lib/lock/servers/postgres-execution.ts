@@ -5,8 +5,10 @@
 // they keep their order.
 import type { Fence, Json, NodeId } from '../types/index.ts';
 import { deadlockKey, isDeadlocked, startWaiting } from './postgres-deadlocks.ts';
+import { executeOnLeases } from './postgres-leases.ts';
 import {
   commit,
+  commitLeases,
   countWrite,
   type Draft,
   fail,
@@ -201,6 +203,20 @@ function execute(draft: Draft, connection: string, statement: Statement): Outcom
     }
     case 'unlock':
       return unlock(draft, connection, `advisory ${statement.key}`);
+    case 'take lease':
+    case 'renew lease':
+    case 'clear lease':
+    case 'read lease': {
+      const { client } = sessionIn(draft, connection);
+      const { leases, notes, ...outcome } = executeOnLeases(
+        draft.database.data.leases ?? {},
+        client,
+        statement,
+        draft.now,
+      );
+      commitLeases(draft, leases, notes);
+      return outcome;
+    }
   }
 }
 

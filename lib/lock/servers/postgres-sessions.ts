@@ -4,12 +4,19 @@
 // answer. All rows exist from the start. (In PostgreSQL, FOR UPDATE cannot lock a row that does not exist.) Left out:
 // all lock modes except the exclusive one.
 import { at, FOREVER } from '../model/time.ts';
-import type { Command, Fence, Json, Ms, NodeId } from '../types/index.ts';
+import type { Command, Fence, Instant, Json, Ms, NodeId } from '../types/index.ts';
+import type { Leases } from './postgres-leases.ts';
 import { type LockScope, POSTGRES, type Result, type Row, type Statement } from './postgres-statements.ts';
 import { type Table, withoutRow, withRow } from './table.ts';
 
 /** The committed data. */
-export type Data = { readonly rows: Table<Row>; readonly keys: Table<Json>; readonly sequence: number };
+export type Data = {
+  readonly rows: Table<Row>;
+  readonly keys: Table<Json>;
+  readonly sequence: number;
+  /** Left out until a client uses a lease row, since links contain a hash of the state. */
+  readonly leases?: Leases;
+};
 export type Database = {
   readonly data: Data;
   /** The sessions with a transaction, a lock or a running statement. Others are not stored. */
@@ -75,6 +82,8 @@ export type Draft = {
   readonly durable: boolean;
   readonly idle: Ms;
   readonly deadlockTimeout: Ms;
+  /** The wall clock. */
+  readonly now: Instant;
 };
 
 export const idleKey = (connection: string) => `idle ${connection}`;
@@ -112,6 +121,15 @@ export function commit(draft: Draft, connection: string): void {
   if (changed && draft.durable) draft.commands.push({ do: 'save', disk: data });
   for (const [index, value] of written.entries()) noteAccess(draft, connection, 'write', true, value, writers?.[index]);
   leaveTransaction(draft, connection, null);
+}
+
+/** Commits a change of the lease rows. */
+export function commitLeases(draft: Draft, leases: Leases, notes: readonly Command[]): void {
+  if (leases === draft.database.data.leases) return;
+  const data = { ...draft.database.data, leases };
+  draft.database = { ...draft.database, data };
+  if (draft.durable) draft.commands.push({ do: 'save', disk: data });
+  draft.commands.push(...notes);
 }
 
 export function fail(draft: Draft, connection: string): void {

@@ -2,7 +2,8 @@
 // for each. As in PostgreSQL's simple query protocol, the statements of one message form a transaction, unless they
 // open one themselves. The client chooses the name of a `connection`. Left out: logging in, and portals.
 import type { Ask } from '../client/conversation.ts';
-import type { Json, NodeId } from '../types/index.ts';
+import { FOREVER } from '../model/time.ts';
+import type { Instant, Json, Ms, NodeId } from '../types/index.ts';
 
 export const POSTGRES: NodeId = 'postgres';
 /** The row with the protected number, if that is in the database. */
@@ -46,14 +47,28 @@ export type Statement =
     }
   | { readonly run: 'find'; readonly key: string }
   | { readonly run: 'lock'; readonly key: string; readonly scope: LockScope; readonly waits: boolean }
-  | { readonly run: 'unlock'; readonly key: string };
+  | { readonly run: 'unlock'; readonly key: string }
+  | LeaseStatement;
+
+/** A statement on the table of lease rows. `now` is the client's time; null stands for the database's `now()`. */
+export type LeaseStatement =
+  | {
+      readonly run: 'take lease' | 'renew lease';
+      readonly key: string;
+      readonly owner: string;
+      readonly ttl: Ms;
+      readonly now: Instant | null;
+    }
+  /** Without `owner`, it clears the lease of any client. */
+  | { readonly run: 'clear lease'; readonly key: string; readonly owner: string | null }
+  | { readonly run: 'read lease'; readonly key: string };
 
 /** An advisory lock ends with its transaction or with its session. */
 export type LockScope = 'transaction' | 'session';
 
 /**
  * A query with `opens` creates the connection if necessary; without, it fails on an unknown connection. 'close' cancels
- * a running statement and ends the session; with `early`, the client has had no answer over this connection yet.
+ * a running statement and ends the session; with `early`, it may have overtaken a query with `opens`.
  */
 export type Request = { readonly tag: string | null; readonly connection: string } & (
   | { readonly command: 'query'; readonly opens: boolean; readonly statements: readonly Statement[] }
@@ -125,5 +140,25 @@ function sqlOf(statement: Statement): string {
     }
     case 'unlock':
       return `SELECT pg_advisory_unlock(hashtext('${statement.key}'))`;
+    case 'take lease': {
+      const { key, owner, ttl, now } = statement;
+      if (ttl >= FOREVER) return `UPDATE ${key} SET owner = ${owner} WHERE owner IS NULL`;
+      return `UPDATE ${key} SET owner = ${owner}, expires = ${nowOf(now)} + ${ttl} WHERE expires <= ${nowOf(now)}`;
+    }
+    case 'renew lease': {
+      const { key, owner, ttl, now } = statement;
+      return `UPDATE ${key} SET expires = ${nowOf(now)} + ${ttl} WHERE owner = ${owner}`;
+    }
+    case 'clear lease': {
+      const { key, owner } = statement;
+      return `UPDATE ${key} SET owner = NULL${owner === null ? '' : ` WHERE owner = ${owner}`}`;
+    }
+    case 'read lease':
+      return `SELECT owner FROM ${statement.key}`;
   }
+}
+
+/** Never the time itself, since a name must be the same whenever the message is sent. */
+function nowOf(now: Instant | null): string {
+  return now === null ? 'now()' : ':now';
 }

@@ -2,7 +2,7 @@
 // documentation. When a connection ends, its transaction is rolled back and its locks are free at once. But a session
 // that waits for a lock does not check its connection (client_connection_check_interval is off by default), so its
 // statement still runs when it gets the lock. `idleTimeout` is idle_in_transaction_session_timeout, and
-// idle_session_timeout for a session with an advisory lock. Both are off by default. A client that is cut off then
+// idle_session_timeout for a session with an advisory lock. Both are off by default. A client whose host dies then
 // blocks others until TCP gives up; that takes hours, and here it never happens.
 // A commit is on disk before it is answered, unless `durable` is off.
 // Left out: promoting a replica, which would forget every lock, and limits on connections.
@@ -10,7 +10,8 @@ import { FOREVER } from '../model/time.ts';
 import type { Actor, BackendOptions, Command, Ms, NodeId } from '../types/index.ts';
 import { deadlockKey } from './postgres-deadlocks.ts';
 import { checkForDeadlock, endSession, run } from './postgres-execution.ts';
-import { type Data, type Database, type Draft, EMPTY, idleKey } from './postgres-sessions.ts';
+import { clearLeases, inheritedLeases } from './postgres-leases.ts';
+import { commitLeases, type Data, type Database, type Draft, EMPTY, idleKey } from './postgres-sessions.ts';
 import { type Code, POSTGRES, type PostgresReply, type Request, type Statement } from './postgres-statements.ts';
 import { mapRows } from './table.ts';
 
@@ -19,18 +20,19 @@ export function postgresServer(
   deadlockTimeout: Ms = FOREVER,
 ): Actor<Database, Request> {
   return {
-    on(state, input) {
+    on(state, input, { wall: now }) {
       if (input.kind === 'start') {
-        return { state: { ...EMPTY, data: (input.disk as Data | null) ?? EMPTY.data }, commands: [] };
+        const data = (input.disk as Data | null) ?? EMPTY.data;
+        return { state: { ...EMPTY, data }, commands: inheritedLeases(data.leases ?? {}) };
       }
-      const draft: Draft = { database: state ?? EMPTY, commands: [], durable, idle: idleTimeout, deadlockTimeout };
+      const draft: Draft = { database: state ?? EMPTY, commands: [], durable, idle: idleTimeout, deadlockTimeout, now };
       if (input.kind === 'message') receive(draft, input.from, input.body);
       if (input.kind === 'timer') {
         const waiter = draft.database.queue.find((connection) => deadlockKey(connection) === input.key);
         if (waiter === undefined) endIdle(draft, input.key);
         else checkForDeadlock(draft, waiter);
       }
-      if (input.kind === 'remove') terminateHolders(draft);
+      if (input.kind === 'remove') breakLocks(draft);
       if (input.kind === 'closed') hangUp(draft, input.from);
       return { state: draft.database, commands: draft.commands };
     },
@@ -78,8 +80,12 @@ function endIdle(draft: Draft, key: string): void {
   draft.commands.push(answer(client, { tag: null, connection, code, results: [] }, `FATAL ${code} idle timeout`));
 }
 
-/** An operator calls pg_terminate_backend for the sessions that have a lock. */
-function terminateHolders(draft: Draft): void {
+/** An operator clears the lease rows, and calls pg_terminate_backend for the sessions that have a lock. */
+function breakLocks(draft: Draft): void {
+  if (draft.database.data.leases) {
+    const { leases, notes } = clearLeases(draft.database.data.leases);
+    commitLeases(draft, leases, notes);
+  }
   for (const [connection, { client, locks }] of Object.entries(draft.database.sessions)) {
     if (locks.length === 0) continue;
     endSession(draft, connection);

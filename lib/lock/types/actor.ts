@@ -22,7 +22,7 @@ export type Input<M extends Json = Json> =
 export type Command<M extends Json = Json> =
   /**
    * `after` replaces the scenario's network delay: a call inside one machine takes no time. `anew` closes the old
-   * connection and sends over a new one.
+   * connection and sends over a new one. `repeats`: an earlier request of the same operation has timed out.
    */
   | {
       readonly do: 'send';
@@ -31,6 +31,7 @@ export type Command<M extends Json = Json> =
       readonly body: M;
       readonly after?: Window;
       readonly anew?: true;
+      readonly repeats?: true;
     }
   | { readonly do: 'setTimer'; readonly key: string; readonly after: Window }
   | { readonly do: 'cancelTimer'; readonly key: string }

@@ -72,5 +72,7 @@ export type LockEvent =
       readonly to: NodeId;
       readonly name: string;
       readonly until: Instant;
+      /** Its packet was lost, and TCP sends it again. */
+      readonly resent?: true;
     }
   | { readonly kind: 'duplicated'; readonly from: NodeId; readonly to: NodeId; readonly name: string };

@@ -53,8 +53,7 @@ describe('lab check', () => {
     const { script, times } = await json('check', ...flags);
     const { rows } = await json('run', ...flags, '--script', JSON.stringify(script));
     expect(times).toEqual(rows.slice(1).map(({ at }: { at: number }) => at));
-    const lines: string[] = [];
-    await lab(['check', ...flags], (line) => lines.push(line));
+    const lines = (await lab('check', ...flags)).split('\n');
     expect(lines).toContain('     2 ms  deliver redis→A: OK token 1  (A counts on its lease until 30 ms)');
     expect(lines.at(-1)).toMatch(/^ {4}3\d ms {2}deliver redis→B: OK token 2/);
   });

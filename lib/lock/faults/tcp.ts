@@ -1,0 +1,32 @@
+// TCP sends a packet again until it arrives. So on a connection, a lost packet or a partition makes a message late
+// instead of losing it. Only backends with `connections` model this, between a client and a server.
+// Left out: the order of the messages that waited, and that TCP gives up after about 15 minutes.
+import { optionsOf } from '../model/options.ts';
+import { FOREVER } from '../model/time.ts';
+import type { Cut, Instant, NodeId, Window } from '../types/index.ts';
+import type { Struckable } from './fault.ts';
+
+function isConnection({ backend, scenario, servers }: Struckable, from: NodeId, to: NodeId): boolean {
+  const joins = (client: NodeId, server: NodeId) => scenario.clients[client] !== undefined && servers.includes(server);
+  return backend.connections === true && (joins(from, to) || joins(to, from));
+}
+
+/** How long a message takes that meets this cut now; null if it never arrives. */
+export function acrossCut(system: Struckable, { from, to, until }: Cut, now: Instant): Window | null {
+  if (until.$at >= FOREVER || !isConnection(system, from, to)) return null;
+  const [soon, late] = system.scenario.network;
+  return [until.$at - now.$at + soon, until.$at - now.$at + late];
+}
+
+/**
+ * How long a message takes whose packet is lost now: it arrives before or after the client's timeout. Null if it never
+ * arrives. That is so for the solutions without a lock: their question is whether a request may be repeated after its
+ * answer is lost for good.
+ */
+export function afterLoss(system: Struckable, from: NodeId, to: NodeId): Window | null {
+  const { scenario, backend } = system;
+  if (backend.locks === false || !isConnection(system, from, to)) return null;
+  const { timeout } = optionsOf(scenario, backend);
+  const soon = scenario.network[1] + 1;
+  return [soon, timeout >= FOREVER ? soon : soon + timeout];
+}

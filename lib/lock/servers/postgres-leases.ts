@@ -1,0 +1,84 @@
+// A table of locks in PostgreSQL: a row has an owner, an expiry and a token. To the database these are plain columns, so
+// a row outlives its owner's connection, and nothing happens when it expires. Each statement is a transaction of its
+// own and never waits. e2e/conformance/postgres/lease-row.test.ts has the SQL and compares it with a real server.
+import { FOREVER, later } from '../model/time.ts';
+import type { Command, Fence, Instant, Json, NodeId } from '../types/index.ts';
+import { type LeaseStatement, POSTGRES } from './postgres-statements.ts';
+import { type Table, withRow } from './table.ts';
+
+/**
+ * `client` is only for events. `expiresAt` is no `Deadline`: it may be compared with a time that a client sent a while
+ * ago, so it matters how long ago it passed.
+ */
+type Holder = { readonly owner: string; readonly client: NodeId; readonly expiresAt: Instant };
+type LeaseRow = { readonly token: Fence; readonly holder: Holder | null };
+export type Leases = Table<LeaseRow>;
+
+type Change = { readonly leases: Leases; readonly notes: readonly Command[] };
+type Executed = Change & { readonly rows: number; readonly value: Json; readonly said: string };
+
+const FREE: LeaseRow = { token: 0, holder: null };
+
+/** `wall` is the database's `now()`. */
+export function executeOnLeases(leases: Leases, client: NodeId, statement: LeaseStatement, wall: Instant): Executed {
+  const { key } = statement;
+  const row = leases[key] ?? FREE;
+  const { token, holder } = row;
+  const unchanged: Executed = { leases, notes: [], rows: 0, value: null, said: 'UPDATE 0' };
+  const updated = (after: LeaseRow, notes: readonly Command[]): Executed => {
+    return { leases: withRow(leases, key, after), notes, rows: 1, value: null, said: 'UPDATE 1' };
+  };
+  switch (statement.run) {
+    case 'take lease': {
+      const now = statement.now ?? wall;
+      if (holder !== null && holder.expiresAt.$at > now.$at) return unchanged;
+      const taken = {
+        token: token + 1,
+        holder: { owner: statement.owner, client, expiresAt: later(now, statement.ttl) },
+      };
+      const notes = [...freed(key, row, null), ...granted(key, taken)];
+      return { ...updated(taken, notes), value: taken.token, said: `UPDATE 1 token ${taken.token}` };
+    }
+    case 'renew lease': {
+      // An expired lease can be renewed as long as no other client has taken the row.
+      if (holder?.owner !== statement.owner) return unchanged;
+      const renewed = { token, holder: { ...holder, expiresAt: later(statement.now ?? wall, statement.ttl) } };
+      return updated(renewed, granted(key, renewed));
+    }
+    case 'clear lease':
+      if (statement.owner !== null && holder?.owner !== statement.owner) return unchanged;
+      return updated({ token, holder: null }, freed(key, row, client));
+    case 'read lease': {
+      const owner = holder?.owner ?? null;
+      return { ...unchanged, rows: 1, value: { owner, token }, said: `owner ${owner ?? 'NULL'}` };
+    }
+  }
+}
+
+/** An operator clears every row, as with Liquibase's `release-locks`. */
+export function clearLeases(before: Leases): Change {
+  const held = Object.entries(before).filter(([, { holder }]) => holder !== null);
+  return {
+    leases: held.reduce((leases, [key, { token }]) => withRow(leases, key, { token, holder: null }), before),
+    notes: held.flatMap(([key, row]) => freed(key, row, null)),
+  };
+}
+
+/** Reports the rows without expiry that a restarted server finds on its disk. They may have no holder any more. */
+export function inheritedLeases(leases: Leases): readonly Command[] {
+  const endless = Object.entries(leases).filter(([, { holder }]) => (holder?.expiresAt.$at ?? 0) >= FOREVER);
+  return endless.flatMap(([key, row]) => granted(key, row));
+}
+
+function granted(key: string, { token: fence, holder }: LeaseRow): readonly Command[] {
+  if (holder === null) return [];
+  const { client: who, expiresAt: until } = holder;
+  return [{ do: 'note', event: { kind: 'granted', server: POSTGRES, key, who, fence, until } }];
+}
+
+function freed(key: string, { token: fence, holder }: LeaseRow, by: NodeId | null): readonly Command[] {
+  if (holder === null) return [];
+  const { client: whose } = holder;
+  const rightful = by === null || by === whose;
+  return [{ do: 'note', event: { kind: 'freed', server: POSTGRES, key, whose, fence, by, rightful } }];
+}
