@@ -24,6 +24,7 @@ const outcomes = (trace: Trace) =>
 
 test('the registry and the folder are equal', () => {
   const files = readdirSync(import.meta.dirname)
+    .filter((name) => name.endsWith('.ts'))
     .filter((name) => !name.endsWith('.test.ts') && name !== 'index.ts' && name !== 'registry.ts')
     .map((name) => name.replace('.ts', ''));
   expect(Object.keys(backends).sort()).toEqual(files.sort());
@@ -40,6 +41,7 @@ test.each(Object.values(backends))('$title names the options that it reads, and 
   });
   backend.tokens(watched);
   backend.expires(watched);
+  backend.problems?.(watched);
   backend.holdsData?.(watched);
   backend.failover?.(watched);
   const servers = Object.values(backend.servers(watched));
@@ -54,7 +56,8 @@ test.each(Object.values(backends))('$title names the options that it reads, and 
       client.call(null, fence, clock, 'A1');
   }
   expect([...asked].filter((name) => !understands(backend, name))).toEqual([]);
-  expect(backend.knobs.filter((name) => !asked.has(name))).toEqual([]);
+  // The crash itself reads `crashOf`.
+  expect(backend.knobs.filter((name) => !asked.has(name) && name !== 'crashOf')).toEqual([]);
 });
 
 test('without a lock everybody gets in, which is what the locks are compared with', () => {

@@ -406,10 +406,8 @@ describe('the end of a holder', () => {
     expect(check(within(30, with_({}, again, outside)), 'nobody-stuck').kind).toBe('holds');
   });
 
-  const cutOff: FaultRule = { kind: 'partition', targets: ['A'], atMost: 1, lasts: [30] };
-
-  test('that is cut off blocks the others forever, or until an idle timeout (F10)', () => {
-    const blocks = within(80, with_({ timeout: 9, onTimeout: 'ask-again' }, [cutOff]));
+  test('whose host loses power blocks the others forever, or until an idle timeout (F10)', () => {
+    const blocks = within(80, with_({ crashOf: 'host' }, [strikes('crash', 'A')]));
     expect(check(blocks, 'nobody-stuck')).toMatchObject({ kind: 'violated', faults: 1 });
     expect(check(with_({ idleTimeout: 20 }, blocks.faults, blocks), 'nobody-stuck').kind).toBe('holds');
   });
@@ -446,6 +444,7 @@ describe('a lost answer', () => {
       'lose postgres→A: n = 0',
       'timer A: no answer',
       'deliver A→postgres: cancel, close',
+      'deliver postgres→A: n = 0',
       'timer A: ask again',
       `deliver A→postgres: ${ASKS}`,
       'deliver postgres→A: n = 0',
@@ -512,6 +511,17 @@ test('conflicting options are refused in one line', () => {
 
 test('the example of two clients works without changes', () => {
   expect(endings(quietly({ ...inside, clients: { A: addOne(), B: addOne() } }))).toEqual({ A: 'done', B: 'done' });
+});
+
+test.each([
+  ['--patience 3', 'violated: The next client will wait for the lock forever'],
+  ['--option timeout=4 --option onTimeout=give-up', 'violated: The next client will wait for the lock forever'],
+  ['--patience 3 --option pool=false', 'holds'],
+  ['--patience 3 --option whenLocked=nowait', 'holds'],
+  ['--patience 3 --option idleTimeout=20', 'holds'],
+  ['--patience 50', 'holds'],
+])('a late grant of a session lock stays on a connection that went back to its pool: %s', (flags, verdict) => {
+  expect(verdictOf(`--lock sql --option rowLock=advisory-session --property nobody-stuck ${flags}`)).toContain(verdict);
 });
 
 describe('threads on one pooled connection', () => {

@@ -12,6 +12,9 @@ const TIMED: readonly FaultKind[] = ['pause', 'partition', 'delay'];
 
 type Change = Partial<Choices> | false;
 
+/** Clients that ask again after a timeout, but do not check whether their first request succeeded. */
+const ONLY_ASKING: Change = { options: { onTimeout: 'ask-again' } };
+
 /** The first neighbour that breaks the property; null if there is none. */
 export function nearbyBreak(choices: Choices, property: PropertyId): Choices | null {
   const asked = experiment(choices, property);
@@ -31,8 +34,8 @@ export function nearbyBreak(choices: Choices, property: PropertyId): Choices | n
 }
 
 /** The smallest changes come first. */
-function waysToGetIn(choices: Choices, { lease, renews, work, backend, has }: Question): readonly Change[] {
-  if (backend.locks === false) return [];
+function waysToGetIn(choices: Choices, { lease, renews, work, backend, options, has }: Question): readonly Change[] {
+  if (backend.locks === false) return [options.onTimeout === 'ask-whose' && ONLY_ASKING];
   const outlasts = lease !== null && !renews && work >= lease && choices.recheck && { recheck: false };
   if (choices.faults.length === 0) return [outlasts];
   const scale = scaleOf(choices);
@@ -46,17 +49,19 @@ function waysToGetIn(choices: Choices, { lease, renews, work, backend, has }: Qu
     // The next client must ask between the early end of the lease and its end by the holder's clock.
     isOffTime && { hold: Math.max(work, Math.floor((5 * scale) / 6)), options: { retry: [1, 1] } },
     givingUp(choices),
+    options.onTimeout === 'ask-whose' && ONLY_ASKING,
   ];
 }
 
-function waysToGetStuck(choices: Choices, { lease, renews, work, patience }: Question): readonly Change[] {
+function waysToGetStuck(choices: Choices, { lease, renews, work, patience, options }: Question): readonly Change[] {
   const alive = renewing(lease, renews);
   if (choices.faults.length === 0) return [choices.twoLocks !== undefined && alive];
   // A client gives up only if another one works for longer than it waits.
   const hasty = { ...alive, patience: Math.min(patience, Math.max(1, work)) };
   const brief = lasting(choices, Math.ceil(scaleOf(choices) / 3));
   const silent = givingUp(choices);
-  return [hasty, brief && { ...hasty, ...brief }, silent && { ...alive, ...silent }];
+  const unchecked = options.onTimeout === 'ask-whose' && ONLY_ASKING;
+  return [unchecked, hasty, brief && { ...hasty, ...brief }, silent && { ...alive, ...silent }];
 }
 
 function renewing(lease: Ms | null, renews: boolean): Partial<Choices> {

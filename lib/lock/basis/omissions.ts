@@ -3,6 +3,7 @@
 import { keepsSession } from '../model/options.ts';
 import { FOREVER } from '../model/time.ts';
 import type { BackendId, Program, PropertyId, Scenario, Verdict } from '../types/index.ts';
+import { clockNotes } from './clocks.ts';
 import { type Note, type Question, questionOf } from './question.ts';
 
 type Omission = {
@@ -70,7 +71,9 @@ const OMISSIONS: readonly Omission[] = [
       },
   },
   {
-    note: ({ property, has, lease, options, renews, backend }) => {
+    note: (question) => {
+      const { property, has, lease, options, renews, backend } = question;
+      if (endsWithConnection(question)) return false;
       const outlasts = lease === null || (keepsSession(options) && renews && !options.guaranteedDelete);
       const matters =
         property === 'nobody-stuck' ? outlasts : property === 'no-double-effect' && backend.singleUse === true;
@@ -78,8 +81,25 @@ const OMISSIONS: readonly Omission[] = [
         matters &&
         has('loss', 'partition') &&
         options.onTimeout !== 'give-up' && {
-          text: 'After a timeout, clients ask again until they get an answer. Many real ones give up.',
+          text: 'Clients keep trying after a timeout. Many real ones give up.',
           change: { options: { onTimeout: 'give-up' } },
+        }
+      );
+    },
+  },
+  {
+    locks: ['redis', 'redis-replica', 'sql', 'zookeeper'],
+    note: (question) => {
+      const { property, has, lease, options, renews, backend } = question;
+      const outlasts = backend.id === 'zookeeper' ? renews : lease === null && !endsWithConnection(question);
+      return (
+        property === 'nobody-stuck' &&
+        outlasts &&
+        has('loss', 'partition', 'delay', 'disconnect') &&
+        options.timeout < FOREVER &&
+        options.onTimeout === 'ask-whose' && {
+          text: 'After a timeout, clients check whether they already hold the lock (ask-whose), which is the cure. One that only asks again can wait for its own lock.',
+          change: { options: { onTimeout: 'ask-again' } },
         }
       );
     },
@@ -108,6 +128,7 @@ const OMISSIONS: readonly Omission[] = [
     note: ({ property, options, backend, clients }) =>
       property === 'one-believer' &&
       clients > 1 &&
+      options.rowLock !== 'lease-row' &&
       options.session !== 'shared' && {
         text: `Each client has its own ${backend.connections ? 'connection' : 'session'}. Threads that share one all get the lock.`,
         change: { options: { session: 'shared' } },
@@ -140,12 +161,60 @@ const OMISSIONS: readonly Omission[] = [
       },
   },
   {
-    locks: ['sql'],
-    beside: 'violated',
-    note: ({ property, has }) =>
-      property === 'nobody-stuck' &&
+    note: ({ backend, has }) =>
+      backend.connections === true &&
+      backend.locks !== false &&
       has('loss', 'partition') && {
-        text: 'TCP keepalive would end a dead connection after hours. Here it never does.',
+        text: 'TCP sends a lost packet again, so messages arrive late here. A connection that breaks is the fault disconnect.',
+      },
+  },
+  {
+    note: (question) =>
+      isStuckOnConnection(question) &&
+      question.has('crash') &&
+      question.options.crashOf === 'process' && {
+        text: 'A crash closes the connection, which frees this lock. A host that loses power closes nothing and keeps the lock.',
+        change: { options: { crashOf: 'host' } },
+      },
+  },
+  {
+    beside: 'violated',
+    note: (question) =>
+      isStuckOnConnection(question) &&
+      question.options.crashOf === 'host' &&
+      question.has('crash') && { text: 'TCP keepalive would end a dead connection after hours. Here it never does.' },
+  },
+  {
+    note: (question) => {
+      const { rowLock, whenLocked, pool, onTimeout, timeout } = question.options;
+      const patience = Math.min(question.patience, Math.max(1, question.work));
+      const hasty = onTimeout === 'give-up' && timeout < FOREVER ? {} : { patience };
+      return (
+        isStuckOnConnection(question) &&
+        rowLock === 'advisory-session' &&
+        whenLocked === 'wait' &&
+        !pool && {
+          text: 'A client that stops waiting closes its connection here. If it returns it to a pool, the late grant stays there.',
+          change: { ...hasty, options: { pool: true } },
+        }
+      );
+    },
+  },
+  {
+    beside: 'violated',
+    note: (question) =>
+      isStuckOnConnection(question) &&
+      question.options.pool && {
+        text: 'A client that stops waiting returns its connection to a pool, where the late grant stays. The cure is to close it.',
+        change: { options: { pool: false } },
+      },
+  },
+  {
+    note: (question) =>
+      endsWithConnection(question) &&
+      question.has('pause', 'crash') && {
+        text: 'This lock ends with its connection. A lock table stores a lease in a row, which outlives a crash and expires in a pause.',
+        change: { options: { rowLock: 'lease-row' } },
       },
   },
   {
@@ -172,14 +241,6 @@ const OMISSIONS: readonly Omission[] = [
       excludes &&
       has('failover', 'partition') && {
         text: 'This assumes CP members. Without them, a FencedLock runs in unsafe mode.',
-      },
-  },
-  {
-    note: ({ has, lease, backend, options }) =>
-      has('clockJump') &&
-      lease !== null &&
-      !backend.expiresByWallClock?.(options) && {
-        text: 'This lock times its leases with monotonic clocks, so a jump cannot end one. A clock at the wrong speed can.',
       },
   },
   {
@@ -297,6 +358,14 @@ const OMISSIONS: readonly Omission[] = [
   },
 ];
 
+function endsWithConnection({ backend, options }: Question): boolean {
+  return backend.id === 'sql' && options.rowLock !== 'lease-row';
+}
+
+function isStuckOnConnection(question: Question): boolean {
+  return question.property === 'nobody-stuck' && endsWithConnection(question);
+}
+
 function firstLockOf({ lines }: Program): string {
   const acquire = lines.map(({ run }) => run).find((line) => line.op === 'acquire');
   return acquire?.other?.first ? 'other' : 'main';
@@ -305,8 +374,9 @@ function firstLockOf({ lines }: Program): string {
 export function omissions(scenario: Scenario, property: PropertyId, verdict: Verdict['kind']): readonly Note[] {
   const question = questionOf(scenario, property);
   // A 'sometimes' property only shows that something can happen.
-  if (property === 'somebody-finishes') return [];
-  return OMISSIONS.flatMap(({ locks, beside = 'holds', note }) =>
+  const all = property === 'somebody-finishes' ? [] : OMISSIONS;
+  const leftOut = all.flatMap(({ locks, beside = 'holds', note }) =>
     beside === verdict && (locks?.includes(scenario.backend) ?? true) ? note(question) || [] : [],
   );
+  return [...clockNotes(question), ...leftOut];
 }

@@ -33,14 +33,17 @@ export function questionOf(scenario: Scenario, property: PropertyId): Question {
   const programs = Object.values(scenario.clients);
   const lines = programs[0]?.lines.map(({ run }) => run) ?? [];
   const acquire = lines.find((line) => line.op === 'acquire');
-  const expires = acquire !== undefined && acquire.ttl < FOREVER && backend.expires(options);
+  // A lock that ends with a session or transaction of a database lasts for as long as that may idle.
+  const idles = backend.knobs.includes('idleTimeout') && backend.endsWith?.(options) !== 'lease';
+  const length =
+    acquire === undefined || !backend.expires(options) ? FOREVER : idles ? options.idleTimeout : acquire.ttl;
   return {
     scenario,
     property,
     backend,
     options,
     clients: programs.length,
-    lease: expires ? acquire.ttl : null,
+    lease: length < FOREVER ? length : null,
     renews: acquire?.renew !== undefined,
     patience: acquire?.patience ?? FOREVER,
     work: lines.findLast((line) => line.op === 'work')?.takes[1] ?? 0,

@@ -5,7 +5,18 @@
 import { toTheEnd } from '../experiment/check.ts';
 import { compile } from '../experiment/system.ts';
 import { explore } from '../search/explore.ts';
-import type { FaultKind, FaultRule, NodeId, Property, PropertyId, Scenario, Verdict, Window } from '../types/index.ts';
+import type {
+  FaultKind,
+  FaultRule,
+  Ms,
+  NodeId,
+  Property,
+  PropertyId,
+  Scenario,
+  Verdict,
+  Window,
+} from '../types/index.ts';
+import { endsLease } from './clocks.ts';
 import { longWork, type Note, type Question, questionOf } from './question.ts';
 
 const MAX_STATES = 50_000;
@@ -40,23 +51,37 @@ export function untriggeredFaults(scenario: Scenario, property: PropertyId): rea
   });
 }
 
-function isAboutTime({ lease, excludes, backend, options }: Question, { kind }: FaultRule): boolean {
-  if (lease === null || !excludes || MISSED[kind] === undefined) return false;
-  // A jump does not move a lease on a monotonic clock, however long the work is. omissions.ts says so.
-  return kind !== 'clockJump' || (backend.expiresByWallClock?.(options) ?? false);
+function isAboutTime(question: Question, rule: FaultRule): boolean {
+  if (question.lease === null || !question.excludes || MISSED[rule.kind] === undefined) return false;
+  // A jump of a clock that does not time the lease cannot end it, however long the work is. clocks.ts says so.
+  return rule.kind !== 'clockJump' || endsLease(question, rule);
 }
 
-function timedNote({ lease, work, renews }: Question, { kind, lasts, by }: FaultRule): Note {
+/** A suggestion must not break the guarantee by itself, as work that outlasts a lease without heartbeats would. */
+function timedNote(question: Question, rule: FaultRule): Note {
+  const { lease, work, renews } = question;
+  const { kind, lasts, by } = rule;
   const [ttl, length] = [lease ?? 0, (lasts ?? by)?.[0]];
   const missed = `The ${kind} had no room to strike: no run had the holder ${MISSED[kind]} while its lease ran out.`;
   if (length !== undefined && length < 2 * ttl) return { text: `${missed} Make it ${2 * ttl} ms, twice the lease.` };
   if (work >= longWork(ttl)) return { text: renews ? `${missed} Its heartbeats always came in time.` : missed };
-  // Heartbeats would make up for a wrong clock.
-  const renew = renews || isClock(kind) ? {} : ({ renew: 'third' } as const);
-  return {
-    text: `${missed} Give the holder more work.`,
-    change: { hold: longWork(ttl), ...renew },
-  };
+  const more = `${missed} Give the holder more work.`;
+  if (renews) return { text: more, change: { hold: longWork(ttl) } };
+  if (!isClock(kind)) return { text: more, change: { hold: longWork(ttl), renew: 'third' } };
+  if (!endsLease(question, rule)) {
+    const text =
+      'A client’s clock cannot end this lease. It matters only to a holder that relies on it to stop in time.';
+    const isAtClient = rule.targets.some((id) => id in question.scenario.clients);
+    return isAtClient ? { text, change: { hold: longWork(ttl), margin: 1 } } : { text: missed };
+  }
+  // Heartbeats would make up for a wrong clock. The next client must ask soon after the early end of the lease.
+  const hold = nearlyAll(question);
+  return work < hold ? { text: more, change: { hold, options: { retry: [1, 1] } } } : { text: missed };
+}
+
+/** The longest work that ends within the lease, with the round trips for the lock, the read and the write. */
+function nearlyAll({ lease, scenario: { network } }: Question): Ms {
+  return (lease ?? 0) - 6 * network[1];
 }
 
 function isClock(kind: FaultKind): boolean {

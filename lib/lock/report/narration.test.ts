@@ -64,7 +64,7 @@ const TOLD: { readonly [kind in LockEvent['kind']]: RegExp } = {
   healed: /network recovers/,
   jumped: /clock set (forward|back) \d+ ms/,
   drifted: /clock that ticks \d+ ms in \d+ ms/,
-  delayed: /is delayed/,
+  delayed: /is delayed|TCP sends it again/,
   duplicated: /is duplicated/,
   lost: /is lost/,
 };

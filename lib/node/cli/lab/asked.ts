@@ -16,6 +16,7 @@ import { Mistake } from '#lib/node/cli/mistake.ts';
 import { flagsFor } from './command.ts';
 import type { Flags } from './flags.ts';
 import { dashes } from './npm-flags.ts';
+import { idleFlagNotes } from './settings/idle-flags.ts';
 import { noSuch } from './suggest.ts';
 
 export function scenarioOf(flags: Flags, property: PropertyId): Scenario {
@@ -57,6 +58,11 @@ export function scenarioOf(flags: Flags, property: PropertyId): Scenario {
   return found;
 }
 
+/** What the flags have selected, and which of them have no effect. */
+export function flagNotesOf({ named, choices, notes, given }: Flags, property: PropertyId): readonly string[] {
+  return named.length > 0 ? [] : [...notes, ...idleFlagNotes(choices, property, given.has('ttl'))];
+}
+
 /** Options that give a lock tokens, or data outside it that tokens can protect. */
 const forTokens: readonly Partial<BackendOptions>[] = [
   { token: 'counter' },
@@ -64,12 +70,15 @@ const forTokens: readonly Partial<BackendOptions>[] = [
   { data: 'outside', token: 'counter' },
 ];
 
+const forLease: readonly Partial<BackendOptions>[] = [{ rowLock: 'lease-row' }];
+
 function experimentOf(choices: Choices, property: PropertyId): Scenario {
   const asked = experiment(choices, property);
   if (asked.kind === 'scenario') return asked.scenario;
   const helps = (options: Partial<BackendOptions>) =>
     experiment({ ...choices, options: { ...choices.options, ...options } }, property).kind === 'scenario';
-  const options = /token|to fence/.test(asked.why) ? forTokens.find(helps) : undefined;
+  const cures = /token|to fence/.test(asked.why) ? forTokens : /to renew/.test(asked.why) ? forLease : [];
+  const options = cures.find(helps);
   throw new Mistake(options ? `${asked.why}; it works with ${flagsFor({ options })}` : asked.why);
 }
 

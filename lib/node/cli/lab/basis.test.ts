@@ -22,7 +22,7 @@ describe('“holds” names a fault without room, and a similar case that breaks
       (lock) => [`--lock ${lock} --fault partition:1`, /cut off .* Try --hold 50/] as const,
     ),
     ['--lock redis --fault pause:1=10', /paused .* Make it 60 ms/],
-    ['--lock redis --fault clockRate:1', /clockRate .* Try --hold 50/],
+    ['--lock redis --fault clockRate:1', /clockRate .* Try --hold 24 --option retry=1-1/],
   ] as const)('%s', async (flags, words) => {
     const { kind, basis } = await check(`${flags} ${fixed} --property one-believer`);
     expect(kind).toBe('holds');
@@ -46,7 +46,7 @@ describe('“holds” names a similar case that breaks, if one setting decides',
     ['--lock redis --hold 25 --fault clockRate:1@redis=1.5 --property one-believer', 'retry=1-1'],
     ['--lock zookeeper --renew third --patience 20 --fault loss:1 --property nobody-stuck', '--patience 5'],
     ['--lock zookeeper --renew third --patience 5 --fault partition:1 --property nobody-stuck', 'partition:1=10'],
-    ['--lock redis --ttl forever --fault loss:1 --property nobody-stuck', '--patience 5'],
+    ['--lock redis --ttl forever --fault loss:1 --property nobody-stuck', 'onTimeout=ask-again'],
     ['--lock visibility-timeout --fault loss:1', 'onTimeout=give-up'],
     ['--lock redis --two-locks opposite-order --property nobody-stuck', '--renew third'],
   ])('%s', async (flags, setting) => {
@@ -74,6 +74,11 @@ describe('a verdict names what the model leaves out, and its flags ask that ques
       'reconnect to their old session',
     ],
     ['--lock sql --property one-believer', 'its own connection'],
+    ['--lock sql --fault pause:1 --property one-believer', 'A lock table stores a lease in a row'],
+    ['--lock sql --option rowLock=advisory-session --fault crash:1 --property nobody-stuck', 'host that loses power'],
+    ['--lock sql --option rowLock=advisory-session --property nobody-stuck', 'returns it to a pool'],
+    ['--lock redis --ttl forever --fault loss:1 --property nobody-stuck', '(ask-whose), which is the cure'],
+    ['--lock sql --ttl forever --fault loss:1 --property nobody-stuck', '(ask-whose), which is the cure'],
     ['--lock etcd --property one-believer', 'its own session'],
     ['--lock semaphore --hold 50 --renew third --fault pause:1', '2 clients cannot exceed 2 permits'],
     ['--lock redis-replica --option waitFor=1 --fault failover:1 --property one-believer', 'one more replica'],
@@ -87,6 +92,52 @@ describe('a verdict names what the model leaves out, and its flags ask that ques
   test('also beside “violated”', async () => {
     const { kind, basis } = await check('--lock idempotency-key --task book --property no-double-effect');
     expect([kind, basis[0]]).toEqual(['violated', expect.stringContaining('different purchases')]);
+  });
+});
+
+describe('--lock sql says which kind of lock its flags select', () => {
+  test.each([
+    ['--ttl forever --fault crash:1 --property nobody-stuck', '--ttl selects'],
+    ['--fault clockJump:1 --property one-believer', '--fault clockJump selects'],
+    ['--fault clockJump:1@B --property one-believer', 'expiryClock=client'],
+  ])('%s', async (flags, words) => {
+    const row = await check(`--lock sql ${flags} ${fixed}`);
+    expect([row.kind, row.basis.join()]).toEqual(['violated', expect.stringContaining(words)]);
+    const other = await check(`--lock sql ${flags} ${fixed} --option rowLock=for-update`);
+    expect([other.kind, other.basis.join()]).toEqual(['holds', expect.stringMatching(/no lease here.*lease-row/)]);
+  });
+});
+
+describe('a note on a clock', () => {
+  test.each(['redis', 'redis-replica', 'semaphore', 'hazelcast'])(
+    'says that a client’s cannot end a lease of %s',
+    async (lock) => {
+      const { basis } = await check(`--lock ${lock} --fault clockJump:1@B --property one-believer ${fixed}`);
+      expect(basis.join()).toContain('A client’s clock cannot end this lease');
+      expect(basis.join()).not.toContain('no room');
+    },
+  );
+
+  test.each(['--lock redis --fault clockRate:1', '--lock redis --fault clockRate:1@B'])(
+    'suggests settings that break only with the fault: %s',
+    async (flags) => {
+      const asked = `${flags} ${fixed} --timing corners --property one-believer`;
+      const more = /Try (.*)\.$/.exec((await check(asked)).basis.find((line) => line.includes('Try')) ?? '')?.[1];
+      expect(await check(`${asked} ${more}`)).toMatchObject({ kind: 'violated', faultsUsed: 1 });
+    },
+  );
+});
+
+describe('a large search for a client that finishes', () => {
+  const flags = '--lock etcd --renew third --hold 50 --fault crash:1@etcd --property somebody-finishes';
+
+  test('finds one on a fixed network', async () => {
+    expect((await check(flags)).kind).toBe('holds');
+  });
+
+  test('says nothing about runs with fewer faults if it stops at a limit', async () => {
+    const { kind, basis } = await check(`${flags} ${fixed} --max-states 1200`);
+    expect([kind, basis.join()]).toEqual(['unknown', expect.not.stringContaining('breaks it')]);
   });
 });
 

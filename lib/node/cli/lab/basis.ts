@@ -33,12 +33,12 @@ const shortCut = 'The search grew large, so it stopped at this run. A shorter on
 
 export function basisOf(asked: Asked, verdict: Verdict): readonly string[] {
   const { scenario, property, choices } = asked;
-  if (verdict.kind === 'unknown') return limitWords(asked, verdict);
   const inWords = ({ text, change }: Note) =>
     change && choices && isPossible(choices, change, property) ? `${text} Try ${flagsFor(change)}.` : text;
   const leftOut = omissions(scenario, property, verdict.kind).map(inWords);
+  if (verdict.kind === 'unknown') return [...limitWords(asked, verdict), ...leftOut];
   if (verdict.kind === 'violated') return verdict.mayBeLonger ? [shortCut, ...leftOut] : leftOut;
-  if (propertyById(property)?.kind !== 'always') return [];
+  if (propertyById(property)?.kind !== 'always') return leftOut;
   const broken = choices && nearbyBreak(choices, property);
   return [
     searchedWords(asked),
@@ -58,12 +58,13 @@ function isPossible(choices: Choices, change: Partial<Choices>, property: Proper
 }
 
 function searchedWords({ scenario, property }: Asked): string {
-  const { clients, lease, work, patience } = questionOf(scenario, property);
+  const { clients, lease, work, patience, options } = questionOf(scenario, property);
   const settings = [
     `${count(clients, 'client')} that ${clients === 1 ? 'runs' : 'run'} “${Object.values(scenario.clients)[0]?.name}”`,
     ...(lease === null ? [] : [`a lease of ${lease} ms`]),
     `${work} ms of work`,
     ...(patience < FOREVER ? [`${patience} ms of patience`] : []),
+    ...(options.timeout < FOREVER ? [`timeout=${options.timeout} with onTimeout=${options.onTimeout}`] : []),
   ];
   const nodes = Object.keys(compile(scenario).actors);
   const faults = scenario.faults.map((rule) => ruleWords(rule, nodes));
@@ -106,8 +107,9 @@ function limitWords({ scenario, property, choices }: Asked, verdict: Verdict & {
   const canGoOn = verdict.stoppedBy !== 'memory' && more > states;
   const all = canGoOn ? [...ways, `--max-states ${more}`] : ways;
   return [
-    ...(verdict.faults > 0
-      ? [`No run with ${verdict.faults > 1 ? 'up to ' : ''}${faultWords(verdict.faults - 1)} breaks it.`]
+    // A 'sometimes' property asks for one good run, so runs with fewer faults say nothing about it.
+    ...(verdict.faults > 0 && propertyById(property)?.kind === 'always'
+      ? [`No run ${verdict.faults > 1 ? `with up to ${faultWords(verdict.faults - 1)}` : 'without a fault'} breaks it.`]
       : []),
     ...(canGoOn ? [] : ['A higher --max-states does not help, because the memory for states is limited.']),
     ...(all.length > 0 ? [`The search may finish with ${listed(all, 'or')}.`] : []),

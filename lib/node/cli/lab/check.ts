@@ -11,7 +11,7 @@ import {
   verdictWords,
 } from '#lib/lock/index.ts';
 import { Mistake } from '#lib/node/cli/mistake.ts';
-import { propertiesOf, scenarioOf } from './asked.ts';
+import { flagNotesOf, propertiesOf, scenarioOf } from './asked.ts';
 import { type Asked, basisOf } from './basis.ts';
 import { commandOf, commandOn } from './command.ts';
 import { counterexampleLines, timesOf } from './counterexample.ts';
@@ -55,7 +55,7 @@ export function checkCommand(flags: Flags, print: Print, teller: Teller): void {
       verdict.kind === 'holds' && kind === 'always' && nobodyFinishes(scenario, teller)
         ? nothingHappens(scenario)
         : null;
-    const basis = basisOf(asked, verdict);
+    const basis = [...flagNotesOf(flags, property), ...basisOf(asked, verdict)];
     say(...[...(note ? [note] : []), ...basis].map((line) => `  ${line}`));
     const trace = 'script' in verdict && verdict.script ? replay(compile(scenario), verdict.script) : null;
     if (verdict.kind === 'violated' && trace) say(...counterexampleLines(trace));

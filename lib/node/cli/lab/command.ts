@@ -1,11 +1,12 @@
 // The command that asks the same question again. It is part of every answer.
 import { type Choices, type PropertyId, settingTexts, writeChoices } from '#lib/lock/index.ts';
+import { withNamedKind } from './settings/sql-kind.ts';
 
 const start = 'npm run lab -- check';
 
 /** Leaves out settings that have their usual value. */
 export function commandOf(choices: Choices, property: PropertyId): string {
-  const flags = writeChoices(choices, 'terminal').flatMap(({ name, texts }) =>
+  const flags = writeChoices(withNamedKind(choices), 'terminal').flatMap(({ name, texts }) =>
     texts.map((text) => `--${name} ${text}`),
   );
   return [start, ...flags, `--property ${property}`].join(' ');

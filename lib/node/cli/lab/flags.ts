@@ -12,6 +12,7 @@ import {
 } from '#lib/lock/index.ts';
 import { Mistake } from '../mistake.ts';
 import { isFurtherValue, isList, valuesOf } from './list-flags.ts';
+import { withSqlKind } from './settings/sql-kind.ts';
 import { closest, noSuch } from './suggest.ts';
 
 export type Print = (line: string) => void;
@@ -27,6 +28,8 @@ export type Flags = {
   /** Whether there is a setting of the experiment. Then no scenario of the list is used. */
   readonly adHoc: boolean;
   readonly given: ReadonlySet<string>;
+  /** Which kind of lock the flags have selected, where they left that open. */
+  readonly notes: readonly string[];
 };
 
 /** Settings of the search itself. Both also work with a scenario of the course. */
@@ -66,10 +69,12 @@ export function readFlags(words: readonly string[], command = 'check'): Flags {
   const read = readChoices((flag) => texts[flag], 'terminal');
   if (read.kind === 'bad') throw new Mistake(`--${read.name} must be ${read.expected}, not '${read.texts.join(' ')}'`);
   refuseUnknownNames(read.choices);
-  refuseWithoutEffect(texts, read.choices);
+  const { choices, notes } = withSqlKind(read.choices, given.has('ttl'));
+  refuseWithoutEffect(texts, choices);
   const script = texts.script?.[0];
   return {
-    choices: read.choices,
+    choices,
+    notes,
     properties: [...new Set(texts.property)],
     json: switches.includes('json'),
     seed: seedOf(texts.seed?.[0]),

@@ -26,6 +26,19 @@ export const commandExamples: { readonly [command: string]: readonly (readonly [
       '--lock sql --option session=shared,rowLock=advisory-session --property one-believer',
     ],
     [
+      'A late grant stays in a pool; cure: --option pool=false',
+      '--lock sql --option rowLock=advisory-session --patience 5 --property nobody-stuck',
+    ],
+    ['A host that loses power', '--lock sql --option crashOf=host --fault crash:1 --property nobody-stuck'],
+    [
+      'A lock table without expiry, as in Liquibase',
+      '--lock sql --ttl forever --fault crash:1 --property nobody-stuck',
+    ],
+    [
+      'A lease row that clients time; cure: --option expiryClock=database',
+      '--lock sql --fault clockJump:1@B --property one-believer',
+    ],
+    [
       'Two locks, no deadlock detection',
       '--lock sql --two-locks opposite-order --option deadlockTimeout=forever --property nobody-stuck',
     ],
@@ -82,6 +95,7 @@ const faults = `Faults are written kind:count@nodes=length, and only the count i
   clockRate:1@redis=1.5   a clock that runs fast; 3/2 is the same
 --fault, --option and --property may be repeated, or take a list: --fault pause:1,crash:1
 "${lab} list" names the nodes and the options of each lock.
+With sql, --ttl, --renew, a blind release or a clock fault selects a lease row, unless an option names another lock.
 With data=outside, sql ends a session that idles for one ttl, unless you set idleTimeout.`;
 
 const commands: { readonly [command: string]: string } = {

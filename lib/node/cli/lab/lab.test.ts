@@ -110,7 +110,10 @@ describe('an answer includes its command', () => {
     const lockless = ['conditional-update', 'unique-constraint', 'idempotency-key', 'queue'];
     for (const cell of cells()) {
       const { choices, properties } = parsed(commandOf(choicesOf(cell), cell.property));
-      expect({ choices, properties }).toEqual({ choices: choicesOf(cell), properties: [cell.property] });
+      // Beside a clock fault, the command names the usual kind of SQL lock, or it would select a lease row.
+      const { rowLock: _, ...options } = choices.options;
+      const asked = choices.options.rowLock === 'for-update' ? { ...choices, options } : choices;
+      expect({ asked, properties }).toEqual({ asked: choicesOf(cell), properties: [cell.property] });
     }
     expect(cells().some(({ lock }) => lockless.includes(lock))).toBe(true);
   });

@@ -2,6 +2,7 @@
 import {
   compile,
   natural,
+  omissions,
   replay,
   rowsOf,
   run,
@@ -12,7 +13,7 @@ import {
   traceHash,
 } from '#lib/lock/index.ts';
 import { Mistake } from '#lib/node/cli/mistake.ts';
-import { propertiesOf, scenarioOf } from './asked.ts';
+import { flagNotesOf, propertiesOf, scenarioOf } from './asked.ts';
 import type { Flags, Print } from './flags.ts';
 
 /** A longer run is cut off, since some client waits forever. */
@@ -22,7 +23,8 @@ const faultOdds = 0.1;
 export function runCommand(flags: Flags, print: Print): void {
   if (flags.seed !== null && flags.script !== null) throw new Mistake('use --seed or --script, not both');
   const properties = propertiesOf(flags);
-  const asked = scenarioOf(flags, properties[0] ?? 'no-lost-update');
+  const [property = 'no-lost-update'] = properties;
+  const asked = scenarioOf(flags, property);
   const expect = { ...asked.expect, ...Object.fromEntries(properties.map((id) => [id, 'holds' as const])) };
   const scenario = { ...asked, expect };
   const system = compile(scenario);
@@ -32,12 +34,19 @@ export function runCommand(flags: Flags, print: Print): void {
     throw new Mistake(`move ${index + 1} of the script, '${label}', is ${why}; possible moves: ${offered.join(' | ')}`);
   }
   const rows = rowsOf(trace, system);
+  const isCalm = flags.given.has('fault') && flags.seed === null && flags.script === null;
+  const notes = [
+    ...flagNotesOf(flags, property),
+    ...(flags.adHoc ? omissions(asked, property, 'unknown').map(({ text }) => text) : []),
+    ...(isCalm ? ['--fault has no effect: without --seed or --script, no fault happens.'] : []),
+  ];
   if (flags.json) {
     const { violations } = trace;
     const told = { scenario: scenario.id, hash: traceHash(trace), broken: violations, script: scriptOf(trace), rows };
-    print(JSON.stringify(told, null, 2));
+    print(JSON.stringify({ ...told, notes }, null, 2));
     return;
   }
+  for (const note of notes) print(note);
   for (const { at, who, what, token, broken } of rows) {
     print(
       `${String(at).padStart(6)} ms  ${(who ?? '').padEnd(8)} ${token === null ? '   ' : `t${token}`.padEnd(3)} ${what}`,

@@ -17,7 +17,8 @@ const large = 300_000;
 /**
  * Calls `broken` as soon as the property is known to be violated, and goes on to find the shortest run. With
  * `mayShortCut`, a large search also tries a fixed network. If a run there breaks the property, that is the answer as
- * soon as all runs with fewer faults are known to be safe, or when the search reaches a limit.
+ * soon as all runs with fewer faults are known to be safe, or when the search reaches a limit. A run that shows a
+ * 'sometimes' property is the answer at once.
  */
 export function searchOf(
   scenario: Scenario,
@@ -35,18 +36,19 @@ export function searchOf(
     teller.tell(`${property}: ${progressWords(next.value)}`);
     if (!mayShortCut || states < large) continue;
     if (quick === undefined) quick = early ?? onFixedNetwork(scenario, property, teller);
-    if (quick && quick.faults <= faults) return quick;
+    if (quick && (quick.kind === 'holds' || quick.faults <= faults)) return quick;
   }
 }
 
-/** A violation whose script also breaks the scenario itself; null if none is found. */
+/** A run that decides the question, and is a run of the scenario itself too; null if none is found. */
 function onFixedNetwork(scenario: Scenario, property: PropertyId, teller: Teller): Verdict | null {
   const [fastest, slowest] = scenario.network;
-  if (fastest === slowest || propertyById(property)?.kind !== 'always') return null;
+  if (fastest === slowest && propertyById(property)?.kind === 'always') return null;
   const bounds = { ...boundsOf(scenario), timing: 'corners', states: large } as const;
   const verdict = searchOf({ ...scenario, network: [fastest, fastest], bounds }, property, teller);
-  if (verdict.kind !== 'violated') return null;
-  const { broken } = replay(compile({ ...scenario, expect: { [property]: 'holds' } }), verdict.script);
+  if (verdict.kind === 'unknown' || !verdict.script?.length) return null;
+  const { broken, stuck } = replay(compile({ ...scenario, expect: { [property]: 'holds' } }), verdict.script);
+  if (verdict.kind === 'holds') return stuck ? null : verdict;
   return broken.length > 0 ? { ...verdict, mayBeLonger: true } : null;
 }
 
@@ -54,7 +56,7 @@ function onFixedNetwork(scenario: Scenario, property: PropertyId, teller: Teller
 export function nobodyFinishes(scenario: Scenario, teller: Teller): boolean {
   const soon: Scenario = { ...scenario, bounds: { ...boundsOf(scenario), timing: 'earliest' } };
   if (searchOf(soon, finishes, teller).kind === 'holds') return false;
-  return searchOf(scenario, finishes, teller).kind === 'violated';
+  return searchOf(scenario, finishes, teller, { mayShortCut: true }).kind === 'violated';
 }
 
 const finishes = 'somebody-finishes';
