@@ -128,6 +128,7 @@ test.each([
   ['--lock redis --fault pause:1 --fence writes', '--fence'],
   ['--lock redis --fault crash:1@redis,restart:1 --option durable=true', 'durable'],
   ['--lock etcd --hold 50 --renew third --fault partition:1@A --on-lost ignore', '--on-lost'],
+  ['--lock zookeeper --fault loss:1@A --option sweep=7', 'sweep'],
   ['--lock sql --option data=outside --ttl 20', '--ttl'],
 ])('a flag that matters only in some runs is not named: %s', async (flags, name) => {
   expect(await outputOf('run', flags)).not.toMatch(new RegExp(`${name}.* has no effect`));

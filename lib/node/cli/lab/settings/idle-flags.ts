@@ -17,8 +17,8 @@ import {
   writeChoices,
 } from '#lib/lock/index.ts';
 
-/** For each fault, and once more for the runs without one. */
-const sampleRuns = 10;
+/** A flag may matter only if a fault strikes at one certain move, so faults need more runs. */
+const sampleRuns = { calm: 10, withFaults: 150 };
 const maxSteps = 150;
 const maxStates = 100_000;
 
@@ -87,7 +87,7 @@ function comparisonWith(asked: Scenario, property: PropertyId): (other: Scenario
     if (!isDeepStrictEqual(claimOf(asked), claimOf(other))) return false;
     if (isDeepStrictEqual({ ...asked, within: 0 }, { ...other, within: 0 })) return true;
     const otherSystem = compile(other);
-    for (let seed = 0; seed < sampleRuns * (1 + asked.faults.length); seed += 1) {
+    for (let seed = 0; seed < sampleRuns[asked.faults.length > 0 ? 'withFaults' : 'calm']; seed += 1) {
       samples[seed] ??= sampleOf(system, seed);
       if (samples[seed] !== sampleOf(otherSystem, seed)) return false;
     }
@@ -101,7 +101,7 @@ function comparisonWith(asked: Scenario, property: PropertyId): (other: Scenario
 
 /** Faults come early in some runs and late in others. */
 function sampleOf(system: System, seed: number): string {
-  const { steps } = run(system, seeded(seed, seed % 2 === 0 ? 0.2 : 0.05), maxSteps);
+  const { steps } = run(system, seeded(seed, seed % 2 === 0 ? 0.15 : 0.04), maxSteps);
   return JSON.stringify(steps.map(({ move, at, events }) => [move.label, at, events]));
 }
 
