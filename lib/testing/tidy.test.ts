@@ -56,7 +56,7 @@ describe('the rules of each folder', () => {
     [/\bsetTimeout\b\(|\basync\b|\bPromise\b/, 'a setTimer command'],
     [/\bInfinity\b/, 'FOREVER'],
     [/\blocaleCompare\b/, 'a comparator by id'],
-    [/^\s*(export )?(const )?(enum|abstract class|class) /m, 'a union type and functions'],
+    [/^\s*(export )?(const )?(enum|abstract class|class) (?!\w+ extends Error \{\})/m, 'a union type and functions'],
     [/\bconsole\./, 'a noted event'],
   ];
   const engine = sources.filter((file) => file.startsWith('lib/lock/') && !isTest(file));

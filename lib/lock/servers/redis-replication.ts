@@ -8,7 +8,8 @@
 // only if the old one comes back and cannot reach the new one.
 import { FOREVER } from '../model/time.ts';
 import type { Actor, Command, LocalClock, Ms, NodeId, Reaction, Window } from '../types/index.ts';
-import { answering, EMPTY, execute, inheritedLocks, type Keyspace, removeLocks } from './redis.ts';
+import { EMPTY, type Keyspace } from './redis/keyspace.ts';
+import { answering, execute, inheritedLocks, removeLocks } from './redis.ts';
 import type { Reply, Request } from './redis-commands.ts';
 
 /** Only a server with a replica gets this request. */

@@ -5,21 +5,26 @@
 // which is `appendfsync always`) or none.
 // One difference: in the real server, a key still exists in the very millisecond in which it expires. Eviction takes
 // the lock and leaves the counter, as the `volatile` policies do. A lock without a TTL needs an `allkeys` policy. Left
-// out: `appendfsync everysec`, an evicted counter, values that are not strings, and a fence counter that is not a
-// number.
-import { deadline, FOREVER, instantOf, isOver, later } from '../model/time.ts';
-import type { Actor, Command, Deadline, Fence, LocalClock, NodeId } from '../types/index.ts';
+// out: `appendfsync everysec`, an evicted counter, and a fence counter that is not a number.
+// This file serves the requests of the built-in clients. The keys and the commands themselves are in redis/.
+import { FOREVER, isOver } from '../model/time.ts';
+import type { Actor, Command, LocalClock, NodeId } from '../types/index.ts';
+import { timeToLive } from './redis/expiry.ts';
+import {
+  EMPTY,
+  entriesOf,
+  grantOf,
+  type Keyspace,
+  newStep,
+  type Register,
+  read,
+  remove,
+  type ServerTime,
+  type Step,
+} from './redis/keyspace.ts';
+import { orError, type RedisValue, replyOf } from './redis/replies.ts';
+import { del, delex, get, increment, mget, set } from './redis/strings.ts';
 import type { Reply, Request } from './redis-commands.ts';
-
-/** `lease` is only for events; a real server does not know it. */
-type Entry = {
-  readonly value: string;
-  readonly until: Deadline | null;
-  readonly lease: { readonly client: NodeId; readonly fence: Fence } | null;
-};
-export type Keyspace = { readonly [key: string]: Entry };
-
-export const EMPTY: Keyspace = {};
 
 /** `name` is the reply as people see it. */
 type Executed = {
@@ -29,9 +34,6 @@ type Executed = {
   readonly notes: readonly Command[];
 };
 
-/** For events: the server's name, and how many such servers must grant a lock. */
-export type Register = { readonly server: NodeId; readonly of?: number };
-
 /** Executes one command or script. */
 export function execute(
   register: Register,
@@ -40,105 +42,71 @@ export function execute(
   request: Request,
   clock: LocalClock,
 ): Executed {
-  const notes: Command[] = [];
-  const keys = touched(request).reduce((sofar, key) => expire(register, sofar, key, clock, notes), before);
-  const answer = (reply: Reply, name: string, after: Keyspace = keys): Executed => ({
-    keys: after,
-    reply,
-    name,
-    notes,
-  });
+  const step = newStep(register, before, client, timeAt(clock));
+  const reply = replyOf(orError(() => run(step, request))) as Reply;
+  return { keys: step.keys, reply, name: nameOf(request, reply), notes: step.notes };
+}
 
+function run(step: Step, request: Request): RedisValue {
   switch (request.command) {
     case 'set': {
       const { key, value, ttl, counter } = request;
-      if (keys[key]) return answer(counter === null ? null : 0, 'nil');
-      const count = counter === null ? ABSENT : increment(keys[counter]);
-      const fence = Number(count.value);
-      const until = deadline(later(clock.wall, ttl));
-      const entry: Entry = { value, until, lease: { client, fence } };
-      note(notes, granted(register, key, entry));
-      if (counter === null) return answer('OK', 'OK', { ...keys, [key]: entry });
+      if (read(step, key)) return counter === null ? null : 0;
       // The counter always comes first, so that equal keyspaces have their keys in the same order.
-      return answer(fence, `OK token ${fence}`, { ...keys, [counter]: count, [key]: entry });
+      const fence = counter === null ? 0 : increment(step, counter, 1n);
+      step.lock = { key, fence };
+      const reply = set(step, key, value, ['NX', ...lifetimeOf(ttl)]);
+      return counter === null ? reply : fence;
     }
-    case 'extend': {
+    case 'extend':
       // IFEQ never creates a missing key, so it cannot revive a lease that has ended.
-      const held = keys[request.key];
-      if (held?.value !== request.value) return answer(null, 'nil');
-      const entry: Entry = { ...held, until: deadline(later(clock.wall, request.ttl)) };
-      note(notes, granted(register, request.key, entry));
-      return answer('OK', 'OK', { ...keys, [request.key]: entry });
-    }
+      return set(step, request.key, request.value, ['IFEQ', request.value, ...lifetimeOf(request.ttl)]);
     case 'delex':
-    case 'del': {
-      const { key } = request;
-      const held = keys[key];
-      if (!held || (request.command === 'delex' && held.value !== request.value)) return answer(0, 'deleted 0');
-      note(notes, freed(register, key, held, client));
-      return answer(1, 'deleted 1', without(keys, key));
-    }
-    case 'get': {
-      const value = keys[request.key]?.value ?? null;
-      return answer(value, value ?? 'nil');
-    }
-    case 'mget': {
-      const values = request.keys.map((key) => keys[key]?.value ?? null);
-      return answer(values, values.map((value) => value ?? 'nil').join(' '));
-    }
-    case 'pttl': {
-      const entry = keys[request.key];
-      const left =
-        entry === undefined
-          ? -2
-          : entry.until === null || entry.until.$until >= FOREVER
-            ? -1
-            : entry.until.$until - clock.wall.$at;
-      return answer(left, `${left}`);
-    }
-    case 'incr': {
-      const { key } = request;
-      if (!WHOLE.test(keys[key]?.value ?? '0')) return answer({ error: NOT_A_NUMBER }, NOT_A_NUMBER);
-      const count = increment(keys[key]);
-      return answer(Number(count.value), count.value, { ...keys, [key]: count });
-    }
+      return delex(step, request.key, ['IFEQ', request.value]);
+    case 'del':
+      return del(step, [request.key]);
+    case 'get':
+      return get(step, request.key);
+    case 'mget':
+      return mget(step, request.keys);
+    case 'pttl':
+      return timeToLive(step, request.key);
+    case 'incr':
+      return increment(step, request.key, 1n);
   }
+}
+
+function lifetimeOf(ttl: number): readonly string[] {
+  return ttl >= FOREVER ? [] : ['PX', String(ttl)];
+}
+
+function nameOf({ command }: Request, reply: Reply): string {
+  if (reply === null) return 'nil';
+  if (typeof reply === 'object') return 'error' in reply ? reply.error : reply.map((one) => one ?? 'nil').join(' ');
+  if (command === 'set' && typeof reply === 'number') return reply === 0 ? 'nil' : `OK token ${reply}`;
+  return command === 'del' || command === 'delex' ? `deleted ${reply}` : String(reply);
+}
+
+function timeAt({ wall }: Pick<LocalClock, 'wall'>): ServerTime {
+  return { now: wall, msPerTick: 1, maxTicks: FOREVER, date: null };
 }
 
 /** Drops the locks that have not expired: by eviction, or by an operator's DEL. */
 export function removeLocks(register: Register, before: Keyspace, clock: LocalClock): Pick<Executed, 'keys' | 'notes'> {
-  const notes: Command[] = [];
-  let keys = before;
-  for (const [key, entry] of Object.entries(before)) {
-    if (entry.lease === null || (entry.until !== null && isOver(entry.until, clock.wall))) continue;
-    note(notes, freed(register, key, entry, null));
-    keys = without(keys, key);
+  const step = newStep(register, before, null, timeAt(clock));
+  for (const [key, { lease, until }] of entriesOf(before)) {
+    if (lease !== null && (until === null || !isOver(until, clock.wall))) remove(step, key);
   }
-  return { keys, notes };
+  return step;
 }
 
 /**
  * Reports the locks without expiry that a server has from its disk or its primary. They may have no holder any more.
  */
 export function inheritedLocks(register: Register, keys: Keyspace): readonly Command[] {
-  const endless = Object.entries(keys).filter(([, { until }]) => until !== null && until.$until >= FOREVER);
-  return endless.flatMap(([key, entry]) => granted(register, key, entry) ?? []);
+  const endless = entriesOf(keys).filter(([, { until }]) => until !== null && until.$until >= FOREVER);
+  return endless.flatMap(([key, entry]) => grantOf(register, key, entry) ?? []);
 }
-
-function touched(request: Request): readonly string[] {
-  if (request.command === 'mget') return request.keys;
-  return request.command === 'set' && request.counter !== null ? [request.key, request.counter] : [request.key];
-}
-
-const ABSENT: Entry = { value: '0', until: null, lease: null };
-
-/** The TTL does not change. */
-function increment(entry: Entry = ABSENT): Entry {
-  return { ...entry, value: String(Number(entry.value) + 1) };
-}
-
-const WHOLE = /^(0|-?[1-9]\d{0,14})$/;
-const NOT_A_NUMBER = 'ERR value is not an integer or out of range';
 
 /** `serves` is false while a restarted server waits for `delayedRestart`. */
 type Node = { readonly serves: boolean; readonly keys: Keyspace };
@@ -184,33 +152,4 @@ export function answering(
   { name, reply }: Pick<Executed, 'name' | 'reply'>,
 ): Command[] {
   return tag === null ? [] : [{ do: 'send', to, name, body: { tag, reply } }];
-}
-
-function expire(register: Register, keys: Keyspace, key: string, clock: LocalClock, notes: Command[]): Keyspace {
-  const entry = keys[key];
-  if (!entry || entry.until === null || !isOver(entry.until, clock.wall)) return keys;
-  note(notes, freed(register, key, entry, null));
-  return without(keys, key);
-}
-
-function without(keys: Keyspace, key: string): Keyspace {
-  const { [key]: _gone, ...others } = keys;
-  return others;
-}
-
-function note(notes: Command[], command: Command | null): void {
-  if (command) notes.push(command);
-}
-
-function granted({ server, of }: Register, key: string, { lease, until }: Entry): Command | null {
-  if (lease === null || until === null) return null;
-  const { client: who, fence } = lease;
-  const event = { kind: 'granted', server, key, who, fence, until: instantOf(until) } as const;
-  return { do: 'note', event: of === undefined ? event : { ...event, of } };
-}
-
-function freed({ server }: Register, key: string, { lease }: Entry, by: NodeId | null): Command | null {
-  if (lease === null) return null;
-  const { client: whose, fence } = lease;
-  return { do: 'note', event: { kind: 'freed', server, key, whose, fence, by, rightful: by === null || by === whose } };
 }
