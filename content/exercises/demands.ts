@@ -1,0 +1,37 @@
+// What the exercises demand, in words and as goals. Exercises share their demands, so that none gives its bug away.
+import type { Goal } from '#lib/code/question.ts';
+
+export const leaseTask =
+  'Allow one holder until its lease ends, free the lock after the work or a crash, and never delete another ' +
+  'client’s lock. Clients may pause, and their clocks may jump.';
+
+export const fencingTask =
+  'Keep the lock during work that outlasts the lease, and give the work a token that rises with each grant. Free ' +
+  'the lock after the work or a crash, and never delete another client’s lock. Clients may pause, and their clocks ' +
+  'may jump.';
+
+// No lease keeps a paused holder from working, so under a pause only the release and the tokens are judged.
+const leaseGoals: readonly Goal[] = [
+  { trouble: 'none', guarantee: 'one-believer' },
+  { trouble: 'none', guarantee: 'only-owner-releases' },
+  { trouble: 'none', guarantee: 'nobody-stuck' },
+  { trouble: 'crash', guarantee: 'nobody-stuck' },
+  { trouble: 'crash', guarantee: 'one-believer' },
+  { trouble: 'pause', guarantee: 'only-owner-releases' },
+  { trouble: 'clockJump', guarantee: 'one-believer' },
+];
+
+export const fencingGoals: readonly Goal[] = [
+  ...leaseGoals,
+  { trouble: 'longWork', guarantee: 'one-believer' },
+  { trouble: 'none', guarantee: 'rising-tokens' },
+  { trouble: 'pause', guarantee: 'rising-tokens' },
+  { trouble: 'pause', guarantee: 'no-stale-write' },
+  { trouble: 'clockJump', guarantee: 'rising-tokens' },
+];
+
+/** All goals, starting with the one that shows the exercise's point. */
+export const goalsFrom = (first: Goal, goals: readonly Goal[] = leaseGoals): readonly Goal[] => [
+  first,
+  ...goals.filter(({ trouble, guarantee }) => trouble !== first.trouble || guarantee !== first.guarantee),
+];
