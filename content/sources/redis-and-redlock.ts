@@ -14,7 +14,7 @@ export const redisAndRedlock: readonly Source[] = [
     title: 'SETNX command',
     author: 'Redis docs',
     url: 'https://redis.io/commands/setnx/',
-    goodFor: 'SETNX is deprecated and has no expiry.',
+    goodFor: 'SETNX is deprecated and has no expiry. The old lock with a deadline and GETSET.',
   },
   {
     key: 'redis-set',
@@ -29,6 +29,13 @@ export const redisAndRedlock: readonly Source[] = [
     author: 'Redis docs',
     url: 'https://redis.io/commands/delex',
     goodFor: 'Compare-and-delete as one command, from Redis 8.4.',
+  },
+  {
+    key: 'redis-exec',
+    title: 'EXEC command',
+    author: 'Redis docs',
+    url: 'https://redis.io/commands/exec',
+    goodFor: 'EXEC runs every queued command, or none if a watched key has changed.',
   },
   {
     key: 'redis-wait',
