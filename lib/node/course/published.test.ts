@@ -3,6 +3,7 @@
 // PUBLISH=1 npx vitest run --config lib/vitest.config.ts lib/node/course/published.test.ts
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { exercises } from '#content/exercises/index.ts';
 import { histories } from '#content/histories.ts';
 import { breakLevels, repairLevels } from '#content/levels/index.ts';
 import { scenarios } from '#content/scenarios/index.ts';
@@ -41,6 +42,7 @@ const inCourse = inOrder([
   ...histories.map(({ id }) => `question ${id}`),
   ...allQuestions().map(({ id }) => `practice ${id}`),
   ...readdirSync('content/rubrics').flatMap((name) => idsOfRubric(name.replace('.yaml', ''))),
+  ...exercises.map(({ id }) => `exercise ${id}`),
   ...scenarios.map(({ id }) => `demo ${id}`),
   ...[...breakLevels, ...repairLevels].map(({ id }) => `level ${id}`),
 ]);
