@@ -9,7 +9,8 @@ export function withUnits(text: string): string {
 }
 
 /** 40 → "40 s", 600 → "10 min". */
-export function shortDuration(seconds: number): string {
+export function shortDuration(exact: number): string {
+  const seconds = Math.round(exact * 1000) / 1000;
   if (seconds < 1) return `${Math.round(seconds * 1000)} ms`;
   if (seconds % 3600 === 0) return `${seconds / 3600} h`;
   return seconds % 60 === 0 ? `${seconds / 60} min` : `${seconds} s`;

@@ -11,6 +11,18 @@ export { type Note, questionOf } from './basis/question.ts';
 export { untriggeredFaults } from './basis/room.ts';
 export { programActor } from './client/program.ts';
 export { answerOf, programState } from './client/program-state.ts';
+export { codeMemory } from './code/client.ts';
+export {
+  type Code,
+  CodeError,
+  type CodeRequest,
+  type Histories,
+  type History,
+  historiesOf,
+  type Played,
+  type Turn,
+} from './code/history.ts';
+export { ALL_PROPERTIES, type CodeSettings, codeSystem } from './code/system.ts';
 export { check, countStates } from './experiment/check.ts';
 export { FENCES, LIMITS, RELEASES, readChoices, settingTexts, writeChoices } from './experiment/choices-text.ts';
 export { type Choices, type Experiment, experiment, optionsFor, USUAL } from './experiment/experiment.ts';

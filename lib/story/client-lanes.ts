@@ -1,7 +1,17 @@
 // The clients' part of a story: when each believes that it holds the lock, and what keeps it from working.
 import type { Message, Ms, NodeId } from '#lib/lock/index.ts';
 import type { Hold } from './lock-lanes.ts';
-import { duration, type Happening, isClient, type Moment, moment, never, type Run, type Span } from './run.ts';
+import {
+  duration,
+  type Happening,
+  isClient,
+  jumpWords,
+  type Moment,
+  moment,
+  never,
+  type Run,
+  type Span,
+} from './run.ts';
 
 type Spell = { readonly kind: Span['kind']; readonly who: NodeId; readonly from: Moment; readonly to: Moment };
 
@@ -105,9 +115,9 @@ export function waitSpans(run: Run, holds: readonly Hold[], end: Moment): Span[]
   });
 }
 
-/** Messages that a fault loses or delays, and clients that a server aborts. */
+/** Messages that a fault loses or delays, clocks that jump, and clients that a server aborts. */
 export function clientFaults(run: Run, holds: readonly Hold[]): Happening[] {
-  const { messages, endings } = run.events;
+  const { messages, endings, clocks } = run.events;
   const request = run.words.request ?? 'request';
   const isLoss = ({ lostAt, endedIn }: Message): boolean => {
     const move = run.trace.steps[endedIn ?? -1]?.move;
@@ -128,5 +138,13 @@ export function clientFaults(run: Run, holds: readonly Hold[]): Happening[] {
   const aborted = endings
     .filter(({ outcome }) => outcome === 'deadlock')
     .flatMap(({ who, at, step }) => fault(who, moment(at, step), 'deadlock: aborted', `${who} is aborted.`));
-  return [...lost, ...late, ...aborted];
+  const heldUp = messages
+    .filter(({ to, delayedIn }) => delayedIn.length > 0 && isClient(run, to))
+    .flatMap(({ to, sentAt, sentIn }) =>
+      fault(to, moment(sentAt, sentIn), 'reply delayed', `${to}’s reply is delayed.`),
+    );
+  const jumps = clocks.flatMap(({ who, at, step, by }) =>
+    by === null ? [] : fault(who, moment(at, step), jumpWords(run, by), `${who}’s ${jumpWords(run, by)}.`),
+  );
+  return [...lost, ...late, ...heldUp, ...jumps, ...aborted];
 }

@@ -10,7 +10,10 @@ const laneGap = 9;
 /** The shape before a client's name. */
 const signWidth = 22;
 
-export function layOut(run: Run): Story {
+export const layOut = (run: Run): Story => layOutWithPlaces(run).story;
+
+/** `placeOf` is the share of the width at which a moment of the run is drawn. */
+export function layOutWithPlaces(run: Run): { readonly story: Story; placeOf(at: Moment): number } {
   const plot = plotOf(run);
   const { spans, happenings, ending } = plot;
   const hueOf = (who: string | null): number | null => (who === null ? null : run.clients.indexOf(who));
@@ -40,7 +43,7 @@ export function layOut(run: Run): Story {
   const y = (lane: string): number => lanes.get(lane)?.y ?? 0;
   const point = ({ lane, at }: { lane: string; at: Moment }) => ({ x: x(at), y: y(lane) });
 
-  return {
+  const story: Story = {
     height,
     lanes: [...lanes.values()],
     bars: spans.map(({ kind, who, lane, from, to, drains = false }) => {
@@ -59,6 +62,7 @@ export function layOut(run: Run): Story {
     ending: { ...point(ending), isBroken: ending.isBroken },
     captions: captionsOf(plot, x),
   };
+  return { story, placeOf: x };
 }
 
 const rowOffset = (row: number): number => barHeight / 2 + 1 + rowHeight * (row + 0.5);

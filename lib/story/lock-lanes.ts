@@ -4,6 +4,7 @@ import {
   duration,
   type Happening,
   isClient,
+  jumpWords,
   type Moment,
   moment,
   never,
@@ -66,7 +67,7 @@ function serverLane({ events: { leases, failovers }, words }: Run, server: NodeI
 export function heldSpans(run: Run, holds: readonly Hold[], blockedAt: Moment = never): Span[] {
   return holds.map((hold) => {
     const { who, fence, lane, start, end, terms } = hold;
-    const token = showsTokens(run) ? `${tokenName(run)} ${tokenValue(run, fence)}` : null;
+    const token = showsTokens(run) && fence !== 0 ? `${tokenName(run)} ${tokenValue(run, fence)}` : null;
     const isRenewed = start <= blockedAt && blockedAt < end && terms.length > 2;
     const plain = [...(isRenewed ? [`${who} keeps renewing it`, `${who} renews`] : []), `${who} holds it`, who];
     const where = distinct(holds.map((one) => one.lane)).length > 1 ? ` (${lane})` : '';
@@ -116,7 +117,7 @@ export function serverFaults(run: Run, holds: readonly Hold[]): Happening[] {
   };
   const clockWords = (by: number | null, rate: readonly [number, number] | null): string => {
     if (rate) return `clock runs ${rate[0] > rate[1] ? 'fast' : 'slow'}`;
-    return `clock jumps ${duration(run, Math.abs(by ?? 0))} ${(by ?? 0) > 0 ? 'ahead' : 'back'}`;
+    return jumpWords(run, by ?? 0);
   };
   return [
     ...clocks

@@ -61,6 +61,8 @@ export type Plot = {
 };
 
 export const duration = ({ msPerSecond }: Run, ms: Ms): string => shortDuration(ms / msPerSecond);
+export const jumpWords = (run: Run, by: Ms): string =>
+  `clock jumps ${duration(run, Math.abs(by))} ${by > 0 ? 'ahead' : 'back'}`;
 export const isClient = ({ clients }: Run, node: NodeId): boolean => clients.includes(node);
 export const tokenValue = ({ words }: Run, fence: number): number => fence + (words.earlierGrants ?? 0);
 export const tokenName = ({ words }: Run): string => words.token ?? 'token';

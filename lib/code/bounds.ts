@@ -1,0 +1,66 @@
+// What a "holds" rests on, in sentences.
+import { count, type FaultRule, listed, type Ms } from '#lib/lock/index.ts';
+import { shortDuration } from '#lib/units.ts';
+import type { Answer } from './examine.ts';
+import type { Program } from './program.ts';
+import { retry, type Setup, type Size } from './setup.ts';
+
+const faultNames: { readonly [kind: string]: string } = { clockJump: 'clock jump', delay: 'late message' };
+
+const duration = ({ msPerTick }: Setup, ticks: Ms): string => shortDuration((ticks * msPerTick) / 1000);
+const range = (setup: Setup, [from, to]: readonly [Ms, Ms]): string =>
+  from === to ? duration(setup, from) : `${duration(setup, from)} to ${duration(setup, to)}`;
+
+/** For answers that hold. */
+export function boundsOf(program: Program, answers: readonly Answer[]): readonly string[] {
+  const setups = answers.flatMap(({ searched }) => searched?.setup ?? []);
+  const [first] = setups;
+  if (!first) return [];
+  const searches = setups.map((setup) => {
+    // Of a question's guarantees, the one that was searched least.
+    const same = answers.filter(({ searched }) => searched && troubleWords(searched.setup) === troubleWords(setup));
+    const sizes = same[0]?.sizes.filter((size) => same.every((answer) => answer.sizes.includes(size))) ?? [];
+    return `Searched with ${troubleWords(setup)}: ${sizeWords(setup, sizes)}.`;
+  });
+  const waiting = setups.find(({ properties }) => properties.includes('nobody-stuck'));
+  const ttl = shortDuration(program.runner.ttl / 1000);
+  return [
+    ...new Set(searches),
+    `ctx.ttl is ${ttl}. Each client starts at any time and works once: a read, ${listed([...new Set(setups.map((setup) => duration(setup, setup.hold)))], 'or')}, a write.`,
+    ...(waiting
+      ? [
+          `A client that calls again every ${range(waiting, retry)} counts as stuck after ${duration(waiting, waiting.within)}.`,
+        ]
+      : []),
+    ...(program.timers.length > 0 ? [timerWords(first)] : []),
+    ...(program.lockKey === null ? ['The lock’s key was not found, so who releases it was not checked.'] : []),
+    'Not searched: more clients or faults, lost messages, and a Redis that fails.',
+  ];
+}
+
+function troubleWords(setup: Setup): string {
+  const work = setup.hold > 15 ? [`work of ${duration(setup, setup.hold)}`] : [];
+  return listed([...setup.faults.map((rule) => faultWords(setup, rule)), ...work]) || 'no fault';
+}
+
+function faultWords(setup: Setup, { kind, atMost, lasts, by }: FaultRule): string {
+  const lengths =
+    lasts?.toSorted((a, b) => a - b).map((ticks) => duration(setup, ticks)) ??
+    by?.map((ticks) => `${duration(setup, Math.abs(ticks))} ${ticks < 0 ? 'back' : 'ahead'}`);
+  return `${count(atMost, faultNames[kind] ?? kind)}${lengths ? ` of ${listed(lengths, 'or')}` : ''}`;
+}
+
+/** A size that another includes is left out. */
+function sizeWords(setup: Setup, sizes: readonly Size[]): string {
+  const isIncluded = (size: Size): boolean =>
+    sizes.some((other) => other !== size && other.clients >= size.clients && other.network[1] >= size.network[1]);
+  const words = sizes
+    .filter((size) => !isIncluded(size))
+    .map(({ clients, network }) => `${count(clients, 'client')} with messages of ${range(setup, network)}`);
+  return words.sort().join('; ');
+}
+
+function timerWords(setup: Setup): string {
+  const least = setup.minTimer > 1 ? `after at least ${duration(setup, setup.minTimer)}, and ` : '';
+  return `Timers fire late: ${least}from the third wait for the lock on, after at least ${duration(setup, setup.minBackOff)}.`;
+}

@@ -1,0 +1,91 @@
+// What a reader gets for a run that breaks a guarantee: one sentence, the story, and its frames.
+import { type Chronicle, chronicle, FOREVER, listed, type Ms, type Trace } from '#lib/lock/index.ts';
+import { layOutWithPlaces } from '#lib/story/layout.ts';
+import { shortDuration } from '#lib/units.ts';
+import { tell } from './frames.ts';
+import type { Program } from './program.ts';
+import type { BrokenRun, Guarantee } from './question.ts';
+import { ticksOf } from './scale.ts';
+import type { Searched } from './search.ts';
+
+export function brokenRunOf(
+  program: Program,
+  { system, setup }: Searched,
+  trace: Trace,
+  guarantee: Guarantee,
+): BrokenRun {
+  const events = withTokens(chronicle(trace, system));
+  const duration = (ticks: Ms): string => shortDuration((ticks * setup.msPerTick) / 1000);
+  const last = trace.steps.length - 1;
+  // A client that has not begun is no part of the story.
+  const begun = Object.keys(setup.starts).filter((who) => events.messages.some(({ from }) => from === who));
+  const clients = Object.keys(setup.starts).filter((_, index, all) =>
+    all.slice(index).some((who) => begun.includes(who)),
+  );
+  const step =
+    guarantee === 'rising-tokens' ? (events.leases.findLast(({ fence }) => fence !== 0)?.fromStep ?? last) : last;
+  const { story, placeOf } = layOutWithPlaces({
+    trace,
+    events,
+    clients,
+    choices: {
+      fence: program.hasTokens ? setup.fence : 'none',
+      hold: setup.hold,
+      stagger: 0,
+      ttl: ticksOf(setup, Math.max(...program.leases)),
+    },
+    broken: [{ property: guarantee, step }],
+    words: { harm: { 'one-believer': 'both are working' } },
+    msPerSecond: 1000 / setup.msPerTick,
+  });
+  const words = harmWords(guarantee, trace, events, duration(setup.within));
+  const told = tell({ trace, events, clients, alone: program.alone, duration });
+  const frames = told.map(({ at, ...frame }) => ({ ...frame, until: Math.min(placeOf(at), story.ending.x - 0.001) }));
+  return { words, story, frames: [...frames, { until: 1, words, cursors: frames.at(-1)?.cursors ?? [] }] };
+}
+
+/** Redis knows nothing of tokens, so a lease has the token with which its holder goes on to work. */
+function withTokens(events: Chronicle): Chronicle {
+  const leases = events.leases.map((lease) => {
+    const next =
+      events.leases.find(({ who, fromStep }) => who === lease.who && fromStep > lease.fromStep)?.fromStep ?? FOREVER;
+    const belief = events.beliefs.find(
+      ({ who, fromStep }) => who === lease.who && lease.fromStep < fromStep && fromStep < next,
+    );
+    return { ...lease, fence: belief?.fence ?? 0 };
+  });
+  return { ...events, leases };
+}
+
+function harmWords(
+  guarantee: Guarantee,
+  trace: Trace,
+  { beliefs, leases, crashes, accesses }: Chronicle,
+  within: string,
+): string {
+  switch (guarantee) {
+    case 'one-believer':
+      return `${listed(
+        beliefs
+          .filter(({ until }) => until === null)
+          .map(({ who }) => who)
+          .sort(),
+      )} work at the same time.`;
+    case 'no-lost-update': {
+      const [other, late] = accesses.filter(({ what, accepted }) => what === 'write' && accepted).slice(-2);
+      return `${late?.who} overwrites ${other?.who}’s update without having read it.`;
+    }
+    case 'only-owner-releases': {
+      const event = trace.steps.flatMap(({ events }) => events).findLast(({ kind }) => kind === 'freed');
+      return event?.kind === 'freed' ? `${event.by} has deleted the lock that ${event.whose} holds.` : '';
+    }
+    case 'nobody-stuck': {
+      const held = leases.findLast(({ ended }) => ended === null);
+      if (!held) return `After ${within}, a waiting client still has no lock.`;
+      const whose = crashes.some(({ who }) => who === held.who) ? `${held.who} is dead, and its` : `${held.who}’s`;
+      return `${whose} lock ${held.until >= FOREVER ? 'never expires' : `still blocks the others after ${within}`}.`;
+    }
+    default:
+      return trace.violations.find(({ property }) => property === guarantee)?.words ?? '';
+  }
+}

@@ -1,0 +1,98 @@
+// Answers questions about a program with searches of growing size. The smallest finds most bugs at once; the larger ones
+// run for as long as the effort allows, and an answer names the sizes that were searched to the end.
+import type { Progress, Timing } from '#lib/lock/index.ts';
+import type { Program } from './program.ts';
+import type { Guarantee } from './question.ts';
+import { type Searched, search } from './search.ts';
+import { type Question, type Size, setupOf } from './setup.ts';
+
+/** `effort` is for all searches of this size. `growth`: each takes at least so many times as long as the first size. */
+export type Stage = { readonly size: Size; readonly effort: number; readonly growth: number };
+
+/** The first stage decides whether there is an answer at all, so it may take long. */
+export function usualStages(twoClients: number, threeClients: number): readonly Stage[] {
+  return [
+    { size: { clients: 2, network: [1, 1] }, effort: 6_000_000, growth: 1 },
+    { size: { clients: 2, network: [1, 2] }, effort: twoClients, growth: 2 },
+    { size: { clients: 3, network: [1, 1] }, effort: threeClients, growth: 4 },
+    { size: { clients: 3, network: [1, 2] }, effort: threeClients / 5, growth: 50 },
+  ];
+}
+
+export type Plan = {
+  readonly stages: readonly Stage[];
+  readonly timing: Timing;
+  /** The limit of each search. */
+  readonly maxStates: number;
+  /** Is this answer still of interest, now that another is known to be violated? */
+  isNeeded?(answer: Answer, violated: Answer): boolean;
+};
+
+export type Answer<Q extends Question = Question> = {
+  readonly question: Q;
+  readonly guarantee: Guarantee;
+  kind: 'holds' | 'violated' | 'unknown';
+  /** The search that has broken it, else the largest that has ended, else the first. */
+  searched: Searched | null;
+  readonly sizes: Size[];
+};
+
+export type Report<Q> = Progress & { readonly question: Q; readonly done: number };
+
+export function* examine<Q extends Question>(
+  program: Program,
+  questions: readonly Q[],
+  plan: Plan,
+): Generator<Report<Q>, readonly Answer<Q>[]> {
+  let answers = questions.flatMap((question) =>
+    question.guarantees.map(
+      (guarantee): Answer<Q> => ({ question, guarantee, kind: 'unknown', searched: null, sizes: [] }),
+    ),
+  );
+  const openOf = (question: Q): Answer<Q>[] =>
+    answers.filter((one) => one.question === question && one.kind !== 'violated');
+  const firstEfforts = new Map<Q, number>();
+  const effortOf = (question: Q): number => firstEfforts.get(question) ?? 0;
+
+  for (const [round, { size, growth, effort: whole }] of plan.stages.entries()) {
+    let left = whole;
+    // The cheap ones come first, so that the others get what they leave.
+    const order = round === 0 ? questions : questions.toSorted((a, b) => effortOf(a) - effortOf(b));
+    for (const [index, question] of order.entries()) {
+      const done = (round + index / order.length) / plan.stages.length;
+      for (let open = openOf(question); open.length > 0; open = openOf(question)) {
+        const effort = left / Math.min(2, order.length - index);
+        if (round > 0 && effort < growth * effortOf(question)) break;
+        const setup = setupOf(program, { ...question, guarantees: open.map(({ guarantee }) => guarantee) }, size);
+        const steps = search(program, setup, { effort, states: plan.maxStates, timing: plan.timing });
+        let step = steps.next();
+        for (; !step.done; step = steps.next()) yield { ...step.value, question, done };
+        left -= step.value.effort;
+        if (round === 0) firstEfforts.set(question, step.value.effort);
+        const broken = record(open, step.value, size);
+        if (broken.length === 0) break;
+        answers = answers.filter((one) =>
+          broken.every((violated) => one === violated || (plan.isNeeded?.(one, violated) ?? true)),
+        );
+      }
+    }
+  }
+  return answers;
+}
+
+/** Returns the answers that the search has found violated. */
+function record<Q extends Question>(open: readonly Answer<Q>[], searched: Searched, size: Size): readonly Answer<Q>[] {
+  const { verdict, trace, setup } = searched;
+  const broken = open.filter(({ guarantee }) => trace?.broken.includes(guarantee));
+  if (trace && broken.length === 0) throw new Error('the run that the search has found breaks nothing');
+  const faults = setup.faults.reduce((sum, { atMost }) => sum + atMost, 0);
+  const isWhole =
+    verdict.kind === 'holds' ||
+    (verdict.kind === 'unknown' && verdict.stoppedBy === 'depth' && verdict.faults === faults);
+  for (const answer of trace ? broken : open) {
+    if (trace || isWhole || answer.searched === null) answer.searched = searched;
+    if (trace || isWhole) answer.kind = trace ? 'violated' : 'holds';
+    if (isWhole) answer.sizes.push(size);
+  }
+  return broken;
+}

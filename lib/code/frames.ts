@@ -1,0 +1,142 @@
+// A run as steps for a reader: one sentence each, and the line that each client is on. Messages on their way and
+// repeated attempts are left out.
+import type { Chronicle, CodeRequest, LockEvent, Ms, NodeId, Step, Trace } from '#lib/lock/index.ts';
+import { type Moment, moment } from '#lib/story/run.ts';
+import { commandName, cursorOf, placeWords, requestIn, type Stop, stopsOf } from './places.ts';
+import type { Cursor } from './question.ts';
+import type { Trial } from './trial.ts';
+
+export type Telling = {
+  readonly trace: Trace;
+  readonly events: Chronicle;
+  readonly clients: readonly NodeId[];
+  readonly alone: Trial;
+  duration(ticks: Ms): string;
+};
+
+export type Told = { readonly at: Moment; readonly words: string; readonly cursors: readonly Cursor[] };
+
+/** `on` puts the acting client on another line than its usual one, for what it does in the background. */
+type Sentence = { readonly words: string; readonly on?: Pick<Cursor, 'who' | 'line'> };
+
+export function tell(telling: Telling): readonly Told[] {
+  const { trace, events, clients } = telling;
+  const stops = stopsOf(trace);
+  const cursorsAt = (step: number, on?: Sentence['on']): Cursor[] =>
+    clients.map((who, hue) => ({ ...cursorOf(trace, stops, step, who, hue), ...(on?.who === who && on) }));
+  const stepBefore = (at: Ms): number => trace.steps.findLastIndex((step) => step.at.$at < at);
+  const moves = trace.steps.flatMap((step, index) =>
+    sentencesOf(telling, stops, step, index).map(({ words, on }) => ({
+      at: moment(step.at.$at, index),
+      words,
+      cursors: cursorsAt(index, on),
+    })),
+  );
+  const expiries = events.leases
+    .filter(({ ended, who, until }) => ended === 'expired' && !isTakenOver(trace, who, until))
+    .map(({ who, until }) => ({
+      at: moment(until, null),
+      words: `${who}’s lease runs out.`,
+      cursors: cursorsAt(stepBefore(until)),
+    }));
+  const wakings = events.pauses
+    .filter(({ until }) => until <= events.endsAt)
+    .map(({ who, until }) => ({
+      at: moment(until, null),
+      words: `${who} wakes up and goes on. It has not noticed the pause.`,
+      cursors: cursorsAt(stepBefore(until)).map(
+        (one): Cursor => (one.who === who ? { ...one, state: 'running' } : one),
+      ),
+    }));
+  return withoutRepeats([...moves, ...expiries, ...wakings].sort((a, b) => a.at - b.at));
+}
+
+/** With GETSET, a lock without an expiry passes to the next client. */
+function isTakenOver({ steps }: Trace, who: NodeId, at: Ms): boolean {
+  const last = steps
+    .flatMap((step) => (step.at.$at <= at ? step.events : []))
+    .findLast((event) => event.kind === 'granted' && event.who === who);
+  return last?.kind === 'granted' && last.until.$at > at;
+}
+
+function withoutRepeats(all: readonly Told[]): readonly Told[] {
+  return all.flatMap((one, index) => {
+    const before = all.slice(0, index).filter(({ words }) => words === one.words).length;
+    return before === 0 ? one : before === 1 ? { ...one, words: `Again: ${one.words}` } : [];
+  });
+}
+
+function sentencesOf(telling: Telling, stops: readonly Stop[], step: Step, index: number): readonly Sentence[] {
+  const { trace, alone, duration } = telling;
+  const before = trace.steps[index - 1]?.world ?? trace.start;
+  const { move, events, world } = step;
+  const id = move.kind === 'take' ? move.id : 'id' in move.fault ? move.fault.id : null;
+  const pending = before.pending.find((one) => one.id === id);
+  const request = pending ? requestIn(pending) : null;
+  const place = (who: NodeId): string => placeWords(trace, stops, index, who, alone);
+  if (move.kind === 'take' && request) {
+    const { who, line } = request;
+    const reply = world.pending.find((one) => one.id >= before.nextId && one.to === who)?.name;
+    const answer = reply === undefined ? '' : ` and gets ${/^(OK|nil|-?\d+)$/.test(reply) ? reply : `“${reply}”`}`;
+    return [
+      {
+        words: `${who} runs ${commandName(request)}${answer}.${effectWords(request, trace, index)}`,
+        on: { who, line },
+      },
+    ];
+  }
+  return events.flatMap((event): Sentence | [] => {
+    switch (event.kind) {
+      case 'answered':
+        return {
+          words: `${event.who} starts its work${event.result.ok && event.result.fence ? ` with token ${event.result.fence}` : ''}.`,
+        };
+      case 'accessed':
+        return {
+          words: event.accepted
+            ? `${event.who} ${event.what}s ${event.value}.`
+            : `The store refuses ${event.who}’s ${event.what}: its token is too old.`,
+        };
+      case 'paused':
+        return {
+          words: `${event.who} pauses here, ${place(event.who)}, for ${duration(event.until.$at - event.from.$at)}.`,
+        };
+      case 'crashed':
+        return { words: `${event.who} crashes here, ${place(event.who)}.` };
+      case 'jumped':
+        return {
+          words: `${event.who}’s clock jumps ${duration(Math.abs(event.by))} ${event.by > 0 ? 'ahead' : 'back'}.`,
+        };
+      case 'delayed': {
+        const what = request
+          ? `${event.from}’s ${commandName(request)}`
+          : telling.clients.includes(event.from)
+            ? `${event.from}’s ${event.name.split(' ')[0]}`
+            : `The answer to ${event.to}`;
+        const lasts = move.kind === 'fault' && 'lasts' in move.fault ? move.fault.lasts : 0;
+        return {
+          words: `${what} is held up in the network for ${duration(lasts)}.`,
+          ...(request && { on: { who: request.who, line: request.line } }),
+        };
+      }
+      default:
+        return [];
+    }
+  });
+}
+
+/** What a command has done to the lock. */
+function effectWords(request: CodeRequest & { readonly who: NodeId }, trace: Trace, index: number): string {
+  const { who } = request;
+  const latest = (steps: readonly Step[]): LockEvent | undefined =>
+    steps.flatMap(({ events }) => events).findLast(({ kind }) => kind === 'granted' || kind === 'freed');
+  const step = trace.steps[index] as Step;
+  const [before, after] = [latest(trace.steps.slice(0, index)), latest([step])];
+  if (after?.kind === 'freed' && after.by !== null)
+    return after.rightful ? ' The lock is free.' : ` That deletes ${after.whose}’s lock.`;
+  if (after?.kind !== 'granted') return '';
+  if (after.who !== who)
+    return ` That ${/^P?SET(EX)?$/.test(commandName(request)) ? 'overwrites' : 'renews'} ${after.who}’s lock.`;
+  if (before?.kind !== 'granted' || before.until.$at <= step.at.$at) return ` ${who} has the lock.`;
+  return before.who === who ? ' That sets its expiry.' : ` It takes the lock over from ${before.who}.`;
+}

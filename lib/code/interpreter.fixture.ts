@@ -1,0 +1,13 @@
+import { attack } from './attack.ts';
+import type { Goal, Outcome } from './question.ts';
+import type { Interpreter } from './sandbox/interpreter.ts';
+
+export { nodeInterpreter } from '#lib/node/cli/lab/interpreter.ts';
+
+export function outcomeOf(interpreter: Interpreter, source: string, goals?: readonly Goal[]): Outcome {
+  const steps = attack(interpreter, { source, ...(goals && { goals }) });
+  for (;;) {
+    const step = steps.next();
+    if (step.done) return step.value;
+  }
+}

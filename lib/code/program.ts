@@ -1,0 +1,93 @@
+// A program that is ready to be searched. Trial runs show what the search needs to know: the key of its lock, its times,
+// and whether it works at all.
+import { CodeError, type CodeRequest, type Ms, USUAL } from '#lib/lock/index.ts';
+import { type Runner, runnerOf } from './runner.ts';
+import type { Sandbox } from './sandbox/interpreter.ts';
+import { leasesOf, requestsOf, type Trial, trial } from './trial.ts';
+
+export type Program = {
+  readonly runner: Runner;
+  /** Null if no command names a key that the code creates. */
+  readonly lockKey: string | null;
+  /** In the code's milliseconds. A lock without an expiry in Redis counts as having a lease of `ctx.ttl`. */
+  readonly leases: readonly Ms[];
+  readonly timers: readonly Ms[];
+  readonly hasTokens: boolean;
+  /** One client's run, without a fault. */
+  readonly alone: Trial;
+};
+
+/** A lease as people have it at work. */
+export const realTtl: Ms = 30_000;
+/** A lease that is more than so many times `ctx.ttl` is a mistake, such as seconds in place of milliseconds. */
+export const maxLeaseFactor = 4;
+
+/** Throws a `CodeError` if the code cannot run or never works. */
+export function programOf(sandbox: Sandbox, ttl: Ms): Program {
+  const runner = runnerOf(sandbox, ttl);
+  const { lockKey, alone } = lockOf(runner);
+  if (alone.events.beliefs.length === 0) {
+    const line = alone.actions.findLast((action) => 'line' in action)?.line ?? null;
+    throw new CodeError('The code never calls work(), not even when the lock is free.', line);
+  }
+  const trials = [alone, trial(runner, { lockKey, second: 1, crashes: true })];
+  const leases = [...new Set(trials.flatMap(leasesOf))];
+  const timers = trials.flatMap(({ actions }) => actions.flatMap((action) => (action.do === 'timer' ? action.ms : [])));
+  return {
+    runner,
+    lockKey,
+    leases: leases.length > 0 ? leases : [ttl],
+    timers: [...new Set(timers)],
+    hasTokens: alone.events.beliefs.some(({ fence }) => fence !== 0),
+    alone,
+  };
+}
+
+/** `ctx.key` if the code creates it. Otherwise the first key that it creates and then deletes or lets expire. */
+function lockOf(runner: Runner): Pick<Program, 'lockKey' | 'alone'> {
+  const usual = { lockKey: 'lock', alone: trial(runner, { lockKey: 'lock' }) };
+  if (usual.alone.events.leases.length > 0) return usual;
+  const created = [...new Set(requestsOf(usual.alone).flatMap(keysOf))]
+    .slice(0, 10)
+    .map((lockKey) => ({ lockKey, alone: trial(runner, { lockKey }) }))
+    .filter(({ alone }) => alone.events.leases.length > 0);
+  const ends = ({ alone }: { alone: Trial }): boolean =>
+    leasesOf(alone).length > 0 || alone.events.leases.some(({ ended }) => ended !== null);
+  return created.find(ends) ?? created[0] ?? { ...usual, lockKey: null };
+}
+
+function keysOf({ calls }: CodeRequest): readonly string[] {
+  return calls.flatMap(([name, ...rest]) => (name === 'EVAL' ? rest.slice(2) : rest.slice(0, 1)));
+}
+
+/**
+ * For code of unknown origin. It gets the `usual` ttl, unless its own times need another: it has a fixed lease, or it
+ * counts in whole seconds.
+ */
+export function programWithOwnTtl(sandbox: Sandbox, usual: Ms): Program {
+  const attempt = (ttl: Ms): Program | CodeError => {
+    try {
+      return programOf(sandbox, ttl);
+    } catch (error) {
+      if (error instanceof CodeError) return error;
+      throw error;
+    }
+  };
+  const first = attempt(usual);
+  const isShort = usual < realTtl;
+  if (first instanceof CodeError) {
+    const real = isShort ? attempt(realTtl) : first;
+    if (real instanceof CodeError) throw first;
+    return real;
+  }
+  const lease = Math.max(...first.leases);
+  if (lease === usual && !(isShort && first.timers.some((ms) => ms >= 1000))) return first;
+  const other = attempt(isShort ? realTtl : 2 * usual);
+  if (other instanceof CodeError) return first;
+  const otherLease = Math.max(...other.leases);
+  // Leases are measured in ticks, which are longer in the other run.
+  const isFixed = Math.abs(otherLease - lease) < other.alone.msPerTick;
+  if (isFixed && lease > USUAL.ttl) return programOf(sandbox, lease);
+  const countsSeconds = Math.max(lease, ...first.timers) >= 1000 && otherLease <= maxLeaseFactor * other.runner.ttl;
+  return isShort && countsSeconds ? other : first;
+}

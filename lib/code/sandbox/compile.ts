@@ -1,0 +1,24 @@
+// Turns a module in JavaScript or TypeScript into one function, and keeps every line in its place.
+import { transform } from 'sucrase';
+import { CodeError } from '#lib/lock/index.ts';
+import { maxSourceLength } from '../question.ts';
+
+export function compile(source: string): string {
+  if (source.length > maxSourceLength) {
+    throw new CodeError(`The code is longer than ${maxSourceLength.toLocaleString('en-US')} characters.`, null);
+  }
+  const text = source.replace(/^\uFEFF?(#!.*)?/, '').replace(/\r\n?/g, '\n');
+  try {
+    const { code } = transform(text, { transforms: ['typescript', 'imports'], disableESTransforms: true });
+    // The block lets the code declare names such as `module` itself.
+    return `(function (exports, require, module) {'use strict'; {${code}\n}})`;
+  } catch (error) {
+    const { message, loc } = error as Error & { readonly loc?: { readonly line: number } };
+    throw new CodeError(`SyntaxError: ${message.replace(/ \(\d+:\d+\)$/, '')}`, loc?.line ?? null);
+  }
+}
+
+/** Is there a variable, an object or a list outside all functions? Then one call may leave something for the next. */
+export function keepsState(source: string): boolean {
+  return /^(export\s+)?((let|var)\s|const\s[^=]+=\s*(new\s+(?!Redis)|[{[]))|\bstatic\s+#?\w+\s*[=:]/m.test(source);
+}

@@ -1,0 +1,119 @@
+// Runs the learner's code in QuickJS, which has no network, no storage and limits on time and memory.
+import variant from '@jitl/quickjs-wasmfile-release-sync';
+import {
+  newQuickJSWASMModuleFromVariant,
+  newVariant,
+  type QuickJSHandle,
+  type QuickJSWASMModule,
+  Scope,
+} from 'quickjs-emscripten-core';
+import { type Code, CodeError, type NodeId, type Played, type Turn } from '#lib/lock/index.ts';
+import { compile, keepsState } from './compile.ts';
+import { fileName, guest } from './guest.ts';
+
+export type Interpreter = QuickJSWASMModule;
+
+/** `work` grows with the time that the code has taken, but is the same on every machine. */
+export type Sandbox = { codeWith(ttl: number): Code; work(): number; close(): void };
+
+const pagesPerMegabyte = 16;
+/** QuickJS's own limit does not count all that it allocates, so the memory itself cannot grow further. */
+const maxMegabytes = 32;
+const maxStackBytes = 128 * 1024;
+/** QuickJS asks after every 10,000 jumps and calls whether to go on. */
+const maxChecksPerTurn = 100;
+const maxReportLength = 100_000;
+
+export function loadInterpreter(wasm: ArrayBuffer | Uint8Array): Promise<Interpreter> {
+  const wasmMemory = new WebAssembly.Memory({
+    initial: 16 * pagesPerMegabyte,
+    maximum: maxMegabytes * pagesPerMegabyte,
+  });
+  return newQuickJSWASMModuleFromVariant(newVariant(variant, { wasmBinary: new Uint8Array(wasm).buffer, wasmMemory }));
+}
+
+type Thrown = { readonly name?: string; readonly words?: string; readonly line: number | null };
+
+/** Throws a `CodeError`, now or when the code runs. */
+export function openSandbox(interpreter: Interpreter, source: string): Sandbox {
+  const script = compile(source);
+  const scope = new Scope();
+  const runtime = scope.manage(interpreter.newRuntime({ maxStackSizeBytes: maxStackBytes }));
+  const context = scope.manage(runtime.newContext());
+  let [checks, work] = [0, 0];
+  runtime.setInterruptHandler(() => {
+    work += 20;
+    checks += 1;
+    return checks > maxChecksPerTurn;
+  });
+
+  const errorOf = (handle: QuickJSHandle): CodeError => {
+    checks = 0;
+    const { name, message, stack = '' } = handle.consume(context.dump) ?? {};
+    const place = new RegExp(`${fileName}:(\\d+)`).exec(stack);
+    return explained({ name, words: message, line: place ? Number(place[1]) : null });
+  };
+  const resultOf = (result: ReturnType<typeof context.evalCode>): QuickJSHandle => {
+    if (result.error) throw errorOf(result.error);
+    return result.value;
+  };
+  const close = (): void => scope.dispose();
+
+  try {
+    const file = scope.manage(resultOf(context.evalCode(script, fileName)));
+    const setUp = scope.manage(resultOf(context.evalCode(guest, 'fencepost')));
+    const host = scope.manage(resultOf(context.callFunction(setUp, context.undefined, file)));
+    const [give, take] = ['give', 'take'].map((name) => scope.manage(context.getProp(host, name))) as [
+      QuickJSHandle,
+      QuickJSHandle,
+    ];
+
+    const giveTurn = (message: object): void => {
+      [checks, work] = [0, work + 1];
+      const text = context.newString(JSON.stringify(message));
+      resultOf(text.consume((handle) => context.callFunction(give, context.undefined, handle))).dispose();
+      const jobs = runtime.executePendingJobs();
+      if (jobs.error) throw errorOf(jobs.error);
+    };
+    const report = (): Played => {
+      const wasInterrupted = checks > maxChecksPerTurn;
+      checks = 0;
+      const text = resultOf(context.callFunction(take, context.undefined)).consume(context.getString);
+      if (text.length > maxReportLength) throw new CodeError('The code sends values that are too long.', null);
+      const { fault, ...played } = JSON.parse(text) as Played & { readonly fault?: Thrown };
+      if (fault || wasInterrupted)
+        throw explained(fault ?? { name: 'InternalError', words: 'interrupted', line: null });
+      return played;
+    };
+    /** Where each client's code stands. It goes on from there if it can. */
+    const latest = new Map<NodeId, Turn | undefined>();
+    const play = (id: NodeId, ttl: number, turns: readonly Turn[]): Played => {
+      const from = turns.length > 1 && latest.get(id) === turns.at(-2) ? turns.length - 1 : 0;
+      latest.set(id, turns.at(-1));
+      for (let at = from; at < turns.length; at += 1) giveTurn({ id, ttl, isFirst: at === 0, ...turns[at] });
+      return report();
+    };
+    const codeWith = (ttl: number): Code => ({
+      keepsState: keepsState(source),
+      play: (id, turns) => play(id, ttl, turns),
+    });
+    return { codeWith, work: () => work, close };
+  } catch (error) {
+    close();
+    throw error;
+  }
+}
+
+const limits: { readonly [message: string]: string } = {
+  interrupted: 'This loop never ends, or never waits for Redis or a timer.',
+  'out of memory': `The code needs more than ${maxMegabytes} MB of memory.`,
+  'string too long': `The code needs more than ${maxMegabytes} MB of memory.`,
+  'stack overflow': 'This function calls itself without end.',
+};
+
+/** Without memory, QuickJS throws null. */
+function explained({ name, words = 'out of memory', line }: Thrown): CodeError {
+  if (Object.hasOwn(limits, words)) return new CodeError(limits[words] as string, line);
+  const said = words.split('\n', 1)[0]?.slice(0, 200);
+  return new CodeError(name === 'ReplyError' ? `Redis answers: ${said}` : name ? `${name}: ${said}` : `${said}`, line);
+}

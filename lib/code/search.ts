@@ -1,0 +1,49 @@
+// One search of a program: one question, at one size.
+import {
+  ALL_PROPERTIES,
+  explore,
+  type Progress,
+  replay,
+  type System,
+  scriptOf,
+  type Timing,
+  type Trace,
+  type Verdict,
+} from '#lib/lock/index.ts';
+import type { Program } from './program.ts';
+import { readable } from './readable.ts';
+import type { Setup } from './setup.ts';
+
+export type Limits = { readonly effort: number; readonly states: number; readonly timing: Timing };
+
+/** `trace` is the run that breaks a guarantee. */
+export type Searched = {
+  readonly setup: Setup;
+  readonly system: System;
+  readonly verdict: Verdict;
+  readonly trace: Trace | null;
+  readonly effort: number;
+};
+
+/** Ends searches in which a counter rises for ever. No run of a lock needs nearly as many moves. */
+export const maxMoves = 500;
+
+export function* search({ runner }: Program, setup: Setup, limits: Limits): Generator<Progress, Searched> {
+  const before = runner.effort();
+  const effortWith = (states: number): number => states + runner.effort() - before;
+  for (;;) {
+    const system = runner.system(setup);
+    try {
+      const steps = explore(system, ALL_PROPERTIES, { states: limits.states, depth: maxMoves, timing: limits.timing });
+      let step = steps.next();
+      for (; !step.done; step = steps.next(effortWith(step.value.states) > limits.effort ? 'stop' : undefined))
+        yield step.value;
+      const found = step.value;
+      const trace = found.kind === 'violated' ? readable(system, replay(system, found.script)) : null;
+      const verdict = trace ? { ...found, script: scriptOf(trace) } : found;
+      return { setup, system, verdict, trace, effort: effortWith(verdict.states) };
+    } catch (error) {
+      if (!runner.recovers(error)) throw error;
+    }
+  }
+}

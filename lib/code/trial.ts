@@ -1,0 +1,76 @@
+// Single runs of a program before it is searched: one client alone, and a second one after it or after its crash.
+import {
+  type Chronicle,
+  type CodeRequest,
+  chronicle,
+  codeMemory,
+  FOREVER,
+  type History,
+  type Ms,
+  natural,
+  run,
+  type Scheduler,
+  type Trace,
+  USUAL,
+} from '#lib/lock/index.ts';
+import type { Runner } from './runner.ts';
+import { scaleFor } from './scale.ts';
+
+export type Trial = {
+  readonly trace: Trace;
+  readonly events: Chronicle;
+  readonly msPerTick: number;
+  /** Every command and timer of the code, in order. */
+  readonly actions: History['actions'];
+};
+
+/** B starts at `second`. With `crashes`, A crashes as soon as it works. */
+type Plan = { readonly lockKey: string | null; readonly second?: Ms; readonly crashes?: boolean };
+
+const maxSteps = 150;
+
+export function trial(runner: Runner, plan: Plan): Trial {
+  try {
+    return tryOnce(runner, plan);
+  } catch (error) {
+    if (!runner.recovers(error)) throw error;
+    return tryOnce(runner, plan);
+  }
+}
+
+function tryOnce(runner: Runner, { lockKey, second, crashes = false }: Plan): Trial {
+  const scale = scaleFor(runner.ttl);
+  const system = runner.system({
+    ...scale,
+    lockKey,
+    starts: { A: [0, 0], ...(second !== undefined && { B: [second, second] }) },
+    hold: USUAL.hold,
+    retry: [scale.minBackOff, scale.minBackOff],
+    fence: 'none',
+    network: [1, 1],
+    faults: crashes ? [{ kind: 'crash', targets: ['A'], atMost: 1 }] : [],
+    within: FOREVER,
+    properties: [],
+  });
+  const scheduler: Scheduler = {
+    pick(moves, world) {
+      const crash = codeMemory(world, 'A')?.jobs.length ? moves.find(({ kind }) => kind === 'fault') : undefined;
+      return crash ? { move: crash, at: world.now } : natural().pick(moves, world);
+    },
+  };
+  const trace = run(system, scheduler, maxSteps);
+  const actions = Object.keys(system.scenario.clients).flatMap((client) => {
+    const ids = new Set(trace.steps.flatMap(({ world }) => codeMemory(world, client)?.history ?? []));
+    return [...ids].flatMap((id) => runner.histories(client).at(id).actions);
+  });
+  return { trace, events: chronicle(trace, system), msPerTick: scale.msPerTick, actions };
+}
+
+export const requestsOf = ({ actions }: Pick<Trial, 'actions'>): readonly CodeRequest[] =>
+  actions.filter((action) => action.do === 'redis');
+
+/** The lengths of the leases that the code has asked for, in its milliseconds. */
+export function leasesOf({ events, msPerTick }: Trial): readonly Ms[] {
+  const lengths = events.leases.flatMap(({ terms }) => terms.map(({ lasts }) => lasts));
+  return lengths.filter((ticks) => ticks < FOREVER / 2).map((ticks) => ticks * msPerTick);
+}
