@@ -1,0 +1,22 @@
+// The checker's verdict on a program. Exercises share right programs, which take longest, so each is checked once.
+import { nodeInterpreter, outcomeOf } from '#lib/code/interpreter.fixture.ts';
+import type { Finding, Goal, Outcome } from '#lib/code/question.ts';
+
+const interpreter = await nodeInterpreter();
+const known = new Map<string, Outcome>();
+
+/** The order of the goals decides only which violation is reported first. */
+export function verdictOf(source: string, goals: readonly Goal[]): Outcome {
+  const question = JSON.stringify([source, goals.map(({ trouble, guarantee }) => `${trouble} ${guarantee}`).sort()]);
+  const outcome = known.get(question) ?? outcomeOf(interpreter, source, goals);
+  if (outcome.kind === 'checked' && outcome.findings.every(({ kind }) => kind === 'holds'))
+    known.set(question, outcome);
+  return outcome;
+}
+
+export const violationOf = (outcome: Outcome): (Finding & { kind: 'violated' }) | undefined =>
+  outcome.kind === 'checked' ? outcome.findings.find((finding) => finding.kind === 'violated') : undefined;
+
+/** Of all reasons to reject a program, only this one is a bug of the lock. The others are errors in the exercise. */
+export const isNeverReleased = (outcome: Outcome): boolean =>
+  outcome.kind === 'rejected' && outcome.words.includes('not released');
