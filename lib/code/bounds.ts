@@ -11,8 +11,8 @@ const duration = ({ msPerTick }: Setup, ticks: Ms): string => shortDuration((tic
 const range = (setup: Setup, [from, to]: readonly [Ms, Ms]): string =>
   from === to ? duration(setup, from) : `${duration(setup, from)} to ${duration(setup, to)}`;
 
-/** For answers that hold. */
-export function boundsOf(program: Program, answers: readonly Answer[]): readonly string[] {
+export function boundsOf(program: Program, all: readonly Answer[]): readonly string[] {
+  const answers = all.filter(({ kind }) => kind === 'holds');
   const setups = answers.flatMap(({ searched }) => searched?.setup ?? []);
   const [first] = setups;
   if (!first) return [];

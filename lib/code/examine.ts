@@ -19,13 +19,13 @@ export function usualStages(twoClients: number, threeClients: number): readonly 
   ];
 }
 
-export type Plan = {
+export type Plan<Q extends Question = Question> = {
   readonly stages: readonly Stage[];
   readonly timing: Timing;
   /** The limit of each search. */
   readonly maxStates: number;
   /** Is this answer still of interest, now that another is known to be violated? */
-  isNeeded?(answer: Answer, violated: Answer): boolean;
+  isNeeded?(answer: Answer<Q>, violated: Answer<Q>): boolean;
 };
 
 export type Answer<Q extends Question = Question> = {
@@ -42,7 +42,7 @@ export type Report<Q> = Progress & { readonly question: Q; readonly done: number
 export function* examine<Q extends Question>(
   program: Program,
   questions: readonly Q[],
-  plan: Plan,
+  plan: Plan<Q>,
 ): Generator<Report<Q>, readonly Answer<Q>[]> {
   let answers = questions.flatMap((question) =>
     question.guarantees.map(

@@ -3,8 +3,8 @@ import type { Program } from './program.ts';
 import type { CodeFault } from './question.ts';
 import { requestsOf, trial } from './trial.ts';
 
-/** Null if the program takes the lock, works once, releases it, and tells its caller the truth. */
-export function misconductOf({ runner, lockKey, alone }: Program): CodeFault | null {
+/** Null if the program takes the lock, works once, releases it, and lets a waiting client work too. */
+export function misconductOf({ runner, lockKey, alone }: Program, lacksToken: boolean): CodeFault | null {
   const work = alone.actions.findIndex((action) => action.do === 'work');
   const fault = (words: string, line: number | null = null): CodeFault => ({ words, line });
   const workLine = alone.actions.findLast((action) => action.do === 'work')?.line ?? null;
@@ -24,7 +24,7 @@ export function misconductOf({ runner, lockKey, alone }: Program): CodeFault | n
   }
   const { events } = trial(runner, { lockKey, second: first });
   if (events.beliefs.every(({ who }) => who !== 'B')) return fault('A client that has to wait never gets to work.');
-  return null;
+  return lacksToken ? fault('The work gets no fencing token. Pass it as work(token).', workLine) : null;
 }
 
 /** The code need not await its release. */

@@ -60,3 +60,17 @@ export function placeWords(trace: Trace, stops: readonly Stop[], step: number, w
   const next = stops.find((stop) => stop.who === who && stop.step > step) ?? (known < 0 ? undefined : usual[known + 1]);
   return next ? `between ${last.name} and ${next.name}` : `after ${last.name}`;
 }
+
+/** For each step: the line of the command that it carries out or holds up, or at which a fault strikes a client. */
+export function linesOf(trace: Trace): readonly (number | null)[] {
+  const stops = stopsOf(trace);
+  return trace.steps.map(({ move }, step) => {
+    if (move.kind === 'fault' && 'node' in move.fault)
+      return stops.some(({ who }) => 'node' in move.fault && who === move.fault.node)
+        ? cursorOf(trace, stops, step, move.fault.node, 0).line
+        : null;
+    const id = move.kind === 'take' ? move.id : 'id' in move.fault ? move.fault.id : null;
+    const pending = (trace.steps[step - 1]?.world ?? trace.start).pending.find((one) => one.id === id);
+    return (pending && requestIn(pending)?.line) ?? null;
+  });
+}

@@ -60,5 +60,4 @@ export type Attack = {
 /** `done` is a share from 0 to 1. */
 export type AttackProgress = { readonly done: number; readonly states: number; readonly trouble: Trouble };
 
-/** The limit for a file, in characters. */
-export const maxSourceLength = 20_000;
+export { maxSourceLength } from './sandbox/limits.ts';

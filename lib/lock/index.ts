@@ -27,7 +27,7 @@ export { check, countStates } from './experiment/check.ts';
 export { FENCES, LIMITS, RELEASES, readChoices, settingTexts, writeChoices } from './experiment/choices-text.ts';
 export { type Choices, type Experiment, experiment, optionsFor, USUAL } from './experiment/experiment.ts';
 export { asReleased } from './experiment/experiment-defaults.ts';
-export type { FaultChoice } from './experiment/experiment-faults.ts';
+export { type FaultChoice, idleDetail } from './experiment/experiment-faults.ts';
 export { type Outline, renewsEvery, standardOutline } from './experiment/experiment-program.ts';
 export {
   ASKED,

@@ -1,7 +1,7 @@
 // Turns a module in JavaScript or TypeScript into one function, and keeps every line in its place.
 import { transform } from 'sucrase';
 import { CodeError } from '#lib/lock/index.ts';
-import { maxSourceLength } from '../question.ts';
+import { maxSourceLength } from './limits.ts';
 
 export function compile(source: string): string {
   if (source.length > maxSourceLength) {

@@ -10,6 +10,7 @@ import {
 import { type Code, CodeError, type NodeId, type Played, type Turn } from '#lib/lock/index.ts';
 import { compile, keepsState } from './compile.ts';
 import { fileName, guest } from './guest.ts';
+import { maxChecksPerTurn, maxMegabytes, maxReportLength, maxStackBytes } from './limits.ts';
 
 export type Interpreter = QuickJSWASMModule;
 
@@ -17,12 +18,6 @@ export type Interpreter = QuickJSWASMModule;
 export type Sandbox = { codeWith(ttl: number): Code; work(): number; close(): void };
 
 const pagesPerMegabyte = 16;
-/** QuickJS's own limit does not count all that it allocates, so the memory itself cannot grow further. */
-const maxMegabytes = 32;
-const maxStackBytes = 128 * 1024;
-/** QuickJS asks after every 10,000 jumps and calls whether to go on. */
-const maxChecksPerTurn = 100;
-const maxReportLength = 100_000;
 
 export function loadInterpreter(wasm: ArrayBuffer | Uint8Array): Promise<Interpreter> {
   const wasmMemory = new WebAssembly.Memory({

@@ -1,5 +1,6 @@
 // The steps that turn a bare clone into a site that can be served.
 import fs from 'node:fs';
+import { createRequire } from 'node:module';
 import path from 'node:path';
 import { isGitInstall, undoGlobalLink } from './git-install.mjs';
 import { root } from './installation.mjs';
@@ -38,6 +39,7 @@ const generateClient = () =>
 /** The programs that run outside Next, since Node 20 cannot run TypeScript. */
 const programs = {
   fencepost: 'lib/node/cli/fencepost/main.ts',
+  check: 'lib/node/cli/fencepost/check.ts',
   'import-reader': 'lib/node/anki/reader/main.ts',
   trainer: 'lib/node/server/cards/stats/trainer.ts',
 };
@@ -59,6 +61,8 @@ const bundlePrograms = () =>
       banner: { js: "const require = (await import('node:module')).createRequire(import.meta.url);" },
       logLevel: 'error',
     });
+    const wasm = createRequire(import.meta.url).resolve('@jitl/quickjs-wasmfile-release-sync/wasm');
+    fs.copyFileSync(wasm, path.join(root, 'dist/quickjs.wasm'));
   });
 
 export async function prepareCommand() {

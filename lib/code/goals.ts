@@ -1,0 +1,62 @@
+// Searches a program for a list of goals, or for all the usual ones.
+import { type Answer, examine, type Plan, type Stage, usualStages } from './examine.ts';
+import type { Program } from './program.ts';
+import { type AttackProgress, type Goal, type Guarantee, guarantees, type Trouble, troubles } from './question.ts';
+import { type Question, questionOf } from './setup.ts';
+
+export type Asked = Question & { readonly trouble: Trouble };
+export type Answering = Generator<AttackProgress, readonly Answer<Asked>[]>;
+
+const maxStates = 2_000_000;
+const surveyStages = usualStages(800_000, 1_200_000);
+
+export function appliesTo({ hasTokens }: Program, guarantee: Guarantee): boolean {
+  return hasTokens || !(guarantee === 'rising-tokens' || guarantee === 'no-stale-write');
+}
+
+/** Long work is tried only on code that may renew its lease. What breaks without a fault is reported once. */
+export function survey(program: Program): Answering {
+  const hasTimers = program.alone.actions.some((action) => action.do === 'timer');
+  const goals = troubles
+    .filter((trouble) => trouble !== 'longWork' || hasTimers)
+    .flatMap((trouble) =>
+      guarantees.filter((one) => appliesTo(program, one)).map((guarantee) => ({ trouble, guarantee })),
+    );
+  return answersTo(
+    program,
+    goals,
+    surveyStages,
+    (one, violated) => one.guarantee !== violated.guarantee || violated.question.trouble !== 'none',
+  );
+}
+
+/** One search checks all guarantees under one trouble. Waiting has a search of its own, since it needs other clients. */
+export function* answersTo(
+  program: Program,
+  goals: readonly Goal[],
+  stages: readonly Stage[],
+  isNeeded: NonNullable<Plan<Asked>['isNeeded']>,
+): Answering {
+  const groupOf = ({ trouble, guarantee }: Goal): string => `${trouble} ${guarantee === 'nobody-stuck'}`;
+  const questions = [...new Set(goals.map(groupOf))].map((group): Asked => {
+    const own = goals.filter((goal) => groupOf(goal) === group);
+    const { trouble } = own[0] as Goal;
+    const asked = own.map(({ guarantee }) => guarantee);
+    return { ...questionOf(trouble, asked), trouble };
+  });
+  const steps = examine(program, questions, { stages, timing: 'every-ms', maxStates, isNeeded });
+  let [before, latest] = [0, 0];
+  for (;;) {
+    const step = steps.next();
+    if (step.done) return step.value;
+    const { done, states, question } = step.value;
+    if (states < latest) before += latest;
+    latest = states;
+    yield { done, states: before + states, trouble: question.trouble };
+  }
+}
+
+/** Every lock that expires lets a holder that is held up go on working. */
+export function isUnavoidable({ question: { trouble }, guarantee, searched }: Answer<Asked>): boolean {
+  return guarantee === 'one-believer' && (trouble === 'pause' || trouble === 'delay') && searched?.verdict.faults === 1;
+}

@@ -1,0 +1,10 @@
+// The limits for the learner's code.
+
+/** In characters. */
+export const maxSourceLength = 20_000;
+/** QuickJS's own limit does not count all that it allocates, so the memory itself cannot grow further. */
+export const maxMegabytes = 32;
+export const maxStackBytes = 128 * 1024;
+/** QuickJS asks after every 10,000 jumps and calls whether to go on. */
+export const maxChecksPerTurn = 100;
+export const maxReportLength = 100_000;

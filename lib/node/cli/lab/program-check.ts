@@ -1,0 +1,81 @@
+// `lab check --program FILE` and `fencepost check FILE`: attacks a lock that is given as code.
+import { readFileSync, statSync } from 'node:fs';
+import path from 'node:path';
+import { examine } from '#lib/code/examine.ts';
+import { survey } from '#lib/code/goals.ts';
+import { type Program, programOf, programWithOwnTtl } from '#lib/code/program.ts';
+import { maxSourceLength } from '#lib/code/question.ts';
+import { openSandbox } from '#lib/code/sandbox/interpreter.ts';
+import { scaleFor } from '#lib/code/scale.ts';
+import { CodeError, count } from '#lib/lock/index.ts';
+import { decoded, encodingOf } from '#lib/node/anki/read/encoding.ts';
+import { Mistake } from '../mistake.ts';
+import type { Flags, Print } from './flags.ts';
+import { nodeInterpreter } from './interpreter.ts';
+import { isSurvey, planOf, questionsOf, refuseForProgram } from './program-flags.ts';
+import { answerLines, programReportOf, surveyLines } from './program-report.ts';
+import type { Teller } from './progress.ts';
+
+export async function checkProgram(file: string, flags: Flags, print: Print, teller: Teller): Promise<void> {
+  refuseForProgram(flags);
+  const source = sourceOf(file);
+  const interpreter = await nodeInterpreter();
+  try {
+    const sandbox = openSandbox(interpreter, source);
+    const { ttl } = flags.choices;
+    const program = flags.given.has('ttl') ? programOf(sandbox, ttl) : programWithOwnTtl(sandbox, ttl);
+    const lines = answer(file, program, flags, teller);
+    teller.done();
+    for (const line of lines) print(line);
+  } catch (error) {
+    if (!(error instanceof CodeError)) throw error;
+    throw new Mistake(`${file}${error.line === null ? '' : `:${error.line}`}: ${error.message}`);
+  }
+}
+
+function answer(file: string, program: Program, flags: Flags, teller: Teller): readonly string[] {
+  const toTheEnd = <T>(steps: Generator<{ readonly states: number }, T>): { answers: T; ms: number } => {
+    const began = performance.now();
+    for (;;) {
+      const step = steps.next();
+      if (step.done) return { answers: step.value, ms: Math.round(performance.now() - began) };
+      teller.tell(`${file}: ${count(step.value.states, 'state')}`);
+    }
+  };
+  const json = (value: unknown): readonly string[] => [JSON.stringify(value, null, 2)];
+  if (isSurvey(flags)) {
+    const { answers, ms } = toTheEnd(survey(program));
+    return flags.json
+      ? json(answers.map((one) => programReportOf(file, program, one, flags, ms)))
+      : surveyLines(file, program, answers);
+  }
+  const plan = planOf(flags, scaleFor(Math.max(program.runner.ttl, ...program.leases)).msPerTick);
+  const results = questionsOf(flags, program).flatMap((question) => {
+    const { answers, ms } = toTheEnd(examine(program, [question], plan));
+    return answers.map((one) => ({ one, ms }));
+  });
+  if (!flags.json) return results.flatMap(({ one, ms }) => answerLines(program, one, ms));
+  const reports = results.map(({ one, ms }) => programReportOf(file, program, one, flags, ms));
+  return json(reports.length === 1 ? reports[0] : reports);
+}
+
+/** A character takes at most four bytes. */
+const maxBytes = 4 * maxSourceLength;
+
+function sourceOf(file: string): string {
+  // `npm run` starts in the project's folder, but the path was typed where the user is.
+  const isNpm = ['lab', 'fencepost'].includes(process.env.npm_lifecycle_event ?? '');
+  const whole = path.resolve((isNpm && process.env.INIT_CWD) || '', file);
+  try {
+    const stats = statSync(whole);
+    if (!stats.isFile()) throw new Mistake(`${file} is not a file`);
+    if (stats.size > maxBytes) throw new Mistake(`${file} is longer than ${count(maxSourceLength, 'character')}`);
+    const bytes = readFileSync(whole);
+    return decoded(bytes, encodingOf(bytes));
+  } catch (error) {
+    if (error instanceof Mistake) throw error;
+    throw new Mistake(
+      (error as NodeJS.ErrnoException).code === 'ENOENT' ? `there is no file ${file}` : `${file} cannot be read`,
+    );
+  }
+}

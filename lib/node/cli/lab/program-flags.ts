@@ -1,0 +1,88 @@
+// What the flags ask about a program. A flag that the code decides by itself, such as --renew, is refused.
+import { type Plan, type Stage, usualStages } from '#lib/code/examine.ts';
+import { appliesTo } from '#lib/code/goals.ts';
+import type { Program } from '#lib/code/program.ts';
+import { type Guarantee, guarantees } from '#lib/code/question.ts';
+import { clientNames, type Question } from '#lib/code/setup.ts';
+import { type FaultChoice, type FaultKind, FOREVER, idleDetail, listed, settingTexts } from '#lib/lock/index.ts';
+import { Mistake } from '../mistake.ts';
+import type { Flags } from './flags.ts';
+import { noSuch } from './suggest.ts';
+
+const searchFlags = (['faults', 'clients', 'hold', 'fence', 'network', 'within', 'timing', 'maxStates'] as const).map(
+  (name) => settingTexts[name].flag,
+);
+export const programFlags: readonly string[] = ['property', 'ttl', ...searchFlags];
+export const programFaults: readonly FaultKind[] = ['pause', 'crash', 'delay', 'clockJump'];
+
+/** Without a question, all usual faults and guarantees are tried. */
+export const isSurvey = ({ given }: Flags): boolean => !['property', ...searchFlags].some((flag) => given.has(flag));
+
+export function refuseForProgram({ given, named, choices, properties }: Flags): void {
+  if (named.length > 0) throw new Mistake(`check one program at a time; remove '${named[0]}'`);
+  const isKnown = (flag: string): boolean =>
+    [...programFlags, 'program', 'json'].includes(flag) || (flag === 'lock' && choices.lock === 'redis');
+  const idle = [...given].find((flag) => !isKnown(flag));
+  if (idle) throw new Mistake(`the program's own code decides that, so --${idle} would change nothing`);
+  const property = properties.find((id) => !(guarantees as readonly string[]).includes(id));
+  if (property) throw new Mistake(noSuch('property of a program', property, guarantees));
+  if (!(choices.ttl > 0 && choices.ttl < FOREVER))
+    throw new Mistake('a program needs a --ttl in milliseconds, above 0');
+  if (!(choices.clients >= 1 && choices.clients <= clientNames.length))
+    throw new Mistake(`clients must be 1 to ${clientNames.length}`);
+  const clients = clientNames.slice(0, given.has('clients') ? choices.clients : 2);
+  for (const fault of choices.faults) refuseFault(fault, clients);
+  const twice = choices.faults.find(({ kind }, at) => choices.faults.findIndex((other) => other.kind === kind) < at);
+  if (twice) throw new Mistake(`--fault names ${twice.kind} twice; give it once, with a count`);
+}
+
+function refuseFault(fault: FaultChoice, clients: readonly string[]): void {
+  const { kind, target = [] } = fault;
+  if (!programFaults.includes(kind))
+    throw new Mistake(`a program is checked with ${listed(programFaults, 'or')}, not with ${kind}`);
+  const idle = idleDetail(fault);
+  if (idle) throw new Mistake(idle);
+  const nodes = kind === 'crash' ? clients : [...clients, 'redis'];
+  const unknown = [target].flat().find((node) => !nodes.includes(node));
+  if (unknown) throw new Mistake(`${kind} can strike ${listed(nodes, 'or')}, not '${unknown}'`);
+}
+
+/** One question for each property. */
+export function questionsOf({ given, choices, properties }: Flags, program: Program): readonly Question[] {
+  const usable = guarantees.filter((guarantee) => appliesTo(program, guarantee));
+  const idle = properties.find((id) => !usable.includes(id as Guarantee));
+  if (idle) throw new Mistake(`the program gives work() no token, so '${idle}' does not apply`);
+  if (given.has('fence') && !program.hasTokens && choices.fence !== 'none' && choices.fence !== 'compare') {
+    throw new Mistake('the program gives work() no token, so --fence would change nothing');
+  }
+  const asked = properties.length > 0 ? (properties as readonly Guarantee[]) : usable;
+  if (given.has('within') && !asked.includes('nobody-stuck'))
+    throw new Mistake("only 'nobody-stuck' waits, so --within would change nothing");
+  return asked.map((guarantee) => ({
+    guarantees: [guarantee],
+    faults: choices.faults,
+    within: choices.within,
+    ...(given.has('hold') && { hold: choices.hold }),
+    ...(given.has('fence') && { fence: choices.fence }),
+  }));
+}
+
+/** The usual sizes, with the number of clients and the network that the flags name. */
+export function planOf({ given, choices }: Flags, msPerTick: number): Plan {
+  const [fastest, slowest] = choices.network;
+  const network = [Math.ceil(fastest / msPerTick), Math.ceil(slowest / msPerTick)] as const;
+  const all = usualStages(1_500_000, 2_500_000).map(
+    (stage): Stage => ({
+      ...stage,
+      size: {
+        clients: given.has('clients') ? choices.clients : stage.size.clients,
+        network: given.has('network') ? network : stage.size.network,
+      },
+      ...(given.has('max-states') && { effort: Number.POSITIVE_INFINITY }),
+    }),
+  );
+  const stages = all.filter(
+    ({ size }, at) => all.findIndex((other) => JSON.stringify(other.size) === JSON.stringify(size)) === at,
+  );
+  return { stages, timing: choices.timing, maxStates: choices.maxStates };
+}

@@ -1,0 +1,119 @@
+// The answers about a program, as text and as JSON.
+import { boundsOf } from '#lib/code/bounds.ts';
+import { brokenRunOf } from '#lib/code/broken-run.ts';
+import type { Answer } from '#lib/code/examine.ts';
+import { type Asked, isUnavoidable } from '#lib/code/goals.ts';
+import { linesOf } from '#lib/code/places.ts';
+import type { Program } from '#lib/code/program.ts';
+import type { BrokenRun, Trouble } from '#lib/code/question.ts';
+import type { Searched } from '#lib/code/search.ts';
+import { listed, type Verdict, verdictWords, writeChoices } from '#lib/lock/index.ts';
+import { reportOf } from './check.ts';
+import { counterexampleLines, timesOf } from './counterexample.ts';
+import type { Flags } from './flags.ts';
+
+function runOf(program: Program, { searched, guarantee, kind }: Answer): BrokenRun | null {
+  return kind === 'violated' && searched?.trace ? brokenRunOf(program, searched, searched.trace, guarantee) : null;
+}
+
+function verdictOf({ kind, searched }: Answer, run: BrokenRun | null): Verdict {
+  const { verdict } = searched as Searched;
+  if (verdict.kind === 'violated') return { ...verdict, words: run?.words ?? verdict.words };
+  return kind === 'holds'
+    ? { ...verdict, kind }
+    : verdict.kind === 'unknown' && verdict.stoppedBy === 'cancel'
+      ? { ...verdict, stoppedBy: 'states' }
+      : verdict;
+}
+
+function basisOf(program: Program, answer: Answer): readonly string[] {
+  const { setup } = answer.searched as Searched;
+  if (answer.kind === 'unknown') return ['The search may finish with fewer faults or --timing corners.'];
+  if (answer.kind === 'holds') return boundsOf(program, [answer]);
+  return setup.msPerTick > 1 ? [`Each ms of the run stands for ${setup.msPerTick} ms of the code.`] : [];
+}
+
+export function answerLines(program: Program, answer: Answer, ms: number): readonly string[] {
+  const run = runOf(program, answer);
+  const trace = run && answer.searched?.trace;
+  const lines = trace ? linesOf(trace) : [];
+  const told = [
+    `${verdictWords(verdictOf(answer, run), 'always')} ${ms} ms.`,
+    ...(run ? [run.words] : []),
+    ...basisOf(program, answer),
+  ];
+  return [
+    `${answer.guarantee}: ${answer.kind}`,
+    ...told.map((line) => `  ${line}`),
+    ...(trace ? counterexampleLines(trace).map((move, at) => (lines[at] ? `${move}  (line ${lines[at]})` : move)) : []),
+  ];
+}
+
+/** The fields of every answer of `lab check`, and then those that only a program has. */
+export function programReportOf(file: string, program: Program, answer: Answer, flags: Flags, ms: number) {
+  const { system, setup, trace } = answer.searched as Searched;
+  const run = runOf(program, answer);
+  const choices = {
+    ...flags.choices,
+    faults: answer.question.faults,
+    ...(answer.question.hold === 'long' && { hold: setup.hold * setup.msPerTick }),
+  };
+  const settings = writeChoices(choices, 'terminal')
+    .filter(({ name }) => name !== 'lock')
+    .flatMap(({ name, texts }) => texts.map((text) => `--${name} ${text}`));
+  const quoted = /^[\w./-]+$/.test(file) ? file : `'${file.replaceAll("'", `'\\''`)}'`;
+  return {
+    ...reportOf(system.scenario, answer.guarantee, verdictOf(answer, run), ms),
+    times: run && trace && timesOf(trace),
+    note: null,
+    basis: basisOf(program, answer),
+    command: ['npm run lab -- check --program', quoted, ...settings, '--property', answer.guarantee].join(' '),
+    choices: null,
+    program: file,
+    msPerTick: setup.msPerTick,
+    lines: run && trace && linesOf(trace),
+    steps: run?.frames.map(({ words }) => words) ?? null,
+  };
+}
+
+const troubleWords: { readonly [trouble in Trouble]: string } = {
+  none: 'no fault',
+  crash: 'a crash',
+  pause: 'a pause',
+  delay: 'a late message',
+  clockJump: 'a clock jump',
+  longWork: 'long work',
+};
+
+/** A line for each guarantee, and then the first run that breaks it. */
+export function surveyLines(file: string, program: Program, answers: readonly Answer<Asked>[]): readonly string[] {
+  const asked = [...new Set(answers.map(({ guarantee }) => guarantee))];
+  const of = (guarantee: string, kind: Answer['kind']): readonly Answer<Asked>[] =>
+    answers.filter((one) => one.guarantee === guarantee && one.kind === kind);
+  const under = (some: readonly Answer<Asked>[]): string =>
+    listed(
+      some.map(({ question }) => troubleWords[question.trouble]),
+      'or',
+    );
+  const verdicts = asked.map((guarantee) => {
+    const [broken, unknown] = [of(guarantee, 'violated'), of(guarantee, 'unknown')];
+    const parts = [
+      ...(broken.length > 0
+        ? [`violated with ${under(broken)}${broken.every(isUnavoidable) ? ', as with every lock that expires' : ''}`]
+        : []),
+      ...(unknown.length > 0 ? [`unknown with ${under(unknown)}`] : []),
+    ];
+    return `${guarantee}: ${parts.join('; ') || 'holds'}`;
+  });
+  const runs = asked.flatMap((guarantee) => {
+    const answer = of(guarantee, 'violated').find((one) => !isUnavoidable(one));
+    const run = answer && runOf(program, answer);
+    if (!run) return [];
+    const steps = run.frames.map(({ words, cursors }, at) => {
+      const line = at < run.frames.length - 1 && cursors.find(({ who }) => words.match(/\b[A-D]\b/)?.[0] === who)?.line;
+      return `  ${(line ? `line ${line}` : '').padEnd(9)} ${words}`;
+    });
+    return ['', `${file}: ${guarantee}, with ${troubleWords[answer.question.trouble]}`, ...steps];
+  });
+  return [...verdicts, ...runs, '', ...boundsOf(program, answers)];
+}
