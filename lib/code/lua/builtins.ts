@@ -149,7 +149,7 @@ function rangeAt(L: State, index: number): readonly [first: number, last: number
 /** Calls the function that lies above `kept` values. */
 function tryCall(L: State, kept: number): boolean {
   // An error costs as much as many instructions.
-  spend(L, 200);
+  spend(L, 50);
   const status = lua.lua_pcall(L, lua.lua_gettop(L) - kept - 1, lua.LUA_MULTRET, 0);
   const stop = stopOf();
   if (stop) end(L, stop);

@@ -49,7 +49,7 @@ function withKnownEscapes(literal: string): string {
 /** Turns the parser's message about a translated script into a sentence about the original. */
 export function syntaxSentence(message: string): string {
   const [, line, problem] = /^user_script:(\d+): ([\s\S]*)$/.exec(message) ?? [];
-  if (problem === undefined) return 'The Lua script is nested too deeply.';
+  if (problem === undefined || problem.startsWith('too many JS levels')) return 'The Lua script is nested too deeply.';
   const words = problem.endsWith("near '?'")
     ? 'the Lua 5.1 of Redis has no such operator'
     : problem.replace(/near '(\w+)\.0'$/, "near '$1'").replace(/\s+/g, ' ');

@@ -3,8 +3,8 @@
 import type { State } from 'fengari';
 import { lua, pushText } from './stack.ts';
 
-/** A step is about one instruction. A lock's script takes fewer than 100, and 500 for each command. */
-const maxSteps = 200_000;
+/** A step is about one instruction. A lock's script takes fewer than 100, and 200 for each command. */
+const maxSteps = 50_000;
 export const maxBytes = 16_384;
 const stepsPerHook = 100;
 

@@ -8,7 +8,7 @@ import { type Functions, lua, pushText, setField, textField } from './stack.ts';
 
 type Call = (words: readonly string[]) => RedisValue;
 
-const stepsPerCommand = 500;
+const stepsPerCommand = 200;
 const maxDepth = 50;
 
 export function redisFunctions(call: Call): Functions {

@@ -90,7 +90,7 @@ function payForSearch(L: State): void {
       ways *= (length + repetitions) / repetitions;
     }
   }
-  spend(L, (ways * (length + pattern.length)) / 100);
+  spend(L, (ways * (length + pattern.length)) / 400);
 }
 
 /** Is the next item a separator that the repeated item cannot match? Then the repetition has only one way to end. */

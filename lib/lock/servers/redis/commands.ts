@@ -1,7 +1,7 @@
 // Runs a command that is given as words, as a client sends it. Source: redis.io, "Commands". A test compares the
 // answers with those of a real server (e2e/conformance/redis/raw-commands.test.ts).
 import { dateOf, expire, persist, timeToLive } from './expiry.ts';
-import { fieldsOf, hdel, hincrby, hset } from './hashes.ts';
+import { fieldsOf, hdel, hincrby, hmget, hset } from './hashes.ts';
 import { read, type Step } from './keyspace.ts';
 import {
   fits64Bits,
@@ -58,7 +58,7 @@ const COMMANDS = new Map<string, Definition>(
     hmset: [-4, (step, [key, ...pairs]) => thenOk(hset(step, key, pairs, 'hmset'))],
     hsetnx: [4, (step, [key, field, value]) => (fieldsOf(step, key).has(field) ? 0 : hset(step, key, [field, value]))],
     hget: [3, (step, [key, field]) => fieldsOf(step, key).get(field) ?? null],
-    hmget: [-3, (step, [key, ...fields]) => fields.map((field) => fieldsOf(step, key).get(field) ?? null)],
+    hmget: [-3, (step, [key, ...fields]) => hmget(step, key, fields)],
     hgetall: [2, (step, [key]) => [...fieldsOf(step, key)].flat()],
     hexists: [3, (step, [key, field]) => Number(fieldsOf(step, key).has(field))],
     hincrby: [4, (step, [key, field, by]) => hincrby(step, key, field, by)],

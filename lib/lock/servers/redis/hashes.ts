@@ -10,6 +10,11 @@ export function fieldsOf(step: Step, key: string): Map<string, string> {
   return withPairs(new Map(), stored);
 }
 
+export function hmget(step: Step, key: string, names: readonly string[]): (string | null)[] {
+  const fields = fieldsOf(step, key);
+  return names.map((name) => fields.get(name) ?? null);
+}
+
 /** Returns the number of new fields. */
 export function hset(step: Step, key: string, pairs: readonly string[], command = 'hset'): number {
   if (pairs.length % 2 === 1) throw new Refusal(wrongArity(command));
