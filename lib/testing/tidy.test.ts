@@ -67,7 +67,8 @@ describe('the rules of each folder', () => {
   });
 
   test('only lib/node reads files, the environment or the database', () => {
-    const needsNode = /from '(node:|better-sqlite3)|\bprocess\.(env(?!\.NODE_ENV)|cwd)\b/;
+    // In quotes, it is a name for the bundler to replace.
+    const needsNode = /from '(node:|better-sqlite3)|(?<!')\bprocess\.(env(?!\.NODE_ENV)|cwd)\b/;
     const below = sources.filter(
       (file) => /^lib\/\w+\//.test(file) && !/^lib\/(node|testing)\//.test(file) && !isTest(file),
     );
