@@ -56,7 +56,7 @@ describe('the rules of each folder', () => {
     [/\bsetTimeout\b\(|\basync\b|\bPromise\b/, 'a setTimer command'],
     [/\bInfinity\b/, 'FOREVER'],
     [/\blocaleCompare\b/, 'a comparator by id'],
-    [/^\s*(export )?(const )?(enum|abstract class|class) /m, 'a union type and functions'],
+    [/^\s*(export )?(const )?(enum|abstract class|class) (?!\w+ extends Error \{\})/m, 'a union type and functions'],
     [/\bconsole\./, 'a noted event'],
   ];
   const engine = sources.filter((file) => file.startsWith('lib/lock/') && !isTest(file));
@@ -67,7 +67,8 @@ describe('the rules of each folder', () => {
   });
 
   test('only lib/node reads files, the environment or the database', () => {
-    const needsNode = /from '(node:|better-sqlite3)|\bprocess\.(env(?!\.NODE_ENV)|cwd)\b/;
+    // In quotes, it is a name for the bundler to replace.
+    const needsNode = /from '(node:|better-sqlite3)|(?<!')\bprocess\.(env(?!\.NODE_ENV)|cwd)\b/;
     const below = sources.filter(
       (file) => /^lib\/\w+\//.test(file) && !/^lib\/(node|testing)\//.test(file) && !isTest(file),
     );

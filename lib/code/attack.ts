@@ -1,0 +1,53 @@
+// Attacks a lock that is given as code: with the goals of an exercise, or with the usual faults and guarantees.
+import { CodeError } from '#lib/lock/index.ts';
+import { boundsOf } from './bounds.ts';
+import { brokenRunOf } from './broken-run.ts';
+import { type Answer, usualStages } from './examine.ts';
+import { type Asked, answersTo, appliesTo, isUnavoidable, survey } from './goals.ts';
+import { misconductOf } from './misconduct.ts';
+import { type Program, programOf, programWithOwnTtl, realTtl } from './program.ts';
+import type { Attack, AttackProgress, Finding, Goal, Outcome } from './question.ts';
+import { type Interpreter, openSandbox } from './sandbox/interpreter.ts';
+
+/** An exercise has its verdict within seconds. */
+const exerciseStages = usualStages(200_000, 300_000);
+
+export function* attack(interpreter: Interpreter, { source, goals }: Attack): Generator<AttackProgress, Outcome> {
+  try {
+    const sandbox = openSandbox(interpreter, source);
+    try {
+      if (goals) return yield* attackGoals(programOf(sandbox, realTtl), goals);
+      const program = programWithOwnTtl(sandbox, realTtl);
+      return outcomeOf(program, yield* survey(program));
+    } finally {
+      sandbox.close();
+    }
+  } catch (error) {
+    if (!(error instanceof CodeError)) throw error;
+    return { kind: 'rejected', line: error.line, words: error.message };
+  }
+}
+
+function* attackGoals(program: Program, goals: readonly Goal[]): Generator<AttackProgress, Outcome> {
+  const rank = ({ question, guarantee }: Answer<Asked>): number =>
+    goals.findIndex((goal) => goal.guarantee === guarantee && goal.trouble === question.trouble);
+  const searched = goals.filter(({ guarantee }) => appliesTo(program, guarantee));
+  const answers = yield* answersTo(program, searched, exerciseStages, (one, violated) => rank(one) < rank(violated));
+  const fault = answers.some(({ kind }) => kind === 'violated')
+    ? null
+    : misconductOf(program, searched.length < goals.length);
+  const inOrder = answers.toSorted((a, b) => rank(a) - rank(b));
+  return fault ? { kind: 'rejected', ...fault } : outcomeOf(program, inOrder);
+}
+
+function outcomeOf(program: Program, answers: readonly Answer<Asked>[]): Outcome {
+  const findings = answers.map((answer): Finding => {
+    const { question, guarantee, kind, searched } = answer;
+    if (kind !== 'violated' || !searched?.trace)
+      return { trouble: question.trouble, guarantee, kind: kind === 'holds' ? kind : 'unknown' };
+    const trouble = searched.verdict.faults > 0 || question.trouble === 'longWork' ? question.trouble : 'none';
+    const run = brokenRunOf(program, searched, searched.trace, guarantee);
+    return { trouble, guarantee, kind, isUnavoidable: isUnavoidable(answer), run };
+  });
+  return { kind: 'checked', findings, bounds: boundsOf(program, answers) };
+}
