@@ -95,7 +95,7 @@ export const repairLevels: readonly RepairLevel[] = [
     title: 'Survive the failover',
     story: 'The node that leads the lock service may fail once, and another takes over.',
     promises: ['one-believer'],
-    base: { ...choicesOf('F4'), patience: 40, maxStates: 60_000 },
+    base: { ...choicesOf('F4'), renew: 'none', patience: 40, maxStates: 60_000 },
     knobs: [
       {
         name: 'Lock service',

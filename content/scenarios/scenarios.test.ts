@@ -211,7 +211,7 @@ describe('the scripts show what the lessons describe', () => {
       const faults = [{ kind: 'pause' as const, atMost: 1, target: 'A', lasts }];
       return verdictOf({ ...lockDelay, faults }, 'no-lost-update');
     };
-    expect([verdict(50), verdict(90)]).toEqual(['holds', 'violated']);
+    expect([verdict(65), verdict(90)]).toEqual(['holds', 'violated']);
   });
 
   test('after a crash, clients wait less with a short lease that is renewed than with a long one', () => {

@@ -10,6 +10,7 @@ import {
   nearestPossible,
   type PropertyId,
   propertyById,
+  renewsEvery,
   type Scenario,
   type System,
   scriptOf,
@@ -133,6 +134,7 @@ export function settingFromQuery(base: Setting | null, query: DemoQuery): FromSe
     if (read.kind === 'bad') return read;
     setting = { kind: 'experiment', choices: read.choices, property: read.property };
   }
+  setting = withAcceptedHeartbeat(setting);
   const result = scenarioOf(setting);
   return result.kind === 'refused'
     ? { kind: 'bad', why: `The link’s settings conflict: ${result.why}.` }
@@ -146,9 +148,22 @@ function asLinked(setting: Setting, query: DemoQuery): Setting {
     return made.kind === 'system' && fromQuery(made.system, query).kind !== 'bad';
   };
   if (query.moves === undefined || fits(setting)) return setting;
-  const choices = asReleased(knobsOfSetting(setting));
-  const old: Setting = setting.kind === 'experiment' ? { ...setting, choices } : { ...setting, knobs: choices };
-  return fits(old) ? old : setting;
+  const asked = knobsOfSetting(setting);
+  const silent: Choices = asked.renew === 'auto' ? { ...asked, renew: 'none' } : asked;
+  return [silent, asReleased(asked)].map((choices) => withKnobs(setting, choices)).find(fits) ?? setting;
+}
+
+function withKnobs(setting: Setting, choices: Choices): Setting {
+  return setting.kind === 'experiment' ? { ...setting, choices } : { ...setting, knobs: choices };
+}
+
+/** An old link may have a heartbeat that is too slow for its library. It opens with a faster one. */
+function withAcceptedHeartbeat(setting: Setting): Setting {
+  const asked = knobsOfSetting(setting);
+  const every = renewsEvery(asked);
+  if (every === null || every >= asked.ttl || scenarioOf(setting).kind === 'scenario') return setting;
+  const faster = withKnobs(setting, { ...asked, renew: 'third' });
+  return scenarioOf(faster).kind === 'scenario' ? faster : setting;
 }
 
 /** The run to show when a turned knob replaces the system: the same faults, at the step where something breaks. */

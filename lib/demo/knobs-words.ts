@@ -50,11 +50,13 @@ export function summaryOf(scenario: Scenario, base: Choices, choices: Choices): 
   const faults = faultKinds.filter((kind) => faultCount(choices, kind) > 0 || faultCount(base, kind) > 0);
   const [renew, renewedBefore] = [renewsEvery(choices), renewsEvery(base)];
   const locks = takesLock(scenario);
+  // It is worth saying that a client sends no heartbeat if its real library would.
+  const isExpected = renewedBefore !== null || renewsEvery({ ...choices, renew: 'auto' }) !== null;
   return [
     said(lockTitles[lock] ?? lock, lock !== base.lock),
     said(count(clients, 'client'), clients !== base.clients),
     ...(locks && (hasLease(scenario) || ttl !== base.ttl) ? [said(`lease ${lengthWords(ttl)}`, ttl !== base.ttl)] : []),
-    ...(renew === null && renewedBefore === null
+    ...(renew === null && !isExpected
       ? []
       : [said(renew === null ? 'no heartbeat' : `heartbeat every ${lengthWords(renew)}`, renew !== renewedBefore)]),
     said(hold === 0 ? 'no work' : `work ${lengthWords(hold)}`, hold !== base.hold),

@@ -2,7 +2,7 @@
 // demos of the course, the author has set it.
 import { useId } from 'react';
 import type { Setting } from '#lib/demo/knobs-setting.ts';
-import { faultTexts, lengthWords, stops } from '#lib/demo/knobs-words.ts';
+import { faultTexts, lengthWords, stops, timesWords } from '#lib/demo/knobs-words.ts';
 import { backends, type Choices, type FaultKind, LIMITS, type Ms } from '#lib/lock/index.ts';
 
 type Experiment = Extract<Setting, { kind: 'experiment' }>;
@@ -38,6 +38,8 @@ export function FaultLengths({ setting, replace }: { setting: Experiment; replac
   const kinds = lengthsOf(choices);
   if (kinds.length === 0) return null;
   const leased = backends[choices.lock]?.locks !== false;
+  const leases = (backends[choices.lock]?.ttlsUntilExpiry ?? 1) + 1;
+  const share = `${timesWords(leases)} the lease`;
   return (
     <fieldset className="mt-6 min-w-0">
       <legend className="font-medium">How long it lasts</legend>
@@ -47,7 +49,7 @@ export function FaultLengths({ setting, replace }: { setting: Experiment; replac
             key={kind}
             kind={kind}
             now={choices.faults.find((fault) => fault.kind === kind)?.lasts ?? null}
-            usual={`${lengthWords(2 * choices.ttl)}, ${leased ? 'twice the lease' : 'default'}`}
+            usual={`${lengthWords(leases * choices.ttl)}, ${leased ? share : 'default'}`}
             choose={(length) => replace({ ...setting, choices: withLength(choices, kind, length) })}
           />
         ))}

@@ -25,9 +25,11 @@ import {
   faultKinds,
   lockIds,
   moves,
+  run,
   type Scenario,
   type System,
   scriptOf,
+  seeded,
   start,
   traceHash,
   USUAL,
@@ -347,4 +349,20 @@ test('a search of a changed demo uses the settings on the screen', () => {
     expect(next.value.kind).toBe('holds');
     break;
   }
+});
+
+describe('a link from before the libraries’ own heartbeats', () => {
+  test('replays its moves without them', () => {
+    const address = 'lock=zookeeper&hold=50&rounds=2&network=1-1&faults=pause:1';
+    const old = settingFromQuery(null, queryOf([`${address}&renew=none`]));
+    if (old.kind === 'bad') throw new Error(old.why);
+    const system = made(old.setting);
+    const trace = run(system, seeded(1, 0.1), 60);
+    expect(settingFromQuery(null, queryOf([address, toQuery(system, trace, 9).slice(1)]))).toEqual(old);
+  });
+
+  test('opens with a faster heartbeat if client-go refuses its own', () => {
+    const read = settingFromQuery(plain(scenarioById('two-leaders') as Scenario), { ttl: '15' });
+    expect(read).toMatchObject({ setting: { knobs: { ttl: 15, renew: 'third' } } });
+  });
 });

@@ -38,7 +38,7 @@ const meanings: { readonly [trouble in MatrixFault]: string } = {
   'no fault': 'Nothing fails. Only the order of events varies.',
   'client pause': `One client freezes for ${long} ms, then continues without noticing.`,
   'holder crash': 'One client crashes at any point and stays down.',
-  'delayed message': `One message to or from a client takes ${long} ms longer.`,
+  'delayed message': `One message to or from a client takes ${long} ms longer. No heartbeat keeps the lock meanwhile, as when a client stops waiting for its write.`,
   'lost reply': 'One reply from the lock service never arrives.',
   failover: 'The lock service loses its leader, and another takes over.',
   'clock jump': `One lock server’s clock jumps forward by ${long} ms. If the clients time the lease, a client’s clock jumps instead.`,
@@ -51,11 +51,11 @@ export function Bounds() {
       <h2 id="bounds">What was searched</h2>
       <p>
         {clients === 2 ? 'Two' : clients} clients each add one to a number: acquire, read, work for {hold} ms, check the
-        lease, write, release. A lease lasts {ttl} ms and is not renewed, and every message takes 1 ms. The column’s
-        fault happens at most once, at any step. “With fencing” means that the store checks and records the token on
-        reads and writes. The search tries the moves in every order, but only at the earliest and latest time of each
-        move. With “data outside”, a database’s sessions end after being idle for one lease, and its tokens come from a
-        counter.
+        lease, write, release. A lease lasts {ttl} ms and needs no renewal for such short work, and every message takes
+        1 ms. The column’s fault happens at most once, at any step. “With fencing” means that the store checks and
+        records the token on reads and writes. The search tries the moves in every order, but only at the earliest and
+        latest time of each move. With “data outside”, a database’s sessions end after being idle for one lease, and its
+        tokens come from a counter.
       </p>
       <dl className="grid grid-cols-[auto_1fr] gap-x-6 gap-y-1 font-sans text-[0.9375rem]">
         {MATRIX_FAULTS.map((trouble) => (

@@ -7,6 +7,7 @@ export const chubbyGrace: Scenario = standard(
   {
     ...plain,
     lock: 'chubby',
+    renew: 'none',
     timing: 'corners',
     options: { election: 15, grace: 40 },
     faults: [{ kind: 'failover', atMost: 1 }],

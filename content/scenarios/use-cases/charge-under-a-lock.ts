@@ -16,7 +16,7 @@ const charge: Outline = {
 };
 
 export const chargeUnderALock: Scenario = standard(
-  { ...quiet, lock: 'zookeeper', hold: 0, network: [1, 1] },
+  { ...quiet, lock: 'zookeeper', renew: 'none', hold: 0, network: [1, 1] },
   {
     outline: charge,
     id: 'charge-under-a-lock',

@@ -15,7 +15,11 @@ export const leaderEpoch: Scenario = standard(
     point: 'The store has seen the new leader’s epoch, so it refuses the old leader’s late write.',
     words: leaderWords,
     expect: { 'no-lost-update': 'holds', 'no-stale-write': 'holds', 'one-believer': 'violated' },
-    states: 1246,
-    script: [...oldLeaderWrites, 'deliver store→A: refused: token 1 < 2'],
+    states: 1162,
+    script: [
+      ...oldLeaderWrites,
+      'deliver A→apiserver: update lease/lock holder A1 if rv 1',
+      'deliver store→A: refused: token 1 < 2',
+    ],
   },
 );

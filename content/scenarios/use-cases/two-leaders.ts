@@ -67,7 +67,7 @@ export const oldLeaderWrites: readonly string[] = [
   'deliver B→apiserver: update lease/lock holder - if rv 2',
   'deliver apiserver→B: 200 rv 3',
   'A: write',
-  'timer A: alarm',
+  'timer A: renew',
   'deliver A→store: write 1 (token 1)',
 ];
 
@@ -79,6 +79,6 @@ export const twoLeaders: Scenario = standard(leaders, {
   point: 'Leader A freezes until its lease has expired, B becomes the leader, and A’s late write overwrites B’s.',
   words: leaderWords,
   expect: { 'one-believer': 'violated', 'no-stale-write': 'violated', 'no-lost-update': 'violated' },
-  states: 1236,
+  states: 1240,
   script: oldLeaderWrites,
 });

@@ -204,7 +204,7 @@ function recipe(options: BackendOptions): Recipe<Own, ChubbyReply> {
     const session = made === 1 ? unique : `${unique}:${made}`;
     const body = { call: 'CreateSession', session, lease: own.lease };
     const asks = [{ to: CELL, name: `CreateSession lease ${own.lease}`, body }];
-    return { do: 'ask', own: { ...own, session, made }, step: `session ${made}`, asks };
+    return { do: 'ask', own: { ...own, session, made }, step: `session ${made}`, asks, newSession: true };
   };
   const acquire = (own: Own): Next<Own> => {
     const body = { call: 'TryAcquire', key: own.key, session: own.session, lockDelay };
@@ -260,12 +260,12 @@ function recipe(options: BackendOptions): Recipe<Own, ChubbyReply> {
         const result: LockResult = { ok: true, fence: 0, validUntil: instantOf(kept.until) };
         return { do: 'end', own: kept, result, ...doubtAt(kept, clock) };
       }
+      // Meanwhile the client has learned that its session has ended.
+      if (own.session === null && answer.says !== 'held') return create(own, context);
       switch (answer.says) {
         case 'done':
           return { ...acquire(alive(own, sentAt)), keepAlive: true };
         case 'acquired': {
-          // Meanwhile the client has learned that its session has ended.
-          if (own.session === null) return create(own, context);
           const result: LockResult = { ok: true, fence: answer.generation, validUntil: instantOf(own.until) };
           return { do: 'end', own: { ...own, holds: true }, result, ...doubtAt(own, clock) };
         }
@@ -314,6 +314,7 @@ export const chubby: Backend = {
   defaults: { lockDelay: 15, grace: 45, election: 6 },
   tokens: () => 'rising',
   expires: () => true,
+  heartbeatsPerTtl: 3,
   endsWith: () => 'session',
   failover: () => ({ [CELL]: CELL }),
   problems: ({ release, session }) => [

@@ -37,16 +37,16 @@ describe('a session', () => {
     ]);
   });
 
-  test('is ended by a timer of the leader, at its TTL or up to `sweep` later, and its holder is told', () => {
+  test('is ended by a timer of the leader, after two TTLs or up to `sweep` later, and its holder is told', () => {
     const trace = quietly({
-      ...alone(acquire, { op: 'work', takes: [60, 60] }, { op: 'write' }),
+      ...alone(acquire, { op: 'work', takes: [99, 99] }, { op: 'write' }),
       options: { sweep: 30 },
     });
-    expect(chronicle(trace).leases).toMatchObject([{ who: 'A', from: 3, until: 31, ended: 'expired' }]);
+    expect(chronicle(trace).leases).toMatchObject([{ who: 'A', from: 3, until: 61, ended: 'expired' }]);
     expect(names(trace)).toContain('kv/lock changed');
     expect(chronicle(trace).endings).toMatchObject([{ outcome: 'lost' }]);
     const late = replay(
-      compile({ ...alone(acquire, { op: 'work', takes: [60, 60] }, { op: 'write' }), options: { sweep: 30 } }),
+      compile({ ...alone(acquire, { op: 'work', takes: [99, 99] }, { op: 'write' }), options: { sweep: 30 } }),
       [
         'A: acquire',
         'deliver A→consul: PUT session/create ttl 30',
@@ -54,7 +54,7 @@ describe('a session', () => {
         'deliver A→consul: PUT kv/lock?acquire=A1',
         'deliver consul→A: true LockIndex 1',
         'A: work',
-        'timer consul: session A1 @ 61',
+        'timer consul: session A1 @ 91',
       ],
     );
     expect(late.stuck).toBeUndefined();
@@ -75,7 +75,7 @@ describe('a session', () => {
   });
 
   test('F18: does not get the key if it has ended in the queue; its client creates another one', () => {
-    const patient = programOf({ ...acquire, ttl: 20, patience: 200 }, { op: 'release' });
+    const patient = programOf({ ...acquire, ttl: 10, patience: 200 }, { op: 'release' });
     const holder = programOf({ ...acquire, renew: 10 }, { op: 'work', takes: [60, 60] }, { op: 'release' });
     const trace = quietly({
       ...base,
@@ -128,7 +128,7 @@ describe('the lock-delay', () => {
     ...base,
     network: [1, 1],
     options: { retry: [3, 3] },
-    clients: { A: addOne(30, 0), B: addOne(30, 70) },
+    clients: { A: addOne(30, 0), B: addOne(30, 100) },
     resource: 'none',
   };
   const without = (scenario: Scenario): Scenario => ({ ...scenario, options: { ...scenario.options, lockDelay: 0 } });
@@ -146,15 +146,15 @@ describe('the lock-delay', () => {
   };
 
   test('F2: prevents the harm of a short pause, but not of a longer one', () => {
-    expect(check(without(paused(28)), 'one-believer')).toMatchObject({ kind: 'violated', faults: 1 });
-    expect(check(paused(28), 'one-believer')).toMatchObject({ kind: 'holds', faults: 1 });
-    expect(check(paused(60), 'one-believer')).toMatchObject({ kind: 'violated', faults: 1 });
+    expect(check(without(paused(66)), 'one-believer')).toMatchObject({ kind: 'violated', faults: 1 });
+    expect(check(paused(66), 'one-believer')).toMatchObject({ kind: 'holds', faults: 1 });
+    expect(check(paused(90), 'one-believer')).toMatchObject({ kind: 'violated', faults: 1 });
   });
 
   test('F3: prevents the harm of a slightly late write, but not of a later one', () => {
-    expect(check(without(late(28)), 'no-lost-update')).toMatchObject({ kind: 'violated', faults: 1 });
-    expect(check(late(28), 'no-lost-update')).toMatchObject({ kind: 'holds', faults: 1 });
-    expect(check(late(60), 'no-lost-update')).toMatchObject({ kind: 'violated', faults: 1 });
+    expect(check(without(late(66)), 'no-lost-update')).toMatchObject({ kind: 'violated', faults: 1 });
+    expect(check(late(66), 'no-lost-update')).toMatchObject({ kind: 'holds', faults: 1 });
+    expect(check(late(90), 'no-lost-update')).toMatchObject({ kind: 'violated', faults: 1 });
   });
 
   test('follows a session that ended while it held the key, but not a release', () => {
@@ -167,22 +167,22 @@ describe('the lock-delay', () => {
       clients: { A: program, B: waits },
     });
     const [, afterLoss] = leases(quietly(first(crashing)));
-    expect(afterLoss?.from).toBeGreaterThanOrEqual(31 + 15);
+    expect(afterLoss?.from).toBeGreaterThanOrEqual(61 + 15);
     const [given, afterRelease] = chronicle(quietly(first(programOf(acquire, { op: 'release' })))).leases;
     expect(given?.ended).toBe('released');
     expect(afterRelease?.from).toBeLessThan(31);
   });
 
-  test('F1: makes everybody wait after a crash, for the TTL and the delay', () => {
+  test('F1: makes everybody wait after a crash, for two TTLs and the delay', () => {
     const crashed: Scenario = { ...two, faults: [{ kind: 'crash', targets: ['A'], atMost: 1 }] };
     // At most: the session, the delay, and a poll with its messages that just missed the end of both.
-    expect(check({ ...crashed, within: 30 + 15 + 3 + 8 }, 'nobody-stuck')).toMatchObject({ kind: 'holds' });
-    expect(check({ ...crashed, within: 40 }, 'nobody-stuck')).toMatchObject({ kind: 'violated' });
+    expect(check({ ...crashed, within: 60 + 15 + 3 + 8 }, 'nobody-stuck')).toMatchObject({ kind: 'holds' });
+    expect(check({ ...crashed, within: 70 }, 'nobody-stuck')).toMatchObject({ kind: 'violated' });
   });
 });
 
 describe('a change of leader', () => {
-  const held = alone(acquire, { op: 'work', takes: [80, 80] }, { op: 'write' });
+  const held = alone(acquire, { op: 'work', takes: [99, 99] }, { op: 'write' });
   const granted = [
     'A: acquire',
     'deliver A→consul: PUT session/create ttl 30',
@@ -196,10 +196,10 @@ describe('a change of leader', () => {
     const changed = replay(compile({ ...held, faults: [{ kind: 'failover', targets: ['consul'], atMost: 1 }] }), [
       ...granted,
       'consul elects a new leader @ 20',
-      'timer consul: session A1 @ 50',
+      'timer consul: session A1 @ 80',
     ]);
     expect(changed.stuck).toBeUndefined();
-    expect(chronicle(changed).leases).toMatchObject([{ until: 50 }]);
+    expect(chronicle(changed).leases).toMatchObject([{ until: 80 }]);
   });
 
   test('makes requests wait while there is no leader, and loses none of them', () => {
@@ -222,7 +222,7 @@ describe('a change of leader', () => {
 
   test('does not lose a lock-delay, but a restart of all servers does', () => {
     const crashing = programOf(acquire, { op: 'work', takes: [2, 2] }, { op: 'write' });
-    const waits = programOf({ op: 'work', takes: [35, 35] }, acquire, { op: 'release' });
+    const waits = programOf({ op: 'work', takes: [65, 65] }, acquire, { op: 'release' });
     const changing = (...script: string[]) =>
       replay(
         compile({
@@ -265,8 +265,8 @@ test('F10: a holder that is cut off is not told, and continues beside the next o
     network: [1, 1],
     options: { retry: [10, 10] },
     clients: {
-      A: programOf({ ...acquire, renew: 15 }, { op: 'work', takes: [70, 70] }, { op: 'release' }),
-      B: programOf({ ...acquire, patience: 90 }, { op: 'release' }),
+      A: programOf({ ...acquire, renew: 15 }, { op: 'work', takes: [99, 99] }, { op: 'release' }),
+      B: programOf({ ...acquire, patience: 120 }, { op: 'release' }),
     },
     faults: [{ kind: 'partition', targets: ['A'], from: ['consul'], atMost: 1 }],
   };

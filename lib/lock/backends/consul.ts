@@ -1,8 +1,8 @@
 // A Consul lock: a session with a TTL, and a key that names the session that holds it. Sources:
 // agent/consul/session_ttl.go, kvs_endpoint.go, state/kvs.go and api/lock.go.
 // When a session expires, its keys stay blocked for `lockDelay` (15 s by default in Consul). A release frees a key at
-// once. A session lives at least as long as its TTL. Consul may end it up to a whole TTL later, and always does
-// (SessionTTLMultiplier = 2). Here it ends up to `sweep` later; the default is 0, the shortest possible life. A new
+// once. Consul promises only that a session lives as long as its TTL, so a client counts on no more. The server ends it
+// two TTLs after its last renewal, and here up to `sweep` later. The library renews after half a TTL. A new
 // leader starts the timers again. Each server keeps the lock-delays in memory, so an election does not lose them, but a
 // restart of all servers does. The token is the key's LockIndex. A client reads it with the acquisition or later; then
 // it must also compare the session, or it may read the next holder's. Deleting the key would reset the LockIndex.
@@ -38,6 +38,8 @@ import type {
 } from '../types/index.ts';
 
 const CONSUL: NodeId = 'consul';
+/** SessionTTLMultiplier in Consul's source. */
+const TTL_MULTIPLIER = 2;
 
 export type Request = { readonly tag: string | null; readonly session: string } & (
   | { readonly put: 'session/create'; readonly ttl: Ms; readonly lockDelay: Ms }
@@ -65,15 +67,20 @@ type Cluster = {
 const EMPTY: Cluster = { sessions: {}, keys: {}, delays: {} };
 
 function cluster({ sweep, election }: BackendOptions): Actor {
-  const timer = (id: string, ttl: Ms): Command => ({ do: 'setTimer', key: `session ${id}`, after: [ttl, ttl + sweep] });
+  const timer = (id: string, life: Ms): Command => ({
+    do: 'setTimer',
+    key: `session ${id}`,
+    after: [life, life + sweep],
+  });
 
   /** Starts the TTL of a session again, and so the leases of its keys. */
   const refresh = (state: Cluster, id: string, session: Session, clock: LocalClock): Reaction<Cluster> => {
-    const renewed: Session = { ...session, until: deadline(later(clock.monotonic, session.ttl)) };
+    const life = TTL_MULTIPLIER * session.ttl;
+    const renewed: Session = { ...session, until: deadline(later(clock.monotonic, life)) };
     const after = { ...state, sessions: { ...state.sessions, [id]: renewed } };
     return {
       state: after,
-      commands: [timer(id, session.ttl), ...keysOf(after, id).map((key) => granted(after, key, clock))],
+      commands: [timer(id, life), ...keysOf(after, id).map((key) => granted(after, key, clock))],
     };
   };
 
@@ -210,7 +217,7 @@ type Own = {
   /** The number of sessions that the client has created. */
   readonly made: number;
   readonly ttl: Ms;
-  /** The earliest end of the session, counted from the last request that renewed it. */
+  /** How long the client counts on its session, measured from the last request that renewed it. */
   readonly until: Deadline;
   readonly held: boolean;
 };
@@ -225,7 +232,8 @@ function recipe(options: BackendOptions): Recipe<Own, ConsulReply> {
     const session = made === 1 ? first : `${first}:${made}`;
     const body = { put: 'session/create', session, ttl: own.ttl, lockDelay };
     const name = `PUT session/create ttl ${own.ttl}`;
-    return { do: 'ask', own: { ...own, session, made }, step: `create ${made}`, asks: [{ to: CONSUL, name, body }] };
+    const asks = [{ to: CONSUL, name, body }];
+    return { do: 'ask', own: { ...own, session, made }, step: `create ${made}`, asks, newSession: true };
   };
   const acquire = (own: Own, rest: Partial<Next<Own>> = {}): Next<Own> =>
     ({ ...rest, do: 'ask', own, step: 'acquire', asks: [putKey('acquire', own)] }) as Next<Own>;
@@ -273,14 +281,14 @@ function recipe(options: BackendOptions): Recipe<Own, ConsulReply> {
         const renewed = aliveSince(own, context);
         return { do: 'end', own: renewed, result: { ok: true, fence: 0, validUntil: instantOf(renewed.until) } };
       }
+      // Meanwhile the client has learned that its session has ended.
+      if (own.session === null && answer.says !== 'false') return create(own, unique);
       switch (answer.says) {
         case 'created':
           return acquire(aliveSince(own, context), { keepAlive: true });
         case 'renewed':
           return acquire(aliveSince(own, context));
         case 'acquired': {
-          // Meanwhile the client has learned that its session has ended.
-          if (own.session === null) return create(own, unique);
           const result: LockResult = { ok: true, fence: answer.lockIndex, validUntil: instantOf(own.until) };
           return { do: 'end', own: { ...own, held: true }, result };
         }
@@ -330,6 +338,8 @@ export const consul: Backend = {
   defaults: { lockDelay: 15 },
   tokens: () => 'rising',
   expires: () => true,
+  heartbeatsPerTtl: 2,
+  ttlsUntilExpiry: TTL_MULTIPLIER,
   removals: ['break'],
   endsWith: () => 'session',
   failover: () => ({ [CONSUL]: CONSUL }),

@@ -173,10 +173,11 @@ describe('the holder', () => {
     expect(told.endings).toMatchObject([{ who: 'A', outcome: 'done' }]);
   });
 
-  test('F11: gives up a lock that is still its own if the answer to a heartbeat was lost', () => {
+  test('F11: stops renewing, and is not told, if the answer to a heartbeat was lost', () => {
     const trace = replay(
       compile({
         ...alone({ ...acquire, renew: 8 }, { op: 'work', takes: [60, 60] }, { op: 'write' }),
+        options: { timeout: 6 },
         faults: [{ kind: 'loss', targets: ['A'], oneWay: 'in', atMost: 1 }],
       }),
       [
@@ -192,11 +193,11 @@ describe('the holder', () => {
         'timer A: renew',
         'deliver A→dynamodb: UpdateItem lock rvn A1.1 if A1',
         'deliver dynamodb→A: ConditionalCheckFailed',
+        'A: write',
       ],
     );
     expect(trace.stuck).toBeUndefined();
-    expect(chronicle(trace).endings).toMatchObject([{ who: 'A', outcome: 'lost' }]);
-    expect(chronicle(trace).leases).toMatchObject([{ who: 'A', ended: null }]);
+    expect(chronicle(trace).endings).toEqual([]);
   });
 
   test('sends no heartbeat for a lease that is over, so an ended lease stays ended', () => {

@@ -2,7 +2,8 @@
 // lease 20 s, heartbeat 5 s.
 // The table does not time the lease. A waiting client remembers the recordVersionNumber (RVN), waits for a whole lease
 // by its own clock, and takes over if the RVN is still the same. A heartbeat writes a new RVN. The holder counts its
-// lease from the request.
+// lease from the request. If a heartbeat fails its condition, the library's thread logs that and stops renewing; the
+// holder is not told. Its optional session monitor is the setting `margin`.
 // The RVN is a random GUID. It tells whether the item has changed, but not which of two holders came later. The option
 // `token`:
 // - 'none': there are no tokens.
@@ -255,12 +256,14 @@ function recipe(options: BackendOptions): Recipe<Own, DynamoReply> {
       return { do: 'end', own, result: IN_DOUBT };
     },
 
+    renewsInTurn: true,
+
     // Do not renew an expired lease: another client may have taken over.
     renewalRequests: (own, ttl, _unique, clock) =>
       own.until === null || isOver(own.until, clock.monotonic) ? [] : [beatOf(own, ttl)],
 
     onRenewalAnswer(own, answer, _from, { sentAt, ttl }) {
-      if (answer.outcome !== 'done') return { own, news: { kind: 'lost' } };
+      if (answer.outcome !== 'done') return { own: { ...own, renews: false }, renewIn: null };
       const validUntil = later(sentAt, ttl);
       return { own: { ...withNewVersion(own), until: deadline(validUntil) }, news: { kind: 'renewed', validUntil } };
     },
@@ -312,6 +315,8 @@ export const dynamodb: Backend = {
   tokens: ({ token }) => (token === 'none' ? 'none' : token === 'counter' ? 'rising' : 'unordered'),
   ownCounter: ({ token }) => (token === 'counter' ? 'a counter' : null),
   expires: () => true,
+  heartbeatsPerTtl: 4,
+  losesSilently: true,
   removals: ['break'],
   timedByClients: true,
   problems: ({ release, token }) =>

@@ -196,7 +196,7 @@ describe('a session', () => {
           { kind: 'crash', targets: ['A'], atMost: 1 },
         ],
       }),
-      [...granted, 'crash A', 'hazelcast elects a new leader', 'timer hazelcast: session A1 @ 41'],
+      [...granted, 'crash A', 'hazelcast elects a new leader', 'timer hazelcast: session A1 @ 43'],
     );
     expect(trace.stuck).toBeUndefined();
   });

@@ -17,7 +17,7 @@ import {
   type Recipe,
 } from '../client/conversation.ts';
 import { keepsSession } from '../model/options.ts';
-import { deadline, instantOf, later } from '../model/time.ts';
+import { deadline, instantOf, later, latest } from '../model/time.ts';
 import { GROUP, type HazelcastReply, hazelcastGroup } from '../servers/hazelcast.ts';
 import type { Backend, BackendOptions, Deadline, Fence, Instant, LockResult, Ms } from '../types/index.ts';
 
@@ -30,7 +30,7 @@ type Own = {
   /** The number of sessions that the client has created. */
   readonly made: number;
   readonly ttl: Ms;
-  /** The earliest end of the session, counted from the last heartbeat. The real library does not track it. */
+  /** The earliest end of the session, counted from the last heartbeat or call. The real library does not track it. */
   readonly until: Deadline;
   readonly fence: Fence;
   /** The client has waited so long that it must renew the session before it relies on the lock. */
@@ -74,7 +74,10 @@ function recipe(options: BackendOptions): Recipe<Own, HazelcastReply> {
     result: { ok: true, fence: own.fence, validUntil: instantOf(own.until) },
   });
 
-  const aliveSince = (own: Own, sentAt: Instant): Own => ({ ...own, until: deadline(later(sentAt, own.ttl)) });
+  const aliveSince = (own: Own, sentAt: Instant): Own => ({
+    ...own,
+    until: deadline(latest(instantOf(own.until), later(sentAt, own.ttl))),
+  });
 
   return {
     begin(own, context) {
@@ -122,7 +125,7 @@ function recipe(options: BackendOptions): Recipe<Own, HazelcastReply> {
         }
         case 'fence': {
           if (answer.fence === 0) return { do: 'end', own, result: HELD };
-          const mine: Own = { ...own, fence: answer.fence };
+          const mine: Own = { ...aliveSince(own, sentAt), fence: answer.fence };
           return own.old ? { do: 'ask', own: mine, step: 'refresh', asks: [heartbeatOf(mine)] } : hold(mine);
         }
         default:
@@ -168,6 +171,8 @@ export const hazelcast: Backend = {
   defaults: { onTimeout: 'ask-again', durable: false },
   tokens: () => 'rising',
   expires: () => true,
+  heartbeatsPerTtl: 12,
+  losesSilently: true,
   removals: ['break'],
   expiresByWallClock: () => true,
   endsWith: () => 'session',

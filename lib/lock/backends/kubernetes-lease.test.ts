@@ -3,9 +3,7 @@
 import { describe, expect, test, vi } from 'vitest';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';
-import { problems } from '../experiment/problems.ts';
 import { compile } from '../experiment/system.ts';
-import { FOREVER } from '../model/time.ts';
 import { chronicle } from '../report/chronicle.ts';
 import { replay, run } from '../run/run.ts';
 import { natural } from '../run/schedulers.ts';
@@ -69,13 +67,13 @@ describe('a candidate', () => {
   });
 
   test('waits for a whole lease again when the record has changed', () => {
-    const renewing = programOf({ ...acquire, renew: 25 }, { op: 'work', takes: [70, 70] }, { op: 'write' });
-    const options = { retry: [5, 5], renewDeadline: FOREVER } as const;
+    const renewing = programOf({ ...acquire, renew: 23 }, { op: 'work', takes: [70, 70] }, { op: 'write' });
+    const options = { retry: [5, 5], renewDeadline: 29 } as const;
     const trace = quietly({ ...base, options, clients: { A: renewing, B: late } });
-    // A writes at 3, 30 and 55, and ends without a release. B sees the last write at 57 or later.
+    // A writes at 3, 28 and 53, and ends without a release. B sees the last write at 54 or later.
     const second = chronicle(trace).leases[1];
     expect(second?.who).toBe('B');
-    expect(second?.from).toBeGreaterThan(55 + 30);
+    expect(second?.from).toBeGreaterThan(54 + 30);
   });
 
   test('F7: finds its own name after a lost answer, and that does not count as a change of holder', () => {
@@ -154,8 +152,8 @@ describe('a leader that cannot renew', () => {
     expect(check(duel, 'one-believer')).toMatchObject({ kind: 'holds', faults: 1 });
   });
 
-  test('F11: continues beside its successor if it has no deadline', () => {
-    const careless: Scenario = { ...duel, options: { ...duel.options, renewDeadline: FOREVER } };
+  test('F11: continues beside its successor if its period and its deadline together outlast the lease', () => {
+    const careless: Scenario = { ...duel, options: { retry: [10, 22], renewDeadline: 29 } };
     expect(check(careless, 'one-believer')).toMatchObject({ kind: 'violated', faults: 1 });
   });
 
@@ -182,10 +180,4 @@ describe('a leader that cannot renew', () => {
     expect(check(jumping, 'one-believer')).toMatchObject({ kind: 'holds', faults: 2 });
     expect(check(ticking('apiserver', [4, 1]), 'one-believer')).toMatchObject({ kind: 'holds', faults: 2 });
   });
-});
-
-test('a deadline of zero is refused', () => {
-  expect(problems({ ...base, options: { renewDeadline: 0 } })).toEqual([
-    'renewDeadline must be above 0, or a leader stops before it can renew',
-  ]);
 });

@@ -2,14 +2,15 @@
 // only if its resourceVersion is still the one that the client read.
 // The server does not time the lease. A candidate notes by its own clock when it last saw the object change, and takes
 // over a leaseDuration (`ttl`) later. So clocks may show different times, but they must run at the same speed. The
-// leader renews, and stops when `renewDeadline` has passed since its last successful request. (Kubernetes' own
-// components use 10 s of a 15 s lease. client-go counts from the first failed try, which leaves a smaller margin.) The
+// leader waits one retry period (`renew`) after each success, and then tries to renew for `renewDeadline`. So it leads
+// for their sum, which client-go does not compare with the lease. (Kubernetes' own components use 2 s and 10 s of a
+// 15 s lease.) A try that fails reads the Lease, and creates it again if it has been deleted. The
 // token is leaseTransitions + 1, since the first holder has 0 transitions and 0 means "no token" here. It rises when
 // the holder changes, stays the same when a holder takes its own lease again, and starts again at 1 after the Lease was
 // deleted. Left out, because no claim depends on them: watches, renewTime and acquireTime, which no client compares,
 // and etcd's quorum (servers/replicated.ts).
 import { type Context, conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../client/conversation.ts';
-import { deadline, FOREVER, isOver, later } from '../model/time.ts';
+import { deadline, FOREVER, instantOf, isOver, later } from '../model/time.ts';
 import { replicated } from '../servers/replicated.ts';
 import type {
   Backend,
@@ -123,8 +124,11 @@ type Own = {
   readonly key: string;
   /** In client-go hostname_uuid, new for each process; here new for each acquisition. */
   readonly identity: string;
-  /** A client that renews must stop at `renewDeadline`. */
   readonly renews: boolean;
+  /** The retry period of a client that renews. */
+  readonly period?: Ms;
+  /** The leader has begun to renew and has not succeeded yet, so its deadline is running. */
+  readonly trying?: true;
   /** The last version that the client saw, and when it may take over if that does not change. */
   readonly seen: { readonly version: number; readonly freeFrom: Deadline } | null;
   /** The version that the next write expects; null if the client must read it first. */
@@ -136,39 +140,44 @@ function recipe(options: BackendOptions): Recipe<Own, ApiReply> {
   const { renewDeadline } = options;
   const get = (own: Own): Next<Own> => ({ do: 'ask', own, step: 'get', asks: [getOf(own)] });
   const put = (own: Own, ttl: Ms): Next<Own> => ({ do: 'ask', own, step: 'update', asks: [updateOf(own, ttl)] });
+  const create = (own: Own, ttl: Ms): Next<Own> => ({
+    do: 'ask',
+    own: { ...own, transitions: 0 },
+    step: 'create',
+    asks: [createOf(own, ttl)],
+  });
   const giveBack = (own: Own): Next<Own> => ({ do: 'ask', own, step: 'release', asks: [emptyOf(own)] });
 
-  const believesUntil = ({ renews }: Own, sentAt: Instant, ttl: Ms): Instant =>
-    later(sentAt, renews ? Math.min(ttl, renewDeadline) : ttl);
-  /** Goes off when the leader has not renewed in time. */
-  const alarm = ({ renews }: Own, sentAt: Instant, clock: LocalClock): { readonly alarm?: Ms } => {
-    if (!renews || renewDeadline >= FOREVER) return {};
-    return { alarm: Math.max(0, later(sentAt, renewDeadline).$at - clock.monotonic.$at) };
-  };
+  /** For a program that looks at its clock. The library does not: it leads until its deadline, also past the lease. */
+  const believesUntil = ({ period = FOREVER }: Own, sentAt: Instant, ttl: Ms, { monotonic }: LocalClock): Instant =>
+    later(sentAt, Math.min(ttl, monotonic.$at - sentAt.$at + period + renewDeadline));
   const hold = (own: Own, ttl: Ms, { sentAt, clock }: Context): Next<Own> => ({
     do: 'end',
     own,
-    ...alarm(own, sentAt, clock),
-    result: { ok: true, fence: tokenOf(own), validUntil: believesUntil(own, sentAt, ttl) },
+    result: { ok: true, fence: tokenOf(own), validUntil: believesUntil(own, sentAt, ttl, clock) },
   });
+
+  /** Jitter lets a candidate ask just as the lease ends. This makes that moment a corner, which every search tries. */
+  const wait = (own: Own, freeFrom: Deadline, { monotonic }: LocalClock): Next<Own> => {
+    const [soonest, latest] = options.retry;
+    const left = instantOf(freeFrom).$at - monotonic.$at;
+    return soonest < left && left < latest ? { do: 'again', own, after: [left, latest] } : { do: 'again', own };
+  };
 
   /** Steps 2 to 5 of client-go's tryAcquireOrRenew. */
   const consider = (own: Own, lease: Seen | null, { op, clock }: Context): Next<Own> => {
     if (op.op !== 'acquire') return { do: 'await-answers', own };
-    if (lease === null) {
-      const body = { verb: 'create', key: own.key, holder: own.identity, ttl: op.ttl, transitions: 0 };
-      const name = `create lease/${own.key} holder ${own.identity}`;
-      return { do: 'ask', own: { ...own, transitions: 0 }, step: 'create', asks: [{ to: API_SERVER, name, body }] };
-    }
+    if (lease === null) return create(own, op.ttl);
     const { holder, ttl, transitions, version } = lease;
     // The client is already the holder and only the answer was lost (F7). So the number of transitions stays the same.
     if (holder === own.identity) return put({ ...own, version, transitions }, op.ttl);
     const mine: Own = { ...own, version, transitions: transitions + 1 };
     if (holder === '') return put(mine, op.ttl);
     if (own.seen?.version !== version) {
-      return { do: 'again', own: { ...own, seen: { version, freeFrom: deadline(later(clock.monotonic, ttl)) } } };
+      const freeFrom = deadline(later(clock.monotonic, ttl));
+      return wait({ ...own, seen: { version, freeFrom } }, freeFrom, clock);
     }
-    return isOver(own.seen.freeFrom, clock.monotonic) ? put(mine, op.ttl) : { do: 'again', own };
+    return isOver(own.seen.freeFrom, clock.monotonic) ? put(mine, op.ttl) : wait(own, own.seen.freeFrom, clock);
   };
 
   return {
@@ -179,6 +188,7 @@ function recipe(options: BackendOptions): Recipe<Own, ApiReply> {
           key,
           identity: unique,
           renews: renew !== undefined,
+          ...(renew === undefined ? {} : { period: renew }),
           seen: null,
           version: null,
           transitions: 0,
@@ -222,20 +232,29 @@ function recipe(options: BackendOptions): Recipe<Own, ApiReply> {
       return { do: 'end', own, result: IN_DOUBT };
     },
 
+    renewsInTurn: true,
+
+    // The deadline begins with the first try, so a leader that wakes up from a pause has all of it.
+    onRenewalStart: (own) => (own.trying ? { own } : { own: { ...own, trying: true }, alarm: renewDeadline }),
+
     renewalRequests: (own, ttl) => [own.version === null ? getOf(own) : updateOf(own, ttl)],
 
     onRenewalAnswer(own, answer, _from, { sentAt, ttl, clock }) {
+      const pause = own.period === undefined ? {} : { renewIn: own.period };
       if (answer.outcome === 'written') {
-        const validUntil = believesUntil(own, sentAt, ttl);
-        return {
-          own: { ...own, version: answer.version },
-          ...alarm(own, sentAt, clock),
-          news: { kind: 'renewed', validUntil },
-        };
+        const { trying: _, ...rested } = own;
+        const news = { kind: 'renewed', validUntil: believesUntil(own, sentAt, ttl, clock) } as const;
+        return { own: { ...rested, version: answer.version }, alarm: null, ...pause, news };
       }
-      // The next try reads first. As in client-go, a leader that sees another holder keeps working until its deadline.
-      const mine = answer.outcome === 'read' && answer.lease?.holder === own.identity;
-      return { own: { ...own, version: mine ? (answer.lease?.version ?? null) : null } };
+      const unsure: Own = { ...own, version: null };
+      if (answer.outcome !== 'read') return { own: unsure, asks: [getOf(own)] };
+      const { lease } = answer;
+      if (lease === null) return { own: { ...unsure, transitions: 0 }, asks: [createOf(own, ttl)] };
+      // A leader that sees another holder keeps working until its deadline.
+      if (lease.holder !== own.identity && lease.holder !== '') return { own: unsure, ...pause };
+      const transitions = lease.transitions + (lease.holder === '' ? 1 : 0);
+      const known: Own = { ...own, version: lease.version, transitions };
+      return { own: known, asks: [updateOf(known, ttl)] };
     },
 
     onAlarm: (own) => ({ own, news: { kind: 'lost' } }),
@@ -244,6 +263,11 @@ function recipe(options: BackendOptions): Recipe<Own, ApiReply> {
 
 function getOf({ key }: Own) {
   return { to: API_SERVER, name: `get lease/${key}`, body: { verb: 'get', key } };
+}
+
+function createOf({ key, identity }: Own, ttl: Ms) {
+  const name = `create lease/${key} holder ${identity}`;
+  return { to: API_SERVER, name, body: { verb: 'create', key, holder: identity, ttl, transitions: 0 } };
 }
 
 function updateOf({ key, identity, version, transitions }: Own, ttl: Ms) {
@@ -263,11 +287,15 @@ export const kubernetesLease: Backend = {
   defaults: { renewDeadline: 20 },
   tokens: ({ release }) => (release === 'delete' ? 'unordered' : 'rising'),
   expires: () => true,
+  heartbeatsPerTtl: 7.5,
   removals: ['break'],
   timedByClients: true,
   failover: () => ({ [API_SERVER]: API_SERVER }),
-  problems: ({ renewDeadline }) =>
-    renewDeadline > 0 ? [] : ['renewDeadline must be above 0, or a leader stops before it can renew'],
+  renewalProblem(ttl, period, { renewDeadline }) {
+    if (renewDeadline >= ttl) return `client-go needs a renewDeadline below the ttl of ${ttl} ms`;
+    if (5 * renewDeadline > 6 * period) return null;
+    return `client-go needs a renewDeadline above 1.2 retry periods, but it is ${renewDeadline} ms and renew is ${period} ms`;
+  },
   servers: () => ({
     [API_SERVER]: replicated<Store, Request>(
       {

@@ -83,8 +83,8 @@ describe.each(cases)('$backend.title $knobs', ({ backend, options }) => {
       expect(check(changes, 'no-lost-update')).toMatchObject({ kind: 'holds', faults: 1 });
     });
 
-  describe('F2, after one pause of 60 ms', () => {
-    const paused: Scenario = { ...even, faults: [pausing(['A'], 1, 60)] };
+  describe('F2, after one pause that outlasts the lock by a lease', () => {
+    const paused: Scenario = { ...even, faults: [pausing(['A'], 1, 30 + 30 * (backend.ttlsUntilExpiry ?? 1))] };
 
     test('has two believers, and loses an update without fencing', () => {
       expect(check(paused, 'one-believer')).toMatchObject({ kind: 'violated', faults: 1 });

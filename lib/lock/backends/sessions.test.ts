@@ -39,7 +39,7 @@ describe.each([
   });
 
   test('a client whose session has ended in the first round gets the lock in a new session', () => {
-    const story = storyOf(`${twice} --hold 10 --fault pause:1`, [[12, 'pause A for 60 ms']]);
+    const story = storyOf(`${twice} --hold 10 --renew none --fault pause:1=90`, [[12, 'pause A for 90 ms']]);
     expect(opened(sentBy('A', story))).toBe(2);
     expect(story.beliefs).toHaveLength(2);
     expect(story.accesses.filter(({ what }) => what === 'write')).toHaveLength(1);

@@ -320,6 +320,7 @@ export const zookeeper: Backend = {
   defaults: { onTimeout: 'ask-whose' },
   tokens: () => 'rising',
   expires: () => true,
+  heartbeatsPerTtl: 3,
   removals: ['break'],
   endsWith: () => 'session',
   countsFromAnswer: true,

@@ -24,7 +24,7 @@ import type {
   Reaction,
 } from '../types/index.ts';
 import type { Call, ClientState, Own } from './conversation-state.ts';
-import type { Acquire, Ask, Context, Next, Recipe, Update } from './recipe.ts';
+import type { Acquire, Ask, Context, Next, Recipe, RenewalUpdate, Update } from './recipe.ts';
 
 export type * from './recipe.ts';
 
@@ -156,7 +156,7 @@ function onMessage(client: Client, state: ClientState, from: NodeId, envelope: E
     const awaited = renewal.from.filter((id) => id !== from);
     const answered: ClientState = { ...state, renewal: awaited.length === 0 ? null : { ...renewal, from: awaited } };
     const next = recipe.onRenewalAnswer(own, body, from, { sentAt: renewal.sentAt, ttl: state.ttl, clock }, context);
-    return proceedOrUpdate(client, answered, next, clock);
+    return 'do' in next ? proceedOrUpdate(client, answered, next, clock) : onRenewed(client, answered, next, clock);
   }
   if (tag !== null || !recipe.onMessage) return { state, commands: [] };
   return proceedOrUpdate(client, state, recipe.onMessage(own, body, from, context), clock);
@@ -245,7 +245,8 @@ function proceed(
         for (const ask of next.farewell ?? []) commands.push(send(ask, null));
         return endCall(client, state, call, next.refused ?? HELD, clock, commands);
       }
-      const after = next.after === undefined ? options.retry : ([next.after, next.after] as const);
+      const after =
+        typeof next.after === 'number' ? ([next.after, next.after] as const) : (next.after ?? options.retry);
       commands.push({ do: 'setTimer', key: AGAIN, after });
       return { state: { ...state, call }, commands };
     }
@@ -297,14 +298,35 @@ function startRenewing(state: ClientState, op: LockOp | DataOp, commands: Comman
   return { ...state, renewing: op.renew };
 }
 
-function renew({ recipe }: Client, state: ClientState, clock: LocalClock): Reply {
+function renew({ recipe, options }: Client, state: ClientState, clock: LocalClock): Reply {
   if (state.renewing === null || state.own === null || !recipe.renewalRequests) return { state, commands: [] };
+  const next = timer(RENEW, state.renewing);
+  const waitsUntil = recipe.renewsInTurn && state.renewal && deadline(later(state.renewal.sentAt, options.timeout));
+  if (waitsUntil && !isOver(waitsUntil, clock.monotonic)) return { state, commands: [next] };
+  const { own, alarm } = recipe.onRenewalStart?.(state.own) ?? { own: state.own };
+  const asks = recipe.renewalRequests(own, state.ttl, state.unique, clock);
+  const commands: Command[] = [];
+  const renewing = sendRenewal({ ...state, own }, asks, clock, commands);
+  return { state: renewing, commands: [...commands, next, ...(alarm === undefined ? [] : [alarmIn(alarm)])] };
+}
+
+function onRenewed(client: Client, before: ClientState, update: RenewalUpdate<Own>, clock: LocalClock): Reply {
+  const { asks, renewIn } = update;
+  const reply = applyUpdate(client, before, update);
+  const commands = [...reply.commands];
+  let state = reply.state as ClientState;
+  if (asks) state = sendRenewal(state, asks, clock, commands);
+  if (renewIn === null) state = stopRenewing(client, state, commands);
+  else if (renewIn !== undefined) commands.push(timer(RENEW, renewIn));
+  return { ...reply, state, commands };
+}
+
+function sendRenewal(state: ClientState, asks: readonly Ask[], clock: LocalClock, commands: Command[]): ClientState {
   const late = state.renewal === null ? state.late : (state.late + 1) % TAGS;
   const tag = `${state.unique}+${late === 0 ? '' : ` ${late}`}`;
-  const asks = recipe.renewalRequests(state.own, state.ttl, state.unique, clock);
-  const commands = [...asks.map((ask) => send(ask, tag)), timer(RENEW, state.renewing)];
+  commands.push(...asks.map((ask) => send(ask, tag)));
   const renewal = { tag, sentAt: clock.monotonic, from: asks.map(({ to }) => to) };
-  return { state: { ...state, late, renewal: asks.length === 0 ? null : renewal }, commands };
+  return { ...state, late, renewal: asks.length === 0 ? null : renewal };
 }
 
 function stopRenewing({ recipe }: Client, state: ClientState, commands: Command[]): ClientState {

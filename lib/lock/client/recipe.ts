@@ -74,7 +74,7 @@ export type Next<S> = {
    */
   | {
       readonly do: 'again';
-      readonly after?: Ms;
+      readonly after?: Ms | Window;
       readonly farewell?: readonly Ask[];
       readonly refused?: LockResult;
     }
@@ -85,6 +85,14 @@ export type Next<S> = {
 
 /** The result of a message or an alarm that does not move an operation on. */
 export type Update<S> = { readonly own: S; readonly news?: News; readonly alarm?: Ms | null };
+
+/** The same for the answer to a renewal. */
+export type RenewalUpdate<S> = Update<S> & {
+  /** The renewal is not over: it goes on with these requests. */
+  readonly asks?: readonly Ask[];
+  /** When the next renewal is due. Null: never, although the program hears nothing of it. */
+  readonly renewIn?: Ms | null;
+};
 
 export type Recipe<S extends Json, B extends Json = Json> = {
   /** Begins an operation, or tries it again after a back-off. `own` is null at the first try without a session. */
@@ -111,6 +119,10 @@ export type Recipe<S extends Json, B extends Json = Json> = {
   onAlarm?(own: S, context: Context | null): Next<S> | Update<S>;
   /** The requests of one renewal or keep-alive. Default: the lock cannot be renewed. */
   renewalRequests?(own: S, ttl: Ms, unique: string, clock: LocalClock): readonly Ask[];
+  /** One thread renews. It starts no renewal while it waits for the answer to the last one. */
+  readonly renewsInTurn?: true;
+  /** Called when a renewal begins. */
+  onRenewalStart?(own: S): Pick<Update<S>, 'own' | 'alarm'>;
   /** Gets an answer to the last renewal. */
   onRenewalAnswer?(
     own: S,
@@ -118,5 +130,5 @@ export type Recipe<S extends Json, B extends Json = Json> = {
     from: NodeId,
     renewal: { readonly sentAt: Instant; readonly ttl: Ms; readonly clock: LocalClock },
     context: Context | null,
-  ): Next<S> | Update<S>;
+  ): Next<S> | RenewalUpdate<S>;
 };

@@ -21,7 +21,7 @@ test.each([
 });
 
 test('a client takes both locks in one session, and releases them in reverse order', () => {
-  expect(sentBy('A', storyOf('--lock zookeeper --two-locks same-order --clients 1'))).toEqual([
+  expect(sentBy('A', storyOf('--lock zookeeper --two-locks same-order --clients 1 --renew none'))).toEqual([
     'connect A1 30',
     'create /lock/A1- -e -s',
     'getChildren /lock',

@@ -88,8 +88,8 @@ export const settingTexts: { readonly [name in keyof Choices]-?: SettingText<Exc
   },
   renew: {
     label: 'Heartbeat',
-    help: 'How often the holder renews its lease.',
-    ...whole('renew', 1, MAX_MS, { none: 'none', third: 'third' }),
+    help: 'How often the holder renews its lease. By default, only libraries that send heartbeats by themselves do.',
+    ...whole('renew', 1, MAX_MS, { auto: 'auto', none: 'none', third: 'third' }),
   },
   release: {
     label: 'Release',

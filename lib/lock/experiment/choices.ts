@@ -1,4 +1,5 @@
 // The usual settings of an experiment. choices-text.ts says how each is written.
+import { backends } from '../backends/registry.ts';
 import { FOREVER } from '../model/time.ts';
 import type { Choices, Ms } from '../types/index.ts';
 
@@ -9,7 +10,7 @@ export const USUAL: Choices = {
   clients: 2,
   ttl: 30,
   hold: 5,
-  renew: 'none',
+  renew: 'auto',
   release: 'safe',
   fence: 'none',
   recheck: true,
@@ -29,4 +30,9 @@ export const USUAL: Choices = {
 /** The length that back-offs, faults and waits are measured by: the lease, if there is one. */
 export function scaleOf({ ttl }: Choices): Ms {
   return ttl >= FOREVER ? USUAL.ttl : ttl;
+}
+
+/** The usual length of a fault: one lease longer than a silent holder keeps its lock. */
+export function faultLengthOf(choices: Choices): Ms {
+  return ((backends[choices.lock]?.ttlsUntilExpiry ?? 1) + 1) * scaleOf(choices);
 }

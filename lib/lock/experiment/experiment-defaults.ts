@@ -3,8 +3,18 @@
 // release contain a hash of their run.
 import { keepsSession, USUAL_OPTIONS } from '../model/options.ts';
 import { FOREVER } from '../model/time.ts';
-import type { Backend, BackendOptions, FaultChoice, Ms, NodeId, Outline, PropertyId } from '../types/index.ts';
-import { type Choices, scaleOf } from './choices.ts';
+import type {
+  Backend,
+  BackendOptions,
+  FaultChoice,
+  Ms,
+  NodeId,
+  Outline,
+  PropertyId,
+  Scenario,
+} from '../types/index.ts';
+import { type Choices, scaleOf, USUAL } from './choices.ts';
+import { renewsEvery } from './heartbeats.ts';
 
 export function withDefaults(
   choices: Choices,
@@ -25,7 +35,12 @@ export function withDefaults(
     ...choices,
     patience: waits && property !== 'nobody-stuck' ? patienceWithWait(choices) : choices.patience,
     faults: choices.faults.map((fault) => (fault.kind === 'pause' ? { ...pause, ...fault } : fault)),
-    options: { ...usualSession(choices, backend), ...(waits ? usualWait(choices) : {}), ...choices.options },
+    options: {
+      ...usualSession(choices, backend),
+      ...usualPolling(choices, backend),
+      ...(waits ? usualWait(choices) : {}),
+      ...choices.options,
+    },
   };
 }
 
@@ -37,8 +52,21 @@ function usualSession(choices: Choices, backend: Backend): Partial<BackendOption
   if (!backend.knobs.includes('guaranteedDelete')) return {};
   const takesSeveral = (choices.rounds ?? 1) > 1 || choices.twoLocks !== undefined;
   // Without heartbeats, a session that its client has left behind expires anyway.
-  const outlivesLock = choices.renew !== 'none' && (mayGiveUp(choices) || choices.options.guaranteedDelete === true);
+  const outlivesLock =
+    renewsEvery(choices) !== null && (mayGiveUp(choices) || choices.options.guaranteedDelete === true);
   return takesSeveral || outlivesLock ? { session: 'per-client' } : {};
+}
+
+/** client-go has one period for the leader and for the other candidates, which add a jitter of up to 1.2 periods. */
+function usualPolling(choices: Choices, backend: Backend): Partial<BackendOptions> {
+  const period = backend.knobs.includes('renewDeadline') ? renewsEvery(choices) : null;
+  return period === null ? {} : { retry: [period, Math.floor((11 * period) / 5)] };
+}
+
+/** A lock's own `renewDeadline` is meant for the usual lease, so it grows with the lease. */
+export function usualDeadline(choices: Choices, { defaults }: Backend): Partial<BackendOptions> {
+  const usual = defaults?.renewDeadline;
+  return usual === undefined ? {} : { renewDeadline: Math.floor((usual * scaleOf(choices)) / USUAL.ttl) };
 }
 
 /** WAIT waits for the slowest replica. With several, the next client asks again while the holder still works. */
@@ -73,15 +101,17 @@ export function usualKey(
 }
 
 /** Clients that give up never wait long. So `nobody-stuck` needs a later client if a lock can outlast its holder. */
-export function hasLatecomer(
+export function latecomerOf(
   choices: Choices,
   backend: Backend,
   options: BackendOptions,
   isStandard: boolean,
-): boolean {
+): Pick<Scenario, 'latecomer'> {
+  // Each new client starts its own timer, so none that leaves within one lease ever takes over.
+  if (isStandard && backend.timedByClients && choices.patience < choices.ttl) return { latecomer: 'impatient' };
   // The latecomer also knows who has which lock, and so can name a deadlock.
-  if (choices.twoLocks || choices.ttl >= FOREVER || keepsSession(options)) return true;
-  return isStandard && mayGiveUp(choices) && !backend.expires(options);
+  if (choices.twoLocks || choices.ttl >= FOREVER || keepsSession(options)) return { latecomer: true };
+  return isStandard && mayGiveUp(choices) && !backend.expires(options) ? { latecomer: true } : {};
 }
 
 function mayGiveUp({ patience, options }: Choices): boolean {

@@ -39,14 +39,14 @@ export function targetsOf({ target }: FaultChoice): readonly NodeId[] | null {
 
 export function usualFault(
   choice: FaultChoice,
-  ttl: Ms,
+  length: Ms,
   backend: Backend,
   options: BackendOptions,
   clients: readonly NodeId[],
 ): FaultRule {
   const { kind, atMost, oneWay } = choice;
   const servers = Object.keys(backend.servers(options));
-  const lasts = [choice.lasts ?? 2 * ttl];
+  const lasts = [choice.lasts ?? length];
   const chosen = targetsOf(choice);
   const rule = (usual: readonly NodeId[]) => ({
     kind,
@@ -86,7 +86,7 @@ export function usualFault(
     case 'delay':
       return { ...rule(clients), lasts };
     case 'clockJump':
-      return { ...rule(timing), by: [choice.lasts ?? 2 * ttl] };
+      return { ...rule(timing), by: lasts };
     case 'clockRate':
       return { ...rule(timing), rates: choice.rate === undefined ? RATES : [choice.rate] };
   }

@@ -3,8 +3,10 @@
 import { FOREVER } from '../model/time.ts';
 import type { Backend, Line, Ms, NodeId, Outline, Program, PropertyId, Scenario } from '../types/index.ts';
 import type { Choices } from './choices.ts';
+import { renewsEvery } from './heartbeats.ts';
 
 export type { Outline } from '../types/index.ts';
+export { renewsEvery } from './heartbeats.ts';
 
 type Step = Outline['steps'][number];
 
@@ -142,10 +144,4 @@ function programOf(outline: Outline, choices: Choices, begins: Ms, reversed: boo
 function digits(length: Ms): string {
   if (length >= FOREVER) return 'null';
   return `${length}`.replace(/\B(?=(\d{3})+$)/g, '_');
-}
-
-/** How often the lease is renewed; null means never. */
-export function renewsEvery({ renew, ttl }: Choices): Ms | null {
-  if (renew === 'none') return null;
-  return renew === 'third' ? Math.max(1, Math.floor(ttl / 3)) : renew;
 }

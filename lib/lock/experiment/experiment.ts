@@ -6,10 +6,11 @@ import { isCount, optionsOf } from '../model/options.ts';
 import { FOREVER } from '../model/time.ts';
 import { propertyById } from '../properties/index.ts';
 import type { Backend, BackendOptions, FaultKind, Ms, NodeId, PropertyId, Scenario } from '../types/index.ts';
-import { type Choices, scaleOf } from './choices.ts';
-import { hasLatecomer, usualKey, withDefaults } from './experiment-defaults.ts';
+import { type Choices, faultLengthOf, scaleOf } from './choices.ts';
+import { latecomerOf, usualDeadline, usualKey, withDefaults } from './experiment-defaults.ts';
 import { aFault, idleDetail, usualFault, withRestartTargets } from './experiment-faults.ts';
 import { type Outline, programsOf, standardOutline } from './experiment-program.ts';
+import { renewsEvery } from './heartbeats.ts';
 import { idleFault } from './idle-faults.ts';
 import { problems } from './problems.ts';
 
@@ -53,17 +54,18 @@ function refused(why: string): Experiment {
 
 function firstRefusal(choices: Choices, backend: Backend, property: PropertyId): string | null {
   const { clients, ttl, hold, renew, release, fence, rounds = 1 } = choices;
+  const renews = renewsEvery(choices) !== null;
   if (!(isCount(clients) && clients >= 1 && clients <= NAMES.length)) return `clients must be 1 to ${NAMES.length}`;
   if (!(isCount(ttl) && ttl > 0)) return 'ttl must be whole milliseconds above 0';
   if (!(isCount(rounds) && rounds >= 1 && rounds <= MAX_ROUNDS)) return `rounds must be 1 to ${MAX_ROUNDS}`;
   if (rounds > 1 && backend.singleUse) return `'${backend.id}' has one job, so there is no second round`;
   if (!isCount(hold)) return 'hold must be whole milliseconds';
-  if (ttl >= FOREVER && (renew !== 'none' || choices.margin !== null)) {
+  if (ttl >= FOREVER && (renews || choices.margin !== null)) {
     return 'a lock with a ttl of forever has no lease to renew and no end to stop before';
   }
   if (choices.minHold && backend.locks === false)
     return `'${backend.id}' takes no lock, so it cannot hold one for a minimum time`;
-  if (choices.minHold && choices.minHold > ttl && renew === 'none')
+  if (choices.minHold && choices.minHold > ttl && !renews)
     return 'the minimum holding time must not be longer than the ttl';
   if (typeof renew === 'number' && !(isCount(renew) && renew > 0 && renew < ttl)) {
     return 'renew must be none, third, or whole milliseconds above 0 and below the ttl';
@@ -79,7 +81,7 @@ function firstRefusal(choices: Choices, backend: Backend, property: PropertyId):
   const options = optionsOf(scenarioOf({ ...choices, faults: [] }, backend, property), backend);
   return (
     whyPropertyDoesNotApply(property, backend, options) ??
-    whyOptionsConflict({ renew: renew !== 'none', release, fence }, backend, options)
+    whyOptionsConflict({ renew: renews, release, fence }, backend, options)
   );
 }
 
@@ -151,6 +153,7 @@ export function scenarioOf(asked: Choices, backend: Backend, property: PropertyI
     options: {
       retry: [half, half],
       ...idleTimeout(choices, backend),
+      ...usualDeadline(choices, backend),
       ...(choices.release === 'blind' ? { release: 'delete' as const } : {}),
       // Long enough for a slow answer.
       ...(doubtful ? { timeout: 2 * slowest + 2, onTimeout: 'ask-whose' as const } : {}),
@@ -172,8 +175,8 @@ export function scenarioOf(asked: Choices, backend: Backend, property: PropertyI
     ...base,
     clients: programsOf(outline, choices, names, keys),
     within: choices.within ?? maxWaitWithoutFaults(choices, options),
-    ...(property === 'nobody-stuck' && hasLatecomer(choices, backend, options, isStandard) ? { latecomer: true } : {}),
-    faults: choices.faults.map((fault) => usualFault(fault, scaleOf(choices), backend, options, names)),
+    ...(property === 'nobody-stuck' ? latecomerOf(choices, backend, options, isStandard) : {}),
+    faults: choices.faults.map((fault) => usualFault(fault, faultLengthOf(choices), backend, options, names)),
   };
 }
 
@@ -209,5 +212,6 @@ function maxWaitWithoutFaults(choices: Choices, options: BackendOptions): Ms {
   const service = options.lockDelay + options.grace + options.sweep + options.delayedRestart + options.election;
   const detection = twoLocks ? finite(options.deadlockTimeout) : 0;
   const asking = 2 * options.retry[1] + 2 * finite(options.timeout) + 8 * network[1];
-  return 2 * scaleOf(choices) + minHold + finite(options.idleTimeout) + detection + service + asking + clients * hold;
+  const expiry = faultLengthOf(choices) + minHold + finite(options.idleTimeout);
+  return expiry + detection + service + asking + clients * hold;
 }

@@ -2,10 +2,12 @@
 // experiment. The caller searches one cell at a time, so that it can show progress.
 import { backends } from '../backends/registry.ts';
 import { FOREVER } from '../model/time.ts';
-import type { Backend, BackendId, Ms, PropertyId, Verdict } from '../types/index.ts';
+import type { Backend, BackendId, PropertyId, Verdict } from '../types/index.ts';
 import { check } from './check.ts';
+import { faultLengthOf } from './choices.ts';
 import { type Choices, experiment, optionsFor, USUAL } from './experiment.ts';
 import type { FaultChoice } from './experiment-faults.ts';
+import { renewsEvery } from './heartbeats.ts';
 
 /** What can go wrong, in the order of the columns. */
 export const MATRIX_FAULTS = [
@@ -87,13 +89,24 @@ const SEMAPHORE: Pick<MatrixRow, 'differs' | 'legend'> = {
     'Three clients with 20 ms of work share two permits, so “one believer” means at most two. A semaphore protects no data.',
 };
 
+const CONSUL: Pick<MatrixRow, 'differs' | 'legend'> = {
+  differs: { options: { retry: [10, 10] } },
+  legend:
+    'A session lasts two TTLs and its lock-delay 15 ms, so each length of 60 ms is 90 ms here. Waiters ask every 10 ms.',
+};
+
+const SPECIAL: { readonly [lock: BackendId]: Pick<MatrixRow, 'differs' | 'legend'> } = {
+  semaphore: SEMAPHORE,
+  consul: CONSUL,
+};
+
 /**
  * Each lock, and each database once more with the data outside it. That has a row of its own, because the transaction
  * then no longer protects the data and fencing matters.
  */
 function lockRows(): readonly MatrixRow[] {
   return Object.entries(backends).flatMap(([lock, { title, dataOutside }]) => {
-    const plain = { row: lock, lock, title, ...(lock === 'semaphore' ? SEMAPHORE : { differs: {}, legend: null }) };
+    const plain = { row: lock, lock, title, ...(SPECIAL[lock] ?? { differs: {}, legend: null }) };
     if (!dataOutside) return [plain];
     const legend = 'The database only provides the lock, and the data is stored elsewhere.';
     const differs = { options: dataOutside };
@@ -149,11 +162,12 @@ export function choicesOf({ row, lock, trouble, fenced }: Cell): Choices {
     maxStates: 300_000,
     ...matrixRows().find((one) => one.row === row)?.differs,
   };
+  // A client of this model waits for a late write and would keep its lock meanwhile. A real one stops waiting.
+  if (trouble === 'delayed message' && choices.renew === 'auto' && renewsEvery(choices) !== null) {
+    return { ...choices, renew: 'none' };
+  }
   return trouble === 'partition' ? { ...choices, ...whileCutOff(choices) } : choices;
 }
-
-/** The length of the partition: long enough for another client to wait for a whole lease and get the lock. */
-const CUT_OFF: Ms = 2 * USUAL.ttl;
 
 /**
  * A partition matters only if the work takes longer than the lease. So here the holder works as long as the partition
@@ -163,7 +177,8 @@ const CUT_OFF: Ms = 2 * USUAL.ttl;
 function whileCutOff(choices: Choices): Partial<Choices> {
   const backend = backends[choices.lock] as Backend;
   const leased = backend.locks !== false && choices.ttl < FOREVER && backend.expires(optionsFor(choices, backend));
-  return leased ? { hold: CUT_OFF, renew: 'third', onLost: 'ignore', recheck: false } : { hold: CUT_OFF };
+  const hold = faultLengthOf(choices);
+  return leased ? { hold, renew: 'third', onLost: 'ignore', recheck: false } : { hold };
 }
 
 const FAULTS: { readonly [trouble in MatrixFault]: FaultChoice | null } = {

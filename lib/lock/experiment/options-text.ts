@@ -31,7 +31,7 @@ const HELP: { readonly [name in Name]: string } = {
   recheckOwnKey: 'A waiter checks that its own key still exists',
   reconnect: 'After a lost connection: the old session, or a new one that takes or checks the old node',
   release: 'Whether a release checks the owner',
-  renewDeadline: 'When a leader that cannot renew stops',
+  renewDeadline: 'How long a leader tries to renew before it stops; two thirds of the ttl if left out',
   replicas: 'The number of servers, of processes, or of replicas beside the primary',
   replication: 'How long a copy takes',
   rowLock: 'The kind of database lock',

@@ -29,6 +29,7 @@ export function problems(scenario: Scenario): readonly string[] {
     if (id === RESOURCE || servers.includes(id)) found.push(`the client name '${id}' is taken by a server`);
     for (const problem of programProblems(scenario.clients[id] as Program)) found.push(`client '${id}' ${problem}`);
   }
+  found.push(...renewalProblems(scenario, backend, options));
   found.push(...fencingProblems(scenario, backend, options, dataInside));
   const acquires = clients.filter((id) => scenario.clients[id]!.lines.some(({ run }) => run.op === 'acquire'));
   if (backend.locks === false && acquires.length > 0) {
@@ -65,6 +66,16 @@ export function problems(scenario: Scenario): readonly string[] {
     }
   }
   return found;
+}
+
+function renewalProblems({ clients }: Scenario, backend: Backend, options: BackendOptions): readonly string[] {
+  const lines = Object.values(clients).flatMap((program) => program.lines);
+  const found = lines.flatMap(({ run }) =>
+    run.op === 'acquire' && run.renew !== undefined
+      ? (backend.renewalProblem?.(run.ttl, run.renew, options) ?? [])
+      : [],
+  );
+  return [...new Set(found)];
 }
 
 function fencingProblems(

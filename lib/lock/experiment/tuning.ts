@@ -28,7 +28,8 @@ import {
   whyPropertyDoesNotApply,
 } from './experiment.ts';
 import { type FaultChoice, isReturn, targetsOf } from './experiment-faults.ts';
-import { ABOUT_LOCKS, ACQUIRE, type Outline, RELEASE, renewsEvery } from './experiment-program.ts';
+import { ABOUT_LOCKS, ACQUIRE, type Outline, RELEASE } from './experiment-program.ts';
+import { renewsEvery } from './heartbeats.ts';
 
 export const KNOBS = [
   'lock',
@@ -47,7 +48,10 @@ export const KNOBS = [
  * stay when a knob is turned.
  */
 export function withSettings(scenario: Scenario, choices: Choices, outline: Outline): Scenario {
-  const { release: _, timeout, onTimeout, ...options } = scenario.options ?? {};
+  // The deadline follows the lease, unless the author has chosen one.
+  const { release: _, renewDeadline: __, timeout, onTimeout, ...computed } = scenario.options ?? {};
+  const { renewDeadline } = choices.options;
+  const options = renewDeadline === undefined ? computed : { ...computed, renewDeadline };
   const patience = timeout === undefined || timeout >= FOREVER ? {} : { timeout, onTimeout: onTimeout ?? 'give-up' };
   const faults = choices.faults.map((fault, index): FaultChoice => {
     const { lasts, by, targets } = scenario.faults[index] as FaultRule;
@@ -85,7 +89,7 @@ export function withChoices(scenario: Scenario, choices: Choices): Experiment {
   const once = scenario.expect['no-double-effect'] !== undefined;
   const made = scenarioOf(settings, backend, once ? 'no-double-effect' : 'no-lost-update', { outline, names });
   const options = optionsOf(made, backend);
-  const conflict = whyOptionsConflict({ ...choices, renew: choices.renew !== 'none' }, backend, options);
+  const conflict = whyOptionsConflict({ ...choices, renew: renewsEvery(choices) !== null }, backend, options);
   if (conflict !== null) return { kind: 'refused', why: conflict };
   // The author's number of states and script apply only to the original.
   const { states: _, script: __, searchOn: ___, madeFrom: ____, ...story } = scenario;
@@ -277,7 +281,10 @@ export function nearestPossible(
     const note = 'The heartbeat interval was shortened to fit within the lease.';
     adjust({ renew: sooner > 0 ? sooner : 'none' }, note);
   }
-  if (choices.renew !== 'none' && !fits({ fence: 'none' }) && fits({ fence: 'none', renew: 'none' })) {
+  if (renewsEvery(choices) !== null && !fits({ fence: 'none' }) && fits({ fence: 'none', renew: 'third' })) {
+    adjust({ renew: 'third' }, 'The heartbeat interval was shortened to one that this lock accepts.');
+  }
+  if (renewsEvery(choices) !== null && !fits({ fence: 'none' }) && fits({ fence: 'none', renew: 'none' })) {
     adjust({ renew: 'none' }, 'There is no lease or session to renew here.');
   }
   const unfenced = choices.fence === 'none' || fits({}) ? null : faultless({ fence: 'none' });

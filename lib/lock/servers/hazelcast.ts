@@ -1,11 +1,11 @@
 // A group of Hazelcast's CP Subsystem with its sessions and locks, for FencedLock (backends/hazelcast.ts). The leader
 // times the sessions by its wall clock. It looks for expired ones once a second, so it may notice an end up to `sweep`
-// late. A new leader adds one heartbeat period to each session.
+// late. `lock` and `unlock` count as heartbeats. A new leader adds one heartbeat period to each session.
 // `durable` is CP persistence. Without it, a restart of the whole group loses all locks and tokens. A session that its
 // client keeps (the option `session`) may lock again what it holds, and must then unlock it as often. Left out: the
 // Raft log. A real token is the index of the call in that log, so the numbers have gaps.
 import { keepsSession } from '../model/options.ts';
-import { deadline, instantOf, isOver, later } from '../model/time.ts';
+import { deadline, instantOf, isOver, later, latest } from '../model/time.ts';
 import type {
   Actor,
   BackendOptions,
@@ -91,11 +91,11 @@ export function hazelcastGroup(options: BackendOptions): Actor {
       return answer(`session ${id}`, { says: 'done' });
     }
     if (!session) return answer('SessionExpired', { says: 'session expired' });
+    // A heartbeat never shortens a session, also after an election or after the clock has been set back.
+    setUntil(draft, id, session, latest(instantOf(session.until), later(clock.wall, session.ttl)), clock);
     switch (request.call) {
-      case 'heartbeat': {
-        setUntil(draft, id, session, later(clock.wall, session.ttl), clock);
+      case 'heartbeat':
         return answer('OK', { says: 'done' });
-      }
       case 'lock': {
         const { key, uid, wait } = request;
         const lock = draft.state.locks[key] ?? FREE;

@@ -3,7 +3,7 @@ import type { Actor, Input, Reaction } from './actor.ts';
 import type { Removal } from './fault.ts';
 import type { DataOp, DataResult, LockOp, LockResult, News } from './operation.ts';
 import type { BackendOptions } from './options.ts';
-import type { LocalClock } from './time.ts';
+import type { LocalClock, Ms } from './time.ts';
 import type { Json, NodeId, PropertyId } from './value.ts';
 
 /** For example 'redis' or 'etcd'. */
@@ -50,6 +50,12 @@ export type Backend = {
   ownCounter?(options: BackendOptions): string | null;
   /** Does the lease or session end by itself when its holder stops renewing it? */
   expires(options: BackendOptions): boolean;
+  /** For a library that sends heartbeats without being asked: how many it sends in one TTL. */
+  readonly heartbeatsPerTtl?: number;
+  /** The server ends a silent session only after this many TTLs (Consul). Default: 1. */
+  readonly ttlsUntilExpiry?: number;
+  /** The library never tells a holder that it has lost the lock, so `onLost` has no effect. */
+  readonly losesSilently?: true;
   /** The client counts the lease from the answer, not the request, so it may overrun the server's lease (etcd). */
   readonly countsFromAnswer?: true;
   /** The server does not time the lease. Each client decides by its own clock when it is over. */
@@ -97,6 +103,8 @@ export type Backend = {
   standbys?(options: BackendOptions): readonly NodeId[];
   /** One message for each combination of options that makes no sense. */
   problems?(options: BackendOptions): readonly string[];
+  /** Why the library would refuse to renew such a lease with this period; null if it would not. */
+  renewalProblem?(ttl: Ms, period: Ms, options: BackendOptions): string | null;
   servers(options: BackendOptions): { readonly [id: NodeId]: Actor };
   client(options: BackendOptions): LockClient;
 };

@@ -42,7 +42,7 @@ export type BackendOptions = {
   readonly lockDelay: Ms;
   /** How long a client tries to reach the service after its session lease has run out. */
   readonly grace: Ms;
-  /** A holder that could not renew for this long stops (client-go). */
+  /** A holder stops when it has tried to renew for this long, counted from its first try (client-go). */
   readonly renewDeadline: Ms;
   /** Is the protected data in the same database and transaction as the lock, or elsewhere? */
   readonly data: 'inside' | 'outside';

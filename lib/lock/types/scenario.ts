@@ -56,8 +56,11 @@ export type Scenario = {
   readonly faults: readonly FaultRule[];
   /** For `nobody-stuck`: at most this long after the last fault, a client that wants the lock has it. */
   readonly within?: Ms;
-  /** For `nobody-stuck`: a lock that its client no longer wants counts too, since the next client would wait. */
-  readonly latecomer?: true;
+  /**
+   * For `nobody-stuck`: a lock that its client no longer wants counts too, since the next client would wait.
+   * 'impatient': so does a lease that each client times itself, since the next one gives up before that time is over.
+   */
+  readonly latecomer?: true | 'impatient';
   readonly expect: { readonly [property: PropertyId]: 'holds' | 'violated' };
   readonly bounds?: Partial<Bounds>;
   /** The number of reachable worlds, without observers and at the timing of `bounds`. A test compares it. */

@@ -32,8 +32,8 @@ export type Choices = {
   readonly hold: Ms;
   /** The lock stays taken for at least this long. Left out: no minimum. */
   readonly minHold?: Ms;
-  /** Renew the lease never, after each third of it, or after so many milliseconds. */
-  readonly renew: 'none' | 'third' | Ms;
+  /** Renew the lease as the lock's library does by itself, never, after each third, or after so many milliseconds. */
+  readonly renew: 'auto' | 'none' | 'third' | Ms;
   readonly release: 'safe' | 'blind';
   readonly fence: FencePolicy;
   /** Look at the clock just before the write. */
@@ -65,7 +65,7 @@ export type FaultChoice = {
   readonly atMost: number;
   /** Left out: every node that this kind usually hits. Of several, any may be hit. */
   readonly target?: NodeId | readonly NodeId[];
-  /** Left out: twice the lease, so that it is long enough to matter. For a clock, by how much it jumps. */
+  /** Left out: long enough to matter (`faultLengthOf`). For a clock, by how much it jumps. */
   readonly lasts?: Ms;
   /** How a clock ticks from then on. Left out: fast or slow. */
   readonly rate?: Rate;
