@@ -41,7 +41,6 @@ test.each(Object.values(backends))('$title names the options that it reads, and 
   });
   backend.tokens(watched);
   backend.expires(watched);
-  backend.problems?.(watched);
   backend.holdsData?.(watched);
   backend.failover?.(watched);
   const servers = Object.values(backend.servers(watched));
@@ -56,7 +55,8 @@ test.each(Object.values(backends))('$title names the options that it reads, and 
       client.call(null, fence, clock, 'A1');
   }
   expect([...asked].filter((name) => !understands(backend, name))).toEqual([]);
-  // The crash itself reads `crashOf`.
+  // Some options apply only beside another one, and the crash itself reads `crashOf`.
+  backend.problems?.(watched);
   expect(backend.knobs.filter((name) => !asked.has(name) && name !== 'crashOf')).toEqual([]);
 });
 

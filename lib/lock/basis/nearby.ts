@@ -2,7 +2,7 @@
 // clients that are less careful or less patient. So the answer can name settings that do break the guarantee. These
 // searches are small, and finding nothing proves nothing.
 import { check } from '../experiment/check.ts';
-import { scaleOf } from '../experiment/choices.ts';
+import { faultLengthOf, scaleOf } from '../experiment/choices.ts';
 import { experiment, SILENCING } from '../experiment/experiment.ts';
 import type { Choices, FaultKind, Ms, PropertyId } from '../types/index.ts';
 import { longWork, type Question, questionOf } from './question.ts';
@@ -39,11 +39,13 @@ function waysToGetIn(choices: Choices, { lease, renews, work, backend, options, 
   const outlasts = lease !== null && !renews && work >= lease && choices.recheck && { recheck: false };
   if (choices.faults.length === 0) return [outlasts];
   const scale = scaleOf(choices);
-  const longer = { ...renewing(lease, renews), hold: Math.max(work, longWork(scale)) };
+  const longer = { ...renewing(lease, renews), hold: Math.max(work, longWork(scale, backend)) };
   const isOffTime = has('clockRate', 'clockJump') && lease !== null;
   return [
     outlasts,
-    ...[2, 3 / 2, 5 / 6].map((share) => lasting(choices, Math.ceil(share * scale))),
+    ...[2, 3 / 2, 5 / 6].map((share) =>
+      lasting(choices, Math.ceil((share + (backend.ttlsUntilExpiry ?? 1) - 1) * scale)),
+    ),
     longer,
     lease !== null && { ...longer, onLost: 'ignore', recheck: false },
     // The next client must ask between the early end of the lease and its end by the holder's clock.
@@ -61,7 +63,7 @@ function waysToGetStuck(choices: Choices, { lease, renews, work, patience, optio
   const brief = lasting(choices, Math.ceil(scaleOf(choices) / 3));
   const silent = givingUp(choices);
   const unchecked = options.onTimeout === 'ask-whose' && ONLY_ASKING;
-  return [unchecked, hasty, brief && { ...hasty, ...brief }, silent && { ...alive, ...silent }];
+  return [hasty, brief && { ...hasty, ...brief }, silent && { ...alive, ...silent }, unchecked];
 }
 
 function renewing(lease: Ms | null, renews: boolean): Partial<Choices> {
@@ -70,7 +72,7 @@ function renewing(lease: Ms | null, renews: boolean): Partial<Choices> {
 
 /** False if no fault would get another length. */
 function lasting(choices: Choices, length: Ms): Change {
-  const usual = 2 * scaleOf(choices);
+  const usual = faultLengthOf(choices);
   const faults = choices.faults.map((fault) =>
     TIMED.includes(fault.kind) && (fault.lasts ?? usual) !== length ? { ...fault, lasts: length } : fault,
   );

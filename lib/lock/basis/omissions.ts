@@ -46,6 +46,50 @@ const OMISSIONS: readonly Omission[] = [
       },
   },
 
+  // ---- heartbeats
+  {
+    beside: 'violated',
+    note: ({ backend, lease, renews, excludes, work, has }) =>
+      backend.heartbeatsPerTtl !== undefined &&
+      lease !== null &&
+      !renews &&
+      excludes &&
+      (work >= lease || has('delay')) && {
+        text: 'This client sends no heartbeats. The real library sends them by itself.',
+        change: { renew: 'auto' },
+      },
+  },
+  {
+    note: ({ backend, renews, excludes, has }) =>
+      backend.heartbeatsPerTtl !== undefined &&
+      renews &&
+      excludes &&
+      has('delay') && {
+        text: 'The holder waits for a late write and keeps its lock meanwhile. One that stops waiting and releases can be overtaken by its own write.',
+        change: { renew: 'none' },
+      },
+  },
+  {
+    locks: ['dynamodb'],
+    beside: 'violated',
+    note: ({ property, renews, has }) =>
+      property === 'one-believer' &&
+      renews &&
+      has('loss', 'partition') && {
+        text: 'After a failed heartbeat, the library stops renewing and does not tell the holder.',
+        change: { margin: 2 },
+      },
+  },
+  {
+    beside: 'violated',
+    note: ({ property, scenario }) =>
+      property === 'nobody-stuck' &&
+      scenario.latecomer === 'impatient' && {
+        text: 'Each new client times the lease itself, so one that gives up within a lease never takes over.',
+        change: { patience: FOREVER },
+      },
+  },
+
   // ---- sessions and connections
   {
     locks: SESSIONS,

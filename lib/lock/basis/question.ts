@@ -16,6 +16,8 @@ export type Question = {
   /** Null if no lock expires. */
   readonly lease: Ms | null;
   readonly renews: boolean;
+  /** The period of the heartbeats; null if there are none. */
+  readonly heartbeat: Ms | null;
   readonly patience: Ms;
   /** How long a holder works. */
   readonly work: Ms;
@@ -45,6 +47,7 @@ export function questionOf(scenario: Scenario, property: PropertyId): Question {
     clients: programs.length,
     lease: length < FOREVER ? length : null,
     renews: acquire?.renew !== undefined,
+    heartbeat: acquire?.renew ?? null,
     patience: acquire?.patience ?? FOREVER,
     work: lines.findLast((line) => line.op === 'work')?.takes[1] ?? 0,
     excludes: EXCLUDING.includes(property),
@@ -53,6 +56,6 @@ export function questionOf(scenario: Scenario, property: PropertyId): Question {
 }
 
 /** Work that outlasts a lease, with time left for the next client to get the lock. */
-export function longWork(lease: Ms): Ms {
-  return Math.ceil((5 * lease) / 3);
+export function longWork(lease: Ms, { ttlsUntilExpiry = 1 }: Backend): Ms {
+  return Math.ceil((5 * ttlsUntilExpiry * lease) / 3);
 }

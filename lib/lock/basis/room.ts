@@ -59,20 +59,24 @@ function isAboutTime(question: Question, rule: FaultRule): boolean {
 
 /** A suggestion must not break the guarantee by itself, as work that outlasts a lease without heartbeats would. */
 function timedNote(question: Question, rule: FaultRule): Note {
-  const { lease, work, renews } = question;
+  const { lease, work, renews, backend } = question;
   const { kind, lasts, by } = rule;
   const [ttl, length] = [lease ?? 0, (lasts ?? by)?.[0]];
   const missed = `The ${kind} had no room to strike: no run had the holder ${MISSED[kind]} while its lease ran out.`;
-  if (length !== undefined && length < 2 * ttl) return { text: `${missed} Make it ${2 * ttl} ms, twice the lease.` };
-  if (work >= longWork(ttl)) return { text: renews ? `${missed} Its heartbeats always came in time.` : missed };
+  const leases = (backend.ttlsUntilExpiry ?? 1) + 1;
+  if (length !== undefined && length < leases * ttl) {
+    return { text: `${missed} Make it ${leases * ttl} ms, ${leases === 2 ? 'twice' : `${leases} times`} the lease.` };
+  }
+  if (work >= longWork(ttl, backend))
+    return { text: renews ? `${missed} Its heartbeats always came in time.` : missed };
   const more = `${missed} Give the holder more work.`;
-  if (renews) return { text: more, change: { hold: longWork(ttl) } };
-  if (!isClock(kind)) return { text: more, change: { hold: longWork(ttl), renew: 'third' } };
+  if (renews) return { text: more, change: { hold: longWork(ttl, backend) } };
+  if (!isClock(kind)) return { text: more, change: { hold: longWork(ttl, backend), renew: 'third' } };
   if (!endsLease(question, rule)) {
     const text =
       'A client’s clock cannot end this lease. It matters only to a holder that relies on it to stop in time.';
     const isAtClient = rule.targets.some((id) => id in question.scenario.clients);
-    return isAtClient ? { text, change: { hold: longWork(ttl), margin: 1 } } : { text: missed };
+    return isAtClient ? { text, change: { hold: longWork(ttl, backend), margin: 1 } } : { text: missed };
   }
   // Heartbeats would make up for a wrong clock. The next client must ask soon after the early end of the lease.
   const hold = nearlyAll(question);
@@ -80,8 +84,8 @@ function timedNote(question: Question, rule: FaultRule): Note {
 }
 
 /** The longest work that ends within the lease, with the round trips for the lock, the read and the write. */
-function nearlyAll({ lease, scenario: { network } }: Question): Ms {
-  return (lease ?? 0) - 6 * network[1];
+function nearlyAll({ lease, backend, scenario: { network } }: Question): Ms {
+  return (lease ?? 0) * (backend.ttlsUntilExpiry ?? 1) - 6 * network[1];
 }
 
 function isClock(kind: FaultKind): boolean {

@@ -38,6 +38,7 @@ export function withDefaults(
     options: {
       ...usualSession(choices, backend),
       ...usualPolling(choices, backend),
+      ...(property === 'nobody-stuck' ? usualPool(choices) : {}),
       ...(waits ? usualWait(choices) : {}),
       ...choices.options,
     },
@@ -55,6 +56,13 @@ function usualSession(choices: Choices, backend: Backend): Partial<BackendOption
   const outlivesLock =
     renewsEvery(choices) !== null && (mayGiveUp(choices) || choices.options.guaranteedDelete === true);
   return takesSeveral || outlivesLock ? { session: 'per-client' } : {};
+}
+
+/** Real clients take their connections from a pool. That matters only if one stops waiting for a session's lock. */
+function usualPool(choices: Choices): Partial<BackendOptions> {
+  const { rowLock, whenLocked = 'wait', session } = choices.options;
+  const queues = rowLock === 'advisory-session' && whenLocked === 'wait' && session !== 'shared';
+  return queues && mayGiveUp(choices) ? { pool: true } : {};
 }
 
 /** client-go has one period for the leader and for the other candidates, which add a jitter of up to 1.2 periods. */

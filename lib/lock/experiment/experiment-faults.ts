@@ -59,7 +59,11 @@ export function usualFault(
   /** The other end of each message between a client and the lock service. */
   const between = [...(struckOthers ? servers : []), ...(struckServers.length > 0 ? clients : [])];
   /** The nodes whose clocks count the lease. */
-  const timing = backend.timedByClients ? [...servers, ...clients] : servers;
+  const timing = backend.timedByClients
+    ? [...servers, ...clients]
+    : backend.expiresByClientClock?.(options)
+      ? clients
+      : servers;
   switch (kind) {
     case 'pause':
       return { ...rule(clients), lasts };

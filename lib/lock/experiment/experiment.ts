@@ -186,7 +186,8 @@ export function scenarioOf(asked: Choices, backend: Backend, property: PropertyI
  */
 function idleTimeout({ ttl, options }: Choices, backend: Backend): Partial<BackendOptions> {
   const outside = options.data === 'outside' && backend.locks !== false && backend.knobs.includes('idleTimeout');
-  return outside && backend.defaults?.idleTimeout === undefined ? { idleTimeout: ttl } : {};
+  const hasSession = options.rowLock !== 'lease-row';
+  return outside && hasSession && backend.defaults?.idleTimeout === undefined ? { idleTimeout: ttl } : {};
 }
 
 /** The options of the lock under these choices. */

@@ -35,8 +35,9 @@ export function problems(scenario: Scenario): readonly string[] {
   if (backend.locks === false && acquires.length > 0) {
     found.push(`client '${acquires[0]}' has 'acquire', but '${backend.id}' needs no lock, so there is none to acquire`);
   }
-  if (Object.values(scenario.clients).some(lastsForever) && backend.expires(options) && !backend.mayLastForever) {
-    const others = Object.values(backends).filter(({ mayLastForever }) => mayLastForever);
+  const mayLast = backend.mayLastForever && (backend.endsWith?.(options) ?? 'lease') === 'lease';
+  if (Object.values(scenario.clients).some(lastsForever) && backend.expires(options) && !mayLast) {
+    const others = Object.values(backends).filter((other) => other.mayLastForever && other !== backend);
     found.push(
       `the simulated '${backend.id}' always expires; a lock without expiry is alike in every store, so use ${others.map(({ id }) => id).join(', ')}`,
     );

@@ -18,9 +18,11 @@ const fixed = '--network 1-1';
 
 describe('“holds” names a fault without room, and a similar case that breaks', () => {
   test.each([
-    ...['zookeeper', 'etcd', 'consul', 'redis'].map(
+    ...['zookeeper', 'etcd', 'redis'].map(
       (lock) => [`--lock ${lock} --fault partition:1`, /cut off .* Try --hold 50/] as const,
     ),
+    ['--lock consul --fault partition:1', /cut off .* Try --hold 100/],
+    ['--lock consul --fault pause:1=30', /paused .* Make it 90 ms/],
     ['--lock redis --fault pause:1=10', /paused .* Make it 60 ms/],
     ['--lock redis --fault clockRate:1', /clockRate .* Try --hold 24 --option retry=1-1/],
   ] as const)('%s', async (flags, words) => {
@@ -46,7 +48,7 @@ describe('“holds” names a similar case that breaks, if one setting decides',
     ['--lock redis --hold 25 --fault clockRate:1@redis=1.5 --property one-believer', 'retry=1-1'],
     ['--lock zookeeper --renew third --patience 20 --fault loss:1 --property nobody-stuck', '--patience 5'],
     ['--lock zookeeper --renew third --patience 5 --fault partition:1 --property nobody-stuck', 'partition:1=10'],
-    ['--lock redis --ttl forever --fault loss:1 --property nobody-stuck', 'onTimeout=ask-again'],
+    ['--lock redis --ttl forever --fault loss:1 --property nobody-stuck', '--patience 5'],
     ['--lock visibility-timeout --fault loss:1', 'onTimeout=give-up'],
     ['--lock redis --two-locks opposite-order --property nobody-stuck', '--renew third'],
   ])('%s', async (flags, setting) => {

@@ -57,12 +57,14 @@ function isPossible(choices: Choices, change: Partial<Choices>, property: Proper
   return experiment({ ...choices, ...change, options }, property).kind === 'scenario';
 }
 
-function searchedWords({ scenario, property }: Asked): string {
-  const { clients, lease, work, patience, options } = questionOf(scenario, property);
+function searchedWords({ scenario, property, choices }: Asked): string {
+  const { clients, lease, work, patience, options, heartbeat, backend } = questionOf(scenario, property);
+  const isLeftOut = heartbeat === null && choices?.renew === 'auto' && !choices.defaults && backend.heartbeatsPerTtl;
   const settings = [
     `${count(clients, 'client')} that ${clients === 1 ? 'runs' : 'run'} “${Object.values(scenario.clients)[0]?.name}”`,
     ...(lease === null ? [] : [`a lease of ${lease} ms`]),
-    `${work} ms of work`,
+    ...(heartbeat === null ? [] : [`a heartbeat every ${heartbeat} ms`]),
+    `${work} ms of work${isLeftOut ? ' (too short to need heartbeats)' : ''}`,
     ...(patience < FOREVER ? [`${patience} ms of patience`] : []),
     ...(options.timeout < FOREVER ? [`timeout=${options.timeout} with onTimeout=${options.onTimeout}`] : []),
   ];

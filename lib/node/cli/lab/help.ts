@@ -89,7 +89,7 @@ const property = `  --property     The guarantees to check.
 const jsonFlag = '  --json         Print JSON.';
 
 const faults = `Faults are written kind:count@nodes=length, and only the count is needed:
-  pause:1                 one pause, of any client, for twice the lease
+  pause:1                 one pause, of any client, for twice the lease (Consul: three times)
   pause:1@A,B=45          of A or B, for 45 ms
   loss-in:1               one way only; also -out, and for partition, delay and duplicate
   clockRate:1@redis=1.5   a clock that runs fast; 3/2 is the same

@@ -91,6 +91,7 @@ function show(solved: readonly Solved[], print: Print): void {
     '\npartition: the work lasts as long as the partition, leases are renewed, and the isolated client keeps working',
   );
   print('(--hold 60 --renew third --on-lost ignore --recheck no); elsewhere it works for 5 ms under a lease of 30.');
+  print('delayed message: without heartbeats (--renew none), as if the holder had stopped waiting for its write.');
   for (const { row, legend } of matrixRows()) if (legend !== null) print(`${row}: ${legend}`);
   print('– means that the question does not apply; --json says why.');
 }

@@ -8,6 +8,7 @@ import {
   experiment,
   type PropertyId,
   questionOf,
+  renewsEvery,
   run,
   type Scenario,
   type System,
@@ -52,6 +53,7 @@ function flagsOf(choices: Choices, property: PropertyId): readonly Flag[] {
   const settings = names.flatMap((name) => {
     const { [name]: _, ...others } = choices;
     const without = { ...USUAL, ...others };
+    if (name === 'renew' && renewsEvery(choices) === renewsEvery(without)) return [];
     return wordsOf(without).map((words) => ({ words, without }));
   });
   const options = (Object.keys(choices.options) as (keyof Choices['options'])[]).flatMap((name) => {
