@@ -4,11 +4,12 @@ import type { Engine } from './engines/engine.ts';
 import { engines } from './engines/index.ts';
 import { type Question, questions } from './engines/questions.ts';
 
-export const usage = `usage: npm run bench -- [--runs N] [--question ID]… [--engine ID]… [--json] [--page] [--recall] [--grader] [--review] [--load] [--help]
+export const usage = `usage: npm run bench -- [--runs N] [--question ID]… [--engine ID]… [--json] [--page] [--recall] [--grader] [--exercises] [--review] [--load] [--help]
 
 With --page, how a demo's page answers in Chromium while a knob is turned and while a search runs. With --recall, how much
 simulated learners recall on the morning of an interview, following the real plan (N learners, 20 unless told). With
---grader, how well and how fast the grader judges inputs that it has not learnt from. With --review, the server's processor time
+--grader, how well and how fast the grader judges inputs that it has not learnt from. With --exercises, the time to the
+verdict on each exercise in code. With --review, the server's processor time
 for /review with 50,000 reviews in the log. With --load, what a grade and /review cost at 1 and at 20 connections, beside a
 bare statement and a bare page, and the first save of a fresh server. A run that names no question or engine ends with both. Without,
 measures each engine on each question, in a fresh process every time, and prints the median of N runs (5 unless told).
@@ -23,7 +24,7 @@ engines
 ${engines.map(({ id, title, about }) => `  ${id.padEnd(11)} ${title.padEnd(18)} ${about}`).join('\n')}`;
 
 type Asked = {
-  readonly what: 'help' | 'page' | 'recall' | 'grader' | 'review' | 'load' | 'engines' | 'all';
+  readonly what: 'help' | 'page' | 'recall' | 'grader' | 'exercises' | 'review' | 'load' | 'engines' | 'all';
   readonly runs: number;
   readonly json: boolean;
   readonly questions: readonly Question[];
@@ -54,13 +55,16 @@ export function readArguments(args: readonly string[]): Asked {
       page: { type: 'boolean', default: false },
       recall: { type: 'boolean', default: false },
       grader: { type: 'boolean', default: false },
+      exercises: { type: 'boolean', default: false },
       review: { type: 'boolean', default: false },
       load: { type: 'boolean', default: false },
       help: { type: 'boolean', default: false },
     },
   });
   const { json, recall } = values;
-  const alone = (['help', 'page', 'recall', 'grader', 'review', 'load'] as const).find((name) => values[name]);
+  const alone = (['help', 'page', 'recall', 'grader', 'exercises', 'review', 'load'] as const).find(
+    (name) => values[name],
+  );
   const what = alone ?? (values.question || values.engine ? 'engines' : 'all');
   const runs = Number(values.runs ?? (recall ? 20 : 5));
   if (!Number.isInteger(runs) || runs < 1 || runs > 1000)

@@ -46,6 +46,12 @@ if (what === 'grader') {
   else console.table(result.figures);
   process.exit(0);
 }
+if (what === 'exercises') {
+  const rows = await (await import('./exercises.ts')).benchOfExercises();
+  if (json) console.log(JSON.stringify({ rows }, null, 2));
+  else console.table(rows);
+  process.exit(0);
+}
 const measured = chosen.engines.map((engine) => ({ engine, missing: engine.missing() }));
 const present = measured.flatMap(({ engine, missing }) => (missing === null ? [engine] : []));
 

@@ -1,10 +1,10 @@
 // Attacks a lock that is given as code: with the goals of an exercise, or with the usual faults and guarantees.
-import { CodeError } from '#lib/lock/index.ts';
+import { CodeError, lineOf } from '#lib/lock/index.ts';
 import { boundsOf } from './bounds.ts';
 import { brokenRunOf } from './broken-run.ts';
 import { type Answer, usualStages } from './examine.ts';
 import { type Asked, answersTo, appliesTo, isUnavoidable, survey } from './goals.ts';
-import { misconductOf } from './misconduct.ts';
+import { endlessTimer, misconductOf } from './misconduct.ts';
 import { type Program, programOf, programWithOwnTtl, realTtl } from './program.ts';
 import type { Attack, AttackProgress, Finding, Goal, Outcome } from './question.ts';
 import { type Interpreter, openSandbox } from './sandbox/interpreter.ts';
@@ -24,18 +24,18 @@ export function* attack(interpreter: Interpreter, { source, goals }: Attack): Ge
     }
   } catch (error) {
     if (!(error instanceof CodeError)) throw error;
-    return { kind: 'rejected', line: error.line, words: error.message };
+    return { kind: 'rejected', line: lineOf(error), words: error.message };
   }
 }
 
 function* attackGoals(program: Program, goals: readonly Goal[]): Generator<AttackProgress, Outcome> {
+  const timer = endlessTimer(program);
+  if (timer) return { kind: 'rejected', ...timer };
   const rank = ({ question, guarantee }: Answer<Asked>): number =>
     goals.findIndex((goal) => goal.guarantee === guarantee && goal.trouble === question.trouble);
   const searched = goals.filter(({ guarantee }) => appliesTo(program, guarantee));
   const answers = yield* answersTo(program, searched, exerciseStages, (one, violated) => rank(one) < rank(violated));
-  const fault = answers.some(({ kind }) => kind === 'violated')
-    ? null
-    : misconductOf(program, searched.length < goals.length);
+  const fault = answers.some(({ kind }) => kind === 'violated') ? null : misconductOf(program, goals);
   const inOrder = answers.toSorted((a, b) => rank(a) - rank(b));
   return fault ? { kind: 'rejected', ...fault } : outcomeOf(program, inOrder);
 }

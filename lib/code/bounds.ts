@@ -33,6 +33,10 @@ export function boundsOf(program: Program, all: readonly Answer[]): readonly str
         ]
       : []),
     ...(program.timers.length > 0 ? [timerWords(first)] : []),
+    ...(!program.runner.readsClock() &&
+    setups.some(({ faults }) => faults.some(({ kind, targets }) => kind === 'clockJump' && !targets.includes('redis')))
+      ? ['The code reads no clock, so a client’s clock changes nothing.']
+      : []),
     ...(program.lockKey === null ? ['The lock’s key was not found, so who releases it was not checked.'] : []),
     'Not searched: more clients or faults, lost messages, and a Redis that fails.',
   ];

@@ -22,8 +22,6 @@ export function brokenRunOf(
   const clients = Object.keys(setup.starts).filter((_, index, all) =>
     all.slice(index).some((who) => begun.includes(who)),
   );
-  const step =
-    guarantee === 'rising-tokens' ? (events.leases.findLast(({ fence }) => fence !== 0)?.fromStep ?? last) : last;
   const { story, placeOf } = layOutWithPlaces({
     trace,
     events,
@@ -34,8 +32,8 @@ export function brokenRunOf(
       stagger: 0,
       ttl: ticksOf(setup, Math.max(...program.leases)),
     },
-    broken: [{ property: guarantee, step }],
-    words: { harm: { 'one-believer': 'both are working' } },
+    broken: [{ property: guarantee, step: last }],
+    words: { harm: { 'one-believer': 'both are working', 'rising-tokens': 'tokens out of order' } },
     msPerSecond: 1000 / setup.msPerTick,
   });
   const words = harmWords(guarantee, trace, events, duration(setup.within));
@@ -44,7 +42,7 @@ export function brokenRunOf(
   return { words, story, frames: [...frames, { until: 1, words, cursors: frames.at(-1)?.cursors ?? [] }] };
 }
 
-/** Redis knows nothing of tokens, so a lease has the token with which its holder goes on to work. */
+/** Redis knows nothing of tokens, so a lease has the token with which its holder goes to work at once. */
 function withTokens(events: Chronicle): Chronicle {
   const leases = events.leases.map((lease) => {
     const next =
@@ -52,7 +50,7 @@ function withTokens(events: Chronicle): Chronicle {
     const belief = events.beliefs.find(
       ({ who, fromStep }) => who === lease.who && lease.fromStep < fromStep && fromStep < next,
     );
-    return { ...lease, fence: belief?.fence ?? 0 };
+    return { ...lease, fence: belief && belief.from - lease.from <= 2 ? belief.fence : 0 };
   });
   return { ...events, leases };
 }

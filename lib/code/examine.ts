@@ -1,5 +1,5 @@
-// Answers questions about a program with searches of growing size. The smallest finds most bugs at once; the larger ones
-// run for as long as the effort allows, and an answer names the sizes that were searched to the end.
+// Answers questions about a program with searches of growing size. The smallest finds most bugs at once; the larger
+// ones run for as long as the effort allows, and an answer names the sizes that were searched to the end.
 import type { Progress, Timing } from '#lib/lock/index.ts';
 import type { Program } from './program.ts';
 import type { Guarantee } from './question.ts';
@@ -82,10 +82,10 @@ export function* examine<Q extends Question>(
 
 /** Returns the answers that the search has found violated. */
 function record<Q extends Question>(open: readonly Answer<Q>[], searched: Searched, size: Size): readonly Answer<Q>[] {
-  const { verdict, trace, setup } = searched;
+  const { verdict, trace, system } = searched;
   const broken = open.filter(({ guarantee }) => trace?.broken.includes(guarantee));
   if (trace && broken.length === 0) throw new Error('the run that the search has found breaks nothing');
-  const faults = setup.faults.reduce((sum, { atMost }) => sum + atMost, 0);
+  const faults = system.scenario.faults.reduce((sum, { atMost }) => sum + atMost, 0);
   const isWhole =
     verdict.kind === 'holds' ||
     (verdict.kind === 'unknown' && verdict.stoppedBy === 'depth' && verdict.faults === faults);

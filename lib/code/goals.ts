@@ -30,7 +30,7 @@ export function survey(program: Program): Answering {
   );
 }
 
-/** One search checks all guarantees under one trouble. Waiting has a search of its own, since it needs other clients. */
+/** One search checks all guarantees under one trouble. Waiting has its own, since its clients must call again. */
 export function* answersTo(
   program: Program,
   goals: readonly Goal[],

@@ -1,31 +1,113 @@
-// Programs that keep every guarantee because they do not do their job. Such a program does not pass an exercise.
+// Faults that the guarantees do not see, such as a program that is safe because it does nothing. Single runs find them,
+// and such a program does not pass an exercise.
+import { FOREVER, type History } from '#lib/lock/index.ts';
+import { appliesTo } from './goals.ts';
+import { requestIn } from './places.ts';
 import type { Program } from './program.ts';
-import type { CodeFault } from './question.ts';
-import { requestsOf, trial } from './trial.ts';
+import type { CodeFault, Goal } from './question.ts';
+import { requestsOf, type Trial, trial } from './trial.ts';
 
-/** Null if the program takes the lock, works once, releases it, and lets a waiting client work too. */
-export function misconductOf({ runner, lockKey, alone }: Program, lacksToken: boolean): CodeFault | null {
-  const work = alone.actions.findIndex((action) => action.do === 'work');
-  const fault = (words: string, line: number | null = null): CodeFault => ({ words, line });
-  const workLine = alone.actions.findLast((action) => action.do === 'work')?.line ?? null;
-  if (requestsOf({ actions: alone.actions.slice(0, work) }).length === 0 || lockKey === null) {
-    return fault('The code works without taking a lock.', workLine);
-  }
-  if (alone.events.accesses.filter(({ what }) => what === 'read').length > 1) {
-    return fault('The work is done twice. Call work() once, and return true after it.', workLine);
-  }
-  const [ending] = alone.events.endings;
-  if (!ending) return fault('withLock never returns.');
-  const next = trial(runner, { lockKey, second: ending.at + maxReleaseTicks });
-  const entered = next.events.beliefs.find(({ who }) => who === 'B')?.from;
-  const first = alone.events.beliefs[0]?.from ?? 0;
-  if (entered === undefined || entered > ending.at + maxReleaseTicks + first) {
-    return fault('The lock is not released after the work, so the next client has to wait.');
-  }
-  const { events } = trial(runner, { lockKey, second: first });
-  if (events.beliefs.every(({ who }) => who !== 'B')) return fault('A client that has to wait never gets to work.');
-  return lacksToken ? fault('The work gets no fencing token. Pass it as work(token).', workLine) : null;
-}
+type Check = (program: Program, goals: readonly Goal[]) => CodeFault | false;
+
+const fault = (words: string, line: number | null = null): CodeFault => ({ words, line });
+const workLine = ({ alone }: Program): number | null =>
+  alone.actions.findLast((action) => action.do === 'work')?.line ?? null;
+const entryOf = ({ events }: Trial, client: string): number | undefined =>
+  events.beliefs.find(({ who }) => who === client)?.from;
 
 /** The code need not await its release. */
 const maxReleaseTicks = 4;
+
+/** It makes a search large, so it is looked for first. */
+export function endlessTimer({ alone: { trace, events, actions } }: Program): CodeFault | null {
+  const isRunning = events.endings.length > 0 && trace.steps.at(-1)?.world.pending.length !== 0;
+  const line = actions.findLast((action) => action.do === 'timer')?.line ?? null;
+  return isRunning ? fault('This timer goes on forever after withLock has returned.', line) : null;
+}
+
+const takesNoLock: Check = (program) => {
+  const { actions } = program.alone;
+  const before = actions.slice(
+    0,
+    actions.findIndex((action) => action.do === 'work'),
+  );
+  const isOpen = requestsOf({ actions: before }).length === 0 || program.lockKey === null;
+  return isOpen && fault('The code works without taking a lock.', workLine(program));
+};
+
+const worksTwice: Check = (program) =>
+  program.alone.events.accesses.filter(({ what }) => what === 'read').length > 1 &&
+  fault('The work is done twice. Call work() once, and return true after it.', workLine(program));
+
+const neverReturns: Check = ({ alone }) => alone.events.endings.length === 0 && fault('withLock never returns.');
+
+const shutsOthersOut: Check = ({ runner, lockKey, alone }) =>
+  entryOf(trial(runner, { lockKey, second: entryOf(alone, 'A') ?? 0 }), 'B') === undefined &&
+  fault('A client that has to wait never gets to work.');
+
+function releases({ runner, lockKey, alone }: Program, workFails: boolean): boolean {
+  const second = (alone.events.endings[0]?.at ?? 0) + maxReleaseTicks;
+  const entry = entryOf(trial(runner, { lockKey, second, workFails }), 'B');
+  return entry !== undefined && entry <= second + (entryOf(alone, 'A') ?? 0);
+}
+
+const keepsLock: Check = (program) =>
+  !releases(program, false) && fault('The lock is not released after the work, so the next client has to wait.');
+
+const keepsLockAfterError: Check = (program) =>
+  !releases(program, true) &&
+  fault('If the work throws, the lock is not released. Use try and finally.', workLine(program));
+
+const claimsWork: Check = ({ runner }) => {
+  const lies = ({ hasWorked, actions }: History): boolean =>
+    !hasWorked && actions.some((one) => one.do === 'return' && one.value === true);
+  return (
+    ['A', 'B'].some((client) => runner.histories(client).all.some(lies)) &&
+    fault('withLock can return true without having done the work.')
+  );
+};
+
+/** A's lease runs out in a pause, and B has the lock when A goes on. */
+const changesForeignLock: Check = ({ runner, lockKey, alone }, goals) => {
+  const [lease] = alone.events.leases;
+  const end = Math.max(...(lease?.terms.map(({ until }) => until).filter((until) => until < FOREVER) ?? []));
+  if (end < 0 || !goals.some(({ guarantee, trouble }) => guarantee === 'only-owner-releases' && trouble === 'pause'))
+    return false;
+  const { trace } = trial(runner, {
+    lockKey,
+    second: end + 1,
+    fault: { kind: 'pause', lasts: [end + maxReleaseTicks] },
+  });
+  for (const [at, { move, events }] of trace.steps.entries()) {
+    const taken = trace.steps[at - 1]?.world.pending.find(({ id }) => move.kind === 'take' && id === move.id);
+    const request = taken && requestIn(taken);
+    if (request?.who === 'A' && events.some((event) => event.kind === 'granted' && event.who === 'B')) {
+      return fault('After a pause, this line changes the expiry of a lock that another client holds.', request.line);
+    }
+  }
+  return false;
+};
+
+const lacksToken: Check = (program, goals) =>
+  !goals.every(({ guarantee }) => appliesTo(program, guarantee)) &&
+  fault('The work gets no fencing token. Pass it as work(token).', workLine(program));
+
+const checks = [
+  takesNoLock,
+  worksTwice,
+  neverReturns,
+  shutsOthersOut,
+  keepsLock,
+  keepsLockAfterError,
+  claimsWork,
+  changesForeignLock,
+  lacksToken,
+];
+
+export function misconductOf(program: Program, goals: readonly Goal[]): CodeFault | null {
+  for (const check of checks) {
+    const found = check(program, goals);
+    if (found) return found;
+  }
+  return null;
+}

@@ -1,6 +1,6 @@
-// A program that is ready to be searched. Trial runs show what the search needs to know: the key of its lock, its times,
-// and whether it works at all.
-import { CodeError, type CodeRequest, type Ms, USUAL } from '#lib/lock/index.ts';
+// A program that is ready to be searched. Trial runs show what the search needs to know: the key of its lock, its
+// times, and whether it works at all.
+import { CodeError, type CodeRequest, codeError, type Ms, USUAL } from '#lib/lock/index.ts';
 import { type Runner, runnerOf } from './runner.ts';
 import type { Sandbox } from './sandbox/interpreter.ts';
 import { leasesOf, requestsOf, type Trial, trial } from './trial.ts';
@@ -27,10 +27,14 @@ export function programOf(sandbox: Sandbox, ttl: Ms): Program {
   const runner = runnerOf(sandbox, ttl);
   const { lockKey, alone } = lockOf(runner);
   if (alone.events.beliefs.length === 0) {
-    const line = alone.actions.findLast((action) => 'line' in action)?.line ?? null;
-    throw new CodeError('The code never calls work(), not even when the lock is free.', line);
+    const line =
+      runner
+        .histories('A')
+        .all.flatMap(({ actions }) => actions.flatMap((one) => ('line' in one && one.line) || []))
+        .at(-1) ?? null;
+    throw codeError('The code never calls work(), not even when the lock is free.', line);
   }
-  const trials = [alone, trial(runner, { lockKey, second: 1, crashes: true })];
+  const trials = [alone, trial(runner, { lockKey, second: 1, fault: { kind: 'crash' } })];
   const leases = [...new Set(trials.flatMap(leasesOf))];
   const timers = trials.flatMap(({ actions }) => actions.flatMap((action) => (action.do === 'timer' ? action.ms : [])));
   return {

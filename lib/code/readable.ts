@@ -1,5 +1,5 @@
-// The search finds the run with the fewest moves, which is not always the easiest to follow. This file tries two changes,
-// and keeps each if the engine confirms that the run breaks the same guarantees.
+// The search finds the run with the fewest moves, which is not always the easiest to follow. This file tries two
+// changes, and keeps each if the engine confirms that the run breaks the same guarantees.
 import {
   apply,
   FOREVER,

@@ -2,6 +2,7 @@
 import {
   ALL_PROPERTIES,
   explore,
+  type FaultRule,
   type Progress,
   replay,
   type System,
@@ -32,7 +33,10 @@ export function* search({ runner }: Program, setup: Setup, limits: Limits): Gene
   const before = runner.effort();
   const effortWith = (states: number): number => states + runner.effort() - before;
   for (;;) {
-    const system = runner.system(setup);
+    // Code that reads no clock cannot notice that its own has jumped.
+    const matters = ({ kind, targets }: FaultRule): boolean =>
+      kind !== 'clockJump' || runner.readsClock() || targets.includes('redis');
+    const system = runner.system({ ...setup, faults: setup.faults.filter(matters) });
     try {
       const steps = explore(system, ALL_PROPERTIES, { states: limits.states, depth: maxMoves, timing: limits.timing });
       let step = steps.next();

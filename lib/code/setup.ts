@@ -46,7 +46,7 @@ export function setupOf(program: Program, question: Question, { clients, network
   const lease = isAboutWaiting && longest > maxLeaseFactor * ttl ? ttl : longest;
   const scale = scaleFor(Math.max(lease, ttl));
   const ticks = ticksOf(scale, lease);
-  const work = hold === 'long' ? Math.ceil((5 * ticks) / 3) : hold === undefined ? USUAL.hold : ticksOf(scale, hold);
+  const work = hold === 'long' ? 2 * ticks + margin : hold === undefined ? USUAL.hold : ticksOf(scale, hold);
   const names = clientNames.slice(0, clients);
   // The clients are alike, so one fault may as well strike the first.
   const targets = faults.reduce((sum, { atMost }) => sum + atMost, 0) === 1 ? names.slice(0, 1) : names;
@@ -72,8 +72,8 @@ export function setupOf(program: Program, question: Question, { clients, network
 }
 
 /**
- * A client that comes back late would be stuck by its own fault, but it may well break the other guarantees. Among three
- * clients, a countdown in each costs too many states, so there is one length, or none.
+ * A client that comes back late would be stuck by its own fault, but it may well break the other guarantees. Among
+ * three clients, a countdown in each costs too many states, so there is one length, or none.
  */
 function retryOf(isAboutWaiting: boolean, clients: number): Window {
   const [soonest] = retry;
@@ -87,7 +87,7 @@ function timesOf({ leases, timers }: Program, scale: Scale, lease: Ms): readonly
   return [...new Set([lease, ...others].map((ms) => ticksOf(scale, ms)))].slice(0, maxTimes);
 }
 
-/** Short; just below and just above each time; and long enough for the next holder to finish, or to lose its lease too. */
+/** Just above and below each time; long enough for the next holder to finish, or to lose its lease too; and short. */
 function lengthsOf(times: readonly Ms[]): readonly Ms[] {
   const [lease = 0] = times;
   // Of equally short runs, the search reports the first, and a pause beyond the lease is the easiest to understand.
@@ -109,6 +109,6 @@ function ruleOf(
   const rule = { kind, atMost, targets: target === undefined ? usual : [target].flat(), ...(oneWay && { oneWay }) };
   const given = lasts === undefined ? undefined : [ticksOf(scale, lasts)];
   const jump = (times[0] ?? 0) + margin;
-  if (kind === 'clockJump') return { ...rule, by: given ?? [jump, -jump] };
+  if (kind === 'clockJump') return { ...rule, by: given ?? [jump, -jump, 10 * (times[0] ?? 0)] };
   return kind === 'pause' || kind === 'delay' ? { ...rule, lasts: given ?? lengthsOf(times) } : rule;
 }

@@ -1,9 +1,10 @@
-// Single runs of a program before it is searched: one client alone, and a second one after it or after its crash.
+// Single runs of a program before it is searched: one client alone, and a second one after it or after its fault.
 import {
   type Chronicle,
   type CodeRequest,
   chronicle,
   codeMemory,
+  type FaultRule,
   FOREVER,
   type History,
   type Ms,
@@ -24,8 +25,13 @@ export type Trial = {
   readonly actions: History['actions'];
 };
 
-/** B starts at `second`. With `crashes`, A crashes as soon as it works. */
-type Plan = { readonly lockKey: string | null; readonly second?: Ms; readonly crashes?: boolean };
+/** B starts at `second`. The `fault` strikes A as soon as it works. */
+type Plan = {
+  readonly lockKey: string | null;
+  readonly second?: Ms;
+  readonly fault?: Pick<FaultRule, 'kind' | 'lasts'>;
+  readonly workFails?: boolean;
+};
 
 const maxSteps = 150;
 
@@ -38,24 +44,25 @@ export function trial(runner: Runner, plan: Plan): Trial {
   }
 }
 
-function tryOnce(runner: Runner, { lockKey, second, crashes = false }: Plan): Trial {
+function tryOnce(runner: Runner, { lockKey, second, fault, workFails = false }: Plan): Trial {
   const scale = scaleFor(runner.ttl);
   const system = runner.system({
     ...scale,
     lockKey,
     starts: { A: [0, 0], ...(second !== undefined && { B: [second, second] }) },
     hold: USUAL.hold,
+    workFails,
     retry: [scale.minBackOff, scale.minBackOff],
     fence: 'none',
     network: [1, 1],
-    faults: crashes ? [{ kind: 'crash', targets: ['A'], atMost: 1 }] : [],
+    faults: fault ? [{ ...fault, targets: ['A'], atMost: 1 }] : [],
     within: FOREVER,
     properties: [],
   });
   const scheduler: Scheduler = {
     pick(moves, world) {
-      const crash = codeMemory(world, 'A')?.jobs.length ? moves.find(({ kind }) => kind === 'fault') : undefined;
-      return crash ? { move: crash, at: world.now } : natural().pick(moves, world);
+      const strike = codeMemory(world, 'A')?.jobs.length ? moves.find(({ kind }) => kind === 'fault') : undefined;
+      return strike ? { move: strike, at: world.now } : natural().pick(moves, world);
     },
   };
   const trace = run(system, scheduler, maxSteps);

@@ -16,9 +16,11 @@ export {
   type Code,
   CodeError,
   type CodeRequest,
+  codeError,
   type Histories,
   type History,
   historiesOf,
+  lineOf,
   type Played,
   type Turn,
 } from './code/history.ts';

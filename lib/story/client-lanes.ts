@@ -11,6 +11,9 @@ import {
   never,
   type Run,
   type Span,
+  showsTokens,
+  tokenName,
+  tokenValue,
 } from './run.ts';
 
 type Spell = { readonly kind: Span['kind']; readonly who: NodeId; readonly from: Moment; readonly to: Moment };
@@ -147,4 +150,17 @@ export function clientFaults(run: Run, holds: readonly Hold[]): Happening[] {
     by === null ? [] : fault(who, moment(at, step), jumpWords(run, by), `${who}’s ${jumpWords(run, by)}.`),
   );
   return [...lost, ...late, ...heldUp, ...jumps, ...aborted];
+}
+
+/** Tokens that no bar of the lock shows, since their clients have drawn them after the grant. */
+export function lateTokens(run: Run, holds: readonly Hold[]): Happening[] {
+  return run.trace.steps.flatMap(({ at, events }, step) =>
+    events.flatMap((event): Happening | [] => {
+      if (event.kind !== 'answered' || !event.result.ok || event.result.fence === 0 || !showsTokens(run)) return [];
+      const { who } = event;
+      if (holds.findLast((hold) => hold.who === who && hold.fromStep < step)?.fence !== 0) return [];
+      const label = `${tokenName(run)} ${tokenValue(run, event.result.fence)}`;
+      return { kind: 'note', lane: who, at: moment(at.$at, step), who, label, says: `${who} draws ${label}.` };
+    }),
+  );
 }

@@ -48,7 +48,10 @@ const sameToken: Broken = ({ run, holds }, step) => {
   const hold = holds.find(({ fromStep }) => fromStep === step);
   const isSame = holds.some((one) => one !== hold && one.fence === hold?.fence);
   const label = isSame ? `the same ${tokenName(run)} again` : `a lower ${tokenName(run)}`;
-  return hold && { about: 'lock', lane: hold.lane, at: justAfter(hold.start), label };
+  if (hold) return { about: 'lock', lane: hold.lane, at: justAfter(hold.start), label };
+  // A client may draw its token after the grant.
+  const who = run.trace.steps[step]?.events.find((event) => event.kind === 'answered')?.who;
+  return who === undefined ? undefined : { about: 'lock', lane: who, at: justAfter(momentOf(run, step)), label };
 };
 
 /** Two believers do no harm in a run in which the store turns one of them away. */

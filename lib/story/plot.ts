@@ -1,5 +1,5 @@
 // Picks the moments that explain the ending of a run, and leaves out the rest.
-import { beliefSpans, clientFaults, troubleSpans, waitSpans, withQuickMessages } from './client-lanes.ts';
+import { beliefSpans, clientFaults, lateTokens, troubleSpans, waitSpans, withQuickMessages } from './client-lanes.ts';
 import { endingOf } from './ending.ts';
 import { expiries, heldSpans, holdsOf, serverFaults } from './lock-lanes.ts';
 import { isClient, type Plot, type Run, type Span, storeLane } from './run.ts';
@@ -22,6 +22,7 @@ export function plotOf(whole: Run): Plot {
     ...expiries(run, shown),
     ...serverFaults(run, shown),
     ...clientFaults(run, shown),
+    ...lateTokens(run, shown),
     ...accesses.map(({ why: _why, step: _step, ...access }) => access),
     ...(move ? [move] : []),
   ].filter(({ at }) => at <= end);

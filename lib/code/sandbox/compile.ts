@@ -1,11 +1,11 @@
 // Turns a module in JavaScript or TypeScript into one function, and keeps every line in its place.
 import { transform } from 'sucrase';
-import { CodeError } from '#lib/lock/index.ts';
+import { codeError } from '#lib/lock/index.ts';
 import { maxSourceLength } from './limits.ts';
 
 export function compile(source: string): string {
   if (source.length > maxSourceLength) {
-    throw new CodeError(`The code is longer than ${maxSourceLength.toLocaleString('en-US')} characters.`, null);
+    throw codeError(`The code is longer than ${maxSourceLength.toLocaleString('en-US')} characters.`, null);
   }
   const text = source.replace(/^\uFEFF?(#!.*)?/, '').replace(/\r\n?/g, '\n');
   try {
@@ -14,7 +14,7 @@ export function compile(source: string): string {
     return `(function (exports, require, module) {'use strict'; {${code}\n}})`;
   } catch (error) {
     const { message, loc } = error as Error & { readonly loc?: { readonly line: number } };
-    throw new CodeError(`SyntaxError: ${message.replace(/ \(\d+:\d+\)$/, '')}`, loc?.line ?? null);
+    throw codeError(`SyntaxError: ${message.replace(/ \(\d+:\d+\)$/, '')}`, loc?.line ?? null);
   }
 }
 

@@ -177,8 +177,10 @@ Object.assign(globalThis, {
   crypto,
   performance,
 });
-// All runs share this object, so none may leave anything in it.
+// All runs share these objects, so none may leave anything in them.
 Object.freeze(globalThis);
+Object.preventExtensions(Object.prototype);
+Object.preventExtensions(Array.prototype);
 `;
 
 /** A function from the learner's file, also as a function, to `{ give, take }`. */
@@ -214,7 +216,8 @@ ${surroundings}
 function work(given) {
   const token = ['number', 'string', 'bigint'].includes(typeof given) && Number.isFinite(Number(given)) ? Number(given) : 0;
   const line = lineOf(new Error());
-  return new Promise((resolve) => ask({ do: 'work', token, line }, () => resolve()));
+  return new Promise((resolve, reject) =>
+    ask({ do: 'work', token, line }, (failure) => (failure ? reject(new Error(failure)) : resolve())));
 }
 function load(id) {
   now = { id, seed: id.charCodeAt(0) * 7919, count: 0, waiting: new Map(), scripts: new Map(), commands: new Map() };
@@ -227,8 +230,8 @@ function load(id) {
 }
 function call(ttl) {
   const ctx = { redis, key: 'lock', id: now.id, ttl, now: Date.now, sleep };
-  const end = (value) => actions.push({ do: 'return', value: typeof value === 'boolean' ? value : null });
-  new Promise((resolve) => resolve((0, now.withLock)(ctx, work))).then(end, (error) => (failOnBug(error), end(null)));
+  const end = (value, line = null) => actions.push({ do: 'return', value: typeof value === 'boolean' ? value : null, line });
+  new Promise((resolve) => resolve((0, now.withLock)(ctx, work))).then(end, (error) => (failOnBug(error), end(null, lineOf(error))));
 }
 return {
   give(text) {

@@ -7,10 +7,11 @@ import {
   type QuickJSWASMModule,
   Scope,
 } from 'quickjs-emscripten-core';
-import { type Code, CodeError, type NodeId, type Played, type Turn } from '#lib/lock/index.ts';
+import { type Code, type CodeError, codeError, type NodeId, type Played, type Turn } from '#lib/lock/index.ts';
 import { compile, keepsState } from './compile.ts';
+import { explained, type Thrown } from './errors.ts';
 import { fileName, guest } from './guest.ts';
-import { maxChecksPerTurn, maxMegabytes, maxReportLength, maxStackBytes } from './limits.ts';
+import { maxChecksPerTurn, maxJobsPerTurn, maxMegabytes, maxReportLength, maxStackBytes } from './limits.ts';
 
 export type Interpreter = QuickJSWASMModule;
 
@@ -26,8 +27,6 @@ export function loadInterpreter(wasm: ArrayBuffer | Uint8Array): Promise<Interpr
   });
   return newQuickJSWASMModuleFromVariant(newVariant(variant, { wasmBinary: new Uint8Array(wasm).buffer, wasmMemory }));
 }
-
-type Thrown = { readonly name?: string; readonly words?: string; readonly line: number | null };
 
 /** Throws a `CodeError`, now or when the code runs. */
 export function openSandbox(interpreter: Interpreter, source: string): Sandbox {
@@ -46,7 +45,7 @@ export function openSandbox(interpreter: Interpreter, source: string): Sandbox {
     checks = 0;
     const { name, message, stack = '' } = handle.consume(context.dump) ?? {};
     const place = new RegExp(`${fileName}:(\\d+)`).exec(stack);
-    return explained({ name, words: message, line: place ? Number(place[1]) : null });
+    return explained(source, { name, words: message, line: place ? Number(place[1]) : null });
   };
   const resultOf = (result: ReturnType<typeof context.evalCode>): QuickJSHandle => {
     if (result.error) throw errorOf(result.error);
@@ -67,17 +66,18 @@ export function openSandbox(interpreter: Interpreter, source: string): Sandbox {
       [checks, work] = [0, work + 1];
       const text = context.newString(JSON.stringify(message));
       resultOf(text.consume((handle) => context.callFunction(give, context.undefined, handle))).dispose();
-      const jobs = runtime.executePendingJobs();
+      const jobs = runtime.executePendingJobs(maxJobsPerTurn);
       if (jobs.error) throw errorOf(jobs.error);
+      if (runtime.hasPendingJob()) throw explained(source, { words: 'interrupted', line: null });
     };
     const report = (): Played => {
       const wasInterrupted = checks > maxChecksPerTurn;
       checks = 0;
       const text = resultOf(context.callFunction(take, context.undefined)).consume(context.getString);
-      if (text.length > maxReportLength) throw new CodeError('The code sends values that are too long.', null);
+      if (text.length > maxReportLength) throw codeError('The code sends values that are too long.', null);
       const { fault, ...played } = JSON.parse(text) as Played & { readonly fault?: Thrown };
       if (fault || wasInterrupted)
-        throw explained(fault ?? { name: 'InternalError', words: 'interrupted', line: null });
+        throw explained(source, fault ?? { name: 'InternalError', words: 'interrupted', line: null });
       return played;
     };
     /** Where each client's code stands. It goes on from there if it can. */
@@ -97,18 +97,4 @@ export function openSandbox(interpreter: Interpreter, source: string): Sandbox {
     close();
     throw error;
   }
-}
-
-const limits: { readonly [message: string]: string } = {
-  interrupted: 'This loop never ends, or never waits for Redis or a timer.',
-  'out of memory': `The code needs more than ${maxMegabytes} MB of memory.`,
-  'string too long': `The code needs more than ${maxMegabytes} MB of memory.`,
-  'stack overflow': 'This function calls itself without end.',
-};
-
-/** Without memory, QuickJS throws null. */
-function explained({ name, words = 'out of memory', line }: Thrown): CodeError {
-  if (Object.hasOwn(limits, words)) return new CodeError(limits[words] as string, line);
-  const said = words.split('\n', 1)[0]?.slice(0, 200);
-  return new CodeError(name === 'ReplyError' ? `Redis answers: ${said}` : name ? `${name}: ${said}` : `${said}`, line);
 }

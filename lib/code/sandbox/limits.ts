@@ -7,4 +7,6 @@ export const maxMegabytes = 32;
 export const maxStackBytes = 128 * 1024;
 /** QuickJS asks after every 10,000 jumps and calls whether to go on. */
 export const maxChecksPerTurn = 100;
+/** Callbacks of promises. */
+export const maxJobsPerTurn = 10_000;
 export const maxReportLength = 100_000;

@@ -19,9 +19,9 @@ import type {
 import {
   type Answer,
   type CodeClock,
-  CodeError,
   type CodeRequest,
   type CodeTimer,
+  codeError,
   type Histories,
   type History,
 } from './history.ts';
@@ -34,10 +34,12 @@ export type ClientSettings = {
   /** The date at which the run starts. Null keeps the time out of the state, for code that reads no clock. */
   readonly epoch: number | null;
   readonly hold: Ms;
+  /** The work ends with an error. */
+  readonly workFails?: boolean;
   /** When it makes its first call, and the next after a call without success. */
   readonly start: Window;
   readonly retry: Window;
-  /** Timers may fire late, which keeps a search small: each lasts `minTimer`, and those of a retry loop `minBackOff`. */
+  /** Timers may fire late, to keep a search small: each lasts `minTimer`, and those of a retry loop `minBackOff`. */
   readonly minTimer: Ms;
   readonly minBackOff: Ms;
   /** Can a fault matter between two calls? */
@@ -101,8 +103,7 @@ function react(client: Client, draft: Draft, input: Input): void {
   else if (input.kind === 'message' && input.from === RESOURCE) onStoreReply(client, draft, input.body as StoreReply);
   else if (input.kind === 'message' && request) {
     const { reply } = input.body as { readonly reply: RedisReply };
-    if (typeof reply === 'object' && reply && 'unsupported' in reply)
-      throw new CodeError(reply.unsupported, request.line);
+    if (typeof reply === 'object' && reply && 'unsupported' in reply) throw codeError(reply.unsupported, request.line);
     play(client, draft, { number: request.number, value: reply });
   } else if (input.kind === 'timer' && input.key === CALL) {
     if (!draft.state.wants) note(draft, { kind: 'asked', who: client.self, op: 'acquire' });
@@ -128,7 +129,7 @@ function onStoreReply(client: Client, draft: Draft, { life, value, why }: StoreR
   }
   draft.state = { ...draft.state, jobs: jobs.filter((one) => one !== job) };
   if (jobs.length === 1) note(draft, { kind: 'left', who: client.self });
-  play(client, draft, { number: job.number, value: null });
+  play(client, draft, { number: job.number, value: client.workFails ? 'The work has failed.' : null });
 }
 
 function play(client: Client, draft: Draft, answer: Answer): void {
@@ -137,7 +138,7 @@ function play(client: Client, draft: Draft, answer: Answer): void {
   const history = client.histories.after(before, answer, draft.clock);
   draft.state = { ...draft.state, history: history.id };
   const [request] = history.requests;
-  if (request && request !== before.requests[0]) {
+  if (request && (request !== before.requests[0] || history.actions.includes(request))) {
     // A pause can begin between a look at the clock and the command that relies on it.
     draft.commands.push(history.readsClock ? { do: 'nextLine', name: nameOf(request), after: [0, 0] } : send(request));
   }
@@ -166,7 +167,7 @@ function setTimer(
 
 function beginWork({ self }: Client, draft: Draft, job: Job): void {
   const { jobs, works } = draft.state;
-  if (jobs.length >= MAX_WORKS) throw new CodeError('The code starts its work again and again.', job.line);
+  if (jobs.length >= MAX_WORKS) throw codeError('The code starts its work again and again.', job.line);
   draft.state = { ...draft.state, wants: false, works: Math.min(works + 1, MAX_WORKS), jobs: [...jobs, job] };
   note(draft, { kind: 'answered', who: self, op: 'acquire', result: { ok: true, fence: job.fence, validUntil: null } });
   draft.commands.push(storeRequest('read', 0, job.fence, job.number, null));

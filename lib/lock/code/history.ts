@@ -1,5 +1,5 @@
 // The state of a client that is given as code. A running async function cannot be copied or compared, but it can be
-// played again. So its state is its history: the list of what it has received. Each history runs once and gets a number.
+// played again. So its state is its history: all that it has received. Each history runs once and gets a number.
 import { NeedsClock, type RedisReply } from '../servers/redis/replies.ts';
 import type { NodeId } from '../types/index.ts';
 
@@ -21,8 +21,8 @@ export type Action =
   | CodeTimer
   | { readonly do: 'cancel'; readonly number: number }
   | (Numbered & { readonly do: 'work'; readonly token: number })
-  /** Null for any other value, and for an error that the code throws on purpose. */
-  | { readonly do: 'return'; readonly value: boolean | null };
+  /** `value` is null for any other value, and for an error that the code throws on purpose, at `line`. */
+  | { readonly do: 'return'; readonly value: boolean | null; readonly line: number | null };
 
 export type Played = { readonly actions: readonly Action[]; readonly readsClock: boolean };
 
@@ -34,21 +34,20 @@ export type Code = {
   play(who: NodeId, turns: readonly Turn[]): Played;
 };
 
-/** The code cannot run. */
-export class CodeError extends Error {
-  readonly line: number | null;
-  constructor(words: string, line: number | null) {
-    super(words);
-    this.line = line;
-  }
-}
+/** The code cannot run. The `cause` is the line, if one is known. */
+export class CodeError extends Error {}
+
+export const codeError = (words: string, line: number | null): CodeError => new CodeError(words, { cause: line });
+export const lineOf = ({ cause }: CodeError): number | null => (typeof cause === 'number' ? cause : null);
 
 export type History = Played & {
   readonly id: number;
+  readonly before: History | null;
   readonly turns: readonly Turn[];
   /** What has not been answered yet, oldest first. */
   readonly requests: readonly CodeRequest[];
   readonly timers: readonly CodeTimer[];
+  readonly works: readonly Numbered[];
   /** In the latest call: has it ended, has it begun its work, and how many timers has it set before that? */
   readonly hasReturned: boolean;
   readonly hasWorked: boolean;
@@ -59,16 +58,18 @@ export type History = Played & {
 
 export type Histories = {
   readonly keepsState: boolean;
-  /** Number 0 is the empty history. */
+  /** Those that have run so far. Number 0 is the empty history. */
+  readonly all: readonly History[];
   at(id: number): History;
   after(history: History, answer: Answer, clock: CodeClock | null): History;
 };
 
 export function historiesOf(code: Code, who: NodeId): Histories {
-  const open: Open = { requests: [], timers: [], hasReturned: false, hasWorked: false, waits: 0 };
-  const all: History[] = [{ ...open, actions: [], readsClock: false, id: 0, turns: [], next: new Map() }];
+  const open: Open = { requests: [], timers: [], works: [], hasReturned: false, hasWorked: false, waits: 0 };
+  const all: History[] = [{ ...open, actions: [], readsClock: false, id: 0, before: null, turns: [], next: new Map() }];
   return {
     keepsState: code.keepsState,
+    all,
     at: (id) => all[id] as History,
     after(history, answer, clock) {
       const key = JSON.stringify(answer);
@@ -78,15 +79,17 @@ export function historiesOf(code: Code, who: NodeId): Histories {
       const turns = [...history.turns, { answer, clock }];
       const played = code.play(who, turns);
       if (played.readsClock && clock === null) throw new NeedsClock();
-      const made = { ...played, ...openAfter(history, answer, played), id: all.length, turns, next: new Map() };
-      all.push(made);
-      history.next.set(played.readsClock ? timedKey : key, made);
-      return made;
+      const open = openAfter(history, answer, played);
+      const made = { ...played, ...open, id: all.length, before: history, turns, next: new Map() };
+      const next = earlierRoundOf(made) ?? made;
+      if (next === made) all.push(made);
+      history.next.set(played.readsClock ? timedKey : key, next);
+      return next;
     },
   };
 }
 
-type Open = Pick<History, 'requests' | 'timers' | 'hasReturned' | 'hasWorked' | 'waits'>;
+type Open = Pick<History, 'requests' | 'timers' | 'works' | 'hasReturned' | 'hasWorked' | 'waits'>;
 
 function openAfter(before: Open, answer: Answer, { actions }: Played): Open {
   const isOpen = ({ number }: Numbered): boolean =>
@@ -97,8 +100,30 @@ function openAfter(before: Open, answer: Answer, { actions }: Played): Open {
   return {
     requests: [...before.requests, ...actions.filter((action) => action.do === 'redis')].filter(isOpen),
     timers: [...before.timers, ...timers].filter(isOpen),
+    works: [...before.works, ...actions.filter((action) => action.do === 'work')].filter(isOpen),
     hasReturned: (answer !== 'call' && before.hasReturned) || actions.some((action) => action.do === 'return'),
     hasWorked,
     waits: (answer === 'call' ? 0 : before.waits) + (hasWorked ? 0 : timers.length),
   };
+}
+
+const SAME_ROUNDS = 2;
+
+/**
+ * A loop that outlives its call, such as a heartbeat that is never stopped, would make histories without end. If it has
+ * done the same in several rounds, it is taken to go on like that.
+ */
+function earlierRoundOf(history: History): History | null {
+  const roundOf = ({ actions, requests, timers, works, readsClock }: History): string | null =>
+    readsClock ||
+    works.length > 0 ||
+    actions.length !== requests.length + timers.length ||
+    ![...requests, ...timers].every((one) => actions.includes(one))
+      ? null
+      : JSON.stringify(actions.map((action) => ({ ...action, number: 0 })));
+  const round = history.hasReturned ? roundOf(history) : null;
+  if (round === null) return null;
+  const same: History[] = [];
+  for (let one = history.before; one?.hasReturned; one = one.before) if (roundOf(one) === round) same.push(one);
+  return same.length >= SAME_ROUNDS ? (same[0] ?? null) : null;
 }

@@ -56,7 +56,7 @@ function help(): string {
     'Fencepost teaches distributed locks for a system-design interview.',
     '\nusage: fencepost [COMMAND] | --help | --version\n',
     ...commands.map(({ name, operand = '', about }) => line(`${name} ${operand}`, about)),
-    line('check FILE', 'attack a Redis lock of your own; see /manual/your-lock'),
+    line('check FILE', 'attack a Redis lock of your own; see /manual/code'),
     `\nSettings are environment variables, or lines of a file .env ${envFile}:\n`,
     ...Object.entries(variables).map(([name, about]) => line(name, about)),
     `\nData folder: ${dataFolder()}`,

@@ -1,13 +1,14 @@
 // `lab check --program FILE` and `fencepost check FILE`: attacks a lock that is given as code.
 import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
+import { createContext, Script } from 'node:vm';
 import { examine } from '#lib/code/examine.ts';
 import { survey } from '#lib/code/goals.ts';
 import { type Program, programOf, programWithOwnTtl } from '#lib/code/program.ts';
 import { maxSourceLength } from '#lib/code/question.ts';
 import { openSandbox } from '#lib/code/sandbox/interpreter.ts';
 import { scaleFor } from '#lib/code/scale.ts';
-import { CodeError, count } from '#lib/lock/index.ts';
+import { CodeError, codeError, count, lineOf } from '#lib/lock/index.ts';
 import { decoded, encodingOf } from '#lib/node/anki/read/encoding.ts';
 import { Mistake } from '../mistake.ts';
 import type { Flags, Print } from './flags.ts';
@@ -23,13 +24,14 @@ export async function checkProgram(file: string, flags: Flags, print: Print, tel
   try {
     const sandbox = openSandbox(interpreter, source);
     const { ttl } = flags.choices;
-    const program = flags.given.has('ttl') ? programOf(sandbox, ttl) : programWithOwnTtl(sandbox, ttl);
+    const program = inTime(() => (flags.given.has('ttl') ? programOf : programWithOwnTtl)(sandbox, ttl));
     const lines = answer(file, program, flags, teller);
     teller.done();
     for (const line of lines) print(line);
   } catch (error) {
     if (!(error instanceof CodeError)) throw error;
-    throw new Mistake(`${file}${error.line === null ? '' : `:${error.line}`}: ${error.message}`);
+    const line = lineOf(error);
+    throw new Mistake(`${file}${line === null ? '' : `:${line}`}: ${error.message}`);
   }
 }
 
@@ -37,7 +39,7 @@ function answer(file: string, program: Program, flags: Flags, teller: Teller): r
   const toTheEnd = <T>(steps: Generator<{ readonly states: number }, T>): { answers: T; ms: number } => {
     const began = performance.now();
     for (;;) {
-      const step = steps.next();
+      const step = inTime(() => steps.next());
       if (step.done) return { answers: step.value, ms: Math.round(performance.now() - began) };
       teller.tell(`${file}: ${count(step.value.states, 'state')}`);
     }
@@ -57,6 +59,19 @@ function answer(file: string, program: Program, flags: Flags, teller: Teller): r
   if (!flags.json) return results.flatMap(({ one, ms }) => answerLines(program, one, ms));
   const reports = results.map(({ one, ms }) => programReportOf(file, program, one, flags, ms));
   return json(reports.length === 1 ? reports[0] : reports);
+}
+
+const maxSecondsPerStep = 20;
+const [callStep, watched] = [new Script('step()'), createContext()];
+
+/** QuickJS cannot stop inside one built-in function, such as `join` on a huge list. Node can. */
+function inTime<T>(step: () => T): T {
+  try {
+    return callStep.runInContext(Object.assign(watched, { step }), { timeout: 1000 * maxSecondsPerStep });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
+    throw codeError(`The code has computed for ${maxSecondsPerStep} seconds without an end.`, null);
+  }
 }
 
 /** A character takes at most four bytes. */

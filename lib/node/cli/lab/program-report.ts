@@ -63,7 +63,7 @@ export function programReportOf(file: string, program: Program, answer: Answer, 
     .flatMap(({ name, texts }) => texts.map((text) => `--${name} ${text}`));
   const quoted = /^[\w./-]+$/.test(file) ? file : `'${file.replaceAll("'", `'\\''`)}'`;
   return {
-    ...reportOf(system.scenario, answer.guarantee, verdictOf(answer, run), ms),
+    ...reportOf({ ...system.scenario, faults: setup.faults }, answer.guarantee, verdictOf(answer, run), ms),
     times: run && trace && timesOf(trace),
     note: null,
     basis: basisOf(program, answer),

@@ -1,0 +1,29 @@
+// What QuickJS throws, as one line with its place.
+import { type CodeError, codeError } from '#lib/lock/index.ts';
+import { maxMegabytes } from './limits.ts';
+
+export type Thrown = { readonly name?: string; readonly words?: string; readonly line: number | null };
+
+const limits: { readonly [message: string]: string } = {
+  interrupted: 'This loop never ends, or never waits for Redis or a timer.',
+  'out of memory': `The code needs more than ${maxMegabytes} MB of memory.`,
+  'string too long': `The code needs more than ${maxMegabytes} MB of memory.`,
+  'stack overflow': 'This function calls itself without end.',
+};
+
+/** Without memory, QuickJS throws null. */
+export function explained(source: string, { name, words = 'out of memory', line }: Thrown): CodeError {
+  if (Object.hasOwn(limits, words))
+    return codeError(limits[words] as string, words === 'interrupted' ? loopNear(source, line) : line);
+  const said = words.split('\n', 1)[0]?.slice(0, 200);
+  return codeError(name === 'ReplyError' ? `Redis answers: ${said}` : name ? `${name}: ${said}` : `${said}`, line);
+}
+
+/** QuickJS names the last line that has done something. For an empty loop that is the line before, or none. */
+function loopNear(source: string, line: number | null): number | null {
+  const matching = (pattern: RegExp): number[] =>
+    source.split(/\r\n?|\n/).flatMap((text, at) => (pattern.test(text) ? at + 1 : []));
+  const loops = matching(/\b(while|for)\s*\(|\bdo\s*\{/);
+  if (line === null) return matching(/\bwhile\s*\(\s*(true|1)\s*\)|\bfor\s*\(\s*;\s*;/)[0] ?? loops[0] ?? null;
+  return [line, line + 1].find((one) => loops.includes(one)) ?? loops.findLast((one) => one < line) ?? loops[0] ?? line;
+}

@@ -1,0 +1,129 @@
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { CodeError, lineOf } from '#lib/lock/index.ts';
+import { nodeInterpreter } from '../interpreter.fixture.ts';
+import { openSandbox } from './interpreter.ts';
+
+const interpreter = await nodeInterpreter();
+const lock = (body) =>
+  `export async function withLock(ctx, work) {\n  const { redis, key, id, ttl } = ctx;\n  ${body}\n}`;
+
+/** What the code does after its call and these answers. */
+function play(source, answers = [], who = 'A') {
+  const sandbox = openSandbox(interpreter, source);
+  try {
+    const turns = ['call', ...answers.map((value, at) => ({ number: at + 1, value }))];
+    return sandbox.codeWith(30).play(
+      who,
+      turns.map((answer) => ({ answer, clock: { wall: 5000, monotonic: 7 } })),
+    );
+  } catch (error) {
+    sandbox.close();
+    throw error;
+  }
+}
+const sent = (source, answers, who) =>
+  play(source, answers, who).actions.flatMap(({ calls = [] }) => calls.map((call) => call.join(' ')));
+function faultOf(source, answers) {
+  try {
+    play(source, answers);
+  } catch (error) {
+    if (error instanceof CodeError) return `${lineOf(error)}: ${error.message}`;
+    throw error;
+  }
+  return null;
+}
+
+describe('the client answers as ioredis does', () => {
+  const show = (call) =>
+    lock(`redis.get(JSON.stringify(await ${call}, (_, v) => (v instanceof Error ? v.message : v)));`);
+  test.each([
+    ['redis.multi().incr(key).get(key).exec()', [1, { error: 'ERR no' }], '[[null,1],["ERR no",null]]'],
+    ['redis.multi([["incr", key]]).exec()', null, 'null'],
+    ['redis.pipeline().incr(key).exec()', 1, '[[null,1]]'],
+    ['redis.hgetall(key)', ['a', '1'], '{"a":"1"}'],
+    ['redis.incr(key).catch((error) => error.name)', { error: 'ERR no' }, '"ReplyError"'],
+  ])('%s', (call, reply, seen) => {
+    expect(sent(show(call), [reply])).toEqual([`GET ${seen}`]);
+  });
+
+  test.each([
+    ['redis.set(key, id, ["PX", ttl], "NX");', [], 'SET lock A PX 30 NX'],
+    ['redis.call("pexpire", key, ttl);', [], 'PEXPIRE lock 30'],
+    ['redis.hset(key, { a: 1 });', [], 'HSET lock a 1'],
+    ['redis.defineCommand("unlock", { numberOfKeys: 1, lua: "S" }); redis.unlock(key, id);', [], 'EVAL S 1 lock A'],
+    ['redis.evalsha(await redis.script("LOAD", "S"), 1, key);', ['PONG'], 'EVAL S 1 lock'],
+    ['redis.get([Date.now(), +new Date(), ctx.now(), performance.now()].join());', [], 'GET 5000,5000,5000,7'],
+  ])('%s', (body, answers, command) => {
+    expect(sent(lock(body), answers)).toEqual([command]);
+  });
+});
+
+test.each([
+  [
+    'TypeScript',
+    'import type Redis from "ioredis";\nexport const withLock = async <T>(ctx: { redis: Redis }) => ctx.redis.get("k" as string);',
+  ],
+  [
+    'CommonJS',
+    'const { randomUUID } = require("node:crypto");\nmodule.exports = { withLock: (ctx) => ctx.redis.get("k") };',
+  ],
+  [
+    'a default export and its own client',
+    'import Redis from "ioredis"; const redis = new Redis();\nexport default () => redis.get("k");',
+  ],
+  [
+    'a mark and the line ends of Windows',
+    '\uFEFF// A lock\r\nexport function withLock(ctx) { ctx.redis.get("k"); }\r\n',
+  ],
+])('a file with %s runs, and keeps its lines', (_, source) => {
+  expect(play(source).actions[0]).toMatchObject({ calls: [['GET', 'k']], line: 2 });
+});
+
+test('random values are the same in each run, and differ between clients', () => {
+  const source = lock('redis.get(crypto.randomUUID()); redis.get(Math.random());');
+  const [a, b] = [sent(source, [], 'A'), sent(source, [], 'B')];
+  expect(sent(source, [], 'A')).toEqual(a);
+  expect(a.filter((one) => b.includes(one))).toEqual([]);
+});
+
+test('only code that looks at a clock is said to', () => {
+  expect([play(lock('redis.get(key);')).readsClock, play(lock('new Date();')).readsClock]).toEqual([false, true]);
+});
+
+test.each([
+  ['foo(;', /^3: SyntaxError/],
+  ['let a; let a;', /^3: SyntaxError/],
+  ['while (true) {}', /^3: This loop never ends/],
+  ['for (;;) try { while (true); } catch {}', /^3: This loop never ends/],
+  ['while (true) await null;', /^3: This loop never ends/],
+  ['const all = []; for (;;) all.push(new Array(100000).fill(1));', /^3: The code needs more than 32 MB/],
+  ['const again = () => again() + 1; again();', /^3: This function calls itself/],
+  ['await fetch("/");', /^3: ReferenceError: 'fetch' is not defined/],
+  ['require("node:fs");', /^3: “node:fs” cannot be imported/],
+  ['globalThis.held = true;', /^3: TypeError/],
+  ['Object.prototype.toJSON = () => 1;', /^3: TypeError/],
+  ['await redis.setNX(key, id);', /^3: ioredis has no “setNX”/],
+  ['try { redis.duplicate(); } catch {}', /^3: A client has one connection/],
+  [`/* ${'x'.repeat(20_000)} */`, /^null: The code is longer than 20,000 characters/],
+])('bad code gets one line with its place: %#', (body, line) => {
+  expect(faultOf(lock(body))).toMatch(line);
+});
+
+test('an error of Redis names the line of its command, and an error of the code’s own ends only the call', () => {
+  expect(faultOf(lock('await redis.incr(key);'), [{ error: 'ERR no' }])).toBe('3: Redis answers: ERR no');
+  expect(play(lock('throw new Error("busy");')).actions).toEqual([{ do: 'return', value: null, line: 3 }]);
+});
+
+test('code with any piece cut out runs or gets one line', () => {
+  const source = lock(
+    'if (await redis.set(key, id, "PX", ttl)) { try { await work(1); } finally { redis.del(key); } }',
+  );
+  const cut = fc
+    .tuple(fc.nat(source.length), fc.nat(12))
+    .map(([at, length]) => source.slice(0, at) + source.slice(at + length));
+  fc.assert(
+    fc.property(cut, (text) => void expect(faultOf(text, ['OK']) ?? 'runs').toMatch(/^.{4,240}$/)),
+    { seed: 1, numRuns: 100 },
+  );
+});
