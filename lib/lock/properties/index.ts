@@ -48,7 +48,7 @@ export function observersOf({ within, latecomer, faults }: Scenario, options: Ba
   const fitted = [
     faults.some(({ kind }) => kind === 'evict' || kind === 'break') ? withRemovals(believers) : believers,
     holders > 1 ? atMostHolders(holders) : oneHolder,
-    latecomer ? withLatecomer(waiting, options) : waiting,
+    latecomer ? withLatecomer(waiting, options, latecomer === 'impatient') : waiting,
   ] as readonly Property[];
   return registry
     .filter(({ id }) => within !== undefined || id !== waiting.id)

@@ -24,9 +24,14 @@ type Watched = {
 
 const NEXT: NodeId = 'the next client';
 
-export function withLatecomer(stuck: Property<Waiting>, options: BackendOptions): Property<Watched> {
+/** `isImpatient`: the next client would have to time a lease itself, and gives up before that time is over. */
+export function withLatecomer(
+  stuck: Property<Waiting>,
+  options: BackendOptions,
+  isImpatient = false,
+): Property<Watched> {
   const { holders } = options;
-  const endless = keepsSession(options);
+  const endless = isImpatient || keepsSession(options);
   return {
     ...stuck,
     start: { waiting: stuck.start, entries: [], users: [] },
@@ -67,7 +72,7 @@ function orphanOf({ entries, users }: Omit<Watched, 'waiting'>, holders: number)
   return unused.find(({ key, of }) => unused.filter((other) => other.key === key).length >= of * holders) ?? null;
 }
 
-/** `endless`: heartbeats renew every lease, also those with an end. */
+/** `endless`: no lease runs out, also if it has an end. */
 function entriesAfter(entries: readonly Entry[], event: LockEvent, endless: boolean): readonly Entry[] {
   if (event.kind === 'crashed') return entries.filter(({ server }) => server !== event.who);
   if (event.kind !== 'granted' && event.kind !== 'freed') return entries;

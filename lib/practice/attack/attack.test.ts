@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { assert, expect, test } from 'vitest';
+import { assert, describe, expect, test } from 'vitest';
 import { targetOf, targets } from '#content/attacks.ts';
 import { designIn } from '#lib/node/course/practice/grader.fixture.ts';
 import { layoutFaults } from '#lib/story/story.fixture.ts';
@@ -145,4 +145,22 @@ test.each(Object.keys(targets))('in %s, any design holds after at most three fix
     expect(result.defence?.story.ending.isBroken).not.toBe(true);
   });
   fc.assert(mends, { seed: 15, numRuns: 6, examples: [[emptyDesign, true]] });
+});
+
+describe('a lock is attacked as its real library behaves', () => {
+  test('a pause outlasts the two TTLs of a Consul session', () => {
+    expect(attacked('leader', { lock: 'consul', leaseSeconds: 15 })).toMatchObject({ threat: 'pause' });
+  });
+
+  test.each(['zookeeper', 'etcd', 'consul', 'dynamodb'] as const)(
+    'long work alone does not cost %s its lock',
+    (lock) => {
+      expect(attacked('file', { lock, leaseSeconds: 30 })).toMatchObject({ threat: 'pause' });
+    },
+  );
+
+  test('a Kubernetes Lease may be renewed after two thirds of its length', () => {
+    const design = { lock: 'kubernetes-lease', leaseSeconds: 15, renews: true, renewSeconds: 10 } as const;
+    expect(attacked('leader', { ...design, check: 'token' }).kind).toBe('holds');
+  });
 });

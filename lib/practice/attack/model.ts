@@ -139,15 +139,16 @@ function lockChoices(target: Target, design: Design, lease: Ms): Choices {
     network: [1, 1],
     timing: 'corners',
     maxStates: 100_000,
-    options: { retry: [retry, retry], ...lockOptions(target, lock, lease) },
+    options: { retry: [retry, retry], ...lockOptions(target, lock, lease, typeof renew === 'number' ? renew : 0) },
   };
 }
 
-function lockOptions({ transactional }: Target, lock: Lock, lease: Ms): Choices['options'] {
+function lockOptions({ transactional }: Target, lock: Lock, lease: Ms, period: Ms): Choices['options'] {
   if (lock === 'mutex') return { replicas: 2 };
   if (lock === 'dynamodb') return { token: 'counter' };
   if (lock === 'consul') return { lockDelay: 0 };
-  if (lock === 'kubernetes-lease') return { renewDeadline: Math.floor((2 * lease) / 3) };
+  // client-go refuses a deadline of 1.2 retry periods or less.
+  if (lock === 'kubernetes-lease') return { renewDeadline: Math.floor(Math.max((2 * lease) / 3, 1.2 * period + 1)) };
   if (lock === 'spanner') return { idleTimeout: lease };
   if (!isTransaction(lock)) return {};
   const rowLock = lock === 'advisory' ? 'advisory-transaction' : 'for-update';

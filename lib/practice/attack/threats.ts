@@ -1,5 +1,5 @@
 // What can go wrong, each as one small search. Both clients run the same program, so faults strike only A.
-import { type Choices, FOREVER, type Ms, type PropertyId } from '#lib/lock/index.ts';
+import { backends, type Choices, FOREVER, type Ms, type PropertyId } from '#lib/lock/index.ts';
 import { shortDuration } from '#lib/units.ts';
 import { isLeased, lacksMajority, lapses } from './design.ts';
 import type { Model } from './model.ts';
@@ -27,7 +27,7 @@ function beyond(lease: Ms): Ms {
 }
 
 function withPause(choices: Choices, lease: Ms): Trial {
-  const lasts = beyond(lease);
+  const lasts = beyond(lease * (backends[choices.lock]?.ttlsUntilExpiry ?? 1));
   return {
     choices: { ...choices, faults: [{ kind: 'pause', atMost: 1, target: 'A', lasts }] },
     bound: `1 pause of ${length(lasts)}`,
@@ -82,10 +82,12 @@ export const threats: Readonly<Record<ThreatId, (model: Model) => Trial | null>>
     const work = Math.round(1000 * (design.workSeconds ?? target.workSeconds ?? 0));
     const isTimed = isLeased(design.lock) && typeof design.leaseSeconds === 'number';
     if (!isTimed || work <= lease) return null;
+    // Some libraries send heartbeats without being asked.
+    const isUnasked = !design.renews && checked.lock === design.lock && !!backends[design.lock]?.heartbeatsPerTtl;
     // Under renewal, longer work only repeats the same moves.
-    const hold = design.workSeconds && !design.renews ? work : Math.min(work, beyond(lease));
+    const hold = design.workSeconds && !design.renews && !isUnasked ? work : Math.min(work, beyond(lease));
     return {
-      choices: { ...checked, hold },
+      choices: { ...checked, hold, ...(isUnasked ? { renew: 'third' } : {}) },
       bound: hold < work ? 'work that outlasts the lease' : `work of ${length(hold)}`,
     };
   },
