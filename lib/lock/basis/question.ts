@@ -15,6 +15,8 @@ export type Question = {
   readonly clients: number;
   /** Null if no lock expires. */
   readonly lease: Ms | null;
+  /** `lease` is the idle timeout of a database, whose end the holder does not know. */
+  readonly idles: boolean;
   readonly renews: boolean;
   /** The period of the heartbeats; null if there are none. */
   readonly heartbeat: Ms | null;
@@ -46,6 +48,7 @@ export function questionOf(scenario: Scenario, property: PropertyId): Question {
     options,
     clients: programs.length,
     lease: length < FOREVER ? length : null,
+    idles,
     renews: acquire?.renew !== undefined,
     heartbeat: acquire?.renew ?? null,
     patience: acquire?.patience ?? FOREVER,

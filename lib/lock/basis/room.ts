@@ -20,6 +20,7 @@ import { endsLease } from './clocks.ts';
 import { longWork, type Note, type Question, questionOf } from './question.ts';
 
 const MAX_STATES = 50_000;
+const MORE_WORK = 'Give the holder more work.';
 
 /** For each fault that works through time: what no run had. */
 const MISSED: { readonly [kind in FaultKind]?: string } = {
@@ -69,18 +70,30 @@ function timedNote(question: Question, rule: FaultRule): Note {
   }
   if (work >= longWork(ttl, backend))
     return { text: renews ? `${missed} Its heartbeats always came in time.` : missed };
-  const more = `${missed} Give the holder more work.`;
-  if (renews) return { text: more, change: { hold: longWork(ttl, backend) } };
-  if (!isClock(kind)) return { text: more, change: { hold: longWork(ttl, backend), renew: 'third' } };
-  if (!endsLease(question, rule)) {
-    const text =
-      'A client’s clock cannot end this lease. It matters only to a holder that relies on it to stop in time.';
-    const isAtClient = rule.targets.some((id) => id in question.scenario.clients);
-    return isAtClient ? { text, change: { hold: longWork(ttl, backend), margin: 1 } } : { text: missed };
+  if (isClock(kind)) return clockNote(question, rule, missed);
+  return {
+    text: `${missed} ${MORE_WORK}`,
+    change: { hold: longWork(ttl, backend), ...(!renews && { renew: 'third' }) },
+  };
+}
+
+function clockNote(question: Question, rule: FaultRule, missed: string): Note {
+  const { lease, work, renews, idles, backend, scenario } = question;
+  // Heartbeats would make up for a wrong clock.
+  const silent = renews ? ({ renew: 'none' } as const) : {};
+  if (endsLease(question, rule)) {
+    const hold = nearlyAll(question);
+    // The next client must ask soon after the early end of the lease.
+    const change = { hold, ...silent, options: { retry: [1, 1] } } as const;
+    return work < hold ? { text: `${missed} ${MORE_WORK}`, change } : { text: missed };
   }
-  // Heartbeats would make up for a wrong clock. The next client must ask soon after the early end of the lease.
-  const hold = nearlyAll(question);
-  return work < hold ? { text: more, change: { hold, options: { retry: [1, 1] } } } : { text: missed };
+  if (!rule.targets.some((id) => id in scenario.clients)) return { text: missed };
+  const text = 'A client’s clock cannot end this lease.';
+  if (idles) return { text };
+  return {
+    text: `${text} It matters only to a holder that relies on it to stop in time.`,
+    change: { hold: longWork(lease ?? 0, backend), ...silent, margin: 2 },
+  };
 }
 
 /** The longest work that ends within the lease, with the round trips for the lock, the read and the write. */

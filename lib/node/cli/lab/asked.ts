@@ -13,9 +13,9 @@ import {
   type Scenario,
 } from '#lib/lock/index.ts';
 import { Mistake } from '#lib/node/cli/mistake.ts';
-import { flagsFor } from './command.ts';
 import type { Flags } from './flags.ts';
 import { dashes } from './npm-flags.ts';
+import { flagsFor } from './settings/command.ts';
 import { idleFlagNotes } from './settings/idle-flags.ts';
 import { noSuch } from './suggest.ts';
 

@@ -22,7 +22,7 @@ import {
   untriggeredFaults,
   type Verdict,
 } from '#lib/lock/index.ts';
-import { commandOf, flagsFor } from './command.ts';
+import { commandOf, flagsFor } from './settings/command.ts';
 
 /** `choices` is null for a scenario of the course, which takes no settings. */
 export type Asked = { readonly scenario: Scenario; readonly property: PropertyId; readonly choices: Choices | null };

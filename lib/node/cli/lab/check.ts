@@ -13,11 +13,11 @@ import {
 import { Mistake } from '#lib/node/cli/mistake.ts';
 import { flagNotesOf, propertiesOf, scenarioOf } from './asked.ts';
 import { type Asked, basisOf } from './basis.ts';
-import { commandOf, commandOn } from './command.ts';
 import { counterexampleLines, timesOf } from './counterexample.ts';
 import type { Flags, Print } from './flags.ts';
 import type { Teller } from './progress.ts';
 import { nobodyFinishes, searchOf } from './search.ts';
+import { commandOf, commandOn } from './settings/command.ts';
 
 function nothingHappens({ faults }: Scenario): string {
   return `But no client finishes ${faults.length > 0 ? 'after all of these faults' : 'its work'}, so this result says little.`;

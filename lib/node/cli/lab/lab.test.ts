@@ -5,11 +5,11 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { answer, cells, choicesOf } from '#lib/lock/index.ts';
 import { Mistake } from '../mistake.ts';
-import { commandOf } from './command.ts';
 import { flagNames, readFlags } from './flags.ts';
 import { commandExamples } from './help.ts';
 import { lab as obey } from './index.ts';
 import { teller } from './progress.ts';
+import { commandOf } from './settings/command.ts';
 
 async function lab(...words: readonly string[]): Promise<string> {
   const lines: string[] = [];

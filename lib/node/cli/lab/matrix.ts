@@ -4,9 +4,9 @@ import os from 'node:os';
 import { Worker } from 'node:worker_threads';
 import { ASKED, type CellResult, cells, experiment, MATRIX_FAULTS, matrixRows } from '#lib/lock/index.ts';
 import { reportOf } from './check.ts';
-import { commandOf } from './command.ts';
 import type { Flags, Print } from './flags.ts';
 import type { Teller } from './progress.ts';
+import { commandOf } from './settings/command.ts';
 
 export type Solved = { readonly index: number; readonly answer: CellResult; readonly ms: number };
 

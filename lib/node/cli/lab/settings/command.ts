@@ -1,6 +1,6 @@
 // The command that asks the same question again. It is part of every answer.
 import { type Choices, type PropertyId, settingTexts, writeChoices } from '#lib/lock/index.ts';
-import { withNamedKind } from './settings/sql-kind.ts';
+import { withNamedKind } from './sql-kind.ts';
 
 const start = 'npm run lab -- check';
 
