@@ -116,7 +116,10 @@ describe('registries equal their folders', () => {
     const names = filesUnder(folder)
       .filter(
         (file) =>
-          !/\/(catalogue|programs)\//.test(file) && file !== registry && !isTest(file) && !file.endsWith('/index.ts'),
+          !/\/(catalogue|programs|sql)\//.test(file) &&
+          file !== registry &&
+          !isTest(file) &&
+          !file.endsWith('/index.ts'),
       )
       .map((file) => `./${path.relative(folder, file)}`);
     return { names, text: read(registry) };

@@ -1,5 +1,5 @@
-// Compares the lease row of the simulated PostgreSQL with a table in a real one. Time passes on the real server by moving
-// the stored expiries back, in steps of an hour, so nothing sleeps.
+// Compares the lease row of the simulated PostgreSQL with a table in a real one. Time passes on the real server by
+// moving the stored expiries back, in steps of an hour, so nothing sleeps.
 import fc from 'fast-check';
 import type pg from 'pg';
 import { afterAll, beforeAll, expect, test } from 'vitest';

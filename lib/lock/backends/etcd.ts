@@ -7,8 +7,8 @@
 // - A release deletes the key by its name, which contains the id of the lease.
 // Unlike the Go client:
 // - The client chooses the id of its lease.
-// - With `renew: 'none'`, a client keeps its lease alive only while it waits, and starts to hold with a full lease. The Go
-//   library always keeps a lease alive. `extend` renews the lease for its granted length, since etcd knows no other.
+// - With `renew: 'none'`, a client keeps its lease alive only while it waits, and starts to hold with a full lease. The
+//   Go library always keeps a lease alive. `extend` renews the lease for its granted length, since etcd knows no other.
 // A key is named after its lease. So with `session: 'per-client'` a late unlock deletes the client's next acquisition
 // (issue 22082), unless it compares the revision. With 'shared' two threads have the same key, and both get the lock.
 import {

@@ -205,8 +205,9 @@ const OMISSIONS: readonly Omission[] = [
       },
   },
   {
-    note: ({ backend, has }) =>
+    note: ({ backend, has, scenario }) =>
       backend.connections === true &&
+      !scenario.noResending &&
       backend.locks !== false &&
       has('loss', 'partition') && {
         text: 'TCP sends a lost packet again, so messages arrive late here. A connection that breaks is the fault disconnect.',

@@ -176,6 +176,7 @@ export function scenarioOf(asked: Choices, backend: Backend, property: PropertyI
     clients: programsOf(outline, choices, names, keys),
     within: choices.within ?? maxWaitWithoutFaults(choices, options),
     ...(property === 'nobody-stuck' ? latecomerOf(choices, backend, options, isStandard) : {}),
+    ...(backend.connections && choices.defaults !== undefined ? { noResending: true } : {}),
     faults: choices.faults.map((fault) => usualFault(fault, faultLengthOf(choices), backend, options, names)),
   };
 }

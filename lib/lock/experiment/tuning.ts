@@ -105,6 +105,7 @@ export function withChoices(scenario: Scenario, choices: Choices): Experiment {
       ),
       resource: made.resource,
       network: made.network,
+      ...(made.noResending ? { noResending: true } : {}),
       faults:
         choices.clients === before.clients ? made.faults : made.faults.map((rule) => clientsFirst(rule, before, names)),
       expect: applicableProperties(scenario, backend, options),

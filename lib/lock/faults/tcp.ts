@@ -8,7 +8,7 @@ import type { Struckable } from './fault.ts';
 
 function isConnection({ backend, scenario, servers }: Struckable, from: NodeId, to: NodeId): boolean {
   const joins = (client: NodeId, server: NodeId) => scenario.clients[client] !== undefined && servers.includes(server);
-  return backend.connections === true && (joins(from, to) || joins(to, from));
+  return backend.connections === true && !scenario.noResending && (joins(from, to) || joins(to, from));
 }
 
 /** How long a message takes that meets this cut now; null if it never arrives. */

@@ -221,7 +221,7 @@ function eventWords(event: LockEvent, context: StepContext): string | null {
     case 'drifted':
       return `has a clock that ${rateWords(event.rate)} from now on`;
     case 'delayed':
-      return `“${event.name}” from ${event.from} to ${event.to} is ${event.resent ? 'lost, and TCP sends it again' : 'delayed'}: it arrives by ${event.until.$at} ms`;
+      return `“${event.name}” from ${event.from} to ${event.to} ${event.resent ? 'loses a packet, and TCP sends it again' : 'is delayed'}: it arrives by ${event.until.$at} ms`;
     case 'duplicated':
       return `“${event.name}” from ${event.from} to ${event.to} is duplicated`;
     case 'lost':

@@ -1,16 +1,16 @@
-// A table of locks in PostgreSQL: a row has an owner, an expiry and a token. To the database these are plain columns, so
-// a row outlives its owner's connection, and nothing happens when it expires. Each statement is a transaction of its
+// A table of locks in PostgreSQL: a row has an owner, an expiry and a token. To the database these are plain columns,
+// so a row outlives its owner's connection, and nothing happens when it expires. Each statement is a transaction of its
 // own and never waits. e2e/conformance/postgres/lease-row.test.ts has the SQL and compares it with a real server.
-import { FOREVER, later } from '../model/time.ts';
-import type { Command, Fence, Instant, Json, NodeId } from '../types/index.ts';
+import { deadline, FOREVER, instantOf, isDeadline, later } from '../model/time.ts';
+import type { Command, Deadline, Fence, Instant, Json, Ms, NodeId } from '../types/index.ts';
 import { type LeaseStatement, POSTGRES } from './postgres-statements.ts';
 import { type Table, withRow } from './table.ts';
 
 /**
- * `client` is only for events. `expiresAt` is no `Deadline`: it may be compared with a time that a client sent a while
- * ago, so it matters how long ago it passed.
+ * `client` is only for events. By the clients' clocks, `expiresAt` is no `Deadline`: it is compared with a time that a
+ * client sent a while ago, so it matters how long ago it passed.
  */
-type Holder = { readonly owner: string; readonly client: NodeId; readonly expiresAt: Instant };
+type Holder = { readonly owner: string; readonly client: NodeId; readonly expiresAt: Deadline | Instant };
 type LeaseRow = { readonly token: Fence; readonly holder: Holder | null };
 export type Leases = Table<LeaseRow>;
 
@@ -30,11 +30,10 @@ export function executeOnLeases(leases: Leases, client: NodeId, statement: Lease
   };
   switch (statement.run) {
     case 'take lease': {
-      const now = statement.now ?? wall;
-      if (holder !== null && holder.expiresAt.$at > now.$at) return unchanged;
+      if (holder !== null && endOf(holder).$at > (statement.now ?? wall).$at) return unchanged;
       const taken = {
         token: token + 1,
-        holder: { owner: statement.owner, client, expiresAt: later(now, statement.ttl) },
+        holder: { owner: statement.owner, client, expiresAt: expiryOf(statement, wall) },
       };
       const notes = [...freed(key, row, null), ...granted(key, taken)];
       return { ...updated(taken, notes), value: taken.token, said: `UPDATE 1 token ${taken.token}` };
@@ -42,7 +41,7 @@ export function executeOnLeases(leases: Leases, client: NodeId, statement: Lease
     case 'renew lease': {
       // An expired lease can be renewed as long as no other client has taken the row.
       if (holder?.owner !== statement.owner) return unchanged;
-      const renewed = { token, holder: { ...holder, expiresAt: later(statement.now ?? wall, statement.ttl) } };
+      const renewed = { token, holder: { ...holder, expiresAt: expiryOf(statement, wall) } };
       return updated(renewed, granted(key, renewed));
     }
     case 'clear lease':
@@ -66,13 +65,24 @@ export function clearLeases(before: Leases): Change {
 
 /** Reports the rows without expiry that a restarted server finds on its disk. They may have no holder any more. */
 export function inheritedLeases(leases: Leases): readonly Command[] {
-  const endless = Object.entries(leases).filter(([, { holder }]) => (holder?.expiresAt.$at ?? 0) >= FOREVER);
+  const endless = Object.entries(leases).filter(([, { holder }]) => holder !== null && endOf(holder).$at >= FOREVER);
   return endless.flatMap(([key, row]) => granted(key, row));
+}
+
+function expiryOf(
+  { now, ttl }: { readonly now: Instant | null; readonly ttl: Ms },
+  wall: Instant,
+): Holder['expiresAt'] {
+  return now === null ? deadline(later(wall, ttl)) : later(now, ttl);
+}
+
+function endOf({ expiresAt }: Holder): Instant {
+  return isDeadline(expiresAt) ? instantOf(expiresAt) : expiresAt;
 }
 
 function granted(key: string, { token: fence, holder }: LeaseRow): readonly Command[] {
   if (holder === null) return [];
-  const { client: who, expiresAt: until } = holder;
+  const [who, until] = [holder.client, endOf(holder)];
   return [{ do: 'note', event: { kind: 'granted', server: POSTGRES, key, who, fence, until } }];
 }
 

@@ -61,6 +61,8 @@ export type Scenario = {
    * 'impatient': so does a lease that each client times itself, since the next one gives up before that time is over.
    */
   readonly latecomer?: true | 'impatient';
+  /** TCP sends nothing again, as in the releases whose links contain a hash of such a run (faults/tcp.ts). */
+  readonly noResending?: true;
   readonly expect: { readonly [property: PropertyId]: 'holds' | 'violated' };
   readonly bounds?: Partial<Bounds>;
   /** The number of reachable worlds, without observers and at the timing of `bounds`. A test compares it. */

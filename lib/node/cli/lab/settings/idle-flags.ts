@@ -66,7 +66,7 @@ function flagsOf(choices: Choices, property: PropertyId): readonly Flag[] {
   return [...settings, ...options];
 }
 
-/** The ttl also sets the usual lengths of back-offs and faults, so it changes runs even where no lease lasts that long. */
+/** The ttl also sets the usual lengths of back-offs and faults, so it changes runs even without a lease. */
 function ttlNote(choices: Choices, scenario: Scenario, property: PropertyId): readonly string[] {
   const { lease, backend } = questionOf(scenario, property);
   const other = scenarioOf({ ...choices, ttl: (lease ?? USUAL.ttl) + 1 }, property);
