@@ -22,11 +22,12 @@ const leaseGoals: readonly Goal[] = [
 ];
 
 export const fencingGoals: readonly Goal[] = [
-  ...leaseGoals,
-  { trouble: 'longWork', guarantee: 'one-believer' },
+  { trouble: 'none', guarantee: 'one-believer' },
   { trouble: 'none', guarantee: 'rising-tokens' },
+  { trouble: 'longWork', guarantee: 'one-believer' },
   { trouble: 'pause', guarantee: 'rising-tokens' },
   { trouble: 'pause', guarantee: 'no-stale-write' },
+  ...leaseGoals.slice(1),
   { trouble: 'clockJump', guarantee: 'rising-tokens' },
 ];
 

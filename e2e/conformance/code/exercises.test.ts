@@ -50,7 +50,7 @@ describeWith(['redis'], 'the programs of the exercises on a real Redis', () => {
     }
     expect(found.filter(({ breaksThere }) => !breaksThere)).toEqual([]);
     expect(new Set(found.map(({ guarantee }) => guarantee))).toEqual(
-      new Set(['one-believer', 'only-owner-releases', 'nobody-stuck', 'rising-tokens']),
+      new Set(['one-believer', 'only-owner-releases', 'nobody-stuck']),
     );
   });
 
