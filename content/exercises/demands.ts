@@ -1,14 +1,16 @@
 // What the exercises demand, in words and as goals. Exercises share their demands, so that none gives its bug away.
 import type { Goal } from '#lib/code/question.ts';
 
-export const leaseTask =
-  'Allow one holder until its lease ends, free the lock after the work or a crash, and never delete another ' +
-  'client’s lock. Clients may pause, and their clocks may jump.';
+const everyLock =
+  'Free the lock after the work or a crash, and never extend or delete another client’s lock. Clients may pause, ' +
+  'and their clocks may jump.';
 
-export const fencingTask =
-  'Keep the lock during work that outlasts the lease, and give the work a token that rises with each grant. Free ' +
-  'the lock after the work or a crash, and never delete another client’s lock. Clients may pause, and their clocks ' +
-  'may jump.';
+export const leaseTask = `Allow one holder until its lease ends. ${everyLock}`;
+
+const renewAndFence =
+  'Keep the lock during work that outlasts the lease, and give the work a token that rises with each grant.';
+
+export const fencingTask = `${renewAndFence} ${everyLock}`;
 
 // No lease keeps a paused holder from working, so under a pause only the release and the tokens are judged.
 const leaseGoals: readonly Goal[] = [

@@ -4,7 +4,7 @@ import type { Goal } from '#lib/code/question.ts';
 import { exerciseById, exercises, starterSource } from './index.ts';
 import { usualLock } from './pieces.ts';
 import { linesOf, programOf } from './program.ts';
-import { isNeverReleased, verdictOf, violationOf } from './verdict.fixture.ts';
+import { hasBug, verdictOf, violationOf } from './verdict.fixture.ts';
 
 function expectToPass(source: string, goals: readonly Goal[]): void {
   const holding = goals.map((goal) => ({ ...goal, kind: 'holds' }));
@@ -77,8 +77,7 @@ describe.each(exercises)('$id', ({ source, goals, review, repairs }) => {
   }
 
   test.each(repairs.filter(({ isRight }) => !isRight))('catches $label', (repair) => {
-    const outcome = verdictOf(repair.source, goals);
-    expect(isNeverReleased(outcome) || violationOf(outcome)?.isUnavoidable === false).toBe(true);
+    expect(verdictOf(repair.source, goals)).toSatisfy(hasBug);
   });
 
   test.each(repairs.filter(({ isRight }) => isRight))('passes $label', (repair) => expectToPass(repair.source, goals));

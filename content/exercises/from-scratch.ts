@@ -14,6 +14,12 @@ import { programOf } from './program.ts';
 
 const whole = renewedLock(tokenByScript, tokenScript);
 const withoutRenewScript = [tokenScript, releaseScript];
+const renewingWith = (call: string): string =>
+  programOf({
+    ...whole,
+    above: withoutRenewScript,
+    acquire: whole.acquire.replace('eval(RENEW, 1, key, id, ttl)', call),
+  });
 
 export const fromScratch: Exercise = {
   id: 'from-scratch',
@@ -39,11 +45,7 @@ export async function withLock(ctx, work) {
     {
       label: 'Token from a script, renew with SET XX',
       isRight: false,
-      source: programOf({
-        ...whole,
-        above: withoutRenewScript,
-        acquire: whole.acquire.replace('eval(RENEW, 1, key, id, ttl)', "set(key, id, 'PX', ttl, 'XX')"),
-      }),
+      source: renewingWith("set(key, id, 'PX', ttl, 'XX')"),
     },
     { label: 'Token from MULTI, renew by script', isRight: true, source: programOf(renewedLock(tokenByMulti)) },
     {
@@ -52,5 +54,6 @@ export async function withLock(ctx, work) {
       source: programOf(renewedLock(`const token = ctx.now();\n${setIfAbsent}`)),
     },
     { label: 'Token from a script, renew by script', isRight: true, source: programOf(whole) },
+    { label: 'Token from a script, renew with PEXPIRE', isRight: false, source: renewingWith('pexpire(key, ttl)') },
   ],
 };
