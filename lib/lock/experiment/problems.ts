@@ -37,9 +37,11 @@ export function problems(scenario: Scenario): readonly string[] {
   }
   const mayLast = backend.mayLastForever && (backend.endsWith?.(options) ?? 'lease') === 'lease';
   if (Object.values(scenario.clients).some(lastsForever) && backend.expires(options) && !mayLast) {
-    const others = Object.values(backends).filter((other) => other.mayLastForever && other !== backend);
+    const others = Object.values(backends).filter(({ mayLastForever }) => mayLastForever);
     found.push(
-      `the simulated '${backend.id}' always expires; a lock without expiry is alike in every store, so use ${others.map(({ id }) => id).join(', ')}`,
+      backend.mayLastForever
+        ? 'idleTimeout ends this lock, so it cannot last forever; leave out one of the two'
+        : `the simulated '${backend.id}' always expires; a lock without expiry is alike in every store, so use ${others.map(({ id }) => id).join(', ')}`,
     );
   }
   if (backend.onlyOneLock && Object.values(scenario.clients).some(takesTwoLocks)) found.push(backend.onlyOneLock);
