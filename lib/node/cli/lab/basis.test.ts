@@ -22,7 +22,7 @@ describe('“holds” names a fault without room, and a similar case that breaks
       (lock) => [`--lock ${lock} --fault partition:1`, /cut off .* Try --hold 50/] as const,
     ),
     ['--lock consul --fault partition:1', /cut off .* Try --hold 100/],
-    ['--lock consul --fault partition:1=5', /cut off .* Make it 90 ms/],
+    ['--lock consul --fault pause:1=5', /paused .* Make it 90 ms/],
     ['--lock redis --fault pause:1=10', /paused .* Make it 60 ms/],
     ['--lock redis --fault clockRate:1', /clockRate .* Try --hold 24 --option retry=1-1/],
   ] as const)('%s', async (flags, words) => {
