@@ -106,6 +106,11 @@ test('a renewal without an owner check does not pass where a pause counts', () =
   expect(attacked(source, 'only-owner-releases pause')).toMatchObject({ kind: 'rejected', line: 4 });
 });
 
+test('nor does a release that shortens whichever lock is there', () => {
+  const source = lock({ after: 'await redis.pexpire(key, 1);' });
+  expect(attacked(source, 'only-owner-releases pause')).toMatchObject({ kind: 'rejected', line: 7 });
+});
+
 test('a goal about tokens is not met by having none', () => {
   expect(attacked(lock(), 'rising-tokens none')).toMatchObject({ kind: 'rejected', line: 5 });
 });

@@ -1,6 +1,6 @@
 // Faults that the guarantees do not see, such as a program that is safe because it does nothing. Single runs find them,
 // and such a program does not pass an exercise.
-import { FOREVER, type History } from '#lib/lock/index.ts';
+import { type CodeRequest, FOREVER, type History } from '#lib/lock/index.ts';
 import { appliesTo } from './goals.ts';
 import { requestIn } from './places.ts';
 import type { Program } from './program.ts';
@@ -73,20 +73,22 @@ const changesForeignLock: Check = ({ runner, lockKey, alone }, goals) => {
   const end = Math.max(...(lease?.terms.map(({ until }) => until).filter((until) => until < FOREVER) ?? []));
   if (end < 0 || !goals.some(({ guarantee, trouble }) => guarantee === 'only-owner-releases' && trouble === 'pause'))
     return false;
-  const { trace } = trial(runner, {
-    lockKey,
-    second: end + 1,
-    fault: { kind: 'pause', lasts: [end + maxReleaseTicks] },
-  });
-  for (const [at, { move, events }] of trace.steps.entries()) {
-    const taken = trace.steps[at - 1]?.world.pending.find(({ id }) => move.kind === 'take' && id === move.id);
-    const request = taken && requestIn(taken);
-    if (request?.who === 'A' && events.some((event) => event.kind === 'granted' && event.who === 'B')) {
-      return fault('After a pause, this line changes the expiry of a lock that another client holds.', request.line);
-    }
-  }
-  return false;
+  const pause = { kind: 'pause', lasts: [end + maxReleaseTicks] } as const;
+  // The later start meets A's release.
+  const [request] = [1, 10].flatMap((lead) =>
+    foreignChanges(trial(runner, { lockKey, second: end + lead, fault: pause })),
+  );
+  const words = 'After a pause, this line changes the expiry of a lock that another client holds.';
+  return request !== undefined && fault(words, request.line);
 };
+
+function foreignChanges({ trace: { steps } }: Trial): readonly CodeRequest[] {
+  return steps.flatMap(({ move, events }, at) => {
+    const taken = steps[at - 1]?.world.pending.find(({ id }) => move.kind === 'take' && id === move.id);
+    const request = taken && requestIn(taken);
+    return request?.who === 'A' && events.some((event) => event.kind === 'granted' && event.who === 'B') ? request : [];
+  });
+}
 
 const lacksToken: Check = (program, goals) =>
   !goals.every(({ guarantee }) => appliesTo(program, guarantee)) &&
