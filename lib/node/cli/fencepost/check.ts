@@ -6,7 +6,7 @@ import { Mistake, runCommand } from '../mistake.ts';
 
 await runCommand(async () => {
   const flags = readFlags(process.argv.slice(3));
-  const [file, ...named] = flags.named;
+  const [file, ...named] = flags.program === null ? flags.named : [flags.program, ...flags.named];
   if (!file) throw new Mistake('usage: fencepost check FILE [--property P] [--fault KIND:1] [--json]');
   await checkProgram(
     file,

@@ -23,6 +23,8 @@ export type Flags = {
   readonly json: boolean;
   readonly seed: number | null;
   readonly script: readonly string[] | null;
+  /** The file of a lock that is given as code. */
+  readonly program: string | null;
   /** Arguments without a flag, such as the name of a scenario. */
   readonly named: readonly string[];
   /** Whether there is a setting of the experiment. Then no scenario of the list is used. */
@@ -41,6 +43,7 @@ const textList = { type: 'string', multiple: true } as const;
 const flagOptions = {
   ...Object.fromEntries(settings.map((flag) => [flag, textList])),
   property: textList,
+  program: textList,
   seed: textList,
   script: textList,
   json: { type: 'boolean' },
@@ -56,7 +59,7 @@ const optionNames: readonly string[] = optionTexts().map(({ name }) => name);
 const commands: { readonly [command: string]: readonly string[] } = {
   list: [],
   matrix: [],
-  check: [...experiment, ...search, 'property'],
+  check: [...experiment, ...search, 'property', 'program'],
   run: [...experiment, 'property', 'seed', 'script'],
 };
 
@@ -79,6 +82,7 @@ export function readFlags(words: readonly string[], command = 'check'): Flags {
     json: switches.includes('json'),
     seed: seedOf(texts.seed?.[0]),
     script: script === undefined ? null : scriptOf(script),
+    program: texts.program?.[0] ?? null,
     named,
     adHoc: experiment.some((flag) => given.has(flag)),
     given,

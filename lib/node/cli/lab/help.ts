@@ -101,10 +101,13 @@ With data=outside, sql ends a session that idles for one ttl, unless you set idl
 const commands: { readonly [command: string]: string } = {
   check: `${lab} check SCENARIO [--property P] [--timing T] [--max-states N]
 ${lab} check --lock LOCK [settings]
+${lab} check --program FILE [--property P] [--fault KIND:1]
 
 Searches every schedule for a run that breaks a guarantee. The answer is "violated" with that run, "holds" with what
 it rests on, or "unknown" with the limit that was reached. Times are in simulated milliseconds.
 
+  --program      A Redis lock in JavaScript or TypeScript that exports withLock(ctx, work); see content/manual/code.md.
+                 Without --property and --fault, the usual ones are tried.
 ${property}
 ${settings()}
 ${jsonFlag}
@@ -139,6 +142,7 @@ const general = `${lab} COMMAND
   list                          scenarios, locks, nodes, options, faults and properties
   check SCENARIO [--property P] search a scenario for a run that breaks a property
   check --lock LOCK …           search the standard experiment, where each client adds one or books a seat
+  check --program FILE          search a Redis lock of your own
   run SCENARIO | --lock LOCK …  print one run: without faults, random (--seed) or scripted (--script)
   matrix                        every lock against every fault, with and without fencing
 

@@ -14,7 +14,11 @@ const commands: {
 } = {
   list,
   run: runCommand,
-  check: checkCommand,
+  // Only a program needs the interpreters, which take a while to load.
+  check: async (flags, print, teller) =>
+    flags.program === null
+      ? checkCommand(flags, print, teller)
+      : (await import('./program-check.ts')).checkProgram(flags.program, flags, print, teller),
   matrix,
 };
 

@@ -12,8 +12,8 @@ import { noSuch } from './suggest.ts';
 const searchFlags = (['faults', 'clients', 'hold', 'fence', 'network', 'within', 'timing', 'maxStates'] as const).map(
   (name) => settingTexts[name].flag,
 );
-export const programFlags: readonly string[] = ['property', 'ttl', ...searchFlags];
-export const programFaults: readonly FaultKind[] = ['pause', 'crash', 'delay', 'clockJump'];
+const programFlags: readonly string[] = ['property', 'ttl', ...searchFlags];
+const programFaults: readonly FaultKind[] = ['pause', 'crash', 'delay', 'clockJump'];
 
 /** Without a question, all usual faults and guarantees are tried. */
 export const isSurvey = ({ given }: Flags): boolean => !['property', ...searchFlags].some((flag) => given.has(flag));

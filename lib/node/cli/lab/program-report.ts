@@ -7,10 +7,11 @@ import { linesOf } from '#lib/code/places.ts';
 import type { Program } from '#lib/code/program.ts';
 import type { BrokenRun, Trouble } from '#lib/code/question.ts';
 import type { Searched } from '#lib/code/search.ts';
-import { listed, type Verdict, verdictWords, writeChoices } from '#lib/lock/index.ts';
+import { listed, settingTexts, type Verdict, verdictWords } from '#lib/lock/index.ts';
 import { reportOf } from './check.ts';
 import { counterexampleLines, timesOf } from './counterexample.ts';
 import type { Flags } from './flags.ts';
+import { flagsFor } from './settings/command.ts';
 
 function runOf(program: Program, { searched, guarantee, kind }: Answer): BrokenRun | null {
   return kind === 'violated' && searched?.trace ? brokenRunOf(program, searched, searched.trace, guarantee) : null;
@@ -53,21 +54,19 @@ export function answerLines(program: Program, answer: Answer, ms: number): reado
 export function programReportOf(file: string, program: Program, answer: Answer, flags: Flags, ms: number) {
   const { system, setup, trace } = answer.searched as Searched;
   const run = runOf(program, answer);
-  const choices = {
-    ...flags.choices,
-    faults: answer.question.faults,
-    ...(answer.question.hold === 'long' && { hold: setup.hold * setup.msPerTick }),
-  };
-  const settings = writeChoices(choices, 'terminal')
-    .filter(({ name }) => name !== 'lock')
-    .flatMap(({ name, texts }) => texts.map((text) => `--${name} ${text}`));
+  const { faults, hold } = answer.question;
+  const named = Object.entries(settingTexts).filter(([, { flag }]) => flags.given.has(flag));
+  const given = Object.fromEntries(named.map(([name]) => [name, flags.choices[name as 'ttl']]));
+  const settings = flagsFor({ ...given, faults, ...(hold === 'long' && { hold: setup.hold * setup.msPerTick }) });
   const quoted = /^[\w./-]+$/.test(file) ? file : `'${file.replaceAll("'", `'\\''`)}'`;
   return {
     ...reportOf({ ...system.scenario, faults: setup.faults }, answer.guarantee, verdictOf(answer, run), ms),
     times: run && trace && timesOf(trace),
     note: null,
     basis: basisOf(program, answer),
-    command: ['npm run lab -- check --program', quoted, ...settings, '--property', answer.guarantee].join(' '),
+    command: ['npm run lab -- check --program', quoted, settings, '--property', answer.guarantee]
+      .filter(Boolean)
+      .join(' '),
     choices: null,
     program: file,
     msPerTick: setup.msPerTick,
