@@ -50,6 +50,12 @@ export default async function PracticePage() {
         </Link>
         <span className="text-sm text-muted">15 minutes. You have to ask for the facts.</span>
       </p>
+      <p className="mb-2 flex flex-wrap items-center gap-x-4 gap-y-2">
+        <Link href="/practice/code" prefetch={false} className={buttonClass('quiet')}>
+          Find the bug in this lock
+        </Link>
+        <span className="text-sm text-muted">Review real code, then mend it.</span>
+      </p>
       <p className="mb-8 text-sm text-muted">
         Not sure which lock fits?{' '}
         <Link href="/wizard" prefetch={false} className="inline-flex min-h-11 items-center">

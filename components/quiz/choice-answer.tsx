@@ -13,7 +13,9 @@ export type AnswerProps = {
   readonly titleId: string;
 };
 
-export function ChoiceAnswer({ quiz, given, answered, choose, titleId }: AnswerProps) {
+type Props = Omit<AnswerProps, 'quiz'> & { readonly quiz: Pick<Quiz, 'id' | 'kind' | 'options'> };
+
+export function ChoiceAnswer({ quiz, given, answered, choose, titleId }: Props) {
   const several = quiz.kind === 'several';
   const chosen = Array.isArray(given) ? (given as readonly number[]) : [];
   function toggle(at: number) {
@@ -43,7 +45,7 @@ export function ChoiceAnswer({ quiz, given, answered, choose, titleId }: AnswerP
                   {answered && <OptionVerdict right={option.correct} chosen={isChosen} several={several} />}
                 </span>
               </label>
-              {answered && (
+              {answered && option.why && (
                 <p className="pb-2 pl-7 text-[0.9375rem] text-muted">
                   <InlineCode text={option.why} />
                 </p>

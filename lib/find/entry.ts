@@ -8,6 +8,7 @@ export const kinds = [
   'heading',
   'demo',
   'level',
+  'exercise',
   'card',
   'question',
   'history',

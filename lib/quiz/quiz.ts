@@ -91,7 +91,9 @@ export function verdictWords(quiz: Quiz, given: Given, isRight: boolean, remark 
  * The order in which options are shown. It depends only on the question's id, so that a page rendered ahead of time and
  * the browser agree. An ordering is never shown solved.
  */
-export function shownOrder(quiz: Quiz): readonly number[] {
+export function shownOrder(
+  quiz: Pick<Quiz, 'id' | 'kind'> & { readonly options: readonly unknown[] },
+): readonly number[] {
   let seed = 2166136261;
   for (const letter of quiz.id) seed = Math.imul(seed ^ letter.charCodeAt(0), 16777619);
   const order = quiz.options.map((_, at) => at);

@@ -1,5 +1,6 @@
 // Everything that the palette can find. A paragraph is reduced to the set of its words, a third of its size.
 import { drills } from '#content/drills.ts';
+import { exercises } from '#content/exercises/index.ts';
 import { histories } from '#content/histories.ts';
 import { breakLevels, repairLevels } from '#content/levels/index.ts';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
@@ -17,6 +18,8 @@ const pages: readonly (readonly [href: string, title: string, text: string])[] =
   ['/use-cases', 'Six use cases', 'race weak answer strong answer incident'],
   ['/practice', 'Practise the answer', 'template interview practice speak aloud follow-up attack'],
   ['/practice/mock', 'Mock interview', 'mock rehearse clarify ask facts level report'],
+  ['/practice/code', 'Find the bug in this lock', 'code exercises review javascript typescript redis'],
+  ['/practice/code/own', 'Check your own lock', 'code paste attack editor ioredis javascript typescript'],
   ['/review', 'Review', 'recall cards due today'],
   ['/review/deck', 'Your deck', 'all cards list set aside study ahead filter search'],
   ['/review/cards/new', 'New card', 'write add own cloze markdown'],
@@ -134,6 +137,15 @@ export function allEntries(): readonly Entry[] {
         title,
         text: to === 'break' ? 'break it' : 'fix it',
         href: `/demos/${to}/${id}`,
+      }),
+    ),
+    ...exercises.map(
+      ({ id, title }): Entry => ({
+        id: `exercise ${id}`,
+        kind: 'exercise',
+        title,
+        text: 'find the bug',
+        href: `/practice/code/${id}`,
       }),
     ),
     ...histories.map(

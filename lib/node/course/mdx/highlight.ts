@@ -74,18 +74,30 @@ let started: Promise<HighlighterCore> | undefined;
 
 const text = (value: string): Node => ({ type: 'text', value });
 
-async function coloured(source: string, { grammar, load }: Language): Promise<readonly Node[]> {
+/** A piece of a line. Without a colour it has that of the text. */
+type Token = { readonly text: string; readonly colour?: string };
+
+async function tokensOf(source: string, { grammar, load }: Omit<Language, 'label'>): Promise<readonly Token[][]> {
   started ??= startHighlighter();
   const highlighter = await started;
   await highlighter.loadLanguage(load);
   // With a time limit, a busy machine would leave some lines plain.
   const lines = highlighter.codeToTokensBase(source, { lang: grammar, theme: 'site', tokenizeTimeLimit: 0 });
-  return lines.flatMap((tokens, at) => [
+  return lines.map((tokens) =>
+    tokens.map(({ content, color = ink }) => ({ text: content, ...(color !== ink && { colour: color }) })),
+  );
+}
+
+/** The lines of a program in JavaScript or TypeScript. */
+export const programTokens = (source: string): Promise<readonly Token[][]> => tokensOf(source, typescript);
+
+async function coloured(source: string, language: Language): Promise<readonly Node[]> {
+  return (await tokensOf(source, language)).flatMap((tokens, at) => [
     ...(at > 0 ? [text('\n')] : []),
-    ...tokens.map(({ content, color = ink }) =>
-      color === ink
-        ? text(content)
-        : { type: 'element', tagName: 'span', properties: { style: `color:${color}` }, children: [text(content)] },
+    ...tokens.map(({ text: value, colour }) =>
+      colour
+        ? { type: 'element', tagName: 'span', properties: { style: `color:${colour}` }, children: [text(value)] }
+        : text(value),
     ),
   ]);
 }

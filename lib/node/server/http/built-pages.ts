@@ -1,5 +1,5 @@
-// The pages that were rendered in the build. They are sent from memory, because Next would hash and compress one for
-// each request.
+// The pages and code tools that were made in the build. They are sent from memory, because Next would hash and compress
+// a page for each request, and would send a tool again although the browser has it.
 import 'server-only';
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -7,47 +7,59 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { makeMemo } from '#lib/memo.ts';
+import { codeTools } from './code-tools.ts';
 import { acceptsGzip } from './direct.ts';
-import { hashesIn, policyWith } from './policy.ts';
+import { hashesIn, policyAt } from './policy.ts';
 
 type BuiltPage = {
-  readonly html: Buffer;
+  readonly body: Buffer;
+  readonly type: string;
+  /** It depends only on the body, so a browser keeps a file over an update that does not change it. */
   readonly etag: string;
-  readonly hashes: readonly string[];
+  readonly policy: string;
   /** Those of the scripts before they were joined, for when Next sends the page. */
   readonly originalHashes: readonly string[];
   zipped?: Buffer;
 };
 
-function readPage(file: string): BuiltPage {
-  const original = readFileSync(file, 'utf8');
+const etagOf = (body: Buffer): string => `W/"${createHash('sha1').update(body).digest('base64url')}"`;
+
+function readPage(file: string, pathname: string): BuiltPage {
+  const original = readFileSync(`${file}.html`, 'utf8');
   // A lesson has dozens of scripts in a row, and their hashes would fill the 4 kB that nginx allows for headers.
   const text = original.replaceAll('])</script><script>self.', ']);self.');
-  const etag = `W/"${createHash('sha1').update(text).digest('base64url')}"`;
-  return { html: Buffer.from(text), etag, hashes: hashesIn(text), originalHashes: hashesIn(original) };
+  const [body, policy] = [Buffer.from(text), policyAt(pathname, hashesIn(text))];
+  return { body, type: 'text/html; charset=utf-8', etag: etagOf(body), policy, originalHashes: hashesIn(original) };
+}
+
+function readTool(file: string, pathname: string, type: string): BuiltPage {
+  const body = readFileSync(`${file}.body`);
+  return { body, type, etag: etagOf(body), policy: policyAt(pathname, []), originalHashes: [] };
 }
 
 /** Returns a way to find the page of an address. Each is read at its first use. */
 export function builtPages(folder: string): (pathname: string) => BuiltPage | undefined {
   const names = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.html'));
-  const files = new Map(names.map((name) => [`/${name.slice(0, -'.html'.length).replaceAll(path.sep, '/')}`, name]));
-  const pages = makeMemo<BuiltPage>(files.size);
+  const pages = new Set(names.map((name) => `/${name.slice(0, -'.html'.length).replaceAll(path.sep, '/')}`));
+  const tools = new Map(Object.entries(codeTools).map(([name, type]) => [`/code-tools/${name}`, type]));
+  const read = makeMemo<BuiltPage>(pages.size + tools.size);
   return (pathname) => {
-    const name = files.get(pathname);
-    return name === undefined ? undefined : pages(name, () => readPage(path.join(folder, name)));
+    const type = tools.get(pathname);
+    if (type) return read(pathname, () => readTool(path.join(folder, pathname), pathname, type));
+    return pages.has(pathname) ? read(pathname, () => readPage(path.join(folder, pathname), pathname)) : undefined;
   };
 }
 
 export function sendBuiltPage(page: BuiltPage, request: IncomingMessage, response: ServerResponse): void {
-  response.setHeader('Content-Security-Policy', policyWith(page.hashes));
+  response.setHeader('Content-Security-Policy', page.policy);
   // The router asks the same address for its data, with the header RSC.
   response
     .setHeader('Vary', 'RSC, Accept-Encoding')
     .setHeader('Cache-Control', 'no-cache')
     .setHeader('ETag', page.etag);
   if (request.headers['if-none-match']?.includes(page.etag)) return void response.writeHead(304).end();
-  response.setHeader('Content-Type', 'text/html; charset=utf-8');
-  if (!acceptsGzip(request)) return void response.end(page.html);
-  page.zipped ??= gzipSync(page.html);
+  response.setHeader('Content-Type', page.type);
+  if (!acceptsGzip(request)) return void response.end(page.body);
+  page.zipped ??= gzipSync(page.body);
   response.setHeader('Content-Encoding', 'gzip').end(page.zipped);
 }

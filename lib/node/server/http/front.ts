@@ -12,7 +12,7 @@ import { saveOperations } from '../sync/reviews-route.ts';
 import { builtPages, sendBuiltPage } from './built-pages.ts';
 import { addressFinder } from './client-address.ts';
 import { answerDirectly, type DirectRoute } from './direct.ts';
-import { policyWith, securityHeaders } from './policy.ts';
+import { policyAt, securityHeaders } from './policy.ts';
 
 /** Next's own work for a request costs more than a grade may. */
 const directRoutes = new Map<string, DirectRoute>([
@@ -94,7 +94,7 @@ export function front(next: RequestListener, dev: boolean): RequestListener {
       const possible = ['/_not-found', pathname, ...(response.statusCode >= 400 ? ['/_global-error'] : [])];
       const hashes = new Set(possible.flatMap((page) => builtPage(page)?.originalHashes ?? []));
       const scripts = dev ? devScripts : mayBePage ? [nonce, ...hashes] : [];
-      response.setHeader('Content-Security-Policy', policyWith(scripts));
+      response.setHeader('Content-Security-Policy', policyAt(pathname, scripts));
       // Next allows a proxy to keep a static page for a year, and so over an update.
       if (`${response.getHeader('Cache-Control')}`.includes('s-maxage'))
         response.setHeader('Cache-Control', 'no-cache');

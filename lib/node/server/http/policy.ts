@@ -3,6 +3,7 @@
 // build and never from an answer.
 import 'server-only';
 import { createHash } from 'node:crypto';
+import { codeWorkerPath } from './code-tools.ts';
 
 export const securityHeaders = {
   'X-Content-Type-Options': 'nosniff',
@@ -12,7 +13,11 @@ export const securityHeaders = {
   'Permissions-Policy': 'camera=(), microphone=(self), geolocation=()',
 };
 
-export function policyWith(scripts: readonly string[]): string {
+/** A worker has the policy of its own script. The one for a learner's code may compile QuickJS, and load nothing. */
+const codeWorkerPolicy = "default-src 'none'; script-src 'wasm-unsafe-eval'";
+
+export function policyAt(pathname: string, scripts: readonly string[]): string {
+  if (pathname === codeWorkerPath) return codeWorkerPolicy;
   return [
     "default-src 'self'",
     ['script-src', "'self'", ...scripts].join(' '),

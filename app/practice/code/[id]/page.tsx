@@ -1,0 +1,38 @@
+// One exercise in code. Static; its code is coloured in the build.
+import type { Metadata } from 'next';
+import { notFound } from 'next/navigation';
+import { ExercisePage } from '#components/code/exercise/exercise-page.tsx';
+import { exerciseById, exercises } from '#content/exercises/index.ts';
+import { shownExercise } from '#lib/node/course/code/shown-exercise.ts';
+
+type Props = { params: Promise<{ id: string }> };
+
+export const dynamicParams = false;
+
+export function generateStaticParams() {
+  return exercises.map(({ id }) => ({ id }));
+}
+
+export async function generateMetadata({ params }: Props): Promise<Metadata> {
+  const exercise = exerciseById((await params).id);
+  return exercise ? { title: `Find the bug: ${exercise.title}`, description: exercise.task } : {};
+}
+
+export default async function CodeExercisePage({ params }: Props) {
+  const exercise = exerciseById((await params).id);
+  if (!exercise) notFound();
+  const number = exercises.indexOf(exercise) + 1;
+  const next = exercises[number];
+  return (
+    <ExercisePage
+      key={exercise.id}
+      exercise={await shownExercise(exercise)}
+      place={`${number} of ${exercises.length}`}
+      next={
+        next
+          ? { href: `/practice/code/${next.id}`, label: 'Next exercise' }
+          : { href: '/practice/code', label: 'All exercises' }
+      }
+    />
+  );
+}

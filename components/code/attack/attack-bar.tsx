@@ -1,0 +1,76 @@
+// The button that starts and stops an attack, under one line that says how the attack goes or why it has no verdict.
+import { type ReactNode, useEffect } from 'react';
+import { Button } from '#components/ui/button.tsx';
+import { InlineCode } from '#components/ui/inline-code.tsx';
+import { Kbd } from '#components/ui/kbd.tsx';
+import { mainButtonClass } from '#components/ui/screen.tsx';
+import { keyOf } from '#components/ui/shortcut.ts';
+import { BottomBar } from '../listing/bottom-bar.tsx';
+import { violationsOf } from './findings.ts';
+import type { AttackState } from './use-attack.ts';
+
+const failureWords = {
+  stopped: 'Stopped. There is no verdict.',
+  'not-loaded': 'The interpreter did not load. Check your connection.',
+  hung: 'The attack hung and was ended. There is no verdict.',
+  failed: 'The attack could not run. There is no verdict.',
+} as const;
+
+function statusOf(state: AttackState | null): string {
+  if (!state) return '';
+  if (state.kind === 'running') return state.progress ? 'Attacking…' : 'Starting…';
+  if (state.kind === 'rejected') return state.line === null ? state.words : `Line ${state.line}: ${state.words}`;
+  if (state.kind !== 'checked') return failureWords[state.kind];
+  const isOpen = violationsOf(state).length === 0 && state.findings.some(({ kind }) => kind === 'unknown');
+  return isOpen ? 'No verdict: the search reached its limit. Try fewer commands, timers or retries.' : '';
+}
+
+type Props = {
+  readonly state: AttackState | null;
+  readonly onStart: () => void;
+  readonly onStop: () => void;
+  /** Replaces the status. */
+  readonly notice?: string | null;
+  /** More buttons. */
+  readonly children?: ReactNode;
+};
+
+export function AttackBar({ state, onStart, onStop, notice, children }: Props): ReactNode {
+  const isRunning = state?.kind === 'running';
+  const hasFailed = state?.kind === 'not-loaded' || state?.kind === 'failed';
+  useEffect(() => {
+    function press(event: KeyboardEvent): void {
+      if (keyOf(event) !== 'Enter' || !(event.ctrlKey || event.metaKey) || event.repeat || isRunning) return;
+      if (event.target instanceof Element && event.target.closest('a, dialog')) return;
+      event.preventDefault();
+      onStart();
+    }
+    window.addEventListener('keydown', press);
+    return () => window.removeEventListener('keydown', press);
+  }, [isRunning, onStart]);
+  return (
+    <BottomBar>
+      <div className="flex min-h-6 basis-full items-center gap-3">
+        <p role="status" className={`min-w-0 ${state?.kind === 'rejected' ? 'font-medium text-wrong' : ''}`}>
+          <InlineCode text={notice ?? statusOf(state)} />
+        </p>
+        {isRunning && (
+          <progress
+            aria-label="Progress"
+            value={state.progress?.done}
+            className="max-w-80 min-w-0 flex-1 accent-accent"
+          />
+        )}
+      </div>
+      {/* One button for both, so that it keeps the focus. */}
+      <Button
+        variant={isRunning ? 'quiet' : 'primary'}
+        className={`${mainButtonClass} min-w-44`}
+        onClick={isRunning ? onStop : onStart}
+      >
+        {isRunning ? 'Stop' : hasFailed ? 'Try again' : 'Attack'} {!isRunning && <Kbd>ctrl enter</Kbd>}
+      </Button>
+      {children}
+    </BottomBar>
+  );
+}

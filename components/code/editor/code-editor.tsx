@@ -1,0 +1,74 @@
+// A field for code. It is a plain textarea until CodeMirror arrives, which takes over its text, caret and focus.
+import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
+import type { Editor, Marks } from './codemirror.ts';
+import { useCodeMirror } from './use-codemirror.ts';
+
+type Props = {
+  readonly source: string;
+  readonly onChange: (source: string) => void;
+  /** Lines that this program does not have are marked as changed. */
+  readonly original?: string;
+  /** The line at which the code was rejected. */
+  readonly faultLine: number | null;
+};
+
+const label = 'Code';
+
+function marksOf(source: string, original: string | undefined, faultLine: number | null): Marks {
+  const known = new Set(['', ...(original ?? source).split('\n').map((line) => line.trim())]);
+  const marks = new Map<number, 'changed' | 'fault'>();
+  for (const [at, line] of source.split('\n').entries()) if (!known.has(line.trim())) marks.set(at + 1, 'changed');
+  return faultLine === null ? marks : marks.set(faultLine, 'fault');
+}
+
+export function CodeEditor({ source, onChange, original, faultLine }: Props): ReactNode {
+  const codemirror = useCodeMirror();
+  const [editor, setEditor] = useState<Editor | null>(null);
+  const parent = useRef<HTMLDivElement>(null);
+  const field = useRef<HTMLTextAreaElement>(null);
+  const changed = useEffectEvent(onChange);
+
+  useLayoutEffect(() => {
+    if (!codemirror || !parent.current) return;
+    const plain = field.current;
+    const made = codemirror.createEditor({
+      parent: parent.current,
+      source: plain?.value ?? '',
+      label,
+      onChange: (next) => changed(next),
+    });
+    if (plain && plain === document.activeElement) made.focus(plain.selectionStart, plain.selectionEnd);
+    setEditor(made);
+    return made.destroy;
+  }, [codemirror]);
+
+  useLayoutEffect(
+    () => editor?.show(source, marksOf(source, original, faultLine)),
+    [editor, source, original, faultLine],
+  );
+
+  useEffect(() => {
+    if (faultLine !== null) editor?.reveal(faultLine);
+  }, [editor, faultLine]);
+
+  return (
+    // Below 16 px, an iPhone zooms in on a field that gets the focus.
+    <div className="rounded-[3px] border border-muted font-mono text-sm/6 outline-offset-2 outline-accent [font-variant-ligatures:none] focus-within:outline-2 pointer-coarse:text-base/6 pointer-coarse:tracking-[-0.04em]">
+      <div ref={parent} />
+      {!editor && (
+        <textarea
+          ref={field}
+          aria-label={label}
+          value={source}
+          onChange={({ target }) => onChange(target.value)}
+          rows={source.split('\n').length}
+          spellCheck={false}
+          autoCapitalize="off"
+          autoComplete="off"
+          autoCorrect="off"
+          className="block field-sizing-content min-h-[12lh] w-full resize-none rounded-[3px] py-2 pr-0.5 pl-[2.125rem] outline-none"
+        />
+      )}
+    </div>
+  );
+}

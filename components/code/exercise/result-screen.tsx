@@ -1,0 +1,53 @@
+// What an attack on an exercise has found: a run that breaks the code, a pass with its bounds, or no verdict yet.
+import type { ReactNode } from 'react';
+import { Button } from '#components/ui/button.tsx';
+import { Actions, Heading } from '#components/ui/screen.tsx';
+import type { Goal } from '#lib/code/question.ts';
+import { AttackBar } from '../attack/attack-bar.tsx';
+import { Bounds, GuaranteeList } from '../attack/bounds.tsx';
+import { isPass, violationsOf } from '../attack/findings.ts';
+import type { AttackState } from '../attack/use-attack.ts';
+import type { Lines } from '../listing/tokens.ts';
+import { RunScreen } from '../run/run-screen.tsx';
+
+type Props = {
+  readonly goals: readonly Goal[];
+  readonly lines: Lines;
+  readonly state: AttackState | null;
+  readonly onStart: () => void;
+  readonly onStop: () => void;
+  readonly onEdit: () => void;
+  readonly onward: (isPassed: boolean) => ReactNode;
+};
+
+export function ResultScreen({ goals, lines, state, onStart, onStop, onEdit, onward }: Props): ReactNode {
+  if (state?.kind === 'checked' && isPass(state, goals)) {
+    return (
+      <div key="pass" className="flex max-w-[46rem] grow flex-col">
+        <Heading isLong>Passed: nothing broke</Heading>
+        <div className="mt-3 border-t border-ink">
+          <GuaranteeList goals={state.findings} />
+        </div>
+        <Bounds outcome={state} />
+        <Actions>
+          {onward(true)}
+          <Button variant="plain" onClick={onEdit}>
+            Try a change
+          </Button>
+        </Actions>
+      </div>
+    );
+  }
+  const [violation] = state?.kind === 'checked' ? violationsOf(state) : [];
+  if (violation) return <RunScreen violation={violation} lines={lines} leave={{ label: 'Mend it', onClick: onEdit }} />;
+  return (
+    <>
+      <Heading isLong>The attack</Heading>
+      <AttackBar {...{ state, onStart, onStop }}>
+        <Button variant="plain" onClick={onEdit}>
+          Edit the code
+        </Button>
+      </AttackBar>
+    </>
+  );
+}

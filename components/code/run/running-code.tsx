@@ -1,0 +1,81 @@
+// The code during a run. Each client's shape stands on its line, and the box scrolls to the client that has just moved.
+import { type ReactNode, useLayoutEffect, useRef } from 'react';
+import { ClientShape, ClientSign, ink, soft } from '#components/story/shapes.tsx';
+import type { Cursor, Frame } from '#lib/code/question.ts';
+import { type LineMark, Listing, listingClass } from '../listing/listing.tsx';
+import type { Lines } from '../listing/tokens.ts';
+
+type Props = { readonly lines: Lines; readonly frame: Frame | undefined; readonly before: Frame | undefined };
+
+function placeOf({ state, line }: Cursor): string {
+  if (line === null) return state === 'running' ? 'idle' : state;
+  return state === 'running' ? `line ${line}` : `${state}, line ${line}`;
+}
+
+function markOf(here: readonly Cursor[]): LineMark | null {
+  const [first] = here;
+  if (!first) return null;
+  const bands = here.map(
+    ({ hue }, at) => `${soft(hue)} ${(100 * at) / here.length}% ${(100 * (at + 1)) / here.length}%`,
+  );
+  return {
+    words: here.map(({ who, state }) => `${who} ${state}`).join(', '),
+    style: { background: `linear-gradient(${bands.join()})`, boxShadow: `inset 3px 0 ${ink(first.hue)}` },
+    sign: (
+      <span className="flex -space-x-1">
+        {here.map(({ who, hue }) => (
+          <ClientShape key={who} hue={hue} />
+        ))}
+      </span>
+    ),
+  };
+}
+
+/** Shows the lines of all clients if they fit, and otherwise the first one. */
+function scrollToLines(box: HTMLElement, lines: readonly number[]): void {
+  const rows = lines.flatMap((line) => box.querySelector<HTMLElement>(`[data-line="${line}"]`) ?? []);
+  const spanOf = (some: readonly HTMLElement[]): readonly [number, number] => [
+    Math.min(...some.map((row) => row.offsetTop)),
+    Math.max(...some.map((row) => row.offsetTop + row.offsetHeight)),
+  ];
+  if (rows.length === 0) return;
+  const all = spanOf(rows);
+  const [top, bottom] = all[1] - all[0] <= box.clientHeight ? all : spanOf(rows.slice(0, 1));
+  if (top < box.scrollTop || bottom > box.scrollTop + box.clientHeight)
+    box.scrollTop = (top + bottom - box.clientHeight) / 2;
+}
+
+export function RunningCode({ lines, frame, before }: Props): ReactNode {
+  const cursors = frame?.cursors ?? [];
+  const box = useRef<HTMLElement>(null);
+  useLayoutEffect(() => {
+    const isStill = ({ who, line, state }: Cursor): number =>
+      Number(before?.cursors.some((old) => old.who === who && old.line === line && old.state === state) ?? false);
+    const movedFirst = (frame?.cursors ?? []).toSorted((one, two) => isStill(one) - isStill(two));
+    if (box.current)
+      scrollToLines(
+        box.current,
+        movedFirst.flatMap(({ line }) => line ?? []),
+      );
+  }, [frame, before]);
+  return (
+    <div className="flex min-w-0 flex-col lg:row-span-2">
+      <ul aria-label="Clients" className="grid auto-cols-fr grid-flow-col gap-x-2 py-1 text-xs text-muted sm:text-sm">
+        {cursors.map((cursor) => (
+          <li key={cursor.who} className="flex min-w-0 items-center gap-1.5">
+            <ClientSign hue={cursor.hue} id={cursor.who} /> <span className="truncate">{placeOf(cursor)}</span>
+          </li>
+        ))}
+      </ul>
+      <section
+        ref={box}
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a scroll container must be reachable by keyboard
+        tabIndex={0}
+        aria-label="Code"
+        className={`${listingClass} relative grow overflow-y-auto border-y border-line py-1 -outline-offset-2 max-lg:h-0 sm:max-lg:min-h-72 lg:max-h-[max(20rem,100svh-17rem)]`}
+      >
+        <Listing lines={lines} markOf={(line) => markOf(cursors.filter((cursor) => cursor.line === line))} />
+      </section>
+    </div>
+  );
+}
