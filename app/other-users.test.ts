@@ -1,5 +1,6 @@
 // Every action is called with well-formed input that names one user's things: by a visitor, and by another user.
 // Neither gets any of that user's data, and none of that user's rows change.
+import { exercises } from '#content/exercises/index.ts';
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { dayAt } from '#lib/day.ts';
@@ -37,6 +38,9 @@ const inputs: Readonly<Record<string, readonly unknown[]>> = {
   'outbox break': [{ level: 'open-seat', script: [] }],
   'outbox claim': [{ level: 'open-seat' }],
   'outbox repair': [{ level: 'fix-paused-holder', picks: [0] }],
+  'outbox code-review': [{ exercise: exercises[0]?.id, line: 1, option: 0 }],
+  'outbox code-pass': [{ exercise: exercises[0]?.id }],
+  'outbox code-draft': [{ exercise: 'own', source: '// A lock' }],
   'outbox read': [{ slug: 'fencing' }],
   'outbox answer': [{ id: answerId, quizId: quiz?.id, given: [0] }],
   'outbox keep': [{ id: eventId, cardId: 'fencing-who-checks' }],
@@ -80,6 +84,7 @@ beforeAll(async () => {
     ['practice saveAttempt', { ...attempt, reason: secret }],
     ['practice saveAnswer', { ...interview, text: `${spoken} ${secret}`, seconds: 1 }],
     ['review saveCard', { ...card, front: secret }],
+    ['outbox code-draft', { exercise: 'own', source: secret }],
     ['outbox note', { about: 'lesson:fencing', text: secret, seen: [''] }],
   ] as const) {
     expect(await call(name, [input]), name).toMatchObject({ kind: 'saved' });

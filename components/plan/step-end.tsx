@@ -11,7 +11,7 @@ const words = (step: ShownStep | undefined, kind: ShownStep['kind']): string =>
 
 type Props = {
   readonly kind: ShownStep['kind'];
-  /** The page's lesson, question or level; cards have none. */
+  /** The page's lesson, question, level or exercise; cards have none. */
   readonly id?: string;
   /** Enter presses the button. */
   readonly isMain?: boolean;
@@ -24,10 +24,10 @@ export function StepEnd({ kind, id = '', isMain = false, isInBar = false }: Prop
   const { goOn, busy, isOffline } = useGoOn();
   const at = evening ? currentStep(evening) : -1;
   const step = evening?.steps[at];
-  // The server may count the cards or the answer as done before this page does.
+  // The server may count the cards, the answer or the exercise as done before this page does.
   const own = evening?.steps.findLast((one) => one.kind === kind && one.id === id);
   const isOver =
-    kind === 'cards' ? step?.kind !== 'cards' : (kind === 'answer' || kind === 'mock') && own?.state === 'done';
+    kind === 'cards' ? step?.kind !== 'cards' : ['answer', 'mock', 'exercise'].includes(kind) && own?.state === 'done';
   if (!evening || !(isOver || (step?.kind === kind && step.id === id))) return null;
   const next = isOver ? step : evening.steps.slice(at + 1).find(({ state }) => state === 'open');
   // The server knows whether the level was solved. If it was not, the level comes again on another evening.

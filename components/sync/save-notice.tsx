@@ -23,6 +23,9 @@ const names: Readonly<Record<Operation['kind'], string>> = {
   break: 'Your win',
   claim: 'Your win',
   repair: 'Your repair',
+  'code-review': 'Your review',
+  'code-pass': 'Your pass',
+  'code-draft': 'Your code',
 };
 
 const reasons: Readonly<Record<string, string>> = {

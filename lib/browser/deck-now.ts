@@ -41,6 +41,7 @@ export async function storedMe(last: Me | null): Promise<Me | null> {
     changed: {},
     answers: [],
     levels: [],
+    exercises: [],
     ...last,
     ...user,
     read,

@@ -1,4 +1,5 @@
 // What happens to the browser's data when its user changes.
+import { dropCodeWork, isHeir } from './storage/code-work.ts';
 import { forgetCopy } from './deck-copy.ts';
 import { leaveEvening } from './evening.ts';
 import { forgetMedia } from './offline/media.ts';
@@ -29,6 +30,7 @@ export async function switchUser(next: BrowserUser): Promise<void> {
     for (const store of [answered, unsent]) store.transfer(visitor.id, next.id);
   }
   if (former.id === next.id) return;
+  if (!isHeir(next.id, former)) dropCodeWork();
   if (former.id === visitor.id) return writeLocal(undoKey(visitor.id), null);
   if (former.guest) unsent.transfer(former.id, next.id);
   await forget(former);

@@ -32,7 +32,7 @@ export const topicsOf = (steps: readonly Step[]): readonly string[] => [
   ),
 ];
 
-const plainWords = { level: 'break a lock', wizard: 'the wizard', mock: 'a mock interview', sheet: 'the cheat sheet' };
+const plainWords = { level: 'break a lock', exercise: 'review a lock’s code', wizard: 'the wizard', mock: 'a mock interview', sheet: 'the cheat sheet' };
 
 export function stepInWords(step: Step, names: Names): string {
   if (step.kind === 'cards') return step.areNew ? `learn ${cardsOf(step.cards.length)}` : 'recall cards';
@@ -46,7 +46,7 @@ export function postOf({ date, steps }: Evening, names: Names, isDone = false): 
     ...{ date, isDone },
     cards: minutesOf(steps, 'cards'),
     lesson: minutesOf(steps, 'lesson', 'wizard', 'sheet'),
-    answer: minutesOf(steps, 'answer', 'level', 'mock'),
+    answer: minutesOf(steps, 'answer', 'level', 'exercise', 'mock'),
     parts: steps.flatMap((step) => (step.kind === 'cards' ? [] : stepInWords(step, names))),
   };
 }

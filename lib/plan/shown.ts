@@ -4,7 +4,7 @@ import type { Step } from './types.ts';
 
 export type ShownStep = {
   readonly kind: Step['kind'];
-  /** Id of the lesson, question or level; else empty. */
+  /** Id of the lesson, question, level or exercise; else empty. */
   readonly id: string;
   /** `Recall 14 cards`. */
   readonly title: string;

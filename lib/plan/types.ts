@@ -120,6 +120,7 @@ export type Step = { readonly minutes: number } & (
       readonly isRehearsal?: true | undefined;
     }
   | { readonly kind: 'level'; readonly level: string }
+  | { readonly kind: 'exercise'; readonly exercise: string }
   | { readonly kind: 'wizard' | 'mock' | 'sheet' }
 );
 

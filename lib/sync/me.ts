@@ -1,4 +1,5 @@
 // The body of /api/me.
+import type { ExerciseResult } from '#lib/practice/code/result.ts';
 import type { Depth } from '#lib/cards/card.ts';
 import type { Given } from '#lib/quiz/quiz.ts';
 
@@ -15,6 +16,8 @@ export type Me = {
   readonly answers: readonly { readonly quizId: string; readonly given: Given; readonly correct: boolean }[];
   /** Levels of the campaign that were won, with the best result of each. */
   readonly levels: readonly { readonly level: string; readonly best: number }[];
+  /** Exercises in code that were reviewed or passed. */
+  readonly exercises: readonly ExerciseResult[];
   /** The level of the learner's plan, if there is one. */
   readonly depth?: Depth;
 };

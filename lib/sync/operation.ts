@@ -1,5 +1,6 @@
 // What a browser sends to the server, possibly days later. Browsers store these, so the names of the fields are
 // permanent. In a request, `id` is called `reviewId`.
+import type { ReviewAnswer } from '#lib/practice/code/result.ts';
 import type { Miss } from '#lib/cards/miss.ts';
 import type { NoteEdit } from '#lib/cards/note.ts';
 import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
@@ -38,6 +39,10 @@ export type WorkInputs = {
   break: { level: string; script: readonly string[] };
   claim: { level: string };
   repair: { level: string; picks: readonly number[] };
+  'code-review': ReviewAnswer & { exercise: string };
+  'code-pass': { exercise: string };
+  /** Null goes back to the code that the exercise gives. */
+  'code-draft': { exercise: string; source: string | null };
 };
 
 export type Work = {
@@ -63,7 +68,7 @@ export function cardIdOf(operation: Operation): string | null {
 
 /** Whether this work may put cards into today's review. */
 export const addsCards = ({ kind }: Operation): boolean =>
-  ['read', 'keep', 'prediction', 'miss', 'step', 'move', 'ticks'].includes(kind);
+  ['read', 'keep', 'prediction', 'miss', 'step', 'move', 'ticks', 'code-review'].includes(kind);
 
 export function withoutUndone(changes: readonly Change[]): readonly Change[] {
   const undone = new Set(changes.map((change) => change.kind === 'undo' && change.undoes));

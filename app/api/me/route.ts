@@ -1,3 +1,4 @@
+import { listExerciseResults } from '#lib/node/store/exercise-work.ts';
 import { z } from 'zod';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { changedLessons } from '#lib/node/server/lessons/reading.ts';
@@ -24,11 +25,11 @@ export async function GET(request: Request) {
   const who = await viewer();
   const now = Date.now();
   if (!who) {
-    const nothing = { due: 0, read: [], changed: {}, kept: [], answers: [], levels: [] };
+    const nothing = { due: 0, read: [], changed: {}, kept: [], answers: [], levels: [], exercises: [] };
     return Response.json({ now, who: null, ...nothing }, { headers });
   }
   const lesson = asked.data.lesson === undefined ? undefined : lessonBySlug(asked.data.lesson);
-  const [due, read, changed, kept, answers, levels, settings] = await Promise.all([
+  const [due, read, changed, kept, answers, levels, exercises, settings] = await Promise.all([
     learnerDay(now).then((today) => dueCount(who.id, today)),
     readSlugs(who.id),
     changedLessons(who.id),
@@ -40,10 +41,11 @@ export async function GET(request: Request) {
         )
       : [],
     listLevelsWon(who.id),
+    listExerciseResults(who.id),
     findSettings(who.id),
   ]);
   const name = who.name ?? who.email;
-  const own = { due, read, changed, kept, answers, levels, depth: settings?.level };
+  const own = { due, read, changed, kept, answers, levels, exercises, depth: settings?.level };
   // Read the clock last, because the browser compares it with its own when the response arrives.
   return Response.json({ now: Date.now(), viewerId: who.id, who: { name, guest: who.guest }, ...own }, { headers });
 }

@@ -94,8 +94,9 @@ export class Outbox {
     const owners = [visitorId, browserUser().id];
     const stored = unsent.load().filter(({ id, owner }) => owners.includes(owner) || this.#own.has(id));
     const ids = new Set(stored.map(({ id }) => id));
-    // Another tab has sent these, but this page needs their receipts too. A note may have been replaced there.
-    const needsReceipt = (one: Entry): boolean => 'cardId' in one || (this.#own.has(one.id) && one.kind !== 'note');
+    // Another tab has sent these, but this page needs their receipts too. Typed text may have been replaced there.
+    const isTyped = ({ kind }: Entry): boolean => kind === 'note' || kind === 'code-draft';
+    const needsReceipt = (one: Entry): boolean => 'cardId' in one || (this.#own.has(one.id) && !isTyped(one));
     const gone = [...this.#pending.values()].filter((one) => !ids.has(one.id) && needsReceipt(one));
     this.#pending = new Map([...gone, ...stored].map((one) => [one.id, one]));
     return [...this.#pending.values()];

@@ -38,6 +38,7 @@ const stepSchema = z.union([
     isRehearsal: flag,
   }),
   z.object({ ...common, kind: z.literal('level'), level: text }),
+  z.object({ ...common, kind: z.literal('exercise'), exercise: text }),
   z.object({ ...common, kind: z.enum(['wizard', 'mock', 'sheet']) }),
 ]);
 const stepsSchema = z.array(stepSchema);

@@ -59,6 +59,7 @@ export async function exportTables(userId: string): Promise<Readonly<Record<stri
     QuizAnswer: [parsed(await prisma.quizAnswer.findMany(own), 'given')],
     Prediction: [await prisma.prediction.findMany(own)],
     LevelResult: [await prisma.levelResult.findMany(own)],
+    ExerciseWork: [await prisma.exerciseWork.findMany(own)],
     Attempt: [parsed(await prisma.attempt.findMany(own), 'blanks', 'ticked', 'interview')],
     Fit: [parsed(await prisma.fit.findMany(own), 'weights')],
     OwnCard: ownCardParts(userId),

@@ -13,6 +13,7 @@ const selectProgress = `SELECT ${[
   from('CardState', `json_array(total(version) - ${gradesToday}, total(aside))`),
   from('Attempt', `group_concat(ticked || ifnull(mistakes, ''))`),
   from('Evening', 'total(length(steps))'),
+  from('ExerciseWork', 'count(reviewedAt) + count(passedAt)'),
   from('Fit', 'at'),
   ...['LessonRead', 'LevelResult', 'OwnCard', 'Prediction', 'QuizAnswer'].map((table) => from(table, 'count(*)')),
 ]}`;

@@ -57,6 +57,7 @@ const hasNoRows: Required<Pick<Prisma.UserWhereInput, Exclude<keyof Prisma.UserI
   attempts: none,
   cardStates: none,
   evenings: none,
+  exerciseWork: none,
   fit: null,
   lessonsRead: none,
   levelResults: none,

@@ -1,5 +1,6 @@
 // Moves a guest's work to the account that they sign in to, which may have some of the same.
 import 'server-only';
+import { moveExerciseWork } from '#lib/node/store/exercise-work.ts';
 import { isDeepStrictEqual } from 'node:util';
 import { withoutCopies } from '#lib/node/anki/read/merge.ts';
 import { moveAttempts } from '#lib/node/store/attempts.ts';
@@ -56,6 +57,7 @@ export async function mergeGuest(guestId: string, accountId: string): Promise<vo
     await moveAttempts(guest, account);
     await movePredictions(guest, account);
     await moveWins(guest, account);
+    await moveExerciseWork(guest, account);
     await movePlan(guest, account);
     await moveEvenings(guest, account);
     await deleteUser(guest);

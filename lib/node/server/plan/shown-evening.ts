@@ -1,5 +1,6 @@
 // The texts and links of an evening's steps.
 import 'server-only';
+import { exerciseById } from '#content/exercises/index.ts';
 import { breakLevelById } from '#content/levels/index.ts';
 import { cardsOf } from '#lib/cards/card.ts';
 import type { Day } from '#lib/day.ts';
@@ -72,6 +73,16 @@ function wordsOf({ step, state, cardsLeft, isGood }: StepNow): Words {
         name,
         about: '',
         href: `/demos/break/${step.level}`,
+      };
+    }
+    case 'exercise': {
+      const exercise = exerciseById(step.exercise);
+      return {
+        id: step.exercise,
+        title: `${isDone ? 'Reviewed' : 'Review'} a lock’s code`,
+        name: 'Code review',
+        about: exercise?.title ?? '',
+        href: exercise ? `/practice/code/${exercise.id}` : '/practice/code',
       };
     }
     case 'lesson':

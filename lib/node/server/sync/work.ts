@@ -1,5 +1,6 @@
 // Checks and saves each kind of work that a learner does outside a review.
 import 'server-only';
+import { draftSaver, passSaver, reviewSaver } from '../code/exercises.ts';
 import { z } from 'zod';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { isDate } from '#lib/day.ts';
@@ -57,6 +58,9 @@ export function saversFor(operationId: string, at: number, waited: boolean): Sav
     break: saveBreak,
     claim: saveClaim,
     repair: saveRepair,
+    'code-review': reviewSaver(operationId, at),
+    'code-pass': passSaver(at),
+    'code-draft': draftSaver(at, waited),
     step: action(
       step,
       async (viewer, input) => {

@@ -1,0 +1,59 @@
+'use client';
+// The learner's reviews and passes of the exercises in code. What they do here shows at once, also without a network.
+import { useMemo, useSyncExternalStore } from 'react';
+import type { Exercise } from '#lib/code/exercise.ts';
+import { type ExerciseResult, isRightReview, joinedResults, type ReviewAnswer } from '#lib/practice/code/result.ts';
+import type { Me } from '#lib/sync/me.ts';
+import { visitorId } from '#lib/sync/operation.ts';
+import { useMe } from '../me.ts';
+import { save } from '../save.ts';
+import { isHeir, readCodeWork, writeCodeWork } from '../storage/code-work.ts';
+import { makeSignal } from '../storage/signal.ts';
+
+const name = 'results';
+const changed = makeSignal();
+
+function isResult(value: unknown): value is ExerciseResult {
+  const { exercise, review, isPassed } = Object(value);
+  return typeof exercise === 'string' && ['right', 'missed', null].includes(review) && typeof isPassed === 'boolean';
+}
+
+const localResults = (): readonly ExerciseResult[] => [readCodeWork(name)].flat().filter(isResult);
+
+function note(result: ExerciseResult): void {
+  writeCodeWork(name, joinedResults([...localResults(), result]));
+  changed.emit();
+}
+
+/** Returns whether the review was right. A miss adds the exercise's card to today's review. */
+export function saveReview({ id, review }: Pick<Exercise, 'id' | 'review'>, { line, option }: ReviewAnswer): boolean {
+  const isRight = review !== null && isRightReview(review, { line, option });
+  note({ exercise: id, review: isRight ? 'right' : 'missed', isPassed: false });
+  void save({ kind: 'code-review', input: { exercise: id, line, option } });
+  return isRight;
+}
+
+export function savePass(exercise: string): void {
+  note({ exercise, review: null, isPassed: true });
+  void save({ kind: 'code-pass', input: { exercise } });
+}
+
+/** The server's results, then those of this browser unless they are another user's. */
+export function resultsFor(me: Pick<Me, 'viewerId' | 'exercises'> | null): readonly ExerciseResult[] {
+  const isOwn = me === null || isHeir(me.viewerId ?? visitorId);
+  return joinedResults([...(me?.exercises ?? []), ...(isOwn ? localResults() : [])]);
+}
+
+const onServer = (): string => '[]';
+
+/** Of the exercises that were reviewed or passed. Until the server answers, only those of this browser. */
+export function useExerciseResults(): readonly ExerciseResult[] {
+  const me = useMe();
+  // As text, since React needs the same value for as long as nothing has changed.
+  const text = useSyncExternalStore(changed.subscribe, () => JSON.stringify(resultsFor(me)), onServer);
+  return useMemo(() => JSON.parse(text) as readonly ExerciseResult[], [text]);
+}
+
+export function useExerciseResult(exercise: string): ExerciseResult {
+  return useExerciseResults().find((one) => one.exercise === exercise) ?? { exercise, review: null, isPassed: false };
+}

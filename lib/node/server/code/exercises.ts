@@ -1,0 +1,55 @@
+// Saves reviews, passes and drafts of the exercises in code. The server judges a review itself. It never runs the
+// code, so it takes the page's word for a pass.
+import 'server-only';
+import { z } from 'zod';
+import { exerciseById } from '#content/exercises/index.ts';
+import { maxSourceLength } from '#lib/code/question.ts';
+import { transact } from '#lib/node/store/database.ts';
+import { saveCodeDraft, saveFirstPass, saveFirstReview } from '#lib/node/store/exercise-work.ts';
+import { isRightReview, ownLockId } from '#lib/practice/code/result.ts';
+import { bringMissedCards } from '../cards/reviews.ts';
+import { action } from '../session/action.ts';
+
+const exercise = z.string().min(1).max(80);
+
+/** Each line of a source takes at least one character. */
+export const reviewAnswer = { line: z.int().min(1).max(maxSourceLength).nullable(), option: z.int().min(0).max(20) };
+
+// The database would change half a surrogate pair, and some of its readers end a text at a zero.
+const source = z
+  .string()
+  .max(maxSourceLength)
+  .overwrite((given) => given.replace(/[\p{Surrogate}\0]/gu, '\uFFFD'));
+
+const saved = { kind: 'saved' } as const;
+const unknown = { kind: 'no-such-exercise' } as const;
+
+/** Only the first review is stored, but every miss brings the exercise's card into today's review. */
+export const reviewSaver = (operationId: string, at: number) =>
+  action(
+    z.strictObject({ exercise, ...reviewAnswer }),
+    ({ id }, { exercise, ...answer }) =>
+      transact(id, async (tx) => {
+        const review = exerciseById(exercise)!.review!;
+        const isRight = isRightReview(review, answer);
+        await saveFirstReview(tx, exercise, isRight, at);
+        if (!isRight) await bringMissedCards(tx, [review.card], operationId, at);
+        return saved;
+      }),
+    ({ exercise, option }) => (exerciseById(exercise)?.review?.options[option] ? null : unknown),
+  );
+
+export const passSaver = (at: number) =>
+  action(
+    z.strictObject({ exercise }),
+    ({ id }, { exercise }) => transact(id, (tx) => saveFirstPass(tx, exercise, at)).then(() => saved),
+    ({ exercise }) => (exerciseById(exercise) ? null : unknown),
+  );
+
+export const draftSaver = (at: number, waited: boolean) =>
+  action(
+    z.strictObject({ exercise, source: source.nullable() }),
+    ({ id }, { exercise, source }) =>
+      transact(id, (tx) => saveCodeDraft(tx, exercise, { source, at }, waited)).then(() => saved),
+    ({ exercise }) => (exercise === ownLockId || exerciseById(exercise) ? null : unknown),
+  );

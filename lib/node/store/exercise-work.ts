@@ -1,0 +1,68 @@
+// The table ExerciseWork: a learner's first review of each exercise, whether they passed it, and their draft.
+import type { CodeDraft, ExerciseResult } from '#lib/practice/code/result.ts';
+import { connect, type Owner, type Transaction } from './database.ts';
+import type { ExerciseWork } from './generated/client.ts';
+import { inMs } from './sql.ts';
+
+/** `at` is the time of the pass, or else of the review. */
+export type DatedResult = ExerciseResult & { readonly at: number };
+
+const selectResults = `SELECT exerciseId, wasRight, passedAt IS NOT NULL, ${inMs('ifnull(passedAt, reviewedAt)')}
+  FROM ExerciseWork WHERE userId = :userId AND ifnull(passedAt, reviewedAt) IS NOT NULL ORDER BY exerciseId`;
+
+/** Of the exercises that were reviewed or passed. */
+export async function listExerciseResults(owner: Owner): Promise<readonly DatedResult[]> {
+  const { query, userId } = await connect(owner);
+  const rows = await query<[string, number | null, number, number]>(selectResults, { userId });
+  return rows.map(([exercise, wasRight, isPassed, at]) => ({
+    exercise,
+    review: wasRight === null ? null : wasRight ? 'right' : 'missed',
+    isPassed: isPassed === 1,
+    at,
+  }));
+}
+
+const selectDraft = `SELECT draft, ${inMs('draftedAt')} FROM ExerciseWork
+  WHERE userId = :userId AND exerciseId = :exerciseId AND draftedAt IS NOT NULL`;
+
+export async function findCodeDraft(owner: Owner, exerciseId: string): Promise<CodeDraft | null> {
+  const { query, userId } = await connect(owner);
+  const [row] = await query<[string | null, number]>(selectDraft, { userId, exerciseId });
+  return row ? { source: row[0], at: row[1] } : null;
+}
+
+type Columns = Partial<Omit<ExerciseWork, 'userId' | 'exerciseId'>>;
+
+/** Creates the row if it is missing, and changes it if `isChanged` says so. */
+async function change(
+  { prisma, userId }: Transaction,
+  exerciseId: string,
+  columns: Columns,
+  isChanged: (row: ExerciseWork) => boolean,
+): Promise<void> {
+  const where = { userId_exerciseId: { userId, exerciseId } };
+  const row = await prisma.exerciseWork.findUnique({ where });
+  if (row && !isChanged(row)) return;
+  await prisma.exerciseWork.upsert({ where, create: { userId, exerciseId, ...columns }, update: columns });
+}
+
+/** The earliest review stays, in whatever order they arrive. */
+export const saveFirstReview = (tx: Transaction, id: string, wasRight: boolean, at: number): Promise<void> =>
+  change(tx, id, { wasRight, reviewedAt: new Date(at) }, ({ reviewedAt }) => !reviewedAt || at < +reviewedAt);
+
+export const saveFirstPass = (tx: Transaction, id: string, at: number): Promise<void> =>
+  change(tx, id, { passedAt: new Date(at) }, ({ passedAt }) => !passedAt || at < +passedAt);
+
+/** A draft that has `waited` does not replace a newer one. Any other is the newest, whatever its clock says. */
+export const saveCodeDraft = (tx: Transaction, id: string, { source, at }: CodeDraft, waited: boolean): Promise<void> =>
+  change(tx, id, { draft: source, draftedAt: new Date(at) }, ({ draftedAt }) => !waited || at >= +(draftedAt ?? 0));
+
+export async function moveExerciseWork({ prisma, userId }: Transaction, to: Transaction): Promise<void> {
+  for (const row of await prisma.exerciseWork.findMany({ where: { userId } })) {
+    const { exerciseId, wasRight, reviewedAt, passedAt, draft, draftedAt } = row;
+    if (reviewedAt) await saveFirstReview(to, exerciseId, wasRight === true, +reviewedAt);
+    if (passedAt) await saveFirstPass(to, exerciseId, +passedAt);
+    // A guest who went back to the given code does not delete the account's draft.
+    if (draftedAt && draft !== null) await saveCodeDraft(to, exerciseId, { source: draft, at: +draftedAt }, true);
+  }
+}
