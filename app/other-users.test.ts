@@ -1,8 +1,9 @@
 // Every action is called with well-formed input that names one user's things: by a visitor, and by another user.
 // Neither gets any of that user's data, and none of that user's rows change.
-import { exercises } from '#content/exercises/index.ts';
+
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { exercises } from '#content/exercises/index.ts';
 import { dayAt } from '#lib/day.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { formOf, newAccount, newPassword, password } from '#lib/node/server/account/account.fixture.ts';

@@ -6,6 +6,7 @@ const posts: Readonly<Record<ShownStep['kind'], string>> = {
   lesson: 'bg-read',
   answer: 'bg-ink',
   level: 'bg-ink',
+  exercise: 'bg-ink',
   mock: 'bg-ink',
   wizard: 'bg-read',
   sheet: 'bg-read',

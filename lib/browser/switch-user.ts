@@ -1,11 +1,12 @@
 // What happens to the browser's data when its user changes.
-import { dropCodeWork, isHeir } from './storage/code-work.ts';
+
 import { forgetCopy } from './deck-copy.ts';
 import { leaveEvening } from './evening.ts';
 import { forgetMedia } from './offline/media.ts';
 import { answered, ownedBy, unsent } from './outbox/operation-store.ts';
 import { outbox } from './outbox/outbox.ts';
 import { type BrowserUser, browserUser, guestKeyName, userKey, visitor } from './storage/browser-user.ts';
+import { dropCodeWork, isHeir } from './storage/code-work.ts';
 import { writeLocal } from './storage/local-store.ts';
 import { undoKey } from './storage/review-storage.ts';
 

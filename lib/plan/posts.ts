@@ -32,7 +32,13 @@ export const topicsOf = (steps: readonly Step[]): readonly string[] => [
   ),
 ];
 
-const plainWords = { level: 'break a lock', exercise: 'review a lock’s code', wizard: 'the wizard', mock: 'a mock interview', sheet: 'the cheat sheet' };
+const plainWords = {
+  level: 'break a lock',
+  exercise: 'review a lock’s code',
+  wizard: 'the wizard',
+  mock: 'a mock interview',
+  sheet: 'the cheat sheet',
+};
 
 export function stepInWords(step: Step, names: Names): string {
   if (step.kind === 'cards') return step.areNew ? `learn ${cardsOf(step.cards.length)}` : 'recall cards';

@@ -1,6 +1,7 @@
 // The body of /api/me.
-import type { ExerciseResult } from '#lib/practice/code/result.ts';
+
 import type { Depth } from '#lib/cards/card.ts';
+import type { ExerciseResult } from '#lib/practice/code/result.ts';
 import type { Given } from '#lib/quiz/quiz.ts';
 
 export type Me = {

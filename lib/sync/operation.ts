@@ -1,9 +1,10 @@
 // What a browser sends to the server, possibly days later. Browsers store these, so the names of the fields are
 // permanent. In a request, `id` is called `reviewId`.
-import type { ReviewAnswer } from '#lib/practice/code/result.ts';
+
 import type { Miss } from '#lib/cards/miss.ts';
 import type { NoteEdit } from '#lib/cards/note.ts';
 import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
+import type { ReviewAnswer } from '#lib/practice/code/result.ts';
 import type { Interview } from '#lib/practice/interview/interview.ts';
 import type { AddressedMove } from '#lib/practice/interview/moves.ts';
 import type { Sureness } from '#lib/quiz/calibration.ts';

@@ -1,4 +1,3 @@
-import { listExerciseResults } from '#lib/node/store/exercise-work.ts';
 import { z } from 'zod';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { changedLessons } from '#lib/node/server/lessons/reading.ts';
@@ -7,6 +6,7 @@ import { keptCards, readSlugs } from '#lib/node/server/progress/progress.ts';
 import { newestAnswers } from '#lib/node/server/quiz/quiz-answers.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
+import { listExerciseResults } from '#lib/node/store/exercise-work.ts';
 import { listLevelsWon } from '#lib/node/store/level-results.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 

@@ -1,6 +1,5 @@
 // Moves a guest's work to the account that they sign in to, which may have some of the same.
 import 'server-only';
-import { moveExerciseWork } from '#lib/node/store/exercise-work.ts';
 import { isDeepStrictEqual } from 'node:util';
 import { withoutCopies } from '#lib/node/anki/read/merge.ts';
 import { moveAttempts } from '#lib/node/store/attempts.ts';
@@ -8,6 +7,7 @@ import { deleteStates, findAllStates, moveStates } from '#lib/node/store/card-st
 import type { Transaction } from '#lib/node/store/database.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { moveEvenings } from '#lib/node/store/evenings.ts';
+import { moveExerciseWork } from '#lib/node/store/exercise-work.ts';
 import { findFit, saveFit } from '#lib/node/store/fits.ts';
 import { findLessonsRead } from '#lib/node/store/lessons-read.ts';
 import { moveWins } from '#lib/node/store/level-results.ts';

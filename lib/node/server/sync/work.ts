@@ -1,6 +1,5 @@
 // Checks and saves each kind of work that a learner does outside a review.
 import 'server-only';
-import { draftSaver, passSaver, reviewSaver } from '../code/exercises.ts';
 import { z } from 'zod';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { isDate } from '#lib/day.ts';
@@ -12,6 +11,7 @@ import type { WorkInputs } from '#lib/sync/operation.ts';
 import { saveNote } from '../cards/notes.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { saveMiss } from '../cards/save-miss.ts';
+import { draftSaver, passSaver, reviewSaver } from '../code/exercises.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
 import { saveBreak, saveClaim, saveRepair } from '../levels/levels.ts';
 import { endStep } from '../plan/evenings.ts';
