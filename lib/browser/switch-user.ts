@@ -1,10 +1,12 @@
 // What happens to the browser's data when its user changes.
+
 import { forgetCopy } from './deck-copy.ts';
 import { leaveEvening } from './evening.ts';
 import { forgetMedia } from './offline/media.ts';
 import { answered, ownedBy, unsent } from './outbox/operation-store.ts';
 import { outbox } from './outbox/outbox.ts';
 import { type BrowserUser, browserUser, guestKeyName, userKey, visitor } from './storage/browser-user.ts';
+import { dropCodeWork, isHeir } from './storage/code-work.ts';
 import { writeLocal } from './storage/local-store.ts';
 import { undoKey } from './storage/review-storage.ts';
 
@@ -29,6 +31,7 @@ export async function switchUser(next: BrowserUser): Promise<void> {
     for (const store of [answered, unsent]) store.transfer(visitor.id, next.id);
   }
   if (former.id === next.id) return;
+  if (!isHeir(next.id, former)) dropCodeWork();
   if (former.id === visitor.id) return writeLocal(undoKey(visitor.id), null);
   if (former.guest) unsent.transfer(former.id, next.id);
   await forget(former);

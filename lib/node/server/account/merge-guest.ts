@@ -7,6 +7,7 @@ import { deleteStates, findAllStates, moveStates } from '#lib/node/store/card-st
 import type { Transaction } from '#lib/node/store/database.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { moveEvenings } from '#lib/node/store/evenings.ts';
+import { moveExerciseWork } from '#lib/node/store/exercise-work.ts';
 import { findFit, saveFit } from '#lib/node/store/fits.ts';
 import { findLessonsRead } from '#lib/node/store/lessons-read.ts';
 import { moveWins } from '#lib/node/store/level-results.ts';
@@ -56,6 +57,7 @@ export async function mergeGuest(guestId: string, accountId: string): Promise<vo
     await moveAttempts(guest, account);
     await movePredictions(guest, account);
     await moveWins(guest, account);
+    await moveExerciseWork(guest, account);
     await movePlan(guest, account);
     await moveEvenings(guest, account);
     await deleteUser(guest);

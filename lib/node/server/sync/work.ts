@@ -11,6 +11,7 @@ import type { WorkInputs } from '#lib/sync/operation.ts';
 import { saveNote } from '../cards/notes.ts';
 import { appendEvent } from '../cards/reviews.ts';
 import { saveMiss } from '../cards/save-miss.ts';
+import { draftSaver, passSaver, reviewSaver } from '../code/exercises.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
 import { saveBreak, saveClaim, saveRepair } from '../levels/levels.ts';
 import { endStep } from '../plan/evenings.ts';
@@ -57,6 +58,9 @@ export function saversFor(operationId: string, at: number, waited: boolean): Sav
     break: saveBreak,
     claim: saveClaim,
     repair: saveRepair,
+    'code-review': reviewSaver(operationId, at),
+    'code-pass': passSaver(at),
+    'code-draft': draftSaver(at, waited),
     step: action(
       step,
       async (viewer, input) => {
