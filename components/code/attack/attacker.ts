@@ -14,8 +14,8 @@ export type Listener = {
 export type Attacker = {
   /** Loads in the background. If that fails, `start` tries again. */
   readonly prepare: () => void;
-  /** Replaces an attack that is running. */
-  readonly start: (attack: Attack, listener: Listener) => void;
+  /** Replaces an attack that is running. Resolves when the worker has it, or has failed to load. */
+  readonly start: (attack: Attack, listener: Listener) => Promise<void>;
   /** Ends the running attack, whose listener hears nothing more. */
   readonly stop: () => void;
   readonly close: () => void;

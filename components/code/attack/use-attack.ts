@@ -30,7 +30,7 @@ export function useAttack(goals?: readonly Goal[]): LiveAttack {
     start(source, onOutcome) {
       const show = (state: AttackState): void => setLatest({ source, state });
       show({ kind: 'running', progress: null });
-      attacker.start(
+      void attacker.start(
         { source, goals },
         {
           onProgress: (progress) => show({ kind: 'running', progress }),

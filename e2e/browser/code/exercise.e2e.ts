@@ -1,0 +1,159 @@
+// An exercise from the first pick to the pass: by keyboard, on a phone, and on a slow network.
+import { expect, type Locator, type Page } from '@playwright/test';
+import { exercises } from '#content/exercises/index.ts';
+import { objectionsInBothThemes } from '../../support/axe.ts';
+import { byKeyboard } from '../../support/hands.ts';
+import { collectErrors, holdScripts, hydrated } from '../../support/scripts.ts';
+import { test } from '../../support/test.ts';
+import { button, editor, expectNoSidewaysScroll, heading, line, option, phone, write } from './code-page.fixture.ts';
+
+const first = exercises[0]!;
+const sound = exercises.find(({ review }) => review?.lines.length === 0)!;
+const wrongLine = first.review!.lines[0]!;
+const prediction = (isRight: boolean, { review } = first): string =>
+  review!.options.find((one) => one.isRight === isRight)!.text;
+const repair = (isRight: boolean) => first.repairs.find((one) => one.isRight === isRight)!;
+
+async function chooseByArrows(page: Page, radio: Locator): Promise<void> {
+  await page.keyboard.press('Tab');
+  for (let presses = 0; presses < 30 && !(await radio.isChecked()); presses += 1)
+    await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('Enter');
+}
+
+test('by keyboard: pick the line, see the run, type the repair, pass', async ({ page }) => {
+  const errors = collectErrors(page);
+  await page.goto('/practice/code');
+  await byKeyboard(page, page.getByRole('link', { name: 'Start' }));
+  await hydrated(line(page, wrongLine));
+  await page.getByRole('link', { name: 'Find the bug' }).focus();
+  await chooseByArrows(page, line(page, wrongLine));
+  await expect(heading(page)).toBeFocused();
+  await chooseByArrows(page, option(page, prediction(true)));
+  await expect(page.locator('[data-feedback]')).toBeFocused();
+  await expect(page.locator('[data-feedback]')).toContainText('Right line');
+  await page.keyboard.press('Enter');
+
+  const sentence = page.locator('[data-frame]');
+  await expect(sentence).toHaveAttribute('data-frame', '0');
+  for (const key of ['ArrowRight', 'ArrowRight', 'ArrowLeft']) await page.keyboard.press(key);
+  await expect(sentence).toHaveAttribute('data-frame', '1');
+  await byKeyboard(page, button(page, 'Mend it'));
+
+  await expect(editor(page)).toBeVisible();
+  for (let presses = 0; presses < 2; presses += 1) await page.keyboard.press('Tab');
+  await expect(editor(page)).toBeFocused();
+  await page.keyboard.press('ControlOrMeta+a');
+  await page.keyboard.insertText(`// Mine\n${repair(true).source}`);
+  await page.keyboard.press('Tab');
+  await expect(button(page, 'Attack')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(heading(page)).toHaveText(/^Passed/);
+  await expect(page.locator('[data-bounds]')).toContainText('clients');
+  await page.keyboard.press('Enter');
+  await expect(heading(page)).toHaveText(exercises[1]!.title);
+  await byKeyboard(page, page.getByRole('link', { name: 'Find the bug' }));
+  await expect(page.getByText(`1 of ${exercises.length} passed`)).toBeVisible();
+  expect(errors).toEqual([]);
+});
+
+test.describe('on a phone', () => {
+  test.use(phone);
+
+  async function look(page: Page): Promise<void> {
+    expect(await objectionsInBothThemes(page, { within: 'main', targets: true })).toEqual([]);
+    await expectNoSidewaysScroll(page);
+  }
+
+  test('by taps: a miss is called a miss, a wrong repair breaks, and a right one passes', async ({ page }) => {
+    await page.goto(`/practice/code/${first.id}`);
+    await hydrated(line(page, 2));
+    expect((await line(page, 2).boundingBox())?.height).toBeGreaterThanOrEqual(44);
+    await line(page, 2).tap();
+    await look(page);
+    await button(page, 'Line 2 is wrong').tap();
+    await option(page, prediction(false)).tap();
+    await button(page, 'Check').tap();
+    await expect(page.locator('[data-feedback]')).toContainText(/Wrong line.*card in your review/);
+    await expect(page.locator('[data-mark=tick]')).toHaveCount(0);
+    await look(page);
+    await button(page, 'See the attack').tap();
+
+    const next = button(page, 'Next');
+    const place = await next.boundingBox();
+    let marked = 0;
+    while ((await next.getAttribute('aria-disabled')) === 'false') {
+      await next.tap();
+      await expect(page.locator('[data-frame]')).toBeInViewport({ ratio: 1 });
+      for (const row of await page.locator('[data-marked]').all()) {
+        await expect(row).toBeInViewport();
+        marked += 1;
+      }
+    }
+    expect(marked).toBeGreaterThan(1);
+    expect(await next.boundingBox()).toEqual(place);
+    await look(page);
+
+    await button(page, 'Mend it').tap();
+    await option(page, repair(false).label).tap();
+    await expect(editor(page)).toHaveCSS('font-size', '16px');
+    await expect(editor(page)).toHaveAttribute('autocorrect', 'off');
+    await look(page);
+    await button(page, 'Attack').tap();
+    await button(page, 'Mend it').tap();
+    await expect(button(page, 'See the run')).toBeVisible();
+    await option(page, repair(true).label).tap();
+    await expect(button(page, 'See the run')).toBeHidden();
+    await button(page, 'Attack').tap();
+    await expect(heading(page)).toHaveText(/^Passed/);
+    await look(page);
+  });
+});
+
+test('a program that is right ends when its search holds', async ({ page }) => {
+  await page.goto(`/practice/code/${sound.id}`);
+  await button(page, 'Nothing is wrong').click();
+  await option(page, prediction(true, sound)).check();
+  await button(page, 'Check').click();
+  await expect(page.locator('[data-feedback]')).toContainText('Right: this code has no bug.');
+  await button(page, 'See the attack').click();
+  await expect(heading(page)).toHaveText(/^Passed/);
+});
+
+test('on a slow network, a line can be picked before any script, and code typed before the editor', async ({
+  page,
+}) => {
+  const releaseScripts = await holdScripts(page);
+  let releaseTools = (): void => {};
+  const toolsReleased = new Promise<void>((resolve) => {
+    releaseTools = resolve;
+  });
+  await page.route('**/code-tools/*', (route) => toolsReleased.then(() => route.continue()));
+  await page.goto(`/practice/code/${first.id}`, { waitUntil: 'commit' });
+  await expect(page.getByText('withLock')).toBeVisible();
+  await line(page, wrongLine).check();
+  await button(page, 'Pick a line').click();
+  releaseScripts();
+  await expect(page.getByText(`You picked line ${wrongLine}.`)).toBeVisible();
+  await option(page, prediction(true)).check();
+  await button(page, 'Check').click();
+  await button(page, 'See the attack').click();
+  await button(page, 'Edit the code').click();
+
+  await page.locator('textarea').fill(`${repair(true).source}// Before`);
+  releaseTools();
+  await expect(editor(page)).toBeFocused();
+  await page.keyboard.type(' and after');
+  await expect(editor(page)).toContainText('// Before and after');
+  await page.keyboard.press('ControlOrMeta+Enter');
+  await expect(heading(page)).toHaveText(/^Passed/);
+});
+
+test('a reload returns to the draft, and a loaded repair does not overwrite it', async ({ page }) => {
+  await page.goto(`/practice/code/${first.id}#mend`);
+  await write(page, '// My own idea');
+  await option(page, repair(false).label).check();
+  await expect(editor(page)).toContainText('withLock');
+  await page.reload();
+  await expect(editor(page)).toHaveText('// My own idea');
+});
