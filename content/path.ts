@@ -20,7 +20,7 @@ export const mainLessons: readonly string[] = [
   'follow-ups',
 ];
 
-/** 1: in every plan of 12 evenings. 2: the next answers to practise. 3: asked often. 4: asked next most. */
+/** 1: in every plan of 12 evenings. 2: the next answers and code to practise. 3: asked often. 4: asked next most. */
 type Rank = 1 | 2 | 3 | 4;
 
 export type PathPart = { readonly rank: Rank } & (
@@ -32,6 +32,8 @@ export type PathPart = { readonly rank: Rank } & (
     }
   /** `after` names passages that the question needs besides those of its ideas. */
   | { readonly answer: string; readonly after: readonly string[] }
+  /** An exercise in code. `after` names passages that it needs besides the one that it links to. */
+  | { readonly exercise: string; readonly after: readonly string[] }
   | { readonly play: 'level' | 'wizard' }
 );
 
@@ -43,6 +45,7 @@ const read = (rank: Rank, lesson: string, anchors: string, cards = ''): PathPart
   cards: words(cards),
 });
 const answer = (rank: Rank, id: string, after = ''): PathPart => ({ rank, answer: id, after: words(after) });
+const exercise = (rank: Rank, id: string, after = ''): PathPart => ({ rank, exercise: id, after: words(after) });
 
 export const path: readonly PathPart[] = [
   // The race, what a lock is, and the shape of an answer.
@@ -94,6 +97,7 @@ export const path: readonly PathPart[] = [
     'acquire release-and-extend what-can-still-go-wrong',
     'redis-crash-part options-redis-acquire options-release',
   ),
+  exercise(2, 'ticket-sale', 'redis#release-and-extend'),
   read(
     1,
     'leases',
@@ -157,6 +161,8 @@ export const path: readonly PathPart[] = [
     'three-mistakes-safe-ttl',
   ),
   read(3, 'three-mistakes', 'fixes-that-fall-short'),
+  read(3, 'redis', 'a-whole-lock-client'),
+  exercise(2, 'payout-batch', 'redis#acquire leases#too-short-or-too-long'),
   read(1, 'properties', 'deadlock-freedom fault-tolerance fencing'),
   read(1, 'decide', 'four-questions-in-this-order correctness you-already-have-a-database kubernetes'),
   { rank: 1, play: 'wizard' },
@@ -195,7 +201,6 @@ export const path: readonly PathPart[] = [
   answer(3, 'lock-service', 'lock-service#the-api-and-the-data'),
 
   // The code that a candidate may be asked to write.
-  read(3, 'redis', 'a-whole-lock-client'),
   read(4, 'seat-14a', 'confirming-a-hold-in-sql'),
   read(4, 'use-cases', 'the-table-of-runs the-rate-limiters-script'),
   read(4, 'alternatives', 'idempotency-tables-in-sql'),
@@ -219,6 +224,8 @@ export const path: readonly PathPart[] = [
     'redisson-watchdog-and-reentrancy a-fencing-token-from-redis check-yourself',
     'redis-watchdog redis-stampede',
   ),
+  exercise(4, 'stock-count', 'redis#acquire redis#release-and-extend'),
+  exercise(4, 'video-encoder', 'fencing#where-the-number-comes-from redis#a-whole-lock-client'),
   read(4, 'lost-replies', 'retrying-a-release-or-renewal is-exactly-once-delivery-possible', 'lost-replies-ack'),
   read(4, 'leases', 'visibility-timeouts-in-queues check-yourself'),
   read(4, 'fencing', 'partial-updates-retries-and-reads check-yourself', 'fencing-random'),

@@ -1,6 +1,8 @@
 // A mock and the untaught points, with the real grader and a real database.
+
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
+import { exercises } from '#content/exercises/index.ts';
 import { cases } from '#content/mock-cases.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
@@ -15,7 +17,10 @@ import { askInterviewer, saveMockDesign } from './mock-actions.ts';
 
 vi.mock('next/headers', () => import('#lib/node/server/request/next-headers.fixture.ts'));
 const untaught = vi.hoisted(() => new Map<string, readonly string[]>());
-vi.mock('#lib/node/server/plan/taught.ts', () => ({ untaughtPoints: async () => untaught }));
+vi.mock('#lib/node/server/plan/taught.ts', async (original) => ({
+  ...(await original<object>()),
+  untaughtPoints: async () => untaught,
+}));
 
 let site: Site;
 beforeAll(async () => {
@@ -75,6 +80,42 @@ test('a mock is an attempt that remembers the questions, and the next one has an
   expect(await nextMock(user)).toEqual(following);
   expect(following.number).toBe(2);
   expect(caseByKey(following.key)?.questionId).not.toBe(questionId);
+});
+
+async function mockAtAttack() {
+  const id = randomUUID();
+  await saveMockDesign({ id, caseKey, inquiries: [], text, seconds: 1 });
+  const read = async () => (await findMock((await viewerOrGuest()).id, id)).interview;
+  async function press(move) {
+    const sent = { questionId, attemptId: id, id: randomUUID(), version: (await read()).version, move };
+    return (await saversFor(randomUUID(), Date.now(), false).move(sent)).kind;
+  }
+  expect(await press({ kind: 'open-code' })).toBe('bad-input');
+  while ((await read()).stage !== 'attack') await press({ kind: 'next' });
+  return { read, press };
+}
+
+test('a mock ends with an exercise that is not passed, and keeps its first review and the attack’s result', async () => {
+  const open = exercises.findLast(({ review }) => review).id;
+  for (const { id } of exercises)
+    if (id !== open) await saversFor(randomUUID(), Date.now(), false)['code-pass']({ exercise: id });
+  const { read, press } = await mockAtAttack();
+  expect(await press({ kind: 'pass-code' })).toBe('bad-input');
+  await press({ kind: 'open-code', hasHeld: true });
+  for (const outcome of ['missed', 'found']) await press({ kind: 'review-code', outcome });
+  await press({ kind: 'pass-code' });
+  expect((await read()).stage).toBe('code');
+  await press({ kind: 'finish' });
+  const code = { exercise: open, outcome: 'missed', isPassed: true };
+  expect(await read()).toMatchObject({ stage: 'end', mock: { hasHeld: true, code } });
+});
+
+test('a design that was left broken stays so after the exercise is skipped', async () => {
+  const { read, press } = await mockAtAttack();
+  await press({ kind: 'open-code', isBroken: true });
+  await press({ kind: 'finish', isBroken: false, hasHeld: true });
+  const { stage, isBroken, mock } = await read();
+  expect([stage, isBroken, mock.hasHeld, mock.code.outcome]).toEqual(['end', true, undefined, undefined]);
 });
 
 test('a mock takes the case that has been taught', async () => {

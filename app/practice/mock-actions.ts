@@ -1,9 +1,10 @@
 'use server';
-// The interviewer's replies at the start of a mock, and the design that turns it into an attempt.
 import { z } from 'zod';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';
 import { textSchema } from '#lib/node/server/practice/inputs.ts';
 import { startInterview } from '#lib/node/server/practice/interviews.ts';
+// The interviewer's replies at the start of a mock, and the design that turns it into an attempt.
+import { nextMockCode } from '#lib/node/server/practice/mock-code.ts';
 import { caseByKey, mockOf } from '#lib/node/server/practice/mocks.ts';
 import { action } from '#lib/node/server/session/action.ts';
 import { topics } from '#lib/practice/interview/mock.ts';
@@ -40,7 +41,8 @@ const design = z
 const runDesign = action(
   design,
   async (viewer, { hidden, inquiries, ...answer }) => {
-    const mock = mockOf(hidden, inquiries, answer.text, answer.id);
+    const code = await nextMockCode(viewer.id, Date.now());
+    const mock = { ...mockOf(hidden, inquiries, answer.text, answer.id), ...(code && { code }) };
     const id = await startInterview(viewer.id, { ...answer, mock }, Date.now());
     return { kind: 'saved', href: `/practice/mock/${id}` } as const;
   },

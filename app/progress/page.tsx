@@ -1,5 +1,6 @@
 // How ready a learner is, measured against their plan and their spoken answers. Below: how often they are right when
-// they are certain, and the levels.
+// they are certain, and the levels and exercises.
+
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { AtLevel } from '#components/lessons/at-level.tsx';
@@ -11,6 +12,7 @@ import { type Surprise, Surprises } from '#components/progress/surprises.tsx';
 import { TopicTable } from '#components/progress/topic-table.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
+import { exercises } from '#content/exercises/index.ts';
 import { breakLevels, repairLevels } from '#content/levels/index.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { cardsOf } from '#lib/cards/card.ts';
@@ -29,6 +31,7 @@ import { loadSpoken } from '#lib/node/server/progress/spoken.ts';
 import { answersWithSureness } from '#lib/node/server/quiz/quiz-answers.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
+import { listExerciseResults } from '#lib/node/store/exercise-work.ts';
 import { listLevelsWon } from '#lib/node/store/level-results.ts';
 import { listPredictions, type StoredPrediction } from '#lib/node/store/predictions.ts';
 import { eveningsOf, topicsOf } from '#lib/plan/posts.ts';
@@ -56,20 +59,23 @@ export default async function ProgressPage() {
   const { finished = [], coming = [] } = settings ? await wholePlan(who.id, settings, tonight) : {};
   const planned = plannedIds(isUnderWay(settings, day.date) || settings?.interview === day.date ? coming : null);
   const course = interviewCourse(level, planned);
-  const [ready, spoken, predictions, answers, deck, won] = await Promise.all([
+  const [ready, spoken, predictions, answers, deck, won, results] = await Promise.all([
     loadReadiness(who.id, course, now, day),
     loadSpoken(who.id, level),
     listPredictions(who.id),
     answersWithSureness(who.id),
     loadDeck(who.id, day),
     listLevelsWon(who.id),
+    listExerciseResults(who.id),
   ]);
   const judged = [...predictions, ...answers];
   const hasStudied = ready.rows.some(({ recalled, answered, said }) =>
     [recalled, answered, said].some(({ age }) => age !== null),
   );
-  if (!settings && !hasStudied && deck.inDeck + judged.length + won.length === 0) return <NothingYet />;
+  if (!settings && !hasStudied && deck.inDeck + judged.length + won.length + results.length === 0)
+    return <NothingYet />;
   const isWon = new Set(won.map(({ level }) => level));
+  const isPassed = new Set(results.flatMap(({ exercise, isPassed }) => (isPassed ? exercise : [])));
   const waitingIn = (slug: string) => deck.cards.filter(({ card, front }) => front && card.lesson === slug).length;
   const surprises = firstOfEach(predictions)
     .filter(({ sureness, correct }) => sureness === 3 && !correct)
@@ -146,12 +152,13 @@ export default async function ProgressPage() {
       )}
       <section aria-labelledby="levels" className="mt-12">
         <h2 id="levels" className="mb-3 text-lg font-[600]">
-          Levels
+          Levels and exercises
         </h2>
         <Levels
           parts={[
             partOf('/demos/break', 'Break it', 'broken, or shown to hold', breakLevels, isWon),
             partOf('/demos/fix', 'Fix it', 'repaired', repairLevels, isWon),
+            partOf('/practice/code', 'Find the bug', 'passed', exercises, isPassed),
           ]}
         />
       </section>

@@ -1,4 +1,4 @@
-// The learner's progress in the campaign: for each part a bar and the first open level.
+// The learner's progress in the levels and exercises: for each part a bar and the first open level.
 import Link from 'next/link';
 
 export type CampaignPart = {

@@ -37,6 +37,8 @@ export async function openTab() {
   vi.resetModules();
   return {
     ...(await import('./outbox/outbox.ts')),
+    ...(await import('./code/drafts.ts')),
+    ...(await import('./code/results.ts')),
     ...(await import('./evening.ts')),
     ...(await import('./interview.ts')),
     ...(await import('./notes.ts')),

@@ -2,18 +2,30 @@
 import { afterAnswers } from './question-choice.ts';
 import { cardsIn, type Part, type Progress, passageKey, type Step } from './types.ts';
 
+type Activity = Exclude<Part, { kind: 'reading' }>;
+
 const has = (steps: readonly Step[], kind: Step['kind']): boolean => steps.some((step) => step.kind === kind);
 const asks = (steps: readonly Step[], id: string): boolean =>
   steps.some((step) => step.kind === 'answer' && step.question === id);
 
-/** Without the steps that were put off tonight, and without the questions that need them. */
+function isAmong(steps: readonly Step[], part: Activity): boolean {
+  if (part.kind === 'answer') return asks(steps, part.question);
+  if (part.kind !== 'exercise') return has(steps, part.kind);
+  return steps.some((step) => step.kind === 'exercise' && step.exercise === part.exercise);
+}
+
+/** Without the steps that were put off tonight, and without the questions and exercises that need them. */
 export function withoutSteps(progress: Progress, moved: readonly Step[]): Progress {
   const lessons = moved.flatMap((step) => (step.kind === 'lesson' ? step.slug : []));
+  const isPutOff = (key: string): boolean => lessons.includes(key.split('#')[0]!);
   const questions = progress.questions.filter(
-    ({ id, needs }) => !asks(moved, id) && !needs.some((need) => lessons.includes(need.id.split('#')[0]!)),
+    ({ id, needs }) => !asks(moved, id) && !needs.some((need) => isPutOff(need.id)),
   );
-  const stays = (part: Part): boolean =>
-    part.kind === 'reading' ? !lessons.includes(part.lesson) : part.kind === 'answer' || !has(moved, part.kind);
+  const stays = (part: Part): boolean => {
+    if (part.kind === 'reading') return !lessons.includes(part.lesson);
+    if (part.kind === 'exercise' && part.needs.some(isPutOff)) return false;
+    return part.kind === 'answer' || !isAmong(moved, part);
+  };
   return {
     ...{ ...progress, questions, parts: progress.parts.filter(stays) },
     levels: has(moved, 'level') ? [] : progress.levels,
@@ -29,8 +41,7 @@ export function afterSteps(progress: Progress, open: readonly Step[]): Progress 
   const done = new Set([...read, ...cardsIn(open)]);
   const isLeft = ({ id }: { readonly id: string }): boolean => !done.has(id);
   const parts = progress.parts.flatMap((part): readonly Part[] => {
-    if (part.kind !== 'reading')
-      return (part.kind === 'answer' ? asks(open, part.question) : has(open, part.kind)) ? [] : [part];
+    if (part.kind !== 'reading') return isAmong(open, part) ? [] : [part];
     const passages = part.passages.filter(({ anchor }) => !done.has(passageKey(part.lesson, anchor)));
     return [{ ...part, passages, cards: part.cards.filter(isLeft) }];
   });

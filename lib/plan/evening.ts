@@ -1,7 +1,7 @@
 // Fills one evening. Due cards get their time first. An evening that teaches goes on along the path; the last ones
 // only rehearse.
 import { addDays } from '#lib/day.ts';
-import { mockMinutes } from './dates.ts';
+import { minMockMinutes, mockMinutes } from './dates.ts';
 import { minutesOf, wholeMinutes } from './minutes.ts';
 import { answeredBefore, isDueAgain, isWeak, rehearsalOf } from './question-choice.ts';
 import { levelStep, stepsOf, type Task, take } from './tasks.ts';
@@ -30,7 +30,8 @@ const minutesPerAnswer = 20;
 
 export const minutesForDue = (seconds: number): number => (seconds > 0 ? wholeMinutes(seconds / 60) : 0);
 
-const mockOf = ({ hasMock }: Occasion): readonly Step[] => (hasMock ? [{ kind: 'mock', minutes: mockMinutes }] : []);
+const mockOf = ({ hasMock, minutes }: Occasion): readonly Step[] =>
+  hasMock ? [{ kind: 'mock', minutes: minutes < mockMinutes ? minMockMinutes : mockMinutes }] : [];
 
 /** As many of these steps as fit, in order. */
 function within(steps: readonly Step[], minutes: number): readonly Step[] {

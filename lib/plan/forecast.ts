@@ -1,7 +1,7 @@
 // Plays through the evenings until the interview, to see whether a choice of parts fits.
 import { addDays, daysBetween } from '#lib/day.ts';
 import { secondsFor, secondsForNew } from './card-choice.ts';
-import { middleOf, mockMinutes, reviewEvenings } from './dates.ts';
+import { middleOf, minMockMinutes, mockMinutes, reviewEvenings } from './dates.ts';
 import { type Filled, minutesForDue, type Occasion, rehearse, teach } from './evening.ts';
 import { afterAnswers } from './question-choice.ts';
 import { addNewCards, type Load } from './review-load.ts';
@@ -32,14 +32,14 @@ const cardsPerAnswer = 1.5;
 /** A mock that the learner took by themselves a little early counts as the one in the middle. */
 const daysEarly = 2;
 /** Evenings of this length have no room for cards beside a mock, however long it waits. */
-const tooShortForBoth = 20;
+const tooShortForBoth = mockMinutes + 5;
 
 function isMockDue(
   { startedOn, settings: { interview, minutes: usual } }: Outlook,
   { date, minutes, dueSeconds }: Omit<Occasion, 'hasMock'>,
   lastMock: string | null,
 ): boolean {
-  if (interview === null || minutes < mockMinutes) return false;
+  if (interview === null || minutes < minMockMinutes) return false;
   const [left, reviews] = [daysBetween(date, interview), reviewEvenings(startedOn, interview)];
   if (left <= reviews) return left === 1 && lastMock !== date;
   const middle = middleOf(startedOn, interview);

@@ -10,6 +10,8 @@ export type Task =
 
 /** Time to read the goal, look at the run and try a few moves. */
 const minutesForLevel = 4;
+/** Time to read twenty lines and judge them, step through the run, and pick a repair. */
+const minutesForExercise = 5;
 const minutesForWizard = 3;
 /** Opening a lesson and finding one's bearings in it. */
 const minutesToOpen = 0.3;
@@ -32,6 +34,8 @@ export function tasksOf(
       const question = questions.find(({ id }) => id === part.question);
       return activity(question && { kind: 'answer', question: question.id, minutes: question.minutes });
     }
+    if (part.kind === 'exercise')
+      return activity({ kind: 'exercise', exercise: part.exercise, minutes: minutesForExercise });
     if (part.kind === 'level') return activity(level === undefined ? undefined : levelStep(level));
     if (part.kind !== 'reading') return activity({ kind: 'wizard', minutes: minutesForWizard });
     const { lesson, passages, cards } = part;

@@ -44,6 +44,8 @@ export type Part = { readonly rank: number } & (
       readonly cards: readonly AtDepth[];
     }
   | { readonly kind: 'answer'; readonly question: string }
+  /** `needs` has the keys of the unread passages that teach it. */
+  | { readonly kind: 'exercise'; readonly exercise: string; readonly needs: readonly string[] }
   | { readonly kind: 'level' | 'wizard' }
 );
 

@@ -1,6 +1,7 @@
 'use client';
-// Shows the screen for the stage that a saved interview has reached.
 import { type ReactNode, useEffect, useState } from 'react';
+// Shows the screen for the stage that a saved interview has reached.
+import type { ShownExercise } from '#components/code/exercise/exercise-play.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
@@ -12,6 +13,7 @@ import { refusals } from '#lib/practice/interview/wording.ts';
 import { gapById } from '#lib/practice/rubric.ts';
 import { ReadAloud } from '../interviewer/read-aloud.tsx';
 import { AttackScreen } from './attack-screen.tsx';
+import { CodeScreen } from './code-screen.tsx';
 import { type Ending, EndScreen } from './end-screen.tsx';
 import { FindingsScreen, NextButton } from './findings-screen.tsx';
 import { FollowUpScreen, ReplyScreen } from './follow-up-screens.tsx';
@@ -26,16 +28,26 @@ const stageNames: Partial<Record<Stage, string>> = {
   reply: 'Follow-up',
   change: 'Change',
   attack: 'Attack',
+  code: 'Code review',
 };
 const quietLink = 'mt-4 inline-block py-3 text-sm text-muted underline underline-offset-4 hover:text-ink';
 
-export function SpokenInterview({ saved, ending }: { saved: SavedInterview; ending: Ending }) {
+/** `exercise` is the one that ends a mock. */
+type Props = { saved: SavedInterview; ending: Ending; exercise?: ShownExercise | undefined };
+
+export function SpokenInterview({ saved, ending, exercise }: Props) {
   const live = useInterview(saved);
   const { stage, followUps, mock } = live.interview;
   const { isTonight, isRehearsal } = useTonight(live);
   const gap = gapById(live.rubric, followUps.at(-1)?.gap ?? '');
   const [result, setResult] = useState<AttackResult['kind']>();
-  const finish = () => live.press({ kind: 'finish', isBroken: result === 'broken', hasHeld: result === 'holds' });
+  const hasCodeNext = stage === 'attack' && exercise !== undefined;
+  const leave = () =>
+    live.press({
+      kind: hasCodeNext ? 'open-code' : 'finish',
+      isBroken: result === 'broken',
+      hasHeld: result === 'holds',
+    });
   const onward = [
     mock
       ? { href: '/practice/mock', label: 'Start another mock' }
@@ -55,8 +67,15 @@ export function SpokenInterview({ saved, ending }: { saved: SavedInterview; endi
         <AttackScreen
           live={live}
           onResult={setResult}
-          onward={<MainButton onClick={finish}>Show my result</MainButton>}
+          onward={<MainButton onClick={leave}>{hasCodeNext ? 'Last question' : 'Show my result'}</MainButton>}
         />
+      );
+    // The course has lost this exercise since the mock began.
+    if (stage === 'code')
+      return (
+        <Actions>
+          <MainButton onClick={leave}>Show my result</MainButton>
+        </Actions>
       );
     // The rubric has lost this point since it was asked.
     if (!gap)
@@ -70,17 +89,21 @@ export function SpokenInterview({ saved, ending }: { saved: SavedInterview; endi
 
   return (
     <Frame live={live}>
-      <Screen key={followUps.length}>{screen()}</Screen>
+      {stage === 'code' && exercise ? (
+        <CodeScreen live={live} exercise={exercise} finish={leave} />
+      ) : (
+        <Screen key={followUps.length}>{screen()}</Screen>
+      )}
       {stage !== 'end' && !(isRehearsal && stage === 'findings') && (
         <button
           type="button"
-          onClick={finish}
-          className={`${quietLink} mr-6 group-has-data-attack-over/interview:hidden`}
+          onClick={leave}
+          className={`${quietLink} mr-6 group-has-data-attack-over/interview:hidden group-has-data-leaves-code/interview:hidden`}
         >
-          {mock ? 'End the mock now' : 'Skip to the strong answer'}
+          {hasCodeNext ? 'Skip to the last question' : mock ? 'End the mock now' : 'Skip to the strong answer'}
         </button>
       )}
-      {mock && stage !== 'end' && <ReadAloud text={question ?? null} />}
+      {mock && stage !== 'end' && stage !== 'code' && <ReadAloud text={question ?? null} />}
     </Frame>
   );
 }

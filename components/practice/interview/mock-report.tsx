@@ -1,9 +1,11 @@
 // The top of a mock's result: the level reached, the one thing to fix first, and how each part went.
+
 import { Anchor } from '#components/ui/anchor.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { Mock } from '#lib/practice/interview/mock.ts';
 import { verdictOf } from '#lib/practice/interview/verdict.ts';
 import { describeVerdict, inWords, levelNames } from '#lib/practice/interview/wording.ts';
+import { describeCode } from '#lib/practice/mock/code-review.ts';
 import { decidingFacts } from '#lib/practice/mock/facts.ts';
 import {
   attackOutcome,
@@ -41,6 +43,7 @@ export function MockReport({ live: { rubric, interview }, mock, last }: Props) {
     ['Your design', `${describeVerdict({ ...verdict, isBroken: false })}${help}`],
     ['The change', changeWords[changeOutcome(mock)]],
     ['The attack', attackWords[attackOutcome(rubric, interview)]],
+    ...(mock.code ? [['The code', describeCode(mock.code)]] : []),
     ...(last ? [['Last mock', describeLast(last)]] : []),
   ];
   return (

@@ -23,8 +23,12 @@ function isDraft(value: unknown): value is CodeDraft {
   return isSource && typeof at === 'number';
 }
 
-const unsent = (exercise: string) =>
-  outbox.waiting().flatMap((one) => (one.kind === 'code-draft' && one.input.exercise === exercise ? one : []));
+/** The outbox also lists what this page pushed for a user who has left since. */
+function unsent(exercise: string) {
+  const owners = [visitor.id, browserUser().id];
+  const own = outbox.waiting().filter(({ owner }) => owners.includes(owner));
+  return own.flatMap((one) => (one.kind === 'code-draft' && one.input.exercise === exercise ? one : []));
+}
 
 // A visitor's first draft makes them a guest, and the page has to learn that.
 outbox.subscribe((done) => {

@@ -69,12 +69,13 @@ export function live({ days, minutes, level, missed = [], seed = 1, start = 0 }:
   const settings = { interview: addDays(startedOn, days), minutes, level };
   const [deck, taught, said] = [new Map<string, Memory>(), new Set<string>(), new Map<string, Said>()];
   const played = new Set<'level' | 'wizard'>();
+  const exercised = new Set<string>();
   let lastMock: string | null = null;
 
   function progressAt(now: number): Progress {
     const begun = new Set([...deck].flatMap(([id, { reps }]) => (reps > 0 ? id : [])));
     return {
-      ...openPath({ taught, begun, said, played, kept: [] }),
+      ...openPath({ taught, begun, said, played, exercised, kept: [] }),
       ...{ now, today: dayAt(now, 'UTC'), startedOn, levels, lastMock, hasRead: taught.size > 0, begunToday: 0 },
       cards: [...deck].map(([id, memory]) => ({ id, memory, depth: 'mid' })),
     };
@@ -84,6 +85,7 @@ export function live({ days, minutes, level, missed = [], seed = 1, start = 0 }:
     if (step.kind === 'cards') return study(deck, step.cards, now, today, chance);
     if (step.kind === 'lesson') for (const anchor of step.passages) taught.add(passageKey(step.slug, anchor));
     if (step.kind === 'level' || step.kind === 'wizard') played.add(step.kind);
+    if (step.kind === 'exercise') exercised.add(step.exercise);
     if (step.kind === 'mock') lastMock = today.date;
     if (step.kind === 'answer') {
       const points = Math.floor(chance() * 4);

@@ -10,11 +10,13 @@ export type Studied = {
   /** The last answer to each question. */
   readonly said: ReadonlyMap<string, Said>;
   readonly played: ReadonlySet<'level' | 'wizard'>;
+  /** Ids of the exercises that were reviewed, passed or skipped for good. */
+  readonly exercised: ReadonlySet<string>;
   /** Lessons and questions that the learner wants, whatever else the plan leaves out. */
   readonly kept: readonly string[];
 };
 
-export function openPath({ taught, begun, said, played, kept }: Studied): {
+export function openPath({ taught, begun, said, played, exercised, kept }: Studied): {
   readonly parts: readonly Part[];
   readonly questions: readonly PracticeQuestion[];
 } {
@@ -28,6 +30,8 @@ export function openPath({ taught, begun, said, played, kept }: Studied): {
     if (part.kind === 'answer') {
       return said.has(part.question) ? [] : [kept.includes(part.question) ? { ...part, rank: ranks.kept } : part];
     }
+    if (part.kind === 'exercise')
+      return exercised.has(part.exercise) ? [] : [{ ...part, needs: part.needs.filter((key) => !taught.has(key)) }];
     if (part.kind !== 'reading') return played.has(part.kind) ? [] : [part];
     const unread = part.passages.filter(({ anchor }) => !taught.has(passageKey(part.lesson, anchor)));
     const passages = unread.every(({ anchor }) => anchor === intro) ? [] : unread;

@@ -1,4 +1,5 @@
 // The path of content/path.ts with the course's minutes and levels, and the lessons for a reader without a plan.
+import { exerciseById } from '#content/exercises/index.ts';
 import { mainLessons, type PathPart, path } from '#content/path.ts';
 import type { Depth } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
@@ -72,12 +73,16 @@ function partsOf(part: PathPart): readonly Part[] {
     const passages = part.read.map((anchor) => passageFrom(part.lesson, anchor, depthOf));
     return [reading(rank, part.lesson, passages, part.cards)];
   }
-  // Whatever a question needs comes before it, so that it is never asked untaught. Usually it has been read by then.
-  const needed = needsOf(part.answer).map(({ id, depth }) => {
+  // Whatever a question or an exercise needs comes before it, so that it is never asked untaught. Usually it has been
+  // read by then.
+  const teach = ({ id, depth }: AtDepth): Part => {
     const { lesson, anchor } = passageAt(id);
     return reading(rank, lesson, [passageFrom(lesson, anchor, () => depth)]);
-  });
-  return [...needed, { rank, kind: 'answer', question: part.answer }];
+  };
+  if ('answer' in part) return [...needsOf(part.answer).map(teach), { rank, kind: 'answer', question: part.answer }];
+  const { id: exercise, lesson } = found(exerciseById(part.exercise), part.exercise);
+  const needs = [...part.after, lesson].map((address) => passageAt(address).key);
+  return [...needs.map((id) => teach({ id, depth: 'mid' })), { rank, kind: 'exercise', exercise, needs }];
 }
 
 /** Leaves out what every plan that has this part has taught before. */

@@ -1,6 +1,8 @@
 // Whole plans on the real course, lived evening by evening by a simulated learner.
+
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { exerciseById } from '#content/exercises/index.ts';
 import { path } from '#content/path.ts';
 import { depths } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
@@ -28,6 +30,7 @@ const lives = fc.sample(
 const stepsOf = ({ evenings }) => evenings.flatMap(({ plan }) => plan.tonight);
 const passagesIn = (steps) =>
   steps.flatMap((step) => (step.kind === 'lesson' ? step.passages.map((anchor) => passageKey(step.slug, anchor)) : []));
+const exercisesIn = (steps) => steps.flatMap((step) => (step.kind === 'exercise' ? step.exercise : []));
 const firstAnswers = (steps) => steps.filter(({ kind, isRehearsal }) => kind === 'answer' && !isRehearsal);
 
 describe('any plan', () => {
@@ -58,6 +61,17 @@ describe('any plan', () => {
         const needed = points
           .filter(({ level }) => !isBeyond(level, life.level))
           .map(({ section }) => passageAt(section).key);
+        expect(passagesIn(steps.slice(0, at)), JSON.stringify(life)).toEqual(expect.arrayContaining(needed));
+      }
+    }
+  });
+
+  test('has an exercise once, and only after its passage', () => {
+    for (const { life, ...one } of lived) {
+      const steps = stepsOf(one);
+      expect(new Set(exercisesIn(steps)).size).toBe(exercisesIn(steps).length);
+      for (const [at, { exercise }] of steps.entries()) {
+        const needed = exercise ? [passageAt(exerciseById(exercise).lesson).key] : [];
         expect(passagesIn(steps.slice(0, at)), JSON.stringify(life)).toEqual(expect.arrayContaining(needed));
       }
     }
@@ -124,6 +138,19 @@ describe.each(minutesOffered.flatMap((minutes) => depths.map((level) => ({ minut
         [kindsOn(5, 8), kindsOn(11, 12), kindsOn(0, 12)].map((kinds) => kinds.filter((kind) => kind === 'mock').length),
       ).toEqual([1, 1, 2]);
     });
+
+    test('count the code review in a mock’s minutes, unless the evening is too short for it', () => {
+      const mocks = stepsOf(lived).filter(({ kind }) => kind === 'mock');
+      expect(mocks.map(({ minutes }) => minutes)).toEqual(settings.minutes === 15 ? [15, 15] : [18, 18]);
+    });
+
+    if (settings.minutes >= 25)
+      test('have two exercises, the first by the third evening, and from 40 minutes on one that is right', () => {
+        const planned = exercisesIn(stepsOf(lived)).map(exerciseById);
+        expect(planned.length).toBeGreaterThanOrEqual(2);
+        expect(kindsOn(0, 3)).toContain('exercise');
+        expect(planned.some(({ review }) => review.lines.length === 0)).toBe(settings.minutes >= 40);
+      });
   },
 );
 

@@ -43,8 +43,8 @@ export type Round = {
   readonly threat: string | null;
 };
 
-/** Only a mock has a `change`. */
-export type Stage = 'findings' | 'follow-up' | 'reply' | 'change' | 'attack' | 'end';
+/** Only a mock has `change` and `code`. */
+export type Stage = 'findings' | 'follow-up' | 'reply' | 'change' | 'attack' | 'code' | 'end';
 
 export type Interview = {
   /** The number of moves so far. */
@@ -97,6 +97,7 @@ export function repliesOf({ followUps }: Interview): readonly Turn[] {
 /** The finished part, from 0 to 1. */
 export function progressOf({ stage, followUps }: Interview): number {
   if (stage === 'end') return 0.95;
+  if (stage === 'code') return 0.85;
   if (stage === 'change') return 0.75;
   return stage === 'attack' ? 0.8 : 0.4 + 0.1 * followUps.length;
 }

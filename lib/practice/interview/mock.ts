@@ -29,6 +29,22 @@ export type Misfit = {
   readonly words: readonly string[];
 };
 
+/**
+ * In code with a bug, the learner `found` the line and what breaks, only the `line`, or `missed` the line. Code that is
+ * right was `cleared` or `suspected`.
+ */
+export const reviewOutcomes = ['found', 'line', 'missed', 'cleared', 'suspected'] as const;
+export type ReviewOutcome = (typeof reviewOutcomes)[number];
+
+/** The exercise at the end of a mock. */
+export type MockCode = {
+  readonly exercise: string;
+  /** Of the first review in this mock. */
+  readonly outcome?: ReviewOutcome;
+  /** The learner's code held in this mock. */
+  readonly isPassed?: boolean;
+};
+
 export type Mock = {
   readonly setting: string;
   readonly prompt: string;
@@ -41,6 +57,8 @@ export type Mock = {
   readonly picked?: number;
   /** The attack ran to its end, and the last design held. */
   readonly hasHeld?: boolean;
+  /** Older mocks have none. */
+  readonly code?: MockCode;
 };
 
 /** The id under which the change is picked. */

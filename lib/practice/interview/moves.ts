@@ -5,16 +5,22 @@ import { type Gap, gapById, type Hearing } from '../rubric.ts';
 import { designOfTurn, designSoFar } from './designs.ts';
 import { isDoubtful, nextGap } from './gaps.ts';
 import type { Interview, Round, Subject, Turn } from './interview.ts';
-import { changeId } from './mock.ts';
+import { changeId, type MockCode, type ReviewOutcome } from './mock.ts';
 import { withPick } from './options.ts';
+
+/** Only the browser runs the attack, so it reports how that ended. */
+type AttackEnd = { readonly isBroken?: boolean | undefined; readonly hasHeld?: boolean | undefined };
 
 export type Press =
   | { readonly kind: 'pick'; readonly id: string; readonly option: number }
   /** No screen sends this, but it can still wait in a browser. */
   | { readonly kind: 'correct'; readonly id: string; readonly said: boolean }
   | { readonly kind: 'next' }
-  /** Only the browser runs the attack, so it reports how that ended. */
-  | { readonly kind: 'finish'; readonly isBroken?: boolean | undefined; readonly hasHeld?: boolean | undefined }
+  | ({ readonly kind: 'finish' } & AttackEnd)
+  /** A mock goes from its attack to its exercise, which the learner reviews and may pass. */
+  | ({ readonly kind: 'open-code' } & AttackEnd)
+  | { readonly kind: 'review-code'; readonly outcome: ReviewOutcome }
+  | { readonly kind: 'pass-code' }
   | { readonly kind: 'attack'; readonly round: Round };
 
 /** A reply to a follow-up, or to the attack by `threat`. Only the server can hear it. */
@@ -62,8 +68,24 @@ function changeBy(subject: Subject, interview: Interview, move: HeardMove): Chan
     case 'next':
       return next(subject, interview);
     case 'finish':
-      return { stage: 'end', ...(move.isBroken && { isBroken: true }), ...(move.hasHeld && held(interview)) };
+      return { stage: 'end', ...afterAttack(interview, move) };
+    case 'open-code':
+      return interview.stage === 'attack' && interview.mock?.code
+        ? { stage: 'code', ...afterAttack(interview, move) }
+        : null;
+    case 'review-code':
+      return interview.mock?.code?.outcome ? null : withCode(interview, { outcome: move.outcome });
+    case 'pass-code':
+      return interview.mock?.code?.isPassed ? null : withCode(interview, { isPassed: true });
   }
+}
+
+function afterAttack(interview: Interview, { isBroken, hasHeld }: AttackEnd): Change {
+  return { ...(isBroken && { isBroken: true }), ...(hasHeld && held(interview)) };
+}
+
+function withCode({ stage, mock }: Interview, news: Partial<MockCode>): Change {
+  return stage === 'code' && mock?.code ? { mock: { ...mock, code: { ...mock.code, ...news } } } : null;
 }
 
 function held({ stage, mock }: Interview): Change {
@@ -113,7 +135,7 @@ function say(subject: Subject, interview: Interview, turn: Turn, threat: string 
 function next(subject: Subject, interview: Interview): Change {
   const { stage, followUps } = interview;
   if (stage === 'follow-up') return { stage: 'reply' };
-  if (stage === 'attack' || stage === 'end') return null;
+  if (stage === 'attack' || stage === 'code' || stage === 'end') return null;
   const gap = stage !== 'change' && nextGap(subject.rubric, interview);
   if (gap) return { stage: 'follow-up', followUps: [...followUps, { gap: gap.id, reply: null }] };
   if (interview.mock && stage !== 'change') return { stage: 'change' };

@@ -7,6 +7,7 @@ import { rightOption } from '../interview/options.ts';
 import { standingMistakes, verdictOf } from '../interview/verdict.ts';
 import { inWords, levelNames } from '../interview/wording.ts';
 import { type Gap, isAbove, isMistake, type Level, levels, type Mistake, type Rubric } from '../rubric.ts';
+import { isMissed } from './code-review.ts';
 import { decidingFacts } from './facts.ts';
 import { topicWords } from './wording.ts';
 
@@ -101,6 +102,12 @@ export function fixFirst(rubric: Rubric, interview: Interview, mock: Mock): Fix 
         mock.change.lesson,
       ),
     prompts > maxPrompts && advice(`You needed ${inWords(prompts, 'prompt')}. Make those points before you are asked.`),
+    mock.code &&
+      isMissed(mock.code) && {
+        text: 'You misjudged the code. For each line, ask what happens if the client stops right there.',
+        href: `/practice/code/${mock.code.exercise}`,
+        link: 'Open the exercise',
+      },
     ask('hinted', 'Ask without a hint'),
     first(openAmong(unlearnt)),
     first(open),

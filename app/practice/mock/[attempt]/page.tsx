@@ -1,7 +1,10 @@
 // A mock interview at the stage it has reached. Other viewers than its owner get “not found”.
+
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { SpokenInterview } from '#components/practice/interview/interview.tsx';
+import { exerciseById } from '#content/exercises/index.ts';
+import { shownExercise } from '#lib/node/course/code/shown-exercise.ts';
 import { answerFigure } from '#lib/node/course/diagrams/drawings.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { strongAnswer } from '#lib/node/course/practice/strong-answer.ts';
@@ -32,5 +35,8 @@ export default async function MockAttemptPage({ params }: { params: Promise<{ at
     earlier: [],
     lastMock,
   };
-  return <SpokenInterview saved={await savedInterview(who.id, attempt)} ending={ending} />;
+  const saved = await savedInterview(who.id, attempt);
+  const { stage, mock } = saved.interview;
+  const exercise = stage !== 'end' && mock?.code ? exerciseById(mock.code.exercise) : undefined;
+  return <SpokenInterview saved={saved} ending={ending} exercise={exercise && (await shownExercise(exercise))} />;
 }

@@ -13,7 +13,7 @@ import { action } from '../session/action.ts';
 const exercise = z.string().min(1).max(80);
 
 /** Each line of a source takes at least one character. */
-export const reviewAnswer = { line: z.int().min(1).max(maxSourceLength).nullable(), option: z.int().min(0).max(20) };
+const reviewAnswer = { line: z.int().min(1).max(maxSourceLength).nullable(), option: z.int().min(0).max(20) };
 
 // The database would change half a surrogate pair, and some of its readers end a text at a zero.
 const source = z

@@ -14,6 +14,7 @@ import type { Owner } from '#lib/node/store/database.ts';
 import { transact } from '#lib/node/store/database.ts';
 import type { LessonStep, Outcome, StoredStep } from '#lib/node/store/evenings.ts';
 import { deleteEvening, findEvening, listEvenings, saveEvening } from '#lib/node/store/evenings.ts';
+import { listExerciseResults } from '#lib/node/store/exercise-work.ts';
 import { findLevelsRead } from '#lib/node/store/lessons-read.ts';
 import { listLevelsWon } from '#lib/node/store/level-results.ts';
 import { filterOwnIds } from '#lib/node/store/own-cards.ts';
@@ -51,11 +52,12 @@ export async function eveningNow(owner: Owner, day: Day): Promise<EveningNow | n
   if (!evening) return null;
   const { startedAt } = evening;
   const wanted = evening.steps.flatMap((step) => (step.kind === 'cards' ? step.cards : []));
-  const [cards, own, read, won, said, level] = await Promise.all([
+  const [cards, own, read, won, results, said, level] = await Promise.all([
     findStates(owner, wanted),
     filterOwnIds(owner, wanted.filter(isOwnId)),
     findLevelsRead(owner),
     listLevelsWon(owner),
+    evening.steps.some(({ kind }) => kind === 'exercise') ? listExerciseResults(owner) : [],
     listAttemptsSince(owner, startedAt),
     findDepth(owner),
   ]);
@@ -86,6 +88,9 @@ export async function eveningNow(owner: Owner, day: Day): Promise<EveningNow | n
         return said.some((one) => !answers.includes(one) && !isUnfinished(one));
       case 'level':
         return won.some((win) => win.level === step.level);
+      case 'exercise':
+        // After the review, the step stays open for the repair until the learner moves on.
+        return results.some((one) => one.exercise === step.exercise && (one.isPassed || outcome !== undefined));
       default:
         return false;
     }

@@ -3,6 +3,7 @@ import 'server-only';
 import { addDays, dateAt, dayAt, daysBetween, type LocalDay } from '#lib/day.ts';
 import { listScores } from '#lib/node/store/attempts.ts';
 import { listEvenings, type StoredStep } from '#lib/node/store/evenings.ts';
+import { listExerciseResults } from '#lib/node/store/exercise-work.ts';
 import { listLevelsWon } from '#lib/node/store/level-results.ts';
 import type { StoredSettings } from '#lib/node/store/plans.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
@@ -18,6 +19,7 @@ export async function finishedEvenings(
   before: string,
 ): Promise<readonly Evening[]> {
   const [all, won, scores] = await Promise.all([listEvenings(userId), listLevelsWon(userId), listScores(userId)]);
+  const results = await listExerciseResults(userId);
   const evenings = all.filter(({ date }) => date >= startedOn && date < before);
   const unended = evenings.flatMap(({ steps }) =>
     steps.flatMap((step) => (step.kind === 'cards' && !step.outcome ? step.cards : [])),
@@ -27,6 +29,11 @@ export async function finishedEvenings(
   const wasDone = (step: StoredStep, date: string): boolean => {
     const isThen = (time: number): boolean => dateAt(time, zone) === date;
     if (step.kind === 'level') return won.some((win) => win.level === step.level);
+    if (step.kind === 'exercise')
+      return (
+        step.outcome === 'done' ||
+        results.some(({ exercise, at }) => exercise === step.exercise && dateAt(at, zone) <= date)
+      );
     if (step.kind === 'mock')
       return step.outcome !== 'moved' && scores.some(({ isMock, at }) => isMock && isThen(at.getTime()));
     if (step.kind === 'answer')

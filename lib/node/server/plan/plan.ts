@@ -10,7 +10,8 @@ import { openPath } from '#lib/node/course/open-path.ts';
 import { lessonsOfPath } from '#lib/node/course/path.ts';
 import { listScores } from '#lib/node/store/attempts.ts';
 import { transact } from '#lib/node/store/database.ts';
-import { listEvenings, type StoredEvening } from '#lib/node/store/evenings.ts';
+import { listEvenings, type StoredEvening, type StoredStep } from '#lib/node/store/evenings.ts';
+import { listExerciseResults } from '#lib/node/store/exercise-work.ts';
 import { listLevelsWon } from '#lib/node/store/level-results.ts';
 import { findSettings, type StoredSettings, saveSettings } from '#lib/node/store/plans.ts';
 import { afterSteps, withoutSteps } from '#lib/plan/adjusted.ts';
@@ -53,11 +54,18 @@ export function storeEnding(
 /** A step that was put off this often is not offered again. */
 const maxSkips = 2;
 
-/** The date on which a step of this kind was last done, or skipped for good. */
-function settledOn(evenings: readonly StoredEvening[], kind: Step['kind']): string | undefined {
+/** The date on which such a step was last done, or skipped for good. */
+function settledOn(evenings: readonly StoredEvening[], isMeant: (step: StoredStep) => boolean): string | undefined {
   const withOutcome = (outcome: string) =>
-    evenings.filter(({ steps }) => steps.some((step) => step.kind === kind && step.outcome === outcome));
+    evenings.filter(({ steps }) => steps.some((step) => isMeant(step) && step.outcome === outcome));
   return (withOutcome('done').at(-1) ?? withOutcome('moved')[maxSkips - 1])?.date;
+}
+
+function settledExercises(evenings: readonly StoredEvening[]): readonly string[] {
+  const planned = evenings.flatMap(({ steps }) =>
+    steps.flatMap((step) => (step.kind === 'exercise' ? step.exercise : [])),
+  );
+  return planned.filter((id) => settledOn(evenings, (step) => step.kind === 'exercise' && step.exercise === id));
 }
 
 /** `deck` replaces the cards as they are now. */
@@ -65,24 +73,26 @@ export async function loadProgress(userId: string, now: number, today: LocalDay,
   const settings = await findSettings(userId);
   const { level = defaultDepth, kept = [], startedOn = today.date } = settings ?? {};
   const { entries, learner } = deck ?? (await loadCandidates(userId, today, settings));
-  const [evenings, scores, won, known] = await Promise.all([
+  const [evenings, scores, won, results, known] = await Promise.all([
     listEvenings(userId),
     listScores(userId),
     listLevelsWon(userId),
+    listExerciseResults(userId),
     knownIdeas(userId),
   ]);
   const read = await passagesRead(userId, level, evenings);
   const mock = scores.findLast(({ isMock }) => isMock);
-  const mocks = [mock && dateAt(mock.at.getTime(), today.zone), settledOn(evenings, 'mock')];
+  const mocks = [mock && dateAt(mock.at.getTime(), today.zone), settledOn(evenings, ({ kind }) => kind === 'mock')];
   const path = openPath({
     taught: new Set([...read, ...passagesKnown(known)]),
     begun: new Set(entries.flatMap((entry) => (entry.aside || !isNew(entry) ? entry.card.id : []))),
     said: lastAnswers(scores, level, today.zone),
     played: new Set(
       (['level', 'wizard'] as const).filter(
-        (kind) => settledOn(evenings, kind) || (kind === 'level' && won.length > 0),
+        (kind) => settledOn(evenings, (step) => step.kind === kind) || (kind === 'level' && won.length > 0),
       ),
     ),
+    exercised: new Set([...results.map(({ exercise }) => exercise), ...settledExercises(evenings)]),
     kept,
   });
   return {

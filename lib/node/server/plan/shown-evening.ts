@@ -6,6 +6,7 @@ import { cardsOf } from '#lib/cards/card.ts';
 import type { Day } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
+import { codeReviewMinutes, mockMinutes } from '#lib/plan/dates.ts';
 import type { ShownEvening, ShownStep } from '#lib/plan/shown.ts';
 import { intro, type Step, type Weakness } from '#lib/plan/types.ts';
 import type { EveningNow, StepNow } from './evenings.ts';
@@ -25,7 +26,6 @@ const pages = {
     title: 'Walk the wizard',
     about: 'Find the right tool for a system you know.',
   },
-  mock: { name: 'Mock interview', href: '/practice/mock', title: 'Mock interview', about: 'Ask first, then design.' },
   sheet: { name: 'Cheat sheet', href: '/cheat-sheet', title: 'Read your cheat sheet', about: '' },
 } as const;
 
@@ -84,6 +84,14 @@ function wordsOf({ step, state, cardsLeft, isGood }: StepNow): Words {
         about: exercise?.title ?? '',
         href: exercise ? `/practice/code/${exercise.id}` : '/practice/code',
       };
+    }
+    case 'mock': {
+      const name = 'Mock interview';
+      const about =
+        step.minutes < mockMinutes
+          ? `Ask, then design. A code review adds ${codeReviewMinutes} minutes if you want it.`
+          : 'Ask, design, then review code.';
+      return { id: '', title: name, name, about, href: '/practice/mock' };
     }
     case 'lesson':
       return lessonWords(step, isDone);

@@ -1,11 +1,14 @@
 // Tonight's evening on a real database: planned, begun, left and continued, and visible only to its learner.
+
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { addDays, dayAt } from '#lib/day.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { transact } from '#lib/node/store/database.ts';
 import { listEvenings } from '#lib/node/store/evenings.ts';
+import { saveFirstPass, saveFirstReview } from '#lib/node/store/exercise-work.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { currentStep, minutesLeft, type ShownEvening } from '#lib/plan/shown.ts';
 import { emptyBlanks } from '#lib/practice/template/template.ts';
@@ -323,5 +326,55 @@ describe('an evening', () => {
     expect(more, 'what the page offers is what begins').toEqual(over.more);
     expect(more.steps.length).toBeGreaterThan(begun.steps.length);
     expect(more.steps.slice(0, begun.steps.length).map(({ state }) => state)).toEqual(begun.steps.map(() => 'done'));
+  });
+});
+
+describe('an exercise', () => {
+  const exercise = 'ticket-sale';
+  const steps = [
+    { kind: 'exercise', exercise, minutes: 5 },
+    { kind: 'wizard', minutes: 3 },
+  ] as const;
+  const review = (user: string) => transact(user, (tx) => saveFirstReview(tx, exercise, false, now));
+  const states = async (user: string) => (await runningEvening(user, today))?.steps.map(({ state }) => state);
+  async function isPlanned(user: string, options = {}): Promise<boolean> {
+    const { tonight, later } = (await loadPlan(user, now, today, options)).plan;
+    return [...tonight, ...later.flatMap(({ steps }) => steps)].some((step) => step.exercise === exercise);
+  }
+
+  test('stays open after its review, and ends with a pass', async () => {
+    const user = await newLearner();
+    await beginEvening(user, today, steps, now);
+    await review(user);
+    expect(stepAt((await runningEvening(user, today))!)).toMatchObject({ href: `/practice/code/${exercise}` });
+    await transact(user, (tx) => saveFirstPass(tx, exercise, now));
+    expect(await states(user)).toEqual(['done', 'open']);
+    const finished = await finishedEvenings(user, (await findSettings(user))!, tomorrow.date);
+    expect(finished).toEqual([{ date: today.date, steps: [steps[0]] }]);
+  });
+
+  test('that was reviewed is done when the learner skips the repair, and is not planned again', async () => {
+    const user = await newLearner();
+    await beginEvening(user, today, steps, now);
+    await endStep(user, { date: today.date, at: 0, outcome: 'moved' }, now);
+    expect([await states(user), await isPlanned(user)]).toEqual([['moved', 'open'], true]);
+    await review(user);
+    expect([await states(user), await isPlanned(user)]).toEqual([['done', 'open'], false]);
+  });
+
+  test('that was put off twice is not planned again', async () => {
+    const user = await newLearner();
+    for (const day of [today, tomorrow]) {
+      await beginEvening(user, day, steps, now);
+      await endStep(user, { date: day.date, at: 0, outcome: 'moved' }, now);
+    }
+    expect(await isPlanned(user)).toBe(false);
+  });
+
+  test('waits for its lesson, and is not planned twice while tonight has it', async () => {
+    const user = await newLearner();
+    expect(await isPlanned(user, { moved: [{ kind: 'lesson', slug: 'redis', passages: [], minutes: 1 }] })).toBe(false);
+    expect(await isPlanned(user, { open: steps })).toBe(false);
+    expect(await isPlanned(user, { open: [{ ...steps[0], exercise: 'payout-batch' }] })).toBe(true);
   });
 });

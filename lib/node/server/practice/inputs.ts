@@ -6,6 +6,7 @@ import { questionById } from '#lib/node/course/practice/questions.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { designSchema } from '#lib/practice/attack/design-schema.ts';
 import { sources, subjectOf } from '#lib/practice/interview/interview.ts';
+import { reviewOutcomes } from '#lib/practice/interview/mock.ts';
 import { maxAnswer } from '#lib/practice/rubric.ts';
 import { action } from '../session/action.ts';
 import { storeTicks } from './attempts.ts';
@@ -27,11 +28,15 @@ const round = z.strictObject({
   text: textSchema,
   threat,
 });
+const attackEnd = { isBroken: z.boolean().optional(), hasHeld: z.boolean().optional() };
 const move = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('correct'), id: name, said: z.boolean() }),
   z.strictObject({ kind: z.literal('pick'), id: name, option: z.int().min(0) }),
   z.strictObject({ kind: z.literal('next') }),
-  z.strictObject({ kind: z.literal('finish'), isBroken: z.boolean().optional(), hasHeld: z.boolean().optional() }),
+  z.strictObject({ kind: z.literal('finish'), ...attackEnd }),
+  z.strictObject({ kind: z.literal('open-code'), ...attackEnd }),
+  z.strictObject({ kind: z.literal('review-code'), outcome: z.enum(reviewOutcomes) }),
+  z.strictObject({ kind: z.literal('pass-code') }),
   z.strictObject({ kind: z.literal('attack'), round }),
   z.strictObject({ kind: z.literal('say'), text: textSchema, threat }),
 ]);

@@ -1,0 +1,49 @@
+'use client';
+// The exercise at the end of a mock. Its screens are fetched when the mock gets here.
+import dynamic from 'next/dynamic';
+import type { ReactNode } from 'react';
+import type { ShownExercise } from '#components/code/exercise/exercise-play.tsx';
+import { Button } from '#components/ui/button.tsx';
+import type { ReviewAnswer } from '#lib/practice/code/result.ts';
+import { reviewOutcomeOf } from '#lib/practice/mock/code-review.ts';
+import { MainButton, Screen } from './screen.tsx';
+import type { LiveInterview } from './use-interview.ts';
+
+const ExercisePlay = dynamic(
+  () => import('#components/code/exercise/exercise-play.tsx').then((it) => it.ExercisePlay),
+  {
+    loading: () => (
+      <Screen>
+        <p role="status" className="text-muted">
+          Opening the code…
+        </p>
+      </Screen>
+    ),
+  },
+);
+
+type Props = { live: LiveInterview; exercise: ShownExercise; finish: () => void };
+
+export function CodeScreen({ live: { press }, exercise, finish }: Props): ReactNode {
+  function reviewed(answer: ReviewAnswer): void {
+    if (exercise.review) press({ kind: 'review-code', outcome: reviewOutcomeOf(exercise.review, answer) });
+  }
+  const onward = (isPassed: boolean): ReactNode => (
+    <span data-leaves-code="" className="contents">
+      {isPassed ? (
+        <MainButton onClick={finish}>Show my result</MainButton>
+      ) : (
+        <Button onClick={finish}>Show my result</Button>
+      )}
+    </span>
+  );
+  return (
+    <ExercisePlay
+      exercise={exercise}
+      eyebrow="Last question"
+      onReviewed={reviewed}
+      onDone={() => press({ kind: 'pass-code' })}
+      onward={onward}
+    />
+  );
+}

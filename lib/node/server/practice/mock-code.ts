@@ -1,0 +1,37 @@
+// Chooses the exercise that ends a learner's next mock.
+import 'server-only';
+import { exercises } from '#content/exercises/index.ts';
+import { path } from '#content/path.ts';
+import { passageAt } from '#lib/node/course/path.ts';
+import { findMockBefore } from '#lib/node/store/attempts.ts';
+import { listEvenings } from '#lib/node/store/evenings.ts';
+import { listExerciseResults } from '#lib/node/store/exercise-work.ts';
+import { findDepth } from '#lib/node/store/plans.ts';
+import type { MockCode } from '#lib/practice/interview/mock.ts';
+import { chooseExercise } from '#lib/practice/mock/code-review.ts';
+import { passagesRead } from '../plan/taught.ts';
+
+/** Only an exercise that has code to review: a mock has no time to write a lock from nothing. */
+export async function nextMockCode(userId: string, now: number): Promise<MockCode | undefined> {
+  const [results, level, evenings, last] = await Promise.all([
+    listExerciseResults(userId),
+    findDepth(userId),
+    listEvenings(userId),
+    findMockBefore(userId, new Date(now)),
+  ]);
+  const read = await passagesRead(userId, level, evenings);
+  const candidates = exercises
+    .filter(({ review }) => review !== null)
+    .map(({ id, lesson }) => {
+      const result = results.find(({ exercise }) => exercise === id);
+      return {
+        exercise: id,
+        isPassed: result?.isPassed ?? false,
+        isReviewed: Boolean(result?.review),
+        isTaught: read.has(passageAt(lesson).key),
+        isOnPath: path.some((part) => 'exercise' in part && part.exercise === id),
+      };
+    });
+  const exercise = chooseExercise(candidates, last?.interview?.mock?.code?.exercise);
+  return exercise === undefined ? undefined : { exercise };
+}
