@@ -1,4 +1,5 @@
 // The practice questions, with the number of attempts.
+
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { PlaceLinks } from '#components/shell/place-links.tsx';
@@ -9,6 +10,7 @@ import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { type QuestionResult, resultsByQuestion } from '#lib/node/server/practice/attempts.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
+import { mockMinutes } from '#lib/plan/dates.ts';
 import { countedPoints } from '#lib/practice/interview/score.ts';
 
 export const metadata: Metadata = {
@@ -48,7 +50,7 @@ export default async function PracticePage() {
         <Link href="/practice/mock" prefetch={false} className={buttonClass('quiet')}>
           Start a mock interview
         </Link>
-        <span className="text-sm text-muted">15 minutes. You have to ask for the facts.</span>
+        <span className="text-sm text-muted">{mockMinutes} minutes. You have to ask for the facts.</span>
       </p>
       <p className="mb-2 flex flex-wrap items-center gap-x-4 gap-y-2">
         <Link href="/practice/code" prefetch={false} className={buttonClass('quiet')}>

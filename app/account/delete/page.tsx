@@ -27,8 +27,8 @@ export default async function DeletePage({ searchParams }: { searchParams: Promi
     <article className="page">
       <PageHeader eyebrow={<BackToAccount />} title={who.guest ? 'Delete your data' : 'Delete your account'}>
         <p>
-          Your cards, notes, answers and plan go too. You cannot undo this, so <Link href="/review/export">export</Link>{' '}
-          first.
+          Your cards, notes, answers, code and plan go too. You cannot undo this, so{' '}
+          <Link href="/review/export">export</Link> first.
         </p>
       </PageHeader>
       <DeleteForm remove={deleteAccount} viewerId={who.id} hasPassword={who.email !== null} />

@@ -9,7 +9,7 @@ import { readSlugs } from '#lib/node/server/progress/progress.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { findNotes } from '#lib/node/store/notes.ts';
-import { findDeckStamp } from '#lib/node/store/stamps.ts';
+import { findDeckStamp } from '#lib/node/store/summaries/stamps.ts';
 import { visitorId } from '#lib/sync/operation.ts';
 
 export const dynamic = 'force-dynamic';

@@ -24,7 +24,17 @@ async function ask(query = '') {
   const response = await GET(new Request(`http://localhost:3000/api/me${query}`));
   return { status: response.status, cache: response.headers.get('Cache-Control'), body: await response.json() };
 }
-const nobody = { now: expect.any(Number), who: null, due: 0, read: [], changed: {}, kept: [], answers: [], levels: [], exercises: [] };
+const nobody = {
+  now: expect.any(Number),
+  who: null,
+  due: 0,
+  read: [],
+  changed: {},
+  kept: [],
+  answers: [],
+  levels: [],
+  exercises: [],
+};
 
 async function learner(): Promise<string> {
   const user = await site.newUser();

@@ -4,9 +4,9 @@ import dynamic from 'next/dynamic';
 import type { ReactNode } from 'react';
 import type { ShownExercise } from '#components/code/exercise/exercise-play.tsx';
 import { Button } from '#components/ui/button.tsx';
+import { MainButton, Screen } from '#components/ui/screen.tsx';
 import type { ReviewAnswer } from '#lib/practice/code/result.ts';
 import { reviewOutcomeOf } from '#lib/practice/mock/code-review.ts';
-import { MainButton, Screen } from './screen.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
 const ExercisePlay = dynamic(

@@ -5,6 +5,7 @@ import { questionById } from '#lib/node/course/practice/questions.ts';
 import { strongAnswer } from '#lib/node/course/practice/strong-answer.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { collectErrors, hydrated } from '../../support/scripts.ts';
+import { reviewCode } from '../../support/site/code-review.ts';
 import { test } from '../../support/test.ts';
 
 const heading = (page: Page) => page.getByRole('heading', { level: 1 });
@@ -27,6 +28,8 @@ test('a mock reveals only what is asked, and a strong design without the facts i
   page,
 }) => {
   const errors = collectErrors(page);
+  const requested: string[] = [];
+  page.on('request', (request) => requested.push(request.url()));
   await page.setViewportSize({ width: 390, height: 844 });
   const html = await (await page.goto('/practice/mock'))?.text();
   for (const { facts } of Object.values(cases)) expect(html).not.toContain(facts.what);
@@ -55,8 +58,16 @@ test('a mock reveals only what is asked, and a strong design without the facts i
   await page.getByRole('group', { name: 'Which design fits now?' }).getByRole('button').first().click();
   await expect(page.getByText('Why the right one fits.')).toBeVisible();
   await button(page, /^Attack my design/).click();
+  await expect(button(page, /^Last question/)).toBeVisible();
+  expect(requested.filter((url) => url.includes('/code-tools/'))).toEqual([]);
+  await button(page, /^Last question/).click();
+  await expect(page.getByText('Which line is wrong')).toBeVisible();
+  await page.reload();
+  await expectScreen(page, /^The /);
+  await reviewCode(page, (_, target) => target.click(), false);
   await button(page, /^Show my result/).click();
   await expectScreen(page, 'Level reached: mid-level');
   await expect(page.getByRole('region', { name: 'Fix first' })).toContainText('Ask before you design');
+  await expect(page.locator('[data-verdict]')).toContainText(/Your design held.*The codeMissed the wrong line/);
   expect(errors).toEqual([]);
 });

@@ -104,12 +104,15 @@ test('a learner on a phone lives through twelve evenings, misses two, and ends t
   for (const path of ['redlock-debate', 'three-mistakes', 'sagas', 'leader-election', 'lock-service']) {
     expect(daysWith(`/lessons/${path}`), path).not.toEqual([]);
   }
+  expect(daysWith('/practice/code/ticket-sale')).toEqual([3]);
+  expect(daysWith('/practice/code/payout-batch')).toHaveLength(1);
   expect(daysWith('/wizard')).toHaveLength(1);
   await byThumb(page, page.getByRole('link', { name: 'The whole plan' }));
   await expect(page.getByText('✓ Done')).toHaveCount(10);
   await page.goBack();
   await byThumb(page, page.getByRole('link', { name: 'How ready am I?' }));
   await expect(title(page)).toHaveText(/^You can answer 1 of \d questions$/);
+  await expect(page.getByRole('listitem').filter({ hasText: 'Find the bug' })).toContainText('0 of 10 passed');
 
   await comeBack(page, at(13, 8));
   await expect(title(page)).toHaveText(/^This morning/);

@@ -4,6 +4,7 @@ import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { byThumb, type Hand } from '../hands.ts';
 import { lessonBar, partEnd, skimToEnd } from '../lesson-page.ts';
 import { hydrated } from '../scripts.ts';
+import { reviewCode } from './code-review.ts';
 
 export const button = (page: Page, name: RegExp | string): Locator => page.getByRole('button', { name });
 const heading = (page: Page): Locator => page.getByRole('heading', { level: 1 });
@@ -101,6 +102,7 @@ export async function doTonight(page: Page, press: Hand): Promise<readonly strin
     if (path === '/review') await reviewCards(page, press);
     else if (path === '/practice/mock') await mockInterview(page, press);
     else if (path === '/wizard') await walkWizard(page, press);
+    else if (path.startsWith('/practice/code/')) await reviewCode(page, press, true);
     else if (path.startsWith('/practice/')) await answerAloud(page, press);
     else if (path.startsWith('/lessons/')) await (isSkimmed ? skimToEnd(page) : readLesson(page, press));
     const before = page.url();

@@ -10,10 +10,10 @@ import { lessonAsking } from '#lib/node/course/lessons.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
 import { findCourseStates, findStates, type State, unstarted } from '#lib/node/store/card-states.ts';
 import { findLessonsRead } from '#lib/node/store/lessons-read.ts';
-import { shortlistKeys } from '#lib/node/store/own-shortlist.ts';
 import { listSurprises } from '#lib/node/store/predictions.ts';
 import type { Activity } from '#lib/node/store/review-log.ts';
 import { findActivity } from '#lib/node/store/review-log.ts';
+import { shortlistKeys } from '#lib/node/store/summaries/own-shortlist.ts';
 import { defaultMinutes, type Settings } from '#lib/plan/types.ts';
 
 export type Candidate = Entry & State;

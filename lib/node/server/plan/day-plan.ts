@@ -10,7 +10,7 @@ import { perProcess } from '#lib/node/per-process.ts';
 import type { StoredSettings } from '#lib/node/store/plans.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
 import { findRules } from '#lib/node/store/rule-changes.ts';
-import { findProgressStamp } from '#lib/node/store/stamps.ts';
+import { findProgressStamp } from '#lib/node/store/summaries/stamps.ts';
 import { wholeMinutes } from '#lib/plan/minutes.ts';
 import type { Plan, Step } from '#lib/plan/types.ts';
 import { type Candidate, loadCandidates } from './candidates.ts';

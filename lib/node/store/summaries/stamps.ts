@@ -1,7 +1,7 @@
 // Cheap texts that change whenever the rows behind a cached result do. Each sums up several tables in one statement.
-import { connect } from './database.ts';
-import { notImported } from './review-log.ts';
-import { inMs, storedTime } from './sql.ts';
+import { connect } from '../database.ts';
+import { notImported } from '../review-log.ts';
+import { inMs, storedTime } from '../sql.ts';
 
 const from = (table: string, value: string, where = 'true'): string =>
   `(SELECT ${value} FROM ${table} WHERE userId = :userId AND ${where})`;

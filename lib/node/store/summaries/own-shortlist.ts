@@ -3,8 +3,8 @@
 import { newCardsPerDay } from '#lib/cards/schedule/queue.ts';
 import { cardsPerMore } from '#lib/cards/schedule/review.ts';
 import type { Day } from '#lib/day.ts';
-import { listOwnNearDue } from './card-states.ts';
-import { findSiblingKeys, listUnstarted } from './own-cards.ts';
+import { listOwnNearDue } from '../card-states.ts';
+import { findSiblingKeys, listUnstarted } from '../own-cards.ts';
 
 /** The `siblingKey` of each card, by its id. */
 type Keys = ReadonlyMap<string, string>;
