@@ -2,6 +2,7 @@
 // service worker downloads for every visitor, and the worker needs an address for its own policy.
 import { readFile } from 'node:fs/promises';
 import path from 'node:path';
+import { luaDefines } from '#lib/code/lua/bundle-options.ts';
 import { type CodeTool, codeTools } from '#lib/node/server/http/code-tools.ts';
 
 export const dynamic = 'force-static';
@@ -18,7 +19,7 @@ async function bundled(entry: string, format: 'esm' | 'iife'): Promise<string> {
     entryPoints: [entry],
     format,
     // QuickJS computes the address of its WebAssembly even when it is given the bytes.
-    define: { 'import.meta.url': 'location.href' },
+    define: { ...luaDefines, 'import.meta.url': 'location.href' },
     target: 'es2022',
     bundle: true,
     minify: true,

@@ -20,8 +20,12 @@ export function GuaranteeList({ goals }: { goals: readonly Goal[] }): ReactNode 
 
 export function Bounds({ outcome }: { outcome: Checked }): ReactNode {
   return (
-    <p data-bounds="" className="mt-3 text-sm text-muted">
-      <InlineCode text={outcome.bounds.join(' ')} />
-    </p>
+    <ul aria-label="Bounds" data-bounds="" className="mt-3 space-y-1 text-sm text-muted">
+      {outcome.bounds.map((sentence) => (
+        <li key={sentence}>
+          <InlineCode text={sentence} />
+        </li>
+      ))}
+    </ul>
   );
 }

@@ -1,12 +1,13 @@
 // What an attack on an exercise has found: a run that breaks the code, a pass with its bounds, or no verdict yet.
 import type { ReactNode } from 'react';
 import { Button } from '#components/ui/button.tsx';
-import { Actions, Heading } from '#components/ui/screen.tsx';
+import { Heading } from '#components/ui/screen.tsx';
 import type { Goal } from '#lib/code/question.ts';
 import { AttackBar } from '../attack/attack-bar.tsx';
 import { Bounds, GuaranteeList } from '../attack/bounds.tsx';
 import { isPass, violationsOf } from '../attack/findings.ts';
 import type { AttackState } from '../attack/use-attack.ts';
+import { BottomBar } from '../listing/bottom-bar.tsx';
 import type { Lines } from '../listing/tokens.ts';
 import { RunScreen } from '../run/run-screen.tsx';
 
@@ -29,12 +30,12 @@ export function ResultScreen({ goals, lines, state, onStart, onStop, onEdit, onw
           <GuaranteeList goals={state.findings} />
         </div>
         <Bounds outcome={state} />
-        <Actions>
+        <BottomBar>
           {onward(true)}
           <Button variant="plain" onClick={onEdit}>
             Try a change
           </Button>
-        </Actions>
+        </BottomBar>
       </div>
     );
   }

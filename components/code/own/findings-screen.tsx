@@ -2,10 +2,11 @@
 import type { ReactNode } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { Fold } from '#components/ui/fold.tsx';
-import { Actions, Heading, MainButton } from '#components/ui/screen.tsx';
+import { Heading, MainButton } from '#components/ui/screen.tsx';
 import { Bounds, GuaranteeList } from '../attack/bounds.tsx';
 import { byGuarantee, type Checked, type Violation, violationsOf } from '../attack/findings.ts';
 import { guaranteeWords, troubleWords } from '../attack/words.ts';
+import { BottomBar } from '../listing/bottom-bar.tsx';
 
 type OnRun = (violation: Violation) => void;
 type Props = { readonly outcome: Checked; readonly onRun: OnRun; readonly onEdit: () => void };
@@ -36,9 +37,9 @@ export function FindingsScreen({ outcome, onRun, onEdit }: Props): ReactNode {
         <GuaranteeList goals={outcome.findings.filter(({ kind }) => kind === 'holds')} />
         <Bounds outcome={outcome} />
       </Fold>
-      <Actions>
+      <BottomBar>
         <MainButton onClick={onEdit}>Edit the code</MainButton>
-      </Actions>
+      </BottomBar>
     </div>
   );
 }
@@ -58,14 +59,12 @@ function Violations({ violations, onRun }: { violations: readonly Violation[]; o
     <ul>
       {byGuarantee(violations).map(([guarantee, own]) => {
         const { broken } = guaranteeWords[guarantee];
-        // What breaks without a fault breaks with every fault too.
-        const plain = own.filter(({ trouble }) => trouble === 'none');
         return (
           <li key={guarantee} className="border-b border-line pt-2 last:border-0">
             <p className={`font-medium ${own[0]?.isUnavoidable ? '' : 'text-broken'}`}>{broken}</p>
             <p className="flex flex-wrap gap-x-4">
-              {(plain.length > 0 ? plain : own).map((one) => (
-                <Button key={one.trouble} variant="plain" size="small" className="px-0!" onClick={() => onRun(one)}>
+              {own.map((one, at) => (
+                <Button key={at} variant="plain" size="small" className="px-0!" onClick={() => onRun(one)}>
                   <span className="sr-only">{broken} </span>with {troubleWords[one.trouble]}
                 </Button>
               ))}
