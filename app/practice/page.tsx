@@ -46,13 +46,13 @@ export default async function PracticePage() {
           follow-ups and an attack on your design.
         </p>
       </PageHeader>
-      <p className="mb-2 flex flex-wrap items-center gap-x-4 gap-y-2">
+      <p className="mb-3 flex flex-wrap items-center gap-x-4 gap-y-1">
         <Link href="/practice/mock" prefetch={false} className={buttonClass('quiet')}>
           Start a mock interview
         </Link>
         <span className="text-sm text-muted">{mockMinutes} minutes. You have to ask for the facts.</span>
       </p>
-      <p className="mb-2 flex flex-wrap items-center gap-x-4 gap-y-2">
+      <p className="mb-3 flex flex-wrap items-center gap-x-4 gap-y-1">
         <Link href="/practice/code" prefetch={false} className={buttonClass('quiet')}>
           Find the bug in this lock
         </Link>

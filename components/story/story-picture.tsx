@@ -63,7 +63,7 @@ export function StoryPicture({ story, until = 1, asks = false, label }: Props): 
               />
             </At>
           ))}
-          <At x={ending.x} y={ending.y}>
+          <At x={ending.x} y={ending.y} isHidden={until < ending.x}>
             <circle r={11} fill={verdict} stroke="var(--paper)" strokeWidth={2} />
             <path
               data-ending={asks ? 'open' : ending.isBroken ? 'broken' : 'held'}
@@ -121,9 +121,11 @@ function styleOf({ x, y, width }: Label, color: string): CSSProperties {
   return { left: `clamp(${width / 2}em, ${percent(x)}, 100% - ${width / 2}em)`, top: y, color };
 }
 
-function At({ x, y, children }: { x: number; y: number; children: ReactNode }): ReactNode {
+type AtProps = { x: number; y: number; isHidden?: boolean; children: ReactNode };
+
+function At({ x, y, isHidden, children }: AtProps): ReactNode {
   return (
-    <svg x={percent(x)} y={y} overflow="visible" aria-hidden="true">
+    <svg x={percent(x)} y={y} overflow="visible" visibility={isHidden ? 'hidden' : undefined} aria-hidden="true">
       {children}
     </svg>
   );

@@ -110,7 +110,7 @@ export function ExercisePlay({ exercise, eyebrow, mayResume = false, onReviewed,
         <Heading isLong isOpening={stage === opening}>
           {exercise.title}
         </Heading>
-        <p className="mt-2 max-w-[46rem] text-muted">
+        <p className="mt-2 max-w-[46rem] text-muted max-sm:text-sm">
           <InlineCode text={exercise.task} />
         </p>
         <PickScreen lines={lines} first={line} onPick={(picked) => setStage({ name: 'predict', line: picked })} />

@@ -51,7 +51,7 @@ export function MendScreen({ exercise, source, attack, isOpening, onAttack, onRu
       <Heading isLong isOpening={isOpening}>
         {!review ? title : review.lines.length > 0 ? 'Mend the code' : 'Try a change'}
       </Heading>
-      <p className="mt-2 max-w-[46rem] text-muted">
+      <p className="mt-2 max-w-[46rem] text-muted max-sm:text-sm">
         <InlineCode text={task} />
       </p>
       <Workbench {...{ source, attack, onAttack, aside }} original={review ? exercise.source : undefined}>

@@ -40,11 +40,13 @@ export function RunScreen({ violation: { guarantee, run }, lines, leave }: Props
   const isOver = at >= last;
   const buttons = useRef<HTMLDivElement>(null);
   // In a low window the heading gives way, so that the code, the sentence and the buttons show together.
-  useEffect(() => buttons.current?.scrollIntoView({ block: 'nearest' }), []);
+  useEffect(() => {
+    buttons.current?.scrollIntoView({ block: 'nearest' });
+  }, []);
   return (
     <>
       <Heading isLong>{guaranteeWords[guarantee].broken}</Heading>
-      <div className="mt-3 grid grow grid-rows-[auto_minmax(10rem,1fr)_auto] gap-x-12 lg:grid-cols-2 lg:grid-rows-[auto_1fr]">
+      <div className="mt-3 grid grow grid-rows-[auto_minmax(10rem,1fr)_auto] gap-x-12 max-sm:min-h-[calc(100svh-8.5rem)] lg:grid-cols-2 lg:grid-rows-[auto_1fr]">
         <StoryPicture story={run.story} until={run.frames[at]?.until} />
         <RunningCode lines={lines} frame={run.frames[at]} before={run.frames[at - 1]} />
         <div className="min-w-0 pt-2">

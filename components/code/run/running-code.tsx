@@ -31,6 +31,9 @@ function markOf(here: readonly Cursor[]): LineMark | null {
   };
 }
 
+/** About a line, so that a marked line is not at the edge of the box. */
+const marginPx = 24;
+
 /** Shows the lines of all clients if they fit, and otherwise the first one. */
 function scrollToLines(box: HTMLElement, lines: readonly number[]): void {
   const rows = lines.flatMap((line) => box.querySelector<HTMLElement>(`[data-line="${line}"]`) ?? []);
@@ -41,7 +44,7 @@ function scrollToLines(box: HTMLElement, lines: readonly number[]): void {
   if (rows.length === 0) return;
   const all = spanOf(rows);
   const [top, bottom] = all[1] - all[0] <= box.clientHeight ? all : spanOf(rows.slice(0, 1));
-  if (top < box.scrollTop || bottom > box.scrollTop + box.clientHeight)
+  if (top - marginPx < box.scrollTop || bottom + marginPx > box.scrollTop + box.clientHeight)
     box.scrollTop = (top + bottom - box.clientHeight) / 2;
 }
 
