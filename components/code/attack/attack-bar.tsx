@@ -50,15 +50,15 @@ export function AttackBar({ state, onStart, onStop, notice, children }: Props): 
   }, [isRunning, onStart]);
   return (
     <BottomBar>
-      <div className="flex min-h-6 basis-full items-center gap-3">
+      <div className="flex min-h-6 min-w-0 basis-full items-center gap-3 sm:order-last sm:grow sm:basis-0">
         <p role="status" className={`min-w-0 ${state?.kind === 'rejected' ? 'font-medium text-wrong' : ''}`}>
           <InlineCode text={notice ?? statusOf(state)} />
         </p>
         {isRunning && (
           <progress
             aria-label="Progress"
-            value={state.progress?.done}
-            className="max-w-80 min-w-0 flex-1 accent-accent"
+            value={state.progress?.done ?? 0}
+            className="h-1.5 max-w-80 min-w-0 flex-1 appearance-none bg-line [&::-moz-progress-bar]:bg-accent [&::-webkit-progress-bar]:bg-line [&::-webkit-progress-value]:bg-accent"
           />
         )}
       </div>
@@ -66,7 +66,8 @@ export function AttackBar({ state, onStart, onStop, notice, children }: Props): 
       <Button
         variant={isRunning ? 'quiet' : 'primary'}
         className={`${mainButtonClass} min-w-44`}
-        onClick={isRunning ? onStop : onStart}
+        // The second half of a double click must not stop what the first has started.
+        onClick={({ detail }) => (isRunning ? detail > 1 || onStop() : onStart())}
       >
         {isRunning ? 'Stop' : hasFailed ? 'Try again' : 'Attack'} {!isRunning && <Kbd>ctrl enter</Kbd>}
       </Button>

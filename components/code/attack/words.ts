@@ -1,5 +1,5 @@
 // Short names for what an attack tries.
-import type { Guarantee, Trouble } from '#lib/code/question.ts';
+import { type Guarantee, type Trouble, troubles } from '#lib/code/question.ts';
 
 /** These follow “with”. */
 export const troubleWords: Record<Trouble, string> = {
@@ -22,5 +22,5 @@ export const guaranteeWords: Record<Guarantee, { readonly held: string; readonly
 
 const either = new Intl.ListFormat('en-GB', { type: 'disjunction' });
 
-export const troublesText = (troubles: readonly Trouble[]): string =>
-  either.format(troubles.map((trouble) => troubleWords[trouble]));
+export const troublesText = (some: readonly Trouble[]): string =>
+  either.format(troubles.filter((trouble) => some.includes(trouble)).map((trouble) => troubleWords[trouble]));

@@ -52,8 +52,8 @@ export function CodeEditor({ source, onChange, original, faultLine }: Props): Re
   }, [editor, faultLine]);
 
   return (
-    // Below 16 px, an iPhone zooms in on a field that gets the focus.
-    <div className="rounded-[3px] border border-muted font-mono text-sm/6 outline-offset-2 outline-accent [font-variant-ligatures:none] focus-within:outline-2 pointer-coarse:text-base/6 pointer-coarse:tracking-[-0.04em]">
+    // Below 16 px, an iPhone zooms in on a field that gets the focus. Tight letters keep most lines whole.
+    <div className="rounded-[3px] border border-muted font-mono text-sm/6 outline-offset-2 outline-accent [font-variant-ligatures:none] focus-within:outline-2 max-sm:-mx-4.5 max-sm:rounded-none max-sm:border-x-0 max-sm:-outline-offset-2 pointer-coarse:text-base/6 pointer-coarse:tracking-[-0.08em]">
       <div ref={parent} />
       {!editor && (
         <textarea
@@ -66,7 +66,7 @@ export function CodeEditor({ source, onChange, original, faultLine }: Props): Re
           autoCapitalize="off"
           autoComplete="off"
           autoCorrect="off"
-          className="block field-sizing-content min-h-[12lh] w-full resize-none rounded-[3px] py-2 pr-0.5 pl-[2.125rem] outline-none"
+          className="block field-sizing-content min-h-[12lh] w-full resize-none rounded-[3px] py-2 pr-0.5 pl-[1.875rem] outline-none"
         />
       )}
     </div>

@@ -20,7 +20,9 @@ const theme = EditorView.theme({
   '.cm-scroller': { font: 'inherit' },
   '.cm-content': { minHeight: '12lh', padding: '0.5rem 0', caretColor: 'var(--ink)' },
   '.cm-gutters': { border: 'none', background: 'none', color: 'var(--muted)', fontSize: '0.75rem' },
-  '.cm-lineNumbers .cm-gutterElement': { minWidth: '1.75rem' },
+  '.cm-lineNumbers .cm-gutterElement': { minWidth: '1.5rem', letterSpacing: 'normal' },
+  // The rest of a wrapped line is indented, so that it does not look like a line of its own.
+  '.cm-line': { paddingLeft: 'calc(6px + 4ch)', textIndent: '-4ch' },
   '&.cm-focused .cm-matchingBracket': { background: 'var(--line)' },
   '&.cm-focused .cm-nonmatchingBracket': { background: 'none' },
   '[data-mark=changed]': { background: 'var(--raised)', boxShadow: 'inset 2px 0 var(--muted)' },

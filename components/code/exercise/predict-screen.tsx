@@ -73,6 +73,8 @@ export function PredictScreen({ exercise, review, line, onBack, onCheck, onNext 
           type="submit"
           variant={option === undefined ? 'quiet' : 'primary'}
           data-enter=""
+          // The second half of a double click must not skip the explanation.
+          onClick={(event) => isChecked && event.detail > 1 && event.preventDefault()}
           className={`${mainButtonClass} min-w-40`}
         >
           {isChecked ? 'See the attack' : option === undefined ? 'Pick an answer' : 'Check'}

@@ -29,6 +29,7 @@ export function ResultScreen({ goals, lines, state, onStart, onStop, onEdit, onw
         <div className="mt-3 border-t border-ink">
           <GuaranteeList goals={state.findings} />
         </div>
+        <h2 className="mt-4 -mb-2 text-sm font-semibold">Within these bounds</h2>
         <Bounds outcome={state} />
         <BottomBar>
           {onward(true)}

@@ -45,7 +45,7 @@ export function OwnLock({ starter }: { starter: string }): ReactNode {
         <Heading isLong isOpening={stage === opening}>
           Check your own lock
         </Heading>
-        <p className="mt-2 text-muted">
+        <p className="mt-2 text-muted max-sm:text-sm">
           JavaScript or TypeScript. It runs in your browser, and your draft is saved with your progress.
         </p>
         <Workbench {...{ source, attack, onAttack }} aside={<ContextHelp />}>

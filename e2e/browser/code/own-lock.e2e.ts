@@ -33,7 +33,8 @@ test('an attack can be stopped, and the next one lists bugs before the limits of
   await page.goto(own);
   await write(page, exercises.find(({ source }) => source.includes('redis.del(key)'))!.source);
   await button(page, 'Attack').click();
-  await expect(page.getByRole('progressbar')).toHaveAttribute('value');
+  await expect(page.getByRole('progressbar')).toBeVisible();
+  await expect(status(page)).toHaveText('Attacking…');
   const ended = page.workers()[0]!.waitForEvent('close');
   await button(page, 'Stop').click();
   await ended;
