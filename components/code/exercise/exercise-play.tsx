@@ -88,7 +88,14 @@ export function ExercisePlay({ exercise, eyebrow, mayResume = false, onReviewed,
     if (stage.name === 'result') {
       const onStart = (): void => attack.start(attacked, notePass);
       const state = attack.stateOf(attacked);
-      return <ResultScreen {...{ goals, lines, state, onStart, onward }} onStop={attack.stop} onEdit={mend} />;
+      return (
+        <ResultScreen
+          {...{ goals, lines, state, onStart, onward }}
+          isGiven={attacked === given}
+          onStop={attack.stop}
+          onEdit={mend}
+        />
+      );
     }
     if (stage.name === 'mend' || !review) {
       const onRun = (): void => setStage({ name: 'result', source: source.text });

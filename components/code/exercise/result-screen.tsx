@@ -14,6 +14,8 @@ import { RunScreen } from '../run/run-screen.tsx';
 type Props = {
   readonly goals: readonly Goal[];
   readonly lines: Lines;
+  /** The attack is on the exercise's own code, so a pass is not the learner's work. */
+  readonly isGiven: boolean;
   readonly state: AttackState | null;
   readonly onStart: () => void;
   readonly onStop: () => void;
@@ -21,11 +23,11 @@ type Props = {
   readonly onward: (isPassed: boolean) => ReactNode;
 };
 
-export function ResultScreen({ goals, lines, state, onStart, onStop, onEdit, onward }: Props): ReactNode {
+export function ResultScreen({ goals, lines, isGiven, state, onStart, onStop, onEdit, onward }: Props): ReactNode {
   if (state?.kind === 'checked' && isPass(state, goals)) {
     return (
       <div key="pass" className="flex max-w-[46rem] grow flex-col">
-        <Heading isLong>Passed: nothing broke</Heading>
+        <Heading isLong>{isGiven ? 'Nothing broke' : 'Passed: nothing broke'}</Heading>
         <div className="mt-3 border-t border-ink">
           <GuaranteeList goals={state.findings} />
         </div>

@@ -48,7 +48,7 @@ export function RunScreen({ violation: { guarantee, run }, lines, leave }: Props
       <Heading isLong>{guaranteeWords[guarantee].broken}</Heading>
       <div className="mt-3 grid grow grid-rows-[auto_minmax(10rem,1fr)_auto] gap-x-12 max-sm:min-h-[calc(100svh-8.5rem)] lg:grid-cols-2 lg:grid-rows-[auto_1fr]">
         <StoryPicture story={run.story} until={run.frames[at]?.until} />
-        <RunningCode lines={lines} frame={run.frames[at]} before={run.frames[at - 1]} />
+        <RunningCode lines={lines} frame={run.frames[at]} />
         <div className="min-w-0 pt-2">
           <Sentence run={run} at={at} />
           <div ref={buttons} className="flex items-center gap-2 py-2">

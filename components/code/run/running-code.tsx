@@ -1,11 +1,11 @@
-// The code during a run. Each client's shape stands on its line, and the box scrolls to the client that has just moved.
+// The code during a run. Each client's shape stands on its line, and the box scrolls to the sentence's subject.
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { ClientShape, ClientSign, ink, soft } from '#components/story/shapes.tsx';
 import type { Cursor, Frame } from '#lib/code/question.ts';
 import { type LineMark, Listing, listingClass } from '../listing/listing.tsx';
 import type { Lines } from '../listing/tokens.ts';
 
-type Props = { readonly lines: Lines; readonly frame: Frame | undefined; readonly before: Frame | undefined };
+type Props = { readonly lines: Lines; readonly frame: Frame | undefined };
 
 function placeOf({ state, line }: Cursor): string {
   if (line === null) return state === 'running' ? 'idle' : state;
@@ -48,19 +48,15 @@ function scrollToLines(box: HTMLElement, lines: readonly number[]): void {
     box.scrollTop = (top + bottom - box.clientHeight) / 2;
 }
 
-export function RunningCode({ lines, frame, before }: Props): ReactNode {
+export function RunningCode({ lines, frame }: Props): ReactNode {
   const cursors = frame?.cursors ?? [];
   const box = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
-    const isStill = ({ who, line, state }: Cursor): number =>
-      Number(before?.cursors.some((old) => old.who === who && old.line === line && old.state === state) ?? false);
-    const movedFirst = (frame?.cursors ?? []).toSorted((one, two) => isStill(one) - isStill(two));
-    if (box.current)
-      scrollToLines(
-        box.current,
-        movedFirst.flatMap(({ line }) => line ?? []),
-      );
-  }, [frame, before]);
+    if (!frame || !box.current) return;
+    const isNamed = ({ who }: Cursor): number => Number(frame.words.match(/\b[A-D]\b/)?.[0] === who);
+    const places = frame.cursors.toSorted((one, two) => isNamed(two) - isNamed(one)).flatMap(({ line }) => line ?? []);
+    scrollToLines(box.current, places);
+  }, [frame]);
   return (
     <div className="flex min-w-0 flex-col lg:row-span-2">
       <ul aria-label="Clients" className="grid auto-cols-fr grid-flow-col gap-x-2 py-1 text-xs text-muted sm:text-sm">

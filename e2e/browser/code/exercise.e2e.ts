@@ -117,7 +117,8 @@ test('a program that is right ends when its search holds', async ({ page }) => {
   await button(page, 'Check').click();
   await expect(page.locator('[data-feedback]')).toContainText('Right: this code has no bug.');
   await button(page, 'See the attack').click();
-  await expect(heading(page)).toHaveText(/^Passed/);
+  await expect(heading(page)).toHaveText('Nothing broke');
+  await expect(page.getByRole('link', { name: 'Next exercise' })).toBeVisible();
 });
 
 test('on a slow network, a line can be picked before any script, and code typed before the editor', async ({
