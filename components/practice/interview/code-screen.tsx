@@ -9,17 +9,24 @@ import type { ReviewAnswer } from '#lib/practice/code/result.ts';
 import { reviewOutcomeOf } from '#lib/practice/mock/code-review.ts';
 import type { LiveInterview } from './use-interview.ts';
 
+const notice = (text: string): ReactNode => (
+  <Screen>
+    <p role="status" className="text-muted">
+      {text}
+    </p>
+  </Screen>
+);
+
+// Without a network the mock can still be ended.
+const NotLoaded = (): ReactNode => notice('The code did not load. Check your connection, and reload the page.');
+
 const ExercisePlay = dynamic(
-  () => import('#components/code/exercise/exercise-play.tsx').then((it) => it.ExercisePlay),
-  {
-    loading: () => (
-      <Screen>
-        <p role="status" className="text-muted">
-          Opening the code…
-        </p>
-      </Screen>
+  () =>
+    import('#components/code/exercise/exercise-play.tsx').then(
+      (loaded) => loaded.ExercisePlay,
+      () => NotLoaded,
     ),
-  },
+  { loading: () => notice('Opening the code…') },
 );
 
 type Props = { live: LiveInterview; exercise: ShownExercise; finish: () => void };
