@@ -36,7 +36,8 @@ export function StepEnd({ kind, id = '', isMain = false, isInBar = false }: Prop
   return (
     <p className={isInBar ? '' : 'mt-8 font-sans print:hidden'} data-step-end="">
       <Button
-        variant="primary"
+        // Until an exercise is passed, its own buttons lead.
+        variant={kind === 'exercise' && !isMain ? 'quiet' : 'primary'}
         data-enter={isMain ? '' : undefined}
         onClick={go}
         disabled={busy}

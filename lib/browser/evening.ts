@@ -84,10 +84,11 @@ export const useStageName = (): string | null =>
   );
 
 /** Shows in the bar how much of the current step is done. The server keeps its own count. */
-export function showProgress(kind: ShownStep['kind'], done: number): void {
+export function showProgress(kind: ShownStep['kind'], done: number, id?: string): void {
   const now = underWay();
   const step = now?.steps[currentStep(now)];
-  if (now && step?.kind === kind && Math.abs(step.done - done) > 0.01) set(withProgress(now, done));
+  const isMeant = step?.kind === kind && (id === undefined || id === step.id);
+  if (now && isMeant && Math.abs(step.done - done) > 0.01) set(withProgress(now, done));
 }
 
 /** Takes over the server's state, unless this browser has steps that the server lacks. */

@@ -5,6 +5,7 @@ import type { Exercise } from '#lib/code/exercise.ts';
 import { type ExerciseResult, isRightReview, joinedResults, type ReviewAnswer } from '#lib/practice/code/result.ts';
 import type { Me } from '#lib/sync/me.ts';
 import { visitorId } from '#lib/sync/operation.ts';
+import { showProgress } from '../evening.ts';
 import { useMe } from '../me.ts';
 import { save } from '../save.ts';
 import { isHeir, readCodeWork, writeCodeWork } from '../storage/code-work.ts';
@@ -23,6 +24,7 @@ const localResults = (): readonly ExerciseResult[] => [readCodeWork(name)].flat(
 function note(result: ExerciseResult): void {
   writeCodeWork(name, joinedResults([...localResults(), result]));
   changed.emit();
+  showProgress('exercise', result.isPassed ? 0.95 : 0.4, result.exercise);
 }
 
 /** Returns whether the review was right. A miss adds the exercise's card to today's review. */
