@@ -18,9 +18,9 @@ import path from 'node:path';
 import { type APIRequestContext, expect, type Page, test } from '@playwright/test';
 import Sqlite from 'better-sqlite3';
 import { lab } from '#lib/node/cli/lab/index.ts';
+import { freePort } from '../support/site/own-site.ts';
 
 const root = path.resolve(import.meta.dirname, '..', '..');
-const firstPort = Number(process.env.E2E_PORT ?? 3210) + 3;
 /** The cookies in the tables are encrypted with this. */
 const secret = 'a secret for this test alone, and no other';
 
@@ -133,12 +133,12 @@ const releases = readdirSync(import.meta.dirname)
   .filter((file) => file.endsWith('.txt'))
   .map((file) => path.basename(file, '.txt'));
 
-for (const [index, release] of releases.entries()) {
+for (const release of releases) {
   const table = readTable(release);
 
   test(`the addresses of ${release} still lead to the same things, with its data`, async ({ browser }) => {
     const time = table.find(({ start }) => start.startsWith('at '))?.start.slice(3) ?? '';
-    const baseURL = await startSite(release, firstPort + index, Date.parse(time));
+    const baseURL = await startSite(release, await freePort(), Date.parse(time));
     const context = await browser.newContext({ baseURL });
     const { request } = context;
     for (const line of table) {
