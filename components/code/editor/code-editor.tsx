@@ -24,16 +24,18 @@ function marksOf(source: string, original: string | undefined, faultLine: number
 export function CodeEditor({ source, onChange, original, faultLine }: Props): ReactNode {
   const codemirror = useCodeMirror();
   const [editor, setEditor] = useState<Editor | null>(null);
+  const [startsPlain] = useState(codemirror === null);
   const parent = useRef<HTMLDivElement>(null);
   const field = useRef<HTMLTextAreaElement>(null);
   const changed = useEffectEvent(onChange);
+  const currentSource = useEffectEvent(() => source);
 
   useLayoutEffect(() => {
     if (!codemirror || !parent.current) return;
     const plain = field.current;
     const made = codemirror.createEditor({
       parent: parent.current,
-      source: plain?.value ?? '',
+      source: plain?.value ?? currentSource(),
       label,
       onChange: (next) => changed(next),
     });
@@ -55,7 +57,7 @@ export function CodeEditor({ source, onChange, original, faultLine }: Props): Re
     // Below 16 px, an iPhone zooms in on a field that gets the focus. Tight letters keep most lines whole.
     <div className="rounded-[3px] border border-muted font-mono text-sm/6 outline-offset-2 outline-accent [font-variant-ligatures:none] focus-within:outline-2 max-sm:-mx-4.5 max-sm:rounded-none max-sm:border-x-0 max-sm:-outline-offset-2 pointer-coarse:text-base/6 pointer-coarse:tracking-[-0.08em]">
       <div ref={parent} />
-      {!editor && (
+      {startsPlain && !editor && (
         <textarea
           ref={field}
           aria-label={label}

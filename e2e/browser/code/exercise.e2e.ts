@@ -41,6 +41,7 @@ test('by keyboard: pick the line, see the run, type the repair, pass', async ({ 
   await byKeyboard(page, button(page, 'Mend it'));
 
   await expect(editor(page)).toBeVisible();
+  await expect(heading(page)).toBeFocused();
   for (let presses = 0; presses < 2; presses += 1) await page.keyboard.press('Tab');
   await expect(editor(page)).toBeFocused();
   await page.keyboard.press('ControlOrMeta+a');
