@@ -31,6 +31,7 @@ CREATE TABLE IF NOT EXISTS "User" (
 , "sessionVersion" INTEGER NOT NULL DEFAULT 0, "resetHash" TEXT, "resetUntil" DATETIME);
 INSERT INTO User VALUES('92eb22e2-e191-4b53-9f6b-fffd392f9084',NULL,NULL,NULL,'2026-12-26T20:00:01.587+00:00',0,NULL,NULL);
 INSERT INTO User VALUES('cc2e1f5c-7812-4d09-8e47-51a28b65b994',NULL,NULL,NULL,'2026-12-26T20:42:14.845+00:00',0,NULL,NULL);
+INSERT INTO User VALUES('d0bd45b2-6ec1-420d-a765-dc3d6861d191',NULL,NULL,NULL,'2026-12-26T21:01:09.031+00:00',0,NULL,NULL);
 CREATE TABLE IF NOT EXISTS "OAuthAccount" (
     "provider" TEXT NOT NULL,
     "providerAccountId" TEXT NOT NULL,
@@ -68,6 +69,9 @@ INSERT INTO CardState VALUES('92eb22e2-e191-4b53-9f6b-fffd392f9084','options-red
 INSERT INTO CardState VALUES('92eb22e2-e191-4b53-9f6b-fffd392f9084','practice-rate-limit-atomic-count',1,'2026-12-28T20:00:12.870+00:00',0.0,0.0,0,0,0,0,0,NULL,0,NULL);
 INSERT INTO CardState VALUES('92eb22e2-e191-4b53-9f6b-fffd392f9084','practice-rate-limit-no-lock',1,'2026-12-28T20:00:12.870+00:00',0.0,0.0,0,0,0,0,0,NULL,0,NULL);
 INSERT INTO CardState VALUES('92eb22e2-e191-4b53-9f6b-fffd392f9084','practice-rate-limit-window-edge',1,'2026-12-28T20:00:12.870+00:00',0.0,0.0,0,0,0,0,0,NULL,0,NULL);
+INSERT INTO CardState VALUES('d0bd45b2-6ec1-420d-a765-dc3d6861d191','options-release',1,'2026-12-26T21:01:08.960+00:00',0.0,0.0,0,0,0,0,0,NULL,0,NULL);
+INSERT INTO CardState VALUES('d0bd45b2-6ec1-420d-a765-dc3d6861d191','redis-watch-release',1,'2026-12-26T21:01:09.368+00:00',0.0,0.0,0,0,0,0,0,NULL,0,NULL);
+INSERT INTO CardState VALUES('d0bd45b2-6ec1-420d-a765-dc3d6861d191','redis-refused-release',1,'2026-12-26T21:01:09.379+00:00',0.0,0.0,0,0,0,0,0,NULL,0,NULL);
 CREATE TABLE IF NOT EXISTS "ReviewLog" (
     "id" TEXT NOT NULL PRIMARY KEY,
     "userId" TEXT NOT NULL,
@@ -99,6 +103,9 @@ INSERT INTO ReviewLog VALUES('e367d3ce-6dc1-4249-b3ad-acffe49cffe7 options-redis
 INSERT INTO ReviewLog VALUES('7b7ed907-628d-45ae-ae82-5ad5e47fad33 practice-rate-limit-atomic-count','92eb22e2-e191-4b53-9f6b-fffd392f9084','practice-rate-limit-atomic-count',1,'bring',NULL,NULL,'2026-12-28T20:00:12.870+00:00',NULL,NULL);
 INSERT INTO ReviewLog VALUES('7b7ed907-628d-45ae-ae82-5ad5e47fad33 practice-rate-limit-no-lock','92eb22e2-e191-4b53-9f6b-fffd392f9084','practice-rate-limit-no-lock',1,'bring',NULL,NULL,'2026-12-28T20:00:12.870+00:00',NULL,NULL);
 INSERT INTO ReviewLog VALUES('7b7ed907-628d-45ae-ae82-5ad5e47fad33 practice-rate-limit-window-edge','92eb22e2-e191-4b53-9f6b-fffd392f9084','practice-rate-limit-window-edge',1,'bring',NULL,NULL,'2026-12-28T20:00:12.870+00:00',NULL,NULL);
+INSERT INTO ReviewLog VALUES('85a4aeb2-93d4-409f-a44c-7a573d97a244 options-release','d0bd45b2-6ec1-420d-a765-dc3d6861d191','options-release',1,'bring',NULL,NULL,'2026-12-26T21:01:08.960+00:00',NULL,NULL);
+INSERT INTO ReviewLog VALUES('10a5b034-e579-47f6-bc09-6acbc011fc8e redis-watch-release','d0bd45b2-6ec1-420d-a765-dc3d6861d191','redis-watch-release',1,'bring',NULL,NULL,'2026-12-26T21:01:09.368+00:00',NULL,NULL);
+INSERT INTO ReviewLog VALUES('92f3e5d7-f02c-41a4-9418-e6d153033671 redis-refused-release','d0bd45b2-6ec1-420d-a765-dc3d6861d191','redis-refused-release',1,'bring',NULL,NULL,'2026-12-26T21:01:09.379+00:00',NULL,NULL);
 CREATE TABLE IF NOT EXISTS "QuizAnswer" (
     "id" TEXT NOT NULL PRIMARY KEY,
     "userId" TEXT NOT NULL,
@@ -236,6 +243,9 @@ INSERT INTO ExerciseWork VALUES('92eb22e2-e191-4b53-9f6b-fffd392f9084','ticket-s
 INSERT INTO ExerciseWork VALUES('92eb22e2-e191-4b53-9f6b-fffd392f9084','invoice-run',1,'2026-12-28T20:00:22.953+00:00','2026-12-28T20:00:25.079+00:00',NULL,NULL);
 INSERT INTO ExerciseWork VALUES('92eb22e2-e191-4b53-9f6b-fffd392f9084','own',NULL,NULL,NULL,replace('// Replace this lock with your own.\n// ctx.redis is an ioredis client.\n\nconst RELEASE = `\n  if redis.call(''GET'', KEYS[1]) == ARGV[1]\n  then return redis.call(''DEL'', KEYS[1]) end\n  return 0`;\n\nexport async function withLock(ctx, work) {\n  const { redis, key, id, ttl } = ctx;\n  const reply = await redis.set(\n    key, id, ''PX'', ttl, ''NX'');\n  if (reply !== ''OK'') return false;\n  try {\n    await work();\n  } finally {\n    await redis.eval(RELEASE, 1, key, id);\n  }\n  return true;\n}\n// A saved draft','\n',char(10)),'2026-12-28T20:00:27.095+00:00');
 INSERT INTO ExerciseWork VALUES('cc2e1f5c-7812-4d09-8e47-51a28b65b994','from-scratch',NULL,NULL,'2026-12-26T20:42:14.738+00:00',NULL,NULL);
+INSERT INTO ExerciseWork VALUES('d0bd45b2-6ec1-420d-a765-dc3d6861d191','cache-rebuild',0,'2026-12-26T21:01:08.960+00:00',NULL,NULL,NULL);
+INSERT INTO ExerciseWork VALUES('d0bd45b2-6ec1-420d-a765-dc3d6861d191','stock-count',0,'2026-12-26T21:01:09.368+00:00',NULL,NULL,NULL);
+INSERT INTO ExerciseWork VALUES('d0bd45b2-6ec1-420d-a765-dc3d6861d191','email-digest',0,'2026-12-26T21:01:09.379+00:00',NULL,NULL,NULL);
 CREATE UNIQUE INDEX "User_email_key" ON "User"("email");
 CREATE INDEX "OAuthAccount_userId_idx" ON "OAuthAccount"("userId");
 CREATE INDEX "CardState_userId_due_idx" ON "CardState"("userId", "due");

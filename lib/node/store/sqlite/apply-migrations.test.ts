@@ -171,6 +171,8 @@ test.each([
   const lastWithTables = all.findLastIndex(({ sql }) => sql.includes('CREATE TABLE'));
   const file = await databaseAfter(all.slice(0, lastWithTables));
   query(file, 'PRAGMA journal_mode = DELETE');
+  // A new table could fit into the pages that a dropped one has left.
+  query(file, 'VACUUM');
   const before = rowsIn(file);
   const blocks = statSync(file).size / 512 + more;
   const { status, stdout, stderr } = run(
