@@ -48,7 +48,10 @@ export function StartButton({
     enterEvening(evening);
   }
   // On a phone, the steps of a varied evening can be longer than the screen.
-  const place = look === 'primary' ? 'mt-6 max-sm:sticky max-sm:bottom-0 max-sm:mt-3 max-sm:-mb-3 max-sm:bg-paper max-sm:py-3' : 'mt-6';
+  const place =
+    look === 'primary'
+      ? 'mt-6 max-sm:sticky max-sm:bottom-0 max-sm:mt-3 max-sm:-mb-3 max-sm:bg-paper max-sm:py-3'
+      : 'mt-6';
   return (
     <form action={start} onSubmit={enter} className={place}>
       <SubmitButton words={words} look={look} />

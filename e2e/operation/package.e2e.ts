@@ -85,6 +85,8 @@ test('the tarball installs, serves, backs up and restores', async ({ page, brows
     '',
     'practice/booking',
     'practice/booking/build',
+    'practice/code/ticket-sale',
+    ...['code-tools/editor.js', 'code-tools/worker.js', 'code-tools/quickjs.wasm'],
     'wizard',
     'quiz',
     'demos/seat-14a',

@@ -10,14 +10,14 @@ export type Source = {
   readonly load: (text: string) => void;
 };
 
-/** The first of `given` is what the editor starts with. Without `usesDraft`, it does so even if there is a draft. */
+/** The first of `given` is what the editor starts with. Without `usesDraft`, a draft is neither used nor changed. */
 export function useSource(id: string, given: readonly [string, ...string[]], usesDraft = true): Source {
   const stored = useCodeDraft(id);
   const [typed, setTyped] = useState<string | null>(null);
   const [loaded, setLoaded] = useState<string | null>(null);
   const draft = typed ?? (usesDraft ? stored : null) ?? given[0];
   const own = given.includes(draft) ? null : draft;
-  const keep = (text: string): boolean => writeCodeDraft(id, text === given[0] ? null : text);
+  const keep = (text: string): boolean => usesDraft && writeCodeDraft(id, text === given[0] ? null : text);
   return {
     text: loaded ?? draft,
     own,
@@ -29,7 +29,7 @@ export function useSource(id: string, given: readonly [string, ...string[]], use
     load(text) {
       setLoaded(text);
       // A draft that is still loading may be the learner's own code.
-      if (stored !== undefined && own === null && usesDraft) keep(text);
+      if (stored !== undefined && own === null) keep(text);
     },
   };
 }

@@ -26,8 +26,8 @@ export function ExercisePage({ exercise, place, next }: Props): ReactNode {
   );
   const onward = (isPassed: boolean): ReactNode => (
     <>
-      <div className={isPassed ? 'empty:hidden max-sm:grow *:mt-0' : ''}>
-        <StepEnd kind="exercise" id={exercise.id} isMain={isPassed} />
+      <div className={isPassed ? 'empty:hidden max-sm:grow' : ''}>
+        <StepEnd kind="exercise" id={exercise.id} isMain={isPassed} isInBar={isPassed} />
       </div>
       {isPassed && (
         <Anchor

@@ -3,10 +3,10 @@
 import { type FormEvent, type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
+import { Actions, headingId, mainButtonClass } from '#components/ui/screen.tsx';
 import { keyOf } from '#components/ui/shortcut.ts';
 import { clock } from '#lib/practice/clock.ts';
 import { refusalOf, refusals } from '#lib/practice/interview/wording.ts';
-import { Actions, headingId, mainButtonClass } from './screen.tsx';
 import { useDraft } from './use-draft.ts';
 import { type Dictation, useSpeech } from './use-speech.ts';
 

@@ -4,6 +4,7 @@ import { moreClass, StoryFigure } from '#components/story/story-figure.tsx';
 import { StoryPicture } from '#components/story/story-picture.tsx';
 import { MissButton } from '#components/sync/miss-button.tsx';
 import { Button } from '#components/ui/button.tsx';
+import { Actions, Heading, MainButton } from '#components/ui/screen.tsx';
 import { targetOf } from '#content/attacks.ts';
 import type { Design } from '#lib/practice/attack/design.ts';
 import type { AttackResult, Broken, Defence } from '#lib/practice/attack/result.ts';
@@ -14,7 +15,7 @@ import { subjectOf } from '#lib/practice/interview/interview.ts';
 import { DesignLine, DesignPicker } from '../attack/design-line.tsx';
 import { useAttack } from '../attack/use-attack.ts';
 import { AnswerField } from './answer-field.tsx';
-import { Actions, Heading, MainButton, Quote } from './screen.tsx';
+import { Quote } from './quote.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
 const slowMs = 500;

@@ -7,6 +7,7 @@ import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
+import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
 import type { Figure as Shown } from '#lib/diagram/diagram.ts';
 import { compareScores, isScored, scoreOf } from '#lib/practice/interview/score.ts';
 import type { MockSummary } from '#lib/practice/mock/report.ts';
@@ -15,7 +16,6 @@ import { AttemptList, type ListedAttempt } from './attempt-list.tsx';
 import { Findings, VerdictHeading } from './findings-screen.tsx';
 import { verdictOn } from './follow-up-screens.tsx';
 import { MockReport } from './mock-report.tsx';
-import { Actions, mainButtonClass } from './screen.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
 export type Ending = {

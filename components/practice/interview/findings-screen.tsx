@@ -1,12 +1,12 @@
 // What was heard in the first answer, for the learner to read, with a test for each doubt.
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
+import { Actions, Heading, MainButton } from '#components/ui/screen.tsx';
 import { nextGap } from '#lib/practice/interview/gaps.ts';
 import { verdictOf } from '#lib/practice/interview/verdict.ts';
 import { describeVerdict, headingOf } from '#lib/practice/interview/wording.ts';
 import { HeardText } from './heard-text.tsx';
 import { Missing } from './missing.tsx';
-import { Actions, Heading, MainButton } from './screen.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
 /** A rehearsal has no follow-ups and no attack. */

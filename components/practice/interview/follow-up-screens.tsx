@@ -1,6 +1,7 @@
 // A follow-up: first the question, then what was heard in the reply, with a strong reply.
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
+import { Actions, Heading } from '#components/ui/screen.tsx';
 import { closes, isDoubtful, secondsToReply } from '#lib/practice/interview/gaps.ts';
 import type { Turn } from '#lib/practice/interview/interview.ts';
 import { type Gap, isAbove, isMistake, type Rubric } from '#lib/practice/rubric.ts';
@@ -8,8 +9,8 @@ import { AnswerField } from './answer-field.tsx';
 import { NextButton } from './findings-screen.tsx';
 import { GapCardButton } from './gap-card-button.tsx';
 import { HeardText } from './heard-text.tsx';
+import { Quote } from './quote.tsx';
 import { LessonLink } from './remark.tsx';
-import { Actions, Heading, Quote } from './screen.tsx';
 import { TestQuestion } from './test-question.tsx';
 import type { LiveInterview } from './use-interview.ts';
 

@@ -5,6 +5,7 @@ import type { ShownExercise } from '#components/code/exercise/exercise-play.tsx'
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
+import { Actions, MainButton, mainButtonClass, Screen } from '#components/ui/screen.tsx';
 import { showProgress, showStage, useEvening } from '#lib/browser/evening.ts';
 import { currentStep } from '#lib/plan/shown.ts';
 import type { AttackResult } from '#lib/practice/attack/result.ts';
@@ -19,7 +20,6 @@ import { FindingsScreen, NextButton } from './findings-screen.tsx';
 import { FollowUpScreen, ReplyScreen } from './follow-up-screens.tsx';
 import { QuestionIdContext } from './gap-card-button.tsx';
 import { ChangeScreen, MockFindingsScreen } from './mock-screens.tsx';
-import { Actions, MainButton, mainButtonClass, Screen } from './screen.tsx';
 import { AttemptIdContext } from './test-question.tsx';
 import { type LiveInterview, type SavedInterview, useInterview } from './use-interview.ts';
 

@@ -2,6 +2,7 @@
 
 import { Anchor } from '#components/ui/anchor.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
+import { Heading } from '#components/ui/screen.tsx';
 import type { Mock } from '#lib/practice/interview/mock.ts';
 import { verdictOf } from '#lib/practice/interview/verdict.ts';
 import { describeVerdict, inWords, levelNames } from '#lib/practice/interview/wording.ts';
@@ -16,7 +17,6 @@ import {
   summaryOf,
 } from '#lib/practice/mock/report.ts';
 import { FactList } from '../interviewer/fact-list.tsx';
-import { Heading } from './screen.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
 const changeWords = { right: 'Right design', wrong: 'Wrong design', skipped: 'Skipped' } as const;

@@ -1,12 +1,12 @@
 // The two screens that only a mock has: the facts that the learner did not ask for, and the changed constraint.
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
+import { Actions, Heading, MainButton } from '#components/ui/screen.tsx';
 import { changeId, type Mock } from '#lib/practice/interview/mock.ts';
 import { rightOption } from '#lib/practice/interview/options.ts';
 import { decidingFacts } from '#lib/practice/mock/facts.ts';
 import { FactList } from '../interviewer/fact-list.tsx';
 import { NextButton } from './findings-screen.tsx';
-import { Actions, Heading, MainButton } from './screen.tsx';
 import { TestQuestion } from './test-question.tsx';
 import type { LiveInterview } from './use-interview.ts';
 

@@ -3,6 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { useEffect, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
+import { Heading, Screen } from '#components/ui/screen.tsx';
 import { showProgress } from '#lib/browser/evening.ts';
 import { refreshMe } from '#lib/browser/me.ts';
 import { emptyMockDraft, type MockDraft, readMockDraft, writeMockDraft } from '#lib/browser/mock-draft.ts';
@@ -11,7 +12,6 @@ import { type Fact, topics } from '#lib/practice/interview/mock.ts';
 import { refusals } from '#lib/practice/interview/wording.ts';
 import { type Inquiry, maxInquiries } from '#lib/practice/mock/facts.ts';
 import { AnswerField } from '../interview/answer-field.tsx';
-import { Heading, Screen } from '../interview/screen.tsx';
 import { FactList } from '../interviewer/fact-list.tsx';
 import { ReadAloud } from '../interviewer/read-aloud.tsx';
 import { Questions, replyOf } from './questions.tsx';

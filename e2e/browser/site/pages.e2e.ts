@@ -15,7 +15,7 @@ const lessonsOfEachKind = ['bathroom-key', 'zookeeper', 'recall-table'].map((slu
 const routes = [
   ...['/', '/lessons', '/demos', '/review', '/practice', '/sources', '/sign-in', '/sign-up', '/wizard', '/decisions'],
   ...['/practice/booking', '/practice/booking/model', '/decisions/we-fence-our-own-writes', '/no-such-page'],
-  '/practice/booking/build',
+  ...['/practice/booking/build', '/practice/code/from-scratch'],
   ...['/plan', '/demos/experiment'],
   ...['/use-cases', '/use-cases/booking', '/demos/pause-no-fence', '/demos/redlock-clock-jump', '/demos/seat-14a'],
   ...lessonsOfEachKind,

@@ -1,6 +1,3 @@
-'use client';
-export { Actions, Heading, headingId, MainButton, mainButtonClass, Screen } from '#components/ui/screen.tsx';
-
 export function Quote({ lead = 'You said', text }: { lead?: string; text: string | null | undefined }) {
   if (!text) return null;
   return (
