@@ -24,6 +24,7 @@ const outcomes = (trace: Trace) =>
 
 test('the registry and the folder are equal', () => {
   const files = readdirSync(import.meta.dirname)
+    .filter((name) => name.endsWith('.ts'))
     .filter((name) => !name.endsWith('.test.ts') && name !== 'index.ts' && name !== 'registry.ts')
     .map((name) => name.replace('.ts', ''));
   expect(Object.keys(backends).sort()).toEqual(files.sort());
@@ -54,7 +55,9 @@ test.each(Object.values(backends))('$title names the options that it reads, and 
       client.call(null, fence, clock, 'A1');
   }
   expect([...asked].filter((name) => !understands(backend, name))).toEqual([]);
-  expect(backend.knobs.filter((name) => !asked.has(name))).toEqual([]);
+  // Some options apply only beside another one, and the crash itself reads `crashOf`.
+  backend.problems?.(watched);
+  expect(backend.knobs.filter((name) => !asked.has(name) && name !== 'crashOf')).toEqual([]);
 });
 
 test('without a lock everybody gets in, which is what the locks are compared with', () => {

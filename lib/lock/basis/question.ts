@@ -15,7 +15,11 @@ export type Question = {
   readonly clients: number;
   /** Null if no lock expires. */
   readonly lease: Ms | null;
+  /** `lease` is the idle timeout of a database, whose end the holder does not know. */
+  readonly idles: boolean;
   readonly renews: boolean;
+  /** The period of the heartbeats; null if there are none. */
+  readonly heartbeat: Ms | null;
   readonly patience: Ms;
   /** How long a holder works. */
   readonly work: Ms;
@@ -33,15 +37,20 @@ export function questionOf(scenario: Scenario, property: PropertyId): Question {
   const programs = Object.values(scenario.clients);
   const lines = programs[0]?.lines.map(({ run }) => run) ?? [];
   const acquire = lines.find((line) => line.op === 'acquire');
-  const expires = acquire !== undefined && acquire.ttl < FOREVER && backend.expires(options);
+  // A lock that ends with a session or transaction of a database lasts for as long as that may idle.
+  const idles = backend.knobs.includes('idleTimeout') && backend.endsWith?.(options) !== 'lease';
+  const length =
+    acquire === undefined || !backend.expires(options) ? FOREVER : idles ? options.idleTimeout : acquire.ttl;
   return {
     scenario,
     property,
     backend,
     options,
     clients: programs.length,
-    lease: expires ? acquire.ttl : null,
+    lease: length < FOREVER ? length : null,
+    idles,
     renews: acquire?.renew !== undefined,
+    heartbeat: acquire?.renew ?? null,
     patience: acquire?.patience ?? FOREVER,
     work: lines.findLast((line) => line.op === 'work')?.takes[1] ?? 0,
     excludes: EXCLUDING.includes(property),
@@ -50,6 +59,6 @@ export function questionOf(scenario: Scenario, property: PropertyId): Question {
 }
 
 /** Work that outlasts a lease, with time left for the next client to get the lock. */
-export function longWork(lease: Ms): Ms {
-  return Math.ceil((5 * lease) / 3);
+export function longWork(lease: Ms, { ttlsUntilExpiry = 1 }: Backend): Ms {
+  return Math.ceil((5 * ttlsUntilExpiry * lease) / 3);
 }

@@ -176,6 +176,7 @@ export function scenarioOf(asked: Choices, backend: Backend, property: PropertyI
     clients: programsOf(outline, choices, names, keys),
     within: choices.within ?? maxWaitWithoutFaults(choices, options),
     ...(property === 'nobody-stuck' ? latecomerOf(choices, backend, options, isStandard) : {}),
+    ...(backend.connections && choices.defaults !== undefined ? { noResending: true } : {}),
     faults: choices.faults.map((fault) => usualFault(fault, faultLengthOf(choices), backend, options, names)),
   };
 }
@@ -186,7 +187,8 @@ export function scenarioOf(asked: Choices, backend: Backend, property: PropertyI
  */
 function idleTimeout({ ttl, options }: Choices, backend: Backend): Partial<BackendOptions> {
   const outside = options.data === 'outside' && backend.locks !== false && backend.knobs.includes('idleTimeout');
-  return outside && backend.defaults?.idleTimeout === undefined ? { idleTimeout: ttl } : {};
+  const hasSession = options.rowLock !== 'lease-row';
+  return outside && hasSession && backend.defaults?.idleTimeout === undefined ? { idleTimeout: ttl } : {};
 }
 
 /** The options of the lock under these choices. */

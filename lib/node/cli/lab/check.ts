@@ -11,13 +11,13 @@ import {
   verdictWords,
 } from '#lib/lock/index.ts';
 import { Mistake } from '#lib/node/cli/mistake.ts';
-import { propertiesOf, scenarioOf } from './asked.ts';
+import { flagNotesOf, propertiesOf, scenarioOf } from './asked.ts';
 import { type Asked, basisOf } from './basis.ts';
-import { commandOf, commandOn } from './command.ts';
 import { counterexampleLines, timesOf } from './counterexample.ts';
 import type { Flags, Print } from './flags.ts';
 import type { Teller } from './progress.ts';
 import { nobodyFinishes, searchOf } from './search.ts';
+import { commandOf, commandOn } from './settings/command.ts';
 
 function nothingHappens({ faults }: Scenario): string {
   return `But no client finishes ${faults.length > 0 ? 'after all of these faults' : 'its work'}, so this result says little.`;
@@ -55,7 +55,7 @@ export function checkCommand(flags: Flags, print: Print, teller: Teller): void {
       verdict.kind === 'holds' && kind === 'always' && nobodyFinishes(scenario, teller)
         ? nothingHappens(scenario)
         : null;
-    const basis = basisOf(asked, verdict);
+    const basis = [...flagNotesOf(flags, property), ...basisOf(asked, verdict)];
     say(...[...(note ? [note] : []), ...basis].map((line) => `  ${line}`));
     const trace = 'script' in verdict && verdict.script ? replay(compile(scenario), verdict.script) : null;
     if (verdict.kind === 'violated' && trace) say(...counterexampleLines(trace));

@@ -5,11 +5,11 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { answer, cells, choicesOf } from '#lib/lock/index.ts';
 import { Mistake } from '../mistake.ts';
-import { commandOf } from './command.ts';
 import { flagNames, readFlags } from './flags.ts';
 import { commandExamples } from './help.ts';
 import { lab as obey } from './index.ts';
 import { teller } from './progress.ts';
+import { commandOf } from './settings/command.ts';
 
 async function lab(...words: readonly string[]): Promise<string> {
   const lines: string[] = [];
@@ -110,7 +110,10 @@ describe('an answer includes its command', () => {
     const lockless = ['conditional-update', 'unique-constraint', 'idempotency-key', 'queue'];
     for (const cell of cells()) {
       const { choices, properties } = parsed(commandOf(choicesOf(cell), cell.property));
-      expect({ choices, properties }).toEqual({ choices: choicesOf(cell), properties: [cell.property] });
+      // Beside a clock fault, the command names the usual kind of SQL lock, or it would select a lease row.
+      const { rowLock: _, ...options } = choices.options;
+      const asked = choices.options.rowLock === 'for-update' ? { ...choices, options } : choices;
+      expect({ asked, properties }).toEqual({ asked: choicesOf(cell), properties: [cell.property] });
     }
     expect(cells().some(({ lock }) => lockless.includes(lock))).toBe(true);
   });
