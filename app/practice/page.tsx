@@ -1,4 +1,5 @@
 // The practice questions, with the number of attempts.
+
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { PlaceLinks } from '#components/shell/place-links.tsx';
@@ -9,6 +10,7 @@ import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { type QuestionResult, resultsByQuestion } from '#lib/node/server/practice/attempts.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
+import { mockMinutes } from '#lib/plan/dates.ts';
 import { countedPoints } from '#lib/practice/interview/score.ts';
 
 export const metadata: Metadata = {
@@ -44,11 +46,17 @@ export default async function PracticePage() {
           follow-ups and an attack on your design.
         </p>
       </PageHeader>
-      <p className="mb-2 flex flex-wrap items-center gap-x-4 gap-y-2">
+      <p className="mb-3 flex flex-wrap items-center gap-x-4 gap-y-1">
         <Link href="/practice/mock" prefetch={false} className={buttonClass('quiet')}>
           Start a mock interview
         </Link>
-        <span className="text-sm text-muted">15 minutes. You have to ask for the facts.</span>
+        <span className="text-sm text-muted">{mockMinutes} minutes. You have to ask for the facts.</span>
+      </p>
+      <p className="mb-3 flex flex-wrap items-center gap-x-4 gap-y-1">
+        <Link href="/practice/code" prefetch={false} className={buttonClass('quiet')}>
+          Find the bug in this lock
+        </Link>
+        <span className="text-sm text-muted">Review real code, then mend it.</span>
       </p>
       <p className="mb-8 text-sm text-muted">
         Not sure which lock fits?{' '}

@@ -44,6 +44,8 @@ export type Part = { readonly rank: number } & (
       readonly cards: readonly AtDepth[];
     }
   | { readonly kind: 'answer'; readonly question: string }
+  /** `needs` has the keys of the unread passages that teach it. */
+  | { readonly kind: 'exercise'; readonly exercise: string; readonly needs: readonly string[] }
   | { readonly kind: 'level' | 'wizard' }
 );
 
@@ -120,6 +122,7 @@ export type Step = { readonly minutes: number } & (
       readonly isRehearsal?: true | undefined;
     }
   | { readonly kind: 'level'; readonly level: string }
+  | { readonly kind: 'exercise'; readonly exercise: string }
   | { readonly kind: 'wizard' | 'mock' | 'sheet' }
 );
 

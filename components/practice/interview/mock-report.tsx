@@ -1,9 +1,12 @@
 // The top of a mock's result: the level reached, the one thing to fix first, and how each part went.
+
 import { Anchor } from '#components/ui/anchor.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
+import { Heading } from '#components/ui/screen.tsx';
 import type { Mock } from '#lib/practice/interview/mock.ts';
 import { verdictOf } from '#lib/practice/interview/verdict.ts';
 import { describeVerdict, inWords, levelNames } from '#lib/practice/interview/wording.ts';
+import { describeCode } from '#lib/practice/mock/code-review.ts';
 import { decidingFacts } from '#lib/practice/mock/facts.ts';
 import {
   attackOutcome,
@@ -14,7 +17,6 @@ import {
   summaryOf,
 } from '#lib/practice/mock/report.ts';
 import { FactList } from '../interviewer/fact-list.tsx';
-import { Heading } from './screen.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
 const changeWords = { right: 'Right design', wrong: 'Wrong design', skipped: 'Skipped' } as const;
@@ -41,6 +43,7 @@ export function MockReport({ live: { rubric, interview }, mock, last }: Props) {
     ['Your design', `${describeVerdict({ ...verdict, isBroken: false })}${help}`],
     ['The change', changeWords[changeOutcome(mock)]],
     ['The attack', attackWords[attackOutcome(rubric, interview)]],
+    ...(mock.code ? [['The code', describeCode(mock.code)]] : []),
     ...(last ? [['Last mock', describeLast(last)]] : []),
   ];
   return (

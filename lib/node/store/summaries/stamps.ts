@@ -1,7 +1,7 @@
 // Cheap texts that change whenever the rows behind a cached result do. Each sums up several tables in one statement.
-import { connect } from './database.ts';
-import { notImported } from './review-log.ts';
-import { inMs, storedTime } from './sql.ts';
+import { connect } from '../database.ts';
+import { notImported } from '../review-log.ts';
+import { inMs, storedTime } from '../sql.ts';
 
 const from = (table: string, value: string, where = 'true'): string =>
   `(SELECT ${value} FROM ${table} WHERE userId = :userId AND ${where})`;
@@ -13,6 +13,7 @@ const selectProgress = `SELECT ${[
   from('CardState', `json_array(total(version) - ${gradesToday}, total(aside))`),
   from('Attempt', `group_concat(ticked || ifnull(mistakes, ''))`),
   from('Evening', 'total(length(steps))'),
+  from('ExerciseWork', 'count(reviewedAt) + count(passedAt)'),
   from('Fit', 'at'),
   ...['LessonRead', 'LevelResult', 'OwnCard', 'Prediction', 'QuizAnswer'].map((table) => from(table, 'count(*)')),
 ]}`;

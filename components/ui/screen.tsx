@@ -1,10 +1,10 @@
 'use client';
-// The parts that every screen of the interview has: a heading that takes the focus, and a row of buttons.
+// The parts that every screen of an interview or an exercise has: a heading that takes the focus, and a row of buttons.
 import { type ReactNode, useEffect, useRef } from 'react';
-import { Button } from '#components/ui/button.tsx';
-import { Kbd } from '#components/ui/kbd.tsx';
+import { Button } from './button.tsx';
+import { Kbd } from './kbd.tsx';
 
-export const headingId = 'interview-heading';
+export const headingId = 'screen-heading';
 
 /** A desktop puts the focus into the field. A phone does not, so that its keyboard stays closed. */
 function takeFocus(heading: HTMLElement | null): void {
@@ -16,9 +16,14 @@ function takeFocus(heading: HTMLElement | null): void {
   window.scrollTo(0, 0);
 }
 
-export function Heading({ isLong = false, children }: { isLong?: boolean; children: ReactNode }) {
+/** `isOpening`: the page opens with this screen, and the reader may have scrolled before its scripts arrive. */
+type HeadingProps = { readonly isLong?: boolean; readonly isOpening?: boolean; readonly children: ReactNode };
+
+export function Heading({ isLong = false, isOpening = false, children }: HeadingProps) {
   const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => takeFocus(heading.current), []);
+  useEffect(() => {
+    if (!isOpening) takeFocus(heading.current);
+  }, [isOpening]);
   const size = isLong ? 'text-[1.375rem]/[1.3] sm:text-[1.75rem]' : 'text-[1.75rem]/[1.15] sm:text-[2.375rem]';
   return (
     <h1
@@ -29,15 +34,6 @@ export function Heading({ isLong = false, children }: { isLong?: boolean; childr
     >
       {children}
     </h1>
-  );
-}
-
-export function Quote({ lead = 'You said', text }: { lead?: string; text: string | null | undefined }) {
-  if (!text) return null;
-  return (
-    <p className="mb-3 line-clamp-3 max-w-[46rem] font-serif text-[1.0625rem] text-muted wrap-anywhere sm:text-[1.1875rem]">
-      {lead}: “{text}”
-    </p>
   );
 }
 
