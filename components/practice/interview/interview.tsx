@@ -1,6 +1,6 @@
 'use client';
-import { type ReactNode, useEffect, useState } from 'react';
 // Shows the screen for the stage that a saved interview has reached.
+import { type ReactNode, useEffect, useState } from 'react';
 import type { ShownExercise } from '#components/code/exercise/exercise-play.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
