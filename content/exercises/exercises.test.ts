@@ -1,4 +1,4 @@
-// Has the checker judge every program of the exercises, so that no right answer is marked wrong and no wrong one passes.
+// The checker judges every program of the exercises, so that no right answer is marked wrong and no wrong one passes.
 import { describe, expect, test } from 'vitest';
 import type { Goal } from '#lib/code/question.ts';
 import { exerciseById, exercises, starterSource } from './index.ts';

@@ -1,11 +1,12 @@
 // The tarball, installed outside the checkout: the site, a backup while it runs, and a restore in another home on
 // another port.
 import { execFile } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
+import { getThenDelete } from '#lib/code/locks.fixture.ts';
 import { freshEmail, signIn, signUp } from '../support/account-forms.ts';
 import { allSent, gradeCard } from '../support/keys.ts';
 import { collectErrors } from '../support/scripts.ts';
@@ -98,6 +99,11 @@ test('the tarball installs, serves, backs up and restores', async ({ page, brows
     await expect(await page.request.get(`${first.address}/${address}`), address).toBeOK();
   }
   expect(errors).toEqual([]);
+
+  const lock = path.join(base, 'lock.ts');
+  writeFileSync(lock, getThenDelete);
+  const checked = await first.fencepost('check', lock, '--property', 'only-owner-releases', '--fault', 'pause:1');
+  expect(checked.stdout).toMatch(/^only-owner-releases: violated\n/);
 
   const backup = path.join(base, 'backup.db');
   await first.fencepost('health');

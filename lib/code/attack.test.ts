@@ -17,15 +17,12 @@ describe('a run points at the code', () => {
       [
         "3 - A runs SET and gets OK. A has the lock.",
         "5 - A starts its work.",
-        "5 - A reads 0.",
-        "5 - A writes 1.",
         "7 - A runs GET and gets “A”.",
         "7 - A pauses here, between GET and DEL, for 35 s.",
         "7 - A’s lease runs out.",
         "7 3 B runs SET and gets OK. B has the lock.",
         "7 5 B starts its work.",
         "7 5 A wakes up and goes on. It has not noticed the pause.",
-        "8 5 B reads 1.",
         "8 5 A runs DEL and gets 1. That deletes B’s lock.",
         "8 5 A has deleted the lock that B holds.",
       ]
@@ -72,7 +69,7 @@ test('the first goal that is violated is the answer, also if a later one breaks 
 test('“holds” states its bounds', () => {
   expect(attacked(lock(), 'nobody-stuck crash').bounds).toMatchInlineSnapshot(`
     [
-      "Searched with 1 crash: 2 clients with messages of 1 s to 2 s; 3 clients with messages of 1 s.",
+      "Searched 2 clients with messages of 1 s to 2 s, and 3 clients with messages of 1 s: 1 crash.",
       "ctx.ttl is 30 s. Each client starts at any time and works once: a read, 5 s, a write.",
       "A client that calls again every 10 s to 20 s counts as stuck after 121 s.",
       "Not searched: more clients or faults, lost messages, and a Redis that fails.",

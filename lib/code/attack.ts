@@ -47,7 +47,7 @@ function outcomeOf(program: Program, answers: readonly Answer<Asked>[]): Outcome
       return { trouble: question.trouble, guarantee, kind: kind === 'holds' ? kind : 'unknown' };
     const trouble = searched.verdict.faults > 0 || question.trouble === 'longWork' ? question.trouble : 'none';
     const run = brokenRunOf(program, searched, searched.trace, guarantee);
-    return { trouble, guarantee, kind, isUnavoidable: isUnavoidable(answer), run };
+    return { trouble, guarantee, kind, isUnavoidable: isUnavoidable(program, answer), run };
   });
   return { kind: 'checked', findings, bounds: boundsOf(program, answers) };
 }

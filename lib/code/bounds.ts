@@ -1,5 +1,5 @@
 // What a "holds" rests on, in sentences.
-import { count, type FaultRule, listed, type Ms } from '#lib/lock/index.ts';
+import { count, type FaultRule, listed, type Ms, USUAL } from '#lib/lock/index.ts';
 import { shortDuration } from '#lib/units.ts';
 import type { Answer } from './examine.ts';
 import type { Program } from './program.ts';
@@ -16,16 +16,20 @@ export function boundsOf(program: Program, all: readonly Answer[]): readonly str
   const setups = answers.flatMap(({ searched }) => searched?.setup ?? []);
   const [first] = setups;
   if (!first) return [];
-  const searches = setups.map((setup) => {
-    // Of a question's guarantees, the one that was searched least.
-    const same = answers.filter(({ searched }) => searched && troubleWords(searched.setup) === troubleWords(setup));
+  const searches = [...new Set(setups.map(troubleWords))].map((trouble) => {
+    // Of the guarantees under one trouble, the one that was searched least.
+    const same = answers.filter(({ searched }) => searched && troubleWords(searched.setup) === trouble);
     const sizes = same[0]?.sizes.filter((size) => same.every((answer) => answer.sizes.includes(size))) ?? [];
-    return `Searched with ${troubleWords(setup)}: ${sizeWords(setup, sizes)}.`;
+    return { trouble, sizes: sizeWords(same[0]?.searched?.setup ?? first, sizes) };
+  });
+  const searched = [...new Set(searches.map(({ sizes }) => sizes))].map((sizes) => {
+    const troubles = searches.filter((one) => one.sizes === sizes).map(({ trouble }) => trouble);
+    return `Searched ${sizes}: ${troubles.join('; ')}.`;
   });
   const waiting = setups.find(({ properties }) => properties.includes('nobody-stuck'));
   const ttl = shortDuration(program.runner.ttl / 1000);
   return [
-    ...new Set(searches),
+    ...searched,
     `ctx.ttl is ${ttl}. Each client starts at any time and works once: a read, ${listed([...new Set(setups.map((setup) => duration(setup, setup.hold)))], 'or')}, a write.`,
     ...(waiting
       ? [
@@ -43,7 +47,7 @@ export function boundsOf(program: Program, all: readonly Answer[]): readonly str
 }
 
 function troubleWords(setup: Setup): string {
-  const work = setup.hold > 15 ? [`work of ${duration(setup, setup.hold)}`] : [];
+  const work = setup.hold !== USUAL.hold ? [`work of ${duration(setup, setup.hold)}`] : [];
   return listed([...setup.faults.map((rule) => faultWords(setup, rule)), ...work]) || 'no fault';
 }
 
@@ -61,7 +65,7 @@ function sizeWords(setup: Setup, sizes: readonly Size[]): string {
   const words = sizes
     .filter((size) => !isIncluded(size))
     .map(({ clients, network }) => `${count(clients, 'client')} with messages of ${range(setup, network)}`);
-  return words.sort().join('; ');
+  return words.sort().join(', and ');
 }
 
 function timerWords(setup: Setup): string {

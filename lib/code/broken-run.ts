@@ -1,7 +1,9 @@
 // What a reader gets for a run that breaks a guarantee: one sentence, the story, and its frames.
-import { type Chronicle, chronicle, FOREVER, listed, type Ms, type Trace } from '#lib/lock/index.ts';
+import { type Chronicle, chronicle, FOREVER, type Lease, listed, type Ms, type Trace } from '#lib/lock/index.ts';
 import { layOutWithPlaces } from '#lib/story/layout.ts';
+import { moment, type Run } from '#lib/story/run.ts';
 import { shortDuration } from '#lib/units.ts';
+import { effectOf } from './effects.ts';
 import { tell } from './frames.ts';
 import type { Program } from './program.ts';
 import type { BrokenRun, Guarantee } from './question.ts';
@@ -14,7 +16,7 @@ export function brokenRunOf(
   trace: Trace,
   guarantee: Guarantee,
 ): BrokenRun {
-  const events = withTokens(chronicle(trace, system));
+  const events = withTakeovers(withTokens(chronicle(trace, system)), trace);
   const duration = (ticks: Ms): string => shortDuration((ticks * setup.msPerTick) / 1000);
   const last = trace.steps.length - 1;
   // A client that has not begun is no part of the story.
@@ -35,11 +37,37 @@ export function brokenRunOf(
     broken: [{ property: guarantee, step: last }],
     words: { harm: { 'one-believer': 'both are working', 'rising-tokens': 'tokens out of order' } },
     msPerSecond: 1000 / setup.msPerTick,
+    moves: movesOf(trace),
   });
   const words = harmWords(guarantee, trace, events, duration(setup.within));
-  const told = tell({ trace, events, clients, alone: program.alone, duration });
+  const isAboutData = guarantee === 'no-lost-update' || guarantee === 'no-stale-write';
+  const told = tell({ trace, events, clients, alone: program.alone, isAboutData, duration });
   const frames = told.map(({ at, ...frame }) => ({ ...frame, until: Math.min(placeOf(at), story.ending.x - 0.001) }));
   return { words, story, frames: [...frames, { until: 1, words, cursors: frames.at(-1)?.cursors ?? [] }] };
+}
+
+/** The first change of each kind that a client makes to another's lock. A deletion is the story's ending. */
+function movesOf(trace: Trace): NonNullable<Run['moves']> {
+  const all = trace.steps.flatMap(({ at }, step) => {
+    const effect = effectOf(trace, step);
+    if (!effect || effect.who === effect.whose || effect.kind === 'deletes') return [];
+    return {
+      who: effect.who,
+      at: moment(at.$at, step),
+      verb: effect.kind === 'takes over' ? effect.kind : `${effect.kind} it`,
+    };
+  });
+  return all.filter(({ verb }, at) => all.findIndex((other) => other.verb === verb) === at);
+}
+
+/** The engine reports a lock that is taken over as expired. */
+function withTakeovers(events: Chronicle, trace: Trace): Chronicle {
+  const isTaken = ({ untilStep }: Lease): boolean =>
+    untilStep !== null && effectOf(trace, untilStep)?.kind === 'takes over';
+  return {
+    ...events,
+    leases: events.leases.map((lease) => (isTaken(lease) ? { ...lease, ended: 'deleted by another' } : lease)),
+  };
 }
 
 /** Redis knows nothing of tokens, so a lease has the token with which its holder goes to work at once. */

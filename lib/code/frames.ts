@@ -1,7 +1,8 @@
 // A run as steps for a reader: one sentence each, and the line that each client is on. Messages on their way and
 // repeated attempts are left out.
-import type { Chronicle, CodeRequest, LockEvent, Ms, NodeId, Step, Trace } from '#lib/lock/index.ts';
+import type { Chronicle, Ms, NodeId, Step, Trace } from '#lib/lock/index.ts';
 import { type Moment, moment } from '#lib/story/run.ts';
+import { type Effect, effectOf } from './effects.ts';
 import { commandName, cursorOf, placeWords, requestIn, type Stop, stopsOf } from './places.ts';
 import type { Cursor } from './question.ts';
 import type { Trial } from './trial.ts';
@@ -11,6 +12,8 @@ export type Telling = {
   readonly events: Chronicle;
   readonly clients: readonly NodeId[];
   readonly alone: Trial;
+  /** Otherwise the reads and writes of the work are left out. */
+  readonly isAboutData: boolean;
   duration(ticks: Ms): string;
 };
 
@@ -33,7 +36,7 @@ export function tell(telling: Telling): readonly Told[] {
     })),
   );
   const expiries = events.leases
-    .filter(({ ended, who, until }) => ended === 'expired' && !isTakenOver(trace, who, until))
+    .filter(({ ended }) => ended === 'expired')
     .map(({ who, until }) => ({
       at: moment(until, null),
       words: `${who}’s lease runs out.`,
@@ -49,14 +52,6 @@ export function tell(telling: Telling): readonly Told[] {
       ),
     }));
   return withoutRepeats([...moves, ...expiries, ...wakings].sort((a, b) => a.at - b.at));
-}
-
-/** With GETSET, a lock without an expiry passes to the next client. */
-function isTakenOver({ steps }: Trace, who: NodeId, at: Ms): boolean {
-  const last = steps
-    .flatMap((step) => (step.at.$at <= at ? step.events : []))
-    .findLast((event) => event.kind === 'granted' && event.who === who);
-  return last?.kind === 'granted' && last.until.$at > at;
 }
 
 function withoutRepeats(all: readonly Told[]): readonly Told[] {
@@ -80,7 +75,7 @@ function sentencesOf(telling: Telling, stops: readonly Stop[], step: Step, index
     const answer = reply === undefined ? '' : ` and gets ${/^(OK|nil|-?\d+)$/.test(reply) ? reply : `“${reply}”`}`;
     return [
       {
-        words: `${who} runs ${commandName(request)}${answer}.${effectWords(request, trace, index)}`,
+        words: `${who} runs ${commandName(request)}${answer}.${effectWords(who, effectOf(trace, index))}`,
         on: { who, line },
       },
     ];
@@ -92,9 +87,10 @@ function sentencesOf(telling: Telling, stops: readonly Stop[], step: Step, index
           words: `${event.who} starts its work${event.result.ok && event.result.fence ? ` with token ${event.result.fence}` : ''}.`,
         };
       case 'accessed':
+        if (!telling.isAboutData) return [];
         return {
           words: event.accepted
-            ? `${event.who} ${event.what}s ${event.value}.`
+            ? `${event.who} ${event.what}s ${event.value} ${event.what === 'read' ? 'from' : 'to'} the store.`
             : `The store refuses ${event.who}’s ${event.what}: its token is too old.`,
         };
       case 'paused':
@@ -125,18 +121,16 @@ function sentencesOf(telling: Telling, stops: readonly Stop[], step: Step, index
   });
 }
 
-/** What a command has done to the lock. */
-function effectWords(request: CodeRequest & { readonly who: NodeId }, trace: Trace, index: number): string {
-  const { who } = request;
-  const latest = (steps: readonly Step[]): LockEvent | undefined =>
-    steps.flatMap(({ events }) => events).findLast(({ kind }) => kind === 'granted' || kind === 'freed');
-  const step = trace.steps[index] as Step;
-  const [before, after] = [latest(trace.steps.slice(0, index)), latest([step])];
-  if (after?.kind === 'freed' && after.by !== null)
-    return after.rightful ? ' The lock is free.' : ` That deletes ${after.whose}’s lock.`;
-  if (after?.kind !== 'granted') return '';
-  if (after.who !== who)
-    return ` That ${/^P?SET(EX)?$/.test(commandName(request)) ? 'overwrites' : 'renews'} ${after.who}’s lock.`;
-  if (before?.kind !== 'granted' || before.until.$at <= step.at.$at) return ` ${who} has the lock.`;
-  return before.who === who ? ' That sets its expiry.' : ` It takes the lock over from ${before.who}.`;
+function effectWords(who: NodeId, effect: Effect | null): string {
+  if (!effect) return '';
+  switch (effect.kind) {
+    case 'takes':
+      return ` ${who} has the lock.`;
+    case 'takes over':
+      return ` It takes the lock over from ${effect.whose}.`;
+    case 'releases':
+      return ' The lock is free.';
+    default:
+      return effect.whose === who ? ' That sets its expiry.' : ` That ${effect.kind} ${effect.whose}’s lock.`;
+  }
 }

@@ -56,7 +56,16 @@ export function* answersTo(
   }
 }
 
-/** Every lock that expires lets a holder that is held up go on working. */
-export function isUnavoidable({ question: { trouble }, guarantee, searched }: Answer<Asked>): boolean {
-  return guarantee === 'one-believer' && (trouble === 'pause' || trouble === 'delay') && searched?.verdict.faults === 1;
+/** Every lock that expires lets a holder that is held up go on working. Without a token, its write gets in too. */
+export function isUnavoidable(
+  { hasTokens }: Program,
+  { question: { trouble }, guarantee, searched }: Answer<Asked>,
+): boolean {
+  const isHeldUp = (trouble === 'pause' || trouble === 'delay') && searched?.verdict.faults === 1;
+  const expires = searched?.trace?.steps.some(({ events }) =>
+    events.some((one) => one.kind === 'freed' && one.by === null),
+  );
+  return (
+    isHeldUp && expires === true && (guarantee === 'one-believer' || (guarantee === 'no-lost-update' && !hasTokens))
+  );
 }

@@ -1,8 +1,9 @@
 // Faults that the guarantees do not see, such as a program that is safe because it does nothing. Single runs find them,
 // and such a program does not pass an exercise.
-import { type CodeRequest, FOREVER, type History } from '#lib/lock/index.ts';
+import { FOREVER, type History } from '#lib/lock/index.ts';
+import { effectOf } from './effects.ts';
 import { appliesTo } from './goals.ts';
-import { requestIn } from './places.ts';
+import { linesOf } from './places.ts';
 import type { Program } from './program.ts';
 import type { CodeFault, Goal } from './question.ts';
 import { requestsOf, type Trial, trial } from './trial.ts';
@@ -75,18 +76,17 @@ const changesForeignLock: Check = ({ runner, lockKey, alone }, goals) => {
     return false;
   const pause = { kind: 'pause', lasts: [end + maxReleaseTicks] } as const;
   // The later start meets A's release.
-  const [request] = [1, 10].flatMap((lead) =>
+  const [line] = [1, 10].flatMap((lead) =>
     foreignChanges(trial(runner, { lockKey, second: end + lead, fault: pause })),
   );
   const words = 'After a pause, this line changes the expiry of a lock that another client holds.';
-  return request !== undefined && fault(words, request.line);
+  return line !== undefined && fault(words, line);
 };
 
-function foreignChanges({ trace: { steps } }: Trial): readonly CodeRequest[] {
-  return steps.flatMap(({ move, events }, at) => {
-    const taken = steps[at - 1]?.world.pending.find(({ id }) => move.kind === 'take' && id === move.id);
-    const request = taken && requestIn(taken);
-    return request?.who === 'A' && events.some((event) => event.kind === 'granted' && event.who === 'B') ? request : [];
+function foreignChanges({ trace }: Trial): readonly (number | null)[] {
+  return linesOf(trace).filter((_, step) => {
+    const effect = effectOf(trace, step);
+    return effect?.who === 'A' && effect.whose === 'B' && (effect.kind === 'renews' || effect.kind === 'overwrites');
   });
 }
 

@@ -41,7 +41,7 @@ export type BrokenRun = {
 export type Finding = Goal &
   (
     | { readonly kind: 'holds' | 'unknown' }
-    /** `isUnavoidable`: every lock that expires breaks this guarantee under this trouble, so it is no bug. */
+    /** `isUnavoidable`: every lease, or every one without a token, breaks this guarantee here, so it is no bug. */
     | { readonly kind: 'violated'; readonly isUnavoidable: boolean; readonly run: BrokenRun }
   );
 

@@ -22,7 +22,7 @@ const momentOf = ({ trace }: Run, step: number): Moment => moment(trace.steps[st
 /** Leaves room for what begins at that moment. */
 const justAfter = (at: Moment): Moment => at + 0.000_01;
 
-function toLock(who: NodeId, { lane }: Hold, at: Moment, kind: 'write' | 'refused', verb: string): Happening {
+export function toLock(who: NodeId, { lane }: Hold, at: Moment, kind: 'write' | 'refused', verb: string): Happening {
   return { kind, lane, at, from: { lane: who, at }, who, label: `${who} ${verb}`, says: `${who} ${verb}.` };
 }
 

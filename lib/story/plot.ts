@@ -1,6 +1,6 @@
 // Picks the moments that explain the ending of a run, and leaves out the rest.
 import { beliefSpans, clientFaults, lateTokens, troubleSpans, waitSpans, withQuickMessages } from './client-lanes.ts';
-import { endingOf } from './ending.ts';
+import { endingOf, toLock } from './ending.ts';
 import { expiries, heldSpans, holdsOf, serverFaults } from './lock-lanes.ts';
 import { isClient, type Plot, type Run, type Span, storeLane } from './run.ts';
 import { attemptsOf, losesUpdate, showsValues } from './store-lane.ts';
@@ -24,6 +24,9 @@ export function plotOf(whole: Run): Plot {
     ...clientFaults(run, shown),
     ...lateTokens(run, shown),
     ...accesses.map(({ why: _why, step: _step, ...access }) => access),
+    ...shown
+      .slice(0, 1)
+      .flatMap((hold) => run.moves?.map(({ who, at, verb }) => toLock(who, hold, at, 'write', verb)) ?? []),
     ...(move ? [move] : []),
   ].filter(({ at }) => at <= end);
   const trouble = troubleSpans(run).filter(({ from }) => from < end);

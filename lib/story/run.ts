@@ -13,6 +13,8 @@ export type Run = {
   readonly words: StoryWords;
   /** Shows every write, also in a story about the lock. */
   readonly withWrites?: boolean;
+  /** What clients do to the lock besides taking and releasing it. */
+  readonly moves?: readonly { readonly who: NodeId; readonly at: Moment; readonly verb: string }[];
   /** How many of the run's milliseconds are told as one second. */
   readonly msPerSecond: number;
 };

@@ -29,7 +29,10 @@ export function FindingsScreen({ outcome, onRun, onEdit }: Props): ReactNode {
         </Part>
       )}
       {limits.length > 0 && (
-        <Part title="Limits of any lease" note="Every lock that expires allows these.">
+        <Part
+          title="Limits of any lease"
+          note="Every lock that expires allows these. Only a fencing token protects the data."
+        >
           <Violations violations={limits} onRun={onRun} />
         </Part>
       )}

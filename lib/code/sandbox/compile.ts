@@ -13,8 +13,12 @@ export function compile(source: string): string {
     // The block lets the code declare names such as `module` itself.
     return `(function (exports, require, module) {'use strict'; {${code}\n}})`;
   } catch (error) {
-    const { message, loc } = error as Error & { readonly loc?: { readonly line: number } };
-    throw codeError(`SyntaxError: ${message.replace(/ \(\d+:\d+\)$/, '')}`, loc?.line ?? null);
+    const { message, loc, pos } = error as Error & { readonly loc?: { readonly line: number }; readonly pos?: number };
+    const token = pos === undefined ? undefined : /^(\w{1,30}|\S)/u.exec(text.slice(pos))?.[0];
+    const words = message
+      .replace(/ \(\d+:\d+\)$/, '')
+      .replace(/^Unexpected token/, (start) => (token ? `Unexpected “${token}”` : start));
+    throw codeError(`SyntaxError: ${words}`, loc?.line ?? null);
   }
 }
 

@@ -92,7 +92,7 @@ test('only code that looks at a clock is said to', () => {
 });
 
 test.each([
-  ['foo(;', /^3: SyntaxError/],
+  ['foo(;', /^3: SyntaxError: Unexpected “;”/],
   ['let a; let a;', /^3: SyntaxError/],
   ['while (true) {}', /^3: This loop never ends/],
   ['for (;;) try { while (true); } catch {}', /^3: This loop never ends/],

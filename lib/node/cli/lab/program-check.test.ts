@@ -45,7 +45,7 @@ test('the text has the verdict first, and a time and a line for each command', a
 test('flags change the search, and the bounds say so', async () => {
   const small = '--clients 2 --network 1-1 --property one-believer';
   expect((await json(lock(), `${small} --fault pause:1=7`)).basis[0]).toBe(
-    'Searched with 1 pause of 7 ms: 2 clients with messages of 1 ms.',
+    'Searched 2 clients with messages of 1 ms: 1 pause of 7 ms.',
   );
   for (const flags of ['--hold 40', '--ttl 8', '--fault clockJump:1@redis']) {
     expect((await json(lock(), `${small} ${flags}`)).kind).toBe('violated');

@@ -98,14 +98,16 @@ export function surveyLines(file: string, program: Program, answers: readonly An
     const [broken, unknown] = [of(guarantee, 'violated'), of(guarantee, 'unknown')];
     const parts = [
       ...(broken.length > 0
-        ? [`violated with ${under(broken)}${broken.every(isUnavoidable) ? ', as with every lock that expires' : ''}`]
+        ? [
+            `violated with ${under(broken)}${broken.every((one) => isUnavoidable(program, one)) ? `, as with every lease${guarantee === 'no-lost-update' ? ' without a fencing token' : ''}` : ''}`,
+          ]
         : []),
       ...(unknown.length > 0 ? [`unknown with ${under(unknown)}`] : []),
     ];
     return `${guarantee}: ${parts.join('; ') || 'holds'}`;
   });
   const runs = asked.flatMap((guarantee) => {
-    const answer = of(guarantee, 'violated').find((one) => !isUnavoidable(one));
+    const answer = of(guarantee, 'violated').find((one) => !isUnavoidable(program, one));
     const run = answer && runOf(program, answer);
     if (!run) return [];
     const steps = run.frames.map(({ words, cursors }, at) => {

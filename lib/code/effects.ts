@@ -1,0 +1,30 @@
+// What a command of a run has done to the lock.
+import type { LockEvent, NodeId, Step, Trace } from '#lib/lock/index.ts';
+import { commandName, requestIn } from './places.ts';
+
+/** `whose`: the holder before the command, or `who` if the lock was free. */
+export type Effect = {
+  readonly kind: 'takes' | 'takes over' | 'releases' | 'deletes' | 'overwrites' | 'renews';
+  readonly who: NodeId;
+  readonly whose: NodeId;
+};
+
+function latestIn(steps: readonly Step[]): LockEvent | undefined {
+  return steps.flatMap(({ events }) => events).findLast(({ kind }) => kind === 'granted' || kind === 'freed');
+}
+
+export function effectOf({ steps }: Trace, index: number): Effect | null {
+  const step = steps[index] as Step;
+  const taken = steps[index - 1]?.world.pending.find(({ id }) => step.move.kind === 'take' && id === step.move.id);
+  const request = taken && requestIn(taken);
+  const after = latestIn([step]);
+  if (!request || !after) return null;
+  const { who } = request;
+  if (after.kind === 'freed')
+    return after.by === null ? null : { kind: after.rightful ? 'releases' : 'deletes', who, whose: after.whose };
+  const before = latestIn(steps.slice(0, index));
+  if (before?.kind !== 'granted' || before.until.$at <= step.at.$at) return { kind: 'takes', who, whose: who };
+  const isSet = /^P?SET(EX)?$/.test(commandName(request));
+  const kind = after.kind === 'granted' && after.who !== before.who ? 'takes over' : isSet ? 'overwrites' : 'renews';
+  return { kind, who, whose: before.who };
+}
