@@ -1,4 +1,4 @@
-import { attack } from './attack.ts';
+import { attack } from './attack/attack.ts';
 import type { Goal, Outcome } from './question.ts';
 import type { Interpreter } from './sandbox/interpreter.ts';
 

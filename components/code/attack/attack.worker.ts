@@ -1,5 +1,5 @@
 // The only place where a learner's code runs. It is served as /code-tools/worker.js.
-import { attack } from '#lib/code/attack.ts';
+import { attack } from '#lib/code/attack/attack.ts';
 import { loadInterpreter } from '#lib/code/sandbox/interpreter.ts';
 import type { WorkerMessage, WorkerRequest } from './messages.ts';
 

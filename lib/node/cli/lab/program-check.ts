@@ -2,12 +2,12 @@
 import { readFileSync, statSync } from 'node:fs';
 import path from 'node:path';
 import { createContext, Script } from 'node:vm';
-import { examine } from '#lib/code/examine.ts';
-import { survey } from '#lib/code/goals.ts';
-import { type Program, programOf, programWithOwnTtl } from '#lib/code/program.ts';
 import { maxSourceLength } from '#lib/code/question.ts';
 import { openSandbox } from '#lib/code/sandbox/interpreter.ts';
-import { scaleFor } from '#lib/code/scale.ts';
+import { examine } from '#lib/code/search/examine.ts';
+import { survey } from '#lib/code/search/goals.ts';
+import { type Program, programOf, programWithOwnTtl } from '#lib/code/search/program.ts';
+import { scaleFor } from '#lib/code/search/scale.ts';
 import { CodeError, codeError, count, lineOf } from '#lib/lock/index.ts';
 import { decoded, encodingOf } from '#lib/node/anki/read/encoding.ts';
 import { Mistake } from '../mistake.ts';

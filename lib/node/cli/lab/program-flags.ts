@@ -1,9 +1,10 @@
 // What the flags ask about a program. A flag that the code decides by itself, such as --renew, is refused.
-import { type Plan, type Stage, usualStages } from '#lib/code/examine.ts';
-import { appliesTo } from '#lib/code/goals.ts';
-import type { Program } from '#lib/code/program.ts';
+
 import { type Guarantee, guarantees } from '#lib/code/question.ts';
-import { clientNames, type Question } from '#lib/code/setup.ts';
+import { type Plan, type Stage, usualStages } from '#lib/code/search/examine.ts';
+import { appliesTo } from '#lib/code/search/goals.ts';
+import type { Program } from '#lib/code/search/program.ts';
+import { clientNames, type Question } from '#lib/code/search/setup.ts';
 import { type FaultChoice, type FaultKind, FOREVER, idleDetail, listed, settingTexts } from '#lib/lock/index.ts';
 import { Mistake } from '../mistake.ts';
 import type { Flags } from './flags.ts';

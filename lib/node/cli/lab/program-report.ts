@@ -1,12 +1,13 @@
 // The answers about a program, as text and as JSON.
-import { boundsOf } from '#lib/code/bounds.ts';
-import { brokenRunOf } from '#lib/code/broken-run.ts';
-import type { Answer } from '#lib/code/examine.ts';
-import { type Asked, isUnavoidable } from '#lib/code/goals.ts';
-import { linesOf } from '#lib/code/places.ts';
-import type { Program } from '#lib/code/program.ts';
+
 import type { BrokenRun, Trouble } from '#lib/code/question.ts';
-import type { Searched } from '#lib/code/search.ts';
+import { boundsOf } from '#lib/code/report/bounds.ts';
+import { brokenRunOf } from '#lib/code/report/broken-run.ts';
+import { linesOf } from '#lib/code/report/places.ts';
+import type { Answer } from '#lib/code/search/examine.ts';
+import { type Asked, isUnavoidable } from '#lib/code/search/goals.ts';
+import type { Program } from '#lib/code/search/program.ts';
+import type { Searched } from '#lib/code/search/search.ts';
 import { listed, settingTexts, type Verdict, verdictWords } from '#lib/lock/index.ts';
 import { reportOf } from './check.ts';
 import { counterexampleLines, timesOf } from './counterexample.ts';

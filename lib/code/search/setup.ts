@@ -9,8 +9,8 @@ import {
   USUAL,
   type Window,
 } from '#lib/lock/index.ts';
+import type { Guarantee, Trouble } from '../question.ts';
 import { maxLeaseFactor, type Program } from './program.ts';
-import type { Guarantee, Trouble } from './question.ts';
 import { type Scale, scaleFor, ticksOf } from './scale.ts';
 
 /** Lengths are in the code's milliseconds. What is left out has its usual value. */

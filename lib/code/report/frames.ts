@@ -2,10 +2,10 @@
 // repeated attempts are left out.
 import type { Chronicle, Ms, NodeId, Step, Trace } from '#lib/lock/index.ts';
 import { type Moment, moment } from '#lib/story/run.ts';
+import type { Cursor } from '../question.ts';
+import type { Trial } from '../search/trial.ts';
 import { type Effect, effectOf } from './effects.ts';
 import { commandName, cursorOf, placeWords, requestIn, type Stop, stopsOf } from './places.ts';
-import type { Cursor } from './question.ts';
-import type { Trial } from './trial.ts';
 
 export type Telling = {
   readonly trace: Trace;

@@ -1,8 +1,8 @@
 // Answers questions about a program with searches of growing size. The smallest finds most bugs at once; the larger
 // ones run for as long as the effort allows, and an answer names the sizes that were searched to the end.
 import type { Progress, Timing } from '#lib/lock/index.ts';
+import type { Guarantee } from '../question.ts';
 import type { Program } from './program.ts';
-import type { Guarantee } from './question.ts';
 import { type Searched, search } from './search.ts';
 import { type Question, type Size, setupOf } from './setup.ts';
 

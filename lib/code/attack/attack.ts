@@ -1,13 +1,13 @@
 // Attacks a lock that is given as code: with the goals of an exercise, or with the usual faults and guarantees.
 import { CodeError, lineOf } from '#lib/lock/index.ts';
-import { boundsOf } from './bounds.ts';
-import { brokenRunOf } from './broken-run.ts';
-import { type Answer, usualStages } from './examine.ts';
-import { type Asked, answersTo, appliesTo, isUnavoidable, survey } from './goals.ts';
+import type { Attack, AttackProgress, Finding, Goal, Outcome } from '../question.ts';
+import { boundsOf } from '../report/bounds.ts';
+import { brokenRunOf } from '../report/broken-run.ts';
+import { type Interpreter, openSandbox } from '../sandbox/interpreter.ts';
+import { type Answer, usualStages } from '../search/examine.ts';
+import { type Asked, answersTo, appliesTo, isUnavoidable, survey } from '../search/goals.ts';
+import { type Program, programOf, programWithOwnTtl, realTtl } from '../search/program.ts';
 import { endlessTimer, misconductOf } from './misconduct.ts';
-import { type Program, programOf, programWithOwnTtl, realTtl } from './program.ts';
-import type { Attack, AttackProgress, Finding, Goal, Outcome } from './question.ts';
-import { type Interpreter, openSandbox } from './sandbox/interpreter.ts';
 
 /** An exercise has its verdict within seconds. */
 const exerciseStages = usualStages(200_000, 300_000);

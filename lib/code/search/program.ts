@@ -1,8 +1,8 @@
 // A program that is ready to be searched. Trial runs show what the search needs to know: the key of its lock, its
 // times, and whether it works at all.
 import { CodeError, type CodeRequest, codeError, type Ms, USUAL } from '#lib/lock/index.ts';
+import type { Sandbox } from '../sandbox/interpreter.ts';
 import { type Runner, runnerOf } from './runner.ts';
-import type { Sandbox } from './sandbox/interpreter.ts';
 import { leasesOf, requestsOf, type Trial, trial } from './trial.ts';
 
 export type Program = {

@@ -3,12 +3,12 @@ import { type Chronicle, chronicle, FOREVER, type Lease, listed, type Ms, type T
 import { layOutWithPlaces } from '#lib/story/layout.ts';
 import { moment, type Run } from '#lib/story/run.ts';
 import { shortDuration } from '#lib/units.ts';
+import type { BrokenRun, Guarantee } from '../question.ts';
+import type { Program } from '../search/program.ts';
+import { ticksOf } from '../search/scale.ts';
+import type { Searched } from '../search/search.ts';
 import { effectOf } from './effects.ts';
 import { tell } from './frames.ts';
-import type { Program } from './program.ts';
-import type { BrokenRun, Guarantee } from './question.ts';
-import { ticksOf } from './scale.ts';
-import type { Searched } from './search.ts';
 
 export function brokenRunOf(
   program: Program,

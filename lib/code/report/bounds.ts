@@ -1,9 +1,9 @@
 // What a "holds" rests on, in sentences.
 import { count, type FaultRule, listed, type Ms, USUAL } from '#lib/lock/index.ts';
 import { shortDuration } from '#lib/units.ts';
-import type { Answer } from './examine.ts';
-import type { Program } from './program.ts';
-import { retry, type Setup, type Size } from './setup.ts';
+import type { Answer } from '../search/examine.ts';
+import type { Program } from '../search/program.ts';
+import { retry, type Setup, type Size } from '../search/setup.ts';
 
 const faultNames: { readonly [kind: string]: string } = { clockJump: 'clock jump', delay: 'late message' };
 

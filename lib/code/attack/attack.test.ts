@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { layoutFaults } from '#lib/story/story.fixture.ts';
+import { nodeInterpreter, outcomeOf } from '../interpreter.fixture.ts';
+import { getThenDelete, lock, release, renew, take } from '../locks.fixture.ts';
 import { attack } from './attack.ts';
-import { nodeInterpreter, outcomeOf } from './interpreter.fixture.ts';
-import { getThenDelete, lock, release, renew, take } from './locks.fixture.ts';
 
 const interpreter = await nodeInterpreter();
 const goalsOf = (...texts) => texts.map((text) => ({ guarantee: text.split(' ')[0], trouble: text.split(' ')[1] }));

@@ -1,7 +1,8 @@
 // Searches a program for a list of goals, or for all the usual ones.
+
+import { type AttackProgress, type Goal, type Guarantee, guarantees, type Trouble, troubles } from '../question.ts';
 import { type Answer, examine, type Plan, type Stage, usualStages } from './examine.ts';
 import type { Program } from './program.ts';
-import { type AttackProgress, type Goal, type Guarantee, guarantees, type Trouble, troubles } from './question.ts';
 import { type Question, questionOf } from './setup.ts';
 
 export type Asked = Question & { readonly trouble: Trouble };

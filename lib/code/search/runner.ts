@@ -9,8 +9,8 @@ import {
   type NodeId,
   type System,
 } from '#lib/lock/index.ts';
-import { runScript } from './lua/run-script.ts';
-import type { Sandbox } from './sandbox/interpreter.ts';
+import { runScript } from '../lua/run-script.ts';
+import type { Sandbox } from '../sandbox/interpreter.ts';
 
 /** The code with one value for `ctx.ttl`. */
 export type Runner = {

@@ -1,7 +1,7 @@
 // Where in its code a client is at each step of a run.
 import { type CodeRequest, codeMemory, type NodeId, type Pending, type Trace } from '#lib/lock/index.ts';
-import type { Cursor } from './question.ts';
-import type { Trial } from './trial.ts';
+import type { Cursor } from '../question.ts';
+import type { Trial } from '../search/trial.ts';
 
 /** A command that a client sends, or its work. */
 export type Stop = { readonly who: NodeId; readonly step: number; readonly name: string; readonly line: number | null };

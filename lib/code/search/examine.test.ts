@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { nodeInterpreter } from '../interpreter.fixture.ts';
+import { getThenDelete, lock, release, renew, take } from '../locks.fixture.ts';
+import { openSandbox } from '../sandbox/interpreter.ts';
 import { examine, usualStages } from './examine.ts';
-import { nodeInterpreter } from './interpreter.fixture.ts';
-import { getThenDelete, lock, release, renew, take } from './locks.fixture.ts';
 import { programWithOwnTtl } from './program.ts';
-import { openSandbox } from './sandbox/interpreter.ts';
 import { questionOf, setupOf } from './setup.ts';
 
 const interpreter = await nodeInterpreter();

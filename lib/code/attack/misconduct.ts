@@ -1,12 +1,12 @@
 // Faults that the guarantees do not see, such as a program that is safe because it does nothing. Single runs find them,
 // and such a program does not pass an exercise.
 import { FOREVER, type History } from '#lib/lock/index.ts';
-import { effectOf } from './effects.ts';
-import { appliesTo } from './goals.ts';
-import { linesOf } from './places.ts';
-import type { Program } from './program.ts';
-import type { CodeFault, Goal } from './question.ts';
-import { requestsOf, type Trial, trial } from './trial.ts';
+import type { CodeFault, Goal } from '../question.ts';
+import { effectOf } from '../report/effects.ts';
+import { linesOf } from '../report/places.ts';
+import { appliesTo } from '../search/goals.ts';
+import type { Program } from '../search/program.ts';
+import { requestsOf, type Trial, trial } from '../search/trial.ts';
 
 type Check = (program: Program, goals: readonly Goal[]) => CodeFault | false;
 

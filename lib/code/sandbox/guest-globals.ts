@@ -1,0 +1,94 @@
+// The part of guest.ts that stands in for Node: timers, clocks, random values and a few modules.
+
+export const globals = `
+function setTimer(callback, ms, args, repeats) {
+  const line = lineOf(new Error());
+  const timer = { ref: () => timer, unref: () => timer };
+  const arm = () => {
+    timer.number = ask({ do: 'timer', ms: ms >= 1 && ms < 2 ** 31 ? Number(ms) : Number(repeats), line }, () => {
+      if (repeats) arm();
+      Promise.resolve(callback(...args)).catch(failOnBug);
+    });
+  };
+  arm();
+  return timer;
+}
+function clearTimer(timer) {
+  if (now.waiting.delete(timer?.number)) actions.push({ do: 'cancel', number: timer.number });
+}
+const sleep = (ms, value) => new Promise((resolve) => setTimer(resolve, ms, [value], false));
+function read(clock) {
+  readsClock = true;
+  return clocks?.[clock] ?? 0;
+}
+/** The same in each run, and different for each client. */
+function random() {
+  now.seed = (now.seed + 0x9e3779b9) | 0;
+  let mixed = Math.imul(now.seed ^ (now.seed >>> 16), 0x21f0aaad);
+  mixed = Math.imul(mixed ^ (mixed >>> 15), 0x735a2d97);
+  return ((mixed ^ (mixed >>> 15)) >>> 0) / 2 ** 32;
+}
+/** Short, so that a run stays readable. */
+const randomId = () => now.id + '-' + random().toString(16).slice(2, 6);
+function randomBytes() {
+  const id = randomId();
+  return { toString: () => id };
+}
+const crypto = { randomUUID: randomId, randomBytes };
+const performance = { now: () => read('monotonic') };
+const modules = {
+  crypto,
+  uuid: { v4: randomId },
+  nanoid: { nanoid: randomId },
+  ioredis: Object.assign(Redis, { Redis }),
+  os: { hostname: () => now.id },
+  perf_hooks: { performance },
+  'timers/promises': { setTimeout: sleep },
+};
+function require(name) {
+  const known = String(name).replace(/^node:/, '');
+  return Object.hasOwn(modules, known) ? modules[known] : fail('“' + name + '” cannot be imported. Put the lock into one file.');
+}
+class AbortController {
+  #listeners = [];
+  signal = {
+    aborted: false,
+    addEventListener: (_, listener) => void this.#listeners.push(listener),
+    removeEventListener: (_, listener) => void (this.#listeners = this.#listeners.filter((one) => one !== listener)),
+    throwIfAborted() {
+      if (this.aborted) throw this.reason;
+    },
+  };
+  abort(reason = new Error('aborted')) {
+    if (this.signal.aborted) return;
+    Object.assign(this.signal, { aborted: true, reason });
+    for (const listener of this.#listeners) listener();
+  }
+}
+const RealDate = Date;
+Math.random = random;
+Object.assign(globalThis, {
+  Date: class extends RealDate {
+    constructor(...args) {
+      super(...(args.length > 0 ? args : [read('wall')]));
+    }
+    static now = () => read('wall');
+  },
+  setTimeout: (callback, ms, ...args) => setTimer(callback, ms, args, false),
+  setInterval: (callback, ms, ...args) => setTimer(callback, ms, args, true),
+  setImmediate: (callback, ...args) => setTimer(callback, 0, args, false),
+  clearTimeout: clearTimer,
+  clearInterval: clearTimer,
+  clearImmediate: clearTimer,
+  queueMicrotask: (callback) => void Promise.resolve().then(callback),
+  console: new Proxy({}, { get: () => () => {} }),
+  process: { env: {}, get pid() { return now.id.charCodeAt(0); } },
+  AbortController,
+  crypto,
+  performance,
+});
+// All runs share these objects, so none may leave anything in them.
+Object.freeze(globalThis);
+Object.preventExtensions(Object.prototype);
+Object.preventExtensions(Array.prototype);
+`;
