@@ -10,7 +10,7 @@ import { type Program, programOf, programWithOwnTtl, realTtl } from '../search/p
 import { endlessTimer, misconductOf } from './misconduct.ts';
 
 /** An exercise has its verdict within seconds. */
-const exerciseStages = usualStages(200_000, 300_000);
+const exerciseBudget = { stages: usualStages(90_000, 250_000), maxEffort: 330_000 };
 
 export function* attack(interpreter: Interpreter, { source, goals }: Attack): Generator<AttackProgress, Outcome> {
   try {
@@ -34,7 +34,7 @@ function* attackGoals(program: Program, goals: readonly Goal[]): Generator<Attac
   const rank = ({ question, guarantee }: Answer<Asked>): number =>
     goals.findIndex((goal) => goal.guarantee === guarantee && goal.trouble === question.trouble);
   const searched = goals.filter(({ guarantee }) => appliesTo(program, guarantee));
-  const answers = yield* answersTo(program, searched, exerciseStages, (one, violated) => rank(one) < rank(violated));
+  const answers = yield* answersTo(program, searched, exerciseBudget, (one, violated) => rank(one) < rank(violated));
   const fault = answers.some(({ kind }) => kind === 'violated') ? null : misconductOf(program, goals);
   const inOrder = answers.toSorted((a, b) => rank(a) - rank(b));
   return fault ? { kind: 'rejected', ...fault } : outcomeOf(program, inOrder);

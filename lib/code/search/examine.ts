@@ -22,6 +22,8 @@ export function usualStages(twoClients: number, threeClients: number): readonly 
 export type Plan<Q extends Question = Question> = {
   readonly stages: readonly Stage[];
   readonly timing: Timing;
+  /** After so much effort in all, no larger size is searched. */
+  readonly maxEffort?: number;
   /** The limit of each search. */
   readonly maxStates: number;
   /** Is this answer still of interest, now that another is known to be violated? */
@@ -51,11 +53,12 @@ export function* examine<Q extends Question>(
   );
   const openOf = (question: Q): Answer<Q>[] =>
     answers.filter((one) => one.question === question && one.kind !== 'violated');
+  let spent = 0;
   const firstEfforts = new Map<Q, number>();
   const effortOf = (question: Q): number => firstEfforts.get(question) ?? 0;
 
   for (const [round, { size, growth, effort: whole }] of plan.stages.entries()) {
-    let left = whole;
+    let left = round === 0 ? whole : Math.min(whole, (plan.maxEffort ?? Number.POSITIVE_INFINITY) - spent);
     // The cheap ones come first, so that the others get what they leave.
     const order = round === 0 ? questions : questions.toSorted((a, b) => effortOf(a) - effortOf(b));
     for (const [index, question] of order.entries()) {
@@ -68,6 +71,7 @@ export function* examine<Q extends Question>(
         let step = steps.next();
         for (; !step.done; step = steps.next()) yield { ...step.value, question, done };
         left -= step.value.effort;
+        spent += step.value.effort;
         if (round === 0) firstEfforts.set(question, step.value.effort);
         const broken = record(open, step.value, size);
         if (broken.length === 0) break;

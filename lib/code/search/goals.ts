@@ -1,7 +1,7 @@
 // Searches a program for a list of goals, or for all the usual ones.
 
 import { type AttackProgress, type Goal, type Guarantee, guarantees, type Trouble, troubles } from '../question.ts';
-import { type Answer, examine, type Plan, type Stage, usualStages } from './examine.ts';
+import { type Answer, examine, type Plan, usualStages } from './examine.ts';
 import type { Program } from './program.ts';
 import { type Question, questionOf } from './setup.ts';
 
@@ -9,7 +9,7 @@ export type Asked = Question & { readonly trouble: Trouble };
 export type Answering = Generator<AttackProgress, readonly Answer<Asked>[]>;
 
 const maxStates = 2_000_000;
-const surveyStages = usualStages(800_000, 1_200_000);
+const surveyBudget = { stages: usualStages(800_000, 1_200_000) };
 
 export function appliesTo({ hasTokens }: Program, guarantee: Guarantee): boolean {
   return hasTokens || !(guarantee === 'rising-tokens' || guarantee === 'no-stale-write');
@@ -26,7 +26,7 @@ export function survey(program: Program): Answering {
   return answersTo(
     program,
     goals,
-    surveyStages,
+    surveyBudget,
     (one, violated) => one.guarantee !== violated.guarantee || violated.question.trouble !== 'none',
   );
 }
@@ -35,7 +35,7 @@ export function survey(program: Program): Answering {
 export function* answersTo(
   program: Program,
   goals: readonly Goal[],
-  stages: readonly Stage[],
+  budget: Pick<Plan, 'stages' | 'maxEffort'>,
   isNeeded: NonNullable<Plan<Asked>['isNeeded']>,
 ): Answering {
   const groupOf = ({ trouble, guarantee }: Goal): string => `${trouble} ${guarantee === 'nobody-stuck'}`;
@@ -45,7 +45,7 @@ export function* answersTo(
     const asked = own.map(({ guarantee }) => guarantee);
     return { ...questionOf(trouble, asked), trouble };
   });
-  const steps = examine(program, questions, { stages, timing: 'every-ms', maxStates, isNeeded });
+  const steps = examine(program, questions, { ...budget, timing: 'every-ms', maxStates, isNeeded });
   let [before, latest] = [0, 0];
   for (;;) {
     const step = steps.next();
