@@ -12,7 +12,7 @@ const renewAndFence =
 
 export const fencingTask = `${renewAndFence} ${everyLock}`;
 
-// No lease keeps a paused holder from working, so under a pause only the release and the tokens are judged.
+// No lease keeps a paused holder from working, so under a pause only what it does to the lock is judged.
 const leaseGoals: readonly Goal[] = [
   { trouble: 'none', guarantee: 'one-believer' },
   { trouble: 'none', guarantee: 'only-owner-releases' },
@@ -20,6 +20,7 @@ const leaseGoals: readonly Goal[] = [
   { trouble: 'crash', guarantee: 'nobody-stuck' },
   { trouble: 'crash', guarantee: 'one-believer' },
   { trouble: 'pause', guarantee: 'only-owner-releases' },
+  { trouble: 'pause', guarantee: 'only-owner-renews' },
   { trouble: 'clockJump', guarantee: 'one-believer' },
 ];
 

@@ -17,13 +17,9 @@ export function verdictOf(source: string, goals: readonly Goal[]): Outcome {
 export const violationOf = (outcome: Outcome): (Finding & { kind: 'violated' }) | undefined =>
   outcome.kind === 'checked' ? outcome.findings.find((finding) => finding.kind === 'violated') : undefined;
 
-const isRejectedFor = (outcome: Outcome, words: string): boolean =>
-  outcome.kind === 'rejected' && outcome.words.includes(words);
-
-export const isNeverReleased = (outcome: Outcome): boolean => isRejectedFor(outcome, 'not released after the work');
+export const isNeverReleased = (outcome: Outcome): boolean =>
+  outcome.kind === 'rejected' && outcome.words.includes('not released after the work');
 
 /** Other reasons to reject a program, such as a syntax error, would be errors in the exercise. */
 export const hasBug = (outcome: Outcome): boolean =>
-  violationOf(outcome)?.isUnavoidable === false ||
-  isNeverReleased(outcome) ||
-  isRejectedFor(outcome, 'a lock that another client holds');
+  violationOf(outcome)?.isUnavoidable === false || isNeverReleased(outcome);

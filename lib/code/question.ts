@@ -9,6 +9,7 @@ export const guarantees = [
   'one-believer',
   'no-lost-update',
   'only-owner-releases',
+  'only-owner-renews',
   'nobody-stuck',
   'rising-tokens',
   'no-stale-write',
@@ -48,8 +49,14 @@ export type Finding = Goal &
 export type Outcome =
   /** The code cannot run, or it never takes the lock or never works. */
   | ({ readonly kind: 'rejected' } & CodeFault)
-  /** `bounds` has the sentences that say what "holds" rests on. */
-  | { readonly kind: 'checked'; readonly findings: readonly Finding[]; readonly bounds: readonly string[] };
+  | {
+      readonly kind: 'checked';
+      readonly findings: readonly Finding[];
+      /** The sentences that say what "holds" rests on. */
+      readonly bounds: readonly string[];
+      /** What is wrong although it breaks no guarantee. In an exercise, the first of these rejects the code. */
+      readonly warnings: readonly CodeFault[];
+    };
 
 export type Attack = {
   readonly source: string;

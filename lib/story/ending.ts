@@ -44,6 +44,11 @@ const foreignRelease: Broken = ({ run, holds }, step) => {
   return { about: 'lock', lane: hold.lane, at: hold.end, label: `${hold.who}’s lock is deleted`, move };
 };
 
+const foreignRenewal: Broken = ({ run, holds }, step) => {
+  const hold = holds.findLast(({ fromStep }) => fromStep < step);
+  return hold && { about: 'lock', lane: hold.lane, at: momentOf(run, step), label: `${hold.who}’s lease is changed` };
+};
+
 const sameToken: Broken = ({ run, holds }, step) => {
   const hold = holds.find(({ fromStep }) => fromStep === step);
   const isSame = holds.some((one) => one !== hold && one.fence === hold?.fence);
@@ -93,6 +98,7 @@ const harms: readonly (readonly [property: string, find: Broken])[] = [
   ['no-lost-update', atStore((victim) => (victim ? `${victim}’s write is lost` : 'a write is lost'))],
   ['no-stale-write', atStore((victim) => (victim ? `${victim}’s write is lost` : 'a late write gets in'))],
   ['only-owner-releases', foreignRelease],
+  ['only-owner-renews', foreignRenewal],
   ['rising-tokens', sameToken],
   ['one-believer', twoBelievers],
   ['nobody-stuck', stuck],

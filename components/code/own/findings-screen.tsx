@@ -1,4 +1,4 @@
-// What an attack without goals has found: bugs first, then what stayed open, then what breaks every lease.
+// What an attack without goals has found: bugs first, then flaws and what stayed open, then what breaks every lease.
 import type { ReactNode } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { Fold } from '#components/ui/fold.tsx';
@@ -15,12 +15,26 @@ export function FindingsScreen({ outcome, onRun, onEdit }: Props): ReactNode {
   const bugs = violationsOf(outcome).filter(({ isUnavoidable }) => !isUnavoidable);
   const limits = violationsOf(outcome).filter(({ isUnavoidable }) => isUnavoidable);
   const open = outcome.findings.filter(({ kind }) => kind === 'unknown');
+  const { warnings } = outcome;
+  const mild = warnings.length > 0 ? 'Your lock has a flaw' : open.length > 0 ? 'No verdict' : 'No bug found';
   return (
     <div className="flex max-w-[46rem] grow flex-col">
-      <Heading isLong>{bugs.length > 0 ? 'Your lock breaks' : open.length > 0 ? 'No verdict' : 'No bug found'}</Heading>
+      <Heading isLong>{bugs.length > 0 ? 'Your lock breaks' : mild}</Heading>
       {bugs.length > 0 && (
         <Part title="Bugs" note="Open a run to see how.">
           <Violations violations={bugs} onRun={onRun} />
+        </Part>
+      )}
+      {warnings.length > 0 && (
+        <Part title="Flaws" note="An interviewer would point these out.">
+          <ul>
+            {warnings.map(({ line, words }) => (
+              <li key={words} className="border-b border-line py-2 last:border-0">
+                {line !== null && <span className="font-medium">Line {line}: </span>}
+                {words}
+              </li>
+            ))}
+          </ul>
         </Part>
       )}
       {open.length > 0 && (

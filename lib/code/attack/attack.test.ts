@@ -8,6 +8,11 @@ const interpreter = await nodeInterpreter();
 const goalsOf = (...texts) => texts.map((text) => ({ guarantee: text.split(' ')[0], trouble: text.split(' ')[1] }));
 const attacked = (source, ...goals) => outcomeOf(interpreter, source, goalsOf(...goals));
 const runOf = (source, goal) => attacked(source, goal).findings[0].run;
+const withHeartbeat = (call) =>
+  lock({
+    before: `${take} const timer = setInterval(() => ${call}, ttl / 3);`,
+    after: `clearInterval(timer); ${release}`,
+  });
 const told = ({ frames }) =>
   frames.map(({ words, cursors }) => `${cursors.map(({ line }) => line ?? '-').join(' ')} ${words}`);
 
@@ -87,6 +92,7 @@ test.each([
   ['claims to have worked', lock({ before: take.replace('false', 'true') }), /without having done the work/],
   ['releases only after success', lock({ work: `await work(); ${release}`, after: '' }), /If the work throws/],
   ['leaves a timer running', lock({ before: `${take} setInterval(() => ${renew}, 9000);` }), /goes on forever/],
+  ['renews in seconds', withHeartbeat(renew.replace('pexpire', 'expire')), /far longer/],
   ['uses an unknown command', lock({ before: 'await redis.zadd(key, 1, id);' }), /ZADD/],
 ])('a program that %s does not pass', (_, source, words) => {
   expect(attacked(source, 'only-owner-releases none')).toMatchObject({
@@ -95,17 +101,33 @@ test.each([
   });
 });
 
-test('a renewal without an owner check does not pass where a pause counts', () => {
-  const source = lock({
-    before: `${take}\n const timer = setInterval(() => redis.pexpire(key, ttl), ttl / 3);`,
-    after: `clearInterval(timer); ${release}`,
-  });
-  expect(attacked(source, 'only-owner-releases pause')).toMatchObject({ kind: 'rejected', line: 4 });
+test.each([
+  ['a renewal without an owner check', withHeartbeat('redis.pexpire(key, ttl)')],
+  [
+    'a renewal that checks first',
+    withHeartbeat('redis.get(key).then((holder) => holder === id && redis.pexpire(key, ttl))'),
+  ],
+  [
+    'a release that shortens the lease',
+    lock({ after: 'if ((await redis.get(key)) === id) await redis.pexpire(key, 1);' }),
+  ],
+])('%s can change another client’s expiry', (_, source) => {
+  const { words, story } = runOf(source, 'only-owner-renews pause');
+  expect([words, layoutFaults(story)]).toEqual(['A has changed the expiry of the lock that B holds.', []]);
 });
 
-test('nor does a release that shortens whichever lock is there', () => {
-  const source = lock({ after: 'await redis.pexpire(key, 1);' });
-  expect(attacked(source, 'only-owner-releases pause')).toMatchObject({ kind: 'rejected', line: 7 });
+test('a waiter may give an expiry to a lock that has none', () => {
+  const before = `if (!(await redis.setnx(key, id))) return redis.pexpire(key, ttl, 'NX').then(() => false);
+  await redis.pexpire(key, ttl);`;
+  expect(attacked(lock({ before }), 'only-owner-renews none').findings).toMatchObject([{ kind: 'holds' }]);
+});
+
+test('a run says that the code has not waited for its lock', () => {
+  const { frames } = runOf(lock({ before: take.replace('await', '') }), 'one-believer none');
+  expect(frames[0]).toMatchObject({
+    words: 'A starts its work, before Redis has answered its SET.',
+    cursors: [{ line: 3 }, {}],
+  });
 });
 
 test('a goal about tokens is not met by having none', () => {

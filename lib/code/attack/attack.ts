@@ -1,6 +1,6 @@
 // Attacks a lock that is given as code: with the goals of an exercise, or with the usual faults and guarantees.
 import { CodeError, lineOf } from '#lib/lock/index.ts';
-import type { Attack, AttackProgress, Finding, Goal, Outcome } from '../question.ts';
+import type { Attack, AttackProgress, CodeFault, Finding, Goal, Outcome } from '../question.ts';
 import { boundsOf } from '../report/bounds.ts';
 import { brokenRunOf } from '../report/broken-run.ts';
 import { type Interpreter, openSandbox } from '../sandbox/interpreter.ts';
@@ -18,7 +18,8 @@ export function* attack(interpreter: Interpreter, { source, goals }: Attack): Ge
     try {
       if (goals) return yield* attackGoals(programOf(sandbox, realTtl), goals);
       const program = programWithOwnTtl(sandbox, realTtl);
-      return outcomeOf(program, yield* survey(program));
+      const answers = yield* survey(program);
+      return outcomeOf(program, answers, misconductOf(program));
     } finally {
       sandbox.close();
     }
@@ -35,12 +36,12 @@ function* attackGoals(program: Program, goals: readonly Goal[]): Generator<Attac
     goals.findIndex((goal) => goal.guarantee === guarantee && goal.trouble === question.trouble);
   const searched = goals.filter(({ guarantee }) => appliesTo(program, guarantee));
   const answers = yield* answersTo(program, searched, exerciseBudget, (one, violated) => rank(one) < rank(violated));
-  const fault = answers.some(({ kind }) => kind === 'violated') ? null : misconductOf(program, goals);
+  const [fault] = answers.some(({ kind }) => kind === 'violated') ? [] : misconductOf(program, goals);
   const inOrder = answers.toSorted((a, b) => rank(a) - rank(b));
   return fault ? { kind: 'rejected', ...fault } : outcomeOf(program, inOrder);
 }
 
-function outcomeOf(program: Program, answers: readonly Answer<Asked>[]): Outcome {
+function outcomeOf(program: Program, answers: readonly Answer<Asked>[], warnings: readonly CodeFault[] = []): Outcome {
   const findings = answers.map((answer): Finding => {
     const { question, guarantee, kind, searched } = answer;
     if (kind !== 'violated' || !searched?.trace)
@@ -49,5 +50,5 @@ function outcomeOf(program: Program, answers: readonly Answer<Asked>[]): Outcome
     const run = brokenRunOf(program, searched, searched.trace, guarantee);
     return { trouble, guarantee, kind, isUnavoidable: isUnavoidable(program, answer), run };
   });
-  return { kind: 'checked', findings, bounds: boundsOf(program, answers) };
+  return { kind: 'checked', findings, bounds: boundsOf(program, answers), warnings };
 }

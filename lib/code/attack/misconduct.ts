@@ -1,11 +1,10 @@
 // Faults that the guarantees do not see, such as a program that is safe because it does nothing. Single runs find them,
-// and such a program does not pass an exercise.
-import { FOREVER, type History } from '#lib/lock/index.ts';
+// and such a program does not pass an exercise. For other locks they are warnings.
+import type { History } from '#lib/lock/index.ts';
 import type { CodeFault, Goal } from '../question.ts';
-import { effectOf } from '../report/effects.ts';
 import { linesOf } from '../report/places.ts';
 import { appliesTo } from '../search/goals.ts';
-import type { Program } from '../search/program.ts';
+import { maxLeaseFactor, type Program } from '../search/program.ts';
 import { requestsOf, type Trial, trial } from '../search/trial.ts';
 
 type Check = (program: Program, goals: readonly Goal[]) => CodeFault | false;
@@ -56,6 +55,7 @@ const keepsLock: Check = (program) =>
   !releases(program, false) && fault('The lock is not released after the work, so the next client has to wait.');
 
 const keepsLockAfterError: Check = (program) =>
+  releases(program, false) &&
   !releases(program, true) &&
   fault('If the work throws, the lock is not released. Use try and finally.', workLine(program));
 
@@ -68,27 +68,15 @@ const claimsWork: Check = ({ runner }) => {
   );
 };
 
-/** A's lease runs out in a pause, and B has the lock when A goes on. */
-const changesForeignLock: Check = ({ runner, lockKey, alone }, goals) => {
-  const [lease] = alone.events.leases;
-  const end = Math.max(...(lease?.terms.map(({ until }) => until).filter((until) => until < FOREVER) ?? []));
-  if (end < 0 || !goals.some(({ guarantee, trouble }) => guarantee === 'only-owner-releases' && trouble === 'pause'))
-    return false;
-  const pause = { kind: 'pause', lasts: [end + maxReleaseTicks] } as const;
-  // The later start meets A's release.
-  const [line] = [1, 10].flatMap((lead) =>
-    foreignChanges(trial(runner, { lockKey, second: end + lead, fault: pause })),
-  );
-  const words = 'After a pause, this line changes the expiry of a lock that another client holds.';
-  return line !== undefined && fault(words, line);
+/** A renewal in the wrong unit, or one that drops the expiry, shows only if the holder crashes after it. */
+const renewsTooLong: Check = ({ runner, lockKey, leases, alone }) => {
+  const longest = (maxLeaseFactor * Math.max(runner.ttl, Math.min(...leases))) / alone.msPerTick;
+  const { trace, events } = trial(runner, { lockKey, hold: Math.ceil(longest / 2) });
+  const [first, ...later] = events.leases[0]?.terms ?? [];
+  const term = later.find(({ lasts }) => lasts > longest && (first?.lasts ?? 0) <= longest);
+  const words = 'This renewal makes the lease far longer, so a crash after it blocks the other clients.';
+  return term !== undefined && fault(words, linesOf(trace)[term.step]);
 };
-
-function foreignChanges({ trace }: Trial): readonly (number | null)[] {
-  return linesOf(trace).filter((_, step) => {
-    const effect = effectOf(trace, step);
-    return effect?.who === 'A' && effect.whose === 'B' && (effect.kind === 'renews' || effect.kind === 'overwrites');
-  });
-}
 
 const lacksToken: Check = (program, goals) =>
   !goals.every(({ guarantee }) => appliesTo(program, guarantee)) &&
@@ -102,14 +90,10 @@ const checks = [
   keepsLock,
   keepsLockAfterError,
   claimsWork,
-  changesForeignLock,
+  renewsTooLong,
   lacksToken,
 ];
 
-export function misconductOf(program: Program, goals: readonly Goal[]): CodeFault | null {
-  for (const check of checks) {
-    const found = check(program, goals);
-    if (found) return found;
-  }
-  return null;
+export function misconductOf(program: Program, goals: readonly Goal[] = []): readonly CodeFault[] {
+  return [endlessTimer, ...checks].flatMap((check) => check(program, goals) || []);
 }

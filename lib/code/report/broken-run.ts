@@ -42,7 +42,12 @@ export function brokenRunOf(
   const words = harmWords(guarantee, trace, events, duration(setup.within));
   const isAboutData = guarantee === 'no-lost-update' || guarantee === 'no-stale-write';
   const told = tell({ trace, events, clients, alone: program.alone, isAboutData, duration });
-  const frames = told.map(({ at, ...frame }) => ({ ...frame, until: Math.min(placeOf(at), story.ending.x - 0.001) }));
+  const places = told.map(({ at }) => Math.min(placeOf(at), story.ending.x - 0.001));
+  // What begins in a frame needs some width to be seen, so the picture shows nearly all up to the next frame.
+  const frames = told.map(({ at: _at, ...frame }, index) => {
+    const [here = 0, next = here] = places.slice(index);
+    return { ...frame, until: here + 0.85 * (next - here) };
+  });
   return { words, story, frames: [...frames, { until: 1, words, cursors: frames.at(-1)?.cursors ?? [] }] };
 }
 
@@ -54,7 +59,12 @@ function movesOf(trace: Trace): NonNullable<Run['moves']> {
     return {
       who: effect.who,
       at: moment(at.$at, step),
-      verb: effect.kind === 'takes over' ? effect.kind : `${effect.kind} it`,
+      verb:
+        effect.kind === 'takes over'
+          ? effect.kind
+          : effect.kind === 'changes'
+            ? 'sets its expiry'
+            : `${effect.kind} it`,
     };
   });
   return all.filter(({ verb }, at) => all.findIndex((other) => other.verb === verb) === at);

@@ -1,12 +1,14 @@
 // What a command of a run has done to the lock.
-import type { LockEvent, NodeId, Step, Trace } from '#lib/lock/index.ts';
+import { FOREVER, type LockEvent, type NodeId, type Step, type Trace } from '#lib/lock/index.ts';
 import { commandName, requestIn } from './places.ts';
 
 /** `whose`: the holder before the command, or `who` if the lock was free. */
 export type Effect = {
-  readonly kind: 'takes' | 'takes over' | 'releases' | 'deletes' | 'overwrites' | 'renews';
+  readonly kind: 'takes' | 'takes over' | 'releases' | 'deletes' | 'overwrites' | 'changes';
   readonly who: NodeId;
   readonly whose: NodeId;
+  /** The lock has no expiry afterwards. */
+  readonly isEndless?: boolean;
 };
 
 function latestIn(steps: readonly Step[]): LockEvent | undefined {
@@ -25,6 +27,6 @@ export function effectOf({ steps }: Trace, index: number): Effect | null {
   const before = latestIn(steps.slice(0, index));
   if (before?.kind !== 'granted' || before.until.$at <= step.at.$at) return { kind: 'takes', who, whose: who };
   const isSet = /^P?SET(EX)?$/.test(commandName(request));
-  const kind = after.kind === 'granted' && after.who !== before.who ? 'takes over' : isSet ? 'overwrites' : 'renews';
-  return { kind, who, whose: before.who };
+  const kind = after.kind === 'granted' && after.who !== before.who ? 'takes over' : isSet ? 'overwrites' : 'changes';
+  return { kind, who, whose: before.who, isEndless: after.kind === 'granted' && after.until.$at >= FOREVER };
 }

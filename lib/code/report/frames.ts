@@ -82,10 +82,17 @@ function sentencesOf(telling: Telling, stops: readonly Stop[], step: Step, index
   }
   return events.flatMap((event): Sentence | [] => {
     switch (event.kind) {
-      case 'answered':
+      case 'answered': {
+        const token = event.result.ok && event.result.fence ? ` with token ${event.result.fence}` : '';
+        const open = world.pending.map(requestIn).find((one) => one?.who === event.who);
+        const isEarly =
+          open && !telling.events.leases.some(({ who, fromStep }) => who === event.who && fromStep < index);
+        const early = isEarly ? `, before Redis has answered its ${commandName(open)}` : '';
         return {
-          words: `${event.who} starts its work${event.result.ok && event.result.fence ? ` with token ${event.result.fence}` : ''}.`,
+          words: `${event.who} starts its work${token}${early}.`,
+          ...(isEarly && { on: { who: open.who, line: open.line } }),
         };
+      }
       case 'accessed':
         if (!telling.isAboutData) return [];
         return {
@@ -131,6 +138,7 @@ function effectWords(who: NodeId, effect: Effect | null): string {
     case 'releases':
       return ' The lock is free.';
     default:
-      return effect.whose === who ? ' That sets its expiry.' : ` That ${effect.kind} ${effect.whose}’s lock.`;
+      if (effect.whose === who) return ` That ${effect.isEndless ? 'removes' : 'sets'} its expiry.`;
+      return ` That ${effect.kind === 'changes' ? 'changes the expiry of' : effect.kind} ${effect.whose}’s lock.`;
   }
 }

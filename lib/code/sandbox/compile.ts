@@ -1,6 +1,7 @@
 // Turns a module in JavaScript or TypeScript into one function, and keeps every line in its place.
 import { transform } from 'sucrase';
 import { codeError } from '#lib/lock/index.ts';
+import { explained } from './errors.ts';
 import { maxSourceLength } from './limits.ts';
 
 export function compile(source: string): string {
@@ -18,7 +19,7 @@ export function compile(source: string): string {
     const words = message
       .replace(/ \(\d+:\d+\)$/, '')
       .replace(/^Unexpected token/, (start) => (token ? `Unexpected “${token}”` : start));
-    throw codeError(`SyntaxError: ${words}`, loc?.line ?? null);
+    throw explained(text, { name: 'SyntaxError', words, line: loc?.line ?? null });
   }
 }
 

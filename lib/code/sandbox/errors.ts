@@ -15,6 +15,9 @@ const limits: { readonly [message: string]: string } = {
 export function explained(source: string, { name, words = 'out of memory', line }: Thrown): CodeError {
   if (Object.hasOwn(limits, words))
     return codeError(limits[words] as string, words === 'interrupted' ? loopNear(source, line) : line);
+  if (name === 'SyntaxError' && /[‘’“”]/.test(source.split(/\r\n?|\n/)[(line ?? 0) - 1] ?? '')) {
+    return codeError('SyntaxError: this line has curly quotes. Code needs straight ones.', line);
+  }
   const said = words.split('\n', 1)[0]?.slice(0, 200);
   return codeError(name === 'ReplyError' ? `Redis answers: ${said}` : name ? `${name}: ${said}` : `${said}`, line);
 }

@@ -6,6 +6,9 @@ function callOf(name, args) {
   const command = String(name).toUpperCase();
   const last = args.at(-1);
   const isFields = command === 'HSET' && typeof last === 'object' && last !== null && !Array.isArray(last);
+  if (command === 'SET' && args.some((arg) => arg?.constructor === Object)) {
+    fail("ioredis takes options as arguments: set(key, id, 'PX', ttl, 'NX').");
+  }
   const rest = words(isFields ? [args[0], ...Object.entries(last)] : args);
   if (command === 'EVALSHA' && now.scripts.has(rest[0])) return ['EVAL', now.scripts.get(rest[0]), ...rest.slice(1)];
   return [command, ...rest];

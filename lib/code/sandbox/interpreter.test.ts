@@ -93,6 +93,8 @@ test('only code that looks at a clock is said to', () => {
 
 test.each([
   ['foo(;', /^3: SyntaxError: Unexpected “;”/],
+  ['redis.get(‘lock’);', /^3: SyntaxError: this line has curly quotes/],
+  ['redis.set(key, id, { NX: true });', /^3: ioredis takes options as arguments/],
   ['let a; let a;', /^3: SyntaxError/],
   ['while (true) {}', /^3: This loop never ends/],
   ['for (;;) try { while (true); } catch {}', /^3: This loop never ends/],

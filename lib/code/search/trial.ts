@@ -30,6 +30,7 @@ type Plan = {
   readonly lockKey: string | null;
   readonly second?: Ms;
   readonly fault?: Pick<FaultRule, 'kind' | 'lasts'>;
+  readonly hold?: Ms;
   readonly workFails?: boolean;
 };
 
@@ -44,13 +45,13 @@ export function trial(runner: Runner, plan: Plan): Trial {
   }
 }
 
-function tryOnce(runner: Runner, { lockKey, second, fault, workFails = false }: Plan): Trial {
+function tryOnce(runner: Runner, { lockKey, second, fault, hold = USUAL.hold, workFails = false }: Plan): Trial {
   const scale = scaleFor(runner.ttl);
   const system = runner.system({
     ...scale,
     lockKey,
     starts: { A: [0, 0], ...(second !== undefined && { B: [second, second] }) },
-    hold: USUAL.hold,
+    hold,
     workFails,
     retry: [scale.minBackOff, scale.minBackOff],
     fence: 'none',

@@ -22,6 +22,8 @@ export type LockEvent =
       readonly until: Instant;
       /** How many servers must have granted the lock before the client holds it. Default: 1. */
       readonly of?: number;
+      /** Set if another client has changed the lease. */
+      readonly by?: NodeId;
     }
   /** A lock server drops a lock record: `by` deleted it, or it had expired (`by` is null). */
   | {

@@ -60,11 +60,13 @@ test('without a question, each guarantee gets a line, and each bug its run', asy
       'await redis.del(key), await redis.del(key); return true',
     ),
   );
-  expect(lines.slice(0, 4)).toEqual([
+  expect(lines.slice(0, 6)).toEqual([
     'one-believer: violated with no fault',
     'no-lost-update: violated with no fault',
     'only-owner-releases: violated with no fault',
+    'only-owner-renews: holds',
     'nobody-stuck: violated with a crash',
+    expect.stringMatching(/lock-\d+\.js:5: If the work throws, the lock is not released/),
   ]);
   expect(lines).toContainEqual(
     expect.stringMatching(/^ {2}line 9 +\w runs DEL and gets 1\. That deletes \w’s lock\.$/),

@@ -1,5 +1,6 @@
 // The answers about a program, as text and as JSON.
 
+import { misconductOf } from '#lib/code/attack/misconduct.ts';
 import type { BrokenRun, Trouble } from '#lib/code/question.ts';
 import { boundsOf } from '#lib/code/report/bounds.ts';
 import { brokenRunOf } from '#lib/code/report/broken-run.ts';
@@ -117,5 +118,6 @@ export function surveyLines(file: string, program: Program, answers: readonly An
     });
     return ['', `${file}: ${guarantee}, with ${troubleWords[answer.question.trouble]}`, ...steps];
   });
-  return [...verdicts, ...runs, '', ...boundsOf(program, answers)];
+  const warnings = misconductOf(program).map(({ line, words }) => `${file}${line ? `:${line}` : ''}: ${words}`);
+  return [...verdicts, ...warnings, ...runs, '', ...boundsOf(program, answers)];
 }
