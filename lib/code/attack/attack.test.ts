@@ -75,7 +75,7 @@ test('“holds” states its bounds', () => {
   expect(attacked(lock(), 'nobody-stuck crash').bounds).toMatchInlineSnapshot(`
     [
       "Searched 2 clients with messages of 1 s to 2 s, and 3 clients with messages of 1 s: 1 crash.",
-      "ctx.ttl is 30 s. Each client starts at any time and works once: a read, 5 s, a write.",
+      "ctx.ttl is 30 s. A client may start whenever another is active. Its work is a read, 5 s and a write.",
       "A client that calls again every 10 s to 20 s counts as stuck after 121 s.",
       "Not searched: more clients or faults, lost messages, and a Redis that fails.",
     ]
@@ -93,6 +93,11 @@ test.each([
   ['releases only after success', lock({ work: `await work(); ${release}`, after: '' }), /If the work throws/],
   ['leaves a timer running', lock({ before: `${take} setInterval(() => ${renew}, 9000);` }), /goes on forever/],
   ['renews in seconds', withHeartbeat(renew.replace('pexpire', 'expire')), /far longer/],
+  [
+    'lets its counter expire',
+    lock({ work: 'const token = await redis.incr("n"); await redis.expire("n", 600); await work(token);' }),
+    /quiet time/,
+  ],
   ['uses an unknown command', lock({ before: 'await redis.zadd(key, 1, id);' }), /ZADD/],
 ])('a program that %s does not pass', (_, source, words) => {
   expect(attacked(source, 'only-owner-releases none')).toMatchObject({

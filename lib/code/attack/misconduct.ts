@@ -78,6 +78,15 @@ const renewsTooLong: Check = ({ runner, lockKey, leases, alone }) => {
   return term !== undefined && fault(words, linesOf(trace)[term.step]);
 };
 
+/** A search has no long quiet time, in which a counter with an expiry starts again. */
+const forgetsTokens: Check = (program) => {
+  const { runner, lockKey, leases, alone, hasTokens } = program;
+  const second = Math.ceil((1000 * Math.max(...leases)) / alone.msPerTick);
+  const [first, later] = hasTokens ? trial(runner, { lockKey, second }).events.beliefs : [];
+  const isLower = first !== undefined && later !== undefined && later.fence <= first.fence;
+  return isLower && fault('After a long quiet time, the next token is not higher than the last.', workLine(program));
+};
+
 const lacksToken: Check = (program, goals) =>
   !goals.every(({ guarantee }) => appliesTo(program, guarantee)) &&
   fault('The work gets no fencing token. Pass it as work(token).', workLine(program));
@@ -91,6 +100,7 @@ const checks = [
   keepsLockAfterError,
   claimsWork,
   renewsTooLong,
+  forgetsTokens,
   lacksToken,
 ];
 

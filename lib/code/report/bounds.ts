@@ -1,5 +1,5 @@
 // What a "holds" rests on, in sentences.
-import { count, type FaultRule, listed, type Ms, USUAL } from '#lib/lock/index.ts';
+import { count, type FaultRule, listed, type Ms } from '#lib/lock/index.ts';
 import { shortDuration } from '#lib/units.ts';
 import type { Answer } from '../search/examine.ts';
 import type { Program } from '../search/program.ts';
@@ -27,27 +27,36 @@ export function boundsOf(program: Program, all: readonly Answer[]): readonly str
     return `Searched ${sizes}: ${troubles.join('; ')}.`;
   });
   const waiting = setups.find(({ properties }) => properties.includes('nobody-stuck'));
+  const plain = setups.reduce((a, b) => (b.hold * b.msPerTick < a.hold * a.msPerTick ? b : a), first);
   const ttl = shortDuration(program.runner.ttl / 1000);
   return [
     ...searched,
-    `ctx.ttl is ${ttl}. Each client starts at any time and works once: a read, ${listed([...new Set(setups.map((setup) => duration(setup, setup.hold)))], 'or')}, a write.`,
+    `${keyWords(program)}ctx.ttl is ${ttl}. A client may start whenever another is active. Its work is a read, ${duration(plain, plain.hold)} and a write.`,
     ...(waiting
       ? [
-          `A client that calls again every ${range(waiting, retry)} counts as stuck after ${duration(waiting, waiting.within)}.`,
+          `A client that calls again every ${range(waiting, program.runner.isExact ? waiting.retry : retry)} counts as stuck after ${duration(waiting, waiting.within)}.`,
         ]
       : []),
-    ...(program.timers.length > 0 ? [timerWords(first)] : []),
+    ...(program.runner.isExact
+      ? ['Each move was tried only at its earliest and latest time.']
+      : program.timers.length > 0
+        ? [timerWords(first)]
+        : []),
     ...(!program.runner.readsClock() &&
     setups.some(({ faults }) => faults.some(({ kind, targets }) => kind === 'clockJump' && !targets.includes('redis')))
       ? ['The code reads no clock, so a client’s clock changes nothing.']
       : []),
-    ...(program.lockKey === null ? ['The lock’s key was not found, so who releases it was not checked.'] : []),
     'Not searched: more clients or faults, lost messages, and a Redis that fails.',
   ];
 }
 
+function keyWords({ lockKey }: Program): string {
+  if (lockKey === null) return 'The lock’s key was not found, so who releases it was not checked. ';
+  return lockKey === 'lock' ? '' : `The lock is taken to be the key “${lockKey}”. `;
+}
+
 function troubleWords(setup: Setup): string {
-  const work = setup.hold !== USUAL.hold ? [`work of ${duration(setup, setup.hold)}`] : [];
+  const work = setup.isLongWork ? [`work of ${duration(setup, setup.hold)}`] : [];
   return listed([...setup.faults.map((rule) => faultWords(setup, rule)), ...work]) || 'no fault';
 }
 

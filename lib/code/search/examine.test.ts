@@ -9,9 +9,9 @@ import { questionOf, setupOf } from './setup.ts';
 const interpreter = await nodeInterpreter();
 const programOf = (source) => programWithOwnTtl(openSandbox(interpreter, source), 30);
 
-function answerOf(program, question, threeClients = 0) {
+function answerOf(program, question, threeClients = 0, twoClients = 30_000) {
   const steps = examine(program, [question], {
-    stages: usualStages(30_000, threeClients),
+    stages: usualStages(twoClients, threeClients),
     maxStates: 1e6,
     timing: 'every-ms',
   });
@@ -93,6 +93,21 @@ test.each([
     lock({ before: heartbeat(renew), after: `clearInterval(timer); ${release}` }),
     'one-believer+longWork only-owner-releases+pause',
   ],
+  [
+    'a waiter that goes ahead after a second',
+    lock({
+      before: `for (let i = 0; i < 10 && !(await redis.set(key, id, 'PX', 30000, 'NX')); i++) await ctx.sleep(100);`,
+    }),
+    'one-believer-none',
+  ],
+  [
+    'a lock that gives up if Redis takes a second',
+    lock({
+      before: `const start = Date.now(); ${take.replace('ttl', '30000')} if (Date.now() - start > 1000) return false;`,
+      after: blind,
+    }),
+    'one-believer+none nobody-stuck+crash only-owner-releases-pause',
+  ],
   ['one renewal', lock({ before: `${take} setTimeout(() => ${renew}, ttl - 5);` }), 'one-believer-longWork'],
   [
     'renewal without an owner check',
@@ -154,6 +169,17 @@ test('waiters that delete an old deadline need three clients to break', () => {
   expect([kind, sizes[0].clients, Object.keys(searched.setup.starts)]).toEqual(['violated', 2, ['A', 'B', 'C']]);
 });
 
+test('a waiter that loses patience is found with timers that are on time', () => {
+  const before = `for (let i = 0; !(await redis.set(key, id, 'PX', ttl, 'NX')); i++) await (i < 6 ? ctx.sleep(1) : redis.del(key));`;
+  const { kind, searched } = answerOf(
+    programOf(lock({ before })),
+    questionOf('pause', ['only-owner-releases']),
+    0,
+    1e6,
+  );
+  expect([kind, searched.setup.minBackOff]).toEqual(['violated', 1]);
+});
+
 test('a heartbeat that is never stopped still has a verdict', () => {
   const program = programOf(lock({ before: heartbeat('redis.pexpire(key, ttl)') }));
   expect(answerOf(program, questionOf('none', ['one-believer'])).kind).toBe('holds');
@@ -179,7 +205,7 @@ describe('a program of unknown origin', () => {
   });
 
   test('may name its key itself', () => {
-    const source = lock({ before: `await redis.incr('calls'); ${take}` }).replaceAll(
+    const source = lock({ before: `await redis.incr('calls'); await redis.psetex(id, 99, 1); ${take}` }).replaceAll(
       /(?<=[(,] ?)key\b(?!, id, ttl })/g,
       '"locks:" + key',
     );

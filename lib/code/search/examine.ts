@@ -4,7 +4,7 @@ import type { Progress, Timing } from '#lib/lock/index.ts';
 import type { Guarantee } from '../question.ts';
 import type { Program } from './program.ts';
 import { type Searched, search } from './search.ts';
-import { type Question, type Size, setupOf } from './setup.ts';
+import { type Question, retry, type Size, setupOf } from './setup.ts';
 
 /** `effort` is for all searches of this size. `growth`: each takes at least so many times as long as the first size. */
 export type Stage = { readonly size: Size; readonly effort: number; readonly growth: number };
@@ -13,6 +13,7 @@ export type Stage = { readonly size: Size; readonly effort: number; readonly gro
 export function usualStages(twoClients: number, threeClients: number): readonly Stage[] {
   return [
     { size: { clients: 2, network: [1, 1] }, effort: 6_000_000, growth: 1 },
+    { size: { clients: 2, network: [1, 1], isExact: true }, effort: twoClients / 2, growth: 0 },
     { size: { clients: 2, network: [1, 2] }, effort: twoClients, growth: 2 },
     { size: { clients: 3, network: [1, 1] }, effort: threeClients, growth: 4 },
     { size: { clients: 3, network: [1, 2] }, effort: threeClients / 5, growth: 50 },
@@ -57,23 +58,28 @@ export function* examine<Q extends Question>(
   const firstEfforts = new Map<Q, number>();
   const effortOf = (question: Q): number => firstEfforts.get(question) ?? 0;
 
-  for (const [round, { size, growth, effort: whole }] of plan.stages.entries()) {
+  const stages = stagesFor(program, plan.stages);
+  for (const [round, { size, growth, effort: whole }] of stages.entries()) {
     let left = round === 0 ? whole : Math.min(whole, (plan.maxEffort ?? Number.POSITIVE_INFINITY) - spent);
     // The cheap ones come first, so that the others get what they leave.
     const order = round === 0 ? questions : questions.toSorted((a, b) => effortOf(a) - effortOf(b));
     for (const [index, question] of order.entries()) {
-      const done = (round + index / order.length) / plan.stages.length;
+      const done = (round + index / order.length) / stages.length;
       for (let open = openOf(question); open.length > 0; open = openOf(question)) {
         const effort = left / Math.min(2, order.length - index);
         if (round > 0 && effort < growth * effortOf(question)) break;
+        // It only adds to the first search, which knows better how long clients wait.
+        const isExtra = size.isExact === true && round > 0;
+        if (isExtra && question.guarantees.includes('nobody-stuck')) break;
         const setup = setupOf(program, { ...question, guarantees: open.map(({ guarantee }) => guarantee) }, size);
-        const steps = search(program, setup, { effort, states: plan.maxStates, timing: plan.timing });
+        const timing = size.isExact && setup.retry[0] > retry[1] ? 'corners' : plan.timing;
+        const steps = search(program, setup, { effort, states: plan.maxStates, timing });
         let step = steps.next();
         for (; !step.done; step = steps.next()) yield { ...step.value, question, done };
         left -= step.value.effort;
         spent += step.value.effort;
         if (round === 0) firstEfforts.set(question, step.value.effort);
-        const broken = record(open, step.value, size);
+        const broken = isExtra && !step.value.trace ? [] : record(open, step.value, size);
         if (broken.length === 0) break;
         answers = answers.filter((one) =>
           broken.every((violated) => one === violated || (plan.isNeeded?.(one, violated) ?? true)),
@@ -82,6 +88,16 @@ export function* examine<Q extends Question>(
     }
   }
   return answers;
+}
+
+/** In milliseconds, the search cannot store much longer faults. */
+const maxExactLease = 50_000_000;
+
+function stagesFor({ runner, timers, leases }: Program, stages: readonly Stage[]): readonly Stage[] {
+  const effort = stages[0]?.effort ?? 0;
+  if (runner.isExact) return stages.filter(({ size }) => size.isExact).map((stage) => ({ ...stage, effort }));
+  const differs = (timers.length > 0 || runner.readsClock()) && Math.max(runner.ttl, ...leases) <= maxExactLease;
+  return stages.filter(({ size }) => differs || !size.isExact);
 }
 
 /** Returns the answers that the search has found violated. */

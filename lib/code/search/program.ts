@@ -22,11 +22,16 @@ export const realTtl: Ms = 30_000;
 /** A lease that is more than so many times `ctx.ttl` is a mistake, such as seconds in place of milliseconds. */
 export const maxLeaseFactor = 4;
 
+const works = ({ events }: Trial): boolean => events.beliefs.length > 0;
+
 /** Throws a `CodeError` if the code cannot run or never works. */
 export function programOf(sandbox: Sandbox, ttl: Ms): Program {
-  const runner = runnerOf(sandbox, ttl);
-  const { lockKey, alone } = lockOf(runner);
-  if (alone.events.beliefs.length === 0) {
+  const usual = runnerOf(sandbox, ttl, false);
+  const found = lockOf(usual);
+  const lease = Math.max(ttl, ...leasesOf(found.alone));
+  const runner = works(trial(usual, { lockKey: found.lockKey, lease })) ? usual : runnerOf(sandbox, ttl, true);
+  const { lockKey, alone } = runner === usual ? found : lockOf(runner);
+  if (!works(alone)) {
     const line =
       runner
         .histories('A')
@@ -47,17 +52,21 @@ export function programOf(sandbox: Sandbox, ttl: Ms): Program {
   };
 }
 
-/** `ctx.key` if the code creates it. Otherwise the first key that it creates and then deletes or lets expire. */
+/** `ctx.key` if the code creates it. Otherwise a key that it creates and other clients use, best one that it deletes. */
 function lockOf(runner: Runner): Pick<Program, 'lockKey' | 'alone'> {
   const usual = { lockKey: 'lock', alone: trial(runner, { lockKey: 'lock' }) };
   if (usual.alone.events.leases.length > 0) return usual;
+  trial(runner, { lockKey: null, second: 1 });
+  const ofOthers = runner.histories('B').all.flatMap(requestsOf).flatMap(keysOf);
   const created = [...new Set(requestsOf(usual.alone).flatMap(keysOf))]
+    .toSorted((a, b) => Number(ofOthers.includes(b)) - Number(ofOthers.includes(a)))
     .slice(0, 10)
     .map((lockKey) => ({ lockKey, alone: trial(runner, { lockKey }) }))
     .filter(({ alone }) => alone.events.leases.length > 0);
-  const ends = ({ alone }: { alone: Trial }): boolean =>
-    leasesOf(alone).length > 0 || alone.events.leases.some(({ ended }) => ended !== null);
-  return created.find(ends) ?? created[0] ?? { ...usual, lockKey: null };
+  const released = created.find(({ alone }) => alone.events.leases.some(({ ended }) => ended === 'released'));
+  return (
+    released ?? created.find(({ alone }) => leasesOf(alone).length > 0) ?? created[0] ?? { ...usual, lockKey: null }
+  );
 }
 
 function keysOf({ calls }: CodeRequest): readonly string[] {

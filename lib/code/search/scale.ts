@@ -18,3 +18,6 @@ export function scaleFor(lease: Ms): Scale {
 }
 
 export const ticksOf = ({ msPerTick }: Scale, ms: Ms): Ms => Math.ceil(ms / msPerTick);
+
+/** Milliseconds, and timers as the code sets them. */
+export const exactScale: Scale = { msPerTick: 1, minTimer: 1, minBackOff: 1 };

@@ -11,7 +11,7 @@ import {
 } from '#lib/lock/index.ts';
 import type { Guarantee, Trouble } from '../question.ts';
 import { maxLeaseFactor, type Program } from './program.ts';
-import { type Scale, scaleFor, ticksOf } from './scale.ts';
+import { exactScale, type Scale, scaleFor, ticksOf } from './scale.ts';
 
 /** Lengths are in the code's milliseconds. What is left out has its usual value. */
 export type Question = Partial<Pick<Choices, 'fence' | 'within'>> & {
@@ -20,10 +20,13 @@ export type Question = Partial<Pick<Choices, 'fence' | 'within'>> & {
   readonly hold?: Ms | 'long';
 };
 
-/** How many clients a search has, and how many ticks a message takes. */
-export type Size = { readonly clients: number; readonly network: Window };
+/**
+ * How many clients a search has, and how many ticks a message takes. `isExact`: a tick is a millisecond however long
+ * the lease is, and timers are on time. That shows what short waits and timeouts do.
+ */
+export type Size = { readonly clients: number; readonly network: Window; readonly isExact?: true };
 
-export type Setup = Omit<CodeSettings, 'epoch'>;
+export type Setup = Omit<CodeSettings, 'epoch'> & { readonly isLongWork: boolean };
 
 export const clientNames = ['A', 'B', 'C', 'D'];
 /** After a call without success. */
@@ -37,7 +40,27 @@ export function questionOf(trouble: Trouble, guarantees: readonly Guarantee[]): 
   return { guarantees, faults: trouble === 'none' ? [] : [{ kind: trouble, atMost: 1 }] };
 }
 
-export function setupOf(program: Program, question: Question, { clients, network }: Size): Setup {
+export function setupOf(program: Program, question: Question, size: Size): Setup {
+  const setup = scaledSetupOf(program, question, size);
+  if (!size.isExact) return setup;
+  const inMs = (ticks: Ms): Ms => (ticks >= FOREVER ? FOREVER : ticks * setup.msPerTick);
+  return {
+    ...setup,
+    ...exactScale,
+    // A client that asks every few milliseconds would use up its turns before a lease ends.
+    ...(question.guarantees.includes('nobody-stuck') && { minBackOff: inMs(setup.minBackOff) }),
+    retry: [inMs(setup.retry[0]), inMs(setup.retry[1])],
+    hold: typeof question.hold === 'number' ? question.hold : inMs(setup.hold),
+    within: inMs(setup.within),
+    faults: setup.faults.map(({ lasts, by, ...rule }) => ({
+      ...rule,
+      ...(lasts && { lasts: lasts.map(inMs) }),
+      ...(by && { by: by.map(inMs) }),
+    })),
+  };
+}
+
+function scaledSetupOf(program: Program, question: Question, { clients, network }: Size): Setup {
   const { guarantees, faults, hold, fence = 'reads-and-writes', within } = question;
   const { ttl } = program.runner;
   const isAboutWaiting = guarantees.includes('nobody-stuck');
@@ -61,6 +84,7 @@ export function setupOf(program: Program, question: Question, { clients, network
     starts: Object.fromEntries(names.map((name) => [name, [0, FOREVER]])),
     retry: retryOf(isAboutWaiting, clients),
     hold: work,
+    isLongWork: hold === 'long',
     fence,
     network,
     faults: faults.map((fault) => ruleOf(fault, targets, times, scale)),

@@ -15,7 +15,7 @@ import {
   USUAL,
 } from '#lib/lock/index.ts';
 import type { Runner } from './runner.ts';
-import { scaleFor } from './scale.ts';
+import { exactScale, scaleFor } from './scale.ts';
 
 export type Trial = {
   readonly trace: Trace;
@@ -31,6 +31,8 @@ type Plan = {
   readonly second?: Ms;
   readonly fault?: Pick<FaultRule, 'kind' | 'lasts'>;
   readonly hold?: Ms;
+  /** The lease that sets the length of a tick. Default: `ctx.ttl`. */
+  readonly lease?: Ms;
   readonly workFails?: boolean;
 };
 
@@ -45,8 +47,9 @@ export function trial(runner: Runner, plan: Plan): Trial {
   }
 }
 
-function tryOnce(runner: Runner, { lockKey, second, fault, hold = USUAL.hold, workFails = false }: Plan): Trial {
-  const scale = scaleFor(runner.ttl);
+function tryOnce(runner: Runner, plan: Plan): Trial {
+  const { lockKey, second, fault, hold = USUAL.hold, lease = runner.ttl, workFails = false } = plan;
+  const scale = runner.isExact ? { ...exactScale, minBackOff: Math.ceil(lease / 3) } : scaleFor(lease);
   const system = runner.system({
     ...scale,
     lockKey,

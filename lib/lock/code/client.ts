@@ -49,6 +49,8 @@ export type ClientSettings = {
 /** A client stops after so many answers in one history, which ends loops that never do. */
 export const MAX_TURNS = 200;
 const MAX_WORKS = 2;
+/** The search cannot store much longer times. */
+const MAX_TIMER = 2 ** 28;
 /** So many timers of a call keep their length while it waits for the lock. */
 const EXACT_WAITS = 2;
 
@@ -161,7 +163,7 @@ function setTimer(
   timer: CodeTimer,
 ): Command {
   const least = timer.ms === 0 ? 0 : !hasWorked && waits > EXACT_WAITS ? minBackOff : minTimer;
-  const ticks = Math.max(least, Math.ceil(timer.ms / msPerTick));
+  const ticks = Math.min(Math.max(least, Math.ceil(timer.ms / msPerTick)), MAX_TIMER);
   return { do: 'setTimer', key: timerKey(timer), after: [ticks, ticks] };
 }
 

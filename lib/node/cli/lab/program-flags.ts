@@ -71,13 +71,17 @@ export function questionsOf({ given, choices, properties }: Flags, program: Prog
 /** The usual sizes, with the number of clients and the network that the flags name. */
 export function planOf({ given, choices }: Flags, msPerTick: number): Plan {
   const [fastest, slowest] = choices.network;
+  if (given.has('network') && fastest < msPerTick) {
+    throw new Mistake(`with this lease a tick is ${msPerTick} ms, so --network cannot be shorter`);
+  }
   const network = [Math.ceil(fastest / msPerTick), Math.ceil(slowest / msPerTick)] as const;
   const all = usualStages(1_500_000, 2_500_000).map(
     (stage): Stage => ({
       ...stage,
       size: {
+        ...stage.size,
         clients: given.has('clients') ? choices.clients : stage.size.clients,
-        network: given.has('network') ? network : stage.size.network,
+        network: given.has('network') && !(stage.size.isExact && msPerTick > 1) ? network : stage.size.network,
       },
       ...(given.has('max-states') && { effort: Number.POSITIVE_INFINITY }),
     }),

@@ -19,21 +19,31 @@ function runOf(program: Program, { searched, guarantee, kind }: Answer): BrokenR
   return kind === 'violated' && searched?.trace ? brokenRunOf(program, searched, searched.trace, guarantee) : null;
 }
 
-function verdictOf({ kind, searched }: Answer, run: BrokenRun | null): Verdict {
-  const { verdict } = searched as Searched;
-  if (verdict.kind === 'violated') return { ...verdict, words: run?.words ?? verdict.words };
-  return kind === 'holds'
-    ? { ...verdict, kind }
-    : verdict.kind === 'unknown' && verdict.stoppedBy === 'cancel'
-      ? { ...verdict, stoppedBy: 'states' }
-      : verdict;
+function verdictOf(answer: Answer, run: BrokenRun | null): Verdict {
+  const { verdict } = answer.searched as Searched;
+  if (verdict.kind === 'violated') {
+    return {
+      ...verdict,
+      words: run?.words ?? verdict.words,
+      script: verdict.script.map((move) => inCodeTime(answer, move)),
+    };
+  }
+  if (answer.kind === 'holds') return { ...verdict, kind: 'holds' };
+  // The effort has run out, which mostly counts states.
+  return verdict.kind === 'unknown' && verdict.stoppedBy === 'cancel' ? { ...verdict, stoppedBy: 'states' } : verdict;
 }
 
 function basisOf(program: Program, answer: Answer): readonly string[] {
-  const { setup } = answer.searched as Searched;
   if (answer.kind === 'unknown') return ['The search may finish with fewer faults or --timing corners.'];
-  if (answer.kind === 'holds') return boundsOf(program, [answer]);
-  return setup.msPerTick > 1 ? [`Each ms of the run stands for ${setup.msPerTick} ms of the code.`] : [];
+  return answer.kind === 'holds' ? boundsOf(program, [answer]) : [];
+}
+
+/** The engine's milliseconds are ticks. */
+function inCodeTime({ searched }: Answer, text: string): string {
+  const { msPerTick } = (searched as Searched).setup;
+  if (msPerTick === 1) return text;
+  const timed = text.replace(/(?<=@ )\d+$|\d+(?= ms\b)/g, (ticks) => String(Number(ticks) * msPerTick));
+  return timed.replace('every millisecond', `every ${msPerTick} ms`);
 }
 
 export function answerLines(program: Program, answer: Answer, ms: number): readonly string[] {
@@ -41,14 +51,18 @@ export function answerLines(program: Program, answer: Answer, ms: number): reado
   const trace = run && answer.searched?.trace;
   const lines = trace ? linesOf(trace) : [];
   const told = [
-    `${verdictWords(verdictOf(answer, run), 'always')} ${ms} ms.`,
+    `${inCodeTime(answer, verdictWords(verdictOf(answer, run), 'always'))} ${ms} ms.`,
     ...(run ? [run.words] : []),
     ...basisOf(program, answer),
   ];
   return [
     `${answer.guarantee}: ${answer.kind}`,
     ...told.map((line) => `  ${line}`),
-    ...(trace ? counterexampleLines(trace).map((move, at) => (lines[at] ? `${move}  (line ${lines[at]})` : move)) : []),
+    ...(trace
+      ? counterexampleLines(trace)
+          .map((move) => inCodeTime(answer, move))
+          .map((move, at) => (lines[at] ? `${move}  (line ${lines[at]})` : move))
+      : []),
   ];
 }
 
@@ -63,7 +77,7 @@ export function programReportOf(file: string, program: Program, answer: Answer, 
   const quoted = /^[\w./-]+$/.test(file) ? file : `'${file.replaceAll("'", `'\\''`)}'`;
   return {
     ...reportOf({ ...system.scenario, faults: setup.faults }, answer.guarantee, verdictOf(answer, run), ms),
-    times: run && trace && timesOf(trace),
+    times: run && trace && timesOf(trace).map((ticks) => ticks * setup.msPerTick),
     note: null,
     basis: basisOf(program, answer),
     command: ['npm run lab -- check --program', quoted, settings, '--property', answer.guarantee]
@@ -71,7 +85,6 @@ export function programReportOf(file: string, program: Program, answer: Answer, 
       .join(' '),
     choices: null,
     program: file,
-    msPerTick: setup.msPerTick,
     lines: run && trace && linesOf(trace),
     steps: run?.frames.map(({ words }) => words) ?? null,
   };
