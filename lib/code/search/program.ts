@@ -52,7 +52,7 @@ export function programOf(sandbox: Sandbox, ttl: Ms): Program {
   };
 }
 
-/** `ctx.key` if the code creates it. Otherwise a key that it creates and other clients use, best one that it deletes. */
+/** `ctx.key` if the code creates it. Otherwise another key that it creates, best a shared one that it deletes. */
 function lockOf(runner: Runner): Pick<Program, 'lockKey' | 'alone'> {
   const usual = { lockKey: 'lock', alone: trial(runner, { lockKey: 'lock' }) };
   if (usual.alone.events.leases.length > 0) return usual;
