@@ -5,6 +5,7 @@ import {
   compile,
   type PropertyId,
   propertyById,
+  questionOf,
   replay,
   type Scenario,
   type Verdict,
@@ -16,11 +17,21 @@ import { type Asked, basisOf } from './basis.ts';
 import { counterexampleLines, timesOf } from './counterexample.ts';
 import type { Flags, Print } from './flags.ts';
 import type { Teller } from './progress.ts';
-import { nobodyFinishes, searchOf } from './search.ts';
+import { nobodyFinishes, onEndsOfNetwork, searchOf } from './search.ts';
 import { commandOf, commandOn } from './settings/command.ts';
 
 function nothingHappens({ faults }: Scenario): string {
   return `But no client finishes ${faults.length > 0 ? 'after all of these faults' : 'its work'}, so this result says little.`;
+}
+
+function narrowedWords({ network: [fastest, slowest] }: Scenario): string {
+  return `Heartbeats make the full search too large. This result is for runs in which every message takes ${fastest} ms, or every message ${slowest} ms. Runs that mix these times were searched only in part.`;
+}
+
+/** The library's own heartbeats can put an ordinary question beyond the limits, on a network that varies. */
+function hasUnaskedHeartbeats({ scenario, property, choices }: Asked): boolean {
+  const [fastest, slowest] = scenario.network;
+  return fastest < slowest && choices?.renew === 'auto' && questionOf(scenario, property).renews;
 }
 
 export function checkCommand(flags: Flags, print: Print, teller: Teller): void {
@@ -44,7 +55,10 @@ export function checkCommand(flags: Flags, print: Print, teller: Teller): void {
     };
     const mayShortCut = !flags.given.has('timing') && !flags.given.has('max-states');
     const began = performance.now();
-    const verdict = searchOf(scenario, property, teller, { mayShortCut, broken: () => head('violated') });
+    const full = searchOf(scenario, property, teller, { mayShortCut, broken: () => head('violated') });
+    const mayNarrow = full.kind === 'unknown' && kind === 'always' && mayShortCut && hasUnaskedHeartbeats(asked);
+    const verdict = (mayNarrow && onEndsOfNetwork(scenario, property, teller)) || full;
+    const isNarrowed = verdict !== full && verdict.kind === 'holds';
     const ms = Math.round(performance.now() - began);
     // The verdict comes first, since its basis takes more searches.
     head(verdict.kind);
@@ -55,7 +69,8 @@ export function checkCommand(flags: Flags, print: Print, teller: Teller): void {
       verdict.kind === 'holds' && kind === 'always' && nobodyFinishes(scenario, teller)
         ? nothingHappens(scenario)
         : null;
-    const basis = [...flagNotesOf(flags, property), ...basisOf(asked, verdict)];
+    const narrowed = isNarrowed ? [narrowedWords(scenario)] : [];
+    const basis = [...narrowed, ...flagNotesOf(flags, property), ...basisOf(asked, verdict)];
     say(...[...(note ? [note] : []), ...basis].map((line) => `  ${line}`));
     const trace = 'script' in verdict && verdict.script ? replay(compile(scenario), verdict.script) : null;
     if (verdict.kind === 'violated' && trace) say(...counterexampleLines(trace));

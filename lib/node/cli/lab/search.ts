@@ -46,10 +46,28 @@ function onFixedNetwork(scenario: Scenario, property: PropertyId, teller: Teller
   if (fastest === slowest && propertyById(property)?.kind === 'always') return null;
   const bounds = { ...boundsOf(scenario), timing: 'corners', states: large } as const;
   const verdict = searchOf({ ...scenario, network: [fastest, fastest], bounds }, property, teller);
+  return asRunOf(scenario, property, verdict);
+}
+
+function asRunOf(scenario: Scenario, property: PropertyId, verdict: Verdict): Verdict | null {
   if (verdict.kind === 'unknown' || !verdict.script?.length) return null;
   const { broken, stuck } = replay(compile({ ...scenario, expect: { [property]: 'holds' } }), verdict.script);
   if (verdict.kind === 'holds') return stuck ? null : verdict;
   return broken.length > 0 ? { ...verdict, mayBeLonger: true } : null;
+}
+
+/**
+ * The verdict with every message at the fastest speed of the network, and then with every one at the slowest. A
+ * "holds" leaves out the runs that mix them. Null if these searches decide nothing.
+ */
+export function onEndsOfNetwork(scenario: Scenario, property: PropertyId, teller: Teller): Verdict | null {
+  const [fastest, slowest] = scenario.network;
+  const at = (takes: number) => searchOf({ ...scenario, network: [takes, takes] }, property, teller);
+  const fast = at(fastest);
+  if (fast.kind !== 'holds') return asRunOf(scenario, property, fast);
+  const slow = at(slowest);
+  if (slow.kind !== 'holds') return asRunOf(scenario, property, slow);
+  return { ...slow, states: fast.states + slow.states };
 }
 
 /** The earliest times nearly always suffice to find a client that finishes. Only if not, it searches all of them. */
