@@ -1,5 +1,7 @@
 // What a model assumes or leaves out, where that matters for a question. The header of each backend lists all that it
 // leaves out; a line here says when it could change the verdict.
+import { USUAL } from '../experiment/choices.ts';
+import { timeoutForOutages } from '../faults/tcp.ts';
 import { keepsSession } from '../model/options.ts';
 import { FOREVER } from '../model/time.ts';
 import type { BackendId, Program, PropertyId, Scenario, Verdict } from '../types/index.ts';
@@ -212,6 +214,23 @@ const OMISSIONS: readonly Omission[] = [
       has('loss', 'partition') && {
         text: 'TCP sends a lost packet again, so messages arrive late here. A connection that breaks is the fault disconnect.',
       },
+  },
+  {
+    beside: 'violated',
+    note: ({ backend, scenario, options, lease }) => {
+      const enough = timeoutForOutages(scenario) ?? FOREVER;
+      // The answer needs time too.
+      const timeout = enough + scenario.network[1] + 1;
+      return (
+        !backend.connections &&
+        !scenario.noResending &&
+        options.timeout < enough &&
+        timeout < (lease ?? USUAL.ttl) && {
+          text: 'This outage is too long for the client’s timeout, so its messages are lost. If the client waits longer, TCP sends them again.',
+          change: { options: { timeout } },
+        }
+      );
+    },
   },
   {
     note: (question) =>

@@ -42,8 +42,10 @@ export function untriggeredFaults(scenario: Scenario, property: PropertyId): rea
     };
     // The slowest network keeps a holder at work the longest, and has far fewer runs than a varying one.
     const [fastest, slowest] = scenario.network;
-    if (search([slowest, slowest]) !== 'violated') return [];
-    if (fastest < slowest && search(scenario.network) === 'holds') return [];
+    if (search([slowest, slowest]) !== 'violated' || (fastest < slowest && search(scenario.network) === 'holds')) {
+      // A holder with a fast clock gives up early. That looks like room, but the service keeps its lease.
+      return isTimed && isClientRate(question, rule) ? [clockNote(question, rule, '')] : [];
+    }
     return [
       isTimed
         ? timedNote(question, rule)
@@ -56,6 +58,11 @@ function isAboutTime(question: Question, rule: FaultRule): boolean {
   if (question.lease === null || !question.excludes || MISSED[rule.kind] === undefined) return false;
   // A jump of a clock that does not time the lease cannot end it, however long the work is. clocks.ts says so.
   return rule.kind !== 'clockJump' || endsLease(question, rule);
+}
+
+function isClientRate(question: Question, rule: FaultRule): boolean {
+  const atClients = rule.targets.some((id) => id in question.scenario.clients);
+  return rule.kind === 'clockRate' && atClients && !endsLease(question, rule);
 }
 
 /** A suggestion must not break the guarantee by itself, as work that outlasts a lease without heartbeats would. */

@@ -171,12 +171,13 @@ export function scenarioOf(asked: Choices, backend: Backend, property: PropertyI
   const options = optionsOf(base, backend);
   // This property is about several servers, so the clients need keys on different ones.
   const keys = property === 'external-consistency' ? (backend.keysApart?.(options) ?? []) : [];
+  const mayResend = backend.connections || choices.faults.some(({ kind }) => kind === 'partition');
   return {
     ...base,
     clients: programsOf(outline, choices, names, keys),
     within: choices.within ?? maxWaitWithoutFaults(choices, options),
     ...(property === 'nobody-stuck' ? latecomerOf(choices, backend, options, isStandard) : {}),
-    ...(backend.connections && choices.defaults !== undefined ? { noResending: true } : {}),
+    ...(mayResend && choices.defaults !== undefined ? { noResending: true } : {}),
     faults: choices.faults.map((fault) => usualFault(fault, faultLengthOf(choices), backend, options, names)),
   };
 }

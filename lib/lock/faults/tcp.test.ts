@@ -43,3 +43,14 @@ test('a heal lets the waiting messages through', () => {
     'holds',
   );
 });
+
+test.each([
+  '--lock redis --ttl forever --option onTimeout=give-up --property nobody-stuck',
+  '--lock redlock --ttl forever --property nobody-stuck',
+  '--lock zookeeper --patience 5 --property nobody-stuck',
+  '--lock dynamodb --hold 80 --property one-believer',
+])('an outage that ends before the timeout loses no message: %s', (flags) => {
+  const asked = `${flags} --fault partition:1=2 --timing corners`;
+  expect(verdictOf(`${asked} --option timeout=10`)).toBe('holds');
+  expect(verdictOf(`${asked} --option timeout=3`)).toMatch(/^violated/);
+});

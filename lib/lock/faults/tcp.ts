@@ -1,19 +1,32 @@
 // TCP sends a packet again until it arrives. So on a connection, a lost packet or a partition makes a message late
-// instead of losing it. Only backends with `connections` model this, between a client and a server.
+// instead of losing it. Backends with `connections` model this, between a client and a server. The others do only for
+// an outage that ends before the client's timeout; after a longer one, their messages are lost with the connection.
 // Left out: the order of the messages that waited, and that TCP gives up after about 15 minutes.
 import { optionsOf } from '../model/options.ts';
 import { FOREVER } from '../model/time.ts';
-import type { Cut, Instant, NodeId, Window } from '../types/index.ts';
+import type { Cut, Instant, Ms, NodeId, Scenario, Window } from '../types/index.ts';
 import type { Struckable } from './fault.ts';
 
-function isConnection({ backend, scenario, servers }: Struckable, from: NodeId, to: NodeId): boolean {
+function isConnection({ scenario, servers }: Struckable, from: NodeId, to: NodeId): boolean {
   const joins = (client: NodeId, server: NodeId) => scenario.clients[client] !== undefined && servers.includes(server);
-  return backend.connections === true && !scenario.noResending && (joins(from, to) || joins(to, from));
+  return !scenario.noResending && (joins(from, to) || joins(to, from));
+}
+
+/** The shortest timeout with which a request that a partition held up arrives before its repeat; null without one. */
+export function timeoutForOutages({ faults, network: [, slowest] }: Scenario): Ms | null {
+  const lengths = faults.flatMap(({ kind, lasts = [FOREVER] }) => (kind === 'partition' ? lasts : []));
+  return lengths.length === 0 ? null : Math.max(...lengths) + 2 * slowest;
+}
+
+function outlastsOutages({ backend, scenario }: Struckable): boolean {
+  if (backend.connections) return true;
+  const { timeout } = optionsOf(scenario, backend);
+  return timeout < FOREVER && timeout >= (timeoutForOutages(scenario) ?? FOREVER);
 }
 
 /** How long a message takes that meets this cut now; null if it never arrives. */
 export function acrossCut(system: Struckable, { from, to, until }: Cut, now: Instant): Window | null {
-  if (until.$at >= FOREVER || !isConnection(system, from, to)) return null;
+  if (until.$at >= FOREVER || !isConnection(system, from, to) || !outlastsOutages(system)) return null;
   const [soon, late] = system.scenario.network;
   return [until.$at - now.$at + soon, until.$at - now.$at + late];
 }
@@ -25,7 +38,7 @@ export function acrossCut(system: Struckable, { from, to, until }: Cut, now: Ins
  */
 export function afterLoss(system: Struckable, from: NodeId, to: NodeId): Window | null {
   const { scenario, backend } = system;
-  if (backend.locks === false || !isConnection(system, from, to)) return null;
+  if (!backend.connections || backend.locks === false || !isConnection(system, from, to)) return null;
   const { timeout } = optionsOf(scenario, backend);
   const soon = scenario.network[1] + 1;
   return [soon, timeout >= FOREVER ? soon : soon + timeout];

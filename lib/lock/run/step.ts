@@ -160,7 +160,7 @@ function send(system: System, draft: Draft, id: NodeId, command: Command & { rea
   const takes = cut ? acrossCut(system, cut, draft.now) : (after ?? system.scenario.network);
   // After a timeout a client needs a new connection, and it cannot open one while either direction is cut.
   const outage = cut ?? cutBetween(draft, to, id);
-  const failsIn = outage ? acrossCut(system, outage, draft.now) : null;
+  const failsIn = outage && system.backend.connections ? acrossCut(system, outage, draft.now) : null;
   if (failsIn === null && anew) draft.pending = draft.pending.filter((one) => !isEnd(one, id, to));
   if (failsIn !== null && repeats && !isBroken(draft, id, to)) {
     schedule(draft, id, `connection to ${to} is gone`, { kind: 'closed', from: to }, failsIn);

@@ -91,6 +91,13 @@ describe('a verdict names what the model leaves out, and its flags ask that ques
     expect((await check(`${flags} ${fixed} ${more}`)).kind).toBe('violated');
   });
 
+  test('a short outage that breaks a lock names the timeout with which TCP hides it', async () => {
+    const flags = `--lock dynamodb --hold 80 --fault partition:1=5 --property one-believer ${fixed} --timing corners`;
+    const { kind, basis } = await check(flags);
+    expect([kind, basis.join()]).toEqual(['violated', expect.stringContaining('again. Try --option timeout=9.')]);
+    expect((await check(`${flags} --option timeout=9`)).kind).toBe('holds');
+  });
+
   test('also beside “violated”', async () => {
     const { kind, basis } = await check('--lock idempotency-key --task book --property no-double-effect');
     expect([kind, basis[0]]).toEqual(['violated', expect.stringContaining('different purchases')]);
@@ -102,6 +109,7 @@ describe('--lock sql says which kind of lock its flags select', () => {
     ['--ttl forever --fault crash:1 --property nobody-stuck', '--ttl selects'],
     ['--fault clockJump:1 --property one-believer', '--fault clockJump selects'],
     ['--fault clockJump:1@B --property one-believer', 'expiryClock=client'],
+    ['--fault clockRate:1@B=3 --hold 20 --property one-believer', 'expiryClock=client'],
   ])('%s', async (flags, words) => {
     const row = await check(`--lock sql ${flags} ${fixed}`);
     expect([row.kind, row.basis.join()]).toEqual(['violated', expect.stringContaining(words)]);
@@ -111,6 +119,11 @@ describe('--lock sql says which kind of lock its flags select', () => {
 });
 
 describe('a note on a clock', () => {
+  test('says so too if a fast client only gives up early', async () => {
+    const { basis } = await check(`--lock redis --fault clockRate:1@B=2 --hold 20 --property one-believer ${fixed}`);
+    expect(basis.join()).toContain('A client’s clock cannot end this lease');
+  });
+
   test.each(['redis', 'redis-replica', 'semaphore', 'hazelcast'])(
     'says that a client’s cannot end a lease of %s',
     async (lock) => {

@@ -18,7 +18,7 @@ export function withSqlKind(asked: Choices, isTtlGiven: boolean): Selected {
   const flags = leaseFlagsOf(asked, isTtlGiven);
   const isLeaseRow = flags.length > 0 || (asked.lock === 'sql' && asked.options.rowLock === 'lease-row');
   if (!isLeaseRow) return { choices: asked, notes: [] };
-  const byClient = asked.options.expiryClock === undefined && jumpsOnlyClients(asked);
+  const byClient = asked.options.expiryClock === undefined && hitsOnlyClientClocks(asked);
   const options = {
     ...asked.options,
     rowLock: 'lease-row',
@@ -28,7 +28,7 @@ export function withSqlKind(asked: Choices, isTtlGiven: boolean): Selected {
     flags.length > 0 &&
       `${listed(flags)} ${flags.length > 1 ? 'select' : 'selects'} a lock that is stored in a row (rowLock=lease-row). For SELECT … FOR UPDATE, which ends with its connection and has no lease, use --option rowLock=for-update.`,
     byClient &&
-      'The jump is at a client, so clients time the lease (expiryClock=client). For the database’s now(), use --option expiryClock=database.',
+      'The wrong clock is a client’s, so clients time the lease (expiryClock=client). For the database’s now(), use --option expiryClock=database.',
     asked.options.data === 'inside' &&
       '--option data=inside has no effect: the work under a lease row is in no transaction with the lock.',
   ];
@@ -62,7 +62,7 @@ function leaseFlagsOf(
   return flags.filter((flag) => flag !== false);
 }
 
-function jumpsOnlyClients({ faults, ttl }: Choices): boolean {
-  const targets = [faults.find(({ kind }) => kind === 'clockJump')?.target ?? []].flat();
+function hitsOnlyClientClocks({ faults, ttl }: Choices): boolean {
+  const targets = [faults.find(({ kind }) => kind === 'clockJump' || kind === 'clockRate')?.target ?? []].flat();
   return ttl < FOREVER && targets.length > 0 && targets.every((id) => id !== 'postgres' && id !== 'store');
 }
