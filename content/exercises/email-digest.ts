@@ -15,7 +15,7 @@ export const emailDigest: Exercise = {
   goals: goalsFrom({ trouble: 'none', guarantee: 'only-owner-releases' }),
   review: {
     // Both the place of the SET and the unchecked DEL are fair answers.
-    lines: linesOf(source, 'try {', setIfAbsent, '} finally {', plainDelete),
+    lines: [...linesOf(source, plainDelete), ...linesOf(source, 'try {', setIfAbsent, '} finally {')],
     options: [
       { text: 'The early return skips the finally block', isRight: false },
       { text: 'A crash leaves the lock taken forever', isRight: false },

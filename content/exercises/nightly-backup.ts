@@ -28,13 +28,10 @@ export const nightlyBackup: Exercise = {
   goals: goalsFrom({ trouble: 'clockJump', guarantee: 'one-believer' }),
   review: {
     // A GETSET that loses still overwrites the winner's value, so its lines are fair answers too.
-    lines: linesOf(
-      source,
-      deadline,
-      create,
-      'if (end > ctx.now()) return false;',
-      'const was =\nawait redis.getset(key, mine);',
-    ),
+    lines: [
+      ...linesOf(source, 'if (end > ctx.now()) return false;'),
+      ...linesOf(source, deadline, create, 'const old = await redis.get(key);', 'const end = parseInt(old, 10);', swap),
+    ],
     options: [
       { text: 'A waiter takes a lock that is still in use', isRight: true },
       { text: 'No waiter can take over from a crashed holder', isRight: false },

@@ -14,7 +14,8 @@ export const payoutBatch: Exercise = {
   source,
   goals: goalsFrom({ trouble: 'pause', guarantee: 'only-owner-releases' }),
   review: {
-    lines: linesOf(source, getThenDelete),
+    // The DEL is the main line.
+    lines: linesOf(source, getThenDelete).toReversed(),
     options: [
       { text: 'Two clients get OK from SET at the same time', isRight: false },
       { text: 'A client deletes another client’s lock', isRight: true },

@@ -17,7 +17,8 @@ export const ticketSale: Exercise = {
   source,
   goals: goalsFrom({ trouble: 'none', guarantee: 'one-believer' }),
   review: {
-    lines: linesOf(source, acquire),
+    // The SET is the main line.
+    lines: linesOf(source, acquire).toReversed(),
     options: [
       { text: 'A crash leaves the lock taken forever', isRight: false },
       { text: 'Two clients get the lock at once', isRight: true },

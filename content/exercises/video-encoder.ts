@@ -16,7 +16,10 @@ export const videoEncoder: Exercise = {
   source,
   goals: goalsFrom({ trouble: 'pause', guarantee: 'rising-tokens' }, fencingGoals),
   review: {
-    lines: linesOf(source, "const reply = await redis.set(\nkey, id, 'PX', ttl, 'NX');", drawToken),
+    lines: [
+      ...linesOf(source, drawToken),
+      ...linesOf(source, "const reply = await redis.set(\nkey, id, 'PX', ttl, 'NX');"),
+    ],
     options: [
       { text: 'Two holders get the same token', isRight: false },
       { text: 'An expired holder gets the highest token', isRight: true },

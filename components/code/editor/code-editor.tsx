@@ -8,6 +8,8 @@ type Props = {
   readonly onChange: (source: string) => void;
   /** Lines that this program does not have are marked as changed. */
   readonly original?: string;
+  /** The learner has picked this source, so its changes scroll into view. */
+  readonly isPicked: boolean;
   /** The line at which the code was rejected. */
   readonly faultLine: number | null;
 };
@@ -21,7 +23,15 @@ function marksOf(source: string, original: string | undefined, faultLine: number
   return faultLine === null ? marks : marks.set(faultLine, 'fault');
 }
 
-export function CodeEditor({ source, onChange, original, faultLine }: Props): ReactNode {
+/** The first and the last line that differ, from 1. Unlike the marks, it finds lines that were moved or deleted. */
+function changedSpan(source: string, original: string): readonly [number, number] {
+  const [now, was] = [source.split('\n'), original.split('\n')];
+  const first = now.findIndex((line, at) => line !== was[at]) + 1;
+  const last = now.findLastIndex((line, at) => line !== was[at + was.length - now.length]) + 1;
+  return [first, Math.max(first, last)];
+}
+
+export function CodeEditor({ source, onChange, original, isPicked, faultLine }: Props): ReactNode {
   const codemirror = useCodeMirror();
   const [editor, setEditor] = useState<Editor | null>(null);
   const [startsPlain] = useState(codemirror === null);
@@ -44,10 +54,10 @@ export function CodeEditor({ source, onChange, original, faultLine }: Props): Re
     return made.destroy;
   }, [codemirror]);
 
-  useLayoutEffect(
-    () => editor?.show(source, marksOf(source, original, faultLine)),
-    [editor, source, original, faultLine],
-  );
+  useLayoutEffect(() => {
+    const isNew = editor?.show(source, marksOf(source, original, faultLine));
+    if (isNew && isPicked) editor?.reveal(...changedSpan(source, original ?? ''));
+  }, [editor, source, original, isPicked, faultLine]);
 
   useEffect(() => {
     if (faultLine !== null) editor?.reveal(faultLine);

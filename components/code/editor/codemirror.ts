@@ -33,9 +33,11 @@ const theme = EditorView.theme({
 export type Marks = ReadonlyMap<number, 'changed' | 'fault'>;
 
 export type Editor = {
-  readonly show: (source: string, marks: Marks) => void;
+  /** Returns whether the text has changed. */
+  readonly show: (source: string, marks: Marks) => boolean;
   readonly focus: (from: number, to: number) => void;
-  readonly reveal: (line: number) => void;
+  /** If the lines do not all fit, the last ones show. */
+  readonly reveal: (first: number, last?: number) => void;
   readonly destroy: () => void;
 };
 
@@ -72,8 +74,8 @@ export function createEditor({ parent, source, label, onChange }: Options): Edit
       EditorView.lineWrapping,
       // CodeMirror itself turns off spell checking, autocorrect and capitals.
       EditorView.contentAttributes.of({ 'aria-label': label }),
-      // The bar with the buttons covers the bottom of the window.
-      EditorView.scrollMargins.of(() => ({ top: 56, bottom: 128 })),
+      // The bar with the buttons covers the bottom of the window. Until one types, the changes cover its top.
+      EditorView.scrollMargins.of(({ hasFocus }) => ({ top: hasFocus ? 56 : 216, bottom: 128 })),
       EditorView.updateListener.of(({ docChanged, state, transactions }) => {
         if (docChanged && !transactions.some((one) => one.isUserEvent('load'))) onChange(state.doc.toString());
       }),
@@ -83,16 +85,19 @@ export function createEditor({ parent, source, label, onChange }: Options): Edit
     show(next, marks) {
       const { doc } = view.state;
       const annotations = Transaction.userEvent.of('load');
-      if (doc.toString() !== next) view.dispatch({ changes: { from: 0, to: doc.length, insert: next }, annotations });
+      const isNew = doc.toString() !== next;
+      if (isNew) view.dispatch({ changes: { from: 0, to: doc.length, insert: next }, annotations });
       view.dispatch({ effects: marked.reconfigure(EditorView.decorations.of(decorationsOf(view, marks))) });
+      return isNew;
     },
     focus(from, to) {
       view.dispatch({ selection: EditorSelection.single(from, to) });
       view.focus();
     },
-    reveal(line) {
+    reveal(first, last = first) {
       const { doc } = view.state;
-      view.dispatch({ effects: EditorView.scrollIntoView(doc.line(Math.max(1, Math.min(line, doc.lines))).from) });
+      const lineAt = (line: number) => doc.line(Math.max(1, Math.min(line, doc.lines)));
+      view.dispatch({ effects: EditorView.scrollIntoView(EditorSelection.range(lineAt(first).from, lineAt(last).to)) });
     },
     destroy: () => view.destroy(),
   };

@@ -1,5 +1,6 @@
 // The editor with its Attack button, for an exercise and for the learner's own lock.
 import type { ReactNode } from 'react';
+import { Button } from '#components/ui/button.tsx';
 import { numberText } from '#components/ui/figures.ts';
 import { maxSourceLength } from '#lib/code/question.ts';
 import { AttackBar } from '../attack/attack-bar.tsx';
@@ -14,38 +15,65 @@ type Props = {
   readonly onAttack: () => void;
   /** Beside the editor, or above it on a phone. */
   readonly aside: ReactNode;
+  /** The aside is low enough to stay in view on a phone, until the learner types. */
+  readonly isAsidePinned?: boolean;
+  readonly below?: ReactNode;
   /** More buttons. */
   readonly children?: ReactNode;
 };
 
 const tooLong = `This code is not saved: it has over ${numberText(maxSourceLength)} characters.`;
+const notSaved = 'Not saved, so that your own code stays.';
 
-export function Workbench({ source, original, attack, onAttack, aside, children }: Props): ReactNode {
+const pinnedClass =
+  'z-1 bg-paper max-lg:-mx-4.5 max-lg:px-4.5 max-lg:py-1.5 ' +
+  'max-lg:group-not-has-[.cm-focused,textarea:focus]/bench:[@media(min-height:32rem)]:sticky';
+
+export function Workbench({
+  source,
+  original,
+  attack,
+  onAttack,
+  aside,
+  isAsidePinned,
+  below,
+  children,
+}: Props): ReactNode {
   const state = attack.stateOf(source.text);
+  const isEdit = source.text === source.edit;
   function type(text: string): void {
     attack.stop();
     source.type(text);
   }
   return (
     <>
-      <div className="mt-3 grid gap-x-12 gap-y-3 lg:grid-cols-[20rem_1fr]">
-        <div className="min-w-0">{aside}</div>
+      <div className="group/bench mt-3 flex flex-col gap-x-12 gap-y-1.5 lg:grid lg:grid-cols-[20rem_1fr] lg:items-start">
+        <div className={`top-0 min-w-0 in-data-tonight:top-12 lg:sticky ${isAsidePinned ? pinnedClass : ''}`}>
+          {aside}
+        </div>
         <div className="min-w-0">
           <CodeEditor
             source={source.text}
             original={original}
+            isPicked={source.isLoaded}
             onChange={type}
             faultLine={state?.kind === 'rejected' ? state.line : null}
           />
+          {below}
         </div>
       </div>
       <AttackBar
         state={state}
-        notice={source.text.length > maxSourceLength ? tooLong : null}
+        notice={source.text.length > maxSourceLength ? tooLong : isEdit && !state ? notSaved : null}
         onStart={onAttack}
         onStop={attack.stop}
       >
         {children}
+        {isEdit && (
+          <Button variant="plain" onClick={source.save}>
+            Replace my code
+          </Button>
+        )}
       </AttackBar>
     </>
   );

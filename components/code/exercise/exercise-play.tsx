@@ -1,6 +1,6 @@
 'use client';
 // One exercise, a screen at a time: pick the line, predict, see the attack, mend the code, and attack again.
-import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useEffectEvent, useMemo } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Heading, Screen } from '#components/ui/screen.tsx';
 import { savePass, saveReview, useExerciseResult } from '#lib/browser/code/results.ts';
@@ -16,6 +16,7 @@ import { MendScreen } from './mend-screen.tsx';
 import { PickScreen } from './pick-screen.tsx';
 import { PredictScreen } from './predict-screen.tsx';
 import { ResultScreen } from './result-screen.tsx';
+import { opening, useStage } from './use-stage.ts';
 
 export type ShownExercise = Exercise & { readonly lines: Lines };
 
@@ -24,54 +25,58 @@ type Props = {
   readonly eyebrow: ReactNode;
   /** Uses the learner's draft, and lets them skip a review that they have done. */
   readonly mayResume?: boolean;
+  /** The review is over, so the exercise opens with the attack. */
+  readonly isAnswered?: boolean;
   readonly onReviewed?: (answer: ReviewAnswer) => void;
-  /** An attack has held all goals. */
+  /** The exercise is passed. */
   readonly onDone?: () => void;
   /** The way out of the exercise, shown from the first attack on. */
   readonly onward: (isPassed: boolean) => ReactNode;
 };
 
-type Stage =
-  | { readonly name: 'pick' | 'predict'; readonly line: number | null }
-  | { readonly name: 'mend' }
-  | { readonly name: 'result'; readonly source: string };
-
-const opening: Stage = { name: 'pick', line: null };
-
-/** In the address from the editor on, so that a reload returns to it. */
-const mendHash = '#mend';
-
-export function ExercisePlay({ exercise, eyebrow, mayResume = false, onReviewed, onDone, onward }: Props): ReactNode {
+export function ExercisePlay(props: Props): ReactNode {
+  const { exercise, eyebrow, mayResume = false, isAnswered = false, onReviewed, onDone, onward } = props;
   const { id, goals, review, source: given } = exercise;
-  const [stage, setStage] = useState(opening);
+  const [stage, setStage] = useStage(exercise, isAnswered ? { name: 'result', source: given } : opening, mayResume);
+  // Without `mayResume` the exercise follows another screen, so it takes the focus.
+  const isOpening = mayResume && stage === opening;
+  // Code that is right holds whatever the learner does, so only a right review passes it.
+  const isSound = review?.lines.length === 0;
   const source = useSource(id, [given, ...exercise.repairs.map((repair) => repair.source)], mayResume);
   const attack = useAttack(goals);
   const colouredLines = useCodeMirror()?.colouredLines ?? plainLines;
-  const isReviewed = useExerciseResult(id).review !== null;
+  const result = useExerciseResult(id);
   const attacked = stage.name === 'result' ? stage.source : given;
   const lines = useMemo(
     () => (attacked === given ? exercise.lines : colouredLines(attacked.trimEnd())),
     [attacked, given, exercise.lines, colouredLines],
   );
 
+  const state = attack.stateOf(attacked);
+
+  // Back or a reload can lead to a result whose attack is gone.
+  const lacksAttack = stage.name === 'result' && state === null;
+  const attackAgain = useEffectEvent(() => attack.start(attacked, notePass));
   useEffect(() => {
-    if (mayResume && location.hash === mendHash) setStage({ name: 'mend' });
-  }, [mayResume]);
+    if (lacksAttack) attackAgain();
+  }, [lacksAttack]);
 
-  function mend(): void {
-    if (mayResume && review) history.replaceState(null, '', mendHash);
-    setStage({ name: 'mend' });
-  }
+  const mend = (): void => setStage({ name: 'mend' });
 
-  function notePass(outcome: Outcome): void {
-    if (!isPass(outcome, goals)) return;
+  function pass(): void {
     savePass(id);
     onDone?.();
   }
 
+  function notePass(outcome: Outcome): void {
+    if (!isSound && isPass(outcome, goals)) pass();
+  }
+
   function check(answer: ReviewAnswer): void {
-    saveReview(exercise, answer);
+    setStage({ name: 'predict', ...answer });
+    const isRight = saveReview(exercise, answer);
     onReviewed?.(answer);
+    if (isSound && isRight) pass();
     // The search runs while the learner reads the explanation.
     attack.start(given, notePass);
   }
@@ -87,11 +92,11 @@ export function ExercisePlay({ exercise, eyebrow, mayResume = false, onReviewed,
   function screen(): ReactNode {
     if (stage.name === 'result') {
       const onStart = (): void => attack.start(attacked, notePass);
-      const state = attack.stateOf(attacked);
       return (
         <ResultScreen
           {...{ goals, lines, state, onStart, onward }}
-          isGiven={attacked === given}
+          isMended={!isSound}
+          onReview={mayResume && isSound && !result.isPassed ? () => setStage({ name: 'pick', line: null }) : undefined}
           onStop={attack.stop}
           onEdit={mend}
         />
@@ -99,13 +104,14 @@ export function ExercisePlay({ exercise, eyebrow, mayResume = false, onReviewed,
     }
     if (stage.name === 'mend' || !review) {
       const onRun = (): void => setStage({ name: 'result', source: source.text });
-      return <MendScreen {...{ exercise, source, attack, onRun }} isOpening={stage === opening} onAttack={attackOwn} />;
+      return <MendScreen {...{ exercise, source, attack, onRun, isOpening }} onAttack={attackOwn} />;
     }
     const { line } = stage;
     if (stage.name === 'predict') {
       return (
         <PredictScreen
           {...{ exercise, review, line }}
+          checked={stage.option}
           onBack={() => setStage({ name: 'pick', line })}
           onCheck={(option) => check({ line, option })}
           onNext={() => setStage({ name: 'result', source: given })}
@@ -114,7 +120,7 @@ export function ExercisePlay({ exercise, eyebrow, mayResume = false, onReviewed,
     }
     return (
       <>
-        <Heading isLong isOpening={stage === opening}>
+        <Heading isLong isOpening={isOpening}>
           {exercise.title}
         </Heading>
         <p className="mt-2 max-w-[46rem] text-muted max-sm:text-sm">
@@ -125,7 +131,6 @@ export function ExercisePlay({ exercise, eyebrow, mayResume = false, onReviewed,
     );
   }
 
-  const state = attack.stateOf(attacked);
   const showsPass = stage.name === 'result' && state?.kind === 'checked' && isPass(state, goals);
   const isReviewing = review !== null && (stage.name === 'pick' || stage.name === 'predict');
   return (
@@ -133,7 +138,7 @@ export function ExercisePlay({ exercise, eyebrow, mayResume = false, onReviewed,
       <Screen key={stage.name}>
         <p className="-mt-3 mb-1 flex max-w-[46rem] justify-between gap-4 text-sm text-muted">
           <span>{eyebrow}</span>
-          {mayResume && isReviewed && stage.name === 'pick' && (
+          {mayResume && result.review !== null && stage.name === 'pick' && (
             <button type="button" onClick={mend} className="-my-3 min-h-11 text-accent underline underline-offset-4">
               Go to the editor
             </button>

@@ -29,11 +29,13 @@ export function MendScreen({ exercise, source, attack, isOpening, onAttack, onRu
     source.load(text);
   }
   const choice = <RepairChoice exercise={exercise} source={source} onLoad={load} />;
+  const demand = (shown: string): ReactNode => (
+    <p className={`mt-2 max-w-[46rem] text-muted max-sm:text-sm ${shown}`}>
+      <InlineCode text={task} />
+    </p>
+  );
   const aside = review ? (
-    <>
-      <p className="font-semibold">Pick a change, or edit the code.</p>
-      {choice}
-    </>
+    choice
   ) : (
     <>
       <ContextHelp />
@@ -48,13 +50,32 @@ export function MendScreen({ exercise, source, attack, isOpening, onAttack, onRu
   );
   return (
     <>
-      <Heading isLong isOpening={isOpening}>
-        {!review ? title : review.lines.length > 0 ? 'Mend the code' : 'Try a change'}
-      </Heading>
-      <p className="mt-2 max-w-[46rem] text-muted max-sm:text-sm">
-        <InlineCode text={task} />
-      </p>
-      <Workbench {...{ source, attack, onAttack, aside }} original={review ? exercise.source : undefined}>
+      <div className="flex items-baseline justify-between gap-4">
+        <Heading isLong isOpening={isOpening}>
+          {!review ? title : review.lines.length > 0 ? 'Mend the code' : 'Try a change'}
+        </Heading>
+        {source.text === source.own && (
+          <button
+            type="button"
+            onClick={() => {
+              attack.stop();
+              source.startOver();
+            }}
+            className="-my-3 min-h-11 shrink-0 text-sm text-accent underline underline-offset-4"
+          >
+            Start over
+          </button>
+        )}
+      </div>
+      {/* After a review the task is known, so on a phone it gives way to the code. */}
+      {demand(review ? 'max-sm:hidden' : '')}
+      {review && <p className="mt-1 -mb-3 font-semibold max-sm:text-sm sm:mt-3">Pick a change, or edit the code.</p>}
+      <Workbench
+        {...{ source, attack, onAttack, aside }}
+        original={review ? exercise.source : undefined}
+        isAsidePinned={review !== null}
+        below={review && demand('sm:hidden')}
+      >
         {state?.kind === 'checked' && violationsOf(state).length > 0 && (
           <Button variant="plain" onClick={onRun}>
             See the run

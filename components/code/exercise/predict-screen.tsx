@@ -7,45 +7,47 @@ import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Heading, headingId, mainButtonClass } from '#components/ui/screen.tsx';
 import { Verdict, verdictTint } from '#components/ui/verdict.tsx';
 import type { Exercise } from '#lib/code/exercise.ts';
-import { isRightLine, isRightReview } from '#lib/practice/code/result.ts';
+import { isRightReview } from '#lib/practice/code/result.ts';
 import { BottomBar } from '../listing/bottom-bar.tsx';
-import { type LineMark, Listing, listingClass } from '../listing/listing.tsx';
+import { Line, type LineMark, Listing, listingClass } from '../listing/listing.tsx';
 import type { Lines } from '../listing/tokens.ts';
-import { lineVerdictOf } from './line-verdict.ts';
-
-type Review = NonNullable<Exercise['review']>;
+import { isContradictory, type Review, reviewVerdictOf } from './review-verdict.ts';
 
 type Props = {
   readonly exercise: Exercise & { readonly lines: Lines };
   readonly review: Review;
   readonly line: number | null;
+  /** The option that was checked. */
+  readonly checked: number | undefined;
   readonly onBack: () => void;
   readonly onCheck: (option: number) => void;
   readonly onNext: () => void;
 };
 
-export function PredictScreen({ exercise, review, line, onBack, onCheck, onNext }: Props): ReactNode {
-  const [option, setOption] = useState<number>();
-  const [isChecked, setChecked] = useState(false);
+export function PredictScreen({ exercise, review, line, checked, onBack, onCheck, onNext }: Props): ReactNode {
+  const [chosen, setChosen] = useState<number>();
+  const option = checked ?? chosen;
+  const isChecked = checked !== undefined;
+  // The right half of an answer that contradicts itself earns no tick.
+  const isLucky = isChecked && isContradictory(review, { line, option: checked }) && review.options[checked]?.isRight;
   const options = review.options.map(({ text, isRight }) => ({ text, correct: isRight, why: '' }));
 
   function submit(event: FormEvent<HTMLFormElement>): void {
     event.preventDefault();
     if (isChecked) onNext();
     else if (option === undefined) event.currentTarget.querySelector('input')?.focus();
-    else {
-      setChecked(true);
-      onCheck(option);
-    }
+    else onCheck(option);
   }
 
   function markOf(number: number): LineMark | null {
-    const isBug = isChecked && review.lines.includes(number);
+    const isBug = isChecked && number === review.lines[0];
     if (number !== line) return isBug ? { words: 'the bug', className: bugClass } : null;
     if (!isChecked) return { words: 'your pick', className: 'bg-accent-soft' };
+    const isRight = isRightReview(review, { line, option: checked });
+    const tint = isRight || !review.lines.includes(number) ? verdictTint(isRight) : 'bg-accent-soft';
     return {
       words: isBug ? 'your pick, the bug' : 'your pick',
-      className: `${verdictTint(isBug)} ${isBug ? bugClass : ''}`,
+      className: `${tint} ${isBug ? bugClass : ''}`,
     };
   }
 
@@ -55,14 +57,15 @@ export function PredictScreen({ exercise, review, line, onBack, onCheck, onNext 
       <div className="mt-2 grid gap-x-12 gap-y-5 lg:grid-cols-2">
         <div className="min-w-0">
           <p className="mb-2 text-muted">{line === null ? 'You say nothing is wrong.' : `You picked line ${line}.`}</p>
+          {line !== null && <QuotedLine lines={exercise.lines} number={line} />}
           <ChoiceAnswer
             quiz={{ id: exercise.id, kind: 'single', options }}
-            given={option === undefined ? null : [option]}
+            given={option === undefined || isLucky ? null : [option]}
             answered={isChecked}
-            choose={(given) => setOption(Array.isArray(given) ? given[0] : undefined)}
+            choose={(given) => setChosen(Array.isArray(given) ? given[0] : undefined)}
             titleId={headingId}
           />
-          {isChecked && option !== undefined && <Feedback {...{ review, line, option }} lesson={exercise.lesson} />}
+          {isChecked && <Feedback {...{ exercise, review, line }} option={checked} />}
         </div>
         <div className={`min-w-0 ${listingClass}`}>
           <Listing lines={exercise.lines} markOf={markOf} />
@@ -91,27 +94,37 @@ export function PredictScreen({ exercise, review, line, onBack, onCheck, onNext 
 
 const bugClass = 'shadow-[inset_4px_0_var(--ink)]';
 
-type FeedbackProps = { review: Review; line: number | null; option: number; lesson: string };
+/** On a narrow screen the listing is below the fold, so a line that is named is shown too. */
+function QuotedLine({ lines, number }: { lines: Lines; number: number }): ReactNode {
+  return (
+    <p data-quoted={number} className={`my-2 flex bg-raised py-1 lg:hidden ${listingClass}`}>
+      <Line number={number} tokens={lines[number - 1] ?? []} />
+    </p>
+  );
+}
+
+type FeedbackProps = Pick<Props, 'exercise' | 'review' | 'line'> & { readonly option: number };
 
 /** It takes the focus, since the options are disabled now, and a screen reader then reads it. */
-function Feedback({ review, line, option, lesson }: FeedbackProps): ReactNode {
+function Feedback({ exercise: { lines, lesson }, review, line, option }: FeedbackProps): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     box.current?.focus({ preventScroll: true });
     box.current?.scrollIntoView({ block: 'nearest' });
   }, []);
-  const isPredicted = review.options[option]?.isRight === true;
+  const isRight = isRightReview(review, { line, option });
+  const [main] = review.lines;
   return (
     <div ref={box} tabIndex={-1} data-feedback="" className="mt-4 outline-none">
-      <p className="sr-only">{isPredicted ? 'Right prediction.' : 'Wrong prediction.'}</p>
       <p>
-        <Verdict right={isRightLine(review, line)}>{lineVerdictOf(review.lines, line)}</Verdict>
+        <Verdict right={isRight}>{reviewVerdictOf(review, { line, option })}</Verdict>
       </p>
+      {main !== undefined && <QuotedLine lines={lines} number={main} />}
       <p className="mt-2 font-serif text-lg">
         <InlineCode text={review.why} />
       </p>
       <p className="text-sm text-muted">
-        {!isRightReview(review, { line, option }) && 'This miss is a card in your review. '}
+        {!isRight && 'This miss is a card in your review. '}
         <Anchor href={`/lessons/${lesson}`} data-leads-away="" className="inline-flex min-h-11 items-center">
           Read the lesson
         </Anchor>

@@ -1,5 +1,5 @@
 // Whole programs that load into the editor, so that an exercise can be finished without typing.
-import type { ReactNode } from 'react';
+import { Fragment, type ReactNode } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { Exercise } from '#lib/code/exercise.ts';
 import { shownOrder } from '#lib/quiz/quiz.ts';
@@ -7,39 +7,40 @@ import type { Source } from '../editor/use-source.ts';
 
 type Props = { readonly exercise: Exercise; readonly source: Source; readonly onLoad: (text: string) => void };
 
+/** Below a desktop's width they are tiles in two columns, which leaves room for the code. */
+const choiceClass =
+  'relative flex min-h-11.5 flex-1 items-center gap-3 border-line px-2 -outline-offset-2 outline-accent lg:border-b lg:py-2.5 ' +
+  'max-lg:rounded-[3px] max-lg:border max-lg:py-1 max-lg:text-sm/[1.125rem] max-lg:has-checked:border-accent max-lg:has-checked:bg-accent-soft ' +
+  'max-lg:has-checked:shadow-[inset_3px_0_var(--accent)] max-lg:has-focus-visible:outline-2 max-lg:forced-colors:has-checked:outline-2';
+
 export function RepairChoice({ exercise: { id, repairs, source: given }, source, onLoad }: Props): ReactNode {
-  const choices = [
-    ...shownOrder({ id: `${id} repairs`, kind: 'single', options: repairs }).flatMap((at) => repairs[at] ?? []),
-    // One row for both, so that the editor does not move at the first key.
-    source.own === null ? { label: 'No change', source: given } : { label: 'Your own code', source: source.own },
-  ];
+  const choice = (label: string, text: string): ReactNode => (
+    <label className={choiceClass}>
+      <input
+        type="radio"
+        name="repair"
+        checked={text === source.text}
+        onChange={() => onLoad(text)}
+        className="shrink-0 accent-accent max-lg:absolute max-lg:inset-0 max-lg:size-full max-lg:opacity-0 lg:size-4"
+      />
+      <span>
+        <InlineCode text={label} />
+      </span>
+    </label>
+  );
+  const shown = shownOrder({ id: `${id} repairs`, kind: 'single', options: repairs }).flatMap(
+    (at) => repairs[at] ?? [],
+  );
   return (
-    <fieldset aria-label="Changes" className="min-w-0">
-      {choices.map(({ label, source: text }, at) => (
-        <div key={at} className="flex items-center border-b border-line">
-          <label className="flex min-h-11 grow items-baseline gap-3 px-2 py-2.5">
-            <input
-              type="radio"
-              name="repair"
-              checked={text === source.text}
-              onChange={() => onLoad(text)}
-              className="size-4 shrink-0 translate-y-0.5 accent-accent"
-            />
-            <span>
-              <InlineCode text={label} />
-            </span>
-          </label>
-          {text === source.own && (
-            <button
-              type="button"
-              onClick={() => onLoad(given)}
-              className="min-h-11 px-2 text-sm text-accent underline underline-offset-4"
-            >
-              Start over
-            </button>
-          )}
-        </div>
+    <fieldset aria-label="Changes" className="grid min-w-0 max-lg:grid-cols-2 max-lg:gap-1">
+      {shown.map(({ label, source: text }) => (
+        <Fragment key={label}>{choice(label, text)}</Fragment>
       ))}
+      {/* One place for all three, so that the editor does not move at the first key. */}
+      <div className="flex max-lg:gap-1">
+        {source.own === null ? choice('No change', given) : choice('Your own code', source.own)}
+        {source.edit !== null && choice('Your edit', source.edit)}
+      </div>
     </fieldset>
   );
 }

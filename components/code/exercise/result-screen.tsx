@@ -14,8 +14,10 @@ import { RunScreen } from '../run/run-screen.tsx';
 type Props = {
   readonly goals: readonly Goal[];
   readonly lines: Lines;
-  /** The attack is on the exercise's own code, so a pass is not the learner's work. */
-  readonly isGiven: boolean;
+  /** The given code has a bug, so code that holds is the learner's work. */
+  readonly isMended: boolean;
+  /** Set while the exercise still needs a right review to pass. */
+  readonly onReview: (() => void) | undefined;
   readonly state: AttackState | null;
   readonly onStart: () => void;
   readonly onStop: () => void;
@@ -23,11 +25,24 @@ type Props = {
   readonly onward: (isPassed: boolean) => ReactNode;
 };
 
-export function ResultScreen({ goals, lines, isGiven, state, onStart, onStop, onEdit, onward }: Props): ReactNode {
+export function ResultScreen(props: Props): ReactNode {
+  const { goals, lines, isMended, state, onStart, onStop, onEdit, onReview, onward } = props;
   if (state?.kind === 'checked' && isPass(state, goals)) {
     return (
       <div key="pass" className="flex max-w-[46rem] grow flex-col">
-        <Heading isLong>{isGiven ? 'Nothing broke' : 'Passed: nothing broke'}</Heading>
+        <Heading isLong>{isMended ? 'Passed: nothing broke' : 'Nothing broke'}</Heading>
+        {onReview && (
+          <p className="mt-2 text-muted">
+            Only a right review passes this exercise.{' '}
+            <button
+              type="button"
+              onClick={onReview}
+              className="-my-3 min-h-11 text-accent underline underline-offset-4"
+            >
+              Review it again
+            </button>
+          </p>
+        )}
         <div className="mt-3 border-t border-ink">
           <GuaranteeList goals={state.findings} />
         </div>

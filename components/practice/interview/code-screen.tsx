@@ -31,7 +31,7 @@ const ExercisePlay = dynamic(
 
 type Props = { live: LiveInterview; exercise: ShownExercise; finish: () => void };
 
-export function CodeScreen({ live: { press }, exercise, finish }: Props): ReactNode {
+export function CodeScreen({ live: { press, interview }, exercise, finish }: Props): ReactNode {
   function reviewed(answer: ReviewAnswer): void {
     if (exercise.review) press({ kind: 'review-code', outcome: reviewOutcomeOf(exercise.review, answer) });
   }
@@ -48,6 +48,7 @@ export function CodeScreen({ live: { press }, exercise, finish }: Props): ReactN
     <ExercisePlay
       exercise={exercise}
       eyebrow="Last question"
+      isAnswered={interview.mock?.code?.outcome !== undefined}
       onReviewed={reviewed}
       onDone={() => press({ kind: 'pass-code' })}
       onward={onward}

@@ -77,6 +77,7 @@ test.describe('on a phone', () => {
     await button(page, 'Check').tap();
     await expect(page.locator('[data-feedback]')).toContainText(/Wrong line.*card in your review/);
     await expect(page.locator('[data-mark=tick]')).toHaveCount(0);
+    await expect(page.locator(`[data-quoted="${wrongLine}"]`)).toBeInViewport();
     await look(page);
     await button(page, 'See the attack').tap();
 
@@ -96,7 +97,10 @@ test.describe('on a phone', () => {
     await look(page);
 
     await button(page, 'Mend it').tap();
+    await expect(page.locator('.cm-line').nth(6)).toBeInViewport();
     await option(page, repair(false).label).tap();
+    await expect(page.locator('[data-mark=changed]').last()).toBeInViewport();
+    await expect(option(page, repair(true).label)).toBeInViewport();
     await expect(editor(page)).toHaveCSS('font-size', '16px');
     await expect(editor(page)).toHaveAttribute('autocorrect', 'off');
     await look(page);
@@ -111,15 +115,46 @@ test.describe('on a phone', () => {
   });
 });
 
-test('a program that is right ends when its search holds', async ({ page }) => {
-  await page.goto(`/practice/code/${sound.id}`);
-  await button(page, 'Nothing is wrong').click();
-  await option(page, prediction(true, sound)).check();
-  await button(page, 'Check').click();
-  await expect(page.locator('[data-feedback]')).toContainText('Right: this code has no bug.');
-  await button(page, 'See the attack').click();
+test('a program that is right passes only by a right review', async ({ page }) => {
+  async function review(isRight: boolean, words: RegExp): Promise<void> {
+    await button(page, 'Nothing is wrong').click();
+    await option(page, prediction(isRight, sound)).check();
+    await button(page, 'Check').click();
+    await expect(page.locator('[data-feedback]')).toContainText(words);
+    await expect(page.locator('[data-feedback] [data-mark=tick]')).toHaveCount(Number(isRight));
+    await button(page, 'See the attack').click();
+    await expect(heading(page)).toHaveText('Nothing broke');
+  }
+  await page.goto(`/practice/code/${sound.id}#mend`);
+  await button(page, 'Attack').click();
   await expect(heading(page)).toHaveText('Nothing broke');
+  await button(page, 'Review it again').click();
+  await review(false, /^Wrong/);
+  await page.getByRole('link', { name: 'Find the bug' }).click();
+  await expect(page.getByRole('link', { name: sound.title })).toContainText('Started');
+  await page.getByRole('link', { name: sound.title }).click();
+  await review(true, /^Right: this code has no bug/);
   await expect(page.getByRole('link', { name: 'Next exercise' })).toBeVisible();
+  await page.getByRole('link', { name: 'Find the bug' }).click();
+  await expect(page.getByRole('link', { name: sound.title })).toContainText('Passed after a miss');
+});
+
+test('Back and a reload return to the screen that was left', async ({ page }) => {
+  await page.goto(`/practice/code/${first.id}`);
+  await line(page, wrongLine).check();
+  await button(page, /^(Pick a line|Line)/).click();
+  await option(page, prediction(true)).check();
+  await button(page, 'Check').click();
+  await page.getByRole('link', { name: 'Read the lesson' }).click();
+  await page.waitForURL(/lessons/);
+  await page.goBack();
+  await button(page, 'See the attack').click();
+  await page.reload();
+  await expect(page.locator('[data-frame]')).toBeVisible();
+  await page.goBack();
+  await expect(page.locator('[data-feedback]')).toContainText('Right line');
+  await page.goBack();
+  await expect(heading(page)).toHaveText(first.title);
 });
 
 test('on a slow network, a line can be picked before any script, and code typed before the editor', async ({
@@ -151,11 +186,21 @@ test('on a slow network, a line can be picked before any script, and code typed 
   await expect(heading(page)).toHaveText(/^Passed/);
 });
 
-test('a reload returns to the draft, and a loaded repair does not overwrite it', async ({ page }) => {
+test('a reload returns to the draft, and a repair replaces it only on request', async ({ page }) => {
   await page.goto(`/practice/code/${first.id}#mend`);
   await write(page, '// My own idea');
   await option(page, repair(false).label).check();
   await expect(editor(page)).toContainText('withLock');
+  await write(page, '// Another');
+  await option(page, 'Your own code').check();
+  await expect(editor(page)).toHaveText('// My own idea');
+  await option(page, 'Your edit').check();
+  await expect(editor(page)).toHaveText('// Another');
   await page.reload();
   await expect(editor(page)).toHaveText('// My own idea');
+  await option(page, repair(false).label).check();
+  await write(page, '// Better');
+  await button(page, 'Replace my code').click();
+  await page.reload();
+  await expect(editor(page)).toHaveText('// Better');
 });

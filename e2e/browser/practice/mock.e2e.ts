@@ -62,9 +62,12 @@ test('a mock reveals only what is asked, and a strong design without the facts i
   expect(requested.filter((url) => url.includes('/code-tools/'))).toEqual([]);
   await button(page, /^Last question/).click();
   await expect(page.getByText('Which line is wrong')).toBeVisible();
+  await expect(heading(page)).toBeFocused();
   await page.reload();
   await expectScreen(page, /^The /);
   await reviewCode(page, (_, target) => target.click(), false);
+  await expect(page.locator('[data-saved=true]')).toBeVisible();
+  await page.reload();
   await button(page, /^Show my result/).click();
   await expectScreen(page, 'Level reached: mid-level');
   await expect(page.getByRole('region', { name: 'Fix first' })).toContainText('Ask before you design');

@@ -1,0 +1,61 @@
+// The screen that an exercise is on. On its own page the address names it, so that Back and a reload find it again.
+import { useEffect, useEffectEvent, useState } from 'react';
+import type { Exercise } from '#lib/code/exercise.ts';
+
+export type Stage =
+  | { readonly name: 'pick'; readonly line: number | null }
+  /** It has an `option` once the prediction is checked. */
+  | { readonly name: 'predict'; readonly line: number | null; readonly option?: number }
+  | { readonly name: 'mend' }
+  | { readonly name: 'result'; readonly source: string };
+
+export const opening: Stage = { name: 'pick', line: null };
+
+function hashOf(stage: Stage, given: string): string {
+  if (stage.name === 'pick') return '';
+  if (stage.name === 'mend') return '#mend';
+  if (stage.name === 'result') return stage.source === given ? '#run' : '#attack';
+  return `#predict-${stage.line ?? 0}${stage.option === undefined ? '' : `-${stage.option}`}`;
+}
+
+/** The address does not hold the learner's code, so an attack on it opens the editor. */
+export function stageAt(hash: string, { source, review }: Pick<Exercise, 'source' | 'review'>): Stage {
+  if (!review) return opening;
+  if (hash === '#mend' || hash === '#attack') return { name: 'mend' };
+  if (hash === '#run') return { name: 'result', source };
+  const [, number, option] = hash.match(/^#predict-(\d+)(?:-(\d))?$/) ?? [];
+  if (!number || Number(number) > source.trimEnd().split('\n').length) return opening;
+  const isChecked = option !== undefined && Number(option) < review.options.length;
+  return { name: 'predict', line: Number(number) || null, ...(isChecked && { option: Number(option) }) };
+}
+
+export function useStage(
+  exercise: Exercise,
+  first: Stage,
+  usesAddress: boolean,
+): readonly [Stage, (next: Stage) => void] {
+  const [stage, setStage] = useState(first);
+  const [visited] = useState(() => new Map<string, Stage>());
+  const follow = useEffectEvent(() => setStage(visited.get(location.hash) ?? stageAt(location.hash, exercise)));
+  useEffect(() => {
+    if (!usesAddress) return;
+    const path = location.pathname;
+    const moved = (): unknown => location.pathname === path && follow();
+    if (location.hash) follow();
+    window.addEventListener('popstate', moved);
+    return () => window.removeEventListener('popstate', moved);
+  }, [usesAddress]);
+
+  function go(next: Stage): void {
+    setStage(next);
+    if (!usesAddress) return;
+    const hash = hashOf(next, exercise.source);
+    // Going back shows the line that was picked.
+    if (stage.name === 'pick') visited.set(location.hash, { ...stage, ...('line' in next && { line: next.line }) });
+    visited.set(hash, next);
+    // Back never returns to a prediction that is still open.
+    const isReplaced = stage.name === 'predict' && stage.option === undefined;
+    history[isReplaced ? 'replaceState' : 'pushState'](null, '', location.pathname + location.search + hash);
+  }
+  return [stage, go];
+}
