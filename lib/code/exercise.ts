@@ -16,9 +16,9 @@ export type Exercise = {
   readonly goals: readonly Goal[];
   /** Null for an exercise that starts from an empty function. */
   readonly review: {
-    /** Each line that counts as the wrong one, from 1. Empty if the program is right. */
+    /** Each line that counts as the wrong one, from 1, the main one first. Empty if the program is right. */
     readonly lines: readonly number[];
-    /** What breaks. Exactly one option is right. */
+    /** What breaks. Exactly one option is right, and the last is “Nothing breaks”. */
     readonly options: readonly { readonly text: string; readonly isRight: boolean }[];
     /** Shown after the prediction. */
     readonly why: string;
