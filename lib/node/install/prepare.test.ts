@@ -27,8 +27,10 @@ beforeAll(() => {
   write('node_modules/next/dist/bin/next', standIn('next'));
   write(
     'node_modules/esbuild/index.js',
-    "exports.build = () => require('node:fs').appendFileSync('steps', 'bundle\\n');",
+    `const fs = require('node:fs');
+    exports.build = () => { fs.mkdirSync('dist', { recursive: true }); fs.appendFileSync('steps', 'bundle\\n'); };`,
   );
+  write('node_modules/@jitl/quickjs-wasmfile-release-sync/wasm');
   for (const folder of ['app', 'components', 'content']) write(`${folder}/file.ts`);
   for (const file of ['next.config.mjs', 'tsconfig.json', 'package-lock.json', 'prisma/schema.prisma']) write(file);
   write('package.json', '{}');
