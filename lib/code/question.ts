@@ -5,6 +5,16 @@ import type { Story } from '#lib/story/story.ts';
 export const troubles = ['none', 'crash', 'pause', 'delay', 'clockJump', 'longWork'] as const;
 export type Trouble = (typeof troubles)[number];
 
+/** These follow “with”. */
+export const troubleWords: Record<Trouble, string> = {
+  none: 'no fault',
+  crash: 'a crash',
+  pause: 'a pause',
+  delay: 'a late message',
+  clockJump: 'a clock jump',
+  longWork: 'long work',
+};
+
 export const guarantees = [
   'one-believer',
   'no-lost-update',

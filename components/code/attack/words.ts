@@ -1,15 +1,5 @@
 // Short names for what an attack tries.
-import { type Guarantee, type Trouble, troubles } from '#lib/code/question.ts';
-
-/** These follow “with”. */
-export const troubleWords: Record<Trouble, string> = {
-  none: 'no fault',
-  crash: 'a crash',
-  pause: 'a pause',
-  delay: 'a late message',
-  clockJump: 'a clock jump',
-  longWork: 'long work',
-};
+import { type Guarantee, type Trouble, troubles, troubleWords } from '#lib/code/question.ts';
 
 export const guaranteeWords: Record<Guarantee, { readonly held: string; readonly broken: string }> = {
   'one-believer': { held: 'One client works at a time', broken: 'Two clients work at once' },

@@ -3,9 +3,10 @@ import type { ReactNode } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { Fold } from '#components/ui/fold.tsx';
 import { Heading, MainButton } from '#components/ui/screen.tsx';
+import { troubleWords } from '#lib/code/question.ts';
 import { Bounds, GuaranteeList } from '../attack/bounds.tsx';
 import { byGuarantee, type Checked, type Violation, violationsOf } from '../attack/findings.ts';
-import { guaranteeWords, troubleWords } from '../attack/words.ts';
+import { guaranteeWords } from '../attack/words.ts';
 import { BottomBar } from '../listing/bottom-bar.tsx';
 
 type OnRun = (violation: Violation) => void;

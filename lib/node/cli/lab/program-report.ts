@@ -1,7 +1,7 @@
 // The answers about a program, as text and as JSON.
 
 import { misconductOf } from '#lib/code/attack/misconduct.ts';
-import type { BrokenRun, Trouble } from '#lib/code/question.ts';
+import { type BrokenRun, troubleWords } from '#lib/code/question.ts';
 import { boundsOf } from '#lib/code/report/bounds.ts';
 import { brokenRunOf } from '#lib/code/report/broken-run.ts';
 import { linesOf } from '#lib/code/report/places.ts';
@@ -89,15 +89,6 @@ export function programReportOf(file: string, program: Program, answer: Answer, 
     steps: run?.frames.map(({ words }) => words) ?? null,
   };
 }
-
-const troubleWords: { readonly [trouble in Trouble]: string } = {
-  none: 'no fault',
-  crash: 'a crash',
-  pause: 'a pause',
-  delay: 'a late message',
-  clockJump: 'a clock jump',
-  longWork: 'long work',
-};
 
 /** A line for each guarantee, and then the first run that breaks it. */
 export function surveyLines(file: string, program: Program, answers: readonly Answer<Asked>[]): readonly string[] {
