@@ -8,6 +8,7 @@ import { variables } from '#lib/node/settings/schema.ts';
 import { adviceFor } from '#lib/node/store/sqlite/advice.ts';
 import { backup } from '#lib/node/store/sqlite/backup.ts';
 import { restore } from '#lib/node/store/sqlite/restore.ts';
+import { typedPath } from '../typed-path.ts';
 import { health } from './health.ts';
 import { prepareDriver, start } from './start.ts';
 
@@ -17,10 +18,6 @@ type Command = {
   readonly about: string;
   run(settings: Settings, operand: string): Promise<void>;
 };
-
-/** `npm run` starts in the project's folder, but a path was typed where the operator is. */
-const typedPath = (file: string): string =>
-  path.resolve((process.env.npm_lifecycle_event === 'fencepost' && process.env.INIT_CWD) || '', file);
 
 const commands: readonly Command[] = [
   { name: 'start', about: 'serve the site; also without a command', run: (settings) => start(settings, false) },

@@ -1,6 +1,5 @@
 // `lab check --program FILE` and `fencepost check FILE`: attacks a lock that is given as code.
 import { readFileSync, statSync } from 'node:fs';
-import path from 'node:path';
 import { createContext, Script } from 'node:vm';
 import { maxSourceLength } from '#lib/code/question.ts';
 import { openSandbox } from '#lib/code/sandbox/interpreter.ts';
@@ -11,6 +10,7 @@ import { scaleFor } from '#lib/code/search/scale.ts';
 import { CodeError, codeError, count, lineOf } from '#lib/lock/index.ts';
 import { decoded, encodingOf } from '#lib/node/anki/read/encoding.ts';
 import { Mistake } from '../mistake.ts';
+import { typedPath } from '../typed-path.ts';
 import type { Flags, Print } from './flags.ts';
 import { nodeInterpreter } from './interpreter.ts';
 import { isSurvey, planOf, questionsOf, refuseForProgram } from './program-flags.ts';
@@ -78,9 +78,7 @@ function inTime<T>(step: () => T): T {
 const maxBytes = 4 * maxSourceLength;
 
 function sourceOf(file: string): string {
-  // `npm run` starts in the project's folder, but the path was typed where the user is.
-  const isNpm = ['lab', 'fencepost'].includes(process.env.npm_lifecycle_event ?? '');
-  const whole = path.resolve((isNpm && process.env.INIT_CWD) || '', file);
+  const whole = typedPath(file);
   try {
     const stats = statSync(whole);
     if (!stats.isFile()) throw new Mistake(`${file} is not a file`);
