@@ -3,22 +3,22 @@ import { count, type FaultRule, listed, type Ms } from '#lib/lock/index.ts';
 import { shortDuration } from '#lib/units.ts';
 import type { Answer } from '../search/examine.ts';
 import type { Program } from '../search/program.ts';
+import { durationOf } from '../search/scale.ts';
 import { retry, type Setup, type Size } from '../search/setup.ts';
 
 const faultNames: { readonly [kind: string]: string } = { clockJump: 'clock jump', delay: 'late message' };
 
-const duration = ({ msPerTick }: Setup, ticks: Ms): string => shortDuration((ticks * msPerTick) / 1000);
 const range = (setup: Setup, [from, to]: readonly [Ms, Ms]): string =>
-  from === to ? duration(setup, from) : `${duration(setup, from)} to ${duration(setup, to)}`;
+  from === to ? durationOf(setup, from) : `${durationOf(setup, from)} to ${durationOf(setup, to)}`;
 
 export function boundsOf(program: Program, all: readonly Answer[]): readonly string[] {
   const answers = all.filter(({ kind }) => kind === 'holds');
   const setups = answers.flatMap(({ searched }) => searched?.setup ?? []);
   const [first] = setups;
   if (!first) return [];
-  const searches = [...new Set(setups.map(troubleWords))].map((trouble) => {
+  const searches = [...new Set(setups.map(faultsAndWorkWords))].map((trouble) => {
     // Of the guarantees under one trouble, the one that was searched least.
-    const same = answers.filter(({ searched }) => searched && troubleWords(searched.setup) === trouble);
+    const same = answers.filter(({ searched }) => searched && faultsAndWorkWords(searched.setup) === trouble);
     const sizes = same[0]?.sizes.filter((size) => same.every((answer) => answer.sizes.includes(size))) ?? [];
     return { trouble, sizes: sizeWords(same[0]?.searched?.setup ?? first, sizes) };
   });
@@ -31,10 +31,10 @@ export function boundsOf(program: Program, all: readonly Answer[]): readonly str
   const ttl = shortDuration(program.runner.ttl / 1000);
   return [
     ...searched,
-    `${keyWords(program)}ctx.ttl is ${ttl}. A client may start whenever another is active. Its work is a read, ${duration(plain, plain.hold)} and a write.`,
+    `${keyWords(program)}ctx.ttl is ${ttl}. A client may start whenever another is active. Its work is a read, ${durationOf(plain, plain.hold)} and a write.`,
     ...(waiting
       ? [
-          `A client that calls again every ${range(waiting, program.runner.isExact ? waiting.retry : retry)} counts as stuck after ${duration(waiting, waiting.within)}.`,
+          `A client that calls again every ${range(waiting, program.runner.isExact ? waiting.retry : retry)} counts as stuck after ${durationOf(waiting, waiting.within)}.`,
         ]
       : []),
     ...(program.runner.isExact
@@ -55,15 +55,15 @@ function keyWords({ lockKey }: Program): string {
   return lockKey === 'lock' ? '' : `The lock is taken to be the key “${lockKey}”. `;
 }
 
-function troubleWords(setup: Setup): string {
-  const work = setup.isLongWork ? [`work of ${duration(setup, setup.hold)}`] : [];
+function faultsAndWorkWords(setup: Setup): string {
+  const work = setup.isLongWork ? [`work of ${durationOf(setup, setup.hold)}`] : [];
   return listed([...setup.faults.map((rule) => faultWords(setup, rule)), ...work]) || 'no fault';
 }
 
 function faultWords(setup: Setup, { kind, atMost, lasts, by }: FaultRule): string {
   const lengths =
-    lasts?.toSorted((a, b) => a - b).map((ticks) => duration(setup, ticks)) ??
-    by?.map((ticks) => `${duration(setup, Math.abs(ticks))} ${ticks < 0 ? 'back' : 'ahead'}`);
+    lasts?.toSorted((a, b) => a - b).map((ticks) => durationOf(setup, ticks)) ??
+    by?.map((ticks) => `${durationOf(setup, Math.abs(ticks))} ${ticks < 0 ? 'back' : 'ahead'}`);
   return `${count(atMost, faultNames[kind] ?? kind)}${lengths ? ` of ${listed(lengths, 'or')}` : ''}`;
 }
 
@@ -78,6 +78,6 @@ function sizeWords(setup: Setup, sizes: readonly Size[]): string {
 }
 
 function timerWords(setup: Setup): string {
-  const least = setup.minTimer > 1 ? `after at least ${duration(setup, setup.minTimer)}, and ` : '';
-  return `Timers fire late: ${least}from the third wait for the lock on, after at least ${duration(setup, setup.minBackOff)}.`;
+  const least = setup.minTimer > 1 ? `after at least ${durationOf(setup, setup.minTimer)}, and ` : '';
+  return `Timers fire late: ${least}from the third wait for the lock on, after at least ${durationOf(setup, setup.minBackOff)}.`;
 }

@@ -2,10 +2,9 @@
 import { type Chronicle, chronicle, FOREVER, type Lease, listed, type Ms, type Trace } from '#lib/lock/index.ts';
 import { layOutWithPlaces } from '#lib/story/layout.ts';
 import { moment, type Run } from '#lib/story/run.ts';
-import { shortDuration } from '#lib/units.ts';
 import type { BrokenRun, Guarantee } from '../question.ts';
 import type { Program } from '../search/program.ts';
-import { ticksOf } from '../search/scale.ts';
+import { durationOf, ticksOf } from '../search/scale.ts';
 import type { Searched } from '../search/search.ts';
 import { effectOf } from './effects.ts';
 import { tell } from './frames.ts';
@@ -17,7 +16,7 @@ export function brokenRunOf(
   guarantee: Guarantee,
 ): BrokenRun {
   const events = withTakeovers(withTokens(chronicle(trace, system)), trace);
-  const duration = (ticks: Ms): string => shortDuration((ticks * setup.msPerTick) / 1000);
+  const duration = (ticks: Ms): string => durationOf(setup, ticks);
   const last = trace.steps.length - 1;
   // A client that has not begun is no part of the story.
   const begun = Object.keys(setup.starts).filter((who) => events.messages.some(({ from }) => from === who));

@@ -1,6 +1,6 @@
 // What a command of a run has done to the lock.
 import { FOREVER, type LockEvent, type NodeId, type Step, type Trace } from '#lib/lock/index.ts';
-import { commandName, requestIn } from './places.ts';
+import { commandName, requestAt } from './places.ts';
 
 /** `whose`: the holder before the command, or `who` if the lock was free. */
 export type Effect = {
@@ -15,10 +15,10 @@ function latestIn(steps: readonly Step[]): LockEvent | undefined {
   return steps.flatMap(({ events }) => events).findLast(({ kind }) => kind === 'granted' || kind === 'freed');
 }
 
-export function effectOf({ steps }: Trace, index: number): Effect | null {
+export function effectOf(trace: Trace, index: number): Effect | null {
+  const { steps } = trace;
   const step = steps[index] as Step;
-  const taken = steps[index - 1]?.world.pending.find(({ id }) => step.move.kind === 'take' && id === step.move.id);
-  const request = taken && requestIn(taken);
+  const request = step.move.kind === 'take' && requestAt(trace, index);
   const after = latestIn([step]);
   if (!request || !after) return null;
   const { who } = request;

@@ -5,7 +5,7 @@ import { type Moment, moment } from '#lib/story/run.ts';
 import type { Cursor } from '../question.ts';
 import type { Trial } from '../search/trial.ts';
 import { type Effect, effectOf } from './effects.ts';
-import { commandName, cursorOf, placeWords, requestIn, type Stop, stopsOf } from './places.ts';
+import { commandName, cursorOf, placeWords, requestAt, requestIn, type Stop, stopsOf } from './places.ts';
 
 export type Telling = {
   readonly trace: Trace;
@@ -65,9 +65,7 @@ function sentencesOf(telling: Telling, stops: readonly Stop[], step: Step, index
   const { trace, alone, duration } = telling;
   const before = trace.steps[index - 1]?.world ?? trace.start;
   const { move, events, world } = step;
-  const id = move.kind === 'take' ? move.id : 'id' in move.fault ? move.fault.id : null;
-  const pending = before.pending.find((one) => one.id === id);
-  const request = pending ? requestIn(pending) : null;
+  const request = requestAt(trace, index);
   const place = (who: NodeId): string => placeWords(trace, stops, index, who, alone);
   if (move.kind === 'take' && request) {
     const { who, line } = request;

@@ -1,10 +1,12 @@
 // Where in its code a client is at each step of a run.
-import { type CodeRequest, codeMemory, type NodeId, type Pending, type Trace } from '#lib/lock/index.ts';
+import { type CodeRequest, codeMemory, type NodeId, type Pending, type Step, type Trace } from '#lib/lock/index.ts';
 import type { Cursor } from '../question.ts';
 import type { Trial } from '../search/trial.ts';
 
 /** A command that a client sends, or its work. */
 export type Stop = { readonly who: NodeId; readonly step: number; readonly name: string; readonly line: number | null };
+
+type SentRequest = CodeRequest & { readonly who: NodeId };
 
 const work = 'the work';
 
@@ -13,8 +15,16 @@ export function commandName({ calls, isTransaction }: Pick<CodeRequest, 'calls' 
 }
 
 /** The command in a pending message, if it is one. */
-export function requestIn({ to, input }: Pending): (CodeRequest & { readonly who: NodeId }) | null {
+export function requestIn({ to, input }: Pending): SentRequest | null {
   return to === 'redis' && input.kind === 'message' ? { ...(input.body as CodeRequest), who: input.from } : null;
+}
+
+/** The command that a step carries out or holds up, if any. */
+export function requestAt({ start, steps }: Trace, step: number): SentRequest | null {
+  const { move } = steps[step] as Step;
+  const subject = move.kind === 'take' ? move : move.fault;
+  const pending = (steps[step - 1]?.world ?? start).pending.find(({ id }) => 'id' in subject && id === subject.id);
+  return pending ? requestIn(pending) : null;
 }
 
 export function stopsOf({ start, steps }: Trace): readonly Stop[] {
@@ -65,12 +75,8 @@ export function placeWords(trace: Trace, stops: readonly Stop[], step: number, w
 export function linesOf(trace: Trace): readonly (number | null)[] {
   const stops = stopsOf(trace);
   return trace.steps.map(({ move }, step) => {
-    if (move.kind === 'fault' && 'node' in move.fault)
-      return stops.some(({ who }) => 'node' in move.fault && who === move.fault.node)
-        ? cursorOf(trace, stops, step, move.fault.node, 0).line
-        : null;
-    const id = move.kind === 'take' ? move.id : 'id' in move.fault ? move.fault.id : null;
-    const pending = (trace.steps[step - 1]?.world ?? trace.start).pending.find((one) => one.id === id);
-    return (pending && requestIn(pending)?.line) ?? null;
+    if (move.kind !== 'fault' || !('node' in move.fault)) return requestAt(trace, step)?.line ?? null;
+    const { node } = move.fault;
+    return stops.some(({ who }) => who === node) ? cursorOf(trace, stops, step, node, 0).line : null;
   });
 }

@@ -1,6 +1,7 @@
 // The engine counts in ticks, and a search stays small if a lease has about 30. So the longer the lease of the code,
 // the more of its milliseconds make one tick.
 import { type CodeSettings, type Ms, USUAL } from '#lib/lock/index.ts';
+import { shortDuration } from '#lib/units.ts';
 
 export type Scale = Pick<CodeSettings, 'msPerTick' | 'minTimer' | 'minBackOff'>;
 
@@ -18,6 +19,8 @@ export function scaleFor(lease: Ms): Scale {
 }
 
 export const ticksOf = ({ msPerTick }: Scale, ms: Ms): Ms => Math.ceil(ms / msPerTick);
+
+export const durationOf = ({ msPerTick }: Scale, ticks: Ms): string => shortDuration((ticks * msPerTick) / 1000);
 
 /** Milliseconds, and timers as the code sets them. */
 export const exactScale: Scale = { msPerTick: 1, minTimer: 1, minBackOff: 1 };
