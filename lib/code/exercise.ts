@@ -4,6 +4,17 @@ import type { Goal } from './question.ts';
 /** A whole program. `label` says in a few words what it changes, without giving away whether that is right. */
 export type Repair = { readonly label: string; readonly source: string; readonly isRight: boolean };
 
+export type Review = {
+  /** Each line that counts as the wrong one, from 1, the main one first. Empty if the program is right. */
+  readonly lines: readonly number[];
+  /** What breaks. Exactly one option is right, and the last is “Nothing breaks”. */
+  readonly options: readonly { readonly text: string; readonly isRight: boolean }[];
+  /** Shown after the prediction. */
+  readonly why: string;
+  /** The id of the course's card that a miss adds to the deck. */
+  readonly card: string;
+};
+
 export type Exercise = {
   /** Part of its address and of stored progress, so it never changes. */
   readonly id: string;
@@ -15,16 +26,7 @@ export type Exercise = {
   /** What the code must hold to pass. A program with a bug violates the first goal. */
   readonly goals: readonly Goal[];
   /** Null for an exercise that starts from an empty function. */
-  readonly review: {
-    /** Each line that counts as the wrong one, from 1, the main one first. Empty if the program is right. */
-    readonly lines: readonly number[];
-    /** What breaks. Exactly one option is right, and the last is “Nothing breaks”. */
-    readonly options: readonly { readonly text: string; readonly isRight: boolean }[];
-    /** Shown after the prediction. */
-    readonly why: string;
-    /** The id of the course's card that a miss adds to the deck. */
-    readonly card: string;
-  } | null;
+  readonly review: Review | null;
   /** The passage that teaches it: `slug#anchor`. */
   readonly lesson: string;
   /** For a program that is right, these are changes that keep it right or break it. */

@@ -6,12 +6,12 @@ import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Heading, headingId, mainButtonClass } from '#components/ui/screen.tsx';
 import { Verdict, verdictTint } from '#components/ui/verdict.tsx';
-import type { Exercise } from '#lib/code/exercise.ts';
+import type { Exercise, Review } from '#lib/code/exercise.ts';
 import { isRightReview } from '#lib/practice/code/result.ts';
 import { BottomBar } from '../listing/bottom-bar.tsx';
 import { Line, type LineMark, Listing, listingClass } from '../listing/listing.tsx';
 import type { Lines } from '../listing/tokens.ts';
-import { isContradictory, type Review, reviewVerdictOf } from './review-verdict.ts';
+import { isContradictory, reviewVerdictOf } from './review-verdict.ts';
 
 type Props = {
   readonly exercise: Exercise & { readonly lines: Lines };

@@ -1,8 +1,6 @@
 // What to say about a review. It names only the main wrong line, which is the first of `review.lines`.
-import type { Exercise } from '#lib/code/exercise.ts';
+import type { Review } from '#lib/code/exercise.ts';
 import { isRightLine, isRightReview, type ReviewAnswer } from '#lib/practice/code/result.ts';
-
-export type Review = NonNullable<Exercise['review']>;
 
 /** A wrong line that breaks nothing, or the reverse. “Nothing breaks” is always the last option. */
 export const isContradictory = ({ options }: Review, { line, option }: ReviewAnswer): boolean =>

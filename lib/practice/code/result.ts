@@ -1,5 +1,5 @@
 // How far a learner has got with an exercise in code.
-import type { Exercise } from '#lib/code/exercise.ts';
+import type { Review } from '#lib/code/exercise.ts';
 
 /** The free page's draft is stored as that of an exercise with this id. */
 export const ownLockId = 'own';
@@ -16,8 +16,6 @@ export type ExerciseResult = {
 
 /** `source` is null after the learner has gone back to the given code. */
 export type CodeDraft = { readonly source: string | null; readonly at: number };
-
-type Review = NonNullable<Exercise['review']>;
 
 export const isRightLine = ({ lines }: Review, line: number | null): boolean =>
   line === null ? lines.length === 0 : lines.includes(line);
