@@ -30,7 +30,8 @@ export { FENCES, LIMITS, RELEASES, readChoices, settingTexts, writeChoices } fro
 export { type Choices, type Experiment, experiment, optionsFor, USUAL } from './experiment/experiment.ts';
 export { asReleased } from './experiment/experiment-defaults.ts';
 export { type FaultChoice, idleDetail } from './experiment/experiment-faults.ts';
-export { type Outline, renewsEvery, standardOutline } from './experiment/experiment-program.ts';
+export { type Outline, standardOutline } from './experiment/experiment-program.ts';
+export { renewsEvery } from './experiment/heartbeats.ts';
 export {
   ASKED,
   answer,

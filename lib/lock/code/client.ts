@@ -47,7 +47,7 @@ export type ClientSettings = {
 };
 
 /** A client stops after so many answers in one history, which ends loops that never do. */
-export const MAX_TURNS = 200;
+const MAX_TURNS = 200;
 const MAX_WORKS = 2;
 /** The search cannot store much longer times. */
 const MAX_TIMER = 2 ** 28;

@@ -1,7 +1,7 @@
 // Code can extend or shorten a lock that another client holds, which no built-in client does. To give an expiry to a
 // lock that has none is a repair, and allowed.
 import { FOREVER } from '../model/time.ts';
-import type { Actor, NodeId, Property } from '../types/index.ts';
+import type { NodeId, Property } from '../types/index.ts';
 
 type Expiry = { readonly isSet: boolean; readonly broken: { readonly by: NodeId; readonly whose: NodeId } | null };
 
@@ -19,19 +19,3 @@ export const onlyOwnerRenews: Property<Expiry> = {
   holds: ({ broken }) => broken === null,
   violation: ({ broken }) => `${broken?.by} has changed the expiry of the lock that ${broken?.whose} holds.`,
 };
-
-/** Adds to a server's grants who has asked for them, where that is not the holder. */
-export function withSenders(server: Actor): Actor {
-  return {
-    on(state, input, clock) {
-      const reaction = server.on(state, input, clock);
-      if (input.kind !== 'message') return reaction;
-      const commands = reaction.commands.map((command) =>
-        command.do === 'note' && command.event.kind === 'granted' && command.event.who !== input.from
-          ? { ...command, event: { ...command.event, by: input.from } }
-          : command,
-      );
-      return { state: reaction.state, commands };
-    },
-  };
-}

@@ -23,7 +23,7 @@ import type {
 } from '../types/index.ts';
 import { type ClientSettings, codeClient, REDIS } from './client.ts';
 import type { Histories } from './history.ts';
-import { onlyOwnerRenews, withSenders } from './only-owner-renews.ts';
+import { onlyOwnerRenews } from './only-owner-renews.ts';
 import { tokenOrder } from './token-order.ts';
 
 export type CodeSettings = Omit<ClientSettings, 'start' | 'isStruckWhenIdle'> & {
@@ -53,7 +53,7 @@ export function codeSystem(
   for (const [id, start] of Object.entries(starts)) {
     actors[id] = codeClient(id, historiesOf(id), { ...settings, start, isStruckWhenIdle });
   }
-  actors[REDIS] = withSenders(rawRedisServer({ server: REDIS, lockKey, msPerTick, epoch, runScript }));
+  actors[REDIS] = rawRedisServer({ server: REDIS, lockKey, msPerTick, epoch, runScript });
   actors[RESOURCE] = storeOf(settings.fence);
   const known = [
     oneBeliever,

@@ -6,7 +6,6 @@ import type { Choices } from './choices.ts';
 import { renewsEvery } from './heartbeats.ts';
 
 export type { Outline } from '../types/index.ts';
-export { renewsEvery } from './heartbeats.ts';
 
 type Step = Outline['steps'][number];
 

@@ -75,12 +75,17 @@ export function remove(step: Step, key: string): boolean {
   return entry !== undefined;
 }
 
-/** Tells the observers who holds a lock, and until when. */
-export function grantOf({ server, of }: Register, key: string, { lease, until }: Entry): Command | null {
+/** Tells the observers who holds a lock, and until when. `by` is the client that has asked for the change. */
+export function grantOf(
+  { server, of }: Register,
+  key: string,
+  { lease, until }: Entry,
+  by: NodeId | null = null,
+): Command | null {
   if (lease === null || until === null) return null;
   const { client: who, fence } = lease;
   const event = { kind: 'granted', server, key, who, fence, until: instantOf(until) } as const;
-  return { do: 'note', event: of === undefined ? event : { ...event, of } };
+  return { do: 'note', event: { ...event, ...(of !== undefined && { of }), ...(by !== null && by !== who && { by }) } };
 }
 
 export function hasExpiry({ until, distantMs }: Expiry): boolean {
@@ -102,8 +107,8 @@ function drop(step: Step, key: string, entry: Entry, by: NodeId | null): void {
   step.changed.push(key);
 }
 
-function noteGranted({ register, notes }: Step, key: string, entry: Entry): void {
-  const grant = grantOf(register, key, entry);
+function noteGranted({ register, notes, client }: Step, key: string, entry: Entry): void {
+  const grant = grantOf(register, key, entry, client);
   if (grant === null) return;
   // No client can see the moment between SETNX and PEXPIRE in one step, so the observers do not see it either.
   const last = notes.at(-1);

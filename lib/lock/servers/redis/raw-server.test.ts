@@ -69,7 +69,7 @@ describe('time', () => {
 });
 
 describe('the lock', () => {
-  test('belongs to its creator, whoever changes its expiry or its value', () => {
+  test('belongs to its creator, even if another client changes its expiry or its value', () => {
     const { events } = serverOf();
     expect(events('SETNX lock a')).toEqual(['A until forever']);
     expect(events('SET lock b', 'B')).toEqual([]);
