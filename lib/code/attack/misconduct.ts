@@ -51,13 +51,14 @@ function releases({ runner, lockKey, alone }: Program, workFails: boolean): bool
   return entry !== undefined && entry <= second + (entryOf(alone, 'A') ?? 0);
 }
 
-const keepsLock: Check = (program) =>
-  !releases(program, false) && fault('The lock is not released after the work, so the next client has to wait.');
-
-const keepsLockAfterError: Check = (program) =>
-  releases(program, false) &&
-  !releases(program, true) &&
-  fault('If the work throws, the lock is not released. Use try and finally.', workLine(program));
+const keepsLock: Check = (program) => {
+  if (!releases(program, false))
+    return fault('The lock is not released after the work, so the next client has to wait.');
+  return (
+    !releases(program, true) &&
+    fault('If the work throws, the lock is not released. Use try and finally.', workLine(program))
+  );
+};
 
 const claimsWork: Check = ({ runner }) => {
   const lies = ({ hasWorked, actions }: History): boolean =>
@@ -97,7 +98,6 @@ const checks = [
   neverReturns,
   shutsOthersOut,
   keepsLock,
-  keepsLockAfterError,
   claimsWork,
   renewsTooLong,
   forgetsTokens,

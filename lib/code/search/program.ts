@@ -39,7 +39,7 @@ export function programOf(sandbox: Sandbox, ttl: Ms): Program {
         .at(-1) ?? null;
     throw codeError('The code never calls work(), not even when the lock is free.', line);
   }
-  const trials = [alone, trial(runner, { lockKey, second: 1, fault: { kind: 'crash' } })];
+  const trials = [alone, trial(runner, { lockKey, second: 1, crashes: true })];
   const leases = [...new Set(trials.flatMap(leasesOf))];
   const timers = trials.flatMap(({ actions }) => actions.flatMap((action) => (action.do === 'timer' ? action.ms : [])));
   return {

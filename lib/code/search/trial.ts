@@ -1,10 +1,9 @@
-// Single runs of a program before it is searched: one client alone, and a second one after it or after its fault.
+// Single runs of a program before it is searched: one client alone, and a second one after it or after its crash.
 import {
   type Chronicle,
   type CodeRequest,
   chronicle,
   codeMemory,
-  type FaultRule,
   FOREVER,
   type History,
   type Ms,
@@ -25,11 +24,11 @@ export type Trial = {
   readonly actions: History['actions'];
 };
 
-/** B starts at `second`. The `fault` strikes A as soon as it works. */
+/** B starts at `second`. If A `crashes`, it does so as soon as it works. */
 type Plan = {
   readonly lockKey: string | null;
   readonly second?: Ms;
-  readonly fault?: Pick<FaultRule, 'kind' | 'lasts'>;
+  readonly crashes?: boolean;
   readonly hold?: Ms;
   /** The lease that sets the length of a tick. Default: `ctx.ttl`. */
   readonly lease?: Ms;
@@ -48,7 +47,7 @@ export function trial(runner: Runner, plan: Plan): Trial {
 }
 
 function tryOnce(runner: Runner, plan: Plan): Trial {
-  const { lockKey, second, fault, hold = USUAL.hold, lease = runner.ttl, workFails = false } = plan;
+  const { lockKey, second, crashes, hold = USUAL.hold, lease = runner.ttl, workFails = false } = plan;
   const scale = runner.isExact ? { ...exactScale, minBackOff: Math.ceil(lease / 3) } : scaleFor(lease);
   const system = runner.system({
     ...scale,
@@ -59,7 +58,7 @@ function tryOnce(runner: Runner, plan: Plan): Trial {
     retry: [scale.minBackOff, scale.minBackOff],
     fence: 'none',
     network: [1, 1],
-    faults: fault ? [{ ...fault, targets: ['A'], atMost: 1 }] : [],
+    faults: crashes ? [{ kind: 'crash', targets: ['A'], atMost: 1 }] : [],
     within: FOREVER,
     properties: [],
   });
