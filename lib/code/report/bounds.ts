@@ -37,11 +37,7 @@ export function boundsOf(program: Program, all: readonly Answer[]): readonly str
           `A client that calls again every ${range(waiting, program.runner.isExact ? waiting.retry : retry)} counts as stuck after ${durationOf(waiting, waiting.within)}.`,
         ]
       : []),
-    ...(program.runner.isExact
-      ? ['Each move was tried only at its earliest and latest time.']
-      : program.timers.length > 0
-        ? [timerWords(first)]
-        : []),
+    ...timingWords(program, first),
     ...(!program.runner.readsClock() &&
     setups.some(({ faults }) => faults.some(({ kind, targets }) => kind === 'clockJump' && !targets.includes('redis')))
       ? ['The code reads no clock, so a client’s clock changes nothing.']
@@ -77,7 +73,11 @@ function sizeWords(setup: Setup, sizes: readonly Size[]): string {
   return words.sort().join(', and ');
 }
 
-function timerWords(setup: Setup): string {
+function timingWords({ runner, timers }: Program, setup: Setup): readonly string[] {
+  if (runner.isExact) return ['Each move was tried only at its earliest and latest time.'];
+  if (timers.length === 0) return [];
   const least = setup.minTimer > 1 ? `after at least ${durationOf(setup, setup.minTimer)}, and ` : '';
-  return `Timers fire late: ${least}from the third wait for the lock on, after at least ${durationOf(setup, setup.minBackOff)}.`;
+  return [
+    `Timers fire late: ${least}from the third wait for the lock on, after at least ${durationOf(setup, setup.minBackOff)}.`,
+  ];
 }

@@ -50,21 +50,14 @@ export function brokenRunOf(
   return { words, story, frames: [...frames, { until: 1, words, cursors: frames.at(-1)?.cursors ?? [] }] };
 }
 
+const verbs: { readonly [kind: string]: string } = { 'takes over': 'takes over', changes: 'sets its expiry' };
+
 /** The first change of each kind that a client makes to another's lock. A deletion is the story's ending. */
 function movesOf(trace: Trace): NonNullable<Run['moves']> {
   const all = trace.steps.flatMap(({ at }, step) => {
     const effect = effectOf(trace, step);
     if (!effect || effect.who === effect.whose || effect.kind === 'deletes') return [];
-    return {
-      who: effect.who,
-      at: moment(at.$at, step),
-      verb:
-        effect.kind === 'takes over'
-          ? effect.kind
-          : effect.kind === 'changes'
-            ? 'sets its expiry'
-            : `${effect.kind} it`,
-    };
+    return { who: effect.who, at: moment(at.$at, step), verb: verbs[effect.kind] ?? `${effect.kind} it` };
   });
   return all.filter(({ verb }, at) => all.findIndex((other) => other.verb === verb) === at);
 }

@@ -102,12 +102,10 @@ export function surveyLines(file: string, program: Program, answers: readonly An
     );
   const verdicts = asked.map((guarantee) => {
     const [broken, unknown] = [of(guarantee, 'violated'), of(guarantee, 'unknown')];
+    const leases = guarantee === 'no-lost-update' ? 'every lease without a fencing token' : 'every lease';
+    const reason = broken.every((one) => isUnavoidable(program, one)) ? `, as with ${leases}` : '';
     const parts = [
-      ...(broken.length > 0
-        ? [
-            `violated with ${under(broken)}${broken.every((one) => isUnavoidable(program, one)) ? `, as with every lease${guarantee === 'no-lost-update' ? ' without a fencing token' : ''}` : ''}`,
-          ]
-        : []),
+      ...(broken.length > 0 ? [`violated with ${under(broken)}${reason}`] : []),
       ...(unknown.length > 0 ? [`unknown with ${under(unknown)}`] : []),
     ];
     return `${guarantee}: ${parts.join('; ') || 'holds'}`;
