@@ -18,8 +18,12 @@ export async function finishedEvenings(
   { startedOn, level, zone }: StoredSettings,
   before: string,
 ): Promise<readonly Evening[]> {
-  const [all, won, scores] = await Promise.all([listEvenings(userId), listLevelsWon(userId), listScores(userId)]);
-  const results = await listExerciseResults(userId);
+  const [all, won, scores, results] = await Promise.all([
+    listEvenings(userId),
+    listLevelsWon(userId),
+    listScores(userId),
+    listExerciseResults(userId),
+  ]);
   const evenings = all.filter(({ date }) => date >= startedOn && date < before);
   const unended = evenings.flatMap(({ steps }) =>
     steps.flatMap((step) => (step.kind === 'cards' && !step.outcome ? step.cards : [])),
