@@ -1,9 +1,9 @@
 'use server';
+// The interviewer's replies at the start of a mock, and the design that turns it into an attempt.
 import { z } from 'zod';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';
 import { textSchema } from '#lib/node/server/practice/inputs.ts';
 import { startInterview } from '#lib/node/server/practice/interviews.ts';
-// The interviewer's replies at the start of a mock, and the design that turns it into an attempt.
 import { nextMockCode } from '#lib/node/server/practice/mock-code.ts';
 import { caseByKey, mockOf } from '#lib/node/server/practice/mocks.ts';
 import { action } from '#lib/node/server/session/action.ts';

@@ -16,7 +16,7 @@ function fails(source: string, goals: readonly Goal[]): boolean {
   return outcome.kind === 'rejected' || violationOf(outcome) !== undefined;
 }
 
-const shirkers = {
+const uselessPrograms = {
   'never locks': programOf({ acquire: '', work: 'await work(await redis.incr("fence"));', release: '' }),
   'always gives up': 'export async function withLock() { return false; }',
   'locks and never works': programOf({ ...usualLock, work: '' }),
@@ -82,5 +82,7 @@ describe.each(exercises)('$id', ({ source, goals, review, repairs }) => {
 
   test.each(repairs.filter(({ isRight }) => isRight))('passes $label', (repair) => expectToPass(repair.source, goals));
 
-  test.each(Object.entries(shirkers))('fails a program that %s', (_, code) => expect(fails(code, goals)).toBe(true));
+  test.each(Object.entries(uselessPrograms))('fails a program that %s', (_, code) =>
+    expect(fails(code, goals)).toBe(true),
+  );
 });

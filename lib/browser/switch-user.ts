@@ -6,7 +6,7 @@ import { forgetMedia } from './offline/media.ts';
 import { answered, ownedBy, unsent } from './outbox/operation-store.ts';
 import { outbox } from './outbox/outbox.ts';
 import { type BrowserUser, browserUser, guestKeyName, userKey, visitor } from './storage/browser-user.ts';
-import { dropCodeWork, isHeir } from './storage/code-work.ts';
+import { dropCodeWork, keepsCodeWork } from './storage/code-work.ts';
 import { writeLocal } from './storage/local-store.ts';
 import { undoKey } from './storage/review-storage.ts';
 
@@ -31,7 +31,7 @@ export async function switchUser(next: BrowserUser): Promise<void> {
     for (const store of [answered, unsent]) store.transfer(visitor.id, next.id);
   }
   if (former.id === next.id) return;
-  if (!isHeir(next.id, former)) dropCodeWork();
+  if (!keepsCodeWork(next.id, former)) dropCodeWork();
   if (former.id === visitor.id) return writeLocal(undoKey(visitor.id), null);
   if (former.guest) unsent.transfer(former.id, next.id);
   await forget(former);

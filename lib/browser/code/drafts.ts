@@ -7,7 +7,7 @@ import type { CodeDraft } from '#lib/practice/code/result.ts';
 import { refreshMe } from '../me.ts';
 import { outbox } from '../outbox/outbox.ts';
 import { browserUser, visitor } from '../storage/browser-user.ts';
-import { isHeir, readCodeWork, writeCodeWork } from '../storage/code-work.ts';
+import { keepsCodeWork, readCodeWork, writeCodeWork } from '../storage/code-work.ts';
 import { newId } from '../storage/id.ts';
 import { serverTime } from '../storage/server-time.ts';
 
@@ -58,7 +58,7 @@ const fetchDraft = (exercise: string): Promise<Answer | null> =>
 /** `answer` is null if the server was not reached. It may name another user than the browser knows yet. */
 export function newestDraft(exercise: string, answer: Answer | null): string | null {
   const waiting = unsent(exercise).map(({ input, at }) => ({ source: input.source, at }));
-  const local = !answer || isHeir(answer.viewerId) ? [readCodeWork(nameOf(exercise)), ...waiting] : [];
+  const local = !answer || keepsCodeWork(answer.viewerId) ? [readCodeWork(nameOf(exercise)), ...waiting] : [];
   const drafts = [answer?.draft, ...local].filter(isDraft);
   const newest = drafts.toSorted((one, two) => one.at - two.at).at(-1);
   // Another device may have written it, and the next visit may have no network.

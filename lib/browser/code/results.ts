@@ -8,7 +8,7 @@ import { visitorId } from '#lib/sync/operation.ts';
 import { showProgress } from '../evening.ts';
 import { useMe } from '../me.ts';
 import { save } from '../save.ts';
-import { isHeir, readCodeWork, writeCodeWork } from '../storage/code-work.ts';
+import { keepsCodeWork, readCodeWork, writeCodeWork } from '../storage/code-work.ts';
 import { makeSignal } from '../storage/signal.ts';
 
 const name = 'results';
@@ -42,7 +42,7 @@ export function savePass(exercise: string): void {
 
 /** The server's results, then those of this browser unless they are another user's. */
 export function resultsFor(me: Pick<Me, 'viewerId' | 'exercises'> | null): readonly ExerciseResult[] {
-  const isOwn = me === null || isHeir(me.viewerId ?? visitorId);
+  const isOwn = me === null || keepsCodeWork(me.viewerId ?? visitorId);
   return joinedResults([...(me?.exercises ?? []), ...(isOwn ? localResults() : [])]);
 }
 

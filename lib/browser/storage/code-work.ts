@@ -6,8 +6,8 @@ import { readLocal, removeKeys, writeLocal } from './local-store.ts';
 
 const prefix = draftKey('code.');
 
-/** A visitor's work goes to whoever they become, and a guest's work to the account that they sign in to. */
-export const isHeir = (viewerId: string, former: BrowserUser = browserUser()): boolean =>
+/** A visitor keeps their work on becoming a guest or signing in, and so does a guest who signs in. */
+export const keepsCodeWork = (viewerId: string, former: BrowserUser = browserUser()): boolean =>
   former.id === viewerId || former.id === visitor.id || (former.guest && viewerId !== visitor.id);
 
 export const readCodeWork = (name: string): unknown => readLocal(`${prefix}${name}`);

@@ -84,7 +84,7 @@ test.each([
     'nobody-stuck+none nobody-stuck-delay',
   ],
   [
-    'a loop that waits for ever',
+    'a loop that waits forever',
     lock({ before: 'while (!(await redis.setnx(key, id))) await ctx.sleep(2);' }),
     'one-believer+pause nobody-stuck-crash',
   ],

@@ -26,8 +26,8 @@ export type Searched = {
   readonly effort: number;
 };
 
-/** Ends searches in which a counter rises for ever. No run of a lock needs nearly as many moves. */
-export const maxMoves = 500;
+/** Ends searches in which a counter rises forever. No run of a lock needs nearly as many moves. */
+const maxMoves = 500;
 
 export function* search({ runner }: Program, setup: Setup, limits: Limits): Generator<Progress, Searched> {
   const before = runner.effort();

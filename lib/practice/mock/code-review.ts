@@ -11,7 +11,7 @@ export type CodeCandidate = Pick<ExerciseResult, 'exercise' | 'isPassed'> & {
   readonly isOnPath: boolean;
 };
 
-/** What speaks against an exercise, the weightiest first. */
+/** The reasons not to choose an exercise, the strongest first. */
 const drawbacksOf = ({ exercise, isPassed, isReviewed, isTaught, isOnPath }: CodeCandidate, last?: string): string =>
   [isPassed, exercise === last, isReviewed, !isTaught, isOnPath].map(Number).join('');
 
