@@ -1,7 +1,7 @@
 // What the front of the server (http/front.ts) knows about the request that is being answered.
 import 'server-only';
 import { AsyncLocalStorage } from 'node:async_hooks';
-import type { CookieSerializeOptions } from 'cookie';
+import type { SerializeOptions } from 'cookie';
 import { perProcess } from '#lib/node/per-process.ts';
 
 export type CookieJar = {
@@ -9,7 +9,7 @@ export type CookieJar = {
   set(
     name: string,
     value: string,
-    options: Pick<CookieSerializeOptions, 'httpOnly' | 'secure' | 'path' | 'maxAge'> & { sameSite: 'lax' },
+    options: Pick<SerializeOptions, 'httpOnly' | 'secure' | 'path' | 'maxAge'> & { sameSite: 'lax' },
   ): void;
 };
 
