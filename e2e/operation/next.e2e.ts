@@ -39,11 +39,13 @@ test('the service worker knows every script of the build', async ({ request }) =
   expect(scripts.filter((name) => !worker.includes(name))).toEqual([]);
 });
 
-test('a start prints our two lines, and nothing of the framework', async () => {
-  const site = await startSite(path.join(newFolder('site'), 'site.db'));
+test('a start prints our three lines, and nothing of the framework', async () => {
+  const site = await startSite(path.join(newFolder('site'), 'site.db'), { env: { LISTEN_ADDRESS: '127.0.0.1' } });
   await fetch(`${site.address}/practice`);
   await site.stop();
-  expect(site.log()).toBe(`Database: ${site.file} (new)\nFencepost is at ${site.address}\n`);
+  expect(site.log()).toBe(
+    `Database: ${site.file} (new)\nNetwork: only this machine can connect\nFencepost is at ${site.address}\n`,
+  );
 });
 
 test('a form from before an update asks for a reload, and keeps its text', async ({ page }) => {

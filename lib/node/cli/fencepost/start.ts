@@ -9,6 +9,7 @@ import { openDataFolder, sessionSecret } from '#lib/node/settings/data-folder.ts
 import type { Settings } from '#lib/node/settings/read.ts';
 import { isDriverBuilt } from '#lib/node/store/sqlite/connections.ts';
 import { prepareFile } from '#lib/node/store/sqlite/prepare-file.ts';
+import { reachOf } from './reach.ts';
 
 async function checkPort({ PORT: port, LISTEN_ADDRESS: listenAddress }: Settings, again: string): Promise<void> {
   const error = await new Promise((resolve) => {
@@ -51,5 +52,6 @@ export async function start(settings: Settings, dev: boolean): Promise<void> {
   process.chdir(root);
   // Loaded only now, since its modules read the environment and the folder.
   await (await import('./serve.ts')).serve(settings, dev);
+  console.log(reachOf(settings));
   console.log(`Fencepost is at ${NEXTAUTH_URL}`);
 }
