@@ -3,12 +3,14 @@
 import { accessSync, constants, existsSync } from 'node:fs';
 import Sqlite from 'better-sqlite3';
 import { codeOfError } from './advice.ts';
+import { makePrivate } from './private-files.ts';
 import { UserError } from './user-error.ts';
 
 export const lockFileOf = (databaseFile: string): string => `${databaseFile}.lock`;
 
 function acquire(file: string, begin: string, timeout: number = 0): Sqlite.Database {
   let lock: Sqlite.Database | undefined;
+  makePrivate(file);
   try {
     lock = new Sqlite(file, { timeout });
     // SQLite silently takes no write lock on a file that it may only read.

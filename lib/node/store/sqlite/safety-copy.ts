@@ -2,6 +2,7 @@
 import { renameSync, rmSync } from 'node:fs';
 import Sqlite from 'better-sqlite3';
 import { checkWhole, isDamage, openExclusive, readDatabase } from './connections.ts';
+import { makePrivate } from './private-files.ts';
 
 export const copyOf = (file: string): string => `${file}.before-migration`;
 
@@ -42,6 +43,7 @@ export function removeCopy(copy: string): void {
 export async function makeCopy(db: Sqlite.Database, copy: string): Promise<void> {
   // SQLite refuses to overwrite a damaged file, such as a power cut can leave.
   rmSync(`${copy}.part`, { force: true });
+  makePrivate(`${copy}.part`);
   try {
     await db.backup(`${copy}.part`);
     renameSync(`${copy}.part`, copy);
