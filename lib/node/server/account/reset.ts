@@ -7,6 +7,7 @@ import { transact } from '#lib/node/store/database.ts';
 import { findLoginByEmail, findLoginByReset, findProfile, saveUser } from '#lib/node/store/users.ts';
 import { mayMail } from '../session/limits.ts';
 import type { Permit } from './changes.ts';
+import { sendMail } from './mail.ts';
 
 export const resetMinutes = 60;
 
@@ -37,8 +38,7 @@ export async function mailResetLink(email: string, now: number): Promise<void> {
   try {
     const link = await createResetLink(email, NEXTAUTH_URL, now);
     if (!link) return;
-    const { createTransport } = await import('nodemailer');
-    await createTransport(SMTP_URL).sendMail({
+    await sendMail(SMTP_URL, {
       from: MAIL_FROM,
       to: email,
       subject: 'Choose a new Fencepost password',
