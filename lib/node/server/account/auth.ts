@@ -15,6 +15,7 @@ import { endSessions } from './changes.ts';
 import { emailSchema, givenPasswordSchema } from './credentials.ts';
 import { rememberBrowser } from './known-browser.ts';
 import { mergeGuest } from './merge-guest.ts';
+import { githubOptions, googleOptions } from './oauth-options.ts';
 import { checkPassword } from './sign-in.ts';
 
 type OutsideProvider = { readonly id: 'github' | 'google'; readonly name: string };
@@ -69,8 +70,8 @@ export function authOptions(currentUserId: string | null): NextAuthOptions {
     events: { signOut: async ({ token }) => (token ? endSessions(sessionOfClaims(token)) : undefined) },
     providers: [
       password,
-      ...(GITHUB_ID && GITHUB_SECRET ? [GitHub({ clientId: GITHUB_ID, clientSecret: GITHUB_SECRET })] : []),
-      ...(GOOGLE_ID && GOOGLE_SECRET ? [Google({ clientId: GOOGLE_ID, clientSecret: GOOGLE_SECRET })] : []),
+      ...(GITHUB_ID && GITHUB_SECRET ? [GitHub(githubOptions(GITHUB_ID, GITHUB_SECRET))] : []),
+      ...(GOOGLE_ID && GOOGLE_SECRET ? [Google(googleOptions(GOOGLE_ID, GOOGLE_SECRET))] : []),
     ],
     callbacks: {
       redirect: ({ url, baseUrl }) => baseUrl + pathOnSite(url),

@@ -1,0 +1,20 @@
+// What GitHub and Google are asked for. Only a user's id and name are stored, so the e-mail address is left out.
+import 'server-only';
+import type { GithubProfile } from 'next-auth/providers/github';
+import type { GoogleProfile } from 'next-auth/providers/google';
+import type { OAuthUserConfig } from 'next-auth/providers/oauth';
+
+export const githubOptions = (clientId: string, clientSecret: string): OAuthUserConfig<GithubProfile> => ({
+  clientId,
+  clientSecret,
+  // Without a scope, GitHub gives the public profile.
+  authorization: { params: { scope: '' } },
+  // next-auth's own request would go on to fetch the e-mail addresses.
+  userinfo: { request: ({ client, tokens }) => client.userinfo(tokens.access_token ?? '') },
+});
+
+export const googleOptions = (clientId: string, clientSecret: string): OAuthUserConfig<GoogleProfile> => ({
+  clientId,
+  clientSecret,
+  authorization: { params: { scope: 'openid profile' } },
+});
