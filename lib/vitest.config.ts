@@ -1,6 +1,7 @@
 // Unit tests, content tests and engine tests. `server-only` throws outside Next, so it is replaced by an empty module
 // here.
-import { existsSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
 
@@ -22,6 +23,38 @@ export const isolated = [
   'lib/testing/*.test.ts',
 ];
 
+/**
+ * Each worker loads the engine and reads the lessons only once. Node imports the files itself, because Vite turns each
+ * use of an import into a call, which slows the searches down.
+ */
+const sharing = {
+  exclude: isolated,
+  isolate: false,
+  // The engine makes many short-lived objects.
+  execArgv: [
+    '--min-semi-space-size=64',
+    '--max-semi-space-size=64',
+    '--import',
+    path.join(import.meta.dirname, 'node/install/typescript.mjs'),
+  ],
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+};
+
+/** The store is tested through the code that uses it. All those tests run a second time, on PostgreSQL. */
+const usingStore = ['app', 'lib/node/server', 'lib/node/store']
+  .flatMap((folder) => readdirSync(path.join(root, folder), { recursive: true }).map((file) => `${folder}/${file}`))
+  .filter((file) => file.endsWith('.test.ts') && !file.includes('/sqlite/'))
+  .filter((file) => /openSite\(|export\.fixture/.test(readFileSync(path.join(root, file), 'utf8')));
+const onlyPostgres = 'lib/node/store/postgres/*.test.ts';
+const postgres = { env: { TEST_DATABASE: 'postgres' }, globalSetup: 'e2e/support/start-postgres.mjs' };
+const onPostgres = [
+  { ...postgres, ...sharing, name: 'postgres', include: [...usingStore, onlyPostgres] },
+  { ...postgres, name: 'postgres, isolated', include: usingStore.filter((file) => isolated.includes(file)) },
+];
+/** In CI a missing server fails. */
+const hasPostgres = Boolean(process.env.CI) || existsSync('/usr/lib/postgresql') || !spawnSync('initdb', ['-V']).error;
+if (!hasPostgres) console.error('skipped: the store on PostgreSQL (on Debian: apt-get install postgresql)');
+
 export default defineConfig({
   root,
   resolve: { alias: { 'server-only': 'data:text/javascript,' } },
@@ -34,25 +67,16 @@ export default defineConfig({
     env: existsSync('/dev/shm') ? { TMPDIR: '/dev/shm' } : {},
     projects: [
       { extends: true, test: { name: 'isolated', include: isolated } },
-      // Each worker loads the engine and reads the lessons only once. Node imports the files itself, because Vite turns
-      // each use of an import into a call, which slows the searches down.
       {
         extends: true,
         test: {
+          ...sharing,
           name: 'shared',
           include: ['{app,components,content,lib}/**/*.test.{ts,tsx}'],
-          exclude: isolated,
-          isolate: false,
-          // The engine makes many short-lived objects.
-          execArgv: [
-            '--min-semi-space-size=64',
-            '--max-semi-space-size=64',
-            '--import',
-            path.join(import.meta.dirname, 'node/install/typescript.mjs'),
-          ],
-          experimental: { viteModuleRunner: false, nodeLoader: false },
+          exclude: [...isolated, onlyPostgres],
         },
       },
+      ...(hasPostgres ? onPostgres.map((test) => ({ extends: true as const, test })) : []),
     ],
   },
 });

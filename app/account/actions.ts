@@ -40,7 +40,7 @@ export const savePassword = formAction(
 export const saveEmail = formAction({ email: emailSchema, current: givenPasswordSchema }, ({ email, current }, who) =>
   withPassword(who, current, async (session) => {
     // As at sign-up, the answer shows who has an account.
-    if (!maySignUp(Date.now())) return { form: messages.tooMany };
+    if (!(await maySignUp(Date.now()))) return { form: messages.tooMany };
     const { kind } = await changeEmail(session, email);
     if (kind !== 'saved') return kind === 'email-taken' ? { email: messages.emailTaken } : signedOut;
     redirect('/account?changed=email');

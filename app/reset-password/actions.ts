@@ -11,7 +11,7 @@ import { mayAskForMail } from '#lib/node/server/session/limits.ts';
 
 export const askForLink = formAction({ email: emailSchema }, async ({ email }) => {
   if (!sendsMail()) return { form: 'This site sends no mail. Ask its operator for a link.' };
-  if (!mayAskForMail(Date.now())) return { form: messages.tooMany };
+  if (!(await mayAskForMail(Date.now()))) return { form: messages.tooMany };
   // Not awaited, or the time of the answer would show who has an account.
   void mailResetLink(email, Date.now());
   redirect('/reset-password?sent=1');

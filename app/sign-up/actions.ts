@@ -13,7 +13,7 @@ export const createAccount = formAction(
   async ({ email, password }, who) => {
     if (!isSignUpOpen()) return { form: 'This site takes no new accounts.' };
     if (await isGuessable(password, email)) return { password: messages.guessable };
-    if (!maySignUp(Date.now())) return { form: messages.tooMany };
+    if (!(await maySignUp(Date.now()))) return { form: messages.tooMany };
     const result = await signUp(who?.id ?? null, email, password);
     if (result.kind === 'email-taken') return { email: `${messages.emailTaken} Sign in instead.` };
     if (result.kind !== 'saved')

@@ -9,7 +9,7 @@ export function filesUnder(folder: string): string[] {
   return readdirSync(path.join(root, folder), { withFileTypes: true, recursive: true })
     .filter((entry) => entry.isFile() && code.test(entry.name))
     .map((entry) => path.relative(root, path.join(entry.parentPath, entry.name)))
-    .filter((file) => !file.startsWith('lib/node/store/generated'));
+    .filter((file) => !file.includes('/generated/'));
 }
 
 export const sources = ['app', 'components', 'content', 'lib', 'prisma', 'e2e'].flatMap(filesUnder);

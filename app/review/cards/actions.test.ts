@@ -99,8 +99,9 @@ test('a full deck takes edits but no new card, until the confirmed cards of a fi
   const count = maxOwnCards - 1;
   await site.db.$executeRaw`
     WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ${count})
-    INSERT INTO OwnCard (userId, id, guid, gap, front, back, tags, createdAt, changedAt)
-    SELECT userId, 'own_' || i, i, 0, i, back, '["file"]', createdAt, changedAt FROM n, OwnCard WHERE userId = ${userId}`;
+    INSERT INTO "OwnCard" ("userId", id, guid, gap, front, back, tags, "createdAt", "changedAt")
+    SELECT "userId", 'own_' || i, i, 0, i, back, '["file"]', "createdAt", "changedAt" FROM n, "OwnCard"
+    WHERE "userId" = ${userId}`;
   expect(await save({ guid: 'more', front: 'More' })).toEqual({ kind: 'full' });
   expect(await save({ back: 'B' })).toMatchObject({ kind: 'saved' });
   expect(await deleteListed({ viewerId: userId, address: '/review/deck?tag=file', count })).toEqual({ kind: 'saved' });

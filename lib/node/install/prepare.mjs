@@ -26,15 +26,31 @@ export const buildDriver = () =>
     ),
   );
 
-const generateClient = () =>
-  step({ title: 'Generating the database client', stamp: 'lib/node/store/generated/.stamp', input: schema }, () =>
-    runNode(
-      ['node_modules/prisma/build/index.js', 'generate', '--config', 'prisma/prisma.config.ts'],
-      'The database client could not be generated.',
-      // Prisma downloads its schema engine unless this names a file. Generating does not run it, so any file will do.
-      { PRISMA_SCHEMA_ENGINE_BINARY: process.execPath, CHECKPOINT_DISABLE: '1' },
-    ),
+/** @type {(models: string) => string} */
+export const forPostgres = (models) => models.replace('provider = "sqlite"', 'provider = "postgresql"');
+
+/** @type {(schemaFile: string) => Promise<void>} */
+const generateClient = (schemaFile) =>
+  runNode(
+    ['node_modules/prisma/build/index.js', 'generate', '--config', 'prisma/prisma.config.ts', '--schema', schemaFile],
+    'The database client could not be generated.',
+    // Prisma downloads its schema engine unless this names a file. Generating does not run it, so any file will do.
+    { PRISMA_SCHEMA_ENGINE_BINARY: process.execPath, CHECKPOINT_DISABLE: '1' },
   );
+
+/** A client of Prisma speaks to one kind of database. */
+function generateClients() {
+  const [original, derived] = [
+    path.join(root, 'prisma/schema.prisma'),
+    path.join(root, 'node_modules/postgres.prisma'),
+  ];
+  const stamp = 'lib/node/store/postgres/generated/.stamp';
+  return step({ title: 'Generating the database client', stamp, input: schema }, () => {
+    const models = forPostgres(fs.readFileSync(original, 'utf8'));
+    fs.writeFileSync(derived, models.replace('store/generated', 'store/postgres/generated'));
+    return Promise.all([original, derived].map(generateClient));
+  });
+}
 
 /** The programs that run outside Next, since Node 20 cannot run TypeScript. */
 const programs = {
@@ -56,7 +72,7 @@ const bundlePrograms = () =>
       format: 'esm',
       // With this, `server-only` is an empty module.
       conditions: ['react-server', 'module'],
-      external: ['#lib/node/install/*', 'next', 'better-sqlite3', '@open-spaced-repetition/binding'],
+      external: ['#lib/node/install/*', 'next', 'better-sqlite3', 'pg-native', '@open-spaced-repetition/binding'],
       // For the CommonJS packages in the bundle.
       banner: { js: "const require = (await import('node:module')).createRequire(import.meta.url);" },
       logLevel: 'error',
@@ -67,7 +83,7 @@ const bundlePrograms = () =>
 
 export async function prepareCommand() {
   await installPackages();
-  await generateClient();
+  await generateClients();
   await bundlePrograms();
 }
 

@@ -1,11 +1,13 @@
-// Gives a test file its own migrated database in a temporary folder, and no cookies.
+// Gives a test file its own migrated database, and no cookies. In the project `postgres` that is a schema of the test
+// run's server, and otherwise a file in a temporary folder.
 import 'server-only';
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
-import { closeDatabase, database, setDatabase } from '#lib/node/store/database.ts';
-import type { PrismaClient } from '#lib/node/store/generated/client.ts';
+import { closeDatabase, type Database, database, setDatabase } from '#lib/node/store/database.ts';
+import { Prisma, type PrismaClient } from '#lib/node/store/generated/client.ts';
+import { freshSchema, isOnPostgres } from '#lib/node/store/postgres/schema.fixture.ts';
 import { migrate } from '#lib/node/store/sqlite/apply-migrations.ts';
 import { openSqlite } from '#lib/node/store/sqlite/open.ts';
 import { prismaOn } from '#lib/node/store/sqlite/prisma.fixture.ts';
@@ -15,10 +17,13 @@ export const sessionCookie = 'next-auth.session-token';
 
 export type Site = {
   readonly db: PrismaClient;
+  /** A file of SQLite, or an address of PostgreSQL. */
   readonly file: string;
   readonly cookies: Map<string, string>;
+  /** The same database, as another process has it. */
+  open(): Promise<Database>;
   newUser(): Promise<string>;
-  /** Every row of every table, to compare what is stored at two moments. */
+  /** Every row of every table but the counts of limits, to compare what is stored at two moments. */
   everything(): Promise<Readonly<Record<string, readonly unknown[]>>>;
   close(): Promise<void>;
 };
@@ -34,38 +39,43 @@ export async function migratedFile(folder: string): Promise<string> {
 const folder = path.join(os.tmpdir(), `fencepost-site-${process.pid}`);
 let migrated: Buffer | undefined;
 
-export async function openSite(): Promise<Site> {
+async function freshFile() {
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder);
   const file = path.join(folder, 'test.db');
   if (migrated) writeFileSync(file, migrated);
   else migrated = readFileSync(await migratedFile(folder));
-  process.env.DATABASE_URL = `file:${file}`;
+  const db = prismaOn(file);
+  return { file, db, open: () => openSqlite(file), close: () => db.$disconnect() };
+}
+
+const tables = Object.values(Prisma.ModelName).filter((name) => name !== 'Throttle');
+
+export async function openSite(): Promise<Site> {
+  const { file, db, open, close } = await (isOnPostgres ? freshSchema() : freshFile());
+  process.env.DATABASE_URL = isOnPostgres ? file : `file:${file}`;
   process.env.NEXTAUTH_SECRET = 'a secret that only the tests know';
   process.env.NEXTAUTH_URL = 'http://localhost:3000';
   jar.clear();
-  setDatabase(() => openSqlite(file));
+  setDatabase(open);
   await database();
-  const db = prismaOn(file);
   // Tests date reviews in the past, but expect today's rules.
   await db.ruleChange.updateMany({ data: { since: new Date(0) } });
   return {
     db,
     file,
     cookies: jar,
+    open,
     newUser: async () => (await db.user.create({ data: { id: randomUUID() } })).id,
     async everything() {
-      const tables = await db.$queryRawUnsafe<{ name: string }[]>(
-        `SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%' AND name NOT LIKE '_prisma%' ORDER BY name`,
-      );
       const dump: Record<string, readonly unknown[]> = {};
-      for (const { name } of tables) {
-        dump[name] = await db.$queryRawUnsafe<unknown[]>(`SELECT * FROM "${name}" ORDER BY rowid`);
+      for (const name of tables.toSorted()) {
+        dump[name] = await db.$queryRawUnsafe(`SELECT * FROM "${name}" ORDER BY ${isOnPostgres ? '1, 2' : 'rowid'}`);
       }
       return dump;
     },
     async close() {
-      await db.$disconnect();
+      await close();
       await closeDatabase();
       rmSync(folder, { recursive: true, force: true });
     },

@@ -46,8 +46,10 @@ export function storeSecret(databaseFile: string, secret: string): void {
   }
 }
 
+export const newSecret = (): string => randomBytes(32).toString('base64url');
+
 /** Makes the key if there is none. */
 export function sessionSecret(databaseFile: string): string {
-  if (!existingSecret(databaseFile)) storeSecret(databaseFile, randomBytes(32).toString('base64url'));
+  if (!existingSecret(databaseFile)) storeSecret(databaseFile, newSecret());
   return existingSecret(databaseFile) ?? '';
 }

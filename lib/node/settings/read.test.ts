@@ -11,7 +11,7 @@ const { root, newFolder, node, fencepost } = installed();
 function settingsIn(folder: string, env: object = {}): Result & { readonly read: Record<string, unknown> } {
   const program = `const { readSettings } = await import('${root}/lib/node/settings/read.ts');
     const settings = readSettings();
-    console.log(JSON.stringify({ ...settings, ...process.env, port: settings.PORT }));`;
+    console.log(JSON.stringify({ ...settings, ...process.env, databaseFile: settings.database.file, port: settings.PORT }));`;
   const result = node(
     folder,
     ['--import', `${root}/lib/node/install/typescript.mjs`, '--input-type=module', '-e', program],

@@ -5,10 +5,10 @@ import path from 'node:path';
 import { isInstalled, root } from '#lib/node/install/installation.mjs';
 import { codeOf, stop, warn } from '#lib/node/install/report.mjs';
 import { mixesEncodings, parseEnvFile } from './env-file.ts';
-import { type Environment, minSecretLength, parseEnvironment, variables } from './schema.ts';
+import { type Environment, isPostgresUrl, minSecretLength, parseEnvironment, variables } from './schema.ts';
 
 export type Settings = Environment & {
-  readonly databaseFile: string;
+  readonly database: { readonly file: string } | { readonly url: string };
   /** The files that were read. */
   readonly envFiles: readonly string[];
 };
@@ -97,6 +97,7 @@ export function readSettings(): Settings {
     warn('NEXTAUTH_URL has a path, but Fencepost needs a host of its own. Signing in may fail.');
   }
   const folder = path.dirname(sources.get('DATABASE_URL') ?? path.join(here, '.env'));
-  const databaseFile = DATABASE_URL ? fileOf(DATABASE_URL, folder) : path.join(dataFolder(), 'fencepost.db');
-  return { ...settings, databaseFile, envFiles };
+  if (DATABASE_URL && isPostgresUrl(DATABASE_URL)) return { ...settings, database: { url: DATABASE_URL }, envFiles };
+  const file = DATABASE_URL ? fileOf(DATABASE_URL, folder) : path.join(dataFolder(), 'fencepost.db');
+  return { ...settings, database: { file }, envFiles };
 }

@@ -18,7 +18,7 @@ test('nothing has to be set, and an empty value counts as not set', () => {
 
 test.each([
   ...['abc', '0', '65536', '-1', '3000x', '80.5'].map((value) => ['PORT', value, 'be a number from 1 to 65535']),
-  ...['postgres://localhost/fencepost', 'file:', 'fencepost.db'].map((value) => [
+  ...['mysql://localhost/fencepost', 'postgres://[', 'file:', 'fencepost.db'].map((value) => [
     'DATABASE_URL',
     value,
     'be a SQLite file',

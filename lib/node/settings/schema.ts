@@ -18,6 +18,8 @@ const wholeNumber = (max: number) =>
     Number,
   );
 
+export const isPostgresUrl = (url: string): boolean => /^postgres(ql)?:\/\//i.test(url);
+
 function isNetwork(text: string): boolean {
   const [, address = '', bits = '0'] = /^([^/]+)(?:\/(\d+))?$/.exec(text.trim()) ?? [];
   return isIP(address) !== 0 && Number(bits) <= (isIP(address) === 4 ? 32 : 128);
@@ -32,9 +34,12 @@ const schema = z.object({
   NEXTAUTH_URL: address('be an address such as http://localhost:3000', 'http', 'https')
     .optional()
     .describe('the address that people type; needed behind a proxy'),
-  DATABASE_URL: text('be a SQLite file such as file:./data/fencepost.db', (value) => /^file:[^?]/.test(value))
+  DATABASE_URL: text(
+    'be a SQLite file such as file:./data/fencepost.db, or an address such as postgres://user:password@host/name, with signs in the password percent-encoded',
+    (value) => /^file:[^?]/.test(value) || (isPostgresUrl(value) && URL.canParse(value)),
+  )
     .optional()
-    .describe('the SQLite file, as file:/folder/fencepost.db'),
+    .describe('file:/folder/fencepost.db, or postgres://user:password@host/name'),
   NEXTAUTH_SECRET: z
     .string()
     .min(
@@ -42,7 +47,7 @@ const schema = z.object({
       `have at least ${minSecretLength} characters, and quotes if it has a #. Leave it out to have one made`,
     )
     .optional()
-    .describe('signs sessions; made beside the database unless set'),
+    .describe('signs sessions; made and stored with the data unless set'),
   TRUSTED_PROXIES: text('be addresses or networks with commas between them, such as 127.0.0.1,172.16.0.0/12', (list) =>
     list.split(',').every(isNetwork),
   )
@@ -93,7 +98,8 @@ export function parseEnvironment(
     const { path, message } = error.issues[0]!;
     const name = String(path[0]);
     const source = sources.has(name) ? `${sources.get(name)}: ` : '';
-    throw new Error(`${source}${name} must ${message}${secrets.includes(name) ? '' : `; it is "${from[name]}"`}.`);
+    const isSecret = secrets.includes(name) || (name === 'DATABASE_URL' && /@|password/i.test(from[name] ?? ''));
+    throw new Error(`${source}${name} must ${message}${isSecret ? '' : `; it is "${from[name]}"`}.`);
   }
   if (data.SMTP_URL && !data.MAIL_FROM) throw new Error('SMTP_URL needs MAIL_FROM, the address that sends the mails.');
   return { ...data, NEXTAUTH_URL: data.NEXTAUTH_URL ?? `http://localhost:${data.PORT}` };

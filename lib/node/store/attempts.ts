@@ -6,7 +6,7 @@ import { parseBlanks } from '#lib/practice/template/blanks-url.ts';
 import type { Blanks } from '#lib/practice/template/template.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
 import type { Attempt as Row } from './generated/client.ts';
-import { inMs, storedTime } from './sql.ts';
+import { byDialect, inMs, storedTime } from './sql.ts';
 
 export type DatedScore = Score & { readonly questionId: string; readonly at: Date };
 
@@ -101,9 +101,12 @@ type ScoreRow = [
   isMock: number,
 ];
 
-const isMock = "json_type(interview, '$.mock') IS NOT NULL";
+/** PostgreSQL refuses JSON with some escapes, such as that of the character 0. The fields read here have none. */
+const field = (name: string): string =>
+  `(${byDialect('interview', `replace(interview, '\\u', '\\n')::json`)} ->> '${name}')`;
+const isMock = `${field('mock')} IS NOT NULL`;
 const selectScores = `SELECT questionId, ticked, mistakes, ${inMs('createdAt')},
-  json_extract(interview, '$.untaught'), ${isMock}
+  ${field('untaught')}, ${isMock}
   FROM Attempt WHERE userId = :userId ORDER BY createdAt, id`;
 
 /** Of all attempts, oldest first. */
@@ -129,7 +132,7 @@ export async function findMock(owner: Owner, id: string): Promise<Attempt | null
 }
 
 const selectMockBefore = `SELECT id FROM Attempt WHERE userId = :userId AND createdAt < :before AND ${isMock}
-  AND json_extract(interview, '$.stage') = 'end' ORDER BY createdAt DESC LIMIT 1`;
+  AND ${field('stage')} = 'end' ORDER BY createdAt DESC LIMIT 1`;
 
 /** The latest one that was finished. */
 export async function findMockBefore(owner: Owner, before: Date): Promise<Attempt | null> {

@@ -4,7 +4,7 @@ import type { Memory } from '#lib/cards/schedule/schedule.ts';
 import { makeMemo } from '#lib/memo.ts';
 import { perProcess } from '#lib/node/per-process.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
-import { idList, inChunks, inMs, insertRows, storedTime } from './sql.ts';
+import { idList, inChunks, indexedBy, inMs, insertRows, startsWith, storedTime, total } from './sql.ts';
 
 export type State = { readonly memory: Memory | null; readonly version: number; readonly aside: boolean };
 export type StoredState = State & { readonly memory: Memory };
@@ -29,7 +29,7 @@ function fromRow(row: Row): [string, StoredState] {
 
 async function selectStates(owner: Owner, sql: string, ids: readonly string[] = []): Promise<States> {
   const { query, userId } = await connect(owner);
-  return new Map((await query<Row>(sql, { userId, ids: JSON.stringify(ids) })).map(fromRow));
+  return new Map((await query<Row>(sql, { userId, ids })).map(fromRow));
 }
 
 const selectByIds = `${select} AND cardId IN ${idList}`;
@@ -38,8 +38,9 @@ const ofCourse = (sql: string): string =>
   `${sql} AND cardId < '${ownPrefix}' UNION ALL ${sql} AND cardId > '${ownPrefix}~'`;
 const selectOfCourse = ofCourse(select);
 // Every event raises a version. A fit or a new rule changes only the memory.
-const selectCourseStamp = ofCourse(`SELECT total(version), total(unixepoch(lastReview)), total(stability), total(decay),
-  total(unixepoch(due)) FROM CardState WHERE userId = :userId`);
+const selectCourseStamp =
+  ofCourse(`SELECT ${['version', inMs('lastReview'), 'stability', 'decay', inMs('due')].map(total)}
+  FROM CardState WHERE userId = :userId`);
 
 export const findStates = (owner: Owner, ids: readonly string[]): Promise<States> =>
   selectStates(owner, selectByIds, ids);
@@ -53,8 +54,9 @@ export async function findCourseStates(userId: string): Promise<States> {
   return courseStates(`${userId} ${stamp}`, () => selectStates(userId, selectOfCourse));
 }
 
-const byDue = (part: string): string => `SELECT * FROM (SELECT cardId FROM CardState INDEXED BY CardState_userId_due_idx
-  WHERE userId = :userId AND NOT aside AND cardId GLOB '${ownPrefix}*' AND ${part} LIMIT :count)`;
+const byDue = (part: string): string => `SELECT * FROM (SELECT cardId FROM CardState
+  ${indexedBy('CardState_userId_due_idx')} WHERE userId = :userId AND NOT aside AND ${startsWith('cardId', ownPrefix)}
+  AND ${part} LIMIT :count) AS part`;
 
 const selectNearDue = ['due < :end ORDER BY due DESC', 'due < :end ORDER BY due', 'due >= :end ORDER BY due']
   .map(byDue)

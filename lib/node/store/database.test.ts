@@ -1,10 +1,11 @@
-// What `transact` promises, on SQLite.
+// What `transact` promises, on both databases.
 import Sqlite from 'better-sqlite3';
+import pg from 'pg';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
-import { connect, type Transaction, transact } from './database.ts';
+import { type Transaction, transact } from './database.ts';
 import { findNotes, saveNotes } from './notes.ts';
-import { openSqlite } from './sqlite/open.ts';
+import { isOnPostgres } from './postgres/schema.fixture.ts';
 import { findProfile, saveUser } from './users.ts';
 
 let site: Site;
@@ -18,13 +19,20 @@ async function manyTurns(): Promise<void> {
 }
 
 const insertUser = ({ query, userId }: Transaction) => query('INSERT INTO User (id) VALUES (:userId)', { userId });
-const insertOrphan = ({ query }: Transaction) =>
-  query("INSERT INTO LessonRead (userId, slug, at) VALUES ('nobody', 'x', '')", {});
 
-function lockedByAnother(): Sqlite.Database {
-  const other = new Sqlite(site.file).exec('BEGIN IMMEDIATE');
-  onTestFinished(() => void other.close());
-  return other;
+/** Makes the user, and locks their row as another process would. Returns what ends the lock. */
+async function lockedByAnother(id: string): Promise<() => unknown> {
+  await transact(id, insertUser);
+  if (!isOnPostgres) {
+    const other = new Sqlite(site.file).exec('BEGIN IMMEDIATE');
+    onTestFinished(() => void other.close());
+    return () => other.exec('COMMIT');
+  }
+  const other = new pg.Client(site.file);
+  await other.connect();
+  onTestFinished(() => other.end());
+  await other.query(`BEGIN; SELECT 1 FROM "User" WHERE id = '${id}' FOR UPDATE`);
+  return () => other.query('COMMIT');
 }
 
 describe.each([false, true])('a transaction with onlyPrepared: %s', (onlyPrepared) => {
@@ -50,43 +58,31 @@ describe.each([false, true])('a transaction with onlyPrepared: %s', (onlyPrepare
     expect([await exists('inside'), await exists('beside'), await exists('other kind')]).toEqual([false, true, true]);
   });
 
-  test('writes to the disk before it answers, and refuses references to rows that do not exist', async () => {
-    const pragmas = await write('pragmas', ({ query }) =>
-      Promise.all(['journal_mode', 'synchronous', 'secure_delete'].map((name) => query(`PRAGMA ${name}`, {}))),
-    );
-    expect(pragmas).toEqual([[['wal']], [[2]], [[1]]]);
-    await expect(write('orphan', insertOrphan)).rejects.toThrow(/FOREIGN KEY/i);
-  });
-
   test('waits while another program holds the lock, runs its work once, and reading goes on', async () => {
-    const other = lockedByAnother();
+    const unlock = await lockedByAnother(`waiting ${onlyPrepared}`);
     let runs = 0;
-    const saved = write('waiting', async (tx) => {
+    const saved = write('waiting', async ({ query, userId }) => {
       runs += 1;
-      await findProfile(tx);
-      await insertUser(tx);
+      await query("UPDATE User SET name = 'Ada' WHERE id = :userId", { userId });
     });
+    const name = async () => (await findProfile(`waiting ${onlyPrepared}`))?.name;
     await manyTurns();
-    expect([runs, await exists('waiting')]).toEqual([0, false]);
-    other.exec('COMMIT');
+    expect([await name(), runs]).toEqual([null, 0]);
+    await unlock();
     await saved;
-    expect([runs, await exists('waiting')]).toEqual([1, true]);
+    expect([await name(), runs]).toEqual(['Ada', 1]);
   });
 
-  test('gives up when its time to wait is over', async () => {
-    lockedByAnother();
-    await expect(write('impatient', insertUser, 0)).rejects.toThrow();
+  test('gives up when its time to wait is over, and the next one works', async () => {
+    const unlock = await lockedByAnother(`impatient ${onlyPrepared}`);
+    await expect(write('impatient', findProfile, 0)).rejects.toThrow();
+    await unlock();
+    expect(await write('impatient', findProfile)).toMatchObject({ guest: true });
   });
 
-  test('whose COMMIT failed does not take the next one with it', async () => {
-    const failing = write('failing', async (tx) => {
-      // With this, a missing user is noticed only by the COMMIT, which then leaves the transaction open.
-      await tx.query('PRAGMA defer_foreign_keys = ON', {});
-      await insertOrphan(tx);
-    });
-    await expect(failing).rejects.toThrow();
-    await write('later');
-    expect(await exists('later')).toBe(true);
+  test('refuses references to rows that do not exist', async () => {
+    const sql = "INSERT INTO LessonRead (userId, slug, at) VALUES ('unknown', 'x', '2026-01-01')";
+    await expect(write('orphan', ({ query }) => query(sql, {}))).rejects.toThrow(/FOREIGN KEY/i);
   });
 });
 
@@ -100,14 +96,4 @@ test('one user’s transactions take turns, so reading and then writing loses no
     });
   await Promise.all(Array.from({ length: 40 }, increment));
   expect(await findNotes('counter')).toEqual({ count: '40' });
-});
-
-test('nothing can be written outside a transaction', async () => {
-  const { prisma, query } = await connect('outside');
-  await expect(prisma.user.create({ data: { id: 'outside' } })).rejects.toThrow(/readonly/);
-  await expect(query("INSERT INTO User (id) VALUES ('outside')", {})).rejects.toThrow(/readonly/);
-});
-
-test('a database that cannot use the write-ahead log is refused', async () => {
-  await expect(openSqlite(':memory:')).rejects.toThrow('write-ahead log');
 });

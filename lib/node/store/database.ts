@@ -3,13 +3,16 @@ import 'server-only';
 import { perProcess } from '#lib/node/per-process.ts';
 import type { Prisma } from './generated/client.ts';
 
-type SqlValue = string | number | null;
+export type SqlValue = string | number | null | readonly string[];
 /** By name for `:userId`, or in order for `?`. */
 export type SqlValues = Readonly<Record<string, SqlValue>> | readonly SqlValue[];
 
 export type Connection = {
   readonly prisma: Prisma.TransactionClient;
-  /** Runs prepared SQL, where Prisma's own work would cost too much. Each row is a list of its columns. */
+  /**
+   * Runs prepared SQL, where Prisma's own work would cost too much. Each row is a list of its columns, with 0 and 1 for
+   * false and true.
+   */
   readonly query: <Row extends readonly unknown[]>(sql: string, values: SqlValues) => Promise<Row[]>;
 };
 
@@ -26,6 +29,9 @@ export type TransactOptions = {
   readonly maxWaitMs?: number;
 };
 
+/** A proxy gives up after a minute. */
+export const defaultMaxWaitMs = 40_000;
+
 /** What a kind of database provides. */
 export type Database = {
   readonly reader: Connection;
@@ -41,7 +47,7 @@ export type Database = {
   close(): Promise<void>;
 };
 
-type Slot = { open?: () => Promise<Database>; opened?: Promise<Database> | undefined };
+type Slot = { open?: () => Promise<Database>; opened?: Promise<Database> | undefined; downAt?: number };
 const slot = perProcess<Slot>('database', () => ({}));
 
 /** Says how to open the database, which happens at its first use. */
@@ -64,6 +70,15 @@ export async function closeDatabase(): Promise<void> {
   slot.opened = undefined;
   await (await opened?.catch(() => null))?.close();
 }
+
+/** The error for a database that cannot serve now, with what the operator can do. A trace would only fill the log. */
+export function outage(advice: string): Error {
+  slot.downAt = performance.now();
+  return Object.assign(new Error(advice), { code: 'DATABASE_DOWN', stack: `fencepost: ${advice}` });
+}
+
+/** `time` is a `performance.now()`. */
+export const hadOutageSince = (time: number): boolean => (slot.downAt ?? -1) >= time;
 
 export async function connect(owner: Owner): Promise<Connection & { readonly userId: string }> {
   return typeof owner === 'string' ? { ...(await database()).reader, userId: owner } : owner;

@@ -7,8 +7,8 @@ import { inMs } from './sql.ts';
 /** `at` is the time of the first review, or else of the pass. */
 export type DatedResult = ExerciseResult & { readonly at: number };
 
-const selectResults = `SELECT exerciseId, wasRight, passedAt IS NOT NULL, ${inMs('ifnull(reviewedAt, passedAt)')}
-  FROM ExerciseWork WHERE userId = :userId AND ifnull(reviewedAt, passedAt) IS NOT NULL ORDER BY exerciseId`;
+const selectResults = `SELECT exerciseId, wasRight, passedAt IS NOT NULL, ${inMs('coalesce(reviewedAt, passedAt)')}
+  FROM ExerciseWork WHERE userId = :userId AND coalesce(reviewedAt, passedAt) IS NOT NULL ORDER BY exerciseId`;
 
 /** Of the exercises that were reviewed or passed. */
 export async function listExerciseResults(owner: Owner): Promise<readonly DatedResult[]> {

@@ -12,7 +12,7 @@ const select = 'SELECT about, text FROM Note WHERE userId = :userId';
 export async function findNotes(owner: Owner, abouts?: readonly string[]): Promise<Notes> {
   const { query, userId } = await connect(owner);
   const sql = abouts ? `${select} AND about IN ${idList}` : select;
-  return Object.fromEntries(await query<[string, string]>(sql, { userId, ids: JSON.stringify(abouts ?? []) }));
+  return Object.fromEntries(await query<[string, string]>(sql, { userId, ids: abouts ?? [] }));
 }
 
 export async function findNoteRows(owner: Owner): Promise<ReadonlyMap<string, NoteRow>> {

@@ -2,9 +2,9 @@
 import type { Card } from '#lib/cards/card.ts';
 import { mediaAddress, mediaIn } from '#lib/cards/import.ts';
 import { makeMemo } from '#lib/memo.ts';
-import { connect, type Owner, type Transaction } from './database.ts';
+import { connect, type Owner, type SqlValue, type Transaction } from './database.ts';
 import type { OwnCard } from './generated/client.ts';
-import { idList, inChunks } from './sql.ts';
+import { byDialect, idList, idTable, inChunks } from './sql.ts';
 
 export type OwnCardRow = Omit<OwnCard, 'userId'>;
 type CardColumns = Pick<OwnCard, 'id' | 'gap' | 'front' | 'back' | 'tags' | 'lesson'>;
@@ -29,11 +29,11 @@ export function cardOfRow({ id, gap, front, back, tags, lesson }: CardColumns): 
 // An import gives the other templates of a note its guid with `#2`, `#3` and so on. The first card must exist, because
 // a file may also number unrelated cards in that way.
 const stem = `rtrim(OwnCard.guid, '0123456789')`;
-const siblingKey = `coalesce(CASE WHEN OwnCard.guid GLOB '*#*[0-9]' AND ${stem} GLOB '*#' THEN
+const siblingKey = `coalesce(CASE WHEN OwnCard.guid LIKE '%#_%' AND ${stem} <> OwnCard.guid AND ${stem} LIKE '%#' THEN
   (SELECT guid FROM OwnCard AS other WHERE other.userId = :userId
-    AND other.guid = substr(OwnCard.guid, 1, length(${stem}) - 1)) END, OwnCard.guid)`;
+    AND other.guid = substr(OwnCard.guid, 1, length(${stem}) - 1) LIMIT 1) END, OwnCard.guid)`;
 
-async function selectCards(owner: Owner, where: string, values: Record<string, string>): Promise<readonly Card[]> {
+async function selectCards(owner: Owner, where: string, values: Record<string, SqlValue>): Promise<readonly Card[]> {
   const { query, userId } = await connect(owner);
   const sql = `SELECT id, gap, front, back, tags, lesson, ${siblingKey} FROM OwnCard WHERE userId = :userId AND ${where}`;
   const rows = await query<[string, number, string, string, string, string | null, string]>(sql, { userId, ...values });
@@ -44,19 +44,19 @@ async function selectCards(owner: Owner, where: string, values: Record<string, s
 }
 
 export const findOwnCards = async (owner: Owner, ids: readonly string[]): Promise<readonly Card[]> =>
-  ids.length === 0 ? [] : selectCards(owner, `id IN ${idList}`, { ids: JSON.stringify(ids) });
+  ids.length === 0 ? [] : selectCards(owner, `id IN ${idList}`, { ids });
 
 /** Oldest first: all, or those of one lesson. */
 export const listOwnCards = (owner: Owner, lesson = ''): Promise<readonly Card[]> =>
   selectCards(owner, `:lesson IN ('', lesson) ORDER BY createdAt, id`, { lesson });
 
-const selectExisting = `SELECT OwnCard.id, ${siblingKey} FROM json_each(:ids) CROSS JOIN OwnCard
-  ON userId = :userId AND OwnCard.id = value ORDER BY createdAt, OwnCard.id`;
+const selectExisting = `SELECT OwnCard.id, ${siblingKey} FROM ${idTable} CROSS JOIN OwnCard
+  WHERE userId = :userId AND OwnCard.id = value ORDER BY createdAt, OwnCard.id`;
 
 /** The `siblingKey` of those ids that name own cards of this learner, oldest first. */
 export async function findSiblingKeys(owner: Owner, ids: readonly string[]): Promise<ReadonlyMap<string, string>> {
   const { query, userId } = await connect(owner);
-  return new Map(await query<[string, string]>(selectExisting, { userId, ids: JSON.stringify([...new Set(ids)]) }));
+  return new Map(await query<[string, string]>(selectExisting, { userId, ids: [...new Set(ids)] }));
 }
 
 /** Those of the ids that name own cards of this learner, oldest first. */
@@ -68,7 +68,8 @@ const selectUnstarted = `SELECT id FROM OwnCard WHERE userId = :userId
   AND NOT EXISTS (SELECT 1 FROM CardState WHERE userId = :userId AND cardId = id) ORDER BY createdAt, id LIMIT :count`;
 
 const selectStamp = `SELECT count(*), (SELECT count(*) FROM CardState WHERE userId = :userId),
-  (SELECT id || createdAt FROM OwnCard ORDER BY rowid DESC LIMIT 1) FROM OwnCard WHERE userId = :userId`;
+  ${byDialect('(SELECT id || createdAt FROM OwnCard ORDER BY rowid DESC LIMIT 1)', 'sum(hashtext(id || createdAt))')}
+  FROM OwnCard WHERE userId = :userId`;
 
 /** No index has the order of new cards, so finding them reads every card. */
 const unstartedIds = makeMemo<Promise<[string][]>>(200);

@@ -4,7 +4,7 @@ import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
 import type { Day } from '#lib/day.ts';
 import type { CardRange } from './card-states.ts';
 import { connect, type Owner, type SqlValues, type Transaction } from './database.ts';
-import { idList, inChunks, inMs, insertRows, storedTime } from './sql.ts';
+import { countWhere, idList, inChunks, indexedBy, inMs, insertRows, startsWith, storedTime } from './sql.ts';
 
 /** By card, each in the order of arrival. */
 export type Logs = ReadonlyMap<string, readonly CardEvent[]>;
@@ -44,7 +44,7 @@ const selectByIds = selectLogs(`cardId IN ${idList}`);
 const selectByRange = selectLogs('cardId BETWEEN :first AND :last');
 
 export const findLogs = (owner: Owner, cardIds: readonly string[]): Promise<Logs> =>
-  readLogs(owner, selectByIds, { ids: JSON.stringify(cardIds) });
+  readLogs(owner, selectByIds, { ids: cardIds });
 
 export const findLogsIn = (owner: Owner, range: CardRange): Promise<Logs> => readLogs(owner, selectByRange, range);
 
@@ -61,7 +61,7 @@ type LogEnd = {
   readonly storedFor: 'this card' | 'another' | null;
 };
 
-const selectEnd = `SELECT count(*), ${inMs('max(at)')}, total(undoes = :id),
+const selectEnd = `SELECT count(*), ${inMs('max(at)')}, ${countWhere('undoes = :id')},
   (SELECT userId = :userId AND cardId = :cardId FROM ReviewLog WHERE id = :id)
   FROM ReviewLog WHERE userId = :userId AND cardId = :cardId`;
 
@@ -73,16 +73,16 @@ export async function findLogEnd({ query, userId }: Transaction, cardId: string,
   return { length, newestAt: newestAt ?? 0, isUndone: undos > 0, storedFor };
 }
 
-const notUndoneSince = `FROM ReviewLog INDEXED BY ReviewLog_userId_at_idx WHERE userId = :userId AND at >= :since
+const notUndoneSince = `FROM ReviewLog ${indexedBy('ReviewLog_userId_at_idx')} WHERE userId = :userId AND at >= :since
   AND id NOT IN (SELECT undoes FROM ReviewLog WHERE userId = :userId AND at >= :since AND undoes IS NOT NULL)`;
 
-export const notImported = `id NOT GLOB 'import-*'`;
+export const notImported = `NOT ${startsWith('id', 'import-')}`;
 
 export type Activity = readonly [id: string, grades: number, firstGrade: number | null, lastBring: number | null];
 
-const selectActivity = `SELECT cardId, sum(kind = 'grade'), ${inMs(`min(at) FILTER (WHERE kind = 'grade')`)},
-  ${inMs(`max(at) FILTER (WHERE kind = 'bring')`)} ${notUndoneSince} AND at <= :until
-  AND kind IN ('grade', 'bring') AND ${notImported} GROUP BY cardId`;
+const selectActivity = `SELECT cardId, ${countWhere(`kind = 'grade'`)},
+  ${inMs(`min(at) FILTER (WHERE kind = 'grade')`)}, ${inMs(`max(at) FILTER (WHERE kind = 'bring')`)}
+  ${notUndoneSince} AND at <= :until AND kind IN ('grade', 'bring') AND ${notImported} GROUP BY cardId`;
 
 /** The cards that the learner graded or brought on this day. */
 export async function findActivity(owner: Owner, { start, end }: Day): Promise<ReadonlyMap<string, Activity>> {

@@ -1,14 +1,36 @@
-// What the tables share to write queries.
+// What the tables share to write queries. A query is written once, in the SQL that both databases understand.
 import type { Connection } from './database.ts';
 
-/** A time as Prisma stores it. */
+/** For a part that the two write differently. It holds both until the database picks its own, and may be nested. */
+export const byDialect = (sqlite: string, postgres: string): string => `«${sqlite}¦${postgres}»`;
+
+export function inDialect(sql: string, dialect: 'sqlite' | 'postgres'): string {
+  const picked = sql.replace(/«([^«»¦]*)¦([^«»¦]*)»/g, dialect === 'sqlite' ? '$1' : '$2');
+  return picked === sql ? sql : inDialect(picked, dialect);
+}
+
+/** A time as Prisma stores it in SQLite. PostgreSQL reads it too. */
 export const storedTime = (at: number): string => new Date(at).toISOString().replace('Z', '+00:00');
 
 /** SQL for a stored time in milliseconds. */
-export const inMs = (column: string): string => `round(unixepoch(${column}, 'subsec') * 1000)`;
+export const inMs = (column: string): string =>
+  `round(${byDialect(`unixepoch(${column}, 'subsec')`, `extract(epoch FROM ${column})`)} * 1000)`;
 
-/** SQL for the list `:ids`, which is one value of JSON, so that lists of any length share a prepared statement. */
-export const idList = '(SELECT value FROM json_each(:ids))';
+/** A sum that is 0 without rows, and cannot overflow. */
+export const total = (value: string): string => byDialect(`total(${value})`, `coalesce(sum(${value}), 0)`);
+
+export const countWhere = (condition: string): string => `count(*) FILTER (WHERE ${condition})`;
+
+/** Follows the name of a table. Without statistics, SQLite may choose another index. */
+export const indexedBy = (index: string): string => byDialect(`INDEXED BY ${index}`, '');
+
+/** `prefix` is a constant without wildcards. Letter case counts. */
+export const startsWith = (column: string, prefix: string): string =>
+  `${column} ${byDialect(`GLOB '${prefix}*'`, `LIKE '${prefix}%'`)}`;
+
+/** A table of the list `:ids`, with the column `value`. Lists of any length share a prepared statement. */
+export const idTable = byDialect('json_each(:ids)', 'unnest(:ids::text[]) AS value');
+export const idList = `(SELECT value FROM ${idTable})`;
 
 /** A statement takes a limited number of values. */
 export function inChunks<Item>(items: readonly Item[], size = 500): readonly Item[][] {
@@ -17,7 +39,7 @@ export function inChunks<Item>(items: readonly Item[], size = 500): readonly Ite
 
 /** Prisma's `createMany` plans every call anew, which takes several times as long as storing the rows. */
 export async function insertRows(
-  { query }: Connection,
+  { query }: Pick<Connection, 'query'>,
   table: string,
   rows: readonly Readonly<Record<string, string | number | null>>[],
   onConflict = '',

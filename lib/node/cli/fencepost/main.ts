@@ -6,11 +6,10 @@ import { stop } from '#lib/node/install/report.mjs';
 import { dataFolder, readSettings, type Settings } from '#lib/node/settings/read.ts';
 import { variables } from '#lib/node/settings/schema.ts';
 import { adviceFor } from '#lib/node/store/sqlite/advice.ts';
-import { backup } from '#lib/node/store/sqlite/backup.ts';
-import { restore } from '#lib/node/store/sqlite/restore.ts';
 import { typedPath } from '../typed-path.ts';
 import { health } from './health.ts';
 import { prepareDriver, start } from './start.ts';
+import { storageOf } from './storage.ts';
 
 type Command = {
   readonly name: string;
@@ -28,13 +27,13 @@ const commands: readonly Command[] = [
     name: 'backup',
     operand: 'FILE',
     about: 'copy all data and the session key, also while the site runs',
-    run: ({ databaseFile }, file) => prepareDriver().then(() => backup(databaseFile, typedPath(file))),
+    run: (settings, file) => prepareDriver().then(() => storageOf(settings).backUp(typedPath(file))),
   },
   {
     name: 'restore',
     operand: 'FILE',
     about: 'replace all data by a backup; stop the site first',
-    run: ({ databaseFile }, file) => prepareDriver().then(() => restore(databaseFile, typedPath(file))),
+    run: (settings, file) => prepareDriver().then(() => storageOf(settings).restore(typedPath(file))),
   },
   {
     name: 'reset-password',
@@ -77,7 +76,9 @@ async function main(words: readonly string[]): Promise<void> {
   }
   const settings = readSettings();
   await command.run(settings, operands[0] ?? '').catch((error: Error) => {
-    stop(adviceFor(error, settings.databaseFile, isInstalled ? 'fencepost' : 'npm run fencepost --') ?? error.message);
+    stop(
+      adviceFor(error, storageOf(settings).name, isInstalled ? 'fencepost' : 'npm run fencepost --') ?? error.message,
+    );
   });
 }
 

@@ -6,8 +6,8 @@ import { front } from '#lib/node/server/http/front.ts';
 import { startMaintenance } from '#lib/node/server/http/maintenance.ts';
 import type { Settings } from '#lib/node/settings/read.ts';
 import { closeDatabase, database, setDatabase } from '#lib/node/store/database.ts';
-import { openSqlite } from '#lib/node/store/sqlite/open.ts';
 import { localHost } from './health.ts';
+import { storageOf } from './storage.ts';
 
 const maxStopMs = 3_000;
 /** Longer than a proxy keeps an idle connection, or it would send a request on one that is being closed. */
@@ -44,7 +44,7 @@ function closeOnSignal(server: http.Server): void {
 }
 
 export async function serve(settings: Settings, dev: boolean): Promise<void> {
-  setDatabase(() => openSqlite(settings.databaseFile));
+  setDatabase(storageOf(settings).open);
   const server = http.createServer({ keepAliveTimeout });
   closeOnSignal(server);
   // Now, so that no request waits for it. If it fails, the next request tries again and reports why.

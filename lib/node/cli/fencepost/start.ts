@@ -5,11 +5,10 @@ import path from 'node:path';
 import { isInstalled, root } from '#lib/node/install/installation.mjs';
 import { buildDriver, buildSite } from '#lib/node/install/prepare.mjs';
 import { codeOf, stop, warn } from '#lib/node/install/report.mjs';
-import { openDataFolder, sessionSecret } from '#lib/node/settings/data-folder.ts';
 import type { Settings } from '#lib/node/settings/read.ts';
 import { isDriverBuilt } from '#lib/node/store/sqlite/connections.ts';
-import { prepareFile } from '#lib/node/store/sqlite/prepare-file.ts';
 import { reachOf } from './reach.ts';
+import { storageOf } from './storage.ts';
 
 async function checkPort({ PORT: port, LISTEN_ADDRESS: listenAddress }: Settings, again: string): Promise<void> {
   const error = await new Promise((resolve) => {
@@ -34,16 +33,17 @@ export async function prepareDriver(): Promise<void> {
 }
 
 export async function start(settings: Settings, dev: boolean): Promise<void> {
-  const { databaseFile, envFiles, NEXTAUTH_URL } = settings;
+  const { envFiles, NEXTAUTH_URL } = settings;
+  const storage = storageOf(settings);
   await checkPort(settings, isInstalled ? 'fencepost' : dev ? 'npm run dev' : 'npm start');
-  openDataFolder(databaseFile);
+  await storage.check();
   await Promise.all([prepareDriver(), isInstalled || dev || buildSite()]);
   for (const file of envFiles) console.log(`Settings: ${file}`);
-  await prepareFile(databaseFile);
+  const secret = await storage.prepare();
   if (settings.SMTP_URL && !process.env.NEXTAUTH_URL) warn(`Mails will link to ${NEXTAUTH_URL}. Set NEXTAUTH_URL.`);
   Object.assign(process.env, {
-    DATABASE_URL: `file:${databaseFile}`,
-    NEXTAUTH_SECRET: sessionSecret(databaseFile),
+    DATABASE_URL: storage.url,
+    NEXTAUTH_SECRET: secret,
     NEXTAUTH_URL,
     NEXT_TELEMETRY_DISABLED: '1',
     NODE_ENV: dev ? 'development' : 'production',

@@ -7,7 +7,7 @@ import { UserError } from '#lib/node/store/sqlite/user-error.ts';
 const [first, second] = process.argv.slice(2);
 if (first === '--new' && second && /^[a-z0-9_]+$/.test(second)) {
   // Loaded only here, because it loads Prisma's large schema engine.
-  const { writeMigration } = await import('#lib/node/store/sqlite/write-migration.ts');
+  const { writeMigration } = await import('#lib/node/store/postgres/write-migration.ts');
   await writeMigration(second);
 } else if (first && !first.startsWith('-') && !second) {
   const file = path.resolve(first);

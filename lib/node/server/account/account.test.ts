@@ -9,8 +9,8 @@ import { dayAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { env } from '#lib/node/settings/schema.ts';
+import { fillTables } from '#lib/node/store/fill-tables.fixture.ts';
 import { columnsOf, eventOf, memoryOf } from '#lib/node/store/rows.fixture.ts';
-import { fillTables } from '#lib/node/store/sqlite/fill-tables.fixture.ts';
 import { appendEvent, type NewEvent } from '../cards/reviews.ts';
 import { storeFit } from '../cards/stats/store.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
@@ -181,7 +181,7 @@ describe('signing in', () => {
 
   test('with the right password resets the count', async () => {
     const { email } = await withAccount();
-    for (let at = 0; at < 9; at += 1) takeGuess(email, null, now);
+    for (let at = 0; at < 9; at += 1) await takeGuess(email, null, now);
     expect(await checkPassword(email, password, now)).toMatchObject({ kind: 'signed-in' });
     expect(await checkPassword(email, 'wrong password', now)).toEqual({ kind: 'wrong' });
     expect(await checkPassword(email, password, now)).toMatchObject({ kind: 'signed-in' });
@@ -215,7 +215,7 @@ describe('moving a guest into an account', () => {
     const guest = await site.newUser();
     await learn(guest, first, now);
     // A user with a GitHub or Google identity is not a guest.
-    fillTables(process.env.DATABASE_URL!.replace('file:', ''), guest, ['OAuthAccount']);
+    await fillTables(guest, ['OAuthAccount']);
     await site.db.fit.update({ where: { userId: guest }, data: { weights: JSON.stringify(default_w) } });
     await storeFit(guest, { weights: default_w, reviews: 400, lossBefore: 0.4, lossAfter: 0.3, at: now });
     const rows = async () =>
@@ -447,7 +447,7 @@ describe('the settings of next-auth', () => {
 
   test('report too many tries', async () => {
     const { email } = await withAccount();
-    for (let at = 0; at < 10; at += 1) takeGuess(email, null, Date.now());
+    for (let at = 0; at < 10; at += 1) await takeGuess(email, null, Date.now());
     await expect(authorize(null, { email, password })).rejects.toThrow('Throttled');
   });
 

@@ -78,7 +78,7 @@ export function authOptions(currentUserId: string | null): NextAuthOptions {
       async signIn({ account }) {
         if (!account || account.type === 'credentials' || (await findOwner(account))) return true;
         if (!isSignUpOpen()) return '/sign-in?error=SignUpClosed';
-        return maySignUp(Date.now()) || '/sign-in?error=TooManySignUps';
+        return (await maySignUp(Date.now())) || '/sign-in?error=TooManySignUps';
       },
       async jwt({ token, user, account }) {
         // next-auth passes an account only at sign-in; later calls renew the token.

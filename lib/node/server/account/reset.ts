@@ -34,7 +34,7 @@ export const sendsMail = (): boolean => env().SMTP_URL !== undefined;
  */
 export async function mailResetLink(email: string, now: number): Promise<void> {
   const { SMTP_URL, MAIL_FROM, NEXTAUTH_URL } = env();
-  if (!SMTP_URL || !mayMail(email, now)) return;
+  if (!SMTP_URL || !(await mayMail(email, now))) return;
   try {
     const link = await createResetLink(email, NEXTAUTH_URL, now);
     if (!link) return;

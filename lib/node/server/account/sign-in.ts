@@ -12,9 +12,9 @@ export type SignInResult = ({ readonly kind: 'signed-in' } & Session) | { readon
 export async function checkPassword(email: string, password: string, now: number): Promise<SignInResult> {
   // The version is read with the hash, so a password that is changed during the check opens no session.
   const user = await findLoginByEmail(email);
-  const wasRight = takeGuess(email, await knownBrowser(user?.id ?? ''), now);
+  const wasRight = await takeGuess(email, await knownBrowser(user?.id ?? ''), now);
   if (!wasRight) return { kind: 'throttled' };
   if (!(await verifyPassword(password, user?.passwordHash ?? null)) || !user) return { kind: 'wrong' };
-  wasRight();
+  await wasRight();
   return { kind: 'signed-in', userId: user.id, version: user.sessionVersion };
 }

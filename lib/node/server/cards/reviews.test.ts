@@ -1,18 +1,19 @@
 // Reviews in a real SQLite file. The two guards must work as the course teaches: a repeated id changes nothing, and of
 // several writers that saw the same version exactly one succeeds.
 import { randomUUID } from 'node:crypto';
-import Sqlite from 'better-sqlite3';
 import fc from 'fast-check';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { fold, isAside, standardRules } from '#lib/cards/schedule/fold.ts';
 import { newCardsPerDay } from '#lib/cards/schedule/queue.ts';
 import { type GradeNumber, graded, newMemory } from '#lib/cards/schedule/schedule.ts';
 import { dayAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
+import type { Connection } from '#lib/node/store/database.ts';
 import { eventOf, memoryOf } from '#lib/node/store/rows.fixture.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { storeLessonRead } from '../lessons/reading.ts';
 import { dueCount, loadDeck } from '../plan/due-cards.ts';
+import { storeEvents } from './card-log.ts';
 import { appendEvent, type NewEvent } from './reviews.ts';
 
 const minute = 60_000;
@@ -182,35 +183,24 @@ describe('an outdated version', () => {
 });
 
 describe('another process that holds the lock when a review arrives', () => {
-  /**
-   * Writes as another server on the same file would, on a connection of its own, and commits after the review has found
-   * the lock.
-   */
-  function slipIn(userId: string, id: string): void {
-    const file = process.env.DATABASE_URL!.slice('file:'.length);
-    const other = new Sqlite(file).exec('BEGIN IMMEDIATE');
-    const at = new Date(now).toISOString();
-    const { stability, difficulty, scheduledDays, learningSteps, reps, lapses, state, due } = graded(
-      card,
-      newMemory(now),
-      1,
-      now,
-    );
-    const columns = [stability, difficulty, scheduledDays, learningSteps, reps, lapses, state, at];
-    const names =
-      'userId, cardId, version, due, stability, difficulty, scheduledDays, learningSteps, reps, lapses, state, lastReview';
-    other
-      .prepare('INSERT INTO ReviewLog (id, userId, cardId, version, kind, grade, at) VALUES (?, ?, ?, 1, ?, 1, ?)')
-      .run(id, userId, card, 'grade', at);
-    other
-      .prepare(`INSERT INTO CardState (${names}) VALUES (?, ?, 1, ?, ?, ?, ?, ?, ?, ?, ?, ?)`)
-      .run(userId, card, new Date(due).toISOString(), ...columns);
-    setImmediate(() => other.exec('COMMIT').close());
+  /** Resolves when the other process has written. It commits after the review has found the lock. */
+  async function slipIn(userId: string, id: string): Promise<void> {
+    const other = await site.open();
+    onTestFinished(() => other.close());
+    const added = [{ id, kind: 'grade', grade: 1, at: now, seen: 0 }] as const;
+    await new Promise<void>((written) => {
+      const write = async (connection: Connection) => {
+        await storeEvents({ ...connection, userId }, [{ cardId: card, log: [], added }], standardRules);
+        written();
+        for (let turn = 0; turn < 50; turn += 1) await new Promise(setImmediate);
+      };
+      void other.transact(userId, write, { onlyPrepared: true });
+    });
   }
 
   test('is not overwritten: this writer is told that its version is outdated', async () => {
     const user = await site.newUser();
-    slipIn(user, randomUUID());
+    await slipIn(user, randomUUID());
     expect(await appendEvent(user, grade(0, 4), now)).toMatchObject({ kind: 'stale', version: 1 });
     await expectFolded(user);
   });
@@ -218,7 +208,7 @@ describe('another process that holds the lock when a review arrives', () => {
   test('makes this request a repetition if it was the same request', async () => {
     const user = await site.newUser();
     const submission = grade(0, 1);
-    slipIn(user, submission.id);
+    await slipIn(user, submission.id);
     expect(await appendEvent(user, submission, now)).toMatchObject({ kind: 'saved', version: 1 });
     await expectFolded(user);
   });

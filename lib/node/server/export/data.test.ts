@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { ankiPackage, studied } from '#lib/node/anki/read/package.fixture.ts';
-import { fillTables } from '#lib/node/store/sqlite/fill-tables.fixture.ts';
+import { fillTables } from '#lib/node/store/fill-tables.fixture.ts';
 import { importFile } from '../cards/import/import.fixture.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { dataFile } from './data.ts';
@@ -13,7 +13,7 @@ let filled: readonly string[];
 beforeAll(async () => {
   site = await openSite();
   user = await site.newUser();
-  filled = fillTables(process.env.DATABASE_URL!.replace('file:', ''), user);
+  filled = await fillTables(user);
 });
 afterAll(() => site.close());
 

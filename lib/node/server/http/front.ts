@@ -6,6 +6,7 @@ import { randomBytes } from 'node:crypto';
 import type { IncomingMessage, RequestListener, ServerResponse } from 'node:http';
 import path from 'node:path';
 import { env } from '#lib/node/settings/schema.ts';
+import { hadOutageSince } from '#lib/node/store/database.ts';
 import { sendStudy } from '../cards/review/study-route.ts';
 import { type ThisRequest, withRequest } from '../request/this-request.ts';
 import { saveOperations } from '../sync/reviews-route.ts';
@@ -54,8 +55,14 @@ function closeIfUnread(request: IncomingMessage, response: ServerResponse): void
 }
 
 /** Next answers 500 to every error, also when the request itself is at fault. */
-function statusOfFailure({ method, headers }: IncomingMessage, pathname: string, context: ThisRequest): number {
+function statusOfFailure(
+  { method, headers }: IncomingMessage,
+  pathname: string,
+  context: ThisRequest,
+  startedAt: number,
+): number {
   if (context.isLimited) return 429;
+  if (hadOutageSince(startedAt)) return 503;
   const isAction = method === 'POST' && !pathname.startsWith('/api/');
   const hasOddHeader = fragileHeaders.some((name) => name in headers);
   return (isAction || hasOddHeader) && !context.hasBegun ? 400 : 500;
@@ -77,6 +84,7 @@ export function front(next: RequestListener, dev: boolean): RequestListener {
     asked: string | null,
   ): void {
     const [pathname, nonce] = [asked ?? badAddressPage, `'nonce-${randomBytes(16).toString('base64')}'`];
+    const startedAt = performance.now();
     if (asked === null) {
       Object.assign(request, { method: request.method === 'HEAD' ? 'HEAD' : 'GET', url: badAddressPage, headers: {} });
     }
@@ -87,7 +95,7 @@ export function front(next: RequestListener, dev: boolean): RequestListener {
     // This header rebuilds a page, with a key that everyone who installs the package has.
     delete request.headers['x-prerender-revalidate'];
     beforeHead(response, () => {
-      if (response.statusCode === 500) response.statusCode = statusOfFailure(request, pathname, context);
+      if (response.statusCode === 500) response.statusCode = statusOfFailure(request, pathname, context, startedAt);
       if (asked === null) response.statusCode = 400;
       const mayBePage = !pathname.startsWith('/_next/static/') || response.statusCode >= 400;
       // Any address may answer with the page for “not found”, which also has the scripts of the layout.

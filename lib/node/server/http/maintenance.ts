@@ -1,12 +1,18 @@
-// What the server does when it starts, and then once an hour.
+// What the server does when it starts, and then once an hour. Each step is safe to run in several processes at once.
 import 'server-only';
+import { deleteOldTries } from '#lib/node/store/throttles.ts';
 import { removeEmptyGuests } from '../account/deletion.ts';
 import { reportFailure } from '../health/health.ts';
 
 const everyMs = 3_600_000;
 
+async function maintain(now: number): Promise<void> {
+  await deleteOldTries(now);
+  await removeEmptyGuests(now);
+}
+
 export function startMaintenance(): void {
-  const run = (): void => void removeEmptyGuests(Date.now()).catch(reportFailure);
+  const run = (): void => void maintain(Date.now()).catch(reportFailure);
   run();
   setInterval(run, everyMs).unref();
 }

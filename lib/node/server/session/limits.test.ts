@@ -40,10 +40,10 @@ test('at a shared address, only a browser that has signed in to this account bef
   expect(await signIn('office', email)).toBe('signed-in');
 });
 
-test('one password tried on many accounts is stopped, and right passwords do not count', () => {
+test('one password tried on many accounts is stopped, and right passwords do not count', async () => {
   const guess = () => from('sprayer', () => takeGuess(`${randomUUID()}@example.org`, null, 0));
-  for (let right = 0; right < 100; right += 1) guess()!();
-  expect(Array.from({ length: 60 }, guess).filter(Boolean)).toHaveLength(50);
+  for (let right = 0; right < 100; right += 1) await (await guess())!();
+  expect((await Promise.all(Array.from({ length: 60 }, guess))).filter(Boolean)).toHaveLength(50);
 });
 
 test('one address makes 60 guests in an hour, and another address still can', async () => {

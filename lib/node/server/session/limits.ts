@@ -1,6 +1,5 @@
 // How often a visitor may guess a password, sign up, become a guest or ask for a mail.
 import 'server-only';
-import { perProcess } from '#lib/node/per-process.ts';
 import { env } from '#lib/node/settings/schema.ts';
 import { thisRequest } from '../request/this-request.ts';
 import { makeThrottle } from './throttle.ts';
@@ -10,24 +9,23 @@ const guessesAtAllAccounts = 50;
 const mailsToOneAccount = 3;
 const mailsFromOneAddress = 10;
 
-const { quarter, hour } = perProcess('limits', () => ({
-  quarter: makeThrottle(15 * 60_000),
-  hour: makeThrottle(60 * 60_000),
-}));
+const quarter = makeThrottle(15 * 60_000);
+const hour = makeThrottle(60 * 60_000);
 
-function takeForAddress(what: string, allowed: number, now: number): boolean {
+async function takeForAddress(what: string, allowed: number, now: number): Promise<boolean> {
   const request = thisRequest();
   return !request || hour.take(`${what} ${request.address}`, allowed, now);
 }
 
-export const mayBecomeGuest = (now: number): boolean => takeForAddress('guest', env().GUESTS_PER_HOUR, now);
+export const mayBecomeGuest = (now: number): Promise<boolean> => takeForAddress('guest', env().GUESTS_PER_HOUR, now);
 
 /** Also counts a try with a taken e-mail, since its answer shows who has an account. */
-export const maySignUp = (now: number): boolean => takeForAddress('sign-up', env().SIGN_UPS_PER_HOUR, now);
+export const maySignUp = (now: number): Promise<boolean> => takeForAddress('sign-up', env().SIGN_UPS_PER_HOUR, now);
 
-export const mayAskForMail = (now: number): boolean => takeForAddress('mail', mailsFromOneAddress, now);
+export const mayAskForMail = (now: number): Promise<boolean> => takeForAddress('mail', mailsFromOneAddress, now);
 
-export const mayMail = (email: string, now: number): boolean => hour.take(`mail to ${email}`, mailsToOneAccount, now);
+export const mayMail = (email: string, now: number): Promise<boolean> =>
+  hour.take(`mail to ${email}`, mailsToOneAccount, now);
 
 /**
  * Counts a guess before the password is checked, so that parallel guesses count too. Returns null if there were too
@@ -35,16 +33,20 @@ export const mayMail = (email: string, now: number): boolean => hour.take(`mail 
  * do not lock the owner out. A `browser` that has signed in to this account before counts for itself, even if it shares
  * its address.
  */
-export function takeGuess(email: string, browser: string | null, now: number): (() => void) | null {
+export async function takeGuess(
+  email: string,
+  browser: string | null,
+  now: number,
+): Promise<(() => Promise<void>) | null> {
   const source = browser ?? thisRequest()?.address;
   const [atAll, atOne] = [`guess ${source}`, `guess ${source} ${email}`];
-  if (source && !quarter.take(atAll, guessesAtAllAccounts, now)) return null;
-  if (!quarter.take(atOne, guessesAtOneAccount, now)) {
-    quarter.refund(atAll);
+  if (source && !(await quarter.take(atAll, guessesAtAllAccounts, now))) return null;
+  if (!(await quarter.take(atOne, guessesAtOneAccount, now))) {
+    await quarter.refund(atAll);
     return null;
   }
-  return () => {
-    quarter.refund(atAll);
-    quarter.clear(atOne);
+  return async () => {
+    await quarter.refund(atAll);
+    await quarter.clear(atOne);
   };
 }

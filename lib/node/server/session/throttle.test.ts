@@ -1,40 +1,51 @@
 // The time is an argument, so the tests need not wait.
-import { expect, test } from 'vitest';
-import { makeThrottle, type Throttle } from './throttle.ts';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { deleteOldTries } from '#lib/node/store/throttles.ts';
+import { openSite, type Site } from '../fresh-site.fixture.ts';
+import { makeThrottle } from './throttle.ts';
 
 const quarter = 15 * 60_000;
 const start = Date.UTC(2026, 0, 1);
+const key = 'ada@example.org';
+const { take, refund, clear } = makeThrottle(quarter);
 
-/** After ten tries for `key`, one a second. */
-function exhausted(): Throttle {
-  const throttle = makeThrottle(quarter);
-  for (let at = 0; at < 10; at += 1) expect(throttle.take('key', 10, start + at * 1_000)).toBe(true);
-  return throttle;
-}
+let site: Site;
+beforeAll(async () => {
+  site = await openSite();
+});
+afterAll(() => site.close());
 
-test('one more try is allowed when the oldest one is a quarter of an hour old', () => {
-  const { take } = exhausted();
-  expect([quarter - 1, quarter, quarter].map((later) => take('key', 10, start + later))).toEqual([false, true, false]);
+// Ten tries, one a second.
+beforeEach(async () => {
+  await site.db.throttle.deleteMany();
+  for (let at = 0; at < 10; at += 1) expect(await take(key, 10, start + at * 1_000)).toBe(true);
 });
 
-test('tries for one key do not block another', () => {
-  expect(exhausted().take('other', 10, start + 10_000)).toBe(true);
+test('one more try is allowed when the oldest one is a quarter of an hour old', async () => {
+  const tries = [quarter - 1, quarter, quarter].map((later) => take(key, 10, start + later));
+  expect(await Promise.all(tries)).toEqual([false, true, false]);
 });
 
-test('a refund gives one try back, and clearing gives all', () => {
-  const { take, refund, clear } = exhausted();
-  refund('key');
-  expect([take('key', 10, start), take('key', 10, start)]).toEqual([true, false]);
-  clear('key');
-  expect(take('key', 1, start)).toBe(true);
+test('tries for one key do not block another', async () => {
+  expect(await take('other', 10, start + 10_000)).toBe(true);
 });
 
-test('tries that a wrong clock dated in the future do not block', () => {
-  expect(exhausted().take('key', 10, start - 2 * quarter)).toBe(true);
+test('a refund gives one try back, and clearing gives all', async () => {
+  await refund(key);
+  expect([await take(key, 10, start), await take(key, 10, start)]).toEqual([true, false]);
+  await clear(key);
+  expect(await take(key, 1, start)).toBe(true);
 });
 
-test('a flood of invented keys does not use more and more memory, and the oldest are forgotten first', () => {
-  const { take } = exhausted();
-  for (let at = 0; at < 10_001; at += 1) take(`flood-${at}`, 10, start + 10_000);
-  expect(take('key', 10, start + 10_000)).toBe(true);
+test('tries that a wrong clock dated in the future do not block', async () => {
+  expect(await take(key, 10, start - 2 * quarter)).toBe(true);
+});
+
+test('the key itself is not stored, and its row goes when the last try no longer counts', async () => {
+  await deleteOldTries(start + quarter);
+  const rows = await site.db.throttle.findMany();
+  expect(rows).toHaveLength(1);
+  expect(JSON.stringify(rows)).not.toContain('ada@');
+  await deleteOldTries(start + quarter + 10_000);
+  expect(await site.db.throttle.count()).toBe(0);
 });

@@ -1,30 +1,34 @@
-// Counts tries within a sliding window. Kept in memory, since one process serves the site; a restart clears it.
+// Counts tries within a sliding window. They are in the database, so they hold for all processes of a site.
 import 'server-only';
+import { createHmac } from 'node:crypto';
+import { env } from '#lib/node/settings/schema.ts';
+import { changeTries } from '#lib/node/store/throttles.ts';
 
 export type Throttle = {
   /** Counts a try, unless the key has had `allowed` tries within the window. Returns whether it did. */
-  take(key: string, allowed: number, now: number): boolean;
+  take(key: string, allowed: number, now: number): Promise<boolean>;
   /** Takes back the newest try. */
-  refund(key: string): void;
-  clear(key: string): void;
+  refund(key: string): Promise<void>;
+  clear(key: string): Promise<void>;
 };
 
-const maxKeys = 10_000;
+/** A key has an address or an e-mail, or a password typed into the wrong field. None of them is stored. */
+const hashOf = (key: string): string => createHmac('sha256', env().NEXTAUTH_SECRET).update(key).digest('base64url');
 
 export function makeThrottle(windowMs: number): Throttle {
-  const tries = new Map<string, number[]>();
+  const change = (key: string, next: (times: readonly number[]) => readonly number[] | null): Promise<boolean> =>
+    changeTries(hashOf(key), (before) => {
+      const times = next(before);
+      return times && { times, until: (times.at(-1) ?? 0) + windowMs };
+    });
   return {
-    take(key, allowed, now) {
-      // A try from the future was counted by a wrong clock.
-      const recent = (tries.get(key) ?? []).filter((at) => Math.abs(now - at) < windowMs);
-      if (recent.length >= allowed) return false;
-      tries.delete(key);
-      // Limit memory by dropping the key whose last try is oldest.
-      if (tries.size >= maxKeys) tries.delete(tries.keys().next().value ?? '');
-      tries.set(key, [...recent, now]);
-      return true;
-    },
-    refund: (key) => void tries.get(key)?.pop(),
-    clear: (key) => void tries.delete(key),
+    take: (key, allowed, now) =>
+      change(key, (times) => {
+        // A try from the future was counted by a wrong clock.
+        const recent = times.filter((at) => Math.abs(now - at) < windowMs);
+        return recent.length < allowed ? [...recent, now] : null;
+      }),
+    refund: async (key) => void (await change(key, (times) => times.slice(0, -1))),
+    clear: async (key) => void (await change(key, () => [])),
   };
 }

@@ -52,7 +52,7 @@ export async function viewerOrGuest(): Promise<Viewer> {
   }
   const id = await newGuestId();
   if (!(await findProfile(id))) {
-    if (!mayBecomeGuest(Date.now())) refuseGuest();
+    if (!(await mayBecomeGuest(Date.now()))) refuseGuest();
     await transact(id, (tx) => saveUser(tx));
   }
   await startSession(id);

@@ -9,6 +9,7 @@ export function codeOfError(error: unknown): string {
 
 /** Null for any other error. `command` is what the operator types to run `fencepost`. */
 export function adviceFor(error: unknown, file: string, command = 'fencepost'): string | null {
+  if (codeOfError(error) === 'DATABASE_DOWN') return (error as Error).message;
   const restore = `Restore a backup with "${command} restore FILE", or move the file away to start empty.`;
   const advice = {
     SQLITE_BUSY: 'The database is in use: stop the program that has it open (another server?), then try again.',

@@ -14,7 +14,6 @@ import { lockFileOf, withLockFile } from './lock-file.ts';
 import { copyOf, isDamaged, makeCopy, removeCopy, restore } from './safety-copy.ts';
 import { UserError } from './user-error.ts';
 
-const folder = path.join(root, 'prisma', 'migrations');
 const busyTimeoutMs = 5_000;
 
 const recordTable = `CREATE TABLE IF NOT EXISTS "_prisma_migrations" (
@@ -39,7 +38,7 @@ const corrections: Readonly<Record<string, string>> = {
 export type Migration = { readonly name: string; readonly sql: string; readonly checksum: string };
 
 /** In the order in which they are applied. */
-export function readMigrations(): readonly Migration[] {
+export function readMigrations(folder = path.join(root, 'prisma', 'migrations')): readonly Migration[] {
   const entries = readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isDirectory());
   return entries
     .map(({ name }) => name)
@@ -94,7 +93,7 @@ async function applyMissing(file: string, migrations: readonly Migration[]): Pro
   }
 }
 
-function applyAll(db: Sqlite.Database, migrations: readonly Migration[]): void {
+export function applyAll(db: Sqlite.Database, migrations: readonly Migration[]): void {
   // SQLite rebuilds a table by deleting the old one, which would delete all rows that refer to it. This setting has no
   // effect inside a transaction.
   db.pragma('foreign_keys = OFF');
@@ -132,6 +131,13 @@ function apply(db: Sqlite.Database, { name, sql, checksum }: Migration): void {
 const damagedBeside = (file: string): UserError =>
   new UserError(`${file} is damaged. Put ${copyOf(file)} in its place.`);
 
+export function warnOfNewer(database: string, unknown: readonly string[]): void {
+  if (unknown.length === 0) return;
+  console.error(
+    `${database} was last used by a newer release (${unknown.join(', ')}). If something fails, update Fencepost.`,
+  );
+}
+
 async function bringUpToDate(file: string, migrations: readonly Migration[]): Promise<string[]> {
   const copy = copyOf(file);
   const { unfinished, missing, unknown } = readDatabase(file, (db) => compare(db, migrations));
@@ -140,11 +146,7 @@ async function bringUpToDate(file: string, migrations: readonly Migration[]): Pr
   if (existsSync(copy) && isDamaged(file, copy)) throw damagedBeside(file);
   const applied = unfinished || missing.length > 0 ? await applyMissing(file, migrations) : [];
   removeCopy(copy);
-  if (unknown.length > 0) {
-    console.error(
-      `${file} was last used by a newer release (${unknown.join(', ')}). If something fails, update Fencepost.`,
-    );
-  }
+  warnOfNewer(file, unknown);
   return applied;
 }
 

@@ -1,11 +1,12 @@
-// A backup is one SQLite file: the database, and one more table with the key that signs sessions. Without that key,
-// every guest would lose their progress.
+// A backup is one SQLite file, whichever database it comes from: all tables, and one more with the key that signs
+// sessions. Without that key, every guest would lose their progress.
 import fs from 'node:fs';
 import Sqlite from 'better-sqlite3';
 import { codeOf, stop, warn } from '#lib/node/install/report.mjs';
 import { existingSecret } from '#lib/node/settings/data-folder.ts';
 import { checkWhole, readDatabase } from './connections.ts';
 import { hasUsers } from './safety-copy.ts';
+import { UserError } from './user-error.ts';
 
 export const keyTable = '_fencepost_backup';
 
@@ -41,19 +42,42 @@ export function copyDatabase(from: string, to: string): void {
   }
 }
 
-/** The backup appears whole or not at all. */
-export function writeBackup(databaseFile: string, file: string): void {
-  const unfinished = `${file}.${process.pid}.part`;
+/** A database to back up. */
+export type Source = {
+  readonly name: string;
+  readonly secret: string | null;
+  readonly hasUsers: boolean;
+  /** Makes a SQLite file of it that only its owner can read. */
+  copyTo(file: string): Promise<void>;
+};
+
+export function fileSource(databaseFile: string): Source {
   // A copy of a damaged database may lack rows, and would replace a good backup.
   checkWhole(databaseFile);
+  return {
+    name: databaseFile,
+    secret: existingSecret(databaseFile),
+    hasUsers: readDatabase(databaseFile, hasUsers),
+    copyTo: async (file) => copyDatabase(databaseFile, file),
+  };
+}
+
+/** The backup appears whole or not at all. */
+export async function writeBackup({ copyTo, secret }: Source, file: string): Promise<void> {
+  const unfinished = `${file}.${process.pid}.part`;
   try {
-    copyDatabase(databaseFile, unfinished);
+    await copyTo(unfinished);
     const copy = new Sqlite(unfinished);
     copy.exec(`DROP TABLE IF EXISTS ${keyTable}; CREATE TABLE ${keyTable} (secret TEXT)`);
-    copy.prepare(`INSERT INTO ${keyTable} VALUES (?)`).run(existingSecret(databaseFile));
+    copy.prepare(`INSERT INTO ${keyTable} VALUES (?)`).run(secret);
     copy.close();
     syncToDisk(unfinished);
     fs.renameSync(unfinished, file);
+  } catch (error) {
+    const code = codeOf(error);
+    if (code === 'ENOENT') throw new UserError(`Cannot write ${file}: its folder does not exist.`);
+    if (!/^(E(?!CONN|PIPE|TIMEDOUT)[A-Z]+|SQLITE_(FULL|IOERR.*))$/.test(code)) throw error;
+    throw new UserError(`Cannot write ${file} (${code}). Check space and rights.`);
   } finally {
     if (fs.existsSync(unfinished)) fs.rmSync(unfinished);
   }
@@ -73,26 +97,23 @@ export function checkExists(databaseFile: string): void {
   }
 }
 
-export function backup(databaseFile: string, file: string): void {
-  checkExists(databaseFile);
+export async function backUp(source: Source, file: string): Promise<void> {
   const existing = fs.existsSync(file) ? fs.statSync(file) : null;
   if (existing?.isDirectory()) stop(`${file} is a folder. Name a file in it.`);
-  const isOwn = file.startsWith(databaseFile) && /^(|-wal|-shm|-journal|\.lock)$/.test(file.slice(databaseFile.length));
-  if (isOwn) stop(`${file} belongs to the database itself. Choose another name.`);
   if (existing && !(existing.isFile() && (existing.size === 0 || isBackup(file)))) {
     stop(`${file} exists and is not a backup. Choose another name.`);
   }
-  if (existing && !readDatabase(databaseFile, hasUsers) && readDatabase(file, hasUsers)) {
-    stop(`${databaseFile} has no users, so it does not replace ${file}. Is this the right database?`);
+  if (existing && !source.hasUsers && readDatabase(file, hasUsers)) {
+    stop(`${source.name} has no users, so it does not replace ${file}. Is this the right database?`);
   }
-  try {
-    writeBackup(databaseFile, file);
-  } catch (error) {
-    const code = codeOf(error);
-    if (code === 'ENOENT') stop(`Cannot write ${file}: its folder does not exist.`);
-    if (/^(E[A-Z]+|SQLITE_(FULL|IOERR.*))$/.test(code)) stop(`Cannot write ${file} (${code}). Check space and rights.`);
-    throw error;
-  }
-  if (!existingSecret(databaseFile)) warn('The backup has no session key. Set NEXTAUTH_SECRET as for the site.');
-  console.log(`Backed up ${contentsOf(file)} from ${databaseFile} to ${file}`);
+  await writeBackup(source, file);
+  if (!source.secret) warn('The backup has no session key. Set NEXTAUTH_SECRET as for the site.');
+  console.log(`Backed up ${contentsOf(file)} from ${source.name} to ${file}`);
+}
+
+export async function backUpFile(databaseFile: string, file: string): Promise<void> {
+  checkExists(databaseFile);
+  const isOwn = file.startsWith(databaseFile) && /^(|-wal|-shm|-journal|\.lock)$/.test(file.slice(databaseFile.length));
+  if (isOwn) stop(`${file} belongs to the database itself. Choose another name.`);
+  await backUp(fileSource(databaseFile), file);
 }

@@ -1,8 +1,9 @@
 // The two kinds of connection to a SQLite file. A connection has one transaction at a time, so callers take turns.
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import Sqlite from 'better-sqlite3';
-import type { Connection, SqlValues } from '../database.ts';
+import type { Connection, SqlValue, SqlValues } from '../database.ts';
 import { type Prisma, PrismaClient } from '../generated/client.ts';
+import { inDialect } from '../sql.ts';
 
 type Work<Result> = (connection: Connection) => Promise<Result>;
 
@@ -11,11 +12,20 @@ type PreparedClient = Pick<Connection, 'query'> & {
   close(): void;
 };
 
-const noPrisma = new Proxy({} as Prisma.TransactionClient, {
+export const noPrisma = new Proxy({} as Prisma.TransactionClient, {
   get(): never {
     throw new Error('A transaction with `onlyPrepared` cannot use Prisma.');
   },
 });
+
+const isList = (value: SqlValue): boolean => Array.isArray(value);
+
+/** SQLite takes a list as JSON. */
+function bound(values: SqlValues): SqlValues {
+  if (Array.isArray(values) || !Object.values(values).some(isList)) return values;
+  const entries = Object.entries(values).map(([name, value]) => [name, isList(value) ? JSON.stringify(value) : value]);
+  return Object.fromEntries(entries);
+}
 
 export function openPrepared(file: string, pragmas: readonly string[]): PreparedClient {
   const db = new Sqlite(file, { fileMustExist: true });
@@ -30,10 +40,10 @@ export function openPrepared(file: string, pragmas: readonly string[]): Prepared
   }
   const statements = new Map<string, Sqlite.Statement>();
   async function query<Row>(sql: string, values: SqlValues = []): Promise<Row[]> {
-    const statement = statements.get(sql) ?? db.prepare(sql);
+    const statement = statements.get(sql) ?? db.prepare(inDialect(sql, 'sqlite'));
     statements.set(sql, statement);
-    if (statement.reader) return statement.raw().all(values) as Row[];
-    statement.run(values);
+    if (statement.reader) return statement.raw().all(bound(values)) as Row[];
+    statement.run(bound(values));
     return [];
   }
   async function transact<Result>(work: Work<Result>): Promise<Result> {
@@ -55,13 +65,13 @@ type PrismaConnection = Pick<Connection, 'prisma'> & {
 };
 
 /** Moving thousands of reviews takes a second or two, and much longer on a slow machine. */
-const maxTransactionMs = 60_000;
+export const maxTransactionMs = 60_000;
 
 /** Runs a statement inside Prisma's transaction, and gives the rows as a prepared one does. */
 async function rawQuery<Row>(prisma: Prisma.TransactionClient, sql: string, values: SqlValues): Promise<Row[]> {
   const ordered: unknown[] = Array.isArray(values) ? values : [];
-  const named = values as Readonly<Record<string, unknown>>;
-  const text = sql.replace(/:(\w+)/g, (_, name: string) => {
+  const named = bound(values) as Readonly<Record<string, unknown>>;
+  const text = inDialect(sql, 'sqlite').replace(/:(\w+)/g, (_, name: string) => {
     ordered.push(named[name]);
     return '?';
   });

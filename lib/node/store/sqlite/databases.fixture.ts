@@ -6,8 +6,8 @@ import path from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { afterAll, expect } from 'vitest';
 import { root } from '#lib/node/install/installation.mjs';
+import { sampleRows } from '../fill-tables.fixture.ts';
 import { type Migration, migrate, readMigrations } from './apply-migrations.ts';
-import { fillTables } from './fill-tables.fixture.ts';
 
 export const folder = mkdtempSync(path.join(os.tmpdir(), 'fencepost-apply-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -23,7 +23,13 @@ export async function databaseAfter(migrations: readonly Migration[]): Promise<s
   mkdirSync(path.dirname(file));
   await migrate(file, migrations);
   query(file, "INSERT INTO User (id, name) VALUES ('ada', 'Ada')");
-  expect(fillTables(file, 'ada').length).toBeGreaterThanOrEqual(6);
+  const db = new Sqlite(file);
+  const samples = sampleRows(db, 'ada');
+  for (const { table, row } of samples) {
+    db.prepare(`INSERT INTO "${table}" VALUES (${Object.keys(row).map(() => '?')})`).run(Object.values(row));
+  }
+  db.close();
+  expect(samples.length).toBeGreaterThanOrEqual(6);
   // The site uses this mode.
   query(file, 'PRAGMA journal_mode = WAL');
   return file;

@@ -105,7 +105,7 @@ describe('migrating', () => {
   });
 });
 
-test('--new writes the SQL that a changed schema needs', () => {
+test('--new writes the SQL that a changed schema needs, for both databases', () => {
   const project = path.join(folder, 'project');
   const prisma = path.join(project, 'prisma');
   for (const name of ['package.json', 'prisma', 'lib/node/install', 'lib/node/cli/migrate', 'lib/node/store']) {
@@ -118,9 +118,12 @@ test('--new writes the SQL that a changed schema needs', () => {
   const args = [path.join(prisma, 'migrate.mjs'), '--new', 'add_note'];
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: project, encoding: 'utf8' });
   expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
-  expect(stdout).toMatch(/^prisma\/migrations\/\d{14}_add_note\n$/);
-  const sql = readFileSync(path.join(project, stdout.trim(), 'migration.sql'), 'utf8');
-  expect(sql).toBe('-- AlterTable\nALTER TABLE "Prediction" ADD COLUMN "note" TEXT;\n');
+  expect(stdout).toMatch(/^prisma\/migrations\/(\d{14}_add_note)\nprisma\/postgres\/\1\n$/);
+  const folders = stdout.trim().split('\n');
+  expect(folders.map((name) => readFileSync(path.join(project, name, 'migration.sql'), 'utf8'))).toEqual([
+    '-- AlterTable\nALTER TABLE "Prediction" ADD COLUMN "note" TEXT;\n',
+    '-- AlterTable\nALTER TABLE "Prediction" ADD COLUMN     "note" TEXT COLLATE "C";\n',
+  ]);
   expect(readFileSync(path.join(prisma, 'migrations', 'schema.prisma'), 'utf8')).toBe(changed);
 });
 

@@ -3,13 +3,11 @@
 import { realpathSync, statSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { makeMutex } from '#lib/node/mutex.ts';
-import type { Database } from '../database.ts';
+import { type Database, defaultMaxWaitMs } from '../database.ts';
 import { codeOfError } from './advice.ts';
 import { openPrepared, openPrisma } from './clients.ts';
 import { scrub } from './scrub.ts';
 
-/** A proxy gives up after a minute. */
-const defaultMaxWaitMs = 40_000;
 const firstPauseMs = 5;
 const maxPauseMs = 200;
 

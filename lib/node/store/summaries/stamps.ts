@@ -1,7 +1,7 @@
 // Cheap texts that change whenever the rows behind a cached result do. Each sums up several tables in one statement.
 import { connect } from '../database.ts';
 import { notImported } from '../review-log.ts';
-import { inMs, storedTime } from '../sql.ts';
+import { countWhere, inMs, storedTime, total } from '../sql.ts';
 
 const from = (table: string, value: string, where = 'true'): string =>
   `(SELECT ${value} FROM ${table} WHERE userId = :userId AND ${where})`;
@@ -10,9 +10,9 @@ const gradesToday = from('ReviewLog', 'count(*)', `at >= :since AND kind IN ('gr
 
 const selectProgress = `SELECT ${[
   // A card's version counts the rows of its log.
-  from('CardState', `json_array(total(version) - ${gradesToday}, total(aside))`),
-  from('Attempt', `group_concat(ticked || ifnull(mistakes, ''))`),
-  from('Evening', 'total(length(steps))'),
+  from('CardState', `concat_ws(' ', ${total('version')} - ${gradesToday}, ${countWhere('aside')})`),
+  from('Attempt', `string_agg(concat(ticked, mistakes), ',')`),
+  from('Evening', total('length(steps)')),
   from('ExerciseWork', 'count(reviewedAt) + count(passedAt)'),
   from('Fit', 'at'),
   ...['LessonRead', 'LevelResult', 'OwnCard', 'Prediction', 'QuizAnswer'].map((table) => from(table, 'count(*)')),
@@ -25,13 +25,13 @@ export async function findProgressStamp(userId: string, since: number): Promise<
 
 const selectDeck = `SELECT ${Object.entries({
   // A fit changes memories, but not their versions.
-  CardState: 'total(version), total(stability)',
-  OwnCard: `sum(cast(${inMs('changedAt')} AS integer)),
-    total(octet_length(front) + octet_length(back) + octet_length(tags))`,
-  Note: 'max(changedAt), total(length(text))',
+  CardState: `${total('version')}, ${total('stability')}`,
+  OwnCard: `sum(cast(${inMs('changedAt')} AS bigint)),
+    ${total('octet_length(front) + octet_length(back) + octet_length(tags)')}`,
+  Note: `max(changedAt), ${total('length(text)')}`,
   Fit: 'max(at)',
   LessonRead: 'max(at)',
-}).map(([table, sums]) => from(table, `json_array(count(*), ${sums})`))}`;
+}).map(([table, sums]) => from(table, `concat_ws(' ', count(*), ${sums})`))}`;
 
 /** Changes with a learner's cards, reviews, notes, weights and lessons. */
 export async function findDeckStamp(userId: string): Promise<string> {

@@ -1,0 +1,6 @@
+-- CreateTable
+CREATE TABLE "Throttle" (
+    "key" TEXT NOT NULL PRIMARY KEY,
+    "tries" TEXT NOT NULL,
+    "until" DATETIME NOT NULL
+);
