@@ -6,6 +6,7 @@ import fs from 'node:fs';
 import path from 'node:path';
 import { root } from './installation.mjs';
 import { stop } from './report.mjs';
+import { withStepLock } from './step-lock.mjs';
 
 /** @type {(name: string) => string[]} The files that can change the site, which tests and their fixtures cannot. */
 function productFiles(name) {
@@ -32,13 +33,17 @@ function hashOf(names) {
  */
 export async function step({ title, stamp, input }, work) {
   const [hash, file, start] = [hashOf(input), path.join(root, stamp), performance.now()];
-  if (fs.existsSync(file) && fs.readFileSync(file, 'utf8') === hash) return;
-  // Removed first, so that a step that is killed runs again.
-  fs.rmSync(file, { force: true });
+  const isDone = () => fs.existsSync(file) && fs.readFileSync(file, 'utf8') === hash;
+  if (isDone()) return;
   console.log(`${title}…`);
-  await work();
-  fs.mkdirSync(path.dirname(file), { recursive: true });
-  fs.writeFileSync(file, hash);
+  await withStepLock(path.join(root, `.${stamp.replace(/\W/g, '')}.step`), async () => {
+    if (isDone()) return;
+    // Removed first, so that a step that is killed runs again.
+    fs.rmSync(file, { force: true });
+    await work();
+    fs.mkdirSync(path.dirname(file), { recursive: true });
+    fs.writeFileSync(file, hash);
+  });
   const seconds = Math.round((performance.now() - start) / 1000);
   if (seconds >= 10) console.log(`${title}: done in ${seconds} s`);
 }
