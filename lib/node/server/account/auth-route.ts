@@ -3,6 +3,7 @@ import 'server-only';
 import { NextRequest } from 'next/server';
 import NextAuth from 'next-auth';
 import { env } from '#lib/node/settings/schema.ts';
+import { hadOutageSince } from '#lib/node/store/database.ts';
 import { readBody } from '../request/posted-json.ts';
 import { thisRequest } from '../request/this-request.ts';
 import { viewer } from '../session/viewer.ts';
@@ -58,10 +59,14 @@ export async function answerAuth(request: NextRequest, context: Context): Promis
       else if (code !== 'JWT_SESSION_ERROR') console.error(`fencepost: Signing in failed (${code}): ${error.message}`);
     },
   };
+  const startedAt = performance.now();
   const options = { ...authOptions((await viewer())?.id ?? null), logger };
   const response: Response | null = await NextAuth(read, context, options).catch(() => null);
   // next-auth would report success, although the user's other cookies still work.
   if (failure) throw failure;
+  // next-auth would show the database's error to the visitor, as the reason why they are not signed in.
+  const isRefused = response?.status === 401 || /[?&]error=/.test(response?.headers.get('location') ?? '');
+  if (isRefused && hadOutageSince(startedAt)) return Response.json({ kind: 'try-later' }, { status: 503 });
   // Its settings are checked at the start, so what is left for it to fail on is an odd address or cookie.
   return !response || response.status === 500 ? badInput() : atVisitorsHost(response, request);
 }
