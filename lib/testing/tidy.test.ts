@@ -146,7 +146,7 @@ describe('registries equal their folders', () => {
         '.gitignore',
         'README.md',
       ],
-      ...['CONTRIBUTING.md', 'LICENSE', '.ci', 'Dockerfile', '.dockerignore'],
+      ...['CONTRIBUTING.md', 'LICENSE', '.ci', 'Dockerfile', '.dockerignore', 'compose.yaml'],
     ]);
     const tracked = execFileSync('git', ['ls-files'], { cwd: root, encoding: 'utf8' }).split('\n').filter(Boolean);
     const top = new Set(tracked.map((file) => file.split('/')[0]!));

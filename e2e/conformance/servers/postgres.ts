@@ -3,9 +3,9 @@ import { execFileSync } from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
 import pg from 'pg';
-import { findProgram, type Server, startServer } from './process.ts';
+import { findProgram, type StartedServer, startServer } from './process.ts';
 
-export type PostgresServer = Server & { readonly port: number };
+export type PostgresServer = StartedServer & { readonly port: number };
 
 /** Debian has a folder for each version, and none of them is in the PATH. */
 function findPostgres(name: string): string | null {

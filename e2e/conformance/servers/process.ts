@@ -19,6 +19,12 @@ export type Server = {
   stop(): Promise<void>;
 };
 
+export type StartedServer = Server & {
+  readonly ports: readonly number[];
+  /** After a signal has ended it: runs it with the same files and ports. */
+  startAgain(): Promise<Server>;
+};
+
 /** The command to run in a given folder with given ports, and how to check that the server answers. */
 export type Plan = {
   readonly command: string;
@@ -102,7 +108,7 @@ export async function startServer(
   name: string,
   ports: number,
   plan: (folder: string, ports: readonly number[]) => Plan,
-): Promise<Server & { readonly ports: readonly number[] }> {
+): Promise<StartedServer> {
   for (let attempt = 1; ; attempt += 1) {
     const folder = fs.mkdtempSync(path.join(os.tmpdir(), `fencepost-${name}-`));
     const chosen = await freePorts(ports);
@@ -123,7 +129,7 @@ export async function startServer(
     try {
       await until(`${name} answers`, async () => ended || planned.answers().then(() => true), startPatienceMs);
       if (ended) throw new Error(`${name} ended while starting`);
-      return { ...server, ports: chosen };
+      return { ...server, ports: chosen, startAgain: () => startAgain(name, planned, folder) };
     } catch (error) {
       const again = ended && attempt < 3;
       const said = fs.readFileSync(path.join(folder, outputFile), 'utf8').slice(-2000);
@@ -131,6 +137,12 @@ export async function startServer(
       if (!again) throw new Error(`${name} did not start: ${said}`, { cause: error });
     }
   }
+}
+
+async function startAgain(name: string, planned: Plan, folder: string): Promise<Server> {
+  const server = supervise(await run(planned, folder), planned.endWith, folder);
+  await until(`${name} answers again`, () => planned.answers().then(() => true), startPatienceMs);
+  return server;
 }
 
 const outputFile = 'output.txt';

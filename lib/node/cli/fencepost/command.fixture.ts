@@ -23,7 +23,7 @@ export function installed(): Installed {
   const root = path.join(base, 'package');
   beforeAll(async () => {
     await prepareCommand();
-    const shipped = ['package.json', 'prisma/migrations', 'lib/node/install', 'dist/fencepost.js'];
+    const shipped = ['package.json', 'prisma/migrations', 'prisma/postgres', 'lib/node/install', 'dist/fencepost.js'];
     for (const name of [...shipped, 'lib/node/settings']) cpSync(name, path.join(root, name), { recursive: true });
     symlinkSync(path.resolve('node_modules'), path.join(root, 'node_modules'));
   });

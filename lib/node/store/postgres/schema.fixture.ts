@@ -16,3 +16,11 @@ export async function freshSchema() {
   const pool = openPool(file, {});
   return { file, db: prismaOn(pool, file, schema), open: () => openPostgres(file), close: () => pool.end() };
 }
+
+/** An empty database. Returns its address. */
+export async function newDatabase(options = ''): Promise<string> {
+  const { withClient } = await import('./clients.ts');
+  const [server, name] = [process.env.TEST_POSTGRES!, `test_${randomUUID().slice(0, 8)}`];
+  await withClient(server, (client) => client.query(`CREATE DATABASE ${name} ${options}`));
+  return server.replace(/postgres$/, name);
+}
