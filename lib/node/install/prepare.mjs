@@ -47,6 +47,8 @@ function generateClients() {
   const stamp = 'lib/node/store/postgres/generated/.stamp';
   return step({ title: 'Generating the database client', stamp, input: schema }, () => {
     const models = forPostgres(fs.readFileSync(original, 'utf8'));
+    // It may be a link into another checkout.
+    fs.rmSync(derived, { force: true });
     fs.writeFileSync(derived, models.replace('store/generated', 'store/postgres/generated'));
     return Promise.all([original, derived].map(generateClient));
   });

@@ -61,7 +61,7 @@ test('all steps run the first time and name themselves, and later only those who
   expect(first).toMatchObject({
     status: 0,
     stderr: '',
-    steps: ['bundle', 'next build', 'npm ci', 'npm rebuild', 'prisma generate'],
+    steps: ['bundle', 'next build', 'npm ci', 'npm rebuild', 'prisma generate', 'prisma generate'],
   });
   expect(first.stdout.match(/^.*…$/gm)).toHaveLength(5);
   expect(first.stdout).not.toContain('chatter');
@@ -72,7 +72,7 @@ test('all steps run the first time and name themselves, and later only those who
   write('lib/new.ts');
   expect(build().steps).toEqual(['bundle', 'next build']);
   write('prisma/schema.prisma', '// changed');
-  expect(build().steps).toEqual(['bundle', 'next build', 'prisma generate']);
+  expect(build().steps).toEqual(['bundle', 'next build', 'prisma generate', 'prisma generate']);
 });
 
 test('a failed step shows its program’s output and one line, and runs again the next time', () => {
