@@ -34,8 +34,9 @@ export const sendsMail = (): boolean => env().SMTP_URL !== undefined;
  */
 export async function mailResetLink(email: string, now: number): Promise<void> {
   const { SMTP_URL, MAIL_FROM, NEXTAUTH_URL } = env();
-  if (!SMTP_URL || !(await mayMail(email, now))) return;
+  if (!SMTP_URL) return;
   try {
+    if (!(await mayMail(email, now))) return;
     const link = await createResetLink(email, NEXTAUTH_URL, now);
     if (!link) return;
     await sendMail(SMTP_URL, {
