@@ -15,7 +15,7 @@ const anyValue = ({ name, type }: Column): string | number | Buffer => {
 };
 
 /** A row of this user for each table of the database that refers to users. */
-export function sampleRows(db: Sqlite.Database, userId: string) {
+function sampleRows(db: Sqlite.Database, userId: string) {
   const tables = db.prepare("SELECT name FROM sqlite_master WHERE type = 'table'").pluck().all() as string[];
   return tables.flatMap((table) => {
     const references = db.pragma(`foreign_key_list("${table}")`) as Reference[];
@@ -24,6 +24,15 @@ export function sampleRows(db: Sqlite.Database, userId: string) {
     const row = Object.fromEntries(columns.map((one) => [one.name, one.name === owner ? userId : anyValue(one)]));
     return owner ? { table, owner, row } : [];
   });
+}
+
+/** For a file that no site has open, of any format. Returns the number of tables. */
+export function fillFile(db: Sqlite.Database, userId: string): number {
+  const samples = sampleRows(db, userId);
+  for (const { table, row } of samples) {
+    db.prepare(`INSERT INTO "${table}" VALUES (${Object.keys(row).map(() => '?')})`).run(Object.values(row));
+  }
+  return samples.length;
 }
 
 /** Skips tables in which the user already has a row. Returns the names of the tables that it filled. */

@@ -2,6 +2,7 @@
 import { PrismaPg } from '@prisma/adapter-pg';
 import pg from 'pg';
 import type { PrismaClient } from '../generated/client.ts';
+import { UserError } from '../sqlite/user-error.ts';
 import { explainer } from './failures.ts';
 import { PrismaClient as PostgresClient } from './generated/client.ts';
 import { withoutNul } from './statements.ts';
@@ -31,6 +32,14 @@ export function prismaOn(pool: pg.Pool, url: string, schema: string): PrismaClie
   }) as unknown as PrismaClient;
 }
 
+/** Prisma's addresses often end in ?schema=public. The driver would ignore another one, and use the wrong tables. */
+async function checkSchema(client: pg.PoolClient, url: string): Promise<void> {
+  const schema = new URL(url).searchParams.get('schema');
+  if (schema && schema !== (await client.query('SELECT current_schema() AS name')).rows[0].name) {
+    throw new UserError(`In DATABASE_URL, write options=-csearch_path%3D${schema} in place of schema=${schema}.`);
+  }
+}
+
 /** For a command: one connection, for as long as the work takes. What it has not committed is rolled back. */
 export async function withClient<Result>(
   url: string,
@@ -39,7 +48,9 @@ export async function withClient<Result>(
   const pool = openPool(url, { application_name: 'fencepost command' });
   const client = await pool.connect().catch(explainer(url));
   try {
-    return await work(client).catch(explainer(url));
+    return await checkSchema(client, url)
+      .then(() => work(client))
+      .catch(explainer(url));
   } finally {
     client.release(true);
     await pool.end();

@@ -4,7 +4,7 @@ import os from 'node:os';
 import path from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { sampleRows } from '../fill-tables.fixture.ts';
+import { fillFile } from '../fill-tables.fixture.ts';
 import { migrate } from '../sqlite/apply-migrations.ts';
 import { readDatabase } from '../sqlite/connections.ts';
 import { backUpPostgres, tablesOf } from './backup.ts';
@@ -52,9 +52,7 @@ async function fileWith(sql = ''): Promise<string> {
   const file = newFile();
   await migrate(file);
   const db = new Sqlite(file).exec("INSERT INTO User (id, createdAt) VALUES ('ada', '2026-01-01T00:00:00.001+00:00')");
-  for (const { table, row } of sampleRows(db, 'ada')) {
-    db.prepare(`INSERT INTO ${table} VALUES (${Object.keys(row).map(() => '?')})`).run(Object.values(row));
-  }
+  fillFile(db, 'ada');
   db.exec(sql).close();
   return file;
 }
@@ -100,6 +98,12 @@ test.each([
   const [file, before] = [await fileWith(sql ?? ''), await rowsNow()];
   if (!sql) writeFileSync(file, 'not a database, but long enough for a header'.repeat(10));
   await expect(restorePostgres(url, file)).rejects.toThrow(message);
+  expect(await rowsNow()).toEqual(before);
+});
+
+test('an address that names another schema in a way that the driver ignores replaces nothing', async () => {
+  const before = await rowsNow();
+  await expect(restorePostgres(`${url}?schema=other`, await fileWith())).rejects.toThrow('search_path%3Dother');
   expect(await rowsNow()).toEqual(before);
 });
 

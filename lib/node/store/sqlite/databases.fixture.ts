@@ -6,7 +6,7 @@ import path from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { afterAll, expect } from 'vitest';
 import { root } from '#lib/node/install/installation.mjs';
-import { sampleRows } from '../fill-tables.fixture.ts';
+import { fillFile } from '../fill-tables.fixture.ts';
 import { type Migration, migrate, readMigrations } from './apply-migrations.ts';
 
 export const folder = mkdtempSync(path.join(os.tmpdir(), 'fencepost-apply-'));
@@ -24,12 +24,8 @@ export async function databaseAfter(migrations: readonly Migration[]): Promise<s
   await migrate(file, migrations);
   query(file, "INSERT INTO User (id, name) VALUES ('ada', 'Ada')");
   const db = new Sqlite(file);
-  const samples = sampleRows(db, 'ada');
-  for (const { table, row } of samples) {
-    db.prepare(`INSERT INTO "${table}" VALUES (${Object.keys(row).map(() => '?')})`).run(Object.values(row));
-  }
+  expect(fillFile(db, 'ada')).toBeGreaterThanOrEqual(6);
   db.close();
-  expect(samples.length).toBeGreaterThanOrEqual(6);
   // The site uses this mode.
   query(file, 'PRAGMA journal_mode = WAL');
   return file;
