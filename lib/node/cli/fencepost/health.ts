@@ -2,12 +2,15 @@
 import { isIPv6 } from 'node:net';
 import { stop } from '#lib/node/install/report.mjs';
 
+export const meansAllAddresses = (address: string): boolean => ['0.0.0.0', '::'].includes(address);
+
+export const urlAt = (host: string, port: number): string => `http://${isIPv6(host) ? `[${host}]` : host}:${port}`;
+
 /** Where this machine reaches a server that listens at this address, or at all addresses. */
-export const localHost = (address = '0.0.0.0'): string => (['0.0.0.0', '::'].includes(address) ? '127.0.0.1' : address);
+export const localHost = (address = '0.0.0.0'): string => (meansAllAddresses(address) ? '127.0.0.1' : address);
 
 export async function health({ PORT, LISTEN_ADDRESS }: import('#lib/node/settings/read.ts').Settings): Promise<void> {
-  const host = localHost(LISTEN_ADDRESS);
-  const url = `http://${isIPv6(host) ? `[${host}]` : host}:${PORT}`;
+  const url = urlAt(localHost(LISTEN_ADDRESS), PORT);
   const answer = await fetch(`${url}/api/health`, { signal: AbortSignal.timeout(10_000) })
     .then((response) => response.json())
     .catch(() => null);

@@ -1,8 +1,8 @@
 // The line of the start that says who can connect to the site.
-import { isIPv6 } from 'node:net';
 import os from 'node:os';
 import { isLoopback } from '#lib/node/settings/loopback.ts';
 import type { Settings } from '#lib/node/settings/read.ts';
+import { meansAllAddresses, urlAt } from './health.ts';
 
 type Interface = Pick<os.NetworkInterfaceInfo, 'address' | 'family' | 'internal'>;
 
@@ -23,10 +23,10 @@ export function reachOf(
   interfaces: readonly Interface[] = ownInterfaces(),
 ): string {
   if (isLoopback(LISTEN_ADDRESS)) return 'Network: only this machine can connect';
-  const addresses = ['0.0.0.0', '::'].includes(LISTEN_ADDRESS)
+  const addresses = meansAllAddresses(LISTEN_ADDRESS)
     ? interfaces.filter(({ internal, family }) => !internal && family === 'IPv4').map(({ address }) => address)
     : [LISTEN_ADDRESS];
-  const urls = addresses.slice(0, maxAddresses).map((one) => `http://${isIPv6(one) ? `[${one}]` : one}:${PORT}`);
+  const urls = addresses.slice(0, maxAddresses).map((one) => urlAt(one, PORT));
   const where = urls.length > 0 ? ` at ${urls.join(' or ')}` : '';
   return `Network: other machines can connect${where} (LISTEN_ADDRESS=127.0.0.1 keeps them out)`;
 }

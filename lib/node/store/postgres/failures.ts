@@ -8,9 +8,11 @@ export function nameOf(url: string): string {
   return `${protocol}//${username && `${username}@`}${host}${pathname}`;
 }
 
+const refusesUser = 'refuses this user. Check the name and the password in DATABASE_URL';
+
 /** By the start of PostgreSQL's or the system's code. */
 const causes: readonly (readonly [RegExp, string])[] = [
-  [/^28/, 'refuses this user. Check the name and the password in DATABASE_URL'],
+  [/^28/, refusesUser],
   [/^3D000/, 'does not exist. Create the database, or correct DATABASE_URL'],
   [/^(42501|3F000)/, 'does not let this user write. Make the user the owner of the database'],
   [/^25006/, 'is read-only. DATABASE_URL must name the primary server'],
@@ -28,7 +30,7 @@ const lostConnection =
 
 function causeOf(error: unknown): string | undefined {
   const [code, message] = [codeOfError(error), String((error as Error).message)];
-  if (/^SASL|password must be/.test(message)) return causes[0]![1];
+  if (/^SASL|password must be/.test(message)) return refusesUser;
   if (/does not support SSL/.test(message)) return 'offers no TLS. Turn it on, or take sslmode out of DATABASE_URL';
   const isLost = networkError.test(code) || (/^(undefined|P2010)$/.test(code) && lostConnection.test(message));
   return causes.find(([codes]) => codes.test(isLost ? '08' : code))?.[1];

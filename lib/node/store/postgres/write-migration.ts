@@ -62,7 +62,7 @@ async function diff(before: string, after: string, adapter: SqlMigrationAwareDri
 }
 
 /** Ids are compared and sorted by their bytes, as in SQLite, whatever language the server is set to. */
-export async function postgresDiff(before: string, after: string): Promise<string> {
+async function postgresDiff(before: string, after: string): Promise<string> {
   const sql = await diff(forPostgres(before), forPostgres(after), noPostgres);
   return sql.replace(/ TEXT\b/g, ' TEXT COLLATE "C"');
 }

@@ -1,13 +1,11 @@
 // One connection that writes. A transaction begins by locking its user's row, so one user's transactions take turns in
 // all processes, and those of other users go on.
 import pg from 'pg';
-import type { Connection, TransactOptions } from '../database.ts';
+import type { TransactOptions, Work } from '../database.ts';
 import type { PrismaClient } from '../generated/client.ts';
 import { maxTransactionMs, noPrisma } from '../sqlite/clients.ts';
 import { openPool, prismaOn } from './clients.ts';
 import { queryOn, withoutNul } from './statements.ts';
-
-type Work<Result> = (connection: Connection) => Promise<Result>;
 
 export type Writer = {
   transact<Result>(userId: string, work: Work<Result>, options: Required<TransactOptions>): Promise<Result>;

@@ -1,11 +1,9 @@
 // The two kinds of connection to a SQLite file. A connection has one transaction at a time, so callers take turns.
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import Sqlite from 'better-sqlite3';
-import type { Connection, SqlValue, SqlValues } from '../database.ts';
+import type { Connection, SqlValue, SqlValues, Work } from '../database.ts';
 import { type Prisma, PrismaClient } from '../generated/client.ts';
 import { inDialect } from '../sql.ts';
-
-type Work<Result> = (connection: Connection) => Promise<Result>;
 
 type PreparedClient = Pick<Connection, 'query'> & {
   transact<Result>(work: Work<Result>): Promise<Result>;
