@@ -22,7 +22,7 @@ beforeAll(() => {
   // The driver ends only when the build has begun, so the two must run beside each other.
   const awaitBuild =
     "const wait = setInterval(() => /next/.test(require('node:fs').readFileSync('steps')) && clearInterval(wait), 5)";
-  write('npm.js', `${standIn('npm')} if (process.argv[2] === 'rebuild') { ${awaitBuild} }`);
+  write('npm.js', `${standIn('npm')} if (process.argv[2] !== 'ci') { ${awaitBuild} }`);
   write('node_modules/prisma/build/index.js', standIn('prisma'));
   write('node_modules/next/dist/bin/next', standIn('next'));
   write(
@@ -61,7 +61,7 @@ test('all steps run the first time and name themselves, and later only those who
   expect(first).toMatchObject({
     status: 0,
     stderr: '',
-    steps: ['bundle', 'next build', 'npm ci', 'npm rebuild', 'prisma generate'],
+    steps: ['bundle', 'next build', 'npm ci', expect.stringMatching(/^npm (rebuild|run)$/), 'prisma generate'],
   });
   expect(first.stdout.match(/^.*…$/gm)).toHaveLength(5);
   expect(first.stdout).not.toContain('chatter');

@@ -1,0 +1,57 @@
+// Makes the SQLite driver of choose-driver.cjs usable, or says how to.
+import fs from 'node:fs';
+import { createRequire } from 'node:module';
+import path from 'node:path';
+import { chooseDriver, newDriver, oldDriver, opensDatabase } from './choose-driver.cjs';
+import { root } from './installation.mjs';
+import { runNpm, step } from './steps.mjs';
+
+/** For code that loads the driver while it runs. */
+export const driverFile = path.join(root, 'lib', 'node', 'install', 'sqlite-driver.cjs');
+
+/** @type {(name: string) => string | undefined} */
+function folderOf(name) {
+  const folders = createRequire(import.meta.url).resolve.paths(name) ?? [];
+  return folders.map((folder) => path.join(folder, name)).find((folder) => fs.existsSync(folder));
+}
+
+/** Tests and scripts run without a bundle, and they and Prisma's adapter import the driver by its plain name. */
+export function linkDriver() {
+  const plain = path.join(root, 'node_modules', oldDriver);
+  if (chooseDriver() !== newDriver || fs.lstatSync(plain, { throwIfNoEntry: false })?.isSymbolicLink()) return;
+  fs.rmSync(plain, { recursive: true, force: true });
+  fs.symlinkSync(newDriver, plain, 'junction');
+}
+
+/** @type {(name: string) => string[]} What to tell npm in the folder that has `node_modules`. */
+const buildArguments = (name) =>
+  name === newDriver
+    ? ['run', 'build-release', `--prefix=node_modules/${name}`]
+    : ['rebuild', name, '--ignore-scripts=false'];
+
+export async function buildDriver() {
+  const name = chooseDriver();
+  if (name === newDriver && opensDatabase(name)) return;
+  const input = ['package-lock.json'];
+  await step({ title: 'Preparing the SQLite driver', stamp: 'node_modules/.fencepost/driver', input }, () =>
+    runNpm(
+      [...buildArguments(name), '--loglevel=error'],
+      'The SQLite driver could not be built. On Linux install g++, make and python3, then run the command again.',
+      // Where it cannot be downloaded, it is compiled. With its own -O3 that takes twice as long.
+      { CFLAGS: process.env.CFLAGS ?? '-O1', CXXFLAGS: process.env.CXXFLAGS ?? '-O1' },
+    ),
+  );
+}
+
+/** Null if the driver works. npm may have skipped or failed its install script, or Node may have changed since. */
+export function driverProblem() {
+  const name = chooseDriver();
+  if (opensDatabase(name)) return null;
+  const folder = folderOf(name);
+  if (!folder) {
+    const tools = name === oldDriver ? ', with g++, make and python3 at hand' : '';
+    return `The SQLite driver for this Node is missing. Install Fencepost again${tools}.`;
+  }
+  const command = `npm ${buildArguments(name).join(' ')}`;
+  return `The SQLite driver is not built for this Node. In ${path.resolve(folder, '../..')}, run: ${command}`;
+}
