@@ -2,29 +2,24 @@
 import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
+import { linkDriver } from './driver.mjs';
 import { isGitInstall, undoGlobalLink } from './git-install.mjs';
 import { root } from './installation.mjs';
-import { installFromLockFile, runNode, runNpm, step } from './steps.mjs';
+import { installFromLockFile, runNode, step } from './steps.mjs';
+
+export { buildDriver } from './driver.mjs';
 
 const packages = ['package-lock.json'];
 const schema = ['prisma/schema.prisma', ...packages];
 
-export const installPackages = () =>
-  step({ title: 'Installing packages', stamp: 'node_modules/.fencepost/install', input: packages }, () => {
+export async function installPackages() {
+  await step({ title: 'Installing packages', stamp: 'node_modules/.fencepost/install', input: packages }, () => {
     // It has results of the old packages.
     fs.rmSync(path.join(root, 'dist'), { recursive: true, force: true });
     return installFromLockFile(root, '--include=dev');
   });
-
-export const buildDriver = () =>
-  step({ title: 'Preparing the SQLite driver', stamp: 'node_modules/.fencepost/driver', input: packages }, () =>
-    runNpm(
-      ['rebuild', 'better-sqlite3', '--ignore-scripts=false', '--loglevel=error'],
-      'The SQLite driver could not be built. On Linux install g++, make and python3, then run the command again.',
-      // Where it cannot be downloaded, it is compiled. With its own -O3 that takes twice as long.
-      { CFLAGS: process.env.CFLAGS ?? '-O1', CXXFLAGS: process.env.CXXFLAGS ?? '-O1' },
-    ),
-  );
+  linkDriver();
+}
 
 /** @type {(models: string) => string} */
 export const forPostgres = (models) => models.replace('provider = "sqlite"', 'provider = "postgresql"');
@@ -72,7 +67,8 @@ const bundlePrograms = () =>
       format: 'esm',
       // With this, `server-only` is an empty module.
       conditions: ['react-server', 'module'],
-      external: ['#lib/node/install/*', 'next', 'better-sqlite3', 'pg-native', '@open-spaced-repetition/binding'],
+      alias: { 'better-sqlite3': '#lib/node/install/sqlite-driver.cjs' },
+      external: ['#lib/node/install/*', 'next', 'pg-native', '@open-spaced-repetition/binding'],
       // For the CommonJS packages in the bundle.
       banner: { js: "const require = (await import('node:module')).createRequire(import.meta.url);" },
       logLevel: 'error',

@@ -1,12 +1,10 @@
 // Everything between the settings and a site that answers.
-import { existsSync } from 'node:fs';
 import net from 'node:net';
-import path from 'node:path';
+import { driverProblem } from '#lib/node/install/driver.mjs';
 import { isInstalled, root } from '#lib/node/install/installation.mjs';
 import { buildDriver, buildSite } from '#lib/node/install/prepare.mjs';
 import { codeOf, stop, warn } from '#lib/node/install/report.mjs';
 import type { Settings } from '#lib/node/settings/read.ts';
-import { isDriverBuilt } from '#lib/node/store/sqlite/connections.ts';
 import { reachOf } from './reach.ts';
 import { storageOf } from './storage.ts';
 
@@ -22,14 +20,10 @@ async function checkPort({ PORT: port, LISTEN_ADDRESS: listenAddress }: Settings
   if (error) stop(`Port ${port} cannot be used (${error}). Choose another: ${retry}`);
 }
 
-/** npm may have skipped the driver's install script, or Node may have been upgraded since. */
 export async function prepareDriver(): Promise<void> {
   if (!isInstalled) await buildDriver();
-  if (isDriverBuilt()) return;
-  const folder = existsSync(path.join(root, 'node_modules', 'better-sqlite3')) ? root : path.resolve(root, '../..');
-  stop(
-    `The SQLite driver is not built for this Node. In ${folder}, run: npm rebuild better-sqlite3 --ignore-scripts=false`,
-  );
+  const problem = driverProblem();
+  if (problem) stop(problem);
 }
 
 export async function start(settings: Settings, dev: boolean): Promise<void> {

@@ -36,11 +36,3 @@ export function checkWhole(file: string, check: 'quick_check' | 'integrity_check
     throw new Sqlite.SqliteError(`${file} is damaged`, 'SQLITE_CORRUPT');
   }
 }
-
-export function isDriverBuilt(): boolean {
-  try {
-    return !new Sqlite(':memory:').close().open;
-  } catch {
-    return false;
-  }
-}

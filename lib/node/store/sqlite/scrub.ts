@@ -3,13 +3,14 @@
 // of its own, while saves wait.
 import { once } from 'node:events';
 import { Worker } from 'node:worker_threads';
+import { driverFile } from '#lib/node/install/driver.mjs';
 import { adviceFor } from './advice.ts';
 
 /** The log cannot be emptied while another program reads. Waiting would block saves, so this tries every second. */
 const program = `
-  const { workerData: file, parentPort } = require('node:worker_threads');
+  const { workerData: { file, driverFile }, parentPort } = require('node:worker_threads');
   function use(timeout, work) {
-    const db = new (require('better-sqlite3'))(file, { fileMustExist: true, timeout });
+    const db = new (require(driverFile))(file, { fileMustExist: true, timeout });
     try {
       return work(db);
     } finally {
@@ -38,7 +39,7 @@ async function rewrite(file: string): Promise<void> {
   const start = performance.now();
   // An earlier thread may still be trying to empty the log.
   await worker?.terminate();
-  worker = new Worker(program, { eval: true, execArgv: [], workerData: file }).on('error', (error) =>
+  worker = new Worker(program, { eval: true, execArgv: [], workerData: { file, driverFile } }).on('error', (error) =>
     console.error(`fencepost: ${adviceFor(error, file) ?? error.message}`),
   );
   await once(worker, 'message').catch(() => {});
