@@ -1,13 +1,14 @@
 // The tarball, installed outside the checkout: the site, a backup while it runs, and a restore in another home on
 // another port.
 import { execFile } from 'node:child_process';
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
 import { getThenDelete } from '#lib/code/locks.fixture.ts';
-import { freshEmail, signIn, signUp } from '../support/account-forms.ts';
+import { chooseDriver, oldDriver } from '#lib/node/install/choose-driver.cjs';
+import { freshEmail, password, signIn, signUp } from '../support/account-forms.ts';
 import { allSent, gradeCard } from '../support/keys.ts';
 import { collectErrors } from '../support/scripts.ts';
 import { type Environment, freePort, type Running, root, startProgram } from '../support/site/own-site.ts';
@@ -50,20 +51,28 @@ test('the tarball installs, serves, backs up and restores', async ({ page, brows
   expect(
     files.map((file) => file.path).filter((name) => /(^|\/)\.env$|\.db$|secret$|\.node$|\.test\./.test(name)),
   ).toEqual([]);
+  // Like npm 12, this runs no install scripts.
   const options = ['--global', '--prefix', base, '--ignore-scripts', '--prefer-offline', '--no-audit', '--no-fund'];
   await run('npm', ['install', ...options, path.join(base, filename)], { cwd: base });
 
   const [first, second] = [await newUser('first'), await newUser('second')];
-  await expect(first.fencepost()).rejects.toMatchObject({
-    code: 1,
-    stderr: expect.stringMatching(/^[^\n]+npm rebuild better-sqlite3[^\n]+\n$/),
-  });
-  // Without a network, that would compile for a minute and a half. The checkout has the same binary.
-  const driver = 'node_modules/better-sqlite3/build/Release/better_sqlite3.node';
-  cpSync(path.join(root, driver), path.join(base, 'lib/node_modules/fencepost', driver));
+  const modules = path.join(base, 'lib/node_modules/fencepost/node_modules');
+  if (chooseDriver() === oldDriver) {
+    await expect(first.fencepost()).rejects.toMatchObject({
+      code: 1,
+      stderr: expect.stringMatching(/^[^\n]+npm rebuild better-sqlite3[^\n]+\n$/),
+    });
+    // Without a network, that would compile for a minute and a half. The checkout has the same binary.
+    const binary = path.join(oldDriver, 'build/Release/better_sqlite3.node');
+    cpSync(path.join(root, 'node_modules', binary), path.join(modules, binary));
+  }
+  // Code that names the driver itself would work on Node 20, and fail on later versions.
+  for (const name of readdirSync(path.join(modules, '../dist')).filter((one) => one.endsWith('.js'))) {
+    const named = readFileSync(path.join(modules, '../dist', name), 'utf8').match(/.*["']better-sqlite3["'].*/g);
+    expect(named, name).toBeNull();
+  }
 
   // The Dockerfile leaves these out.
-  const modules = path.join(base, 'lib/node_modules/fencepost/node_modules');
   const compilers = readdirSync(path.join(modules, '@next')).filter((name) => name.startsWith('swc-'));
   for (const name of ['@img', 'sharp', ...compilers.map((one) => `@next/${one}`)])
     rmSync(path.join(modules, name), { recursive: true, force: true });
@@ -119,7 +128,7 @@ test('the tarball installs, serves, backs up and restores', async ({ page, brows
   await second.fencepost('restore', backup);
   expect(rowsIn(second.file)).toEqual(rowsIn(first.file));
   expect(rowsIn(second.file).ReviewLog).toContainEqual(expect.objectContaining({ kind: 'grade', grade: 4 }));
-  await second.start();
+  const restored = await second.start();
   // A browser sends its cookie to every port.
   await page.goto(`${second.address}/account`);
   await expect(page.getByText(email)).toBeVisible();
@@ -127,4 +136,11 @@ test('the tarball installs, serves, backs up and restores', async ({ page, brows
   await signIn(device, email);
   await expect(device).toHaveURL(`${second.address}/`);
   expect(await (await device.request.get('/api/me')).json()).toMatchObject({ read: ['leases'] });
+
+  // A deletion loads the driver in a thread of its own.
+  await page.getByRole('link', { name: 'Delete account' }).click();
+  await page.getByLabel('Current password').fill(password);
+  await page.getByRole('button', { name: 'Delete everything' }).click();
+  await expect(page.getByRole('heading', { name: 'Your data is deleted' })).toBeVisible();
+  expect(restored.log()).not.toContain('fencepost: ');
 });
