@@ -3,11 +3,12 @@ import { gapsIn, withGap } from './gaps.ts';
 
 export const maxOwnCards = 20_000;
 /** In characters. */
-export const maxSide = 10_000;
+export const maxSide = 50_000;
 export const maxTag = 200;
 export const maxTags = 50;
-/** Each gap stores the whole text again. */
-export const maxGaps = 100;
+const maxGaps = 100;
+/** Of all the cards of one text. */
+const maxCharacters = 2_000_000;
 
 export type OwnText = { readonly front: string; readonly back: string; readonly tags: readonly string[] };
 
@@ -16,6 +17,10 @@ export function cardGaps(front: string): readonly number[] {
   const gaps = gapsIn(front);
   return gaps.length > 0 ? gaps : [0];
 }
+
+/** Each gap stores the whole text again, so a very long text can have fewer. */
+export const maxGapsOf = ({ front, back }: Omit<OwnText, 'tags'>): number =>
+  Math.min(maxGaps, Math.floor(maxCharacters / (front.length + back.length)));
 
 export const tagsIn = (typed: string): string[] => [...new Set(typed.split(/[\s,]+/).filter(Boolean))];
 
@@ -30,7 +35,7 @@ export function problemWith({ front, back, tags }: OwnText): string | null {
   if (!front.trim()) return 'Write a question.';
   const gaps = gapsIn(front);
   if (gaps.length === 0 && !back.trim()) return 'Write an answer, or make a gap.';
-  if (gaps.length > maxGaps) return `Use at most ${maxGaps} gaps.`;
+  if (gaps.length > maxGapsOf({ front, back })) return `Use at most ${maxGapsOf({ front, back })} gaps.`;
   const empty = gaps.find((gap) => hidesNothing(front, gap));
   if (empty) return `Gap ${empty} is empty. Fill it or remove it.`;
   if (tags.length > maxTags) return `Use at most ${maxTags} tags.`;

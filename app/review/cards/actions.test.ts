@@ -70,7 +70,11 @@ test.each<[RegExp, Partial<EditedText>]>([
   [/Write a question/, { front: ' ' }],
   [/Write an answer/, { back: '' }],
   [/Gap 2 is empty/, { front: '{{c1::a}} {{c2::}}' }],
-  [/answer to 10,000/, { back: 'x'.repeat(10_001) }],
+  [/answer to 50,000/, { back: 'x'.repeat(50_001) }],
+  [
+    /at most 39 gaps/,
+    { front: [...Array(40).keys()].map((at) => `{{c${at + 1}::a}}`).join(), back: 'x'.repeat(50_000) },
+  ],
   [/guid/, { guid: '\ud800' }],
 ])('a faulty card is refused with %s', async (message, changed) => {
   expect(await save(changed)).toEqual({ kind: 'bad-input', message: expect.stringMatching(message) });

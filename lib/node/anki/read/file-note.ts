@@ -1,7 +1,7 @@
 // What every format is read into.
 import { type LeftOut, leaveOut } from '#lib/cards/import.ts';
 import { maxJoinedNote } from '#lib/cards/note.ts';
-import { cardGaps, maxGaps, maxSide, maxTag, maxTags, type OwnText } from '#lib/cards/own-card.ts';
+import { cardGaps, maxGapsOf, maxSide, maxTag, maxTags, type OwnText } from '#lib/cards/own-card.ts';
 import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
 import { allow } from './allowance.ts';
 import { Skip, tooLong } from './refusal.ts';
@@ -54,7 +54,7 @@ function check({ front, back, guid, notes = {} }: FileNote): void {
   if (!front) throw new Skip('No question');
   const gaps = cardGaps(front);
   if (!back && gaps[0] === 0) throw new Skip('No answer');
-  if (gaps.length > maxGaps) throw new Skip(`More than ${maxGaps} gaps`);
+  if (gaps.length > maxGapsOf({ front, back })) throw new Skip('Too many gaps');
 }
 
 /** A row of the file: its name in the report, and how many characters and cards it has. */
