@@ -10,11 +10,23 @@ export const dynamic = 'force-static';
 
 const inBuild = (name: string): string => path.join(/* turbopackIgnore: true */ process.cwd(), '.next', name);
 
+/** Scripts and styles have hashes for names, so only their text tells. */
+const isOfKatex = (file: string): boolean =>
+  file.endsWith('.woff2')
+    ? file.includes('KaTeX_')
+    : /KaTeX parse error|KaTeX_Main/.test(readFileSync(inBuild(`static/${file}`), 'utf8'));
+
 /** Every script is listed, since Next does not say which ones a page may load later. */
-function assets(): readonly string[] {
-  return readdirSync(inBuild('static'), { recursive: true, encoding: 'utf8' })
-    .filter((file) => /\.(js|css|woff2)$/.test(file))
-    .map((file) => `/_next/static/${file.replaceAll(path.sep, '/')}`);
+function assets(): Pick<Build, 'assets' | 'formulaAssets'> {
+  const files = readdirSync(inBuild('static'), { recursive: true, encoding: 'utf8' }).filter((file) =>
+    /\.(js|css|woff2)$/.test(file),
+  );
+  const ofKatex = files.filter(isOfKatex);
+  const addressOf = (file: string): string => `/_next/static/${file.replaceAll(path.sep, '/')}`;
+  return {
+    assets: files.filter((file) => !ofKatex.includes(file)).map(addressOf),
+    formulaAssets: ofKatex.map(addressOf),
+  };
 }
 
 function thisBuild(): Build {
@@ -28,7 +40,7 @@ function thisBuild(): Build {
     ...mainLessons.map((slug) => `/lessons/${slug}`),
     ...['/lessons', '/cheat-sheet', '/find.json', '/manifest.webmanifest', '/icon.svg', '/icons/192.png'],
   ];
-  return { id: readFileSync(inBuild('BUILD_ID'), 'utf8'), assets: assets(), pages, standIns };
+  return { id: readFileSync(inBuild('BUILD_ID'), 'utf8'), ...assets(), pages, standIns };
 }
 
 export async function GET(): Promise<Response> {

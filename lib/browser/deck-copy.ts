@@ -2,10 +2,11 @@
 import { delMany, get, setMany } from 'idb-keyval';
 import type { Backing } from '#lib/cards/backing.ts';
 import type { Faces } from '#lib/cards/card-face.ts';
+import { mayHaveFormula } from '#lib/cards/formulas.ts';
 import type { Notes } from '#lib/cards/note.ts';
 import type { StoredDeck } from '#lib/sync/stored-deck.ts';
 import { keepMedia } from './offline/media.ts';
-import { readyEvent } from './offline/register.ts';
+import { keepFormulas, readyEvent } from './offline/register.ts';
 import { answered, ownedBy } from './outbox/operation-store.ts';
 import { browserUser, visitor } from './storage/browser-user.ts';
 import { newId } from './storage/id.ts';
@@ -77,7 +78,10 @@ async function download(): Promise<void> {
       [tagKey, copy.tag],
     ]);
   answered.remove(included);
-  if (copy.viewerId === browserUser().id) void keepMedia(ownTexts(copy));
+  if (copy.viewerId !== browserUser().id) return;
+  const texts = ownTexts(copy);
+  if (texts.some(mayHaveFormula)) keepFormulas();
+  void keepMedia(texts);
 }
 
 export async function refreshCopy(): Promise<void> {

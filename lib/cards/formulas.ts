@@ -18,8 +18,16 @@ const forms: readonly Form[] = [
   { start: '\\[', end: '\\]', isDisplay: true, isEscaped: false },
 ];
 
-/** Escaped text has a backslash only before punctuation, or inside code. */
-const isSurelyTex = (text: string): boolean => !text.includes('`') && /\\[a-z]/i.test(text.replaceAll('\\\\', ''));
+/** In a formula that goes to the screen, these stand around a gap. */
+export const [markStart, markEnd] = ['\u2e28', '\u2e29'];
+
+/** Escaped text has a backslash before a letter only inside code or inside another formula. */
+function isSurelyTex(text: string): boolean {
+  const bare = text.replaceAll('\\\\', '');
+  return /\\[a-z]/i.test(bare) && !/`|\\\(/.test(bare);
+}
+
+const hasCodeOrLink = (text: string): boolean => /`|\]\(/.test(text.replace(/\\./gs, ' '));
 
 /** Where the formula ends, or -1. Formulas do not nest, and stopping at the next start keeps all searches linear. */
 function endOf(markdown: string, from: number, { start, end }: Form): number {
@@ -40,6 +48,7 @@ export function formulaAt(markdown: string, at: number): (Formula & { readonly e
   if (!form || end < 0) return null;
   const inner = markdown.slice(at + form.start.length, end);
   if (!inner.trim() || (form.start === '\\[' && !isSurelyTex(inner))) return null;
+  if (form.isEscaped && hasCodeOrLink(inner)) return null;
   const tex = form.isEscaped ? inner.replace(/\\([!-/:-@[-`{-~])/g, '$1') : inner;
   return { tex, isDisplay: form.isDisplay, end: end + form.end.length };
 }
@@ -49,6 +58,18 @@ export function mayHaveFormula(markdown: string): boolean {
   return [...markdown.matchAll(/\\./gs)].some(({ index }) => formulaAt(markdown, index) !== null);
 }
 
+/** Writes each formula as escaped text without its delimiters, for a list that has no room to typeset it. */
+export function withPlainFormulas(prose: string): string {
+  let [result, done] = ['', 0];
+  for (const { index } of prose.matchAll(/\\./gs)) {
+    const formula = index >= done && formulaAt(prose, index);
+    if (!formula) continue;
+    result += prose.slice(done, index) + formula.tex.replace(/^\\displaystyle /, '').replace(/[\\*~]/g, '\\$&');
+    done = formula.end;
+  }
+  return result + prose.slice(done);
+}
+
 /** As Anki writes it, and as a formula shows when it cannot be rendered. */
 export const delimited = ({ tex, isDisplay }: Formula): string => (isDisplay ? `\\[${tex}\\]` : `\\(${tex}\\)`);
 
@@ -56,7 +77,8 @@ export const delimited = ({ tex, isDisplay }: Formula): string => (isDisplay ? `
 export function formulaMarkdown({ tex, isDisplay }: Formula): string | null {
   // A comment ends with its line.
   const line = tex.replace(/\\.|%[^\n]*\n/gs, (found) => (found[0] === '%' ? '' : found)).replace(/\s+/g, ' ');
-  const needsCommand = isDisplay && !isSurelyTex(line);
+  // A gap may hide the only command.
+  const needsCommand = isDisplay && !isSurelyTex(line.replace(/\{\{c\d.*/, ''));
   const markdown = delimited({ tex: needsCommand ? `\\displaystyle ${line}` : line, isDisplay });
   return line.trim() && formulaAt(markdown, 0)?.end === markdown.length ? markdown : null;
 }

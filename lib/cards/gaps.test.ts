@@ -10,6 +10,7 @@ test.each([
   ['{{c1,12::both}} {{c1::one}}', 12, '[…] one', 'both'],
   ['}} {{c0::x}} {{c2::open {{c1::y}}', 1, '}} {{c0::x}} {{c2::open […]', 'y'],
   ['**Run**\n```sh\nSET k {{c1::NX}}\n```', 1, 'Run `SET k […]`', 'NX'],
+  ['\\(\\{a\\} \\\\ {{c1::b}}\\) or \\\\(\\\\log n\\\\)', 1, '\\{a\\} \\\\ […] or \\log n', 'b'],
 ])('%j with gap %i asks %j', (question, gap, asked, hidden) => {
   const card = { question, answer: '', own: { gap } };
   expect([plainQuestion(card), plainAnswer(card)]).toEqual([asked, hidden]);

@@ -1,6 +1,7 @@
 // Gaps as Anki writes them: `{{c1::text}}`, with a hint `{{c1::text::hint}}`, on two cards `{{c1,2::text}}`, or one
 // inside another. Nothing here recurses or backtracks, so any text takes linear time.
 import type { Card } from './card.ts';
+import { withPlainFormulas } from './formulas.ts';
 
 type Opening = { readonly kind: 'open'; readonly numbers: readonly number[]; readonly hint: string };
 type Piece = { readonly kind: 'text'; readonly text: string } | Opening | { readonly kind: 'close' };
@@ -66,6 +67,8 @@ export function makeGap(front: string, start: number, end: number): { readonly t
 
 export type CardSides = Pick<Card, 'question' | 'answer' | 'own'>;
 export type Side = 'question' | 'answer';
+/** The answer to a gap has two parts: the question with the gap `filled`, then the `back`. */
+export type Part = Side | 'filled' | 'back';
 
 function withoutMarkup(prose: string): string {
   return prose
@@ -79,7 +82,7 @@ function oneLine(markdown: string): string {
   return markdown
     .replaceAll('\\`', 'ˋ')
     .split(/`{3,}(?:[\w+#-]{0,20}\n)?|`+/)
-    .map((part, at) => (at % 2 === 1 ? part.trim() : withoutMarkup(part)))
+    .map((part, at) => (at % 2 === 1 ? part.trim() : withoutMarkup(withPlainFormulas(part))))
     .join('`')
     .replace(/\s+/g, ' ')
     .trim();

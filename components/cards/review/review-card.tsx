@@ -7,6 +7,7 @@ import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { cardKindWords } from '#lib/cards/card-kind.ts';
+import { plainAnswer } from '#lib/cards/gaps.ts';
 import type { SessionCard } from '#lib/cards/review/session-state.ts';
 import { CardText } from '../card-text.tsx';
 import { TypedAnswer } from '../typed-answer.tsx';
@@ -17,13 +18,35 @@ import type { Review } from './use-session.ts';
 /** A question with more characters than this is set as text, not as a headline. */
 const maxHeadline = 280;
 
-function Question({ id, shown, takesFocus }: { id: string; shown: SessionCard; takesFocus: boolean }): ReactNode {
+/** The grades cover this much of the screen's lower edge. */
+const gradeBarPx = 100;
+
+/** In a long text, the gap can be far from the button that fills it. */
+function showGap(marks: readonly Element[]): void {
+  const isInView = ({ top, bottom }: DOMRect): boolean => top >= 0 && bottom <= innerHeight - gradeBarPx;
+  if (!marks.some((mark) => isInView(mark.getBoundingClientRect()))) marks[0]?.scrollIntoView({ block: 'nearest' });
+}
+
+type QuestionProps = {
+  readonly id: string;
+  readonly shown: SessionCard;
+  readonly takesFocus: boolean;
+  readonly isFilled: boolean;
+};
+
+function Question({ id, shown, takesFocus, isFilled }: QuestionProps): ReactNode {
   const { card, front } = shown;
   const heading = useRef<HTMLDivElement>(null);
   // So that a screen reader reads the card and the keyboard starts there.
   useEffect(() => {
-    if (takesFocus) heading.current?.focus();
+    if (!takesFocus || !heading.current) return;
+    heading.current.focus();
+    // After a long card, the middle of the next long one can be on the screen.
+    if (heading.current.getBoundingClientRect().top < 0) heading.current.scrollIntoView();
   }, [takesFocus]);
+  useEffect(() => {
+    if (isFilled) showGap([...(heading.current?.querySelectorAll('mark, .gap') ?? [])]);
+  }, [isFilled]);
   // An own card has paragraphs and code blocks, which <h2> may not contain.
   const Heading = card.own ? 'div' : 'h2';
   const isLong = card.diagram || card.question.length > maxHeadline;
@@ -38,7 +61,7 @@ function Question({ id, shown, takesFocus }: { id: string; shown: SessionCard; t
         tabIndex={-1}
         className={`scroll-mt-24 font-serif leading-snug outline-none ${size}`}
       >
-        <CardText card={card} side="question" />
+        <CardText card={card} side={isFilled ? 'filled' : 'question'} />
       </Heading>
       {(card.diagram || card.kind !== 'question' || card.depth !== 'mid') && (
         <p className="mt-2 text-sm text-muted">{cardKindWords(card)}</p>
@@ -52,7 +75,7 @@ function Question({ id, shown, takesFocus }: { id: string; shown: SessionCard; t
   );
 }
 
-/** Under a diagram, the grades would cover the answer on a phone. */
+/** Under a diagram or a long question, the grades would cover the answer on a phone. */
 const bringIntoView = (answer: HTMLElement | null): void => answer?.scrollIntoView({ block: 'nearest' });
 
 type Props = { readonly shown: SessionCard; readonly review: Review; readonly children: ReactNode };
@@ -63,18 +86,21 @@ export function ReviewCard({ shown, review, children }: Props): ReactNode {
   const { id, card, memory } = shown;
   const questionId = useId();
   const hasActed = Object.keys(state.sent).length > 0;
+  const hasGap = Boolean(card.own?.gap);
   return (
     <section aria-label="Card" className="mt-4 touch-manipulation border-t border-ink pt-6" {...pressOnce}>
       <div className="min-h-56">
-        <Question id={questionId} shown={shown} takesFocus={hasActed} />
+        <Question id={questionId} shown={shown} takesFocus={hasActed} isFilled={hasGap && state.revealed} />
         {card.diagram && <Picture drawing={card.diagram[state.revealed ? 'answer' : 'question']} className="mt-3" />}
         <div className="mt-6 min-h-26">
           <div aria-live="polite">
             {state.revealed && (
               <>
                 <TypedVerdict card={card} typed={state.typed} />
+                {hasGap && <p className="sr-only">{plainAnswer({ ...card, answer: '' })}</p>}
+                {card.own && !hasGap && <div ref={bringIntoView} className="scroll-mb-44" />}
                 <div ref={card.diagram && bringIntoView} className="scroll-mb-28 font-serif text-xl leading-relaxed">
-                  <CardText card={card} side="answer" />
+                  <CardText card={card} side="back" />
                 </div>
               </>
             )}

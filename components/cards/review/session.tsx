@@ -21,6 +21,9 @@ import { SaveStatus } from './save-status.tsx';
 import { useReviewKeys } from './use-review-keys.ts';
 import { type Review, useSession } from './use-session.ts';
 
+/** So many cards have their formulas typeset before they are shown. */
+const cardsAhead = 3;
+
 function Counts({ state, now }: Review): ReactNode {
   const left = remaining(state.cards, now, state.today);
   const { fresh, learning, review } = countsOf(left);
@@ -57,9 +60,12 @@ export function Session(props: SessionProps): ReactNode {
   const review = useSession(page);
   const { state, current } = review;
   useReviewKeys(review);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: once for each card on the screen
   useEffect(() => {
-    if (page.cards.some(({ card }) => card.own)) void loadMarkdown();
-  }, [page]);
+    if (!page.cards.some(({ card }) => card.own)) return;
+    const upcoming = [current ?? [], remaining(state.cards, review.now, state.today).slice(0, cardsAhead)].flat();
+    void loadMarkdown(upcoming.map(({ card }) => card));
+  }, [page, current?.id]);
   return (
     <div>
       <div className="flex min-h-10 flex-wrap items-baseline justify-between gap-x-6 text-sm text-muted">

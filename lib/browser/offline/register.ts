@@ -11,6 +11,11 @@ export function keepPage(path: string): void {
   void globalThis.navigator?.serviceWorker?.ready.then(({ active }) => active?.postMessage({ keep: path }));
 }
 
+/** Asks the worker to store what typesets formulas. */
+export function keepFormulas(): void {
+  void navigator.serviceWorker?.ready.then(({ active }) => active?.postMessage({ keepFormulas: true }));
+}
+
 async function register(): Promise<void> {
   try {
     const known = await navigator.serviceWorker.getRegistration();

@@ -3,6 +3,8 @@ export type Build = {
   readonly id: string;
   /** Scripts, styles and fonts. Their names change with their content. */
   readonly assets: readonly string[];
+  /** KaTeX with its styles and fonts. Only a browser whose deck has formulas stores them. */
+  readonly formulaAssets: readonly string[];
   /** Pages and files that keep their address from build to build. */
   readonly pages: readonly string[];
   /** For a page that the server renders on request: the static page that does its job offline. */

@@ -35,6 +35,9 @@ test.each([
   ['`SET {{c1::NX::flag}}`', '<p><code>SET {{c1::NX::flag}}</code></p>'],
   ['{{c1::```\na < b\n```}}', '<pre><code>{{c1::a &lt; b}}\n</code></pre>'],
   ['{{c1::```\nif (a) {\n}\n```}}', '<pre><code>{{c1::if (a) {\n}\u2060}}\n</code></pre>'],
+  ['\\(a < b_1\\) \\[\\sum x\\] a\\[1\\]', '<p>\\(a &lt; b_1\\) \\[\\sum x\\] a[1]</p>'],
+  ['\\[$\\]\\\\lfloor n\\[/$\\]', '<p>\\(\\lfloor n\\)</p>'],
+  ['\\(x = {{c1::y^{2}\u2060}}\\)', '<p>\\(x = {{c1::y^{2} }}\\)</p>'],
 ])('%j is written as Anki expects it', (markdown, html) => {
   expect(fieldsOf(own(markdown), {})[0]).toBe(html);
 });
@@ -45,6 +48,8 @@ const pieces = [
   '[sound:a.mp3]',
   '[latex]',
   '[$]',
+  '\\(',
+  '\\)',
   '[[type:Back]]',
   '{{c9::',
   '}}',
