@@ -49,6 +49,11 @@ describe('the calendar file', () => {
     expect(interview?.get('SUMMARY')).toBe('Interview');
   });
 
+  test('has the alarm after all properties of its event', () => {
+    const file = calendarFile({ ...input, site: `https://${'long.'.repeat(20)}example` });
+    expect(file.match(/(?<=END:VALARM\r\n).*/g)).toEqual(['END:VEVENT', 'END:VEVENT']);
+  });
+
   test('an evening after midnight is on the next date', () => {
     expect(read({ at: '00:30' })[0]?.get('DTSTART')).toBe('20260329T003000');
     expect(read({ at: '23:50' })[0]?.get('DTEND')).toBe('20260329T001500');

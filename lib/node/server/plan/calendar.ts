@@ -45,6 +45,10 @@ export function startsAt({ start }: Day, at: string): number {
   return start + sinceDayBegan * minuteMs;
 }
 
+/** RFC 5545, 3.6.1 puts an event's properties before its alarms, but the library writes the URL after them. */
+const withAlarmsLast = (file: string): string =>
+  file.replace(/^(BEGIN:VALARM\r\n.*?^END:VALARM\r\n)(.*?)(?=^END:VEVENT)/gms, '$2$1');
+
 export function calendarFile({ userId, evenings, interview, at, site, now }: CalendarInput): string {
   const { origin, hostname } = new URL(site);
   // The same in every file of one learner, so that a new file updates the old events. Different for each learner,
@@ -79,5 +83,5 @@ export function calendarFile({ userId, evenings, interview, at, site, now }: Cal
     transparency: ICalEventTransparency.TRANSPARENT,
   });
   // Each line must end with a line break, but the library omits the last one.
-  return `${calendar.toString().trimEnd()}\r\n`;
+  return `${withAlarmsLast(calendar.toString()).trimEnd()}\r\n`;
 }
