@@ -1,6 +1,7 @@
 // The browser's speech recognition, but only where it runs on the device, so that no audio leaves it.
 
-type Options = { readonly langs: readonly string[]; readonly processLocally: true };
+type Quality = 'dictation' | 'command';
+type Options = { readonly langs: readonly string[]; readonly processLocally: true; readonly quality: Quality };
 export type Availability = 'available' | 'downloadable' | 'downloading' | 'unavailable';
 
 type Recognition = {
@@ -22,7 +23,7 @@ type Recogniser = {
 };
 
 const language = 'en-US';
-const onDevice: Options = { langs: [language], processLocally: true };
+const onDevice = (quality: Quality): Options => ({ langs: [language], processLocally: true, quality });
 const browser = globalThis as unknown as { SpeechRecognition: Recogniser; chrome?: object };
 
 /**
@@ -32,16 +33,26 @@ const browser = globalThis as unknown as { SpeechRecognition: Recogniser; chrome
 const isBareChromium = (): boolean =>
   navigator.vendor === 'Google Inc.' && Object.keys(browser.chrome ?? {}).length === 0;
 
-export async function speechAvailability(): Promise<Availability> {
+async function availabilityOf(quality: Quality): Promise<Availability> {
   try {
-    return isBareChromium() ? 'unavailable' : await browser.SpeechRecognition.available(onDevice);
+    return isBareChromium() ? 'unavailable' : await browser.SpeechRecognition.available(onDevice(quality));
   } catch {
     // The browser has no recognition, or cannot promise to run it on the device.
     return 'unavailable';
   }
 }
 
-export const installSpeech = (): Promise<boolean> => browser.SpeechRecognition.install(onDevice).catch(() => false);
+/** The browser's default, `command`, is a model for short phrases. It serves where the device has no better one. */
+export async function speechAvailability(): Promise<Availability> {
+  const best = await availabilityOf('dictation');
+  return best === 'unavailable' ? availabilityOf('command') : best;
+}
+
+const install = (quality: Quality): Promise<boolean> =>
+  browser.SpeechRecognition.install(onDevice(quality)).catch(() => false);
+
+export const installSpeech = async (): Promise<boolean> =>
+  (await install('dictation')) || (await availabilityOf('command')) === 'available' || install('command');
 
 /** `onWords` gets all words so far, since later ones can change earlier ones. Returns how to stop it for good. */
 export function listen(onWords: (words: string) => void, onEnd: (error: string | null) => void): () => void {
