@@ -6,6 +6,7 @@ import { refreshCopy, storedCopy } from './deck-copy.ts';
 import { savedEvent } from './me.ts';
 import { outbox } from './outbox/outbox.ts';
 import type { BrowserUser } from './storage/browser-user.ts';
+import { askToPersist } from './storage/persist.ts';
 import { switchUser } from './switch-user.ts';
 
 const quietMs = 1_000;
@@ -35,6 +36,9 @@ export async function keepInSync(
     );
   }
   watchArrivals(refreshPage, signal);
+  // Work that waits exists nowhere else.
+  const unsubscribe = outbox.subscribe(() => outbox.state.trouble && askToPersist());
+  signal.addEventListener('abort', unsubscribe);
   window.addEventListener(savedEvent, sync, { signal });
   window.addEventListener('online', sync, { signal });
   document.addEventListener('visibilitychange', sync, { signal });

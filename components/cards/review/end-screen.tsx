@@ -7,6 +7,7 @@ import { buttonClass } from '#components/ui/button.tsx';
 import { cardsOf } from '#lib/cards/card.ts';
 import type { Chosen } from '#lib/cards/review/pick-study.ts';
 import { dayName } from '#lib/day.ts';
+import { KeepStorage } from './keep-storage.tsx';
 
 /** `today`, `tomorrow`, `on Thursday`, `on 15 October`. */
 function onDay(date: string, today: string): string {
@@ -76,6 +77,7 @@ export function EndScreen({
           Read a lesson
         </Link>
       </p>
+      {hasDone && <KeepStorage />}
     </section>
   );
 }
