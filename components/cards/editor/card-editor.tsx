@@ -10,8 +10,10 @@ import { cardAddress } from '#lib/cards/card-address.ts';
 import { makeGap } from '#lib/cards/gaps.ts';
 import { cardGaps, gapChanges } from '#lib/cards/own-card.ts';
 import { CardPreview } from './card-preview.tsx';
+import { PictureButton } from './picture-button.tsx';
 import { SyntaxHelp } from './syntax-help.tsx';
 import { type EditorProps, useCardEditor } from './use-card-editor.ts';
+import { usePictures } from './use-pictures.ts';
 
 const area = 'field block max-h-96 min-h-24 field-sizing-content';
 const label = 'mb-1 block text-sm text-muted';
@@ -19,9 +21,17 @@ const label = 'mb-1 block text-sm text-muted';
 export function CardEditor(props: EditorProps): ReactNode {
   const { cardId, text } = props;
   const question = useRef<HTMLTextAreaElement>(null);
-  const { fields, change, drop, isSaving, trouble, made, submit } = useCardEditor(props, () =>
-    question.current?.focus(),
-  );
+  const answer = useRef<HTMLTextAreaElement>(null);
+  const editor = useCardEditor(props, () => question.current?.focus());
+  const { fields, change, drop, isSaving, trouble, made } = editor;
+  const pictures = usePictures(props.viewerId, { front: question, back: answer }, change);
+  const isBusy = isSaving || pictures.isSending;
+
+  function submit(): void {
+    if (pictures.isSending) return;
+    pictures.dismiss();
+    editor.submit();
+  }
   const gaps = cardGaps(fields.front);
   const lost = cardId ? gapChanges(cardGaps(text.front), gaps).removed.length : 0;
 
@@ -38,6 +48,8 @@ export function CardEditor(props: EditorProps): ReactNode {
     id: `card-${name}`,
     value: fields[name],
     readOnly: isSaving,
+    dir: 'auto',
+    ...(name !== 'tags' && pictures.handlersOf(name)),
     onChange: ({ target }: { target: { value: string } }) => change({ [name]: target.value }),
     onKeyDown: (event: KeyboardEvent) => {
       if (keyOf(event.nativeEvent) === 'Enter' && (name === 'tags' || event.ctrlKey || event.metaKey)) submit();
@@ -47,10 +59,11 @@ export function CardEditor(props: EditorProps): ReactNode {
   return (
     <div className="grid grid-cols-1 gap-x-14 gap-y-6 lg:grid-cols-2">
       <div>
-        <p className="flex items-baseline justify-between">
-          <label htmlFor="card-front" className={label}>
+        <p className="flex items-baseline gap-x-5">
+          <label htmlFor="card-front" className={`${label} grow`}>
             Question
           </label>
+          <PictureButton to="question" add={(files) => pictures.add('front', files)} />
           <Button variant="plain" size="small" className="px-0!" onClick={addGap}>
             Make a gap
           </Button>
@@ -62,16 +75,19 @@ export function CardEditor(props: EditorProps): ReactNode {
           placeholder="Ask one thing, or select words and make a gap."
           {...bound('front')}
         />
-        <label htmlFor="card-back" className={`${label} mt-4`}>
-          Answer{gaps[0] !== 0 && ' (optional)'}
-        </label>
-        <textarea rows={4} className={area} {...bound('back')} />
+        <p className="mt-2 flex items-baseline gap-x-5">
+          <label htmlFor="card-back" className={`${label} grow`}>
+            Answer{gaps[0] !== 0 && ' (optional)'}
+          </label>
+          <PictureButton to="answer" add={(files) => pictures.add('back', files)} />
+        </p>
+        <textarea ref={answer} rows={4} className={area} {...bound('back')} />
         <label htmlFor="card-tags" className={`${label} mt-4`}>
           Tags (optional)
         </label>
         <input className="field" autoCapitalize="none" autoComplete="off" {...bound('tags')} />
         <p className="mt-5 flex items-center gap-x-5">
-          <Button variant="primary" aria-disabled={isSaving} onClick={submit}>
+          <Button variant="primary" aria-disabled={isBusy} onClick={submit}>
             {cardId ? 'Save' : gaps.length > 1 ? `Add ${gaps.length} cards` : 'Add card'}
           </Button>
           {cardId && (
@@ -81,8 +97,10 @@ export function CardEditor(props: EditorProps): ReactNode {
           )}
         </p>
         <p role="status" className="mt-3 min-h-6 text-[0.9375rem]">
-          {trouble ?? (lost > 0 && `Saving deletes the ${cardsOf(lost)} whose gap you removed, with the history.`)}
-          {made[0] && (
+          {pictures.status ??
+            trouble ??
+            (lost > 0 && `Saving deletes the ${cardsOf(lost)} whose gap you removed, with the history.`)}
+          {made[0] && !pictures.status && (
             <>
               Added <Anchor href={cardAddress(made[0])}>{cardsOf(made.length)}</Anchor>
               {made.length > 1 ? ', one a day. The first is in ' : ' to '}

@@ -23,7 +23,7 @@ export function CardPreview({ front, back }: { front: string; back: string }): R
       <div className="mt-5 font-serif text-2xl leading-snug font-[560]">
         <OwnText card={card} side="question" />
       </div>
-      <div className="mt-5 border-line pt-5 has-[p,pre]:border-t font-serif text-xl leading-relaxed">
+      <div className="mt-5 border-line pt-5 has-[.own-text>*]:border-t font-serif text-xl leading-relaxed">
         <OwnText card={card} side="answer" />
       </div>
     </section>

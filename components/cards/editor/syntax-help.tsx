@@ -5,6 +5,8 @@ const examples: Readonly<Record<string, string>> = {
   Bold: '**lease**',
   Code: '`SET key NX`',
   'Code block': '```\nSET key NX\n```',
+  Formula: '\\(O(\\log n)\\)',
+  'Formula, own line': '\\[\\frac{n}{2}\\]',
   Gap: '{{c1::lease}}',
   'Gap with a hint': '{{c2::30::seconds}}',
 };
@@ -12,7 +14,7 @@ const examples: Readonly<Record<string, string>> = {
 export function SyntaxHelp(): ReactNode {
   return (
     <details className="text-sm">
-      <summary className="py-3 text-muted">Markdown and gaps</summary>
+      <summary className="py-3 text-muted">Markdown, formulas and gaps</summary>
       <dl className="grid grid-cols-[auto_1fr] gap-x-6 gap-y-1">
         {Object.entries(examples).map(([name, typed]) => (
           <Fragment key={name}>
@@ -21,7 +23,7 @@ export function SyntaxHelp(): ReactNode {
           </Fragment>
         ))}
       </dl>
-      <p className="mt-2">Each gap number makes one card. Ctrl+Enter saves.</p>
+      <p className="mt-2">Each gap number makes one card. You can paste a picture. Ctrl+Enter saves.</p>
     </details>
   );
 }

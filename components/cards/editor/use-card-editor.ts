@@ -1,6 +1,7 @@
 // Saves what is typed into the editor, and says why that failed.
 import { useRouter } from 'next/navigation';
 import { useRef, useState, useTransition } from 'react';
+import { useRetry } from '#components/ui/use-retry.ts';
 import { refreshMe } from '#lib/browser/me.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { cardAddress } from '#lib/cards/card-address.ts';
@@ -28,7 +29,7 @@ type Editor = CardDraft & {
 };
 
 const troubles: Readonly<Record<Exclude<Result['kind'], 'saved'>, string>> = {
-  unanswered: 'Not saved: the server did not answer. Your text is kept. Try again.',
+  unanswered: 'Not saved yet: the server did not answer. Your text is kept. This page keeps trying.',
   stale: 'This card was changed elsewhere. Save again to replace that change.',
   full: deckIsFull,
   'wrong-user': 'Not saved: a different account is now signed in. Reload the page.',
@@ -72,6 +73,8 @@ export function useCardEditor({ viewerId, cardId, draftName, text, save }: Edito
       setTrouble(troubles[result.kind]);
     });
   }
+
+  useRetry(trouble === troubles.unanswered && !isSaving, submit);
 
   const change: CardDraft['change'] = (changed) => {
     setMade([]);

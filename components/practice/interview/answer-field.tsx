@@ -5,6 +5,7 @@ import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { Actions, headingId, mainButtonClass } from '#components/ui/screen.tsx';
 import { keyOf } from '#components/ui/shortcut.ts';
+import { useRetry } from '#components/ui/use-retry.ts';
 import { clock } from '#lib/practice/clock.ts';
 import { refusalOf, refusals } from '#lib/practice/interview/wording.ts';
 import { useDraft } from './use-draft.ts';
@@ -43,6 +44,8 @@ export function AnswerField(props: Props) {
   const isListening = speech.state === 'listening';
   const canSpeak = speech.state === 'available';
   const startsWithSpeak = canSpeak && text === '';
+
+  useRetry(message === refusals.offline, () => field.current?.form?.requestSubmit());
 
   function type(typed: string): void {
     // The next spoken words would overwrite the edit.

@@ -5,6 +5,7 @@ import Link from 'next/link';
 import { useRouter } from 'next/navigation';
 import { type FormEvent, useActionState, useEffect, useRef, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
+import { useRetry } from '#components/ui/use-retry.ts';
 import { type Draft, dropDraft, readDraft, writeDraft } from '#lib/browser/storage/draft.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { aboutSeconds, clock } from '#lib/practice/clock.ts';
@@ -13,6 +14,9 @@ import { assemble, type Blanks, lockKind, speakingSeconds, type Words } from '#l
 import { useStopwatch } from '../stopwatch.ts';
 import { BlankFields } from './fields.tsx';
 import { Paragraph } from './paragraph.tsx';
+
+const unanswered =
+  'Not saved yet: the server did not answer. Your draft is still in this browser, and this page keeps trying.';
 
 type SaveAnswer = (
   input: TypedAnswer & { readonly id: string; readonly questionId: string; readonly seconds: string },
@@ -124,10 +128,12 @@ export function Editor({ question, fromAddress, isFromAddress, serverId, save, p
         );
       }
     } catch {
-      setMessage('Not saved: the server did not answer. Your draft is still in this browser, so you can try again.');
+      setMessage(unanswered);
     }
     setSaving(false);
   };
+
+  useRetry(message === unanswered, () => form.current?.requestSubmit());
 
   const blanks = parseBlanks(typed);
   const paragraph = assemble(blanks, question.words);

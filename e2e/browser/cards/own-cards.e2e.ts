@@ -28,6 +28,9 @@ test('a visitor writes a card with gaps, keeps it through a failed save, reviews
   await press(page, 'Make a gap');
   await press(page, 'Next card');
   await expect(region(page, 'Preview').locator('pre')).toHaveText(['SET <b> […] PX 30', 'SET <b> NX PX 30']);
+  const buffer = await (await page.request.get('/icons/192.png')).body();
+  await page.locator('[type=file]').last().setInputFiles({ name: 'a.png', mimeType: 'image/png', buffer });
+  await expect(region(page, 'Preview').locator('img')).toHaveJSProperty('naturalWidth', 192);
   await page.getByLabel('Tags').fill('größe');
   await context.setOffline(true);
   await press(page, 'Add 2 cards');
@@ -39,6 +42,7 @@ test('a visitor writes a card with gaps, keeps it through a failed save, reviews
 
   await expect(region(page, 'Card').locator('pre')).toHaveText('SET <b> NX PX [ms]');
   await reveal(page);
+  await expect(region(page, 'Card').locator('pre')).toHaveText('SET <b> NX PX 30');
   await press(page, 'Add a note');
   await page.keyboard.type('use 1 s');
   await page.keyboard.press('Escape');

@@ -3,10 +3,10 @@
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import type { Operation } from '#lib/sync/operation.ts';
-import { emptyStorage } from '../browser.fixture.ts';
+import { emptyStorage, server } from '../browser.fixture.ts';
 import { answered, unsent } from './operation-store.ts';
 import { idle, Outbox } from './outbox.ts';
-import type { Send, Sent } from './post.ts';
+import { post, type Send, type Sent } from './post.ts';
 
 const grade = (id: string, cardId = id): Operation => ({
   id,
@@ -154,4 +154,21 @@ test('with any failures and reloads in two tabs, all is written in order, and ea
     expect(unsent.load()).toEqual([]);
   });
   await fc.assert(property, { numRuns: 200 });
+});
+
+test.each([
+  ['the site', '{"kind":"try-later"}'],
+  ['a proxy', '<h1>Service Unavailable</h1>'],
+])('work outlasts a 503 from %s, and is then sent without a new press', async (_, body) => {
+  const working = fetch;
+  vi.stubGlobal('fetch', async () => ({ status: 503, json: async () => JSON.parse(body) }));
+  const outbox = new Outbox(post);
+  outbox.push(grade('a'));
+  outbox.push({ id: 'b', kind: 'note', input: { about: 'card:a', text: 'Mine', seen: [] } });
+  await vi.advanceTimersByTimeAsync(600_000);
+  expect(outbox.state).toEqual({ waiting: 2, trouble: 'offline', isDurable: true });
+  vi.stubGlobal('fetch', working);
+  await vi.advanceTimersByTimeAsync(15_000);
+  expect(server.received.map(({ reviewId }) => reviewId)).toEqual(['a', 'b']);
+  expect(outbox.state).toEqual(idle);
 });

@@ -9,7 +9,7 @@ export const refusals = {
   'no-such-attempt': 'Not saved: you are no longer signed in as the owner of this answer.',
   stale: 'You continued this answer in another window. This is where you are now.',
   waiting: 'Not saved yet: the server did not answer. Your reply is kept, and sent when it does.',
-  offline: 'Not saved: the server did not answer. Your text is still here, so try again.',
+  offline: 'Not saved yet: the server did not answer. Your text is still here, and this page keeps trying.',
 } as const;
 
 /** Why a text is not worth sending; null if it is. */

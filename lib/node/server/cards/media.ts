@@ -40,6 +40,23 @@ async function deleteUnused(tx: Transaction, names: readonly string[]): Promise<
   await deleteMedia(tx, unused);
 }
 
+/** Stores one file. False if it does not fit, even without the files that no card shows. */
+export function storeFile(userId: string, file: MediaRow): Promise<boolean> {
+  return transact(userId, async (tx) => {
+    const sizes = new Map([...(await findMediaSizes(tx)), [file.name, file.bytes.length]]);
+    if (!hasRoom(sizes.values())) {
+      const used = new Set([file.name, ...(await findMediaInUse(tx))]);
+      if (!hasRoom([...used].map((name) => sizes.get(name) ?? 0))) return false;
+      await deleteMedia(
+        tx,
+        [...sizes.keys()].filter((name) => !used.has(name)),
+      );
+    }
+    await addMedia(tx, file);
+    return true;
+  });
+}
+
 /**
  * Stores a few files in each transaction, so that other saves get their turn. False if another import took the room.
  */
