@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Job } from './typeset.ts';
+import type { Job } from '#lib/cards/typeset.ts';
 import { maxFormulaMs, Typesetter } from './typesetter.ts';
 
 beforeEach(() => void vi.useFakeTimers());

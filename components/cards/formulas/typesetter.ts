@@ -1,5 +1,5 @@
 // Gives formulas to a worker one at a time, remembers the results, and ends a worker that takes too long.
-import type { Job } from './typeset.ts';
+import type { Job } from '#lib/cards/typeset.ts';
 
 /** `html` is null if the formula has to show as its source. */
 export type Result = { readonly html: string | null; readonly tookMs: number };

@@ -1,6 +1,6 @@
 // Turns TeX into HTML with KaTeX. Cards come from strangers' files, so a formula cannot link to or load anything.
 import katex, { type KatexOptions } from 'katex';
-import { type Formula, markEnd, markStart } from '#lib/cards/formulas.ts';
+import { type Formula, markEnd, markStart } from './formulas.ts';
 
 /** `definitions` are the earlier formulas of the same text that define macros. */
 export type Job = Formula & { readonly definitions: readonly string[] };
