@@ -8,8 +8,21 @@ export const maxReviews = 500_000;
 
 export const fileTooLarge = `This file is larger than ${maxMegabytes.file} MB. Export one deck, or leave out the media.`;
 
-export const separators = { tab: '\t', semicolon: ';', comma: ',', pipe: '|', colon: ':', space: ' ' } as const;
-export type Separator = keyof typeof separators;
+export const separators = {
+  tab: '\t',
+  semicolon: ';',
+  comma: ',',
+  pipe: '|',
+  colon: ':',
+  space: ' ',
+  'two colons': '::',
+  dash: ' - ',
+} as const;
+export const maxSeparator = 20;
+
+/** A separator is given by its name, or else as it stands in the file. */
+export const delimiterOf = (separator: string): string =>
+  Object.entries(separators).find(([name]) => name === separator)?.[1] ?? separator;
 
 export const encodings = {
   'utf-8': 'UTF-8',
@@ -36,12 +49,44 @@ export type Encoding = keyof typeof encodings;
 
 export const firstRows = { card: 'A card', names: 'Column names' } as const;
 
-/** How a text file is read. Whatever the learner does not choose is detected. */
+export const columnRoles = {
+  question: 'Question',
+  answer: 'Answer',
+  tags: 'Tags',
+  skip: 'Leave out',
+  deck: 'Deck',
+  notetype: 'Note type',
+  guid: 'Anki’s id',
+} as const;
+export type ColumnRole = keyof typeof columnRoles;
+
+/** The learner can choose the roles of this many columns. */
+export const maxChosenColumns = 40;
+
+/** How a text file is read. */
 export type TextFormat = {
   readonly encoding: Encoding;
-  readonly separator: Separator;
+  readonly separator: string;
   readonly firstRow: keyof typeof firstRows;
+  readonly columns: readonly ColumnRole[];
 };
+
+export type FoundFormat = TextFormat & {
+  /** The name and the first value of each column. */
+  readonly examples: readonly { readonly name: string; readonly value: string }[];
+  readonly separatorLooksWrong: boolean;
+};
+
+/** Whatever the learner does not choose is detected. */
+export type Choices = Partial<TextFormat> & {
+  /** Of the file. */
+  readonly name?: string;
+  /** For a row whose question the learner has already, with another answer. */
+  readonly sameQuestion?: 'replace' | 'keep';
+};
+
+export const shortened = (text: string, length = 60): string =>
+  text.length > length ? `${text.slice(0, length)}…` : text;
 
 /** Things of one kind that were not imported, with the names of the first few. */
 export type LeftOut = { readonly why: string; count: number; readonly names: string[] };
@@ -50,9 +95,17 @@ export function leaveOut(list: LeftOut[], why: string, name: string): void {
   const entry = list.find((other) => other.why === why) ?? { why, count: 0, names: [] };
   if (entry.count === 0) list.push(entry);
   entry.count += 1;
-  const short = name.length > 60 ? `${name.slice(0, 60)}…` : name;
+  const short = shortened(name);
   if (short && entry.names.length < 3 && !entry.names.includes(short)) entry.names.push(short);
 }
+
+/** Texts of the file that differ from one that the learner has, with the first few. */
+export type Differences = {
+  count: number;
+  readonly samples: { readonly question: string; readonly here: string; readonly inFile: string }[];
+  /** Whether `sameQuestion` decides about any of them. */
+  hasChoice: boolean;
+};
 
 export type ImportReport = {
   readonly kind: 'report';
@@ -67,9 +120,30 @@ export type ImportReport = {
   /** Parts of cards, such as a picture. */
   readonly omitted: LeftOut[];
   readonly samples: CardSides[];
+  readonly replaced: Differences;
+  /** Added beside a card that has the same question. */
+  readonly keptBoth: Differences;
+  /** The tag that finds the cards of this file in the deck. */
+  tag: string | null;
   /** Null for a package. */
-  readonly format: TextFormat | null;
+  readonly format: FoundFormat | null;
 };
+
+export const emptyReport = (): ImportReport => ({
+  kind: 'report',
+  added: 0,
+  updated: 0,
+  unchanged: 0,
+  reviews: 0,
+  media: 0,
+  skipped: [],
+  omitted: [],
+  samples: [],
+  replaced: { count: 0, samples: [], hasChoice: false },
+  keptBoth: { count: 0, samples: [], hasChoice: false },
+  tag: null,
+  format: null,
+});
 
 export type Refused = { readonly kind: 'refused'; readonly message: string };
 export type ImportResult = ImportReport | Refused;

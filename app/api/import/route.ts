@@ -1,19 +1,38 @@
 // Takes a file of cards as the body. With `?write=true` it is imported, else only previewed.
 import { z } from 'zod';
-import { encodings, fileTooLarge, firstRows, maxMegabytes, megabyte, refused, separators } from '#lib/cards/import.ts';
+import {
+  columnRoles,
+  encodings,
+  fileTooLarge,
+  firstRows,
+  maxChosenColumns,
+  maxMegabytes,
+  maxSeparator,
+  megabyte,
+  refused,
+} from '#lib/cards/import.ts';
 import { importUpload, type Upload } from '#lib/node/server/cards/import/import.ts';
 import { isFromThisSite } from '#lib/node/server/request/posted-json.ts';
 import { viewer, viewerOrGuest } from '#lib/node/server/session/viewer.ts';
 
-const keyOf = <Key extends string>(options: Record<Key, string>): z.ZodType<Key> =>
+const keyOf = <Key extends string>(options: Record<Key, string>): z.ZodType<Key, string> =>
   z.enum(Object.keys(options) as Key[]);
 
 const querySchema = z
   .strictObject({
     write: z.stringbool(),
     encoding: keyOf(encodings),
-    separator: keyOf(separators),
+    separator: z
+      .string()
+      .max(maxSeparator)
+      .regex(/^[^"\r\n]+$/),
     firstRow: keyOf(firstRows),
+    columns: z
+      .string()
+      .transform((list) => list.split(','))
+      .pipe(z.array(keyOf(columnRoles)).max(maxChosenColumns)),
+    name: z.string().max(1000),
+    sameQuestion: z.enum(['replace', 'keep']),
   })
   .partial();
 

@@ -1,36 +1,144 @@
-// Lets the learner correct how a text file is read.
-import type { ReactNode } from 'react';
-import { encodings, firstRows, separators, type TextFormat } from '#lib/cards/import.ts';
+// Lets the learner correct how a text file is read: its encoding, its separator, and what each column is.
+import { type ReactNode, useState } from 'react';
+import {
+  type Choices,
+  type ColumnRole,
+  columnRoles,
+  delimiterOf,
+  encodings,
+  type FoundFormat,
+  firstRows,
+  maxSeparator,
+  separators,
+} from '#lib/cards/import.ts';
 
-const separatorNames = Object.keys(separators).map((name) => [name, name.charAt(0).toUpperCase() + name.slice(1)]);
-const fields = [
-  ['encoding', 'Encoding', Object.entries(encodings)],
-  ['separator', 'Separator', separatorNames],
-  ['firstRow', 'First row', Object.entries(firstRows)],
-] as const;
+type Options = readonly (readonly [value: string, text: string])[];
+type Props = { format: FoundFormat; onChoose: (choice: Choices) => void };
 
-type Props = { format: TextFormat; disabled: boolean; onChoose: (choice: Partial<TextFormat>) => void };
+const field = 'min-h-11 w-full rounded-[3px] border border-muted bg-paper px-2 text-base text-ink hover:border-ink';
+const label = 'grid min-w-0 content-start gap-1 text-muted';
 
-export function FormatFields({ format, disabled, onChoose }: Props): ReactNode {
+const separatorOptions: Options = [
+  ...Object.keys(separators).map((name) => [name, name.charAt(0).toUpperCase() + name.slice(1)] as const),
+  ['', 'Other'],
+];
+const usualRoles: readonly string[] = ['question', 'answer', 'tags', 'skip'];
+
+type SelectProps = {
+  value: string;
+  options: Options;
+  className?: string;
+  children: ReactNode;
+  onPick: (value: string) => void;
+};
+
+/** `children` are its label. */
+function Select({ value, options, className = label, children, onPick }: SelectProps): ReactNode {
   return (
-    <div className="grid grid-cols-2 gap-x-4 gap-y-3 text-sm sm:grid-cols-3">
-      {fields.map(([name, title, options]) => (
-        <label key={name} className="min-w-0 text-muted max-sm:first:col-span-2">
-          {title}
-          <select
-            value={format[name]}
-            disabled={disabled}
-            onChange={({ target }) => onChoose({ [name]: target.value })}
-            className="mt-1 min-h-11 w-full rounded-[3px] border border-muted bg-paper px-2 text-base text-ink hover:border-ink"
-          >
-            {options.map(([value, text]) => (
-              <option key={value} value={value}>
-                {text}
-              </option>
-            ))}
-          </select>
-        </label>
-      ))}
-    </div>
+    <label className={className}>
+      {children}
+      <select value={value} onChange={({ target }) => onPick(target.value)} className={field}>
+        {options.map(([option, text]) => (
+          <option key={option} value={option}>
+            {text}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+/** Each change sends the file again, so the typed separator counts only when it is complete. */
+function TypedSeparator({ initial, onType }: { initial: string; onType: (separator: string) => void }): ReactNode {
+  const [typed, setTyped] = useState(initial);
+  const apply = (): void => {
+    if (typed && typed !== initial) onType(typed);
+  };
+  return (
+    <label className={`${label} col-span-full`}>
+      Text between the columns
+      <input
+        value={typed}
+        maxLength={maxSeparator}
+        autoCapitalize="off"
+        spellCheck={false}
+        enterKeyHint="done"
+        onChange={({ target }) => setTyped(target.value.replaceAll('"', ''))}
+        onKeyDown={({ key }) => key === 'Enter' && apply()}
+        onBlur={apply}
+        className={`${field} max-w-40 font-mono`}
+      />
+    </label>
+  );
+}
+
+function Columns({ format: { columns, examples }, onChoose }: Props): ReactNode {
+  const rolesFor = (role: string): Options =>
+    Object.entries(columnRoles).filter(([other]) => other === role || usualRoles.includes(other));
+  const rows = examples.map(({ name, value }, at) => {
+    const role = columns[at] ?? 'skip';
+    const choose = (picked: string): void =>
+      onChoose({ columns: columns.map((old, other) => (other === at ? (picked as ColumnRole) : old)) });
+    return (
+      value && (
+        <Select
+          key={at}
+          value={role}
+          options={rolesFor(role)}
+          onPick={choose}
+          className="grid grid-cols-[minmax(0,1fr)_8rem] items-center gap-4 border-b border-line py-2"
+        >
+          <span>
+            <span className="block truncate text-muted">{name || `Column ${at + 1}`}</span>
+            <span className="block truncate text-base">{value}</span>
+          </span>
+        </Select>
+      )
+    );
+  });
+  return <div className="col-span-full border-t border-line">{rows}</div>;
+}
+
+export function FormatFields({ format, disabled, onChoose }: Props & { disabled: boolean }): ReactNode {
+  const [wantsOther, setWantsOther] = useState(false);
+  const isOther = wantsOther || delimiterOf(format.separator) === format.separator;
+  // Other columns may come of it.
+  const split = (choice: Choices): void => onChoose({ ...choice, columns: undefined });
+  function pickSeparator(separator: string): void {
+    setWantsOther(!separator);
+    if (separator) split({ separator });
+  }
+  return (
+    <fieldset
+      aria-label="Format"
+      disabled={disabled}
+      className="grid min-w-0 grid-cols-2 gap-x-4 gap-y-3 text-sm sm:grid-cols-3"
+    >
+      <Select
+        value={format.encoding}
+        options={Object.entries(encodings)}
+        onPick={(encoding) => onChoose({ encoding } as Choices)}
+        className={`${label} max-sm:col-span-2`}
+      >
+        Encoding
+      </Select>
+      <Select value={isOther ? '' : format.separator} options={separatorOptions} onPick={pickSeparator}>
+        Separator
+      </Select>
+      <Select
+        value={format.firstRow}
+        options={Object.entries(firstRows)}
+        onPick={(firstRow) => split({ firstRow } as Choices)}
+      >
+        First row
+      </Select>
+      {isOther && (
+        <TypedSeparator
+          initial={delimiterOf(format.separator) === format.separator ? format.separator : ''}
+          onType={(separator) => split({ separator })}
+        />
+      )}
+      <Columns format={format} onChoose={onChoose} />
+    </fieldset>
   );
 }

@@ -4,10 +4,12 @@ import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { Button, buttonClass } from '#components/ui/button.tsx';
 import { counted } from '#components/ui/figures.ts';
+import { listAddress } from '#lib/cards/deck/choice-address.ts';
+import type { Choices } from '#lib/cards/import.ts';
 import { FileField } from './file-field.tsx';
 import { FormatFields } from './format-fields.tsx';
 import { Limits } from './limits.tsx';
-import { Counts, LeftOutList, Samples } from './report.tsx';
+import { Counts, DifferenceList, LeftOutList, Samples } from './report.tsx';
 import type { Sending } from './send-file.ts';
 import { type ImportState, useImport } from './use-import.ts';
 
@@ -21,11 +23,12 @@ function statusOf(state: ImportState): string {
   const { sent, write, failure, report } = state;
   if (sent !== null) return write ? 'Importing…' : 'Reading…';
   if (failure || !report) return failure ?? '';
+  if (!write && report.format?.separatorLooksWrong) return 'The rows do not look like cards. Check the separator.';
   const counts = Object.entries({ card: changedIn(state), review: report.reviews, 'media file': report.media });
   const parts = counts.flatMap(([thing, count]) => (count > 0 ? counted(count, thing) : []));
   if (changedIn(state) > 0) return `${write ? 'Imported' : 'Ready:'} ${parts.join(', ')}.`;
   if (report.unchanged > 0) return 'Nothing new in this file.';
-  return report.format ? 'No cards to import. Check the separator.' : 'No cards to import.';
+  return report.format ? 'No cards to import. Check the separator and the columns.' : 'No cards to import.';
 }
 
 function NextStep({ state, send }: Props): ReactNode {
@@ -36,15 +39,20 @@ function NextStep({ state, send }: Props): ReactNode {
         <Link ref={focus} href="/review" prefetch={false} className={buttonClass('primary')}>
           Study now
         </Link>
-        <Link href="/review/deck?of=own" prefetch={false} className={buttonClass('plain')}>
+        <Link
+          href={listAddress(state.report?.tag ? { tag: state.report.tag } : { of: 'own' })}
+          prefetch={false}
+          className={buttonClass('plain')}
+        >
           See cards
         </Link>
       </p>
     );
   }
   if (changedIn(state) === 0) return null;
+  const variant = state.report?.format?.separatorLooksWrong ? 'quiet' : 'primary';
   return (
-    <Button variant="primary" aria-disabled={isBusy} onClick={() => isBusy || send({ ...state, write: true })}>
+    <Button variant={variant} aria-disabled={isBusy} onClick={() => isBusy || send({ ...state, write: true })}>
       Import {counted(changedIn(state), 'card')}
     </Button>
   );
@@ -53,22 +61,32 @@ function NextStep({ state, send }: Props): ReactNode {
 function Preview({ state, send }: Props): ReactNode {
   const { report, file, chosen } = state;
   if (!report) return null;
+  const isLocked = state.write && !state.failure;
+  const choose = (choice: Choices): void => send({ file, chosen: { ...chosen, ...choice }, write: false });
+  const onSameQuestion = isLocked ? undefined : (sameQuestion: Choices['sameQuestion']) => choose({ sameQuestion });
   return (
     <div className="space-y-8">
       <div className="flex flex-wrap items-center justify-between gap-4">
         <Counts report={report} />
         <NextStep state={state} send={send} />
+        {report.tag && (
+          <p className="w-full text-sm wrap-anywhere text-muted">
+            The tag <span className="text-ink">{report.tag}</span> lets you pause or delete these cards in the deck.
+          </p>
+        )}
       </div>
       {report.format && (
         <FormatFields
-          format={{ ...report.format, ...chosen }}
-          disabled={state.write && !state.failure}
-          onChoose={(choice) => send({ file, chosen: { ...chosen, ...choice }, write: false })}
+          key={`${file.name} ${file.lastModified}`}
+          format={{ ...report.format, ...chosen, columns: chosen.columns ?? report.format.columns }}
+          disabled={isLocked}
+          onChoose={choose}
         />
       )}
-      <Samples cards={report.samples} isStored={isStored(state)} />
+      <DifferenceList report={report} onChoose={onSameQuestion} />
       <LeftOutList title="Skipped cards" list={report.skipped} />
       <LeftOutList title="Left out" list={report.omitted} />
+      <Samples cards={report.samples} isStored={isStored(state)} />
     </div>
   );
 }

@@ -1,7 +1,8 @@
-// The parts of a preview: counts, what is left out, and the first cards.
+// The parts of a preview: counts, what is replaced or left out, and the first cards.
 import type { ReactNode } from 'react';
+import { Button } from '#components/ui/button.tsx';
 import type { CardSides } from '#lib/cards/gaps.ts';
-import type { ImportReport, LeftOut } from '#lib/cards/import.ts';
+import type { Choices, Differences, ImportReport, LeftOut } from '#lib/cards/import.ts';
 import { CardText } from '../card-text.tsx';
 
 const heading = 'border-b border-ink pb-1.5 font-medium';
@@ -33,6 +34,47 @@ export function LeftOutList({ title, list }: { title: string; list: readonly Lef
           </li>
         ))}
       </ul>
+    </section>
+  );
+}
+
+function Comparisons({ title, list }: { title: string; list: Differences }): ReactNode {
+  if (list.count === 0) return null;
+  return (
+    <div className="mb-3">
+      <h2 className={heading}>
+        {title}: {list.count.toLocaleString('en')}
+      </h2>
+      {list.samples.map(({ question, here, inFile }, at) => (
+        <div key={at} className="border-b border-line py-2 wrap-anywhere">
+          {question}
+          <dl className="grid grid-cols-[auto_minmax(0,1fr)] gap-x-3 text-sm">
+            <dt className="text-muted">You have</dt>
+            <dd>{here}</dd>
+            <dt className="text-muted">In the file</dt>
+            <dd>{inFile}</dd>
+          </dl>
+        </div>
+      ))}
+    </div>
+  );
+}
+
+type DifferenceProps = { report: ImportReport; onChoose?: (choice: Choices['sameQuestion']) => void };
+
+/** One button serves both lists, so it keeps the focus when the cards change from one to the other. */
+export function DifferenceList({ report: { replaced, keptBoth }, onChoose }: DifferenceProps): ReactNode {
+  if (replaced.count + keptBoth.count === 0) return null;
+  const isKept = !replaced.hasChoice;
+  return (
+    <section aria-label="Cards that you have already">
+      <Comparisons title="Replaced by the file" list={replaced} />
+      <Comparisons title="Same question, both kept" list={keptBoth} />
+      {onChoose && (replaced.hasChoice || keptBoth.hasChoice) && (
+        <Button size="small" onClick={() => onChoose(isKept ? 'replace' : 'keep')}>
+          {isKept ? 'Replace instead' : 'Keep both instead'}
+        </Button>
+      )}
     </section>
   );
 }

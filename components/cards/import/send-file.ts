@@ -1,14 +1,7 @@
 // Sends a file to be previewed or imported. Unlike fetch, XMLHttpRequest tells how much has been sent.
-import {
-  fileTooLarge,
-  type ImportResult,
-  maxMegabytes,
-  megabyte,
-  refused,
-  type TextFormat,
-} from '#lib/cards/import.ts';
+import { type Choices, fileTooLarge, type ImportResult, maxMegabytes, megabyte, refused } from '#lib/cards/import.ts';
 
-export type Sending = { readonly file: File; readonly chosen: Partial<TextFormat>; readonly write: boolean };
+export type Sending = { readonly file: File; readonly chosen: Choices; readonly write: boolean };
 
 /** A browser also refuses to send a file that has changed since it was chosen. */
 function failureOf(status: number): string {
@@ -25,7 +18,8 @@ export async function sendFile(
 ): Promise<ImportResult> {
   if (file.size > maxMegabytes.file * megabyte) return refused(fileTooLarge);
   const request = new XMLHttpRequest();
-  request.open('POST', `/api/import?${new URLSearchParams({ ...chosen, write: String(write) })}`);
+  const options = Object.entries({ ...chosen, name: file.name, write }).filter(([, value]) => value !== undefined);
+  request.open('POST', `/api/import?${new URLSearchParams(options.map(([name, value]) => [name, String(value)]))}`);
   request.setRequestHeader('Content-Type', 'application/octet-stream');
   request.responseType = 'json';
   request.upload.onprogress = ({ loaded, total }) => onSent(total > 0 ? loaded / total : 1);

@@ -49,7 +49,7 @@ test('a package is previewed, imported once and studied, and only its owner gets
   await expectStatus(page, 'Nothing new in this file.');
 });
 
-test('a sheet chosen before hydration is read, and the preview corrects its separator and encoding', async ({
+test('a sheet chosen before hydration is read, and the preview corrects its separator, encoding and columns', async ({
   page,
 }) => {
   let hydrate = (): void => {};
@@ -58,15 +58,20 @@ test('a sheet chosen before hydration is read, and the preview corrects its sepa
   });
   await page.route('**/_next/**/*.js', (route) => chosen.then(() => route.continue()));
   await page.goto('/review/import', { waitUntil: 'commit' });
-  await choose(page, Buffer.from('alpha:\xe1\r\n', 'latin1'));
+  await choose(page, Buffer.from('\xe1=>alpha\r\n', 'latin1'));
   hydrate();
   await expectStatus(page, 'Check the separator.');
-  await page.getByLabel('Separator').selectOption('Colon');
+  await page.getByLabel('Separator').selectOption('Other');
+  await page.getByLabel('Text between the columns').fill('=>');
+  await page.keyboard.press('Enter');
+  await page.getByLabel('Column 1').selectOption('Answer');
+  await page.getByLabel('Column 2').selectOption('Question');
   await page.getByLabel('Encoding').selectOption('Greek');
   await expect(page.getByRole('region', { name: 'First cards' })).toContainText('α');
   expect(await objectionsInBothThemes(page)).toEqual([]);
   await page.getByRole('button', { name: 'Import 1 card' }).click();
   await page.getByRole('link', { name: 'See cards' }).click();
+  await expect(page).toHaveURL(/tag=file%3A%3Acards/);
   await expect(page.getByRole('listitem').filter({ hasText: 'alpha' })).toBeVisible();
 });
 

@@ -2,26 +2,40 @@
 import { leaveOut, maxReviews } from '#lib/cards/import.ts';
 import { cardGaps, maxOwnCards } from '#lib/cards/own-card.ts';
 import { allow } from './allowance.ts';
-import { type Database, hasMoreRows, type Row, rowsOf } from './database.ts';
-import { type FileNote, type FileSchedule, guidFor, type Losses, noteOrSkip, positionOf } from './file-note.ts';
-import type { FindMedia } from './media.ts';
+import { type Database, hasMoreRows, type Row, rowFinder, rowsOf } from './database.ts';
+import {
+  type FileNote,
+  type FileSchedule,
+  guidFor,
+  noteOrSkip,
+  numberedGuid,
+  positionOf,
+  type Reading,
+  textCounter,
+} from './file-note.ts';
 import { textOf } from './note-text.ts';
 import { Refusal, tooManyCards } from './refusal.ts';
-import { cardColumns, changeTime, isPast, type ReviewRow, reviewColumns, scheduleOf } from './schedule.ts';
+import { cardColumns, changeTime, isPast, placeOf, type ReviewRow, reviewColumns, scheduleOf } from './schedule.ts';
 import { type Settings, settingsOf } from './settings.ts';
 import { withoutTags } from './template.ts';
 
-type Context = { readonly settings: Settings; readonly find: FindMedia; readonly losses: Losses; readonly now: number };
-type AnkiCard = { readonly position: number; readonly deck: string; readonly schedule: FileSchedule };
+type Context = Reading & { readonly settings: Settings };
+type AnkiCard = {
+  readonly position: number;
+  readonly deck: string;
+  readonly place: number;
+  readonly schedule: FileSchedule;
+};
+/** All cards of a note with gaps share one text. Any other card has its own. */
+type Text = {
+  readonly rowid: number;
+  readonly guid: string;
+  readonly cards: readonly AnkiCard[];
+  readonly place: number;
+};
 
-const noteColumns = {
-  id: 'integer',
-  guid: 'text',
-  mid: 'integer',
-  mod: 'integer',
-  tags: 'text',
-  flds: 'text',
-} as const;
+const keyColumns = { rowid: 'integer', id: 'integer', guid: 'text', mid: 'integer' } as const;
+const noteColumns = { mid: 'integer', mod: 'integer', tags: 'text', flds: 'text' } as const;
 /** Our own export of a full deck also has the cards of the course. */
 export const maxFileCards = maxOwnCards + 2000;
 /** A card's whole log is folded at each review. */
@@ -54,48 +68,50 @@ function cardsByNote(db: Database, context: Context): Map<number, AnkiCard[]> {
     const schedule = scheduleOf(card, reviews.get(card.id)?.toReversed() ?? [], settings, now);
     reviews.delete(card.id);
     allow('row');
-    append(cards, card.nid, { position: card.ord, deck: settings.decks.get(card.odid || card.did) ?? '', schedule });
+    const deck = settings.decks.get(card.odid || card.did) ?? '';
+    append(cards, card.nid, { position: card.ord, deck, place: placeOf(card), schedule });
   }
   return cards;
 }
 
-/** All cards of a note with gaps share one text. Any other card has its own. */
-function textsOf(row: Row<typeof noteColumns>, cards: readonly AnkiCard[], context: Context): readonly FileNote[] {
-  const { settings, find, losses, now } = context;
+/** In the order in which Anki would ask the new cards. Like Anki, this takes both of two notes that share a guid. */
+function textsIn(db: Database, context: Context): readonly Text[] {
+  const [cardsOf, count] = [cardsByNote(db, context), textCounter()];
+  const texts = [...rowsOf(db, 'notes', keyColumns, 'notes.id')].flatMap(({ rowid, id, mid, ...note }) => {
+    const guid = numberedGuid(note.guid || String(id), count(note.guid || String(id), String(id)));
+    const all = cardsOf.get(id) ?? [];
+    cardsOf.delete(id);
+    const groups = context.settings.types.get(mid)?.isCloze ? [all] : all.map((card) => [card]);
+    return groups.map((cards) => ({ rowid, guid, cards, place: cards.find(({ place }) => place > 0)?.place ?? 0 }));
+  });
+  for (const _ of [...cardsOf.values()].flat()) leaveOut(context.losses.skipped, 'Its note is missing', '');
+  return texts.sort((one, other) => one.place - other.place);
+}
+
+function noteOf(row: Row<typeof noteColumns>, { guid, cards }: Text, context: Context): readonly FileNote[] {
+  const { settings, losses, now } = context;
   const [type, values] = [settings.types.get(row.mid), row.flds.split('\x1f', 1000)];
   const name = withoutTags(values[0]?.slice(0, 1000) ?? '')
     .replaceAll('&nbsp;', ' ')
     .trim();
-  const origin = { name, length: row.flds.length };
-  const read = (template: number, schedules: FileNote['schedules'], deck = ''): FileNote => ({
-    ...textOf({ type, values, tags: row.tags, deck }, template, find),
-    guid: guidFor(row.guid || String(row.id), template),
+  const template = type?.isCloze ? 0 : (cards[0]?.position ?? 0);
+  const [note] = noteOrSkip(losses, { name, length: row.flds.length, cards: cards.length }, () => ({
+    ...textOf({ type, values, tags: row.tags, deck: cards[0]?.deck ?? '' }, template, context),
+    guid: guidFor(guid, template),
     changedAt: changeTime(row.mod, now),
-    schedules,
-  });
-  if (!type?.isCloze) {
-    return cards.flatMap(({ position, deck, schedule }) =>
-      noteOrSkip(losses, origin, () => read(position, { 0: schedule }, deck)),
-    );
-  }
-  const schedules = Object.fromEntries(cards.map(({ position, schedule }) => [position, schedule]));
-  const [note] = noteOrSkip(losses, { ...origin, cards: cards.length }, () => read(0, schedules, cards[0]?.deck));
-  if (!note) return [];
+    schedules: Object.fromEntries(cards.map(({ position, schedule }) => [position - template, schedule])),
+  }));
+  if (!note || !type?.isCloze) return note ? [note] : [];
   const asked = cardGaps(note.front).map(positionOf);
   for (const { position } of cards) if (!asked.includes(position)) leaveOut(losses.skipped, 'No gap', name);
   return [note];
 }
 
-export function* readCollection(db: Database, find: FindMedia, losses: Losses, now: number): Generator<FileNote> {
+export function* readCollection(db: Database, reading: Reading): Generator<FileNote> {
   if (['cards', 'notes'].some((table) => hasMoreRows(db, table, maxFileCards))) throw new Refusal(tooManyCards);
   if (hasMoreRows(db, 'revlog', maxReviews)) {
     throw new Refusal(`This file has more than ${maxReviews.toLocaleString('en')} reviews. Export a smaller deck.`);
   }
-  const context = { settings: settingsOf(db), find, losses, now };
-  const cards = cardsByNote(db, context);
-  for (const row of rowsOf(db, 'notes', noteColumns, 'notes.id')) {
-    yield* textsOf(row, cards.get(row.id) ?? [], context);
-    cards.delete(row.id);
-  }
-  for (const _ of [...cards.values()].flat()) leaveOut(losses.skipped, 'Its note is missing', '');
+  const [context, rowAt] = [{ ...reading, settings: settingsOf(db) }, rowFinder(db, 'notes', noteColumns)];
+  for (const text of textsIn(db, context)) yield* noteOf(rowAt(text.rowid), text, context);
 }

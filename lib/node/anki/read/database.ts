@@ -35,10 +35,24 @@ type Columns = Readonly<Record<string, keyof Types>>;
 export type Row<C extends Columns> = { readonly [Name in keyof C]: Types[C[Name]] };
 
 /** A column of SQLite can hold any type, so each value is cast. */
-export function rowsOf<C extends Columns>(db: Database, table: string, columns: C, order = '1'): Iterable<Row<C>> {
+function select<C extends Columns>(
+  db: Database,
+  table: string,
+  columns: C,
+  rest: string,
+): Sqlite.Statement<number[], Row<C>> {
   checkTable(db, table);
   const values = Object.entries(columns).map(([name, type]) => `CAST(ifnull("${name}", '') AS ${type}) AS "${name}"`);
-  return db.prepare<[], Row<C>>(`SELECT ${values.join()} FROM ${table} ORDER BY ${order}`).iterate();
+  return db.prepare(`SELECT ${values.join()} FROM ${table} ${rest}`);
+}
+
+export const rowsOf = <C extends Columns>(db: Database, table: string, columns: C, order = '1'): Iterable<Row<C>> =>
+  select(db, table, columns, `ORDER BY ${order}`).iterate();
+
+/** Finds rows by their `rowid`, which needs no index. */
+export function rowFinder<C extends Columns>(db: Database, table: string, columns: C): (rowid: number) => Row<C> {
+  const statement = select(db, table, columns, 'WHERE rowid = ?');
+  return (rowid) => statement.get(rowid)!;
 }
 
 export function hasMoreRows(db: Database, table: string, maxRows: number): boolean {

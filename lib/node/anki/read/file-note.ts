@@ -1,10 +1,12 @@
 // What every format is read into.
 import { type LeftOut, leaveOut } from '#lib/cards/import.ts';
 import { maxJoinedNote } from '#lib/cards/note.ts';
-import { cardGaps, maxGapsOf, maxSide, maxTag, maxTags, type OwnText } from '#lib/cards/own-card.ts';
+import { cardGaps, maxGapsOf, maxSide, type OwnText } from '#lib/cards/own-card.ts';
 import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
 import { allow } from './allowance.ts';
 import { Skip, tooLong } from './refusal.ts';
+import { maxHtml } from './template.ts';
+import { countUnshown } from './unshown.ts';
 
 export type FileGrade = readonly [at: number, grade: GradeNumber];
 
@@ -22,6 +24,8 @@ export type FileSchedule = {
 /** One text. It makes a card for each gap, or one card without gaps. */
 export type FileNote = OwnText & {
   readonly guid: string;
+  /** Set if the file names no guid, so that this one is made of the question. */
+  readonly byQuestion?: { readonly formerGuid: string | null };
   readonly lesson?: string | null;
   readonly changedAt: number;
   /** The learner's notes, by the position of the card in Anki. */
@@ -32,6 +36,17 @@ export type FileNote = OwnText & {
 
 export type Losses = { readonly skipped: LeftOut[]; readonly omitted: LeftOut[] };
 
+/** From the name in a card to the name here; null if the file is left out. An optional one is no loss. */
+export type FindMedia = (name: string, need?: 'optional') => string | null;
+
+/** What all notes of a file are read with. */
+export type Reading = {
+  readonly find: FindMedia;
+  readonly losses: Losses;
+  readonly fileTag: string;
+  readonly now: number;
+};
+
 /** Stands in for a missing or impossible date, so that anything done here counts as newer. */
 export const longAgo = Date.UTC(2000, 0, 1);
 
@@ -40,12 +55,18 @@ export const positionOf = (gap: number): number => Math.max(0, gap - 1);
 /** Each template of a note makes its own text here. The first keeps the guid of the note. */
 export const guidFor = (guid: string, template: number): string => (template === 0 ? guid : `${guid}#${template + 1}`);
 
-/** There are no decks here, so the name of the deck becomes a tag. The learner finds and deletes its cards by that. */
-export function tagsOf(tags: string, deck?: string): readonly string[] {
-  const name = deck === undefined || deck === 'Fencepost' ? '' : deck.trim().replace(/^(Default)?$/, 'imported');
-  const deckTag = name.replace(/[\s,]+/g, '_');
-  const words = [...tags.trim().split(/[\s,]+/, maxTags), deckTag].filter(Boolean);
-  return [...new Set(words.map((tag) => tag.slice(0, maxTag)))].slice(0, maxTags);
+/** The second text that claims a guid gets `2-` before it, and so on. */
+export const numberedGuid = (guid: string, at: number): string => (at === 0 ? guid : `${at + 1}-${guid}`);
+
+/** Counts the different texts that come with each key, from 0. */
+export function textCounter(): (key: string, text: string) => number {
+  const texts = new Map<string, Map<string, number>>();
+  return (key, text) => {
+    const known = texts.get(key) ?? new Map<string, number>();
+    const at = known.get(text) ?? known.size;
+    texts.set(key, known.set(text, at));
+    return at;
+  };
 }
 
 function check({ front, back, guid, notes = {} }: FileNote): void {
@@ -70,12 +91,15 @@ export function noteOrSkip(
     const note = read();
     check(note);
     allow('card');
-    allow('cardCharacter', length);
+    for (const side of [note.front, note.back]) countUnshown(side, losses.omitted);
     return [note];
   } catch (error) {
     if (!(error instanceof Skip)) throw error;
     allow('skippedCard');
     for (let card = 0; card < cards; card += 1) leaveOut(losses.skipped, error.message, name);
     return [];
+  } finally {
+    // A card has cost its time before it turns out to be too long.
+    allow('cardCharacter', Math.min(length, maxHtml));
   }
 }

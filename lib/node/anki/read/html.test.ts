@@ -23,16 +23,30 @@ test.each([
   ['<a href="https://example.org/(a)">x</a> <a href="javascript:y()">y</a>', '[x](https://example.org/%28a%29) y'],
   ['q<style>p{}</style><script>x()</script><p style="display: none">answer</p><!-- c -->', 'q'],
   ['{{c1::a}}<div>{{c2::b</div><div>c}}</div>', '{{c1::a}}\n{{c2::b\nc}}'],
+  [
+    '<div style="font-family: Menlo; white-space: pre;"><div><span>if a:</span></div><br><div>    b()</div></div>',
+    '```\nif a:\n\n    b()\n```',
+  ],
+  ['<div style="white-space: pre-wrap; font-family: Consolas">if a:\n  b()</div>', '```\nif a:\n  b()\n```'],
+  ['<p style="white-space: pre-wrap"><b>One</b> a\n  b</p>', '**One** a\n\u00a0\u00a0b'],
+  ['<b>\\(a_1 &lt; [b]*2\\)</b> \\[x<br>\\\\[2pt] \\pi\\]', '**\\(a_1 < [b]*2\\)** \\[x \\\\[2pt] \\pi\\]'],
+  ['<code>\\(a\\)</code> <anki-mathjax block="true">\\pi</anki-mathjax>', '`\\(a\\)` \\[\\pi\\]'],
+  ['<table><tr><td>a<td>b<tr><td>\\(|x|\\)<td>c</table>', '| a | b |\n| --- | --- |\n| \\(\\vert x\\vert \\) | c |'],
+  [
+    '[latex]\\textbf{Let} $a$ cost 5\\%: \\begin{align*}a&amp;=b\\end{align*}[/latex]',
+    '**Let** \\(a\\) cost 5%: \\[\\begin{aligned}a&=b\\end{aligned}\\]',
+  ],
 ])('%j is converted', (html, markdown) => {
   expect(convert(html)).toBe(markdown);
 });
 
-test('no mix of tags and punctuation adds or loses a character', () => {
+test('no mix of tags and punctuation but a formula adds or loses a character', () => {
   const signs = [...'ab1 *_`\\[]()#-+.!|~=:\n', '&lt;', '&gt;', '&amp;', 'amp;', '&nbsp;', '<br>'];
   const names = ['b', 'i', 's', 'div', 'p', 'code', 'pre', 'ul', 'ol', 'li', 'blockquote', 'h1', 'table', 'tr', 'td'];
   const tags = [...names.flatMap((name) => [`<${name}>`, `</${name}>`]), '<a href="https://example.org">', '</a>'];
   fc.assert(
     fc.property(fc.string({ unit: fc.constantFrom(...signs, ...tags), maxLength: 30, size: 'max' }), (html) => {
+      fc.pre(!/\\[([]/.test(shown(html)));
       expect(shown(htmlOf(convert(html)))).toBe(shown(html));
     }),
     { numRuns: 1500 },

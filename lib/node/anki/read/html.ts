@@ -1,18 +1,26 @@
 // Converts the HTML of a card to Markdown that shows the same text. Colours, fonts and scripts are dropped.
 import { Parser } from 'htmlparser2';
+import { delimited, formulaMarkdown } from '#lib/cards/formulas.ts';
 import { mediaAddress } from '#lib/cards/import.ts';
+import type { FindMedia } from './file-note.ts';
+import { type Macros, withFormulas } from './formulas.ts';
 import * as markup from './markup.ts';
-import type { FindMedia } from './media.ts';
 import { Skip, tooLong } from './refusal.ts';
-import { maxHtml } from './template.ts';
+import { isHidden, maxHtml } from './template.ts';
 
 type Element = {
   readonly name: string;
   readonly attributes: Record<string, string>;
   /** Whether it is code, or inside code. */
   readonly isCode: boolean;
+  /** Whether its line ends and indentation show. */
+  readonly keepsLines: boolean;
   text: string;
 };
+
+/** What a note type adds to its cards. `styles` are by selector: a tag, or a class with its dot. */
+export type Look = { readonly macros: Macros; readonly styles: ReadonlyMap<string, string> };
+const plainLook: Look = { macros: new Map(), styles: new Map() };
 
 const deepest = 100;
 const unseen = /^(script|style|title|template|button|svg|rp)$/;
@@ -28,9 +36,12 @@ function media(name: string, alt: string, find: FindMedia): string {
   return stored ? `![${label}](${mediaAddress}${stored})` : label;
 }
 
-function prose(text: string, find: FindMedia): string {
-  return text
-    .replace(/[\t\n]/g, ' ')
+/** Spaces at the start of a piece of text may follow a line break, so they count as indentation too. */
+const withIndentation = (text: string): string =>
+  text.replaceAll('\t', '    ').replace(/^ {2,}|(?<=\n) +/g, (spaces) => '\u00a0'.repeat(spaces.length));
+
+function prose(text: string, keepsLines: boolean, find: FindMedia): string {
+  return (keepsLines ? withIndentation(text) : text.replace(/[\t\n]/g, ' '))
     .split(/\[sound:([^[\]]+)\]/)
     .map((part, at) => (at % 2 === 1 ? media(part, '', find) : markup.literal(part)))
     .join('');
@@ -69,27 +80,50 @@ function codeOf({ name, text, attributes }: Element, parent: Element): string {
     return /^(p|li|tr)$/.test(name) ? text + markup.lineEdge : text;
   }
   const language = attributes.class?.match(/language-([\w+#-]+)/)?.[1] ?? '';
-  return markup.code(text, name === 'pre' ? language : null);
+  return markup.code(text, /^(pre|div|p)$/.test(name) ? language : null);
 }
 
 function closed(element: Element, parent: Element, find: FindMedia): string {
   if (unseen.test(element.name) || element.attributes.class === 'fencepost-note') return '';
   if (element.name === 'br') return '\n';
+  if (element.isCode && !parent.isCode) return codeOf(element, parent);
   if (ownLine.test(element.name)) return markup.lineEdge + element.text + markup.lineEdge;
   return element.isCode ? codeOf(element, parent) : (blockOf(element) ?? inlineOf(element, find));
 }
 
-const isHidden = ({ attributes }: Element): boolean =>
-  'hidden' in attributes || /display: *none/i.test(attributes.style ?? '');
+/** Editors put code on the clipboard as a `div` that keeps its spaces. Word processors do that to prose too. */
+function opened(name: string, attributes: Element['attributes'], parent: Element, { styles }: Look): Element {
+  const classes = attributes.class?.split(' ').map((one) => `.${one}`) ?? [];
+  const style = [...[name, ...classes].map((selector) => styles.get(selector)), attributes.style].join(';');
+  const spaces = [...style.matchAll(/white-space(?:-collapse)?: *([\w-]+)/gi)].at(-1)?.[1];
+  const keepsLines = spaces ? /^(pre|break)/i.test(spaces) : parent.keepsLines;
+  const isMonospace = /font(-family)?:[^;]*(mono|consol|courier|menlo|monaco)/i.test(style);
+  const isPasted = /^(div|p)$/.test(name) && keepsLines && (spaces === 'pre' || isMonospace);
+  const isCode = parent.isCode || isPasted || /^(pre|code|kbd|tt|anki-mathjax)$/.test(name);
+  return { name, attributes, isCode, keepsLines, text: '' };
+}
+
+/** Adds the formula to `formulas`. One that Markdown cannot hold stays as source. */
+function formulaOf({ text, attributes }: Element, parent: Element, formulas: string[]): string {
+  const formula = {
+    tex: text.replaceAll(markup.lineEdge, '\n').trim(),
+    isDisplay: (attributes.block ?? 'false') !== 'false',
+  };
+  if (parent.isCode || !formula.tex) return formula.tex && delimited(formula);
+  const markdown = formulaMarkdown(formula);
+  if (markdown === null) return prose(`[latex]${formula.tex}[/latex]`, false, () => null);
+  return markup.formulaMark(formulas.push(markdown) - 1);
+}
 
 /** Anki's cards reveal hidden elements by script. They are dropped from a question and shown in an answer. */
-export function markdownOf(html: string, side: 'question' | 'answer', find: FindMedia): string {
+export function markdownOf(html: string, side: 'question' | 'answer', find: FindMedia, look = plainLook): string {
   if (html.length > maxHtml) throw new Skip(tooLong);
-  const parents: Element[] = [];
-  let current: Element = { name: '', attributes: {}, isCode: false, text: '' };
+  const [parents, formulas]: [Element[], string[]] = [[], []];
+  const root: Element = { name: '', attributes: {}, isCode: false, keepsLines: false, text: '' };
+  let current = opened('body', { class: 'card' }, root, look);
   let pending = '';
   const takeText = (): void => {
-    if (pending) current.text += current.isCode ? pending : prose(pending, find);
+    if (pending) current.text += current.isCode ? pending : prose(pending, current.keepsLines, find);
     pending = '';
   };
   new Parser({
@@ -99,18 +133,20 @@ export function markdownOf(html: string, side: 'question' | 'answer', find: Find
     onopentag(name, attributes): void {
       takeText();
       if (parents.push(current) > deepest) throw new Skip('HTML nested too deeply');
-      current = { name, attributes, isCode: current.isCode || /^(pre|code|kbd|tt)$/.test(name), text: '' };
+      current = opened(name, attributes, current, look);
     },
-    onclosetag(): void {
+    onclosetag(name): void {
       takeText();
       const parent = parents.pop();
       if (!parent) return;
-      const piece = side === 'answer' || !isHidden(current) ? closed(current, parent, find) : '';
-      parent.text = parent.isCode ? parent.text + piece : markup.joined(parent.text, piece);
+      const isShown = side === 'answer' || !isHidden(current.attributes);
+      const piece =
+        isShown && (name === 'anki-mathjax' ? formulaOf(current, parent, formulas) : closed(current, parent, find));
+      if (piece) parent.text = parent.isCode ? parent.text + piece : markup.joined(parent.text, piece);
       if (parent.text.length > maxHtml) throw new Skip(tooLong);
       current = parent;
     },
     onend: takeText,
-  }).end(html);
-  return markup.finished(current.text);
+  }).end(withFormulas(html, find, look.macros));
+  return markup.withFormulasAtMarks(markup.finished(current.text), formulas);
 }

@@ -11,8 +11,10 @@ const star = '\ufdd3';
 const tilde = '\ufdd6';
 export const cellEnd = '\ufdd4';
 export const itemStart = '\ufdd5';
+/** With the next character as its number, this stands for a formula, so that nothing changes the TeX. */
+const formulaEdge = '\ufdd7';
 
-export const withoutMarks = (text: string): string => text.replace(/[\ufdd0-\ufdd6]|[^\P{Cc}\t\n]/gu, '');
+export const withoutMarks = (text: string): string => text.replace(/[\ufdd0-\ufdd7]|[^\P{Cc}\t\n]/gu, '');
 
 /** An underscore inside a word is not markup, so `lock_id` stays easy to edit and to search for. */
 export const literal = (text: string): string =>
@@ -108,6 +110,18 @@ export function table(text: string): string {
   const isGrid = rows.every((row) => row.length === head.length && !/\n|(?<!\\)\|/.test(row.join()));
   if (!isGrid || head.length < 2 || body.length === 0) return block(settled(text));
   return caption + block([head, head.map(() => '---'), ...body].map((row) => `| ${row.join(' | ')} |`).join('\n'));
+}
+
+export const formulaMark = (at: number): string => formulaEdge + String.fromCodePoint(0xf0000 + at);
+
+/** A bar would end the cell of a table. */
+export function withFormulasAtMarks(markdown: string, formulas: readonly string[]): string {
+  return markdown.replace(/^.*\ufdd7.*$/gm, (line) =>
+    line.replace(/\ufdd7(.)/gu, (_, number: string) => {
+      const formula = formulas[number.codePointAt(0)! - 0xf0000] ?? '';
+      return line.endsWith(' |') ? formula.replaceAll('\\|', '\\Vert ').replaceAll('|', '\\vert ') : formula;
+    }),
+  );
 }
 
 const signsIn = (text: string): number => text.split(/[*~]/).length;

@@ -7,13 +7,10 @@ import { unescape as percentDecoded } from 'node:querystring';
 import { leaveOut, maxMegabytes, megabyte } from '#lib/cards/import.ts';
 import { extensionOf } from '../media-formats.ts';
 import { allow } from './allowance.ts';
-import type { Losses } from './file-note.ts';
+import type { FindMedia, Losses } from './file-note.ts';
 import { messagesAt, textAt } from './protobuf.ts';
 import { damaged, Refusal, Skip } from './refusal.ts';
 import { unpack, type Zip } from './zip.ts';
-
-/** From the name in a card to the name here; null if the file is left out. */
-export type FindMedia = (name: string) => string | null;
 
 /**
  * From file names to zip entries. Older packages list them as JSON, newer ones as protobuf in the order of the entries.
@@ -48,7 +45,7 @@ export function mediaFinder(zip: Zip | null, folder: string, losses: Losses): Fi
   const bytesOf = bytesReader(zip);
   const found = new Map<string, string | null>();
   let room = maxMegabytes.allMedia * megabyte;
-  const take: FindMedia = (name) => {
+  const take: FindMedia = (name, need) => {
     try {
       const bytes = bytesOf(name);
       allow('mediaFile');
@@ -61,12 +58,12 @@ export function mediaFinder(zip: Zip | null, folder: string, losses: Losses): Fi
       return stored;
     } catch (error) {
       if (!(error instanceof Skip)) throw error;
-      leaveOut(losses.omitted, error.message, name);
+      if (!need) leaveOut(losses.omitted, error.message, name);
       return null;
     }
   };
-  return (name) => {
-    if (!found.has(name)) found.set(name, take(name));
+  return (name, need) => {
+    if (!found.has(name)) found.set(name, take(name, need));
     return found.get(name) ?? null;
   };
 }

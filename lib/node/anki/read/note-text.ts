@@ -2,11 +2,12 @@
 import { gapsIn } from '#lib/cards/gaps.ts';
 import { mediaNames } from '#lib/cards/import.ts';
 import { type Source, sourceOf } from '../round-trip.ts';
-import { type FileNote, tagsOf } from './file-note.ts';
+import type { FileNote, FindMedia, Reading } from './file-note.ts';
+import { macrosIn } from './formulas.ts';
 import { markdownOf } from './html.ts';
-import type { FindMedia } from './media.ts';
 import { Skip } from './refusal.ts';
 import type { NoteType } from './settings.ts';
+import { importedTags, tagsOf } from './tags.ts';
 import { type Fields, fillTemplates } from './template.ts';
 
 export type AnkiNote = {
@@ -45,18 +46,19 @@ function fieldsOf({ type, values, tags, deck }: AnkiNote): Fields {
 const withoutQuestion = (back: string, front: string): string =>
   back.startsWith(`${front}\n`) ? back.slice(front.length).trim() : back;
 
-export function textOf(note: AnkiNote, position: number, find: FindMedia): Text {
+export function textOf(note: AnkiNote, position: number, { find, fileTag }: Reading): Text {
   const source = position === 0 ? sourceOf(note.values) : null;
   if (source) return fromSource(source, note, find);
   const template = note.type?.templates[position];
-  if (!template) throw new Skip('Its template is missing');
+  if (!note.type || !template) throw new Skip('Its template is missing');
   const [question, answer] = fillTemplates(template.front, template.back, fieldsOf(note));
   if (/::image-occlusion:|id="io-overlay"/.test(question)) throw new Skip('Image occlusion');
-  const front = markdownOf(question, 'question', find);
+  const look = { ...note.type, macros: new Map([...note.type.macros, ...macrosIn(question + answer)]) };
+  const front = markdownOf(question, 'question', find, look);
   if (note.type?.isCloze && gapsIn(front).length === 0) throw new Skip('No gap');
   return {
     front,
-    back: withoutQuestion(markdownOf(answer, 'answer', find), front),
-    tags: tagsOf(note.tags, note.deck),
+    back: withoutQuestion(markdownOf(answer, 'answer', find, look), front),
+    tags: importedTags(note.tags, note.deck, fileTag),
   };
 }

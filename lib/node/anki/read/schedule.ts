@@ -59,12 +59,15 @@ function difficultyFor(ease: number, stability: number): number {
   return 11 - (ease - 1) / (Math.exp(scale) * stability ** -damping * Math.expm1((1 - retentionGoal) * gain));
 }
 
-/**
- * A filtered deck keeps the real date in `odue`. It is in seconds for a step within a day, else in days since the
- * collection began.
- */
+/** A filtered deck keeps the real value in `odue`. */
+const realDue = (card: CardRow): number => (card.odid !== 0 && card.odue !== 0 ? card.odue : card.due);
+
+/** The place of a new card in Anki's queue; 0 for any other. */
+export const placeOf = (card: CardRow): number => (card.type === cardType.new ? realDue(card) : 0);
+
+/** The date is in seconds for a step within a day, else in days since the collection began. */
 function dueOf(card: CardRow, { createdAt }: Settings): { readonly start: number; readonly middle: number } {
-  const due = card.odid !== 0 && card.odue !== 0 ? card.odue : card.due;
+  const due = realDue(card);
   if (due > 1e9) return { start: due * 1000, middle: due * 1000 };
   return { start: createdAt + due * day, middle: createdAt + (due + 0.5) * day };
 }

@@ -1,14 +1,16 @@
 // The note types and decks of a collection. Schema 11 holds them as JSON in one row, schemas 15 to 18 as tables with
 // protobuf.
 import { type Database, type Row, rowsOf } from './database.ts';
+import { macrosIn } from './formulas.ts';
+import type { Look } from './html.ts';
 import { numberAt, textAt } from './protobuf.ts';
 import { damaged, Refusal } from './refusal.ts';
 import { parseTemplate, type Template } from './template.ts';
 
-export type NoteType = {
+export type NoteType = Look & {
   readonly isCloze: boolean;
-  readonly fields: string[];
-  readonly templates: { readonly front: Template; readonly back: Template }[];
+  readonly fields: readonly string[];
+  readonly templates: readonly { readonly front: Template; readonly back: Template }[];
 };
 
 export type Settings = {
@@ -22,49 +24,95 @@ export type Settings = {
 
 const columns = { crt: 'integer', ver: 'integer', conf: 'text', models: 'text', decks: 'text' } as const;
 
-type JsonType = { type: unknown; flds: { name: unknown }[]; tmpls: { qfmt: string; afmt: string }[] };
+type JsonType = {
+  type: unknown;
+  css?: string;
+  latexPre?: string;
+  flds: { name: unknown }[];
+  tmpls: { qfmt: string; afmt: string }[];
+};
+
+/** Of a style sheet, only rules about white space matter here, and only with a plain selector. */
+function stylesIn(css: string): Look['styles'] {
+  const rules = css
+    .replace(/\/\*[^*]*\*\//g, '')
+    .split('}')
+    .map((rule) => rule.split('{'));
+  return new Map(
+    rules.flatMap(([selectors = '', style = '']) =>
+      style.includes('white-space') ? selectors.split(',').map((selector) => [selector.trim(), style] as const) : [],
+    ),
+  );
+}
+
+function noteTypeOf({ type, css, latexPre, flds, tmpls }: JsonType): NoteType {
+  return {
+    isCloze: type === 1,
+    fields: flds.map(({ name }) => String(name)),
+    templates: tmpls.map(({ qfmt, afmt }) => ({ front: parseTemplate(qfmt), back: parseTemplate(afmt) })),
+    macros: macrosIn([latexPre, ...tmpls.flatMap(({ qfmt, afmt }) => [qfmt, afmt])].join('\n')),
+    styles: stylesIn(css ?? ''),
+  };
+}
 
 function byId<From, To>(json: string, convert: (value: From) => To): ReadonlyMap<number, To> {
   return new Map(Object.entries<From>(JSON.parse(json)).map(([id, value]) => [Number(id), convert(value)]));
 }
 
-function fromJson({ conf, models, decks }: Row<typeof columns>): Omit<Settings, 'createdAt'> {
+type Config = Readonly<Record<string, unknown>>;
+type Stored = Pick<Settings, 'types' | 'decks'> & { readonly config: Config };
+
+function fromJson({ conf, models, decks }: Row<typeof columns>): Stored {
   return {
-    isFirstScheduler: (JSON.parse(conf || '{}').schedVer ?? 1) === 1,
+    config: JSON.parse(conf || '{}'),
     decks: byId(decks, ({ name }: { name: unknown }) => String(name)),
-    types: byId(models, ({ type, flds, tmpls }: JsonType) => ({
-      isCloze: type === 1,
-      fields: flds.map(({ name }) => String(name)),
-      templates: tmpls.map(({ qfmt, afmt }) => ({ front: parseTemplate(qfmt), back: parseTemplate(afmt) })),
-    })),
+    types: byId(models, noteTypeOf),
   };
 }
 
-function fromTables(db: Database): Omit<Settings, 'createdAt'> {
-  const types = new Map<number, NoteType>();
+function fromTables(db: Database): Stored {
+  const types = new Map<number, JsonType>();
   for (const { id, config } of rowsOf(db, 'notetypes', { id: 'integer', config: 'blob' })) {
-    types.set(id, { isCloze: numberAt(config, 1) === 1, fields: [], templates: [] });
+    types.set(id, {
+      type: numberAt(config, 1),
+      css: textAt(config, 3),
+      latexPre: textAt(config, 5),
+      flds: [],
+      tmpls: [],
+    });
   }
   for (const { ntid, name } of rowsOf(db, 'fields', { ntid: 'integer', name: 'text' }, 'ord')) {
-    types.get(ntid)?.fields.push(name);
+    types.get(ntid)?.flds.push({ name });
   }
   for (const { ntid, config } of rowsOf(db, 'templates', { ntid: 'integer', config: 'blob' }, 'ord')) {
-    types
-      .get(ntid)
-      ?.templates.push({ front: parseTemplate(textAt(config, 1)), back: parseTemplate(textAt(config, 2)) });
+    types.get(ntid)?.tmpls.push({ qfmt: textAt(config, 1), afmt: textAt(config, 2) });
   }
   const decks = [...rowsOf(db, 'decks', { id: 'integer', name: 'text' })];
   const config = [...rowsOf(db, 'config', { key: 'text', val: 'text' })];
   return {
-    types,
+    types: new Map([...types].map(([id, type]) => [id, noteTypeOf(type)])),
     decks: new Map(decks.map(({ id, name }) => [id, name.replaceAll('\x1f', '::')])),
-    isFirstScheduler: !config.some(({ key, val }) => key === 'schedVer' && val !== '1'),
+    config: Object.fromEntries(config.map(({ key, val }) => [key, Number(val)])),
   };
+}
+
+/**
+ * Since its second scheduler, Anki takes only the date of the creation, and starts each day at the hour `rollover`.
+ * Offsets are in minutes west of UTC. Without one, the time of the creation is the best guess.
+ */
+function firstDayOf(createdAt: number, config: Config): number {
+  const numberOf = (key: string): number | null => (Number.isInteger(config[key]) ? Number(config[key]) : null);
+  const then = numberOf('creationOffset') ?? numberOf('localOffset');
+  if (then === null) return createdAt;
+  const date = new Date(createdAt - then * 60_000);
+  return date.setUTCHours(numberOf('rollover') ?? 4, numberOf('localOffset') ?? then, 0, 0) || createdAt;
 }
 
 export function settingsOf(db: Database): Settings {
   const [row] = rowsOf(db, 'col', columns);
   if (!row) throw new Refusal(damaged);
   if (row.ver < 11) throw new Refusal('This file is older than Anki 2.0. Export it from a newer Anki.');
-  return { createdAt: row.crt * 1000, ...(row.ver < 15 ? fromJson(row) : fromTables(db)) };
+  const { config, ...stored } = row.ver < 15 ? fromJson(row) : fromTables(db);
+  const isFirstScheduler = (config.schedVer ?? 1) === 1;
+  return { ...stored, isFirstScheduler, createdAt: firstDayOf(row.crt * 1000, isFirstScheduler ? {} : config) };
 }

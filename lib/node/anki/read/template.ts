@@ -1,5 +1,6 @@
 // Fills in Anki's card templates: `{{Field}}`, `{{filter:Field}}`, `{{#Field}}…{{/Field}}` and `{{^Field}}…{{/Field}}`.
 // The text of a field is never read as a template, so nothing expands twice.
+import { Parser } from 'htmlparser2';
 import { Refusal, Skip, tooLong } from './refusal.ts';
 
 /** Text at even positions, the insides of `{{…}}` at odd ones. */
@@ -7,12 +8,31 @@ export type Template = readonly string[];
 export type Fields = ReadonlyMap<string, string>;
 
 /** Pasted HTML is many times longer than its text. */
-export const maxHtml = 200_000;
+export const maxHtml = 500_000;
+
+export const isHidden = (attributes: Readonly<Record<string, string>>): boolean =>
+  'hidden' in attributes || /display: *none|visibility: *hidden/i.test(attributes.style ?? '');
+
+/** A script may reveal a hidden field. Hidden text without a field is the same on each card, and is only for scripts. */
+function withoutHiddenText(source: string): string {
+  const starts: number[] = [];
+  let result = source;
+  const parser: Parser = new Parser({
+    onopentag: (_, attributes) => starts.push(isHidden(attributes) ? parser.startIndex : -1),
+    onclosetag(_, isImplied): void {
+      const [start, end] = [starts.pop() ?? -1, parser.endIndex + 1];
+      if (start < 0 || isImplied || /\{\{(?!(Tags|Deck|Subdeck)\}\})[^{}]*\}\}/.test(source.slice(start, end))) return;
+      result = result.slice(0, start) + '\0'.repeat(end - start) + result.slice(end);
+    },
+  });
+  parser.end(source);
+  return result.replaceAll('\0', '');
+}
 
 export function parseTemplate(source: string): Template {
   const shown = source.replace(/<(script|style)\b.*?(<\/\1>|$)/gis, '');
   if (shown.length > maxHtml) throw new Refusal('A card template in this file is too long. Shorten it in Anki.');
-  return shown.split(/\{\{([^{}]*)\}\}/);
+  return withoutHiddenText(shown).split(/\{\{([^{}]*)\}\}/);
 }
 
 export const withoutTags = (html: string): string => html.replace(/<[^<>]*>/g, '');
@@ -60,13 +80,25 @@ const joined = (pieces: readonly Piece[]): string => pieces.map(({ html }) => ht
 const isConcealed = ({ filters }: Piece): boolean => filters.some((filter) => filter === 'type' || filter === 'hint');
 const hasNoGaps = ({ filters }: Piece): boolean => !filters.includes('cloze');
 
+/** Templates for gaps repeat their heading on the back. */
+function withoutHeading(answered: readonly Piece[], asked: readonly Piece[]): readonly Piece[] {
+  const lengthOf = (pieces: readonly Piece[]): number =>
+    Math.max(
+      0,
+      pieces.findIndex((piece) => !hasNoGaps(piece)),
+    );
+  const headingOf = (pieces: readonly Piece[]): string =>
+    joined(pieces.slice(0, lengthOf(pieces))).replace(/<(?!img)[^<>]*>|\s/g, '');
+  return headingOf(asked) && headingOf(answered) === headingOf(asked) ? answered.slice(lengthOf(answered)) : answered;
+}
+
 /**
  * The HTML of both sides. A review here keeps the question in view, so the back has neither `{{FrontSide}}` nor the
  * text with gaps. Hints and answers to type would give the card away, so they move to the back.
  */
 export function fillTemplates(front: Template, back: Template, fields: Fields): readonly [string, string] {
   const asked = piecesOf(front, fields);
-  const answer = joined(piecesOf(back, fields).filter(hasNoGaps));
+  const answer = joined(withoutHeading(piecesOf(back, fields), asked).filter(hasNoGaps));
   const moved = asked.filter((piece) => isConcealed(piece) && hasNoGaps(piece) && !answer.includes(piece.html));
   return [
     joined(asked.filter((piece) => !isConcealed(piece))),

@@ -11,6 +11,8 @@ import { type Job, pathIn } from './job.ts';
 const rowsPerBatch = 500;
 /** Its text, its state, and the events that set its memory and put it aside. */
 const rowsPerCard = 4;
+/** A long text takes as long to store as several rows. */
+const charactersPerRow = 2000;
 /** Templates and gaps repeat text, so a small file can make very much of it. */
 const maxCharacters = 40_000_000;
 
@@ -26,10 +28,12 @@ function* admitted(notes: Iterable<FileNote>, losses: Losses): Generator<readonl
     guids.add(note.guid);
     const gaps = cardGaps(note.front).length;
     cards += gaps;
-    characters += gaps * (note.front.length + note.back.length + note.tags.join().length);
+    const length = gaps * (note.front.length + note.back.length + note.tags.join().length);
+    characters += length;
     if (cards > maxFileCards) throw new Refusal(tooManyCards);
     if (characters > maxCharacters) throw new Refusal('These cards have too much text. Export a smaller deck.');
-    yield [note, Object.values(note.schedules).reduce((rows, { grades }) => rows + grades.length, gaps * rowsPerCard)];
+    const reviews = Object.values(note.schedules).reduce((sum, { grades }) => sum + grades.length, 0);
+    yield [note, gaps * rowsPerCard + reviews + Math.floor(length / charactersPerRow)];
   }
 }
 

@@ -1,4 +1,5 @@
 // Anki packages: good ones of each generation, and bad ones.
+import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { graded } from '#lib/cards/schedule/schedule.ts';
@@ -65,6 +66,58 @@ test.each([
   expect(sidesIn(ankiPackage([{ fields }], { template: { qfmt, afmt } }))).toEqual([sides]);
 });
 
+test('LaTeX shows the package’s picture or else its TeX, and the report counts what cannot show', () => {
+  const picture = `latex-${createHash('sha1').update('$a <\nb$').digest('hex')}.png`;
+  const notes = [
+    { fields: ['[$]a&nbsp;&lt;<br><i>b</i>[/$]', '[$$]\\pi[/$$] \\(\\unknown\\) <code>\\(\\code\\)</code>'] },
+    { fields: ['[latex]\\tikz{a}[/latex]', '<img src="https://example.org/a.png">'] },
+  ];
+  expect(read(ankiPackage(notes, { media: { [picture]: png } }))).toMatchObject({
+    notes: [{ front: `![a < b](/api/media/${mediaName(png)})`, back: expect.stringMatching(/^\\\[\\pi\\\] /) }, {}],
+    omitted: [
+      { why: 'Formulas that show as source', count: 2, names: ['\\unknown', '\\tikz{a}[/latex]'] },
+      { why: 'Pictures on other sites, shown as links', count: 1, names: ['example.org'] },
+    ],
+  });
+});
+
+test('a template’s hidden text stays hidden, its macros work, and a hidden field shows in the answer', () => {
+  const hidden = '<div style="display:none">Fixed <b hidden>text</b> \\(\\newcommand{\\E}{\\mathrm{E}}\\)</div>';
+  const template = { qfmt: `${hidden}{{Front}}{{Extra}}`, afmt: `${hidden}<p hidden>{{Back}}</p>` };
+  const fields = ['\\(\\E\\)', '\\(\\V\\)', '\\(\\def\\V{v} \\def\\W{w}\\)'];
+  expect(read(ankiPackage([{ fields }], { template }))).toMatchObject({
+    notes: [{ front: '\\(\\newcommand{\\E}{\\mathrm{E} } \\E\\)', back: '\\(\\def\\V{v} \\V\\)' }],
+    omitted: [],
+  });
+});
+
+test('a note type’s style keeps lines, and the heading of a text with gaps is not repeated', () => {
+  const side = '<h1>Locks</h1><div class="code">{{cloze:Front}}</div>';
+  const type = {
+    type: 1,
+    css: '.code { white-space: pre }',
+    flds: [{ name: 'Front' }],
+    tmpls: [{ qfmt: side, afmt: side }],
+  };
+  const sql = `UPDATE col SET models = '${JSON.stringify({ 1: type })}'`;
+  expect(sidesIn(collection([{ fields: ['a\n  {{c1::b}}'] }], { sql }))).toEqual([
+    ['**Locks**\n\n```\na\n  {{c1::b}}\n```', ''],
+  ]);
+});
+
+test('new cards come in Anki’s order, notes that share a guid both come, and long cards too', () => {
+  const notes = [
+    { fields: ['third', 'a'], guid: 'same', cards: [{ due: 3 }] },
+    { fields: ['first', 'word '.repeat(9000)], guid: 'same', cards: [{ due: -5, odid: 1, odue: 1 }] },
+    { fields: ['second', 'a'], cards: [{ due: 2 }] },
+  ];
+  expect(read(collection(notes), { name: 'Locks.apkg' }).notes).toMatchObject([
+    { front: 'first', guid: '2-same', tags: ['System_design::Locks', 'file::Locks'] },
+    { front: 'second' },
+    { front: 'third', guid: 'same' },
+  ]);
+});
+
 const scheduleOf = (card: TestCard, sql = ''): FileSchedule =>
   read(collection([{ fields: ['q', 'a'], cards: [card] }], { sql })).notes[0]!.schedules[0]!;
 
@@ -78,6 +131,15 @@ test.each<[string, TestCard, object]>([
   ['that was reset', { type: 0, queue: 0 }, { state: 0, reps: 0 }],
 ])('a card %s keeps its schedule', (_, change, memory) => {
   expect(scheduleOf({ ...studied([1, 5]), ...change }).memory).toMatchObject(memory);
+});
+
+test.each([
+  ['2025-01-01T20:00Z', { creationOffset: 0 }, '2025-02-05T16:00Z'],
+  ['2025-01-01T20:00Z', { creationOffset: -540, rollover: 2 }, '2025-02-06T05:00Z'],
+  ['2025-01-01T02:00Z', { creationOffset: 300, localOffset: 240 }, '2025-02-04T20:00Z'],
+])('of a collection made at %s with %j, only the date counts', (made, config, due) => {
+  const sql = `UPDATE col SET crt = ${Date.parse(made) / 1000}, conf = '${JSON.stringify({ schedVer: 2, ...config })}'`;
+  expect(scheduleOf(studied([1, 5]), sql).memory?.due).toBe(Date.parse(due));
 });
 
 test('without FSRS data, Good multiplies the stability by the ease that the card had', () => {
@@ -153,7 +215,7 @@ test.each<[string, Uint8Array | string, string]>([
   ['a PDF', '%PDF-1.7', 'is a PDF'],
   ['a picture', png, 'not a file of cards'],
   ['JSON', '[{"front":"q","back":"a"}]', 'is JSON'],
-  ['one endless line', 'a,'.repeat(200_000), 'Line 1 is too long'],
+  ['one endless line', 'a,'.repeat(300_000), 'Line 1 is too long'],
   ['a huge sheet', 'q,a\n'.repeat(20_002), '20,000 cards'],
 ])('%s is refused with its cause', (_, bytes, cause) => {
   expect(read(bytes)).toMatchObject({ kind: 'refused', message: expect.stringContaining(cause) });

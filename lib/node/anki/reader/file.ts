@@ -4,10 +4,11 @@ import { maxMegabytes, megabyte, refused } from '#lib/cards/import.ts';
 import { uncounted } from '../read/allowance.ts';
 import { readCollection } from '../read/collection.ts';
 import { isSqlite, openCollection } from '../read/database.ts';
-import type { Losses } from '../read/file-note.ts';
+import type { Losses, Reading } from '../read/file-note.ts';
 import { mediaFinder } from '../read/media.ts';
 import { damaged, notCards, Refusal, spreadsheet } from '../read/refusal.ts';
-import { readText } from '../read/text.ts';
+import { fileTagOf } from '../read/tags.ts';
+import { readText } from '../read/text/text.ts';
 import { openZip, type Source, unpack, type Zip } from '../read/zip.ts';
 import { writeBatches } from './batches.ts';
 import { type Job, pathIn, type Read, type ReadResult } from './job.ts';
@@ -48,13 +49,18 @@ function unpackCollection(zip: Zip, file: string): void {
   for (const part of parts) uncounted(() => appendFileSync(file, part));
 }
 
+function readingOf(job: Job, zip: Zip | null, losses: Losses): Reading {
+  const find = mediaFinder(zip, pathIn(job, 'media'), losses);
+  return { find, losses, now: job.now, fileTag: fileTagOf(job.chosen.name) };
+}
+
 /** Without `zip`, the upload is the collection itself, as it lies in Anki's folder. */
 function fromAnki(job: Job, zip: Zip | null, losses: Losses): Found {
   const file = pathIn(job, zip ? 'collection' : 'upload');
   if (zip) unpackCollection(zip, file);
   const db = openCollection(file);
   try {
-    const notes = readCollection(db, mediaFinder(zip, pathIn(job, 'media'), losses), losses, job.now);
+    const notes = readCollection(db, readingOf(job, zip, losses));
     return { batches: writeBatches(job, notes, losses), format: null };
   } finally {
     db.close();
@@ -70,8 +76,7 @@ function fromSource(job: Job, source: Source, losses: Losses): Found {
   if (source.size > maxMegabytes.text * megabyte) {
     throw new Refusal(`This is not an Anki package, and a text file can have at most ${maxMegabytes.text} MB.`);
   }
-  const find = mediaFinder(null, pathIn(job, 'media'), losses);
-  const { notes, format } = readText(source.read(0, source.size), job.chosen, find, losses);
+  const { notes, format } = readText(source.read(0, source.size), job.chosen, readingOf(job, null, losses));
   return { batches: writeBatches(job, notes, losses), format };
 }
 

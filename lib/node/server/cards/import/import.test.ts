@@ -1,7 +1,7 @@
 // Importing into a real database: what is stored, and what is never overwritten.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { fileTooLarge, maxMegabytes, megabyte } from '#lib/cards/import.ts';
+import { type Choices, fileTooLarge, type ImportResult, maxMegabytes, megabyte } from '#lib/cards/import.ts';
 import { fold, standardRules } from '#lib/cards/schedule/fold.ts';
 import {
   ankiPackage,
@@ -119,6 +119,50 @@ test('a corrected row updates its card, unless the card was edited here', async 
   expect(await importFile(userId, Buffer.from('TTL,second'))).toMatchObject({ added: 0, updated: 1 });
   await site.db.ownCard.updateMany({ where: { userId }, data: { back: 'mine', changedAt: new Date() } });
   await expectNoChange(Buffer.from('TTL,third'));
+});
+
+const importSheet = (name: string | undefined, text: string, more: Choices = {}): Promise<ImportResult> =>
+  importFile(userId, Buffer.from(text), { chosen: { name, ...more } });
+
+async function answersAndTags(): Promise<string[]> {
+  const rows = await site.db.ownCard.findMany({ where: { userId } });
+  return rows.map(({ back, tags }) => `${back} ${JSON.parse(tags)}`).sort();
+}
+
+test('a second deck with the same question keeps both cards, and each file corrects its own', async () => {
+  await importSheet('locks.csv', 'Lock?,keeps out');
+  expect(await importSheet('canals.csv', 'Lock?,a chamber')).toMatchObject({
+    added: 1,
+    tag: 'file::canals',
+    keptBoth: { count: 1, hasChoice: true, samples: [{ question: 'Lock?', here: 'keeps out', inFile: 'a chamber' }] },
+  });
+  expect(await importSheet('copy.csv', 'Lock?,a chamber')).toMatchObject({ unchanged: 1, tag: 'file::canals' });
+  expect(await importSheet('canals.csv', 'Lock?,a basin')).toMatchObject({
+    replaced: { count: 1, samples: [{ here: 'a chamber', inFile: 'a basin' }] },
+  });
+  expect(await answersAndTags()).toEqual(['a basin file::canals', 'keeps out file::locks']);
+});
+
+test('a renamed file with mostly the same rows corrects them, and the learner’s choice wins', async () => {
+  await importSheet('a.csv', 'q,1\nr,2');
+  expect(await importSheet('a (1).csv', 'q,1\nr,3')).toMatchObject({ added: 0, updated: 1 });
+  await importSheet('b.csv', 'q,4', { sameQuestion: 'replace' });
+  await importSheet('a.csv', 'r,5', { sameQuestion: 'keep' });
+  expect(await answersAndTags()).toEqual(['3 file::a', '4 file::a', '5 file::a']);
+});
+
+test('a file that an earlier release imported makes no duplicates, and its garbled cards are mended', async () => {
+  // The guids, texts and tags that release 41f25f4 stored for these files.
+  const stored = [
+    { guid: 'TYg8nIHiRTuG59eVGD0f', front: 'TTL', back: 'time' },
+    { guid: 'XMOmVRYFoLTpwzNPXrVV', front: '1', back: 'Lease?\n\nends' },
+  ];
+  const rest = { userId, gap: 0, tags: '["imported"]', createdAt: new Date(), changedAt: new Date('2000-01-01') };
+  await site.db.ownCard.createMany({ data: stored.map((row) => ({ ...row, ...rest, id: ownCardId(row.guid, 0) })) });
+  expect(await importSheet('old.csv', 'TTL,time')).toMatchObject({ unchanged: 1, tag: 'imported' });
+  expect(await importSheet('numbered.csv', '1,Lease?,ends')).toMatchObject({ added: 0, replaced: { count: 1 } });
+  expect(await importSheet('numbered.csv', '1,Lease?,ends')).toMatchObject({ unchanged: 1 });
+  expect(await answersAndTags()).toEqual(['ends imported', 'time imported']);
 });
 
 test('others get the database between batches, and a stopped import goes on in order up to the limit', async () => {

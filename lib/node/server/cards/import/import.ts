@@ -5,6 +5,7 @@ import 'server-only';
 import { mkdtemp, open, readFile, rm } from 'node:fs/promises';
 import os from 'node:os';
 import {
+  emptyReport,
   fileTooLarge,
   type ImportReport,
   type ImportResult,
@@ -61,9 +62,9 @@ async function takeCards(job: Job, { batches, ...read }: Read, upload: Upload): 
   const media = await mediaPlan(userId, pathIn(job, 'media'));
   if (!media || (write && !(await storeMedia(userId, media))))
     return refused(`Your pictures and sounds would pass ${maxMegabytes.allMedia} MB. Export without media.`);
-  const counts = { added: 0, updated: 0, unchanged: 0, reviews: 0, media: media.added.length };
-  const report: ImportReport = { ...read, ...counts, kind: 'report', samples: [] };
-  const run: Run = { userId, write, now, report, room: await roomFor(userId) };
+  const report: ImportReport = { ...emptyReport(), ...read, kind: 'report', media: media.added.length };
+  const [{ sameQuestion }, overlap] = [upload.chosen, { rows: 0, byFile: new Map() }];
+  const run: Run = { userId, write, now, report, sameQuestion, overlap, room: await roomFor(userId) };
   for (let batch = 0; batch < batches; batch += 1) {
     upload.signal?.throwIfAborted();
     const notes = JSON.parse(await readFile(pathIn(job, `batch-${batch}`), 'utf8')) as FileNote[];

@@ -2,13 +2,14 @@
 // this plan.
 import 'server-only';
 import type { Card } from '#lib/cards/card.ts';
-import { plainQuestion } from '#lib/cards/gaps.ts';
-import { type ImportReport, leaveOut, mediaIn } from '#lib/cards/import.ts';
+import { plainAnswer, plainQuestion } from '#lib/cards/gaps.ts';
+import { type Choices, type Differences, type ImportReport, leaveOut, mediaIn, shortened } from '#lib/cards/import.ts';
 import { aboutCard } from '#lib/cards/note.ts';
-import { cardGaps, maxOwnCards } from '#lib/cards/own-card.ts';
+import { cardGaps, maxOwnCards, maxTags } from '#lib/cards/own-card.ts';
 import type { CardEvent, Rules } from '#lib/cards/schedule/fold.ts';
 import { type FileNote, positionOf } from '#lib/node/anki/read/file-note.ts';
 import { newGrades, otherEvents } from '#lib/node/anki/read/merge.ts';
+import { isFileTag } from '#lib/node/anki/read/tags.ts';
 import { courseGuidPrefix } from '#lib/node/anki/round-trip.ts';
 import { cardById } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
@@ -17,14 +18,16 @@ import type { OwnCardRow } from '#lib/node/store/own-cards.ts';
 import { cardOfRow } from '#lib/node/store/own-cards.ts';
 import type { LogChange } from '../card-log.ts';
 import { ownCardId } from '../cards.ts';
+import { countOverlap, isSameText, matchOf, maxAnswers, type Overlap } from './match.ts';
 
-export type Run = {
+export type Run = Pick<Choices, 'sameQuestion'> & {
   readonly userId: string;
   readonly write: boolean;
   readonly now: number;
   readonly report: ImportReport;
   /** How many more own cards fit into the deck. */
   room: number;
+  readonly overlap: Overlap;
 };
 
 export type Stored = {
@@ -51,7 +54,7 @@ const sampleCount = 3;
 export const courseIdOf = ({ guid }: FileNote): string | null =>
   guid.startsWith(courseGuidPrefix) ? guid.slice(courseGuidPrefix.length) : null;
 
-const nameOf = ({ front }: FileNote): string => plainQuestion({ question: front, own: { gap: 0 } });
+const nameOf = ({ front }: { readonly front: string }): string => plainQuestion({ question: front, own: { gap: 0 } });
 
 /** Returns whether the log changes. */
 function planLog(card: Card, note: FileNote, isInDeck: boolean, { stored, run, plan }: Context): boolean {
@@ -83,6 +86,7 @@ function planCard(card: Card, note: FileNote, ofText: Change, context: Context):
   ];
   const change = ofText === 'unchanged' && changes.includes(true) ? 'updated' : ofText;
   report[change] += 1;
+  if (card.own && (change === 'added' || !report.tag)) report.tag = card.tags.findLast(isFileTag) ?? report.tag;
   if (change !== 'unchanged' && report.samples.length < sampleCount) report.samples.push(card);
 }
 
@@ -93,9 +97,31 @@ function planCourseCard(id: string, note: FileNote, context: Context): void {
   else leaveOut(context.run.report.skipped, card ? 'Comes with its lesson' : 'No longer in the course', nameOf(note));
 }
 
+/** As JSON. A card keeps the tag of the file that added it, so deleting by that tag takes back just that import. */
+function tagsOf({ tags }: FileNote, here: OwnCardRow | undefined): string {
+  if (!here) return JSON.stringify(tags);
+  const [before, own] = [cardOfRow(here).tags, tags.filter((tag) => !isFileTag(tag))];
+  const isSame = before.filter((tag) => !isFileTag(tag)).join() === own.join();
+  return isSame ? here.tags : JSON.stringify([...own, ...before.filter(isFileTag)].slice(-maxTags));
+}
+
+/** Shows the side that differs, from a little before the first difference. */
+function addDifference(list: Differences, note: FileNote, here: OwnCardRow): void {
+  list.count += 1;
+  list.hasChoice ||= Boolean(note.byQuestion);
+  if (list.samples.length >= sampleCount) return;
+  const side = note.back === here.back ? 'front' : 'back';
+  const plain = (answer: string): string => plainAnswer({ question: '', answer, own: { gap: 0 } });
+  const [before, after] = [plain(here[side]), plain(note[side])];
+  const first = before.split('').findIndex((sign, at) => sign !== after[at]);
+  const start = Math.max(0, (first < 0 ? before.length : first) - 80);
+  const part = (text: string): string => (start > 0 ? '…' : '') + shortened(text.slice(start), 160);
+  list.samples.push({ question: shortened(nameOf(here), 160), here: part(before), inFile: part(after) });
+}
+
 /** At the same date the file wins, since its template may have changed, unless it was exported without its media. */
 function replaces(note: FileNote, here: OwnCardRow, { omitted }: ImportReport): boolean {
-  if (note.front === here.front && note.back === here.back && JSON.stringify(note.tags) === here.tags) return false;
+  if (isSameText(note, here) && tagsOf(note, here) === here.tags) return false;
   const lead = note.changedAt - here.changedAt.getTime();
   if (lead < 0) leaveOut(omitted, 'Text that is newer here', nameOf(note));
   return lead > 0 || (lead === 0 && mediaIn(note).length >= mediaIn(here).length);
@@ -112,7 +138,7 @@ function rowsOf(note: FileNote, here: OwnCardRow | undefined, { now, room }: Run
     back,
     lesson,
     createdAt,
-    tags: JSON.stringify(note.tags),
+    tags: tagsOf(note, here),
     changedAt: new Date(note.changedAt),
   };
   return cardGaps(front).map((gap) => ({ ...text, gap, id: ownCardId(guid, gap) }));
@@ -130,7 +156,7 @@ function dropsNewerReviews(note: FileNote, here: readonly OwnCardRow[], { stored
   return drops;
 }
 
-function planOwnText(note: FileNote, context: Context): void {
+function planOwnText(note: FileNote, beside: OwnCardRow | undefined, context: Context): void {
   const { stored, run, plan } = context;
   const here = stored.texts.filter(({ guid }) => guid === note.guid);
   if (here[0] && (!replaces(note, here[0], run.report) || dropsNewerReviews(note, here, context))) {
@@ -144,6 +170,8 @@ function planOwnText(note: FileNote, context: Context): void {
     return;
   }
   run.room -= rows.length - here.length;
+  if (beside) addDifference(run.report.keptBoth, note, beside);
+  if (here[0] && !isSameText(note, here[0])) addDifference(run.report.replaced, note, here[0]);
   plan.texts.push(...rows);
   plan.removed.push(...lacking(here, rows).map(({ id }) => id));
   const added = lacking(rows, here);
@@ -152,10 +180,12 @@ function planOwnText(note: FileNote, context: Context): void {
 
 export function planBatch(notes: readonly FileNote[], stored: Stored, run: Run): Plan {
   const context: Context = { stored, run, plan: { texts: [], removed: [], logs: [], notes: [] } };
+  countOverlap(notes, stored.texts, run.overlap);
   for (const note of notes) {
-    const courseId = courseIdOf(note);
-    if (courseId === null) planOwnText(note, context);
-    else planCourseCard(courseId, note, context);
+    const [courseId, { guid, beside }] = [courseIdOf(note), matchOf(note, stored.texts, run)];
+    if (courseId !== null) planCourseCard(courseId, note, context);
+    else if (guid !== null) planOwnText({ ...note, guid }, beside, context);
+    else leaveOut(run.report.skipped, `You have this question with ${maxAnswers} other answers`, nameOf(note));
   }
   return context.plan;
 }

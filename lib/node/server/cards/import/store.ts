@@ -15,13 +15,11 @@ import { findRules } from '#lib/node/store/rule-changes.ts';
 import { deleteCards } from '../card-deletion.ts';
 import type { LogChange } from '../card-log.ts';
 import { ownCardId } from '../cards.ts';
+import { possibleGuids } from './match.ts';
 import { courseIdOf, type Plan, type Stored } from './plan.ts';
 
 export async function storedFor(owner: Owner, notes: readonly FileNote[]): Promise<Stored> {
-  const texts = await findTexts(
-    owner,
-    notes.map(({ guid }) => guid),
-  );
+  const texts = await findTexts(owner, notes.flatMap(possibleGuids));
   const inFile = notes.flatMap(
     (note) => courseIdOf(note) ?? cardGaps(note.front).map((gap) => ownCardId(note.guid, gap)),
   );

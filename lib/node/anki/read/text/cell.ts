@@ -1,0 +1,77 @@
+// Converts the cells of a text file to Markdown. A cell is HTML, Markdown, code or plain text.
+
+import { formulaMarkdown } from '#lib/cards/formulas.ts';
+import type { Side } from '#lib/cards/gaps.ts';
+import type { FindMedia } from '../file-note.ts';
+import { escaped } from '../formulas.ts';
+import { markdownOf } from '../html.ts';
+import { withoutMarks } from '../markup.ts';
+import type { Headers } from './sheet.ts';
+
+const markdownCode = /(```.*?```|`[^`\n]+`)/s;
+const htmlTags = /<\/(b|i|u|a|p|em|strong|div|span|font|code|pre|li|td|su[bp])>|<img [^<>]*src=|&(nbsp|amp|lt|gt);/i;
+
+/** Only signs that plain text hardly has, so that `2*3*4` and `__init__` stay as they are. */
+const markdownSigns = [
+  markdownCode,
+  /(?<![^\s("“]|\/)(\*\*?|~~)[^\s*~]([^*~\n]{0,300}[^\s*~])?\1(?![\w*])/,
+  /\]\(https?:\/\/|!\[[^[\]]*\]\(/,
+  /^[-*] .+\n[-*] |^\|?[ :]*---[ :|-]*\|/m,
+];
+
+/** Some lines are indented, and half of them end as lines of code do. */
+function isCode(cell: string): boolean {
+  const lines = cell.split('\n').filter((line) => line.trim());
+  return (
+    /\n[ \t]/.test(cell) &&
+    /[(={]/.test(cell) &&
+    lines.filter((line) => /[;{}):]\s?$/.test(line)).length >= lines.length / 2
+  );
+}
+
+const outsideCode = (cell: string, change: (prose: string) => string): string =>
+  cell
+    .split(markdownCode)
+    .map((part, at) => (at % 2 === 1 ? part : change(part)))
+    .join('');
+
+function fromMarkdown(cell: string, find: FindMedia): string {
+  const picture = (whole: string, alt: string, name: string): string =>
+    /^https?:/i.test(name) ? whole : markdownOf(`<img src="${escaped(name)}" alt="${escaped(alt)}">`, 'answer', find);
+  const markdown = outsideCode(withoutMarks(cell), (prose) =>
+    prose.replace(/<br ?\/?>/gi, '\n').replace(/!\[([^[\]]*)\]\(([^()]+)\)/g, picture),
+  );
+  // One line is no heading: “# of nodes”.
+  return markdown.includes('\n') ? markdown.trim() : markdown.replace(/^[#>]/, '\\$&');
+}
+
+/** Prices and shell variables have dollars too, so a formula must touch them on the inside only, and look like one. */
+const dollars =
+  /(?<![[/])\$\$(?=[^$]*[\\^])([^$]+)\$\$|(?<![\w$\\[/])\$(?![\s\]])([^$\n]+)(?<![\s\\"'/])\$(?![\w$({\]])/g;
+
+function withoutDollars(prose: string): string {
+  return prose.replace(dollars, (whole, display?: string, inline = '') => {
+    const isMath = display || /\\[a-z]{2}|[\^_=]|^[a-z][\w ()+-]*$/i.test(inline);
+    return (isMath && formulaMarkdown({ tex: display ?? inline, isDisplay: Boolean(display) })) || whole;
+  });
+}
+
+function cellOf(cell: string, side: Side, statedHtml: string | undefined, find: FindMedia): string {
+  const prose = cell
+    .split(markdownCode)
+    .filter((_, at) => at % 2 === 0)
+    .join('x');
+  if (statedHtml ? statedHtml === 'true' : htmlTags.test(prose)) return markdownOf(cell, side, find);
+  if (!cell.includes('```') && isCode(cell)) return markdownOf(`<pre>${escaped(cell)}</pre>`, side, find);
+  const text = /\[latex\]/i.test(cell) ? cell : outsideCode(cell, withoutDollars);
+  if (markdownSigns.some((sign) => sign.test(cell))) return fromMarkdown(text, find);
+  if (!statedHtml && /\S<br ?\/?>/i.test(prose)) return markdownOf(cell, side, find);
+  return markdownOf(`<span style="white-space: pre-wrap">${escaped(text)}</span>`, side, find);
+}
+
+/** Each cell is a paragraph. */
+export const sideOf = (cells: readonly string[], side: Side, headers: Headers, find: FindMedia): string =>
+  cells
+    .map((cell) => cell && cellOf(cell, side, headers.get('html')?.toLowerCase(), find))
+    .filter(Boolean)
+    .join('\n\n');
