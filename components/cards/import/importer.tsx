@@ -5,7 +5,7 @@ import type { ReactNode } from 'react';
 import { Button, buttonClass } from '#components/ui/button.tsx';
 import { counted } from '#components/ui/figures.ts';
 import { listAddress } from '#lib/cards/deck/choice-address.ts';
-import type { Choices } from '#lib/cards/import.ts';
+import type { Choices, ImportReport } from '#lib/cards/import.ts';
 import { FileField } from './file-field.tsx';
 import { FormatFields } from './format-fields.tsx';
 import { Limits } from './limits.tsx';
@@ -19,6 +19,12 @@ const isStored = ({ write, sent, failure }: ImportState): boolean => write && se
 const changedIn = ({ report }: ImportState): number => (report ? report.added + report.updated : 0);
 const focus = (link: HTMLAnchorElement | null): void => link?.focus();
 
+/** On a phone, the lists that say more are below the screen's edge. */
+function warningOf({ replaced, omitted }: ImportReport): string {
+  if (replaced.count > 0) return ` Replaces ${counted(replaced.count, 'text')} of yours.`;
+  return omitted.length > 0 ? ' Some parts are left out.' : '';
+}
+
 function statusOf(state: ImportState): string {
   const { sent, write, failure, report } = state;
   if (sent !== null) return write ? 'Importing…' : 'Reading…';
@@ -26,7 +32,8 @@ function statusOf(state: ImportState): string {
   if (!write && report.format?.separatorLooksWrong) return 'The rows do not look like cards. Check the separator.';
   const counts = Object.entries({ card: changedIn(state), review: report.reviews, 'media file': report.media });
   const parts = counts.flatMap(([thing, count]) => (count > 0 ? counted(count, thing) : []));
-  if (changedIn(state) > 0) return `${write ? 'Imported' : 'Ready:'} ${parts.join(', ')}.`;
+  if (changedIn(state) > 0)
+    return `${write ? 'Imported' : 'Ready:'} ${parts.join(', ')}.${write ? '' : warningOf(report)}`;
   if (report.unchanged > 0) return 'Nothing new in this file.';
   return report.format ? 'No cards to import. Check the separator and the columns.' : 'No cards to import.';
 }
@@ -78,7 +85,11 @@ function Preview({ state, send }: Props): ReactNode {
       {report.format && (
         <FormatFields
           key={`${file.name} ${file.lastModified}`}
-          format={{ ...report.format, ...chosen, columns: chosen.columns ?? report.format.columns }}
+          format={{
+            ...report.format,
+            ...chosen,
+            columns: report.format.columns.map((role, at) => chosen.columns?.[at] ?? role),
+          }}
           disabled={isLocked}
           onChoose={choose}
         />

@@ -89,12 +89,18 @@ function withPlaceholders(card: CardSides): CardSides {
   return { ...card, question: named(card.question), answer: named(card.answer) };
 }
 
+/** Cuts a long answer at the end of a line, so that no markup is torn. */
+function withShortAnswer(card: CardSides): CardSides {
+  const end = card.answer.indexOf('\n', 400);
+  return end < 0 ? card : { ...card, answer: `${card.answer.slice(0, end)}\n\n…` };
+}
+
 export function Samples({ cards, isStored }: { cards: readonly CardSides[]; isStored: boolean }): ReactNode {
   if (cards.length === 0) return null;
   return (
     <section aria-label="First cards">
       <h2 className={heading}>First cards</h2>
-      {(isStored ? cards : cards.map(withPlaceholders)).map((card, at) => (
+      {(isStored ? cards : cards.map(withPlaceholders)).map(withShortAnswer).map((card, at) => (
         <div key={at} className="grid gap-x-8 gap-y-1 border-b border-line py-3 font-serif text-lg sm:grid-cols-2">
           <div className="min-w-0">
             <CardText card={card} side="question" />
