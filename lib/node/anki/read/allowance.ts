@@ -9,6 +9,7 @@ const microseconds = {
   row: 100,
   card: 4000,
   cardCharacter: 5,
+  htmlElement: 100,
   formula: 10_000,
   skippedCard: 1000,
 } as const;

@@ -24,7 +24,7 @@ export type FileSchedule = {
 /** One text. It makes a card for each gap, or one card without gaps. */
 export type FileNote = OwnText & {
   readonly guid: string;
-  /** Set if the file names no guid, so that this one is made of the question. */
+  /** Set if the guid is made of the question. An earlier release may have made it of another cell. */
   readonly byQuestion?: { readonly formerGuid: string | null };
   readonly lesson?: string | null;
   readonly changedAt: number;

@@ -2,6 +2,8 @@
 import { Parser } from 'htmlparser2';
 import { delimited, formulaMarkdown } from '#lib/cards/formulas.ts';
 import { mediaAddress } from '#lib/cards/import.ts';
+import { maxSide } from '#lib/cards/own-card.ts';
+import { allow, uncounted } from './allowance.ts';
 import type { FindMedia } from './file-note.ts';
 import { type Macros, withFormulas } from './formulas.ts';
 import * as markup from './markup.ts';
@@ -134,6 +136,7 @@ export function markdownOf(html: string, side: 'question' | 'answer', find: Find
       takeText();
       if (parents.push(current) > deepest) throw new Skip('HTML nested too deeply');
       current = opened(name, attributes, current, look);
+      allow('htmlElement');
     },
     onclosetag(name): void {
       takeText();
@@ -148,5 +151,9 @@ export function markdownOf(html: string, side: 'question' | 'answer', find: Find
     },
     onend: takeText,
   }).end(withFormulas(html, find, look.macros));
-  return markup.withFormulasAtMarks(markup.finished(current.text), formulas);
+  if (current.text.length > maxSide && markup.settled(current.text).length > maxSide) throw new Skip(tooLong);
+  return markup.withFormulasAtMarks(
+    uncounted(() => markup.finished(current.text)),
+    formulas,
+  );
 }

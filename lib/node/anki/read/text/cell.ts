@@ -16,8 +16,12 @@ const markdownSigns = [
   markdownCode,
   /(?<![^\s("“]|\/)(\*\*?|~~)[^\s*~]([^*~\n]{0,300}[^\s*~])?\1(?![\w*])/,
   /\]\(https?:\/\/|!\[[^[\]]*\]\(/,
-  /^[-*] .+\n[-*] |^\|?[ :]*---[ :|-]*\|/m,
+  /^\|?[ :]*---[ :|-]*\|/m,
 ];
+
+/** Plain text has lists too, so a list counts only if Markdown would change nothing else. */
+const isMarkdown = (cell: string): boolean =>
+  markdownSigns.some((sign) => sign.test(cell)) || (/^[-*] .+\n[-*] /m.test(cell) && !/\*\S|__|\\|^ {4}/m.test(cell));
 
 /** Some lines are indented, and half of them end as lines of code do. */
 function isCode(cell: string): boolean {
@@ -64,7 +68,7 @@ function cellOf(cell: string, side: Side, statedHtml: string | undefined, find: 
   if (statedHtml ? statedHtml === 'true' : htmlTags.test(prose)) return markdownOf(cell, side, find);
   if (!cell.includes('```') && isCode(cell)) return markdownOf(`<pre>${escaped(cell)}</pre>`, side, find);
   const text = /\[latex\]/i.test(cell) ? cell : outsideCode(cell, withoutDollars);
-  if (markdownSigns.some((sign) => sign.test(cell))) return fromMarkdown(text, find);
+  if (isMarkdown(cell)) return fromMarkdown(text, find);
   if (!statedHtml && /\S<br ?\/?>/i.test(prose)) return markdownOf(cell, side, find);
   return markdownOf(`<span style="white-space: pre-wrap">${escaped(text)}</span>`, side, find);
 }

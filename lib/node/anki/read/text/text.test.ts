@@ -1,7 +1,7 @@
 // Text files as people and spreadsheets save them.
 import fc from 'fast-check';
 import Papa from 'papaparse';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { read, sidesIn } from '../../reader/file.fixture.ts';
 import { rowsOf } from './rows.ts';
 
@@ -146,6 +146,8 @@ test.each([
   ['*one*<br>`two`', '*one*\n`two`'],
   ['# of `nodes`', '\\# of `nodes`'],
   ['2*3*4, 2**3**4, __init__, *args', '2\\*3\\*4, 2\\*\\*3\\*\\*4, \\_\\_init\\_\\_, \\*args'],
+  ['- a\n- b', '- a\n- b'],
+  ['- a*b\n- c*d', '\\- a\\*b\n\\- c\\*d'],
   ['def f(x):\n\treturn x * 2', '```\ndef f(x):\n\treturn x * 2\n```'],
   ['Steps\n  take\n  renew', 'Steps\n\u00a0\u00a0take\n\u00a0\u00a0renew'],
   ['$2^n$ and \\(a_1\\) or $$\\frac ab$$', '\\(2^n\\) and \\(a_1\\) or \\[\\frac ab\\]'],
@@ -153,6 +155,13 @@ test.each([
   ['[$]a^b[/$] [$$]\\pi[/$$]', '\\(a^b\\) \\[\\pi\\]'],
 ])('the cell %j becomes %j', (cell, markdown) => {
   expect(sidesIn(Papa.unparse([['q', cell]]), { separator: 'comma' })).toEqual([['q', markdown]]);
+});
+
+test('a formula prints nothing, since the reader’s output is its result', () => {
+  const log = vi.spyOn(console, 'log');
+  expect(read('p\t\\(\\message{x}\\)')).toMatchObject({ notes: [{ front: 'p' }], omitted: [] });
+  expect(log).not.toHaveBeenCalled();
+  log.mockRestore();
 });
 
 test('the name of the file becomes a tag, and two rows may share a guid', () => {

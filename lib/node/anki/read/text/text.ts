@@ -59,20 +59,20 @@ const hashed = (question: string, at: number): string =>
  * answer is another card. Earlier releases took the first cell for the question, even a row's number.
  */
 function* notesIn(table: Table, headers: Headers, { find, losses, fileTag }: Reading): Generator<FileNote> {
-  const [cellsOf, count] = [cellReader(table), textCounter()];
+  const [cellsOf, count, countFormer] = [cellReader(table), textCounter(), textCounter()];
   for (const row of table.rows) {
     const stated = (role: ColumnRole): string => cellsOf(row, role).join(' ') || (headers.get(role) ?? '');
     const [question, answer, ownGuid] = [cellsOf(row, 'question'), cellsOf(row, 'answer'), stated('guid')];
-    const [key = '', first = ''] = [ownGuid || question[0], row.cells[0]];
+    const [key, [first = '', second = '']] = [ownGuid || (question[0] ?? ''), row.cells];
     const at = count(key, [...question, answer[0]].join('\n'));
     const guid = ownGuid ? numberedGuid(ownGuid, at) : hashed(key, at);
-    const byQuestion = ownGuid ? undefined : { formerGuid: first === key ? null : hashed(first, 0) };
+    const formerGuid = table.roles[0] === 'skip' ? hashed(first, countFormer(first, second)) : null;
     const tags = importedTags([...cellsOf(row, 'tags'), headers.get('tags')].join(' '), stated('deck'), fileTag);
     const cards = cardsIn([question, answer], row.isReversed ? 'reversed' : stated('notetype'));
     for (const [template, [front, back]] of cards.entries()) {
       yield* noteOrSkip(losses, { name: `line ${row.line}`, length: row.cells.join().length }, () => ({
         guid: guidFor(guid, template),
-        byQuestion,
+        byQuestion: ownGuid ? undefined : { formerGuid },
         front: sideOf(front, 'question', headers, find),
         back: sideOf(back, 'answer', headers, find),
         tags,

@@ -33,7 +33,8 @@ const fileOf = (row: OwnCardRow): string | undefined => cardOfRow(row).tags.find
 function withSameQuestion(note: FileNote, texts: readonly OwnCardRow[]): readonly OwnCardRow[] {
   const guids = guidsOfQuestion(note.guid);
   const isFormer = ({ guid, front, back }: OwnCardRow): boolean =>
-    guid === note.byQuestion?.formerGuid && (front === note.front || back.startsWith(note.front));
+    guid === note.byQuestion?.formerGuid &&
+    (front === note.front || `\n\n${back}\n\n`.includes(`\n\n${note.front}\n\n`));
   return texts.filter((row) => guids.includes(row.guid) || isFormer(row));
 }
 
@@ -47,15 +48,16 @@ export function countOverlap(notes: readonly FileNote[], texts: readonly OwnCard
 
 /**
  * Unless the learner chooses, a row corrects a card that came from a file of the same name, from an unknown file, or
- * from one that had half of these rows too.
+ * from one that had half of these rows too. The guids in `taken` belong to other rows.
  */
 export function matchOf(
   note: FileNote,
   texts: readonly OwnCardRow[],
+  taken: ReadonlySet<string | null>,
   { overlap, sameQuestion }: { readonly overlap: Overlap } & Pick<Choices, 'sameQuestion'>,
 ): Match {
   if (!note.byQuestion) return { guid: note.guid };
-  const rows = withSameQuestion(note, texts);
+  const rows = withSameQuestion(note, texts).filter(({ guid }) => !taken.has(guid));
   const name = note.tags.findLast(isNamedFileTag);
   const isEarlierVersion = (row: OwnCardRow): boolean =>
     !name || !fileOf(row) || (overlap.byFile.get(fileOf(row)) ?? 0) >= overlap.rows / 2;
@@ -63,6 +65,6 @@ export function matchOf(
   const chosen = { keep: undefined, replace: corrected ?? rows[0], none: corrected }[sameQuestion ?? 'none'];
   const found = rows.find((row) => isSameText(note, row)) ?? chosen;
   if (found) return { guid: found.guid };
-  const free = guidsOfQuestion(note.guid).find((guid) => !rows.some((row) => row.guid === guid));
+  const free = guidsOfQuestion(note.guid).find((guid) => !texts.some((row) => row.guid === guid));
   return { guid: free ?? null, beside: rows[0] };
 }

@@ -180,9 +180,11 @@ function planOwnText(note: FileNote, beside: OwnCardRow | undefined, context: Co
 
 export function planBatch(notes: readonly FileNote[], stored: Stored, run: Run): Plan {
   const context: Context = { stored, run, plan: { texts: [], removed: [], logs: [], notes: [] } };
+  const taken = new Set<string | null>();
   countOverlap(notes, stored.texts, run.overlap);
   for (const note of notes) {
-    const [courseId, { guid, beside }] = [courseIdOf(note), matchOf(note, stored.texts, run)];
+    const [courseId, { guid, beside }] = [courseIdOf(note), matchOf(note, stored.texts, taken, run)];
+    taken.add(guid);
     if (courseId !== null) planCourseCard(courseId, note, context);
     else if (guid !== null) planOwnText({ ...note, guid }, beside, context);
     else leaveOut(run.report.skipped, `You have this question with ${maxAnswers} other answers`, nameOf(note));
