@@ -7,6 +7,7 @@ import { transact } from '#lib/node/store/database.ts';
 import { findLoginByEmail, findLoginByReset, findProfile, saveUser } from '#lib/node/store/users.ts';
 import { mayMail } from '../session/limits.ts';
 import type { Permit } from './changes.ts';
+import { sendMail } from './mail.ts';
 
 export const resetMinutes = 60;
 
@@ -33,12 +34,11 @@ export const sendsMail = (): boolean => env().SMTP_URL !== undefined;
  */
 export async function mailResetLink(email: string, now: number): Promise<void> {
   const { SMTP_URL, MAIL_FROM, NEXTAUTH_URL } = env();
-  if (!SMTP_URL || !mayMail(email, now)) return;
+  if (!SMTP_URL || !(await mayMail(email, now))) return;
   try {
     const link = await createResetLink(email, NEXTAUTH_URL, now);
     if (!link) return;
-    const { createTransport } = await import('nodemailer');
-    await createTransport(SMTP_URL).sendMail({
+    await sendMail(SMTP_URL, {
       from: MAIL_FROM,
       to: email,
       subject: 'Choose a new Fencepost password',
