@@ -17,10 +17,12 @@ const sourceOf = (html: string): string =>
   );
 
 const inBraces = (inner: string): string => String.raw`\{(?:\\.|[^\\{}]${inner && `|${inner}`})*\}`;
-const definition = new RegExp(
-  String.raw`\\(?:(?:re)?newcommand|DeclareMathOperator|def)\*? ?\{?(\\[a-z]+)\}?(?:\[\d\]|#\d)* ?${inBraces(inBraces(inBraces(inBraces(''))))}`,
-  'gi',
-);
+const definer = /\\(?:(?:re)?newcommand|DeclareMathOperator|def)\*? ?\{?(\\[a-z]+)\}?(?:\[\d\]|#\d)* ?/;
+const definition = new RegExp(definer.source + inBraces(inBraces(inBraces(inBraces('')))), 'gi');
+
+const anyOf = (...patterns: RegExp[]): RegExp => new RegExp(patterns.map(({ source }) => source).join('|'), 'gis');
+const inRoundBrackets = /\\\(((?:\\[^()]|[^\\])+)\\\)/;
+const inSquareBrackets = /\\\[((?:\\[^[\]]|[^\\])+)\\\]/;
 
 /** From templates, from fields, and from the preamble for LaTeX. Two braces in a row would close a gap. */
 export function macrosIn(source: string): Macros {
@@ -47,8 +49,16 @@ function formulaHtml(tex: string, isDisplay: boolean, macros: Macros): string {
   return `<anki-mathjax${isDisplay ? ' block' : ''}>${escaped([...definitions, tex].join(' '))}</anki-mathjax>`;
 }
 
-const mathInText =
-  /\$\$([^$]+)\$\$|\$((?:\\.|[^$\\])+)\$|\\\(((?:\\[^()]|[^\\])+)\\\)|\\\[((?:\\[^[\]]|[^\\])+)\\\]|\\begin\{((?:display)?math|equation|align|eqnarray|gather|multline)\*?\}((?:(?!\\begin\{\5\*?\}).)+?)\\end\{\5\*?\}|\\./gs;
+const mathEnvironment = 'displaymath|math|equation|align|eqnarray|gather|multline';
+/** The last pattern passes over an escaped dollar. */
+const mathInText = anyOf(
+  /\$\$([^$]+)\$\$/,
+  /\$((?:\\.|[^$\\])+)\$/,
+  inRoundBrackets,
+  inSquareBrackets,
+  new RegExp(String.raw`\\begin\{(${mathEnvironment})\*?\}((?:(?!\\begin\{\5\b).)+?)\\end\{\5\*?\}`),
+  /\\./,
+);
 const environments: Readonly<Record<string, string>> = {
   align: 'aligned',
   eqnarray: 'aligned',
@@ -97,9 +107,13 @@ function fromLatex(kind: string, html: string, find: FindMedia, macros: Macros):
   return kind.startsWith('$') ? formulaHtml(tex, kind === '$$', macros) : latexHtml(tex, macros);
 }
 
-/** The first alternatives pass over tags and code, where MathJax does not look. */
-const mathJax =
-  /<(pre|code|script|style|anki-mathjax)\b(?:(?!<\1).)*?<\/\1>|<[a-z][^<>]*>|\\\(((?:\\[^()]|[^\\])+)\\\)|\\\[((?:\\[^[\]]|[^\\])+)\\\]/gis;
+/** The first two patterns pass over code and tags, where MathJax does not look. */
+const mathJax = anyOf(
+  /<(pre|code|script|style|anki-mathjax)\b(?:(?!<\1).)*?<\/\1>/,
+  /<[a-z][^<>]*>/,
+  inRoundBrackets,
+  inSquareBrackets,
+);
 
 export function withFormulas(html: string, find: FindMedia, macros: Macros): string {
   const rest = html.replace(latex, (_, kind: string, inner: string) => fromLatex(kind, inner, find, macros));

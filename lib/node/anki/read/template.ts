@@ -13,7 +13,7 @@ export const maxHtml = 500_000;
 export const isHidden = (attributes: Readonly<Record<string, string>>): boolean =>
   'hidden' in attributes || /display: *none|visibility: *hidden/i.test(attributes.style ?? '');
 
-/** A script may reveal a hidden field. Hidden text without a field is the same on each card, and is only for scripts. */
+/** A script may reveal a hidden field. Hidden text without a field is the same on each card, and stays hidden. */
 function withoutHiddenText(source: string): string {
   const starts: number[] = [];
   let result = source;
