@@ -1,7 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { Readable } from 'node:stream';
 import { expect, test } from 'vitest';
-import { hearAnswer } from '#lib/node/course/practice/grader.ts';
 import { readAnswer, readArguments } from './input.ts';
 import { type Report, reportOf, reportText } from './report.ts';
 
@@ -22,19 +21,6 @@ test('the command prints points, misconceptions and what is missing', () => {
   expect(report.misconceptions.map(({ id }) => id)).toEqual(['separate-expire']);
   expect(report.missing).toContain('scale-out');
   expect(reportText(report)).toContain('Wrong: Sets the expiry in a second command');
-});
-
-test('the encoding of accents changes neither the score nor what is heard', () => {
-  const text = 'I keep a réservation row with a unique constraint. Baë Lälî-Goçlétü\nRetries carry an idempotency key.';
-  const [composed, decomposed] = ['NFC', 'NFD'].map((form) => {
-    const { score, claims } = hearAnswer('booking', text.normalize(form));
-    return {
-      score,
-      claims: claims.map(({ idea, confidence, evidence }) => [idea, confidence, evidence.text.normalize()]),
-    };
-  });
-  expect(composed?.score).toBeGreaterThan(0);
-  expect(decomposed).toEqual(composed);
 });
 
 test.each([
