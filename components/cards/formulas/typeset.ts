@@ -31,6 +31,15 @@ const waysToMark = [
   [' ', ' '],
 ] as const;
 
+/** `{{c1::x^{2}}}` ends one brace early, which stays behind when the gap is hidden. */
+const strayBraces = new RegExp(`(?<=${markEnd})\\}+`, 'g');
+
+function readingsOf(tex: string): ReadonlySet<string> {
+  const marked = (one: string): string[] =>
+    waysToMark.map(([before, after]) => one.replaceAll(markStart, before).replaceAll(markEnd, after));
+  return new Set([tex, tex.replace(strayBraces, '')].flatMap(marked));
+}
+
 function attempt(tex: string, more: KatexOptions): string | null {
   try {
     return katex.renderToString(tex, { ...options, ...more });
@@ -43,8 +52,7 @@ function attempt(tex: string, more: KatexOptions): string | null {
 export function typeset({ tex, isDisplay, definitions }: Job): string | null {
   const macros = { ...asInMathJax };
   for (const definition of definitions) attempt(definition, { macros });
-  for (const [before, after] of tex.includes(markStart) ? waysToMark : waysToMark.slice(-1)) {
-    const marked = tex.replaceAll(markStart, before).replaceAll(markEnd, after);
+  for (const marked of readingsOf(tex)) {
     const html = attempt(marked, { macros: { ...macros }, displayMode: isDisplay });
     if (html !== null) return html.length > maxHtml ? null : html;
   }
