@@ -23,6 +23,8 @@ export async function showFormulas(formulas: readonly HTMLElement[], signal?: Ab
     formula.dataset.done = '';
     if (result.html === null) continue;
     formula.innerHTML = result.html;
+    // A wide one scrolls, and Safari lets the keyboard reach it only so.
+    if (display !== undefined) formula.tabIndex = 0;
     if (definesMacro.test(tex)) definitions = [...definitions, tex];
   }
 }
