@@ -21,7 +21,14 @@ test('a macro holds for the later formulas of its text, and for no other text', 
 });
 
 test('a gap is marked wherever TeX allows a group, and else shown without its mark', () => {
-  for (const source of ['a ⸨+⸩ b', 'x^⸨2⸩', '⸨x^{2⸩}', tex`⸨\text{[…]}⸩}`, tex`\frac⸨a⸩b`, tex`\text{a ⸨\text{[5\char37{}…]}⸩}`])
+  for (const source of [
+    'a ⸨+⸩ b',
+    'x^⸨2⸩',
+    '⸨x^{2⸩}',
+    tex`⸨\text{[…]}⸩}`,
+    tex`\frac⸨a⸩b`,
+    tex`\text{a ⸨\text{[5\char37{}…]}⸩}`,
+  ])
     expect(html(source), source).toMatch(/class="[^"]*\bgap\b/);
   expect(html(tex`\begin{matrix} ⸨a & b⸩ \end{matrix}`)).toContain('<mtable');
 });
