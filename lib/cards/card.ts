@@ -46,6 +46,8 @@ export type Card = {
   readonly own?: { readonly gap: number } | undefined;
   /** The same for own cards that give each other away: the gaps of one text, or a card and its reverse. */
   readonly siblingKey?: string | undefined;
+  /** For a long own card: how much longer it takes than an ordinary one. */
+  readonly extraSeconds?: number | undefined;
 };
 
 /** No id of the course has an underscore. */

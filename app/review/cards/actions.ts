@@ -1,12 +1,11 @@
 'use server';
 // Saves and deletes a learner's own cards.
 import { z } from 'zod';
-import { matches } from '#lib/cards/deck/choice.ts';
 import { problemWith } from '#lib/cards/own-card.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { deleteOwnCards } from '#lib/node/server/cards/card-deletion.ts';
-import { deckCards } from '#lib/node/server/cards/deck.ts';
-import { fromAddress } from '#lib/node/server/cards/review/address.ts';
+import { deleteAll } from '#lib/node/server/cards/list/bulk.ts';
+import { fromListAddress } from '#lib/node/server/cards/review/address.ts';
 import { storeText, textOfCard } from '#lib/node/server/cards/texts.ts';
 import { action, refuseOthers } from '#lib/node/server/session/action.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
@@ -42,7 +41,7 @@ const named = z.strictObject({ viewerId: name, cardId: name });
 const runDelete = action(
   named,
   async (viewer, { cardId }) => {
-    await deleteOwnCards(viewer.id, (await textOfCard(viewer.id, cardId))?.ids ?? []);
+    await deleteOwnCards(viewer.id, [(await textOfCard(viewer.id, cardId))?.ids ?? []]);
     return { kind: 'saved' } as const;
   },
   refuseOthers,
@@ -58,15 +57,10 @@ const listed = z.strictObject({ viewerId: name, address: z.string().max(4000), c
 const runDeleteListed = action(
   listed,
   async (viewer, { address, count }) => {
-    const asked = fromAddress(Object.fromEntries(new URLSearchParams(address.split('?')[1])));
-    if (asked.kind !== 'choice') return { kind: 'stale' } as const;
+    const asked = fromListAddress(address);
     const today = await learnerDay(Date.now());
-    const deck = await deckCards(viewer.id, today);
-    const ids = deck.filter((item) => item.card.own && matches(item, asked.choice, today)).map(({ card }) => card.id);
-    // None is left if the request is repeated.
-    if (ids.length > 0 && ids.length !== count) return { kind: 'stale' } as const;
-    await deleteOwnCards(viewer.id, ids);
-    return { kind: 'saved' } as const;
+    const isDone = asked.kind === 'choice' && (await deleteAll(viewer.id, asked.choice, count, today));
+    return { kind: isDone ? 'saved' : 'stale' } as const;
   },
   refuseOthers,
 );

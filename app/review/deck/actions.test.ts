@@ -1,5 +1,6 @@
 // A click in the list of the deck. It is saved once, only from an up-to-date page, and only for the user of that page.
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { listAddress } from '#lib/cards/deck/choice-address.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
 import { startSession } from '#lib/node/server/session/session.ts';
@@ -89,4 +90,24 @@ describe('a value that no button has', () => {
     expect(message).toMatch(/^Not saved/);
     expect(await site.everything()).toEqual(before);
   });
+});
+
+test('one click pauses or resumes the own cards of a list, and only for the user of the page', async () => {
+  const [ada, user] = [await site.newUser(), await signedIn()];
+  const text = { gap: 0, front: 'Why?', back: 'Because.', createdAt: new Date(), changedAt: new Date() };
+  const rows = ['c++', 'c++', 'c'].map((tag, at) => ({ ...text, id: `own_${at}`, guid: `${at}`, tags: `["${tag}"]` }));
+  await site.db.ownCard.createMany({ data: [ada, user].flatMap((userId) => rows.map((row) => ({ ...row, userId }))) });
+  const address = listAddress({ tag: 'c++' });
+  const before = await site.everything();
+  expect(await press(ada, `pause ${address}`)).toMatchObject({ kind: 'wrong-user' });
+  for (const cards of ['/review/deck', '/review/deck?state=asleep', card, `own_${'x'.repeat(4000)}`]) {
+    expect((await press(user, `pause ${cards}`)).message).toMatch(/^Not saved/);
+  }
+  expect((await press(user, 'pause own_nowhere')).message).toBe('No cards were left to pause.');
+  expect(await site.everything()).toEqual(before);
+  expect((await press(user, `pause ${address}`)).message).toMatch(/^Paused 2 cards/);
+  expect((await press(user, `pause ${address}`)).message).toBe('No cards were left to pause.');
+  expect(await site.db.cardState.count({ where: { userId: ada } })).toBe(0);
+  expect((await press(user, 'resume own_0')).message).toBe('Resumed 1 card.');
+  expect((await press(user, `resume ${address}`)).message).toBe('Resumed 1 card.');
 });

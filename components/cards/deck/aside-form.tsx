@@ -1,8 +1,17 @@
 'use client';
-// One form around the list of cards. Each button sets a card aside or takes it back. Without script the browser posts
+// One form around the list of cards. Its buttons set aside, restore, pause and resume. Without script the browser posts
 // the form and loads the page with a message; with script the list and the message change in place.
 import { useRouter } from 'next/navigation';
-import { type FormEvent, type ReactNode, useActionState, useEffect, useRef, useState, useTransition } from 'react';
+import {
+  type FormEvent,
+  type MouseEvent,
+  type ReactNode,
+  useActionState,
+  useEffect,
+  useRef,
+  useState,
+  useTransition,
+} from 'react';
 import { notSaved } from '#components/ui/use-form-action.ts';
 import { refreshMe } from '#lib/browser/me.ts';
 
@@ -10,6 +19,11 @@ export type AsideResult = { readonly kind: string; readonly message: string };
 type PostAside = (before: AsideResult | null, form: FormData) => Promise<AsideResult>;
 
 const unanswered: AsideResult = { kind: 'failed', message: notSaved };
+
+/** The first click may have turned the button into its opposite. */
+function ignoreSecondClick(event: MouseEvent): void {
+  if (event.detail > 1 && (event.target as Element).matches('[type=submit]')) event.preventDefault();
+}
 
 export function AsideForm({ viewerId, post, children }: { viewerId: string; post: PostAside; children: ReactNode }) {
   const [posted, action] = useActionState(post, null);
@@ -43,7 +57,7 @@ export function AsideForm({ viewerId, post, children }: { viewerId: string; post
 
   const shown = isSaving ? 'Saving…' : (result ?? posted)?.message;
   return (
-    <form action={action} onSubmit={send} aria-label="Cards" aria-busy={isSaving}>
+    <form action={action} onSubmit={send} onClickCapture={ignoreSecondClick} aria-label="Cards" aria-busy={isSaving}>
       <input type="hidden" name="viewer" value={viewerId} />
       {children}
       <p

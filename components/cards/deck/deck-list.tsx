@@ -44,9 +44,9 @@ export function DeckList({
 }
 
 function Row({ deckCard, today }: { deckCard: DeckCard; today: LocalDay }) {
-  const { card, version, aside } = deckCard;
+  const { card, version, aside, paused } = deckCard;
   const question = shortQuestion(card);
-  const label = aside ? 'Restore' : 'Set aside';
+  const label = paused ? 'Resume' : aside ? 'Restore' : 'Set aside';
   return (
     <li className="grid grid-cols-[minmax(0,1fr)_auto] items-baseline gap-x-4 border-b border-line py-2.5 sm:grid-cols-[minmax(0,1fr)_5.5rem_5.5rem]">
       <div className="max-sm:col-span-2">
@@ -67,7 +67,7 @@ function Row({ deckCard, today }: { deckCard: DeckCard; today: LocalDay }) {
         type="submit"
         name="card"
         // The version is the fencing token of this change.
-        value={`${aside ? 'back' : 'aside'} ${version} ${card.id}`}
+        value={paused ? `resume ${card.id}` : `${aside ? 'back' : 'aside'} ${version} ${card.id}`}
         aria-label={`${label}: ${question.replaceAll('`', '')}`}
         // The status line covers the bottom of the window, hence the margin.
         className={`${buttonClass('plain', 'small')} scroll-mb-28 justify-self-end px-0!`}

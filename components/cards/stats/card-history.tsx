@@ -11,6 +11,8 @@ const head = ['Day', 'Grade', 'Interval'];
 const eventNames = {
   bring: 'Added to review',
   aside: 'Set aside',
+  pause: 'Paused',
+  resume: 'Resumed',
   back: 'Taken back',
   set: 'Imported',
   undo: 'Undone',

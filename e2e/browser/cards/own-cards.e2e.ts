@@ -88,7 +88,7 @@ test('a visitor’s note and miss, made offline, are sent by the next page', asy
   await expect(next.getByLabel('Your note')).toHaveValue('The <store> checks.');
 });
 
-test('a missed prediction, drill, claim, repair, answer and attack each become one card, and a filter deletes them', async ({
+test('a missed prediction, drill, claim, repair, answer and attack each become one card, and a filter pauses and deletes them', async ({
   page,
 }) => {
   async function makeCard(within: Locator | Page = page): Promise<void> {
@@ -135,6 +135,9 @@ test('a missed prediction, drill, claim, repair, answer and attack each become o
     /nightly job/,
     /sold twice/,
   ]);
+  await press(page, 'Pause 6 cards');
+  await expect(button(page, 'Resume 6 cards')).toBeFocused();
+  await expect(page.getByText('10 cards: 4 new, 6 paused.')).toBeVisible();
   await press(page, 'Delete 6 cards');
   await press(page, 'Yes, delete 6 cards');
   // The course's cards stay: three missed points and the finding's card.

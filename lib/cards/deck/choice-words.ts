@@ -15,6 +15,7 @@ export const stateNames: Readonly<Record<State, string>> = {
   later: 'Not yet due',
   forgotten: 'Forgotten in the last 7 days',
   aside: 'Set aside',
+  paused: 'Paused',
 };
 
 const stateWords: Readonly<Record<State, string>> = {
@@ -25,6 +26,7 @@ const stateWords: Readonly<Record<State, string>> = {
   later: 'what is not yet due',
   forgotten: 'what you forgot in the last 7 days',
   aside: 'what you have set aside',
+  paused: 'what you have paused',
 };
 
 /** `what is due in the next 3 days, of “Fencing tokens”, kind “Fill the gap”, tag “redis”`. */

@@ -9,13 +9,12 @@ import {
   type Choice,
   chosenCards,
   type DeckCard,
-  matches,
+  matching,
   maxChosen,
   standingOf,
   standings,
   standingWords,
   states,
-  withoutAside,
 } from './choice.ts';
 
 const day = 86_400_000;
@@ -35,12 +34,16 @@ const cardOf = (id: string, more: Partial<Card> = {}): Card => ({
   ...more,
 });
 
-type Look = { state: number; dueIn: number; aside?: boolean; forgotten?: boolean; met?: boolean };
-const deckCard = (card: Card, { state, dueIn, aside = false, forgotten = false, met = true }: Look): DeckCard => ({
+type Look = { state: number; dueIn: number; aside?: boolean; paused?: boolean; forgotten?: boolean; met?: boolean };
+const deckCard = (
+  card: Card,
+  { state, dueIn, aside = false, paused, forgotten = false, met = true }: Look,
+): DeckCard => ({
   card,
   memory: met ? { ...newMemory(now), state, due: now + dueIn } : null,
   version: met ? 1 : 0,
   aside,
+  paused: aside && paused,
   forgotten,
 });
 
@@ -54,6 +57,7 @@ const deck: fc.Arbitrary<readonly DeckCard[]> = fc
       state: fc.constantFrom(0, 1, 2, 3),
       dueIn: fc.integer({ min: -10 * day, max: 10 * day }),
       aside: fc.boolean(),
+      paused: fc.boolean(),
       forgotten: fc.boolean(),
       met: fc.boolean(),
     }),
@@ -76,6 +80,7 @@ const choice: fc.Arbitrary<Choice> = fc.record(
   },
   { requiredKeys: [] },
 );
+const matches = (one: DeckCard, limits: Choice): boolean => matching([one], limits, today).length > 0;
 const ids = (list: readonly DeckCard[]) => list.map(({ card }) => card.id);
 
 describe('the standing of a card', () => {
@@ -92,14 +97,15 @@ describe('the standing of a card', () => {
     [{ state: 2, dueIn: 12 * day }, '13 January'],
     [{ state: 2, dueIn: -day, aside: true }, 'set aside'],
     [{ state: 0, dueIn: 0, met: false, aside: true }, 'set aside'],
+    [{ state: 2, dueIn: 0, aside: true, paused: true }, 'paused'],
   ])('%o is “%s”', (look, words) => {
     expect(standingWords(deckCard(cardOf('a'), look), today)).toBe(words);
   });
 
-  test('is one of five, and the filter for each shows exactly its cards', () => {
+  test('is one of the standings, and the filter for each shows exactly its cards', () => {
     fc.assert(
       fc.property(deck, (list) => {
-        const parts = standings.map((state) => list.filter((one) => matches(one, { state }, today)));
+        const parts = standings.map((state) => list.filter((one) => matches(one, { state })));
         expect(parts.flat().length).toBe(list.length);
         expect(parts).toEqual(standings.map((state) => list.filter((one) => standingOf(one, today) === state)));
       }),
@@ -109,7 +115,7 @@ describe('the standing of a card', () => {
   test('“due soon” means due now or within three days, and never new or set aside', () => {
     fc.assert(
       fc.property(deck, (list) => {
-        const soon = list.filter((one) => matches(one, { state: 'soon' }, today));
+        const soon = list.filter((one) => matches(one, { state: 'soon' }));
         for (const one of soon) {
           expect(one.memory?.due).toBeLessThan(today.end + 3 * day);
           expect(['due', 'learning', 'later']).toContain(standingOf(one, today));
@@ -126,12 +132,12 @@ describe('a choice', () => {
   test('without a filter selects every card, and each further filter can only remove cards', () => {
     fc.assert(
       fc.property(deck, choice, (list, limits) => {
-        expect(list.every((one) => matches(one, {}, today))).toBe(true);
+        expect(list.every((one) => matches(one, {}))).toBe(true);
         let left = list;
         for (const [name, value] of Object.entries(limits)) {
-          left = left.filter((one) => matches(one, { [name]: value }, today));
+          left = left.filter((one) => matches(one, { [name]: value }));
         }
-        expect(ids(list.filter((one) => matches(one, limits, today)))).toEqual(ids(left));
+        expect(ids(list.filter((one) => matches(one, limits)))).toEqual(ids(left));
       }),
     );
   });
@@ -143,7 +149,7 @@ describe('a choice', () => {
     ['  fencing  ', true],
     ['store zebra', false],
   ])('by the words “%s” finds the card in question, answer and tags: %s', (words, found) => {
-    expect(matches(deckCard(cardOf('a'), { state: 2, dueIn: 0 }), { words }, today)).toBe(found);
+    expect(matches(deckCard(cardOf('a'), { state: 2, dueIn: 0 }), { words })).toBe(found);
   });
 });
 
@@ -151,9 +157,8 @@ describe('a session of a choice', () => {
   test('asks only cards of the choice, none that are set aside, and at most fifty', () => {
     fc.assert(
       fc.property(deck, choice, (list, limits) => {
-        const chosen = chosenCards(list, limits, today);
-        const fit = list.filter((one) => matches(one, limits, today) && !one.aside);
-        expect(ids(withoutAside(list, limits, today))).toEqual(ids(fit));
+        const chosen = chosenCards(matching(list, limits, today), today);
+        const fit = list.filter((one) => matches(one, limits) && !one.aside);
         expect(chosen.length).toBe(Math.min(fit.length, maxChosen));
         expect(ids(fit)).toEqual(expect.arrayContaining([...ids(chosen)]));
       }),
@@ -163,8 +168,8 @@ describe('a session of a choice', () => {
   test('puts due cards first, then new ones, then those not yet due, soonest first', () => {
     fc.assert(
       fc.property(deck, choice, (list, limits) => {
-        const chosen = chosenCards(list, limits, today);
-        const rank = { learning: 0, due: 0, new: 1, later: 2, aside: 9 };
+        const chosen = chosenCards(matching(list, limits, today), today);
+        const rank = { learning: 0, due: 0, new: 1, later: 2, aside: 9, paused: 9 };
         const ranks = chosen.map((one) => rank[standingOf(one, today)]);
         expect([...ranks].sort((one, two) => one - two)).toEqual(ranks);
         expect(chosen.map((one) => one.ahead)).toEqual(ranks.map((one) => one === 2));
@@ -177,7 +182,7 @@ describe('a session of a choice', () => {
   test('is asked to its end by the queue', () => {
     fc.assert(
       fc.property(deck, choice, (list, limits) => {
-        const queued = chosenCards(list, limits, today).map(({ card, memory, version, ahead }) => ({
+        const queued = chosenCards(matching(list, limits, today), today).map(({ card, memory, version, ahead }) => ({
           ...{ id: card.id, version, ahead },
           // A new card is due as soon as it enters the deck.
           memory: memory && memory.state !== 0 ? memory : newMemory(now),

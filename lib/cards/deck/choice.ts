@@ -2,34 +2,38 @@
 // they are studied. Pure: the deck and the day are arguments, and a choice is plain data that fits into an address.
 import { type Day, dayName, type LocalDay } from '#lib/day.ts';
 import type { Card, CardKind, Depth } from '../card.ts';
+import type { Entry } from '../schedule/priority.ts';
 import { dueDate, isDue } from '../schedule/queue.ts';
 import type { Memory } from '../schedule/schedule.ts';
 import { spreadApart } from '../schedule/siblings.ts';
+import { searchedText, searchFor } from './search.ts';
 
 export type DeckCard = {
   readonly card: Card;
   /** Null for a card of a lesson that was read, until its first event. */
   readonly memory: Memory | null;
   readonly version: number;
+  /** In no queue: set aside or paused. */
   readonly aside: boolean;
+  readonly paused?: boolean | undefined;
   /** Graded Again within the last `forgottenDays`, today included. */
   readonly forgotten: boolean;
 };
 
 export const forgottenDays = 7;
-const soonMs = 3 * 86_400_000;
+export const soonMs = 3 * 86_400_000;
 
 /** Each card has exactly one of these. */
-export const standings = ['new', 'learning', 'due', 'later', 'aside'] as const;
-type Standing = (typeof standings)[number];
+export const standings = ['new', 'learning', 'due', 'later', 'aside', 'paused'] as const;
+export type Standing = (typeof standings)[number];
 
 /** What a learner can filter by: a standing, or one of two groups that cut across them. */
-export const states = ['new', 'learning', 'due', 'soon', 'later', 'forgotten', 'aside'] as const;
+export const states = ['new', 'learning', 'due', 'soon', 'later', 'forgotten', 'aside', 'paused'] as const;
 export type State = (typeof states)[number];
 
 export const origins = ['own', 'course'] as const;
 type Origin = (typeof origins)[number];
-export const originOf = ({ own }: Card): Origin => (own ? 'own' : 'course');
+const originOf = ({ own }: Card): Origin => (own ? 'own' : 'course');
 
 export type Choice = {
   readonly of?: Origin | undefined;
@@ -44,73 +48,85 @@ export type Choice = {
 /** The most cards in a session of chosen cards. */
 export const maxChosen = 50;
 
-export function standingOf({ memory, aside }: DeckCard, today: Day): Standing {
-  if (aside) return 'aside';
+type Scheduled = Pick<DeckCard, 'memory' | 'aside' | 'paused'>;
+
+export function standingOf({ memory, aside, paused }: Scheduled, today: Day): Standing {
+  if (aside) return paused ? 'paused' : 'aside';
   if (memory === null || memory.state === 0) return 'new';
   if (memory.state !== 2) return 'learning';
   return isDue(memory, today) ? 'due' : 'later';
 }
 
-const plainWords = { new: 'new', learning: 'learning', due: 'due now', aside: 'set aside' } as const;
+const plainWords = { new: 'new', learning: 'learning', due: 'due now', aside: 'set aside', paused: 'paused' } as const;
 
-/** `new`, `learning`, `due now`, `set aside`, or the day on which the card is due: `Thursday`. */
+/** `new`, `learning`, `due now`, `set aside`, `paused`, or the day on which the card is due: `Thursday`. */
 export function standingWords(item: DeckCard, today: LocalDay): string {
   const standing = standingOf(item, today);
   if (standing !== 'later') return plainWords[standing];
   return item.memory ? dayName(dueDate(item.memory, today), today.date) : plainWords.new;
 }
 
-export function isIn(state: State, item: DeckCard, today: Day): boolean {
-  const standing = standingOf(item, today);
-  if (state === 'forgotten') return item.forgotten && standing !== 'aside';
-  if (state !== 'soon') return standing === state;
+/** All that the filters see of a card, but for its words. */
+export type Traits = Pick<Card, 'lesson' | 'kind' | 'depth' | 'tags'> & {
+  readonly of: Origin;
+  readonly standing: Standing;
+  /** Its date is before `soonMs` after today. */
+  readonly isNear: boolean;
+  readonly forgotten: boolean;
+};
+
+export function traitsOf(item: DeckCard, today: Day): Traits {
+  const { card, memory, forgotten } = item;
+  const { lesson, kind, depth, tags } = card;
+  const isNear = (memory?.due ?? 0) < today.end + soonMs;
+  return { lesson, kind, depth, tags, of: originOf(card), standing: standingOf(item, today), isNear, forgotten };
+}
+
+export const canBeAsked = ({ standing }: Traits): boolean => standing !== 'aside' && standing !== 'paused';
+
+export function isIn(state: State, traits: Traits): boolean {
+  if (state === 'forgotten') return traits.forgotten && canBeAsked(traits);
+  if (state !== 'soon') return traits.standing === state;
   // A new card has no due date.
-  return standing !== 'aside' && standing !== 'new' && (item.memory?.due ?? 0) < today.end + soonMs;
+  return canBeAsked(traits) && traits.standing !== 'new' && traits.isNear;
 }
 
-/** Without the marks of code and the escapes of Markdown. */
-const inLowerCase = (text: string) => text.replace(/[`\\\u2060]/g, '').toLowerCase();
-
-function hasWords({ question, answer, tags }: Card, words: string): boolean {
-  const text = inLowerCase([question, answer, ...tags].join(' '));
-  return inLowerCase(words)
-    .split(/\s+/)
-    .every((word) => text.includes(word));
-}
-
-/** Whether a card passes every filter of the choice. */
-export function matches(item: DeckCard, choice: Choice, today: Day): boolean {
-  const { card } = item;
-  const { words, lesson, kind, depth, tag, state, of } = choice;
+/** Whether such cards pass every filter of the choice but its words. */
+export function passes(traits: Traits, { lesson, kind, depth, tag, state, of }: Choice): boolean {
   return (
-    (of === undefined || originOf(card) === of) &&
-    (lesson === undefined || card.lesson === lesson) &&
-    (kind === undefined || card.kind === kind) &&
-    (depth === undefined || card.depth === depth) &&
-    (tag === undefined || card.tags.includes(tag)) &&
-    (state === undefined || isIn(state, item, today)) &&
-    (words === undefined || hasWords(card, words))
+    (of === undefined || traits.of === of) &&
+    (lesson === undefined || traits.lesson === lesson) &&
+    (kind === undefined || traits.kind === kind) &&
+    (depth === undefined || traits.depth === depth) &&
+    (tag === undefined || traits.tags.includes(tag)) &&
+    (state === undefined || isIn(state, traits))
   );
 }
 
-/** The chosen cards that a session can ask: all but those set aside. */
-export function withoutAside(deck: readonly DeckCard[], choice: Choice, today: Day): readonly DeckCard[] {
-  return deck.filter((item) => !item.aside && matches(item, choice, today));
+/** The cards that pass every filter of the choice. */
+export function matching(deck: readonly DeckCard[], choice: Choice, today: Day): readonly DeckCard[] {
+  const passing = deck.filter((item) => passes(traitsOf(item, today), choice));
+  if (choice.words === undefined) return passing;
+  const hasWords = searchFor(choice.words);
+  return passing.filter(({ card }) => hasWords(searchedText(card)));
 }
 
-type ChosenCard = DeckCard & {
-  /** Not due yet: see `remaining` in queue.ts. */
-  readonly ahead: boolean;
-};
+/** The parts of a session: due cards, then new ones, then those not yet due. */
+export const sessionParts: readonly (readonly Standing[])[] = [['learning', 'due'], ['new'], ['later']];
 
-/** The cards of a session: due ones, then new ones, then those not yet due, soonest first. Siblings are apart. */
-export function chosenCards(deck: readonly DeckCard[], choice: Choice, today: Day): readonly ChosenCard[] {
-  const asked = withoutAside(deck, choice, today);
-  const byDue = (one: DeckCard, two: DeckCard) => (one.memory?.due ?? 0) - (two.memory?.due ?? 0);
-  const of = (...wanted: readonly Standing[]) => asked.filter((item) => wanted.includes(standingOf(item, today)));
-  const [due, fresh, ahead] = [of('learning', 'due').sort(byDue), of('new'), of('later').sort(byDue)];
-  return [
-    ...[...spreadApart(due), ...spreadApart(fresh)].map((item) => ({ ...item, ahead: false })),
-    ...spreadApart(ahead).map((item) => ({ ...item, ahead: true })),
-  ].slice(0, maxChosen);
+/** Siblings are spread over this many cards of each part, so that a session need not read a whole deck. */
+export const maxSpread = 4 * maxChosen;
+
+/** The cards of a session, soonest first and with siblings apart. For `ahead`, see `remaining` in queue.ts. */
+export function chosenCards<E extends Scheduled & Pick<Entry, 'card'>>(
+  found: readonly E[],
+  today: Day,
+): readonly (E & { readonly ahead: boolean })[] {
+  return sessionParts
+    .flatMap((wanted) => {
+      const part = found.filter((item) => wanted.includes(standingOf(item, today)));
+      if (!wanted.includes('new')) part.sort((one, two) => one.memory!.due - two.memory!.due);
+      return spreadApart(part.slice(0, maxSpread)).map((item) => ({ ...item, ahead: wanted.includes('later') }));
+    })
+    .slice(0, maxChosen);
 }

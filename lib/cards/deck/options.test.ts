@@ -3,9 +3,10 @@ import { dayAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { newMemory } from '../schedule/schedule.ts';
-import { type Choice, type DeckCard, matches } from './choice.ts';
+import { type Choice, type DeckCard, matching, traitsOf } from './choice.ts';
 import { choiceWords } from './choice-words.ts';
-import { filtersOf } from './options.ts';
+import { type Filter, filtersOf } from './options.ts';
+import { addToTally, emptyTally } from './tally.ts';
 
 const day = 86_400_000;
 const now = Date.UTC(2026, 0, 1, 12);
@@ -30,6 +31,15 @@ const deck = allCards()
     }),
   );
 
+function filtersFor(choice: Choice): readonly Filter[] {
+  const tally = emptyTally();
+  const groupOf = (one: DeckCard) => ({ ...traitsOf(one, today), count: 1 });
+  for (const part of [deck.slice(0, 30), deck.slice(30)]) {
+    addToTally(tally, part.map(groupOf), matching(part, { words: choice.words }, today).map(groupOf), choice);
+  }
+  return filtersOf(tally, choice, lessons);
+}
+
 test.each<Choice>([
   {},
   { of: 'own' },
@@ -37,12 +47,12 @@ test.each<Choice>([
   { kind: 'number', state: 'later' },
   { words: 'lock', depth: 'senior' },
 ])('within %o the number beside each value is the number of cards that it shows', (choice) => {
-  const filters = filtersOf(deck, choice, lessons, today);
+  const filters = filtersFor(choice);
   expect(filters.map(({ name }) => name)).toEqual(['lesson', 'kind', 'depth', 'tag', 'state', 'of']);
   for (const { name, options } of filters) {
     expect(options.length).toBeGreaterThan(1);
     for (const { value, text } of options) {
-      const shown = deck.filter((one) => matches(one, { ...choice, [name]: value }, today)).length;
+      const shown = matching(deck, { ...choice, [name]: value }, today).length;
       const isBacklog = name === 'state' && ['due', 'soon'].includes(value);
       expect(text.endsWith(` (${shown})`), `${name} ${value}: ${text}`).toBe(!isBacklog);
     }
@@ -52,7 +62,7 @@ test.each<Choice>([
 test('offers the values that the deck has, and always the selected one', () => {
   const lesson = lessons.at(-1)!;
   const offered = (choice: Choice) =>
-    filtersOf(deck, choice, lessons, today)
+    filtersFor(choice)
       .find(({ name }) => name === 'lesson')!
       .options.map(({ value }) => value);
   expect(offered({})).toEqual(lessons.slice(0, 10).map(({ slug }) => slug));

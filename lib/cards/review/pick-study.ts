@@ -2,7 +2,7 @@
 // from the learner's own deck, due or not. An address cannot add a card to the deck.
 import type { LocalDay } from '#lib/day.ts';
 import type { Card } from '../card.ts';
-import { type Choice, chosenCards, type DeckCard, withoutAside } from '../deck/choice.ts';
+import { type Choice, chosenCards, type DeckCard, matching } from '../deck/choice.ts';
 import { type Asked, listAddress, studyAddress } from '../deck/choice-address.ts';
 import { choiceWords } from '../deck/choice-words.ts';
 import { isDue } from '../schedule/queue.ts';
@@ -26,6 +26,16 @@ export function dueStudy(due: Deck, asked: Asked, upTo: number): Study {
   return { ...due, key: upTo > 0 ? `up to ${upTo}` : 'due', chosen: null, trouble: null };
 }
 
+/** What a choice takes from a deck. */
+export type Selection = {
+  readonly picked: readonly (DueCard & { readonly ahead: boolean })[];
+  /** How many cards match and can be asked. */
+  readonly total: number;
+  /** By id: at least the cards of the deck that are due next. */
+  readonly upcoming: ReadonlyMap<string, Pick<DeckCard, 'memory' | 'aside'>>;
+};
+
+/** From a whole deck, as the browser has it. */
 export function chosenStudy(
   due: Deck,
   deck: readonly DeckCard[],
@@ -33,12 +43,25 @@ export function chosenStudy(
   today: LocalDay,
   lessonTitle: string | undefined,
 ): Study {
-  const picked = chosenCards(deck, choice, today);
+  const found = matching(deck, choice, today).filter(({ aside }) => !aside);
+  const upcoming = new Map(deck.map((item) => [item.card.id, item]));
+  const selection = { picked: chosenCards(found, today), total: found.length, upcoming };
+  return selectedStudy(due, selection, choice, today, lessonTitle);
+}
+
+export function selectedStudy(
+  due: Deck,
+  { picked, total, upcoming }: Selection,
+  choice: Choice,
+  today: LocalDay,
+  lessonTitle: string | undefined,
+): Study {
   const key = studyAddress(choice);
   if (picked.length === 0) return { ...due, key, chosen: null, trouble: 'No cards in your deck match this link.' };
   const ids = new Set(picked.map(({ card }) => card.id));
-  const others = deck.filter(({ card, aside }) => !aside && !ids.has(card.id));
-  const later = others.flatMap(({ memory }) => (memory && !isDue(memory, today) ? [memory.due] : []));
+  const later = [...upcoming].flatMap(([id, { memory, aside }]) =>
+    memory && !aside && !ids.has(id) && !isDue(memory, today) ? [memory.due] : [],
+  );
   const isFront = new Set(due.cards.flatMap(({ card, front }) => (front ? [card.id] : [])));
   return {
     cards: picked.map(({ card, memory, version, ahead }) => ({
@@ -55,7 +78,7 @@ export function chosenStudy(
     chosen: {
       words: choiceWords(choice, lessonTitle),
       back: listAddress(choice),
-      total: withoutAside(deck, choice, today).length,
+      total,
       ahead: picked.filter((card) => card.ahead).length,
       othersDue: due.cards.filter(({ card }) => !ids.has(card.id)).length,
     },

@@ -1,6 +1,6 @@
 // The time that a review is expected to take.
 import { describe, expect, test } from 'vitest';
-import { minutesFor } from './effort.ts';
+import { extraSecondsFor, minutesFor } from './effort.ts';
 
 describe('minutesFor', () => {
   test('the recall table of eight cards is about three minutes', () => {
@@ -14,4 +14,8 @@ describe('minutesFor', () => {
       expect(minutesFor(cards + 1)).toBeGreaterThanOrEqual(minutesFor(cards));
     }
   });
+});
+
+test('a line takes no extra time, a screen on a phone most of a minute, and a chapter five minutes', () => {
+  expect([40, 450, 1500, 21_000].map(extraSecondsFor)).toEqual([0, 0, 42, 300]);
 });

@@ -8,6 +8,7 @@ import {
   gradedByMidnights,
   type Memory,
   newMemory,
+  untouchedMemory,
   type Weights,
 } from './schedule.ts';
 
@@ -22,12 +23,15 @@ export type CardEvent = {
   | { readonly kind: 'undo'; readonly undoes: string }
   /**
    * Puts the card into today's queue, after a learner kept it from a lesson or missed it in a quiz. Also takes it back
-   * if it was set aside.
+   * if it was set aside or paused.
    */
   | { readonly kind: 'bring' }
   /** Removes the card from every queue until it is taken back. Its memory is kept. */
   | { readonly kind: 'aside' }
   | { readonly kind: 'back' }
+  /** The same for many cards at once. A card that was also set aside stays so when it is resumed. */
+  | { readonly kind: 'pause' }
+  | { readonly kind: 'resume' }
   /** Replaces the memory by the one that another program had at that time. */
   | { readonly kind: 'set'; readonly memory: Memory }
 );
@@ -61,8 +65,14 @@ export function applied(cardId: string, memory: Memory, event: CardEvent, rules:
   return rule(cardId, memory, grade, at, rules.weights);
 }
 
-const memoryBefore = (events: readonly CardEvent[]): Memory =>
-  newMemory(events.reduce((first, { at }) => Math.min(first, at), Number.POSITIVE_INFINITY));
+/** A pause leaves no trace in the memory, so a new card keeps its place among the new cards. */
+function memoryBefore(events: readonly CardEvent[]): Memory {
+  const start = events.reduce(
+    (first, { kind, at }) => (kind === 'pause' || kind === 'resume' ? first : Math.min(first, at)),
+    Number.POSITIVE_INFINITY,
+  );
+  return Number.isFinite(start) ? newMemory(start) : untouchedMemory;
+}
 
 /** The memory after these events, given in any order; null when there are none. */
 export function fold(cardId: string, events: readonly CardEvent[], rules: Rules): Memory | null {
@@ -84,11 +94,17 @@ export function historyOf(cardId: string, events: readonly CardEvent[], rules: R
 
 const takesBack = ({ kind }: CardEvent) => kind === 'back' || kind === 'bring';
 
-/** Whether the card is set aside after these events. The memory does not say. */
-export function isAside(events: readonly CardEvent[]): boolean {
-  const last = standing(events).findLast((event) => event.kind === 'aside' || takesBack(event));
-  return last?.kind === 'aside';
+/** `aside`: the card is in no queue, because it is set aside or paused. The memory does not say. */
+export type Place = { readonly aside: boolean; readonly paused?: true };
+
+export function placeOf(events: readonly CardEvent[]): Place {
+  const counts = standing(events);
+  const pause = counts.findLast(({ kind }) => kind === 'pause' || kind === 'resume' || kind === 'bring');
+  if (pause?.kind === 'pause') return { aside: true, paused: true };
+  return { aside: counts.findLast((event) => event.kind === 'aside' || takesBack(event))?.kind === 'aside' };
 }
+
+export const isAside = (events: readonly CardEvent[]): boolean => placeOf(events).aside;
 
 /**
  * What an undo would take back: the newest grade that still counts, or the setting aside of a card that is still aside.

@@ -6,7 +6,7 @@ import { type Memory, retrievability } from './schedule.ts';
 
 /** What the choice of tonight's cards needs to know about one card. Times before today may be left out. */
 export type Entry = {
-  readonly card: Pick<Card, 'id' | 'lesson' | 'depth' | 'core' | 'practice' | 'siblingKey'>;
+  readonly card: Pick<Card, 'id' | 'lesson' | 'depth' | 'core' | 'practice' | 'siblingKey' | 'extraSeconds'>;
   readonly memory: Memory | null;
   readonly aside?: boolean | undefined;
   /** The time of its first grade. */

@@ -142,3 +142,10 @@ test('a failed card stays the one of its note, and a plan cannot add a sibling',
   const failed = deck.with(2, pressed(deck[2]!, 1));
   expect([asked(failed), asked(failed, who, 40)]).toEqual([['own_a2'], ['own_a2']]);
 });
+
+test('fewer long cards fit, and even the shortest evening has room for one', () => {
+  const long = many(30, 'own_', (id) => due(id, { extraSeconds: 300 }));
+  expect(asked(long)).toHaveLength(4);
+  expect(asked(knowing(long, asked(long)))).toEqual([]);
+  expect(asked(long, { ...learner, minutes: 5 })).toHaveLength(1);
+});

@@ -106,6 +106,11 @@ export function newMemory(now: Ms): Memory {
   return fromLibrary(createEmptyCard(new Date(now)));
 }
 
+/** Of a card that was only ever paused and resumed. It counts as a card without events. */
+export const untouchedMemory: Memory = newMemory(0);
+
+export const isUntouched = (memory: Memory | null): boolean => !memory || (memory.due === 0 && memory.reps === 0);
+
 /** The memory after one grade. */
 type Rule = (cardId: string, memory: Memory, grade: GradeNumber, now: Ms, weights?: Weights) => Memory;
 

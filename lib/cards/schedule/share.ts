@@ -16,6 +16,7 @@ import {
   urgencyOf,
 } from './priority.ts';
 import { isDue, isNew, newCardsPerDay } from './queue.ts';
+import { isUntouched } from './schedule.ts';
 import { onePerNote } from './siblings.ts';
 
 export const isGradedToday = ({ memory, importedReview }: Entry, today: Day): boolean =>
@@ -32,7 +33,7 @@ export function isWaiting({ card, memory, aside }: Entry, { level }: Priorities,
 
 /** Certain and wrong first, then due cards, then new cards that the learner kept, then the other new cards. */
 function rankOf(entry: Entry, learner: Priorities, today: Day): number {
-  if (!entry.memory) return -2;
+  if (!entry.memory || isUntouched(entry.memory)) return -2;
   if (isFront(entry, learner)) return 10;
   return isNew(entry) ? -1 : importanceOf(entry.card, learner) * urgencyOf(entry.memory, today);
 }
@@ -49,11 +50,13 @@ type Cost = (entry: Entry) => number;
 
 const sumOf = (entries: readonly Entry[], cost: Cost): number => entries.reduce((sum, entry) => sum + cost(entry), 0);
 
-function cutTo<E extends Entry>({ fixed, open }: Lane<E>, budget: number, cost: Cost): Lane<E> {
+function cutTo<E extends Entry>({ fixed, open }: Lane<E>, budget: number, cost: Cost, overrun: Cost): Lane<E> {
   let left = budget - sumOf(fixed, cost);
-  const fits = (entry: E): boolean => {
+  const fits = (entry: E, at: number): boolean => {
     left -= cost(entry);
-    return left >= 0 || cost(entry) === 0;
+    // Otherwise a short evening would never have room for a long card.
+    const spare = at + fixed.length === 0 ? overrun(entry) : 0;
+    return left + spare >= 0 || cost(entry) === 0;
   };
   return { fixed, open: open.filter(fits) };
 }
@@ -61,11 +64,16 @@ function cutTo<E extends Entry>({ fixed, open }: Lane<E>, budget: number, cost: 
 type Lanes<E> = readonly [course: Lane<E>, own: Lane<E>];
 
 /** Each lane may use what the other leaves of its part. */
-function within<E extends Entry>([course, own]: Lanes<E>, budget: number, cost: Cost): Lanes<E> {
+function within<E extends Entry>(
+  [course, own]: Lanes<E>,
+  budget: number,
+  cost: Cost,
+  overrun: Cost = () => 0,
+): Lanes<E> {
   const used = ({ fixed, open }: Lane<E>): number => sumOf(fixed, cost) + sumOf(open, cost);
   const part = Math.max(budget / ownEvery, budget - used(course));
-  const kept = cutTo(own, Math.min(part, budget - sumOf(course.fixed, cost)), cost);
-  return [cutTo(course, budget - used(kept), cost), kept];
+  const kept = cutTo(own, Math.min(part, budget - sumOf(course.fixed, cost)), cost, overrun);
+  return [cutTo(course, budget - used(kept), cost, overrun), kept];
 }
 
 export type Share<E> = {
@@ -97,9 +105,9 @@ export function shareOf<E extends Entry>(
   });
   const wasNew = (entry: Entry): boolean => isNew(entry) || isBegunToday(entry, today);
   const allowed = within([lane(false), lane(true)], newCardsPerDay, (entry) => Number(wasNew(entry)));
-  const fitting = within(allowed, minutes * 60, (entry) =>
-    wasNew(entry) ? secondsNew + secondsKnown : secondsPerCard,
-  );
+  const extra: Cost = ({ card }) => card.extraSeconds ?? 0;
+  const seconds: Cost = (entry) => (wasNew(entry) ? secondsNew + secondsKnown : secondsPerCard) + extra(entry);
+  const fitting = within(allowed, minutes * 60, seconds, extra);
   const chosen = new Set(fitting.flatMap(({ fixed, open }) => [...fixed, ...open]));
   return {
     share: ranked.filter((entry) => chosen.has(entry)),

@@ -1,12 +1,13 @@
 // The table CardState: the fold of each card's log.
 import { ownPrefix } from '#lib/cards/card.ts';
-import type { Memory } from '#lib/cards/schedule/schedule.ts';
+import type { Place } from '#lib/cards/schedule/fold.ts';
+import { type Memory, untouchedMemory } from '#lib/cards/schedule/schedule.ts';
 import { makeMemo } from '#lib/memo.ts';
 import { perProcess } from '#lib/node/per-process.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
 import { idList, inChunks, indexedBy, inMs, insertRows, startsWith, storedTime, total } from './sql.ts';
 
-export type State = { readonly memory: Memory | null; readonly version: number; readonly aside: boolean };
+export type State = Place & { readonly memory: Memory | null; readonly version: number };
 export type StoredState = State & { readonly memory: Memory };
 /** By card. */
 export type States = ReadonlyMap<string, StoredState>;
@@ -14,17 +15,18 @@ export type CardRange = { readonly first: string; readonly last: string };
 
 export const unstarted: State = { memory: null, version: 0, aside: false };
 
-type Row = [id: string, lastReview: number | null, decay: number | null, ...numbers: Ten<number>];
+type Row = [id: string, lastReview: number | null, decay: number | null, paused: number, ...numbers: Ten<number>];
 type Ten<T> = [T, T, T, T, T, T, T, T, T, T];
 
-const select = `SELECT cardId, ${inMs('lastReview')}, decay, version, aside, ${inMs('due')}, stability, difficulty,
-  scheduledDays, learningSteps, reps, lapses, state FROM CardState WHERE userId = :userId`;
+const select = `SELECT cardId, ${inMs('lastReview')}, decay, paused, version, aside, ${inMs('due')}, stability,
+  difficulty, scheduledDays, learningSteps, reps, lapses, state FROM CardState WHERE userId = :userId`;
 
 function fromRow(row: Row): [string, StoredState] {
-  const [id, lastReview, decay, version, aside, due, stability, difficulty, ...counts] = row;
+  const [id, lastReview, decay, paused, version, aside, due, stability, difficulty, ...counts] = row;
   const [scheduledDays, learningSteps, reps, lapses, state] = counts;
   const memory = { due, stability, difficulty, scheduledDays, learningSteps, reps, lapses, state, lastReview };
-  return [id, { memory: decay === null ? memory : { ...memory, decay }, version, aside: aside === 1 }];
+  const stored = { memory: decay === null ? memory : { ...memory, decay }, version, aside: aside === 1 };
+  return [id, paused === 1 ? { ...stored, paused: true } : stored];
 }
 
 async function selectStates(owner: Owner, sql: string, ids: readonly string[] = []): Promise<States> {
@@ -54,11 +56,18 @@ export async function findCourseStates(userId: string): Promise<States> {
   return courseStates(`${userId} ${stamp}`, () => selectStates(userId, selectOfCourse));
 }
 
-const byDue = (part: string): string => `SELECT * FROM (SELECT cardId FROM CardState
-  ${indexedBy('CardState_userId_due_idx')} WHERE userId = :userId AND NOT aside AND ${startsWith('cardId', ownPrefix)}
-  AND ${part} LIMIT :count) AS part`;
+/** SQL for the date of a card that was only ever paused and resumed. */
+export const untouchedDue = `'${storedTime(untouchedMemory.due)}'`;
 
-const selectNearDue = ['due < :end ORDER BY due DESC', 'due < :end ORDER BY due', 'due >= :end ORDER BY due']
+const byDue = (part: string): string => `SELECT * FROM (SELECT cardId FROM CardState ${indexedBy('CardState_queue_idx')}
+  WHERE userId = :userId AND aside = false AND ${startsWith('cardId', ownPrefix)} AND ${part} LIMIT :count) AS part`;
+
+const isPast = `due > ${untouchedDue} AND due < :end`;
+const selectNearDue = [
+  `${isPast} ORDER BY due DESC, cardId DESC`,
+  `${isPast} ORDER BY due, cardId`,
+  'due >= :end ORDER BY due, cardId',
+]
   .map(byDue)
   .join(' UNION ');
 
@@ -86,16 +95,17 @@ export async function listCardRanges(owner: Owner, events: number): Promise<read
 }
 
 const replaceState = `ON CONFLICT (userId, cardId) DO UPDATE SET ${[
-  ...['version', 'aside', 'due', 'stability', 'difficulty', 'scheduledDays'],
+  ...['version', 'aside', 'paused', 'due', 'stability', 'difficulty', 'scheduledDays'],
   ...['learningSteps', 'reps', 'lapses', 'state', 'lastReview', 'decay'],
 ].map((column) => `${column} = excluded.${column}`)}`;
 
 export async function saveStates(tx: Transaction, states: States): Promise<void> {
-  const rows = [...states].map(([cardId, { version, aside, memory }]) => ({
+  const rows = [...states].map(([cardId, { version, aside, paused, memory }]) => ({
     userId: tx.userId,
     cardId,
     version,
     aside: Number(aside),
+    paused: Number(paused === true),
     ...memory,
     due: storedTime(memory.due),
     lastReview: memory.lastReview === null ? null : storedTime(memory.lastReview),

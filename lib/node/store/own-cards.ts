@@ -1,17 +1,24 @@
 // The table OwnCard: the cards that a learner wrote or imported.
+import { setImmediate } from 'node:timers/promises';
 import type { Card } from '#lib/cards/card.ts';
 import { mediaAddress, mediaIn } from '#lib/cards/import.ts';
+import { extraSecondsFor } from '#lib/cards/schedule/effort.ts';
 import { makeMemo } from '#lib/memo.ts';
+import { untouchedDue } from './card-states.ts';
 import { connect, type Owner, type SqlValue, type Transaction } from './database.ts';
 import type { OwnCard } from './generated/client.ts';
-import { byDialect, idList, idTable, inChunks } from './sql.ts';
+import { byDialect, idList, idTable, inChunks, total } from './sql.ts';
 
 export type OwnCardRow = Omit<OwnCard, 'userId'>;
 type CardColumns = Pick<OwnCard, 'id' | 'gap' | 'front' | 'back' | 'tags' | 'lesson'>;
 
 const omit = { userId: true } as const;
 
+/** In characters, as the databases count them. */
+const lengthOf = (text: string): number => text.length - (text.match(/[\ud800-\udbff]/g)?.length ?? 0);
+
 export function cardOfRow({ id, gap, front, back, tags, lesson }: CardColumns): Card {
+  const extraSeconds = extraSecondsFor(lengthOf(front) + lengthOf(back));
   return {
     id,
     kind: gap > 0 ? 'cloze' : 'question',
@@ -23,6 +30,7 @@ export function cardOfRow({ id, gap, front, back, tags, lesson }: CardColumns): 
     lesson: lesson ?? '',
     heading: null,
     own: { gap },
+    ...(extraSeconds > 0 && { extraSeconds }),
   };
 }
 
@@ -64,20 +72,25 @@ export async function filterOwnIds(owner: Owner, ids: readonly string[]): Promis
   return [...(await findSiblingKeys(owner, ids)).keys()];
 }
 
+const isUntouched = `aside = false AND due = ${untouchedDue}`;
+
 const selectUnstarted = `SELECT id FROM OwnCard WHERE userId = :userId
-  AND NOT EXISTS (SELECT 1 FROM CardState WHERE userId = :userId AND cardId = id) ORDER BY createdAt, id LIMIT :count`;
+  AND NOT EXISTS (SELECT 1 FROM CardState WHERE userId = :userId AND cardId = id AND NOT (${isUntouched}))
+  ORDER BY createdAt, id LIMIT :count`;
 
 const selectStamp = `SELECT count(*), (SELECT count(*) FROM CardState WHERE userId = :userId),
+  (SELECT concat_ws(' ', count(*), ${total('version')}, max(cardId))
+    FROM CardState WHERE userId = :userId AND ${isUntouched}),
   ${byDialect('(SELECT id || createdAt FROM OwnCard ORDER BY rowid DESC LIMIT 1)', 'sum(hashtext(id || createdAt))')}
   FROM OwnCard WHERE userId = :userId`;
 
-/** No index has the order of new cards, so finding them reads every card. */
+/** Finding them passes every older card. */
 const unstartedIds = makeMemo<Promise<[string][]>>(200);
 
 /** The oldest `count` cards that were never asked, and the number of all own cards. */
 export async function listUnstarted(userId: string, count: number): Promise<{ ids: readonly string[]; total: number }> {
   const { query } = await connect(userId);
-  const stamp = (await query<[total: number, begun: number, newest: string]>(selectStamp, { userId }))[0]!;
+  const stamp = (await query<[total: number, ...others: unknown[]]>(selectStamp, { userId }))[0]!;
   if (stamp[0] === 0) return { ids: [], total: 0 };
   const rows = await unstartedIds(`${userId} ${count} ${stamp}`, () => query(selectUnstarted, { userId, count }));
   return { ids: rows.flat(), total: stamp[0] };
@@ -108,11 +121,24 @@ export async function findRevisions(owner: Owner): Promise<ReadonlyMap<string, P
   return new Map(rows.map((row) => [row.id, row]));
 }
 
-/** The names of the pictures and sounds that the cards show. */
+const selectWithMedia = `SELECT id, CASE WHEN front LIKE :media THEN front ELSE '' END,
+  CASE WHEN back LIKE :media THEN back ELSE '' END FROM OwnCard WHERE userId = :userId AND id > :after
+  ORDER BY id LIMIT 250`;
+
+/** The names of the pictures and sounds that the cards show. Other requests get their turn in between. */
 export async function findMediaInUse(owner: Owner): Promise<ReadonlySet<string>> {
-  const { prisma, userId } = await connect(owner);
-  const where = { userId, OR: [{ front: { contains: mediaAddress } }, { back: { contains: mediaAddress } }] };
-  return new Set((await prisma.ownCard.findMany({ where, select: { front: true, back: true } })).flatMap(mediaIn));
+  const { query, userId } = await connect(owner);
+  const names = new Set<string>();
+  for (let after: string | undefined = ''; after !== undefined; await setImmediate()) {
+    const rows: [string, string, string][] = await query(selectWithMedia, {
+      userId,
+      after,
+      media: `%${mediaAddress}%`,
+    });
+    for (const [, front, back] of rows) for (const name of mediaIn({ front, back })) names.add(name);
+    after = rows.at(-1)?.[0];
+  }
+  return names;
 }
 
 export async function deleteOwnRows({ prisma, userId }: Transaction, cardIds: readonly string[]): Promise<void> {

@@ -1,0 +1,65 @@
+// How many cards the deck has, how many were found, and the buttons for all that were found.
+import Link from 'next/link';
+import type { ReactNode } from 'react';
+import { buttonClass } from '#components/ui/button.tsx';
+import { cardsOf } from '#lib/cards/card.ts';
+import { type Choice, maxChosen, type State } from '#lib/cards/deck/choice.ts';
+import { listAddress, studyAddress } from '#lib/cards/deck/choice-address.ts';
+import { type Counts, type Tally, totalOf } from '#lib/cards/deck/tally.ts';
+
+const countIn = ({ state }: Counts<'state'>, ...states: readonly State[]): number =>
+  states.reduce((sum, one) => sum + (state.get(one) ?? 0), 0);
+
+/**
+ * `34 cards: 20 new, 3 learning, 10 learned, 1 set aside.` Due cards are not counted: the review shares a backlog out.
+ */
+export function DeckCounts({ all }: Pick<Tally, 'all'>): ReactNode {
+  const named = {
+    new: countIn(all, 'new'),
+    learning: countIn(all, 'learning'),
+    learned: countIn(all, 'due', 'later'),
+    'set aside': countIn(all, 'aside'),
+  };
+  const parts = Object.entries(named).flatMap(([name, count]) => (count === 0 ? [] : `${count} ${name}`));
+  const paused = countIn(all, 'paused');
+  return (
+    <p>
+      {cardsOf(totalOf(all))}: {(paused > 0 ? [...parts, ''] : parts).join(', ')}
+      {paused > 0 && <a href={`${listAddress({ state: 'paused' })}#found`}>{paused} paused</a>}.
+    </p>
+  );
+}
+
+/** Stands in the form of the list. */
+export function FoundHead({ tally: { all, found }, choice }: { tally: Tally; choice: Choice }): ReactNode {
+  const address = listAddress(choice);
+  const isWhole = address === listAddress({});
+  const [total, own, paused] = [totalOf(found), found.of.get('own') ?? 0, countIn(found, 'paused')];
+  const study = Math.min(maxChosen, total - countIn(found, 'aside', 'paused'));
+  const allOfThem = study === 1 ? 'this card' : `these ${study} cards`;
+  const buttons = [
+    { kind: 'pause', count: own - paused, label: own === total ? 'Pause' : 'Pause your own' },
+    { kind: 'resume', count: paused, label: 'Resume' },
+  ].filter(({ count }) => count > 0 && !isWhole);
+  return (
+    <div className="flex flex-wrap items-center gap-3">
+      <p className="mr-auto max-sm:w-full">
+        {total === 0 ? 'No cards match these filters.' : `${isWhole ? '' : `${total} of `}${cardsOf(totalOf(all))}.`}
+      </p>
+      {buttons.map(({ kind, count, label }, at) => (
+        // With this key, “Pause” keeps the focus when it turns into “Resume”.
+        <button key={at} type="submit" name="card" value={`${kind} ${address}`} className={buttonClass('quiet')}>
+          {label} {cardsOf(count)}
+        </button>
+      ))}
+      {study > 0 && (
+        <Link href={studyAddress(choice)} prefetch={false} className={buttonClass('primary')}>
+          Study {study === total ? allOfThem : `${study} of these cards`}
+        </Link>
+      )}
+      {study === 0 && total > 0 && paused === 0 && (
+        <p className="text-sm text-muted">These cards are set aside. Restore them to study them.</p>
+      )}
+    </div>
+  );
+}

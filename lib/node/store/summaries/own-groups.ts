@@ -1,0 +1,122 @@
+// Counts and lists a learner's own cards without loading them. The database sorts the cards into groups that no filter
+// tells apart, so the filters are written only once, in lib/cards/deck. Each statement covers one slice of the deck.
+import { type Standing, soonMs } from '#lib/cards/deck/choice.ts';
+import type { Group } from '#lib/cards/deck/tally.ts';
+import type { Day } from '#lib/day.ts';
+import { connect, type SqlValue } from '../database.ts';
+import { cardOfRow } from '../own-cards.ts';
+import { idList, inMs, storedTime } from '../sql.ts';
+
+/** Whose cards, and what their standing depends on. */
+export type View = { readonly userId: string; readonly today: Day; readonly forgotten: readonly string[] };
+
+type Position = readonly [createdAt: string, id: string];
+/** The cards from `start` up to `end`, oldest first. With `ids`, only those among them. */
+export type Slice = { readonly start: Position; readonly end: Position; readonly ids?: readonly string[] };
+
+export type OwnGroup = Group & { readonly key: string };
+export type Listed = readonly [id: string, version: number, due: number | null, bytes: number];
+
+export const cardsPerSlice = 1000;
+/** Both sides of a card can have tens of kilobytes. */
+const textsPerRead = 100;
+const afterAll: Position = [storedTime(Date.UTC(9999, 0)), ''];
+
+const selectPosition = (where: string): string => `SELECT createdAt, id FROM OwnCard
+  WHERE userId = :userId ${where} ORDER BY createdAt, id LIMIT 1 OFFSET :skip`;
+
+/** Oldest first. */
+export async function listSlices(userId: string): Promise<readonly Slice[]> {
+  const { query } = await connect(userId);
+  const slices: Slice[] = [];
+  let [start] = await query<Position>(selectPosition(''), { userId, skip: 0 });
+  while (start) {
+    const values = { userId, at: start[0], id: start[1], skip: cardsPerSlice };
+    const [end]: Position[] = await query<Position>(selectPosition('AND (createdAt, id) >= (:at, :id)'), values);
+    slices.push({ start, end: end ?? afterAll });
+    start = end;
+  }
+  return slices;
+}
+
+const inRange = `OwnCard.userId = :userId
+  AND (createdAt, id) >= (:startAt, :startId) AND (createdAt, id) < (:endAt, :endId)`;
+
+const rangeOf = ({ start, end }: Slice): Record<string, string> => ({
+  ...{ startAt: start[0], startId: start[1] },
+  ...{ endAt: end[0], endId: end[1] },
+});
+
+type Text = readonly [id: string, createdAt: string, front: string, back: string, tags: string];
+
+const selectTexts = `SELECT id, createdAt, front, back, tags FROM OwnCard WHERE ${inRange}
+  ORDER BY createdAt, id LIMIT ${textsPerRead + 1}`;
+
+/** The texts of a slice, a few at a time. */
+export async function* eachText(userId: string, slice: Slice): AsyncGenerator<readonly Text[]> {
+  const { query } = await connect(userId);
+  for (let start: Position | undefined = slice.start; start; ) {
+    const rows: Text[] = await query<Text>(selectTexts, { userId, ...rangeOf({ ...slice, start }) });
+    const next = rows[textsPerRead];
+    yield rows.slice(0, textsPerRead);
+    start = next && [next[1], next[0]];
+  }
+}
+
+const listOf = (name: string): string => idList.replaceAll(':ids', `:${name}`);
+
+const flag = (condition: string): string => `CASE WHEN ${condition} THEN 'y' ELSE 'n' END`;
+
+/** As `standingOf` and `isDue`. */
+const standing = `CASE WHEN paused THEN 'paused' WHEN aside THEN 'aside' WHEN coalesce(state, 0) = 0 THEN 'new'
+  WHEN state <> 2 THEN 'learning' WHEN due >= :dayEnd THEN 'later'
+  WHEN lastReview >= :dayStart AND ${inMs('due')} >= ${inMs('lastReview')} + 86400000 THEN 'later' ELSE 'due' END`;
+
+/** Such as `due yn 0 fencing ["redis"]`. */
+const groupKey = `${standing} || ' ' || ${flag('due < :near')} || ${flag(`id IN ${listOf('forgotten')}`)}
+  || ${flag('gap > 0')} || coalesce(lesson, '') || ' ' || tags`;
+
+function groupOf([key, count]: readonly [string, number]): OwnGroup {
+  const [, standing, near, forgotten, cloze, lesson = '', tags = '[]'] = /^(\w+) (.)(.)(.)(\S*) (.*)$/s.exec(key)!;
+  const card = cardOfRow({ id: '', gap: Number(cloze === 'y'), front: '', back: '', lesson, tags });
+  return {
+    ...{ key, count, of: 'own', lesson, kind: card.kind, depth: card.depth, tags: card.tags },
+    ...{ standing: standing as Standing, isNear: near === 'y', forgotten: forgotten === 'y' },
+  };
+}
+
+const from = ({ ids }: Slice): string => `FROM OwnCard
+  LEFT JOIN CardState ON CardState.userId = OwnCard.userId AND cardId = id
+  WHERE ${inRange} ${ids ? `AND id IN ${listOf('ids')}` : ''}`;
+
+function valuesOf({ userId, today, forgotten }: View, slice: Slice): Record<string, SqlValue> {
+  return {
+    ...{ userId, ...rangeOf(slice), ids: slice.ids ?? [], forgotten },
+    ...{ dayStart: storedTime(today.start), dayEnd: storedTime(today.end), near: storedTime(today.end + soonMs) },
+  };
+}
+
+export async function countGroups(view: View, slice: Slice): Promise<readonly OwnGroup[]> {
+  if (slice.ids?.length === 0) return [];
+  const { query } = await connect(view.userId);
+  const sql = `SELECT ${groupKey}, count(*) ${from(slice)} GROUP BY 1`;
+  return (await query<[string, number]>(sql, valuesOf(view, slice))).map(groupOf);
+}
+
+const orders = { oldest: 'createdAt, id', newest: 'createdAt DESC, id DESC', soonest: 'due, createdAt, id' } as const;
+
+export type Window = { readonly order: keyof typeof orders; readonly take: number; readonly skip?: number };
+
+/** The cards of a slice that are in these groups. */
+export async function listInGroups(
+  view: View,
+  slice: Slice,
+  groups: readonly OwnGroup[],
+  { order, take, skip = 0 }: Window,
+): Promise<readonly Listed[]> {
+  const { query } = await connect(view.userId);
+  const sql = `SELECT id, coalesce(version, 0), ${inMs('due')}, octet_length(front) + octet_length(back)
+    ${from(slice)} AND ${groupKey} IN ${listOf('keys')} ORDER BY ${orders[order]} LIMIT :take OFFSET :skip`;
+  const keys = groups.map(({ key }) => key);
+  return query<Listed>(sql, { ...valuesOf(view, slice), keys, take, skip });
+}
