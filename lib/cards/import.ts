@@ -3,10 +3,26 @@ import type { CardSides } from './gaps.ts';
 
 export const megabyte = 1024 * 1024;
 
-export const maxMegabytes = { file: 100, text: 10, collection: 128, mediaFile: 5, allMedia: 100, memory: 300 } as const;
+export const maxMegabytes = {
+  file: 100,
+  data: 300,
+  text: 10,
+  collection: 128,
+  mediaFile: 5,
+  allMedia: 100,
+  memory: 300,
+} as const;
 export const maxReviews = 500_000;
 
 export const fileTooLarge = `This file is larger than ${maxMegabytes.file} MB. Export one deck, or leave out the media.`;
+export const noFileThatLarge = `This file is too large: a deck can have ${maxMegabytes.file} MB, and a data file ${maxMegabytes.data} MB.`;
+
+/** A data file has its media as text, and is not compressed. So it has a limit of its own, told by its first bytes. */
+export function sizeLimitOf(start: Uint8Array): { readonly bytes: number; readonly message: string } {
+  const isJson = /^[\s\0\xbb-\xff]*\{/.test(String.fromCharCode(...start.subarray(0, 16)));
+  const message = isJson ? `This data file is larger than ${maxMegabytes.data} MB.` : fileTooLarge;
+  return { bytes: maxMegabytes[isJson ? 'data' : 'file'] * megabyte, message };
+}
 
 export const separators = {
   tab: '\t',
@@ -107,6 +123,21 @@ export type Differences = {
   hasChoice: boolean;
 };
 
+/** What a data file holds besides cards, by the name of its table. */
+export const progressKinds = {
+  Plan: 'Plan',
+  Evening: 'Evenings',
+  LessonRead: 'Lessons read',
+  Note: 'Notes',
+  QuizAnswer: 'Quiz answers',
+  Prediction: 'Predictions',
+  Attempt: 'Practice answers',
+  LevelResult: 'Levels won',
+  ExerciseWork: 'Code exercises',
+  Fit: 'Personal parameters',
+} as const;
+export type ProgressKind = keyof typeof progressKinds;
+
 export type ImportReport = {
   readonly kind: 'report';
   added: number;
@@ -127,6 +158,8 @@ export type ImportReport = {
   tag: string | null;
   /** Null for a package. */
   readonly format: FoundFormat | null;
+  /** How many things are new or changed; only for a data file. */
+  readonly progress?: Readonly<Partial<Record<ProgressKind, number>>>;
 };
 
 export const emptyReport = (): ImportReport => ({
@@ -145,7 +178,7 @@ export const emptyReport = (): ImportReport => ({
   format: null,
 });
 
-export type Refused = { readonly kind: 'refused'; readonly message: string };
+export type Refused = { readonly kind: 'refused'; readonly message: string; readonly isTooLarge?: true };
 export type ImportResult = ImportReport | Refused;
 
 export const refused = (message: string): Refused => ({ kind: 'refused', message });

@@ -1,17 +1,17 @@
-// Takes a file of cards as the body. With `?write=true` it is imported, else only previewed.
+// Takes a file of cards or a data file as the body. With `?write=true` it is imported, else only previewed.
 import { z } from 'zod';
 import {
   columnRoles,
   encodings,
-  fileTooLarge,
   firstRows,
   maxChosenColumns,
   maxMegabytes,
   maxSeparator,
   megabyte,
+  noFileThatLarge,
   refused,
 } from '#lib/cards/import.ts';
-import { importUpload, type Upload } from '#lib/node/server/cards/import/import.ts';
+import { importUpload, type Upload } from '#lib/node/server/moving/upload.ts';
 import { isFromThisSite } from '#lib/node/server/request/posted-json.ts';
 import { viewer, viewerOrGuest } from '#lib/node/server/session/viewer.ts';
 
@@ -42,14 +42,23 @@ export async function POST(request: Request): Promise<Response> {
   if (!isFromThisSite(request)) return refusal(403, 'Import from this site’s own page.');
   const query = querySchema.safeParse(Object.fromEntries(new URL(request.url).searchParams));
   if (!query.success) return refusal(400, 'The options are not valid. Reload the page.');
-  if (Number(request.headers.get('content-length')) > maxMegabytes.file * megabyte) return refusal(413, fileTooLarge);
+  const statedSize = Number(request.headers.get('content-length'));
+  if (statedSize > maxMegabytes.data * megabyte) return refusal(413, noFileThatLarge);
   const { write = false, ...chosen } = query.data;
   // A preview makes no guest. No row has an empty id, so a visitor is compared with an empty deck.
   const userId = async (): Promise<string> => (await (write ? viewerOrGuest() : viewer()))?.id ?? '';
   const body = (request.body ?? []) as Upload['body'];
   try {
-    const result = await importUpload({ body, write, chosen, userId, now: Date.now(), signal: request.signal });
-    return Response.json(result, { status: result.kind === 'refused' ? 422 : 200 });
+    const result = await importUpload({
+      body,
+      statedSize,
+      write,
+      chosen,
+      userId,
+      now: Date.now(),
+      signal: request.signal,
+    });
+    return Response.json(result, { status: result.kind === 'report' ? 200 : result.isTooLarge ? 413 : 422 });
   } catch (error) {
     if (request.signal.aborted) return refusal(400, 'The import was stopped.');
     throw error;

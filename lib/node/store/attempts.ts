@@ -171,7 +171,3 @@ export async function updateAttempt(
   const data = { interview: JSON.stringify(interview), ticked: JSON.stringify(ticked), mistakes };
   await prisma.attempt.updateMany({ where: { id, userId }, data });
 }
-
-export async function moveAttempts({ prisma, userId }: Transaction, to: Transaction): Promise<void> {
-  await prisma.attempt.updateMany({ where: { userId }, data: { userId: to.userId } });
-}

@@ -1,6 +1,6 @@
 // The table Evening: the steps of each evening that a learner has begun.
-import { z } from 'zod';
-import { type Step, weaknesses } from '#lib/plan/types.ts';
+import { stepSchema } from '#lib/plan/step-schema.ts';
+import type { Step } from '#lib/plan/types.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
 import { inMs } from './sql.ts';
 
@@ -23,25 +23,7 @@ export type StoredEvening = {
   readonly steps: readonly StoredStep[];
 };
 
-const text = z.string().max(100);
-const common = { minutes: z.number().nonnegative(), outcome: z.enum(['done', 'moved']).optional() };
-const flag = z.literal(true).optional();
-const stepSchema = z.union([
-  z.object({ ...common, kind: z.literal('cards'), cards: z.array(text), areNew: flag }),
-  z.object({ ...common, kind: z.literal('lesson'), slug: text, passages: z.array(text) }),
-  z.object({ ...common, kind: z.literal('lesson'), slug: text, from: text.nullable(), until: text.nullable() }),
-  z.object({
-    ...common,
-    kind: z.literal('answer'),
-    question: text,
-    weakness: z.enum(weaknesses).optional(),
-    isRehearsal: flag,
-  }),
-  z.object({ ...common, kind: z.literal('level'), level: text }),
-  z.object({ ...common, kind: z.literal('exercise'), exercise: text }),
-  z.object({ ...common, kind: z.enum(['wizard', 'mock', 'sheet']) }),
-]);
-const stepsSchema = z.array(stepSchema);
+const stepsSchema = stepSchema.array();
 
 const select = `SELECT date, steps, ${inMs('startedAt')} FROM Evening WHERE userId = :userId`;
 
@@ -75,10 +57,4 @@ export async function saveEvening(
 
 export async function deleteEvening({ prisma, userId }: Transaction, date: string): Promise<void> {
   await prisma.evening.deleteMany({ where: { userId, date } });
-}
-
-/** A user keeps their own evening of a date. */
-export async function moveEvenings({ prisma, userId }: Transaction, to: Transaction): Promise<void> {
-  const notIn = (await listEvenings(to)).map(({ date }) => date);
-  await prisma.evening.updateMany({ where: { userId, date: { notIn } }, data: { userId: to.userId } });
 }

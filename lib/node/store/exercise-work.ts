@@ -56,13 +56,3 @@ export const saveFirstPass = (tx: Transaction, id: string, at: number): Promise<
 /** A draft that has `waited` does not replace a newer one. Any other is the newest, whatever its clock says. */
 export const saveCodeDraft = (tx: Transaction, id: string, { source, at }: CodeDraft, waited: boolean): Promise<void> =>
   change(tx, id, { draft: source, draftedAt: new Date(at) }, ({ draftedAt }) => !waited || at >= +(draftedAt ?? 0));
-
-export async function moveExerciseWork({ prisma, userId }: Transaction, to: Transaction): Promise<void> {
-  for (const row of await prisma.exerciseWork.findMany({ where: { userId } })) {
-    const { exerciseId, wasRight, reviewedAt, passedAt, draft, draftedAt } = row;
-    if (reviewedAt) await saveFirstReview(to, exerciseId, wasRight === true, +reviewedAt);
-    if (passedAt) await saveFirstPass(to, exerciseId, +passedAt);
-    // A guest who went back to the given code does not delete the account's draft.
-    if (draftedAt && draft !== null) await saveCodeDraft(to, exerciseId, { source: draft, at: +draftedAt }, true);
-  }
-}

@@ -21,9 +21,3 @@ export async function saveWin(
   await prisma.levelResult.upsert({ where: { userId_levelId: { userId, levelId } }, create, update: {} });
   await prisma.levelResult.updateMany({ where: { userId, levelId, best: { gt: best } }, data: { best } });
 }
-
-export async function moveWins({ prisma, userId }: Transaction, to: Transaction): Promise<void> {
-  for (const { levelId, best, at } of await prisma.levelResult.findMany({ where: { userId } })) {
-    await saveWin(to, levelId, best, at.getTime());
-  }
-}

@@ -34,8 +34,3 @@ export async function addMedia({ prisma, userId }: Transaction, { name, bytes }:
 export async function deleteMedia({ prisma, userId }: Transaction, names: readonly string[]): Promise<void> {
   for (const some of inChunks(names)) await prisma.media.deleteMany({ where: { userId, name: { in: some } } });
 }
-
-export async function moveMedia(from: Transaction, to: Transaction): Promise<void> {
-  await deleteMedia(from, [...(await findMediaSizes(to)).keys()]);
-  await from.prisma.media.updateMany({ where: { userId: from.userId }, data: { userId: to.userId } });
-}

@@ -15,12 +15,6 @@ export async function findNotes(owner: Owner, abouts?: readonly string[]): Promi
   return Object.fromEntries(await query<[string, string]>(sql, { userId, ids: abouts ?? [] }));
 }
 
-export async function findNoteRows(owner: Owner): Promise<ReadonlyMap<string, NoteRow>> {
-  const { prisma, userId } = await connect(owner);
-  const rows = await prisma.note.findMany({ where: { userId }, omit: { userId: true } });
-  return new Map(rows.map((row) => [row.about, row]));
-}
-
 export async function deleteNotes({ prisma, userId }: Transaction, abouts: readonly string[]): Promise<void> {
   for (const some of inChunks(abouts)) await prisma.note.deleteMany({ where: { userId, about: { in: some } } });
 }
@@ -36,16 +30,4 @@ export async function saveNotes(tx: Transaction, rows: readonly NoteRow[]): Prom
 
 export async function renameNote({ prisma, userId }: Transaction, from: string, to: string): Promise<void> {
   await prisma.note.updateMany({ where: { userId, about: from }, data: { about: to } });
-}
-
-/** Two notes on the same thing are joined. */
-export async function moveNotes(from: Transaction, to: Transaction): Promise<void> {
-  const kept = await findNoteRows(to);
-  const rows = [...(await findNoteRows(from)).values()].flatMap((moved) => {
-    const own = kept.get(moved.about);
-    if (!own) return moved;
-    const changedAt = new Date(Math.max(+moved.changedAt, +own.changedAt));
-    return own.text === moved.text ? [] : { ...own, text: `${own.text}\n\n${moved.text}`, changedAt };
-  });
-  await saveNotes(to, rows);
 }

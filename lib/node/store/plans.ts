@@ -56,8 +56,3 @@ export async function saveSettings(
   };
   await prisma.plan.upsert({ where: { userId }, create: { userId, ...row }, update: row });
 }
-
-/** A user who has a plan keeps it. */
-export async function movePlan({ prisma, userId }: Transaction, to: Transaction): Promise<void> {
-  if (!(await findSettings(to))) await prisma.plan.updateMany({ where: { userId }, data: { userId: to.userId } });
-}

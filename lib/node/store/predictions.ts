@@ -46,7 +46,3 @@ export async function addPrediction(
   const isSame = row.userId === userId && row.demoId === demoId && row.question === question && row.given === given;
   return isSame ? fromRow(row) : null;
 }
-
-export async function movePredictions({ prisma, userId }: Transaction, to: Transaction): Promise<void> {
-  await prisma.prediction.updateMany({ where: { userId }, data: { userId: to.userId } });
-}

@@ -38,7 +38,3 @@ export async function addQuizAnswer(
   const stored = await prisma.quizAnswer.upsert({ where: { id }, create, update: {} });
   return stored.userId === userId && stored.quizId === answer.quizId ? stored.correct : null;
 }
-
-export async function moveQuizAnswers({ prisma, userId }: Transaction, to: Transaction): Promise<void> {
-  await prisma.quizAnswer.updateMany({ where: { userId }, data: { userId: to.userId } });
-}

@@ -129,8 +129,3 @@ export async function addEvents(tx: Transaction, cards: readonly NewEvents[]): P
 export async function deleteLogs({ prisma, userId }: Transaction, cardIds: readonly string[]): Promise<void> {
   for (const ids of inChunks(cardIds)) await prisma.reviewLog.deleteMany({ where: { userId, cardId: { in: ids } } });
 }
-
-/** The two users must have no card in common. */
-export async function moveLogs({ prisma, userId }: Transaction, to: Transaction): Promise<void> {
-  await prisma.reviewLog.updateMany({ where: { userId }, data: { userId: to.userId } });
-}

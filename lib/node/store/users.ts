@@ -6,8 +6,12 @@ export type Login = Pick<User, 'id' | 'email' | 'passwordHash' | 'sessionVersion
 export type UserChange = Partial<Omit<User, 'id' | 'createdAt'>>;
 export type Profile = Pick<User, 'email' | 'name' | 'sessionVersion'> & { readonly guest: boolean };
 
+/** The session version of a user who is being deleted or merged. No cookie has it. */
+export const leavingVersion = -1;
+
 const selectProfile = `SELECT email, name, sessionVersion,
-  email IS NULL AND NOT EXISTS (SELECT 1 FROM OAuthAccount WHERE userId = :userId) FROM User WHERE id = :userId`;
+  email IS NULL AND sessionVersion <> ${leavingVersion}
+  AND NOT EXISTS (SELECT 1 FROM OAuthAccount WHERE userId = :userId) FROM User WHERE id = :userId`;
 
 export async function findProfile(owner: Owner): Promise<Profile | null> {
   const { query, userId } = await connect(owner);
@@ -71,7 +75,12 @@ const hasNoRows: Required<Pick<Prisma.UserWhereInput, Exclude<keyof Prisma.UserI
 };
 
 export async function listEmptyGuests(createdBefore: number): Promise<readonly string[]> {
-  const where = { email: null, createdAt: { lt: new Date(createdBefore) }, ...hasNoRows };
+  const where = {
+    email: null,
+    sessionVersion: { not: leavingVersion },
+    createdAt: { lt: new Date(createdBefore) },
+    ...hasNoRows,
+  };
   return (await (await database()).reader.prisma.user.findMany({ where, select: { id: true } })).map(({ id }) => id);
 }
 

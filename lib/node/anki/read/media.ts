@@ -24,14 +24,15 @@ function listOf(zip: Zip): ReadonlyMap<string, string> {
   return new Map(Object.entries(names).map(([entry, name]) => [String(name).normalize(), entry]));
 }
 
+const tooLarge = `Media larger than ${maxMegabytes.mediaFile} MB`;
+
 function bytesReader(zip: Zip | null): (name: string) => Buffer {
   const list = zip && listOf(zip);
-  const tooLarge = new Skip(`Media larger than ${maxMegabytes.mediaFile} MB`);
   return (name) => {
     if (name.startsWith('data:')) return Buffer.from(name.slice(name.indexOf(',') + 1), 'base64');
     const entry = list?.get(name.normalize()) ?? list?.get(percentDecoded(name).normalize()) ?? '';
     if (!zip?.entries.has(entry)) throw new Skip('Media missing from the file');
-    return Buffer.concat(unpack(zip, entry, maxMegabytes.mediaFile * megabyte, tooLarge));
+    return Buffer.concat(unpack(zip, entry, maxMegabytes.mediaFile * megabyte, new Skip(tooLarge)));
   };
 }
 
@@ -41,21 +42,30 @@ export function mediaName(bytes: Buffer): string {
   return `${createHash('sha256').update(bytes).digest('hex').slice(0, 32)}.${extension}`;
 }
 
+/** Returns the name of the file here. Throws a `Skip` if it is left out. */
+export type SaveMedia = (bytes: Buffer) => string;
+
+export function mediaSaver(folder: string): SaveMedia {
+  let room = maxMegabytes.allMedia * megabyte;
+  return (bytes) => {
+    allow('mediaFile');
+    allow('unpackedByte', bytes.length);
+    if (bytes.length > maxMegabytes.mediaFile * megabyte) throw new Skip(tooLarge);
+    room -= bytes.length;
+    if (room < 0) throw new Refusal(`This file has more than ${maxMegabytes.allMedia} MB of media. Export it without.`);
+    const stored = mediaName(bytes);
+    writeFileSync(path.join(folder, stored), bytes);
+    return stored;
+  };
+}
+
 export function mediaFinder(zip: Zip | null, folder: string, losses: Losses): FindMedia {
   const bytesOf = bytesReader(zip);
   const found = new Map<string, string | null>();
-  let room = maxMegabytes.allMedia * megabyte;
+  const save = mediaSaver(folder);
   const take: FindMedia = (name, need) => {
     try {
-      const bytes = bytesOf(name);
-      allow('mediaFile');
-      allow('unpackedByte', bytes.length);
-      room -= bytes.length;
-      if (room < 0)
-        throw new Refusal(`This file has more than ${maxMegabytes.allMedia} MB of media. Export it without.`);
-      const stored = mediaName(bytes);
-      writeFileSync(path.join(folder, stored), bytes);
-      return stored;
+      return save(bytesOf(name));
     } catch (error) {
       if (!(error instanceof Skip)) throw error;
       if (!need) leaveOut(losses.omitted, error.message, name);

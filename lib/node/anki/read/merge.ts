@@ -21,12 +21,9 @@ const idPrefix = ({ userId, cardId }: Merge): string =>
 
 const isImported = (id: string): boolean => id.startsWith('import-');
 
-/** A guest may have imported what their account has already, under other ids. */
-export function withoutCopies(events: readonly CardEvent[], log: readonly CardEvent[]): readonly CardEvent[] {
-  const isCopy = (one: CardEvent, two: CardEvent): boolean =>
-    one.kind === two.kind && Math.abs(one.at - two.at) <= toleranceMs && (isImported(one.id) || isImported(two.id));
-  return events.filter((event) => !log.some((other) => isCopy(event, other)));
-}
+/** Whether one event is the other, after a trip through another program. */
+export const isCopy = (one: CardEvent, two: CardEvent): boolean =>
+  one.kind === two.kind && Math.abs(one.at - two.at) <= toleranceMs && (isImported(one.id) || isImported(two.id));
 
 const latest = (events: readonly CardEvent[]): number => events.reduce((last, { at }) => Math.max(last, at), 0);
 

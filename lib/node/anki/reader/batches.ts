@@ -1,8 +1,10 @@
 // Writes the notes of a file in batches, each note once.
 import { writeFileSync } from 'node:fs';
+import { serialize } from 'node:v8';
 import { plainQuestion } from '#lib/cards/gaps.ts';
 import { leaveOut } from '#lib/cards/import.ts';
 import { cardGaps } from '#lib/cards/own-card.ts';
+import type { Part } from '../data-file/parts.ts';
 import { maxFileCards } from '../read/collection.ts';
 import type { FileNote, Losses } from '../read/file-note.ts';
 import { Refusal, tooManyCards } from '../read/refusal.ts';
@@ -51,5 +53,15 @@ export function writeBatches(job: Job, notes: Iterable<FileNote>, losses: Losses
     if (rows >= rowsPerBatch) write();
   }
   if (batch.length > 0) write();
+  return batches;
+}
+
+/** The same for a data file, whose dates JSON would not keep. */
+export function writeParts(job: Job, parts: Iterable<Part>): number {
+  let batches = 0;
+  for (const part of parts) {
+    writeFileSync(pathIn(job, `batch-${batches}`), serialize(part));
+    batches += 1;
+  }
   return batches;
 }

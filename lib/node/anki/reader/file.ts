@@ -1,19 +1,20 @@
 // Reads an uploaded file of any format. The format is told by content, since mail programs and browsers rename files.
 import { appendFileSync, closeSync, fstatSync, mkdirSync, openSync, readSync } from 'node:fs';
 import { maxMegabytes, megabyte, refused } from '#lib/cards/import.ts';
+import { readDataFile } from '../data-file/read.ts';
 import { uncounted } from '../read/allowance.ts';
 import { readCollection } from '../read/collection.ts';
 import { isSqlite, openCollection } from '../read/database.ts';
 import type { Losses, Reading } from '../read/file-note.ts';
-import { mediaFinder } from '../read/media.ts';
+import { mediaFinder, mediaSaver } from '../read/media.ts';
 import { damaged, notCards, Refusal, spreadsheet } from '../read/refusal.ts';
 import { fileTagOf } from '../read/tags.ts';
 import { readText } from '../read/text/text.ts';
 import { openZip, type Source, unpack, type Zip } from '../read/zip.ts';
-import { writeBatches } from './batches.ts';
+import { writeBatches, writeParts } from './batches.ts';
 import { type Job, pathIn, type Read, type ReadResult } from './job.ts';
 
-type Found = Pick<Read, 'batches' | 'format'>;
+type Found = Pick<Read, 'batches' | 'isData' | 'format'>;
 
 /** Newest first. Beside a newer one, `collection.anki2` only holds a card that says to update Anki. */
 const collections = ['collection.anki21b', 'collection.anki21', 'collection.anki2'];
@@ -73,6 +74,8 @@ function fromSource(job: Job, source: Source, losses: Losses): Found {
   if (isSqlite(start)) return fromAnki(job, null, losses);
   const [, message] = otherFormats.find(([pattern]) => pattern.test(start.toString('latin1'))) ?? [];
   if (message) throw new Refusal(message);
+  const parts = readDataFile(source, job.now, mediaSaver(pathIn(job, 'media')), losses);
+  if (parts) return { batches: writeParts(job, parts), isData: true, format: null };
   if (source.size > maxMegabytes.text * megabyte) {
     throw new Refusal(`This is not an Anki package, and a text file can have at most ${maxMegabytes.text} MB.`);
   }
@@ -86,7 +89,7 @@ export function readFile(job: Job): ReadResult {
   const losses: Losses = { skipped: [], omitted: [] };
   try {
     const found = fromSource(job, sourceOf(descriptor), losses);
-    if (found.batches === 0 && losses.skipped.length === 0) return refused('This file has no cards.');
+    if (!found.isData && found.batches === 0 && losses.skipped.length === 0) return refused('This file has no cards.');
     return { kind: 'read', ...found, ...losses };
   } catch (error) {
     // A full disk is not the file's fault. All other errors are how zlib, zstd, SQLite, JSON and protobuf reject bad

@@ -5,8 +5,13 @@ import type { Losses } from '../read/file-note.ts';
 
 export type Job = { readonly folder: string; readonly chosen: Choices; readonly now: number };
 
-/** Each batch is a JSON file of notes, few enough to be stored in one short transaction. */
-export type Read = Losses & { readonly kind: 'read'; readonly batches: number; readonly format: FoundFormat | null };
+export type Read = Losses & {
+  readonly kind: 'read';
+  /** Each is a file that can be stored in one short transaction: notes as JSON, or a serialized part of a data file. */
+  readonly batches: number;
+  readonly isData?: true;
+  readonly format: FoundFormat | null;
+};
 export type ReadResult = Read | Refused;
 
 export const pathIn = ({ folder }: Job, name: 'upload' | 'collection' | 'media' | `batch-${number}`): string =>

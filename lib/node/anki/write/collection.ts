@@ -1,11 +1,11 @@
 // A learner's deck as the rows of an Anki collection: a note for each text, a card for each gap, a review for each
 // grade that counts.
 import { createHash } from 'node:crypto';
-import { setImmediate } from 'node:timers/promises';
 import type { Card } from '#lib/cards/card.ts';
 import { type CardEvent, type HistoryStep, historyOf, type Rules } from '#lib/cards/schedule/fold.ts';
 import type { Memory } from '#lib/cards/schedule/schedule.ts';
 import type { LocalDay } from '#lib/day.ts';
+import { givingWay } from '#lib/node/give-way.ts';
 import { fieldsOf, isCloze, tagsOf } from './fields.ts';
 import { queues, reviewColumns, scheduleColumns } from './schedule.ts';
 import { ids, seconds, settingsRow } from './settings.ts';
@@ -93,7 +93,7 @@ export async function writeCollection(
   file.add({ col: [settingsRow(today, rules.weights)] });
   const ankiIds = new Map<string, number>();
   const [noteId, cardId, reviewId] = [uniqueIds(), uniqueIds(), uniqueIds()];
-  for (const [at, siblings] of [...byNote(deck)].entries()) {
+  for await (const [at, siblings] of givingWay([...byNote(deck)].entries())) {
     const nid = noteId(idFor(siblings[0].guid));
     file.add({ notes: [{ id: nid, ...noteColumns(siblings) }] });
     for (const one of siblings) {
@@ -101,10 +101,8 @@ export async function writeCollection(
       file.add({ cards: [{ id, nid, ...cardColumns(one, at + 1, today) }] });
       ankiIds.set(one.card.id, id);
     }
-    // A large deck must not hold up other requests.
-    await setImmediate();
   }
-  for await (const [id, log] of logs) {
+  for await (const [id, log] of givingWay(logs)) {
     const cid = ankiIds.get(id);
     if (cid) file.add({ revlog: reviewRows(historyOf(id, log, rules), cid, reviewId) });
   }

@@ -40,13 +40,14 @@ type Collection = { add(tables: Tables): void; finish(): Uint8Array };
 export function newCollection(): Collection {
   const db = new (driver())('').exec('BEGIN');
   const inserts = (Object.keys(columns) as Table[]).map((table) => [table, addTable(db, table)] as const);
+  // Building them at the end would be one long step.
+  db.exec('CREATE INDEX ix_cards_nid ON cards (nid); CREATE INDEX ix_revlog_cid ON revlog (cid)');
   return {
     add(tables): void {
       for (const [table, insert] of inserts) for (const row of tables[table] ?? []) insert(row);
     },
     finish(): Uint8Array {
-      db.exec('CREATE INDEX ix_cards_nid ON cards (nid); CREATE INDEX ix_revlog_cid ON revlog (cid); COMMIT');
-      const bytes = db.serialize();
+      const bytes = db.exec('COMMIT').serialize();
       db.close();
       return bytes;
     },

@@ -289,9 +289,11 @@ describe('moving a guest into an account', () => {
     await fc.assert(
       fc.asyncProperty(fc.array(event, { maxLength: 12 }), async (events) => {
         const [guest, account] = [await site.newUser(), (await withAccount()).id];
-        let at = now;
+        let [at, last] = [now, ''];
         for (const { who, gap, ...rest } of events) {
-          at += gap;
+          // What both did in the same millisecond would count as one event that was copied.
+          at += gap + (who === last ? 0 : 1);
+          last = who;
           const wanted = { id: randomUUID(), seenVersion: 'any', ...rest } as NewEvent;
           await appendEvent(who === 'guest' ? guest : account, wanted, at);
         }

@@ -49,7 +49,7 @@ export async function userOfOAuth(
   currentUserId: string | null,
 ): Promise<Session> {
   const owner = await findOwner(identity);
-  if (owner && currentUserId) await mergeGuest(currentUserId, owner.userId);
+  if (owner) await mergeGuest(currentUserId, owner.userId);
   if (owner) return owner;
   try {
     // A user who has an account does not get the identity. It gets a new user.

@@ -50,7 +50,7 @@ export function authOptions(currentUserId: string | null): NextAuthOptions {
       const result = await checkPassword(email.data, given.data, Date.now());
       if (result.kind === 'throttled') throw new Error('Throttled');
       if (result.kind !== 'signed-in') return null;
-      if (currentUserId) await mergeGuest(currentUserId, result.userId);
+      await mergeGuest(currentUserId, result.userId);
       await rememberBrowser(result.userId);
       return { id: result.userId, version: result.version };
     },

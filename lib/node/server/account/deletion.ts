@@ -1,12 +1,50 @@
 // Deletes users: those who ask for it, and guests who left nothing.
 import 'server-only';
 import { setImmediate } from 'node:timers/promises';
-import { database, transact } from '#lib/node/store/database.ts';
+import { database, type Transaction, transact } from '#lib/node/store/database.ts';
+import { deleteMedia, findMediaSizes } from '#lib/node/store/media.ts';
 import { deleteEmptyGuest, deleteUser, listEmptyGuests } from '#lib/node/store/users.ts';
+import { beginDeparture, listDepartures } from '#lib/node/store/whole-user/departures.ts';
+import { deleteSomeRows, type Table } from '#lib/node/store/whole-user/rows.ts';
+import { inShortTransactions, mediaSlice } from '../moving/slices.ts';
+import { finishMove } from './merge-guest.ts';
 
-export async function eraseUser(userId: string): Promise<void> {
-  await transact(userId, deleteUser);
+/** The tables that can be large, with the rows that one transaction deletes. The others go with the user's row. */
+const slices: readonly (readonly [Table, number])[] = [
+  ['ReviewLog', 1000],
+  ['CardState', 1000],
+  ['QuizAnswer', 1000],
+  ['Prediction', 1000],
+  ['OwnCard', 100],
+  ['Note', 250],
+  ['Evening', 250],
+  ['Attempt', 100],
+];
+
+/** False once the user is gone. */
+async function deleteSlice(tx: Transaction): Promise<boolean> {
+  for (const [table, limit] of slices) if ((await deleteSomeRows(tx, table, limit)) === limit) return true;
+  const names = mediaSlice(await findMediaSizes(tx));
+  await (names.length > 0 ? deleteMedia(tx, names) : deleteUser(tx));
+  return names.length > 0;
+}
+
+async function finishDeletion(userId: string): Promise<void> {
+  await inShortTransactions(userId, deleteSlice);
   await (await database()).scrub();
+}
+
+/** The user's sessions end first. If the rest is interrupted, `finishDepartures` completes it. */
+export async function eraseUser(userId: string): Promise<void> {
+  await transact(userId, (tx) => beginDeparture(tx, null));
+  await finishDeletion(userId);
+}
+
+/** Completes the moves of guests and the deletions that have begun. Several processes may do so at once. */
+export async function finishDepartures(): Promise<void> {
+  for (const { userId, movesTo } of await listDepartures()) if (movesTo) await finishMove(userId, movesTo);
+  // A move becomes a deletion if its account is gone.
+  for (const { userId, movesTo } of await listDepartures()) if (!movesTo) await finishDeletion(userId);
 }
 
 /** A guest's first save follows within seconds. */

@@ -1,65 +1,123 @@
-// Moves a guest's work to the account that they sign in to, which may have some of the same.
+// Moves a guest's work to the account that they sign in to, a slice in each transaction. Every row belongs to one of
+// the two at any time, and the next slice is whatever the guest still has, so any process can go on after a crash.
 import 'server-only';
 import { isDeepStrictEqual } from 'node:util';
-import { withoutCopies } from '#lib/node/anki/read/merge.ts';
-import { moveAttempts } from '#lib/node/store/attempts.ts';
-import { deleteStates, findAllStates, moveStates } from '#lib/node/store/card-states.ts';
-import type { Transaction } from '#lib/node/store/database.ts';
-import { transact } from '#lib/node/store/database.ts';
-import { moveEvenings } from '#lib/node/store/evenings.ts';
-import { moveExerciseWork } from '#lib/node/store/exercise-work.ts';
-import { findFit, saveFit } from '#lib/node/store/fits.ts';
-import { findLessonsRead } from '#lib/node/store/lessons-read.ts';
-import { moveWins } from '#lib/node/store/level-results.ts';
-import { moveMedia } from '#lib/node/store/media.ts';
-import { moveNotes } from '#lib/node/store/notes.ts';
-import { moveOwnCards } from '#lib/node/store/own-cards.ts';
-import { movePlan } from '#lib/node/store/plans.ts';
-import { movePredictions } from '#lib/node/store/predictions.ts';
-import { moveQuizAnswers } from '#lib/node/store/quiz-answers.ts';
-import { deleteLogs, findLogs, hasEvents, moveLogs } from '#lib/node/store/review-log.ts';
-import { findRules } from '#lib/node/store/rule-changes.ts';
+import { isOwnId } from '#lib/cards/card.ts';
+import { type RowTable, rowTables } from '#lib/node/anki/data-file/parts.ts';
+import { deleteStates, findStates } from '#lib/node/store/card-states.ts';
+import { type Transaction, transact } from '#lib/node/store/database.ts';
+import { findFit, findWeights } from '#lib/node/store/fits.ts';
+import { deleteMedia, findMediaSizes } from '#lib/node/store/media.ts';
+import { filterOwnIds, findTexts } from '#lib/node/store/own-cards.ts';
+import { deleteLogs, findLogs } from '#lib/node/store/review-log.ts';
 import { deleteUser, findProfile, lockOtherUser } from '#lib/node/store/users.ts';
-import { storeEvents } from '../cards/card-log.ts';
-import { storeReading } from '../lessons/reading.ts';
+import { beginDeparture, isLeaving, listDepartures } from '#lib/node/store/whole-user/departures.ts';
+import { countRows, deleteRows, findSomeRows, moveRows } from '#lib/node/store/whole-user/rows.ts';
+import { newMerge } from '../moving/merge.ts';
+import { mergeFit, mergeLogs, mergeTexts } from '../moving/merge-cards.ts';
+import { mergeRows } from '../moving/merge-rows.ts';
+import { firstUpTo, inShortTransactions, mediaSlice } from '../moving/slices.ts';
 
-/** A card that both have is folded again from both logs. So is every card if the weights differ. */
-async function mergeLogs(guest: Transaction, account: Transaction): Promise<void> {
-  const [rules, known] = [await findRules(account), await findAllStates(account)];
-  const hasSameRules = isDeepStrictEqual(rules, await findRules(guest));
-  const cardIds = [...(await findAllStates(guest)).keys()].filter((id) => !hasSameRules || known.has(id));
-  const [moved, kept] = [await findLogs(guest, cardIds), await findLogs(account, cardIds)];
-  await deleteLogs(guest, cardIds);
-  await deleteStates(guest, cardIds);
-  await moveLogs(guest, account);
-  await moveStates(guest, account);
-  const changes = [...moved].map(([cardId, events]) => {
-    const log = kept.get(cardId) ?? [];
-    return { cardId, log, added: withoutCopies(events, log) };
+const rowsPerSlice = 100;
+const charactersPerSlice = 500_000;
+const eventsPerSlice = { moved: 1500, folded: 250 };
+
+/** False if nothing was left to move. */
+type Move = (guest: Transaction, account: Transaction) => Promise<boolean>;
+
+const moveMedia: Move = async (guest, account) => {
+  const names = mediaSlice(await findMediaSizes(guest));
+  if (names.length === 0) return false;
+  const known = await findMediaSizes(account);
+  await deleteMedia(
+    guest,
+    names.filter((name) => known.has(name)),
+  );
+  await moveRows(guest, account, 'Media', ['name', names]);
+  return true;
+};
+
+const moveTexts: Move = async (guest, account) => {
+  const some = await findSomeRows(guest, 'OwnCard', rowsPerSlice);
+  if (some.length === 0) return false;
+  const guids = firstUpTo(some, charactersPerSlice, ({ front, back }) => front.length + back.length).map(
+    ({ guid }) => guid,
+  );
+  const rows = await findTexts(guest, [...new Set(guids)]);
+  await deleteRows(guest, 'OwnCard', rows);
+  await mergeTexts(account, rows, newMerge(false));
+  return true;
+};
+
+/** The rows of a card that only the guest has studied need no merging, and just change their user. */
+const moveLogs: Move = async (guest, account) => {
+  const some = await findSomeRows(guest, 'CardState', rowsPerSlice);
+  if (some.length === 0) return false;
+  const ids = some.map(({ cardId }) => cardId);
+  const [known, own, weights] = [
+    await findStates(account, ids),
+    await filterOwnIds(account, ids),
+    await findWeights(guest),
+  ];
+  const hasSameWeights = isDeepStrictEqual(weights, await findWeights(account));
+  const unshared = some.filter(
+    ({ cardId: id }) => hasSameWeights && !known.has(id) && (!isOwnId(id) || own.includes(id)),
+  );
+  if (unshared.length > 0) {
+    const moved = firstUpTo(unshared, eventsPerSlice.moved, ({ version }) => version).map(({ cardId }) => cardId);
+    for (const table of ['ReviewLog', 'CardState'] as const) await moveRows(guest, account, table, ['cardId', moved]);
+    return true;
+  }
+  const sizeOf = ({ cardId, version }: (typeof some)[number]): number => version + (known.get(cardId)?.version ?? 0);
+  const folded = firstUpTo(some, eventsPerSlice.folded, sizeOf).map(({ cardId }) => cardId);
+  const logs = [...(await findLogs(guest, folded))].map(([cardId, events]) => ({ cardId, events, memory: null }));
+  await deleteLogs(guest, folded);
+  await deleteStates(guest, folded);
+  await mergeLogs(account, logs, newMerge(false));
+  return true;
+};
+
+const moveTable =
+  (table: RowTable): Move =>
+  async (guest, account) => {
+    const rows = await findSomeRows(guest, table, rowsPerSlice);
+    if (rows.length === 0) return false;
+    await deleteRows(guest, table, rows);
+    // A guest's plan is often newer, but only because a new device asks for one before the learner signs in.
+    if (table !== 'Plan' || (await countRows(account, table)) === 0) {
+      await mergeRows(account, table, rows, newMerge(false));
+    }
+    return true;
+  };
+
+const moves: readonly Move[] = [moveTexts, moveLogs, moveMedia, ...rowTables.map(moveTable)];
+
+/** Goes on with a guest whose move has begun, and deletes them at the end. Stops if the account is deleted. */
+export function finishMove(guestId: string, accountId: string): Promise<void> {
+  return inShortTransactions(accountId, async (account) => {
+    const guest = await lockOtherUser(account, guestId);
+    if (!(await isLeaving(guest))) return false;
+    if (!(await findProfile(account)) || (await isLeaving(account))) {
+      await beginDeparture(guest, null);
+      return false;
+    }
+    for (const move of moves) if (await move(guest, account)) return true;
+    await deleteUser(guest);
+    return false;
   });
-  await storeEvents(account, changes, rules);
 }
 
-/** Deletes the guest afterwards. Does nothing if the first user is not a guest. */
-export async function mergeGuest(guestId: string, accountId: string): Promise<void> {
-  if (guestId === accountId) return;
-  await transact(accountId, async (account) => {
-    const guest = await lockOtherUser(account, guestId);
-    if (!(await findProfile(guest))?.guest) return;
-    // An account that has reviews keeps its parameters, because the guest's were not tested on them.
-    if (!(await hasEvents(account)) && !(await findFit(account))) await saveFit(account, await findFit(guest));
-    await mergeLogs(guest, account);
-    for (const [slug, at] of await findLessonsRead(guest)) await storeReading(account, slug, at);
-    await moveOwnCards(guest, account);
-    await moveMedia(guest, account);
-    await moveNotes(guest, account);
-    await moveQuizAnswers(guest, account);
-    await moveAttempts(guest, account);
-    await movePredictions(guest, account);
-    await moveWins(guest, account);
-    await moveExerciseWork(guest, account);
-    await movePlan(guest, account);
-    await moveEvenings(guest, account);
-    await deleteUser(guest);
-  });
+/** Leaves the first user alone unless they are a guest. Also finishes moves to this account that were interrupted. */
+export async function mergeGuest(guestId: string | null, accountId: string): Promise<void> {
+  if (guestId && guestId !== accountId) {
+    await transact(accountId, async (account) => {
+      const guest = await lockOtherUser(account, guestId);
+      if (!(await findProfile(guest))?.guest) return;
+      await beginDeparture(guest, accountId);
+      const fit = await findFit(guest);
+      if (fit) await mergeFit(account, fit, newMerge(false));
+    });
+  }
+  for (const { userId, movesTo } of await listDepartures())
+    if (movesTo === accountId) await finishMove(userId, accountId);
 }

@@ -22,7 +22,7 @@ const fileOf = async (userId: string): Promise<string> => text(await dataFile(us
 test('the file has every column of every table that belongs to a user', async () => {
   const { tables, ...head } = JSON.parse(await fileOf(user));
   expect(head).toEqual({ format: 'fencepost', version: 1, exportedAt: '1970-01-01T00:00:00.000Z' });
-  expect(Object.keys(tables).sort(), 'add new tables to export-data.ts').toEqual(['User', ...filled].sort());
+  expect(Object.keys(tables).sort(), 'add new tables to store/whole-user').toEqual(['User', ...filled].sort());
   const stored = await site.everything();
   for (const table of filled) {
     expect(['userId', ...Object.keys(tables[table][0])].sort()).toEqual(Object.keys(stored[table]![0]!).sort());

@@ -1,9 +1,7 @@
 // Everything that a user has stored, as one JSON file: the rows of each table under its name, one on a line.
 import 'server-only';
-import { exportTables } from '#lib/node/store/export.ts';
-
-/** Raise this when a table or column is renamed, removed or changes its meaning. */
-const formatVersion = 1;
+import { formatVersion } from '#lib/node/anki/data-file/parts.ts';
+import { exportTables } from '#lib/node/store/whole-user/export.ts';
 
 async function* piecesOf(tables: Awaited<ReturnType<typeof exportTables>>, now: number): AsyncGenerator<string> {
   yield `{"format":"fencepost","version":${formatVersion},"exportedAt":"${new Date(now).toISOString()}","tables":{`;

@@ -6,37 +6,67 @@ import { courseGuidPrefix } from '#lib/node/anki/round-trip.ts';
 import { type ExportedCard, writeCollection } from '#lib/node/anki/write/collection.ts';
 import { packageOf } from '#lib/node/anki/write/package.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { givingWay } from '#lib/node/give-way.ts';
 import { makeMutex } from '#lib/node/mutex.ts';
+import { findStates, unstarted } from '#lib/node/store/card-states.ts';
 import { eachMediaFile } from '#lib/node/store/media.ts';
-import { findNoteRows } from '#lib/node/store/notes.ts';
-import { findRevisions } from '#lib/node/store/own-cards.ts';
+import { cardOfRow, countOwnCards } from '#lib/node/store/own-cards.ts';
 import { findRules } from '#lib/node/store/rule-changes.ts';
+import { eachSlice, type Row } from '#lib/node/store/whole-user/rows.ts';
 import { eachLog } from '../cards/card-log.ts';
-import { deckCards } from '../cards/deck.ts';
+import { courseDeck } from '../plan/candidates.ts';
 
 /** A course card counts as changed when its lesson is revised, so that corrections reach Anki. */
 const revisedAt = (lesson: string): number => Date.parse(lessonBySlug(lesson)?.revised.at(-1)?.at ?? '2026-01-01');
 
-async function exportedCards(userId: string, today: LocalDay): Promise<readonly ExportedCard[]> {
-  const [deck, ownCards, notes] = await Promise.all([
-    deckCards(userId, today),
-    findRevisions(userId),
-    findNoteRows(userId),
-  ]);
-  return deck.map(({ card, memory, aside }) => {
-    const [own, note] = [ownCards.get(card.id), notes.get(aboutCard(card.id))];
-    const changedAt = Math.max(own?.changedAt.getTime() ?? revisedAt(card.lesson), note?.changedAt.getTime() ?? 0);
-    const guid = own?.guid ?? courseGuidPrefix + card.id;
-    return { card, guid, note: note?.text, changedAt, memory, aside };
+const rowsPerSlice = 100;
+
+type DeckEntry = Omit<ExportedCard, 'note'>;
+
+/** Oldest first. */
+async function ownEntries(userId: string): Promise<readonly DeckEntry[]> {
+  const entries: (DeckEntry & { readonly createdAt: number })[] = [];
+  for await (const rows of givingWay(eachSlice(userId, 'OwnCard', rowsPerSlice))) {
+    const states = await findStates(
+      userId,
+      rows.map(({ id }) => id),
+    );
+    for (const row of rows) {
+      const times = { createdAt: +row.createdAt, changedAt: +row.changedAt };
+      entries.push({ card: cardOfRow(row), guid: row.guid, ...times, ...(states.get(row.id) ?? unstarted) });
+    }
+  }
+  return entries.sort((one, other) => one.createdAt - other.createdAt);
+}
+
+async function courseEntries(userId: string): Promise<readonly DeckEntry[]> {
+  return (await courseDeck(userId, [])).map(({ card, memory, aside }) => ({
+    ...{ card, memory, aside },
+    guid: courseGuidPrefix + card.id,
+    changedAt: revisedAt(card.lesson),
+  }));
+}
+
+async function exportedCards(userId: string): Promise<readonly ExportedCard[]> {
+  const notes = new Map<string, Row<'Note'>>();
+  for await (const rows of givingWay(eachSlice(userId, 'Note', rowsPerSlice))) {
+    for (const row of rows) notes.set(row.about, row);
+  }
+  return [...(await ownEntries(userId)), ...(await courseEntries(userId))].map((entry) => {
+    const note = notes.get(aboutCard(entry.card.id));
+    return { ...entry, note: note?.text, changedAt: Math.max(entry.changedAt, note?.changedAt.getTime() ?? 0) };
   });
 }
+
+export const countExportedCards = async (userId: string): Promise<number> =>
+  (await countOwnCards(userId)) + (await courseDeck(userId, [])).length;
 
 /** The largest deck takes hundreds of megabytes to build, so only one is built at a time. */
 const inTurn = makeMutex();
 
 export async function deckPackage(userId: string, today: LocalDay): Promise<AsyncIterable<Uint8Array>> {
   const collection = await inTurn(async () =>
-    writeCollection(await exportedCards(userId, today), eachLog(userId), await findRules(userId), today),
+    writeCollection(await exportedCards(userId), eachLog(userId), await findRules(userId), today),
   );
   return packageOf(collection, eachMediaFile(userId));
 }

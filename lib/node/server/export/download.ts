@@ -1,6 +1,7 @@
 // Sends the viewer a file of their own data.
 import 'server-only';
 import type { LocalDay } from '#lib/day.ts';
+import { givingWay } from '#lib/node/give-way.ts';
 import { viewer } from '../session/viewer.ts';
 import { learnerDay } from '../session/zone.ts';
 
@@ -11,7 +12,7 @@ const contentTypes = { apkg: 'application/octet-stream', json: 'application/json
 
 /** Makes the next piece only when the network has taken the last. */
 function streamOf(pieces: Pieces): ReadableStream<Uint8Array> {
-  const iterator = pieces[Symbol.asyncIterator]();
+  const iterator = givingWay(pieces);
   return new ReadableStream({
     async pull(controller): Promise<void> {
       const { done, value } = await iterator.next();

@@ -8,13 +8,18 @@ import { type Transaction, transact } from '#lib/node/store/database.ts';
 import { findLessonsRead, findLevelsRead, saveLessonRead } from '#lib/node/store/lessons-read.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 
+/** Which of two readings is stored. */
+export function timeOfReading(slug: string, before: number, at: number): number {
+  const lesson = lessonBySlug(slug);
+  const revised = (lesson && lastRevised(lesson)?.getTime()) ?? 0;
+  return before < revised && revised <= at ? at : before;
+}
+
 /** Saves that this learner read the lesson at this time. */
 export async function storeReading(tx: Transaction, slug: string, at: number): Promise<void> {
   const before = (await findLessonsRead(tx)).get(slug);
-  const lesson = lessonBySlug(slug);
-  const revised = (lesson && lastRevised(lesson)?.getTime()) ?? 0;
   const [level, earlier] = [await findDepth(tx), (await findLevelsRead(tx)).get(slug)];
-  const time = before === undefined || (before < revised && revised <= at) ? at : before;
+  const time = before === undefined ? at : timeOfReading(slug, before, at);
   await saveLessonRead(tx, slug, time, earlier && isBeyond(earlier, level) ? earlier : level);
 }
 

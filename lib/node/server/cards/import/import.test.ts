@@ -17,11 +17,11 @@ import { findLog } from '#lib/node/store/review-log.ts';
 import { memoryOf } from '#lib/node/store/rows.fixture.ts';
 import { mergeGuest } from '../../account/merge-guest.ts';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
+import { maxUploads } from '../../moving/upload.ts';
 import { ownCardId } from '../cards.ts';
 import { storeMedia } from '../media.ts';
 import { appendEvent } from '../reviews.ts';
 import { importFile } from './import.fixture.ts';
-import { maxUploads } from './import.ts';
 
 // Starting a process for each file would take most of the time.
 vi.mock('#lib/node/anki/reader/process.ts', () => ({

@@ -1,0 +1,98 @@
+// An interview in a data file. Its screens trust what is stored, so this checks all that they rely on.
+import { z } from 'zod';
+import { designSchema } from '#lib/practice/attack/design-schema.ts';
+import { maxFollowUps } from '#lib/practice/interview/gaps.ts';
+import { sources } from '#lib/practice/interview/interview.ts';
+import { reviewOutcomes, topics } from '#lib/practice/interview/mock.ts';
+import { levels, maxAnswer } from '#lib/practice/rubric.ts';
+import { maxBatch } from '#lib/sync/operation.ts';
+import { count, name, text } from './values.ts';
+
+const list = <Item extends z.ZodType>(item: Item, max = 100): z.ZodArray<Item> => z.array(item).max(max);
+const words = text(maxAnswer);
+/** It becomes part of an address. */
+const slug = z.string().regex(/^[\w#-]{1,160}$/);
+const byName = <Value extends z.ZodType>(value: Value): z.ZodType<Record<string, z.output<Value>>> =>
+  z.record(slug, value).refine((all) => Object.keys(all).length <= 100);
+
+const evidence = z.object({ start: z.int32(), end: z.int32(), text: words });
+const heard = list(z.object({ id: name, sure: z.boolean(), evidence: list(evidence) }));
+const amount = z.union([
+  z.object({ role: z.enum(['lease', 'renewal', 'work']), value: z.number().nonnegative(), unit: z.literal('seconds') }),
+  z.object({ role: z.enum(['quorum', 'servers']), value: z.number().nonnegative(), unit: z.literal('servers') }),
+]);
+const claim = z.object({
+  idea: name,
+  stance: z.enum(['used', 'rejected', 'asked', 'mentioned']),
+  confidence: z.number(),
+  isNamed: z.boolean(),
+  about: list(words),
+  amounts: list(amount),
+  evidence,
+});
+const note = z.object({
+  id: name,
+  severity: z.enum(['wrong', 'weak', 'good']),
+  finding: words,
+  why: words,
+  lesson: slug,
+  evidence: list(evidence),
+});
+
+const turn = z.object({
+  text: words,
+  hearing: z.object({
+    score: z.number(),
+    points: heard,
+    mistakes: heard,
+    tooLittle: z.boolean(),
+    claims: list(claim, 1000).optional(),
+  }),
+  corrections: byName(z.boolean()),
+  picks: byName(count(20)).optional(),
+  notes: list(note).optional(),
+});
+
+const mock = z
+  .object({
+    setting: name,
+    prompt: words,
+    facts: list(
+      z.object({
+        topic: z.enum(topics),
+        text: words,
+        isDeciding: z.boolean(),
+        found: z.enum(['asked', 'hinted', 'no']),
+      }),
+      topics.length,
+    ),
+    change: z.object({
+      suppose: words,
+      options: list(z.object({ title: words, why: words }), 20).min(1),
+      lesson: slug,
+    }),
+    wizardHref: z.string().regex(/^\/wizard(\?[\w=&%+.-]{1,1000})?$/),
+    misfit: z.object({ kind: z.enum(['other', 'mixed']), words: list(words) }).optional(),
+    picked: count(20).optional(),
+    hasHeld: z.boolean().optional(),
+    code: z
+      .object({ exercise: slug, outcome: z.enum(reviewOutcomes).optional(), isPassed: z.boolean().optional() })
+      .optional(),
+  })
+  .refine(({ picked = 0, change }) => picked < change.options.length);
+
+export const interviewSchema = z
+  .object({
+    version: count(1_000_000),
+    moveIds: list(name, maxBatch.operations).optional(),
+    stage: z.enum(['findings', 'follow-up', 'reply', 'change', 'attack', 'code', 'end']),
+    level: z.enum(levels).optional(),
+    untaught: list(name).optional(),
+    answer: turn,
+    followUps: list(z.object({ gap: name, reply: turn.nullable() }), maxFollowUps),
+    rounds: list(z.object({ source: z.enum(sources), design: designSchema, text: words, threat: name.nullable() })),
+    isBroken: z.boolean().optional(),
+    cards: list(name).nullable(),
+    mock: mock.optional(),
+  })
+  .refine(({ stage, rounds, mock }) => (stage === 'attack' ? rounds.length > 0 : stage !== 'change' || mock));

@@ -1,0 +1,97 @@
+// Finds the rows of a data file, which can be too large to parse at once. One pass over the bytes copies the JSON
+// around the rows, and writes each row's place instead of the row. `JSON.parse` then reads that outline, and later each
+// row, so it alone decides what is valid.
+import { maxReviews, megabyte } from '#lib/cards/import.ts';
+import { allow, uncounted } from '../read/allowance.ts';
+import { encodingOf } from '../read/encoding.ts';
+import { damaged, Refusal } from '../read/refusal.ts';
+import type { Source } from '../read/zip.ts';
+
+/** In bytes. */
+export type Place = readonly [start: number, length: number];
+
+export type Outline = {
+  readonly json: unknown;
+  /** Throws a `Refusal` if the row is no JSON. */
+  rowAt(place: Place): unknown;
+};
+
+/** Inside the file's object, its `tables` and one table. */
+const rowDepth = 3;
+/** A place takes about 17 bytes. */
+const maxOutlineBytes = 24 * maxReviews;
+const [quote, backslash, space, lastAscii] = [34, 92, 32, 126];
+const [openList, closeList, openObject, closeObject] = [91, 93, 123, 125];
+
+type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
+
+/** Each unit of the text, a megabyte at a time. */
+function* unitsOf(source: Source, encoding: Encoding): Generator<Uint8Array | Uint16Array> {
+  for (let start = 0; start < source.size; start += megabyte) {
+    const bytes = source.read(start, megabyte);
+    allow('unpackedByte', bytes.length);
+    if (encoding === 'utf-8') yield bytes;
+    else {
+      const pairs = bytes.subarray(0, bytes.length - (bytes.length % 2));
+      yield new Uint16Array(new Uint8Array(encoding === 'utf-16be' ? pairs.swap16() : pairs).buffer);
+    }
+  }
+}
+
+/** Without white space, and with `?` for all that is not ASCII. It is cut off at its limit. */
+function outlineText(source: Source, encoding: Encoding): string {
+  const outline = Buffer.alloc(maxOutlineBytes);
+  const width = encoding === 'utf-8' ? 1 : 2;
+  let [length, place, depth, rowStart] = [0, -width, 0, 0];
+  let [isInString, isEscaped] = [false, false];
+  for (const units of unitsOf(source, encoding)) {
+    for (let at = 0; at < units.length && length < outline.length; at += 1) {
+      const unit = units[at]!;
+      place += width;
+      if (isInString) {
+        isInString = isEscaped || unit !== quote;
+        isEscaped = !isEscaped && unit === backslash;
+      } else if (unit === quote) isInString = true;
+      else if (unit === openList || unit === openObject) {
+        if (depth === rowDepth) rowStart = place;
+        depth += 1;
+      } else if (unit === closeList || unit === closeObject) {
+        depth -= 1;
+        if (depth === rowDepth) {
+          length += outline.write(`[${rowStart},${place + width - rowStart}]`, length, 'latin1');
+          continue;
+        }
+      } else if (unit <= space || length === 0) continue;
+      if (depth <= rowDepth) outline[length++] = unit > lastAscii ? '?'.charCodeAt(0) : unit;
+    }
+  }
+  return outline.toString('latin1', 0, length);
+}
+
+/** Null for a file that is not ours. */
+export function outlineOf(source: Source): Outline | null {
+  const start = source.read(0, 8000);
+  const found = encodingOf(start);
+  const encoding = found === 'utf-16le' || found === 'utf-16be' ? found : 'utf-8';
+  if (!/^\s*\{\s*"/.test(new TextDecoder(encoding).decode(start))) return null;
+  const text = outlineText(source, encoding);
+  if (!text.includes('"format":"fencepost"')) return null;
+  if (text.length === maxOutlineBytes) throw new Refusal('This file has too many rows.');
+  const decoder = new TextDecoder(encoding, { fatal: true });
+  function parsed(read: () => string): unknown {
+    try {
+      return JSON.parse(read());
+    } catch (error) {
+      if (error instanceof SyntaxError) throw new Refusal(damaged);
+      throw error instanceof TypeError ? new Refusal('This file is not in UTF-8. Export it again.') : error;
+    }
+  }
+  return {
+    json: uncounted(() => parsed(() => text)),
+    rowAt([start, length]): unknown {
+      allow('row');
+      allow('unpackedByte', length);
+      return parsed(() => decoder.decode(source.read(start, length)));
+    },
+  };
+}

@@ -1,0 +1,176 @@
+// The rows of a data file, as any release has written them, and as they are stored. The file is not trusted, so each
+// has the limits of the route that writes it. Ids that are unique over all learners are replaced, since the learner who
+// exported them may be on this site too.
+import { randomUUID } from 'node:crypto';
+import { generatorParameters, State } from 'ts-fsrs';
+import { z } from 'zod';
+import { depths } from '#lib/cards/card.ts';
+import { maxJoinedNote } from '#lib/cards/note.ts';
+import { cardGaps, maxGapsOf, maxSide, maxTag, maxTags } from '#lib/cards/own-card.ts';
+import type { CardEvent } from '#lib/cards/schedule/fold.ts';
+import type { Memory } from '#lib/cards/schedule/schedule.ts';
+import { maxSourceLength } from '#lib/code/question.ts';
+import { isDate, isZone } from '#lib/day.ts';
+import { maxDays } from '#lib/plan/settings.ts';
+import { stepSchema } from '#lib/plan/step-schema.ts';
+import { outcomes } from '#lib/plan/types.ts';
+import { maxAnswer } from '#lib/practice/rubric.ts';
+import { maxNotes } from '#lib/practice/template/blanks-url.ts';
+import { longAgo } from '../read/file-note.ts';
+import { interviewSchema } from './interview.ts';
+import { asJson, count, name, orNull, text } from './values.ts';
+
+const dayMs = 86_400_000;
+/** The scheduler's longest interval, with room for its fuzz. */
+const maxIntervalDays = 37_000;
+
+const newId = z.string().transform((): string => randomUUID());
+const sureness = z.literal([1, 2, 3]);
+/** Of JSON whose strings have no schema of ours. */
+const isStorable = (json: string | null): boolean => !/(?<!\\)(\\\\)*\\u(0000|d[89a-f])/.test(json ?? '');
+
+const steps = z
+  .array(stepSchema)
+  .max(101)
+  .refine((all) => all.every(({ minutes }) => minutes <= 24 * 60));
+
+const blankNames = ['useCase', 'lock', 'reason', 'ttl', 'heartbeat', 'fencing', 'notes', 'cost', 'check', 'outage'];
+const blank = z.union([text(maxNotes), z.number(), z.null()]).optional();
+
+/** A time is refused, not clamped, because a second import must find the same time. Clocks may differ by a day. */
+export function rowSchemas(now: number) {
+  const ms = (daysAhead: number): z.ZodInt => count(now + daysAhead * dayMs);
+  const timeWithin = (daysAhead: number) => z.iso.datetime({ offset: true }).transform(Date.parse).pipe(ms(daysAhead));
+  const past = timeWithin(1);
+  const time = past.transform((at) => new Date(at));
+  const date = (daysAhead: number): z.ZodString =>
+    z.string().refine((day) => isDate(day) && Date.parse(day) >= longAgo && Date.parse(day) <= now + daysAhead * dayMs);
+
+  const memory = (due: z.ZodType<number>, lastReview: z.ZodType<number>): z.ZodType<Memory> =>
+    z
+      .object({
+        due,
+        stability: z.number().min(0).max(maxIntervalDays),
+        difficulty: z.number().min(0).max(10),
+        scheduledDays: count(maxIntervalDays),
+        learningSteps: count(10),
+        reps: count(1_000_000),
+        lapses: count(1_000_000),
+        state: count(State.Relearning),
+        lastReview: lastReview.nullable(),
+        decay: z.number().min(0.1).max(0.8).nullish(),
+      })
+      // The scheduler throws on any other.
+      .refine(({ state, stability, difficulty, lastReview }) =>
+        state === State.New
+          ? stability === 0 && difficulty === 0
+          : stability >= 0.001 && difficulty >= 1 && lastReview !== null,
+      )
+      .transform(({ decay, ...rest }) => (decay ? { ...rest, decay } : rest));
+
+  const eventId = z.string().min(1).max(400);
+  const logged = { id: eventId, at: past, version: count(1_000_000).min(1), seen: orNull(z.int32().nonnegative()) };
+
+  return {
+    Plan: z.object({
+      interview: date(maxDays + 2).nullable(),
+      minutes: z.int().min(5).max(180),
+      level: z.enum(depths),
+      kept: asJson(z.array(text(80)).max(40)),
+      zone: text(80).transform((zone) => (isZone(zone) ? zone : 'UTC')),
+      startedOn: orNull(date(2)),
+      outcome: orNull(z.enum(outcomes)),
+      stoppedAt: orNull(time),
+      changedAt: time,
+    }),
+    Evening: z.object({
+      date: date(2),
+      steps: asJson(steps).refine((json) => json.length <= 50_000 && isStorable(json)),
+      startedAt: time,
+      endedAt: orNull(time),
+    }),
+    LessonRead: z.object({ slug: name, level: orNull(z.enum(depths)), at: time }),
+    Note: z.object({ about: text(100), text: text(maxJoinedNote).regex(/\S/), changedAt: time }),
+    QuizAnswer: z.object({
+      id: newId,
+      quizId: name,
+      given: asJson(z.union([z.number(), z.array(z.int().nonnegative()).max(20)])),
+      correct: z.boolean(),
+      sureness: orNull(sureness),
+      at: time,
+    }),
+    Prediction: z.object({
+      id: newId,
+      demoId: name,
+      question: name,
+      given: name,
+      sureness,
+      correct: z.boolean(),
+      at: time,
+    }),
+    LevelResult: z.object({ levelId: name, best: z.int32().nonnegative(), at: time }),
+    ExerciseWork: z
+      .object({
+        exerciseId: name,
+        wasRight: orNull(z.boolean()),
+        reviewedAt: orNull(time),
+        passedAt: orNull(time),
+        draft: orNull(text(maxSourceLength)),
+        draftedAt: orNull(time),
+      })
+      .refine(({ wasRight, reviewedAt }) => (wasRight === null) === (reviewedAt === null)),
+    Attempt: z.object({
+      id: newId,
+      questionId: name,
+      blanks: asJson(z.object(Object.fromEntries(blankNames.map((key) => [key, blank])))),
+      paragraph: text(maxAnswer),
+      seconds: count(86_400),
+      ticked: asJson(z.array(count(50)).max(50)),
+      mistakes: orNull(count(1000)),
+      // The answer and its score are worth keeping without it.
+      interview: asJson(interviewSchema).refine(isStorable).nullable().catch(null),
+      createdAt: time,
+    }),
+    Fit: z.object({
+      // Clamped as the scheduler clamps them.
+      weights: z
+        .array(z.number())
+        .length(21)
+        .transform((w) => [...generatorParameters({ w }).w]),
+      reviews: z.int32().nonnegative(),
+      lossBefore: z.number().positive().max(100),
+      lossAfter: z.number().nonnegative().max(100),
+      at: past,
+    }),
+    OwnCard: z
+      .object({
+        guid: text(1000).min(1),
+        gap: z.int32(),
+        front: text(maxSide).regex(/\S/),
+        back: text(maxSide),
+        tags: asJson(z.array(text(maxTag).min(1)).max(maxTags)),
+        lesson: orNull(name),
+        createdAt: time,
+        changedAt: time,
+      })
+      .refine(
+        (row) => {
+          const gaps = cardGaps(row.front);
+          return gaps.includes(row.gap) && gaps.length <= maxGapsOf(row);
+        },
+        { when: ({ issues }) => issues.length === 0 },
+      ),
+    CardState: memory(timeWithin(maxIntervalDays), past),
+    ReviewLog: z
+      .discriminatedUnion('kind', [
+        z.object({ ...logged, kind: z.literal('grade'), grade: z.literal([1, 2, 3, 4]) }),
+        z.object({ ...logged, kind: z.literal('undo'), undoes: eventId }),
+        z.object({ ...logged, kind: z.literal('set'), memory: memory(ms(maxIntervalDays), ms(1)) }),
+        z.object({ ...logged, kind: z.literal(['bring', 'aside', 'back', 'pause', 'resume']) }),
+      ])
+      .transform(({ version, seen, ...event }): CardEvent => ({ ...event, seen: seen ?? version - 1 })),
+  };
+}
+
+export type RowSchemas = ReturnType<typeof rowSchemas>;
+export type FileRow<Table extends keyof RowSchemas> = z.output<RowSchemas[Table]>;

@@ -1,0 +1,32 @@
+// Merges a data file that has been read, a part in each transaction, or previews what that would do.
+import 'server-only';
+import { readFile } from 'node:fs/promises';
+import { deserialize } from 'node:v8';
+import type { ImportReport } from '#lib/cards/import.ts';
+import type { Part } from '#lib/node/anki/data-file/parts.ts';
+import { type Job, pathIn } from '#lib/node/anki/reader/job.ts';
+import { giveWay } from '#lib/node/give-way.ts';
+import { transact } from '#lib/node/store/database.ts';
+import type { Target } from '../cards/import/import.ts';
+import { type CardChange, newMerge } from './merge.ts';
+import { mergePart } from './merge-part.ts';
+
+export async function importData(
+  job: Job,
+  batches: number,
+  { userId, write, signal }: Target,
+  report: ImportReport,
+): Promise<ImportReport> {
+  const merge = { ...newMerge(true), skipped: report.skipped, omitted: report.omitted };
+  for (let batch = 0; batch < batches; batch += 1) {
+    signal?.throwIfAborted();
+    const part = deserialize(await readFile(pathIn(job, `batch-${batch}`))) as Part;
+    const options = { onlyPrepared: part.table === 'ReviewLog' };
+    await (write ? transact(userId, (tx) => mergePart(tx, part, merge), options) : mergePart(userId, part, merge));
+    await giveWay();
+  }
+  const cards: Record<CardChange, number> = { added: 0, updated: 0, unchanged: 0 };
+  for (const change of merge.cards.values()) cards[change] += 1;
+  const { ReviewLog: reviews = 0, OwnCard: _, ...progress } = merge.changes;
+  return { ...report, ...cards, reviews, progress };
+}

@@ -1,0 +1,168 @@
+// Merges the scheduler's parameters, own cards and logs, which must come in that order.
+import 'server-only';
+import { isDeepStrictEqual } from 'node:util';
+import { isOwnId } from '#lib/cards/card.ts';
+import { plainQuestion } from '#lib/cards/gaps.ts';
+import { leaveOut } from '#lib/cards/import.ts';
+import { cardGaps, maxOwnCards } from '#lib/cards/own-card.ts';
+import { type CardEvent, placeOf } from '#lib/cards/schedule/fold.ts';
+import { type Fit, minReviews } from '#lib/cards/stats/fit.ts';
+import { type CardLog, maxCardEvents } from '#lib/node/anki/data-file/parts.ts';
+import { isCopy } from '#lib/node/anki/read/merge.ts';
+import { listCardRanges, type StoredState, saveStates } from '#lib/node/store/card-states.ts';
+import type { Owner } from '#lib/node/store/database.ts';
+import { findWeights, saveFit } from '#lib/node/store/fits.ts';
+import { countOwnCards, filterOwnIds, findTexts, type OwnCardRow, saveOwnRows } from '#lib/node/store/own-cards.ts';
+import { addEvents, findLogs, findLogsIn, type NewEvents } from '#lib/node/store/review-log.ts';
+import { findRules } from '#lib/node/store/rule-changes.ts';
+import { countRows } from '#lib/node/store/whole-user/rows.ts';
+import { deleteCards } from '../cards/card-deletion.ts';
+import { foldState, storeEvents } from '../cards/card-log.ts';
+import { countChanges, isWriting, type Merge, overLimit } from './merge.ts';
+
+/** A learner with enough reviews for a fit keeps their parameters, because the others were not tested on them. */
+export async function mergeFit(owner: Owner, fit: Fit, merge: Merge): Promise<void> {
+  merge.weights = fit.weights;
+  const own = await findWeights(owner);
+  if (isDeepStrictEqual(own, fit.weights)) return;
+  if (own || (await countRows(owner, 'ReviewLog')) >= minReviews) {
+    leaveOut(merge.omitted, 'Personal parameters, since you have reviews here', '');
+    return;
+  }
+  countChanges(merge, 'Fit', 1);
+  if (!isWriting(owner)) return;
+  await saveFit(owner, fit);
+  for (const range of await listCardRanges(owner, minReviews)) {
+    const logs = [...(await findLogsIn(owner, range))].map(([cardId, log]) => ({ cardId, log, added: [] }));
+    await storeEvents(owner, logs, await findRules(owner));
+  }
+}
+
+/** Those of the ids that name own cards of this learner. In a preview, also the cards that it would have added. */
+export async function ownCardsAmong(owner: Owner, ids: readonly string[], merge: Merge): Promise<ReadonlySet<string>> {
+  const own = ids.filter(isOwnId);
+  return new Set([
+    ...(await filterOwnIds(owner, own)),
+    ...own.filter((id) => !isWriting(owner) && merge.cards.has(id)),
+  ]);
+}
+
+type Text = readonly [OwnCardRow, ...OwnCardRow[]];
+
+function byText(rows: readonly OwnCardRow[]): ReadonlyMap<string, Text> {
+  const texts = new Map<string, Text>();
+  for (const row of rows) texts.set(row.guid, [row, ...(texts.get(row.guid) ?? [])]);
+  return texts;
+}
+
+const nameOf = ({ front }: OwnCardRow): string => plainQuestion({ question: front, own: { gap: 0 } });
+const wordsOf = ({ front, back, tags, lesson }: OwnCardRow): object => ({ front, back, tags, lesson });
+
+/** The newer one, unless it would delete a gap that was studied here after the edit. */
+async function textThatStays(owner: Owner, here: Text, incoming: OwnCardRow, merge: Merge): Promise<OwnCardRow> {
+  const [own] = here;
+  if (isDeepStrictEqual(wordsOf(own), wordsOf(incoming))) return own;
+  if (incoming.changedAt <= own.changedAt) {
+    leaveOut(merge.omitted, 'Text that is newer here', nameOf(incoming));
+    return own;
+  }
+  const gaps = cardGaps(incoming.front);
+  const dropped = here.flatMap(({ id, gap }) => (gaps.includes(gap) ? [] : id));
+  const events = [...(await findLogs(owner, dropped)).values()].flat();
+  if (!events.some(({ kind, at }) => kind === 'grade' && at > +incoming.changedAt)) return incoming;
+  leaveOut(merge.omitted, 'Text without a gap that you study here', nameOf(incoming));
+  return own;
+}
+
+/** The cards of either side that the remaining text still has. Rows that do not change stay the same objects. */
+async function mergedText(owner: Owner, here: Text, incoming: Text, merge: Merge): Promise<readonly OwnCardRow[]> {
+  const text = await textThatStays(owner, here, incoming[0], merge);
+  const gaps = cardGaps(text.front);
+  const added = incoming.filter(({ id }) => !here.some((row) => row.id === id));
+  return [...here, ...added]
+    .filter(({ gap }) => gaps.includes(gap))
+    .map((row) =>
+      text === here[0] && here.includes(row) ? row : { ...row, ...wordsOf(text), changedAt: text.changedAt },
+    );
+}
+
+/** `rows` has all cards of each text. */
+export async function mergeTexts(owner: Owner, rows: readonly OwnCardRow[], merge: Merge): Promise<void> {
+  const texts = byText(rows);
+  const stored = byText(await findTexts(owner, [...texts.keys()]));
+  const unstored = isWriting(owner) ? 0 : (merge.changes.OwnCard ?? 0);
+  let room = merge.hasQuotas ? maxOwnCards - unstored - (await countOwnCards(owner)) : Number.POSITIVE_INFINITY;
+  const [saved, removed]: [OwnCardRow[], string[]] = [[], []];
+  for (const [guid, incoming] of texts) {
+    const here = stored.get(guid);
+    const [before = [], after] = [here, here ? await mergedText(owner, here, incoming, merge) : incoming];
+    const growth = after.length - before.length;
+    if (growth > Math.max(0, room)) {
+      for (const row of after) leaveOut(merge.skipped, overLimit(maxOwnCards, 'cards'), nameOf(row));
+      continue;
+    }
+    room -= growth;
+    countChanges(merge, 'OwnCard', growth);
+    for (const row of after) {
+      const old = before.find(({ id }) => id === row.id);
+      merge.cards.set(row.id, old === row ? 'unchanged' : old ? 'updated' : 'added');
+      if (old !== row) saved.push(row);
+    }
+    removed.push(...before.flatMap(({ id }) => (after.some((row) => row.id === id) ? [] : id)));
+  }
+  if (!isWriting(owner)) return;
+  await deleteCards(owner, removed);
+  await saveOwnRows(owner, saved);
+}
+
+const keyOf = (event: CardEvent): string =>
+  `${event.kind} ${event.at} ${event.seen} ${'grade' in event && event.grade}`;
+
+/** Events are told apart by what they say, since an import gives them new ids. */
+function newEvents(events: readonly CardEvent[], log: readonly CardEvent[]): readonly CardEvent[] {
+  const known = new Map(log.map((event) => [keyOf(event), event]));
+  const twins = new Map(
+    events.map((event) => [event.id, known.get(keyOf(event)) ?? log.find((other) => isCopy(event, other))]),
+  );
+  return events
+    .filter(({ id }) => !twins.get(id))
+    .map((event) =>
+      event.kind === 'undo' ? { ...event, undoes: twins.get(event.undoes)?.id ?? event.undoes } : event,
+    );
+}
+
+/**
+ * A memory that already covers the whole log stays as it is. Folding takes long, and could move its due date: a site
+ * folds reviews from before its installation by older rules.
+ */
+export async function mergeLogs(owner: Owner, incoming: readonly CardLog[], merge: Merge): Promise<void> {
+  const ids = incoming.map(({ cardId }) => cardId);
+  const [logs, own, rules] = [
+    await findLogs(owner, ids),
+    await ownCardsAmong(owner, ids, merge),
+    await findRules(owner),
+  ];
+  const hasSameWeights = isDeepStrictEqual(rules.weights, merge.weights);
+  const [changes, states]: [NewEvents[], Map<string, StoredState>] = [[], new Map()];
+  for (const { cardId, events, memory } of incoming) {
+    const log = logs.get(cardId) ?? [];
+    const added = newEvents(events, log);
+    const all = [...log, ...added];
+    if (isOwnId(cardId) && !own.has(cardId)) leaveOut(merge.omitted, 'History of a card that is not here', '');
+    else if (added.length === 0) merge.cards.set(cardId, merge.cards.get(cardId) ?? 'unchanged');
+    else if (merge.hasQuotas && all.length > maxCardEvents) {
+      leaveOut(merge.omitted, overLimit(maxCardEvents, 'reviews of one card'), '');
+    } else {
+      const isNew = isOwnId(cardId) ? merge.cards.get(cardId) === 'added' : log.length === 0;
+      merge.cards.set(cardId, isNew ? 'added' : 'updated');
+      countChanges(merge, 'ReviewLog', added.filter(({ kind }) => kind === 'grade').length);
+      if (!isWriting(owner)) continue;
+      const isCovered = memory && hasSameWeights && all.length === events.length;
+      changes.push({ cardId, length: log.length, added });
+      states.set(cardId, isCovered ? { memory, version: all.length, ...placeOf(all) } : foldState(cardId, all, rules)!);
+    }
+  }
+  if (!isWriting(owner)) return;
+  await addEvents(owner, changes);
+  await saveStates(owner, states);
+}

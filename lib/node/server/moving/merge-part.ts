@@ -1,0 +1,86 @@
+// Merges one part of a data file, without the rows about things that the course no longer has.
+import 'server-only';
+import { exerciseById } from '#content/exercises/index.ts';
+import { breakLevelById, repairLevelById } from '#content/levels/index.ts';
+import { isOwnId } from '#lib/cards/card.ts';
+import { leaveOut } from '#lib/cards/import.ts';
+import type { Part, RowTable } from '#lib/node/anki/data-file/parts.ts';
+import { cardById } from '#lib/node/course/cards.ts';
+import { lessonAsking, lessonBySlug } from '#lib/node/course/lessons.ts';
+import { questionById } from '#lib/node/course/practice/questions.ts';
+import { questionById as quizById } from '#lib/node/course/quiz/bank.ts';
+import type { Owner } from '#lib/node/store/database.ts';
+import type { Row } from '#lib/node/store/whole-user/rows.ts';
+import { ownLockId } from '#lib/practice/code/result.ts';
+import { isDontKnow } from '#lib/quiz/placement.ts';
+import { fitsQuestion, type Given } from '#lib/quiz/quiz.ts';
+import { ownCardId } from '../cards/cards.ts';
+import type { Merge } from './merge.ts';
+import { mergeFit, mergeLogs, mergeTexts } from './merge-cards.ts';
+import { mergeRows } from './merge-rows.ts';
+
+/** Whether an own card is there is decided when it is merged. */
+const isCard = (id: string): boolean => (isOwnId(id) ? /^[\w-]+$/.test(id) : cardById(id) !== undefined);
+
+function isSubject(about: string): boolean {
+  const [, kind, id = ''] = /^(card|lesson):(.+)$/.exec(about) ?? [];
+  return kind === 'lesson' ? lessonBySlug(id) !== undefined : isCard(id);
+}
+
+function isAnswer({ quizId, given }: Row<'QuizAnswer'>): boolean {
+  const [asked, answer] = [quizById(quizId), JSON.parse(given) as Given];
+  return asked !== undefined && (isDontKnow(answer) || fitsQuestion(asked.quiz, answer));
+}
+
+/** The name of what a row is about, and that thing if the course has it. */
+type Lookup<Of> = (row: Of) => readonly [name: string, found: unknown];
+
+const lookups: { readonly [Name in RowTable]?: Lookup<Row<Name>> } = {
+  LessonRead: ({ slug }) => [slug, lessonBySlug(slug)],
+  Note: ({ about }) => [about, isSubject(about)],
+  QuizAnswer: (row) => [row.quizId, isAnswer(row)],
+  Prediction: ({ demoId, question }) => [demoId, lessonAsking(demoId, question)],
+  LevelResult: ({ levelId }) => [levelId, breakLevelById(levelId) ?? repairLevelById(levelId)],
+  ExerciseWork: ({ exerciseId }) => [exerciseId, exerciseId === ownLockId || exerciseById(exerciseId)],
+  Attempt: ({ questionId }) => [questionId, questionById(questionId)],
+};
+
+function inCourse<Of>(rows: readonly Of[], lookup: Lookup<Of> | undefined, { omitted }: Merge): readonly Of[] {
+  return rows.filter((row) => {
+    const [name, found] = lookup?.(row) ?? ['', true];
+    if (!found) leaveOut(omitted, 'No longer in the course', name);
+    return found;
+  });
+}
+
+function mergeTable<Name extends RowTable>(
+  owner: Owner,
+  table: Name,
+  rows: readonly Row<Name>[],
+  merge: Merge,
+): Promise<void> {
+  return mergeRows(owner, table, inCourse<Row<Name>>(rows, lookups[table], merge), merge);
+}
+
+export async function mergePart(owner: Owner, part: Part, merge: Merge): Promise<void> {
+  switch (part.table) {
+    case 'Fit':
+      return part.rows[0] && mergeFit(owner, part.rows[0], merge);
+    case 'OwnCard': {
+      const rows = part.rows.map((row) => ({
+        ...row,
+        id: ownCardId(row.guid, row.gap),
+        lesson: row.lesson && lessonBySlug(row.lesson) ? row.lesson : null,
+      }));
+      return mergeTexts(owner, rows, merge);
+    }
+    case 'ReviewLog':
+      return mergeLogs(
+        owner,
+        inCourse(part.rows, ({ cardId }) => [cardId, isCard(cardId)], merge),
+        merge,
+      );
+    default:
+      return mergeTable(owner, part.table, part.rows, merge);
+  }
+}

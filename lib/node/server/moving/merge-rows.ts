@@ -1,0 +1,139 @@
+// Merges all but cards: for each table, when two rows are the same thing, and what becomes of the two.
+import 'server-only';
+import { isDeepStrictEqual } from 'node:util';
+import { type Depth, depths, isOwnId } from '#lib/cards/card.ts';
+import { isBeyond } from '#lib/cards/depth.ts';
+import { leaveOut } from '#lib/cards/import.ts';
+import { maxJoinedNote, mergedNote } from '#lib/cards/note.ts';
+import type { RowTable } from '#lib/node/anki/data-file/parts.ts';
+import type { Owner } from '#lib/node/store/database.ts';
+import { findDepth } from '#lib/node/store/plans.ts';
+import { countRows, findRows, type Row, saveRows } from '#lib/node/store/whole-user/rows.ts';
+import { timeOfReading } from '../lessons/reading.ts';
+import { countChanges, isWriting, type Merge, overLimit } from './merge.ts';
+import { ownCardsAmong } from './merge-cards.ts';
+
+type Context = { readonly level: Depth; readonly omit: (why: string, name?: string) => void };
+
+type Rule<Of> = {
+  /** Rows that agree in these columns are the same thing. Ids are not among them, since an import gives new ones. */
+  readonly same: readonly (keyof Of)[];
+  readonly merged: (own: Of, incoming: Of, context: Context) => Of;
+  /** For tables that the course does not bound. Pages read them whole. */
+  readonly quota?: readonly [max: number, things: string];
+};
+
+const keepOwn = <Of>(own: Of): Of => own;
+
+function newerPlan(own: Row<'Plan'>, incoming: Row<'Plan'>, { omit }: Context): Row<'Plan'> {
+  if (incoming.changedAt < own.changedAt) omit('Plan that is newer here');
+  return incoming.changedAt > own.changedAt ? incoming : own;
+}
+
+const stepsEnded = ({ steps }: Row<'Evening'>): number =>
+  (JSON.parse(steps) as { outcome?: string }[]).filter(({ outcome }) => outcome).length;
+
+/** Of two different evenings on one date, the learner's own stays. */
+const furtherEvening = (own: Row<'Evening'>, incoming: Row<'Evening'>): Row<'Evening'> =>
+  +incoming.startedAt === +own.startedAt && stepsEnded(incoming) > stepsEnded(own) ? incoming : own;
+
+function bothReadings(own: Row<'LessonRead'>, incoming: Row<'LessonRead'>, context: Context): Row<'LessonRead'> {
+  const levelOf = ({ level }: Row<'LessonRead'>): Depth => depths.find((depth) => depth === level) ?? context.level;
+  const level = incoming.level && isBeyond(levelOf(incoming), levelOf(own)) ? incoming.level : own.level;
+  return { ...own, level, at: new Date(timeOfReading(own.slug, +own.at, +incoming.at)) };
+}
+
+function hasLinesOf(one: string, other: string): boolean {
+  const lines = new Set(one.split('\n'));
+  return other.split('\n').every((line) => line === '' || lines.has(line));
+}
+
+/** A newer note that only extends the other, or only leaves out lines, is an edit of it. All others are joined. */
+function joinedNote(own: Row<'Note'>, incoming: Row<'Note'>, { omit }: Context): Row<'Note'> {
+  if (hasLinesOf(own.text, incoming.text)) return own;
+  const isEdit = own.text.includes(incoming.text) || hasLinesOf(incoming.text, own.text);
+  if (isEdit && own.changedAt > incoming.changedAt) return own;
+  const text = mergedNote(own.text, { text: incoming.text, seen: [] });
+  if (text.length <= maxJoinedNote) {
+    return { ...own, text, changedAt: new Date(Math.max(+own.changedAt, +incoming.changedAt)) };
+  }
+  omit('Note too long to join with yours', incoming.text);
+  return own;
+}
+
+const isEarlier = (one: Date | null, other: Date | null): boolean => one !== null && (other === null || one < other);
+
+/** The first review, the first pass and the newer draft. Going back to the given code there deletes no draft here. */
+function bothWorks(own: Row<'ExerciseWork'>, incoming: Row<'ExerciseWork'>): Row<'ExerciseWork'> {
+  const { wasRight, reviewedAt } = isEarlier(incoming.reviewedAt, own.reviewedAt) ? incoming : own;
+  const { passedAt } = isEarlier(incoming.passedAt, own.passedAt) ? incoming : own;
+  const isNewer = incoming.draft !== null && Number(incoming.draftedAt) > Number(own.draftedAt);
+  const { draft, draftedAt } = isNewer ? incoming : own;
+  return { ...own, wasRight, reviewedAt, passedAt, draft, draftedAt };
+}
+
+const movesIn = ({ interview }: Row<'Attempt'>): number =>
+  (JSON.parse(interview ?? 'null') as { version: number } | null)?.version ?? -1;
+
+const rules: { readonly [Name in RowTable]: Rule<Row<Name>> } = {
+  Plan: { same: [], merged: newerPlan },
+  Evening: { same: ['date'], merged: furtherEvening, quota: [2000, 'evenings'] },
+  LessonRead: { same: ['slug'], merged: bothReadings },
+  Note: { same: ['about'], merged: joinedNote },
+  QuizAnswer: { same: ['at', 'quizId', 'given'], merged: keepOwn, quota: [10_000, 'quiz answers'] },
+  Prediction: { same: ['at', 'demoId', 'question', 'given'], merged: keepOwn, quota: [5000, 'predictions'] },
+  LevelResult: { same: ['levelId'], merged: (own, { best }) => ({ ...own, best: Math.min(own.best, best) }) },
+  ExerciseWork: { same: ['exerciseId'], merged: bothWorks },
+  Attempt: {
+    same: ['createdAt', 'questionId', 'paragraph'],
+    merged: (own, incoming) => (movesIn(incoming) > movesIn(own) ? { ...incoming, id: own.id } : own),
+    quota: [2000, 'practice answers'],
+  },
+};
+
+/** A note on an own card goes only where its card went. */
+async function withSubjects(owner: Owner, notes: readonly Row<'Note'>[], merge: Merge): Promise<Row<'Note'>[]> {
+  const cardOf = ({ about }: Row<'Note'>): string => about.replace(/^card:/, '');
+  const known = await ownCardsAmong(owner, notes.map(cardOf), merge);
+  return notes.filter((note) => {
+    const hasSubject = !isOwnId(cardOf(note)) || known.has(cardOf(note));
+    if (!hasSubject) leaveOut(merge.omitted, 'Note on a card that is not here', note.text);
+    return hasSubject;
+  });
+}
+
+export async function mergeRows<Name extends RowTable>(
+  owner: Owner,
+  table: Name,
+  given: readonly Row<Name>[],
+  merge: Merge,
+): Promise<void> {
+  const { same, merged, quota }: Rule<Row<Name>> = rules[table];
+  const rows = table === 'Note' ? ((await withSubjects(owner, given as never, merge)) as never) : given;
+  const keyOf = (row: Row<Name>): string => JSON.stringify(same.map((column) => row[column]));
+  const [first] = same;
+  const stored = await findRows(owner, table, first && [first, rows.map((row) => row[first])]);
+  const here = new Map(stored.map((row) => [keyOf(row), row]));
+  const context: Context = {
+    level: await findDepth(owner),
+    omit: (why, name = '') => leaveOut(merge.omitted, why, name),
+  };
+  // A preview has not stored what it counted so far.
+  const unstored = isWriting(owner) ? 0 : (merge.changes[table] ?? 0);
+  let room =
+    quota && merge.hasQuotas ? quota[0] - unstored - (await countRows(owner, table)) : Number.POSITIVE_INFINITY;
+  const changed = new Map<string, Row<Name>>();
+  for (const row of rows) {
+    const key = keyOf(row);
+    const own = changed.get(key) ?? here.get(key);
+    if (!own && quota && room <= 0) {
+      context.omit(overLimit(...quota));
+      continue;
+    }
+    if (!own) room -= 1;
+    const after = own ? merged(own, row, context) : row;
+    if (!isDeepStrictEqual(after, own)) changed.set(key, after);
+  }
+  countChanges(merge, table, changed.size);
+  if (isWriting(owner)) await saveRows(owner, table, [...changed.values()]);
+}

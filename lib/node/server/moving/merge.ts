@@ -1,0 +1,36 @@
+// What the rules for merging share. Rows come from a guest who signs in or from a data file, a slice at a time. Merging
+// the same rows again changes nothing, so a merge that was stopped can simply be repeated.
+import 'server-only';
+import type { LeftOut, ProgressKind } from '#lib/cards/import.ts';
+import type { Weights } from '#lib/cards/schedule/schedule.ts';
+import type { Owner, Transaction } from '#lib/node/store/database.ts';
+
+type Table = ProgressKind | 'OwnCard' | 'ReviewLog';
+
+export type CardChange = 'added' | 'updated' | 'unchanged';
+
+export type Merge = {
+  /** Whether quotas apply. They do not for a guest, who would lose work that the site has accepted. */
+  readonly hasQuotas: boolean;
+  /** The weights with which the incoming states were computed. */
+  weights: Weights;
+  /** How many rows were added or changed. Of the log, only grades count. */
+  readonly changes: Partial<Record<Table, number>>;
+  readonly cards: Map<string, CardChange>;
+  readonly skipped: LeftOut[];
+  readonly omitted: LeftOut[];
+};
+
+export function newMerge(hasQuotas: boolean, weights: Weights = null): Merge {
+  return { hasQuotas, weights, changes: {}, cards: new Map(), skipped: [], omitted: [] };
+}
+
+/** With a user's id in place of a transaction, a merge is a preview: it counts, and writes nothing. */
+export const isWriting = (owner: Owner): owner is Transaction => typeof owner !== 'string';
+
+export function countChanges({ changes }: Merge, table: Table, count: number): void {
+  changes[table] = (changes[table] ?? 0) + count;
+}
+
+export const overLimit = (max: number, things: string): string =>
+  `Over your limit of ${max.toLocaleString('en')} ${things}`;

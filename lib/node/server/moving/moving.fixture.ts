@@ -1,0 +1,108 @@
+// Learners with a row in every table, their data files, and an import that starts no process.
+import { randomUUID } from 'node:crypto';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import os from 'node:os';
+import { text } from 'node:stream/consumers';
+import { default_w } from 'ts-fsrs';
+import { exercises } from '#content/exercises/index.ts';
+import { emptyReport, type ImportResult } from '#lib/cards/import.ts';
+import { dayAt } from '#lib/day.ts';
+import { readFile } from '#lib/node/anki/reader/file.ts';
+import { pathIn } from '#lib/node/anki/reader/job.ts';
+import { allLessons } from '#lib/node/course/lessons.ts';
+import { transact } from '#lib/node/store/database.ts';
+import { saveEvening } from '#lib/node/store/evenings.ts';
+import { saveCodeDraft, saveFirstReview } from '#lib/node/store/exercise-work.ts';
+import { hearing } from '#lib/practice/interview/interview.fixture.ts';
+import { emptyBlanks } from '#lib/practice/template/template.ts';
+import { storeNote } from '../cards/notes.ts';
+import { storeFit } from '../cards/stats/store.ts';
+import { dataFile } from '../export/data.ts';
+import { now, studiedLearner } from '../export/export.fixture.ts';
+import type { Site } from '../fresh-site.fixture.ts';
+import { storeLevel } from '../levels/levels.ts';
+import { storeSettings } from '../plan/plan.ts';
+import { storeAttempt } from '../practice/attempts.ts';
+import { startInterview } from '../practice/interviews.ts';
+import { allCases, mockOf } from '../practice/mocks.ts';
+import { storePrediction } from '../quiz/predictions.ts';
+import { storeAnswer } from '../quiz/save-answer.ts';
+import { importData } from './import-data.ts';
+
+// biome-ignore lint/suspicious/noExplicitAny: tests reach into these rows and damage them.
+export type FileRow = Record<string, any>;
+export type Tables = Record<string, FileRow[]>;
+
+export const choices = {
+  interview: '2026-11-10',
+  minutes: 25,
+  level: 'staff',
+  zone: 'UTC',
+  kept: ['fencing'],
+} as const;
+
+export async function wholeLearner(site: Site): Promise<string> {
+  const userId = await studiedLearner(site);
+  const quiz = allLessons().flatMap(({ quizzes }) => quizzes.filter(({ kind }) => kind === 'single'))[0]!;
+  const { demo, question } = allLessons().flatMap(({ predictions }) => predictions)[0]!;
+  const mock = mockOf(allCases.find(({ questionId }) => questionId === 'booking')!, [], 'a lock', 'seed');
+  const spoken = { questionId: 'booking', text: 'A lock.', seconds: 40, hearing: hearing('lock-alone'), mock };
+  await storeSettings(userId, choices, now);
+  await storeNote(userId, 'lesson:fencing', { text: 'The store checks.', seen: [] }, now);
+  await storeAnswer(userId, { id: randomUUID(), quizId: quiz.id, given: [0], sureness: 2 }, now);
+  await storePrediction(userId, { id: randomUUID(), demo, question, given: 'x', sureness: 3, correct: false }, now);
+  await storeLevel(userId, 'open-seat', 15, now);
+  await startInterview(userId, { id: randomUUID(), ...spoken }, now);
+  const blanks = { ...emptyBlanks, lock: 'etcd', ttlSeconds: 15 } as const;
+  await storeAttempt(userId, { id: randomUUID(), questionId: 'leader', blanks, seconds: 0 }, now + 1);
+  await transact(userId, async (tx) => {
+    const steps = [
+      { kind: 'lesson', slug: 'seat-14a', passages: ['intro'], minutes: 5, outcome: 'done' },
+      { kind: 'cards', cards: ['fencing-who-checks'], minutes: 1 },
+    ] as const;
+    await saveEvening(tx, dayAt(now, 'UTC').date, steps, now);
+    await saveFirstReview(tx, exercises[0]!.id, true, now);
+    await saveCodeDraft(tx, 'own', { source: 'lock()', at: now }, false);
+  });
+  await storeFit(userId, { weights: default_w.with(2, 5), reviews: 400, lossBefore: 0.4, lossAfter: 0.3, at: now });
+  return userId;
+}
+
+export const fileOf = async (userId: string): Promise<string> => text(await dataFile(userId, now));
+export const tablesOf = async (userId: string): Promise<Tables> => JSON.parse(await fileOf(userId)).tables;
+export const fileWith = (tables: object): string => JSON.stringify({ format: 'fencepost', version: 1, tables });
+
+/** What a learner has, without who they are, and without the ids and the order of arrival that an import changes. */
+export function progressIn({ User: _, OAuthAccount: __, ...tables }: Tables): Tables {
+  const timeOf = (id: string): string | undefined => tables.ReviewLog?.find((row) => row.id === id)?.at;
+  const plain = (name: string, { id, version, seen, undoes, ...row }: FileRow): FileRow =>
+    name === 'ReviewLog' ? { ...row, seen: seen ?? version - 1, undoes: timeOf(undoes) } : { ...row, version };
+  const keyOf = (row: FileRow): string => `${row.cardId} ${row.at} ${row.createdAt} ${row.kind} ${row.seen}`;
+  return Object.fromEntries(
+    Object.entries(tables).map(([name, rows]) => [
+      name,
+      rows.map((row) => plain(name, row)).sort((one, other) => keyOf(one).localeCompare(keyOf(other))),
+    ]),
+  );
+}
+
+type Options = { readonly write?: boolean; readonly signal?: AbortSignal; readonly now?: number };
+
+/** Stores no media. */
+export async function importHere(
+  userId: string,
+  file: string | Uint8Array,
+  options: Options = {},
+): Promise<ImportResult> {
+  const { write = true, signal } = options;
+  const job = { folder: mkdtempSync(`${os.tmpdir()}/fencepost-data-`), chosen: {}, now: options.now ?? Date.now() };
+  try {
+    writeFileSync(pathIn(job, 'upload'), file);
+    const read = readFile(job);
+    if (read.kind === 'refused') return read;
+    const report = { ...emptyReport(), skipped: read.skipped, omitted: read.omitted };
+    return await importData(job, read.isData ? read.batches : 0, { userId, write, signal }, report);
+  } finally {
+    rmSync(job.folder, { recursive: true });
+  }
+}

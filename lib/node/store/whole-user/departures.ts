@@ -1,0 +1,31 @@
+// Users on their way out: those being deleted, and guests whose rows are moving to an account. That takes many
+// transactions, so the user's row says so, and the work can go on after a crash.
+import { connect, database, type Owner, type Transaction } from '../database.ts';
+import { leavingVersion } from '../users.ts';
+
+/** `movesTo` is the account that gets the user's rows; null if they are deleted. */
+export type Departure = { readonly userId: string; readonly movesTo: string | null };
+
+/** Ends all sessions and ways to sign in, and frees the e-mail and the identities. `name` now holds `movesTo`. */
+export async function beginDeparture({ prisma, userId }: Transaction, movesTo: string | null): Promise<void> {
+  const secrets = { email: null, passwordHash: null, resetHash: null, resetUntil: null };
+  await prisma.user.updateMany({
+    where: { id: userId },
+    data: { ...secrets, sessionVersion: leavingVersion, name: movesTo },
+  });
+  await prisma.oAuthAccount.deleteMany({ where: { userId } });
+}
+
+export async function isLeaving(owner: Owner): Promise<boolean> {
+  const { prisma, userId } = await connect(owner);
+  return (await prisma.user.count({ where: { id: userId, sessionVersion: leavingVersion } })) > 0;
+}
+
+export async function listDepartures(): Promise<readonly Departure[]> {
+  const { prisma } = (await database()).reader;
+  const users = await prisma.user.findMany({
+    where: { sessionVersion: leavingVersion },
+    select: { id: true, name: true },
+  });
+  return users.map(({ id, name }) => ({ userId: id, movesTo: name }));
+}

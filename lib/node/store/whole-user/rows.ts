@@ -1,0 +1,151 @@
+// The same few queries for every table of a user, to export, merge or delete all that they have.
+import { connect, type Owner, type Transaction } from '../database.ts';
+import type * as Models from '../generated/client.ts';
+import { inChunks } from '../sql.ts';
+
+type Stored = {
+  Plan: Models.Plan;
+  Fit: Models.Fit;
+  Evening: Models.Evening;
+  LessonRead: Models.LessonRead;
+  Note: Models.Note;
+  QuizAnswer: Models.QuizAnswer;
+  Prediction: Models.Prediction;
+  LevelResult: Models.LevelResult;
+  ExerciseWork: Models.ExerciseWork;
+  Attempt: Models.Attempt;
+  OwnCard: Models.OwnCard;
+  CardState: Models.CardState;
+  ReviewLog: Models.ReviewLog;
+  Media: Models.Media;
+};
+
+export type Table = keyof Stored;
+export type Row<Name extends Table> = Readonly<Omit<Stored[Name], 'userId'>>;
+/** The rows that have one of these values in this column. */
+export type Among<Name extends Table> = readonly [column: keyof Row<Name>, values: readonly unknown[]];
+
+/** The column that tells a user's rows apart; null if there is only one row. */
+const keys: { readonly [Name in Table]: keyof Row<Name> | null } = {
+  Plan: null,
+  Fit: null,
+  Evening: 'date',
+  LessonRead: 'slug',
+  Note: 'about',
+  QuizAnswer: 'id',
+  Prediction: 'id',
+  LevelResult: 'levelId',
+  ExerciseWork: 'exerciseId',
+  Attempt: 'id',
+  OwnCard: 'id',
+  CardState: 'cardId',
+  ReviewLog: 'id',
+  Media: 'name',
+};
+
+type Count = Promise<{ readonly count: number }>;
+/** What Prisma's models have in common. Its own types cannot be indexed by a type parameter. */
+type Model<Name extends Table> = {
+  findMany(query: object): Promise<Row<Name>[]>;
+  count(query: object): Promise<number>;
+  createMany(query: object): Count;
+  updateMany(query: object): Count;
+  deleteMany(query: object): Count;
+};
+
+async function open<Name extends Table>(
+  owner: Owner,
+  table: Name,
+  among?: Among<Name>,
+): Promise<{ readonly model: Model<Name>; readonly where: object }> {
+  const { prisma, userId } = await connect(owner);
+  const name = (table[0]!.toLowerCase() + table.slice(1)) as Uncapitalize<Table>;
+  return { model: prisma[name] as never, where: { userId, ...(among && { [among[0]]: { in: among[1] } }) } };
+}
+
+function amongRows<Name extends Table>(table: Name, rows: readonly Row<Name>[]): Among<Name> | undefined {
+  const key = keys[table];
+  return key ? [key, rows.map((row) => row[key])] : undefined;
+}
+
+const omit = { userId: true };
+
+export async function findRows<Name extends Table>(
+  owner: Owner,
+  table: Name,
+  among?: Among<Name>,
+): Promise<readonly Row<Name>[]> {
+  const { model, where } = await open(owner, table, among);
+  return model.findMany({ where, omit });
+}
+
+/** In no order, so that the database need not sort the table. */
+export async function findSomeRows<Name extends Table>(
+  owner: Owner,
+  table: Name,
+  take: number,
+): Promise<readonly Row<Name>[]> {
+  const { model, where } = await open(owner, table);
+  return model.findMany({ where, omit, take });
+}
+
+/** All rows in the order of their keys, `size` at a time. */
+export async function* eachSlice<Name extends Table>(
+  userId: string,
+  table: Name,
+  size: number,
+): AsyncGenerator<readonly Row<Name>[]> {
+  const { model, where } = await open(userId, table);
+  const key: keyof Row<Name> | null = keys[table];
+  if (!key) return yield model.findMany({ where, omit });
+  for (let after = {}; ; ) {
+    const rows = await model.findMany({ where: { ...where, ...after }, omit, orderBy: { [key]: 'asc' }, take: size });
+    yield rows;
+    if (rows.length < size) return;
+    after = { [key]: { gt: rows.at(-1)![key] } };
+  }
+}
+
+export async function countRows(owner: Owner, table: Table): Promise<number> {
+  const { model, where } = await open(owner, table);
+  return model.count({ where });
+}
+
+export async function deleteRows<Name extends Table>(
+  tx: Transaction,
+  table: Name,
+  rows: readonly Row<Name>[],
+): Promise<void> {
+  for (const some of inChunks(rows)) {
+    const { model, where } = await open(tx, table, amongRows(table, some));
+    await model.deleteMany({ where });
+  }
+}
+
+/** Returns how many it deleted. */
+export async function deleteSomeRows(tx: Transaction, table: Table, limit: number): Promise<number> {
+  const { model, where } = await open(tx, table);
+  return (await model.deleteMany({ where, limit })).count;
+}
+
+/** Replaces the rows that have the same keys. */
+export async function saveRows<Name extends Table>(
+  tx: Transaction,
+  table: Name,
+  rows: readonly Row<Name>[],
+): Promise<void> {
+  await deleteRows(tx, table, rows);
+  const { model } = await open(tx, table);
+  if (rows.length > 0) await model.createMany({ data: rows.map((row) => ({ ...row, userId: tx.userId })) });
+}
+
+/** The other user must have no rows with the same keys. */
+export async function moveRows<Name extends Table>(
+  from: Transaction,
+  to: Transaction,
+  table: Name,
+  among: Among<Name>,
+): Promise<void> {
+  const { model, where } = await open(from, table, among);
+  if (among[1].length > 0) await model.updateMany({ where, data: { userId: to.userId } });
+}

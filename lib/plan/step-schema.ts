@@ -1,0 +1,23 @@
+// A step of an evening as any release has stored it. Apart from types.ts, so that pages do not load zod.
+import { z } from 'zod';
+import { weaknesses } from './types.ts';
+
+const text = z.string().max(100);
+const common = { minutes: z.number().nonnegative(), outcome: z.enum(['done', 'moved']).optional() };
+const flag = z.literal(true).optional();
+
+export const stepSchema = z.union([
+  z.object({ ...common, kind: z.literal('cards'), cards: z.array(text), areNew: flag }),
+  z.object({ ...common, kind: z.literal('lesson'), slug: text, passages: z.array(text) }),
+  z.object({ ...common, kind: z.literal('lesson'), slug: text, from: text.nullable(), until: text.nullable() }),
+  z.object({
+    ...common,
+    kind: z.literal('answer'),
+    question: text,
+    weakness: z.enum(weaknesses).optional(),
+    isRehearsal: flag,
+  }),
+  z.object({ ...common, kind: z.literal('level'), level: text }),
+  z.object({ ...common, kind: z.literal('exercise'), exercise: text }),
+  z.object({ ...common, kind: z.enum(['wizard', 'mock', 'sheet']) }),
+]);
