@@ -77,6 +77,7 @@ export default async function AccountPage({ searchParams }: { searchParams: Prom
           <dt>Your data</dt>
           <dd className="flex flex-wrap gap-x-5">
             <Link href="/review/export">Export everything</Link>
+            <Link href="/review/import">Import from another site</Link>
             <Link href="/account/delete">Delete account</Link>
           </dd>
         </div>

@@ -36,6 +36,9 @@ export default async function SignInPage({ searchParams }: { searchParams: Promi
           No account yet? <Link href="/sign-up">Create one</Link> and keep your progress.
         </p>
       )}
+      <p className="mt-4">
+        Began on another Fencepost site? <Link href="/review/import">Import your progress</Link>.
+      </p>
       {who && (await findSettings(who.id)) && (
         <p className="mt-4">
           <Link href="/plan">Change your plan</Link>

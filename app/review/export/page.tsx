@@ -5,9 +5,8 @@ import { BackToDeck } from '#components/cards/deck/deck-links.tsx';
 import { DownloadLink } from '#components/cards/import/download-link.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { cardsOf } from '#lib/cards/card.ts';
-import { deckCards } from '#lib/node/server/cards/deck.ts';
+import { countExportedCards } from '#lib/node/server/export/deck.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
-import { learnerDay } from '#lib/node/server/session/zone.ts';
 
 export const metadata: Metadata = { title: 'Export', description: 'Your deck for Anki, and all your data as JSON.' };
 export const dynamic = 'force-dynamic';
@@ -23,15 +22,17 @@ export default async function ExportPage(): Promise<ReactNode> {
             <DeckDownload userId={who.id} />
           </Section>
           <Section title="All your data">
-            <p>Cards, reviews, notes, answers and your plan, in one file.</p>
+            <p>Your plan, lessons, answers, notes and cards, in one file.</p>
             <DownloadLink href="/api/export/data.json" variant="quiet">
               Download data (.json)
             </DownloadLink>
+            <p>To move to another Fencepost site, import this file on its sign-in or account page.</p>
           </Section>
         </>
       ) : (
         <p>
-          Nothing to export yet. <Link href="/lessons">Read a lesson</Link> or <Link href="/sign-in">sign in</Link>.
+          Nothing to export yet. <Link href="/lessons">Read a lesson</Link>, <Link href="/sign-in">sign in</Link> or{' '}
+          <Link href="/review/import">import a file</Link>.
         </p>
       )}
     </article>
@@ -48,7 +49,7 @@ function Section({ title, children }: { title: string; children: ReactNode }): R
 }
 
 async function DeckDownload({ userId }: { userId: string }): Promise<ReactNode> {
-  const { length } = await deckCards(userId, await learnerDay(Date.now()));
+  const length = await countExportedCards(userId);
   if (length === 0) {
     return (
       <p>
@@ -67,7 +68,9 @@ async function DeckDownload({ userId }: { userId: string }): Promise<ReactNode> 
         <li>Turn on “Import any learning progress” and “Import any deck presets”.</li>
         <li>For intervals like ours, turn on FSRS in the deck’s options.</li>
       </ol>
-      <p className="mt-3 text-sm text-muted">Cards that are already in Anki keep their dates there.</p>
+      <p className="mt-3 text-sm text-muted">
+        Cards that are already in Anki keep their dates there. Those that came from Anki keep their text too.
+      </p>
     </>
   );
 }

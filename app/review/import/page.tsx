@@ -4,13 +4,16 @@ import { BackToDeck } from '#components/cards/deck/deck-links.tsx';
 import { Importer } from '#components/cards/import/importer.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 
-export const metadata: Metadata = { title: 'Import cards', description: 'Import cards from Anki or a spreadsheet.' };
+export const metadata: Metadata = {
+  title: 'Import',
+  description: 'Import cards from Anki or a spreadsheet, or your progress from another Fencepost site.',
+};
 
 export default function ImportPage(): ReactNode {
   return (
     <article className="page">
-      <PageHeader eyebrow={<BackToDeck />} title="Import cards">
-        <p>From Anki or a spreadsheet. You see a preview first.</p>
+      <PageHeader eyebrow={<BackToDeck />} title="Import">
+        <p>Cards from Anki or a spreadsheet, or your progress from another Fencepost site. You see a preview first.</p>
       </PageHeader>
       <Importer />
       <noscript>Importing needs JavaScript.</noscript>

@@ -9,7 +9,7 @@ import type { Choices, ImportReport } from '#lib/cards/import.ts';
 import { FileField } from './file-field.tsx';
 import { FormatFields } from './format-fields.tsx';
 import { Limits } from './limits.tsx';
-import { Counts, DifferenceList, LeftOutList, Samples } from './report.tsx';
+import { Counts, DifferenceList, LeftOutList, ProgressCounts, Samples } from './report.tsx';
 import type { Sending } from './send-file.ts';
 import { type ImportState, useImport } from './use-import.ts';
 
@@ -17,6 +17,10 @@ type Props = { state: ImportState; send: (sending: Sending) => void };
 
 const isStored = ({ write, sent, failure }: ImportState): boolean => write && sent === null && !failure;
 const changedIn = ({ report }: ImportState): number => (report ? report.added + report.updated : 0);
+const hasNews = (report: ImportReport): boolean =>
+  [report.added, report.updated, ...(report.progress ? [report.media, ...Object.values(report.progress)] : [])].some(
+    Boolean,
+  );
 const focus = (link: HTMLAnchorElement | null): void => link?.focus();
 
 /** On a phone, the lists that say more are below the screen's edge. */
@@ -30,6 +34,10 @@ function statusOf(state: ImportState): string {
   if (sent !== null) return write ? 'Importing…' : 'Reading…';
   if (failure || !report) return failure ?? '';
   if (!write && report.format?.separatorLooksWrong) return 'The rows do not look like cards. Check the separator.';
+  if (report.progress) {
+    if (!hasNews(report)) return 'Nothing new in this file.';
+    return write ? 'Your progress is imported.' : `Ready to add to what you have here.${warningOf(report)}`;
+  }
   const counts = Object.entries({ card: changedIn(state), review: report.reviews, 'media file': report.media });
   const parts = counts.flatMap(([thing, count]) => (count > 0 ? counted(count, thing) : []));
   if (changedIn(state) > 0)
@@ -40,6 +48,14 @@ function statusOf(state: ImportState): string {
 
 function NextStep({ state, send }: Props): ReactNode {
   const isBusy = state.sent !== null;
+  const isData = state.report?.progress !== undefined;
+  if (isStored(state) && isData) {
+    return (
+      <Link ref={focus} href="/" prefetch={false} className={buttonClass('primary')}>
+        Continue
+      </Link>
+    );
+  }
   if (isStored(state)) {
     return (
       <p className="flex gap-2">
@@ -56,11 +72,11 @@ function NextStep({ state, send }: Props): ReactNode {
       </p>
     );
   }
-  if (changedIn(state) === 0) return null;
+  if (!state.report || !hasNews(state.report)) return null;
   const variant = state.report?.format?.separatorLooksWrong ? 'quiet' : 'primary';
   return (
     <Button variant={variant} aria-disabled={isBusy} onClick={() => isBusy || send({ ...state, write: true })}>
-      Import {counted(changedIn(state), 'card')}
+      Import {isData ? 'progress' : counted(changedIn(state), 'card')}
     </Button>
   );
 }
@@ -74,7 +90,7 @@ function Preview({ state, send }: Props): ReactNode {
   return (
     <div className="space-y-8">
       <div className="flex flex-wrap items-center justify-between gap-4">
-        <Counts report={report} />
+        {report.progress ? <ProgressCounts report={report} /> : <Counts report={report} />}
         <NextStep state={state} send={send} />
         {report.tag && (
           <p className="w-full text-sm wrap-anywhere text-muted">
@@ -130,6 +146,7 @@ export function Importer(): ReactNode {
         <ul className="-mt-12 space-y-1 text-sm text-muted">
           <li>In Anki: File, Export, with scheduling information.</li>
           <li>In a spreadsheet: question, then answer, one card per row.</li>
+          <li>On another Fencepost site: Review, Export, Download data.</li>
         </ul>
       )}
       <Limits />

@@ -8,6 +8,7 @@ const limits = {
   'Anki file': `${maxMegabytes.file} MB, ${counted(maxReviews, 'review')}`,
   'Its cards, unpacked': `${maxMegabytes.collection} MB`,
   'CSV or TSV file': `${maxMegabytes.text} MB`,
+  'Fencepost’s data file': `${maxMegabytes.data} MB, ${counted(maxReviews, 'review')}`,
   'Your own cards': maxOwnCards.toLocaleString('en'),
   'One side of a card': counted(maxSide, 'character'),
   'Pictures and sounds': `${maxMegabytes.mediaFile} MB each, ${maxMegabytes.allMedia} MB in all`,

@@ -2,7 +2,14 @@
 import type { ReactNode } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import type { CardSides } from '#lib/cards/gaps.ts';
-import type { Choices, Differences, ImportReport, LeftOut } from '#lib/cards/import.ts';
+import {
+  type Choices,
+  type Differences,
+  type ImportReport,
+  type LeftOut,
+  type ProgressKind,
+  progressKinds,
+} from '#lib/cards/import.ts';
 import { CardText } from '../card-text.tsx';
 
 const heading = 'border-b border-ink pb-1.5 font-medium';
@@ -16,6 +23,28 @@ export function Counts({ report }: { report: ImportReport }): ReactNode {
         <div key={title}>
           <dt className="text-sm text-muted">{title}</dt>
           <dd className={`font-serif text-2xl ${count === 0 ? 'text-muted' : ''}`}>{count.toLocaleString('en')}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+/** What a data file adds or changes. */
+export function ProgressCounts({ report }: { report: ImportReport }): ReactNode {
+  const counts = [
+    ...Object.entries(progressKinds).map(([kind, title]) => [title, report.progress?.[kind as ProgressKind]] as const),
+    ...Object.entries({
+      Cards: report.added + report.updated,
+      Reviews: report.reviews,
+      'Pictures and sounds': report.media,
+    }),
+  ].filter(([, count]) => count);
+  return (
+    <dl className="grid w-full gap-x-12 empty:hidden sm:grid-cols-2">
+      {counts.map(([title, count]) => (
+        <div key={title} className="flex justify-between gap-4 border-b border-line py-1.5">
+          <dt className="text-muted">{title}</dt>
+          <dd className="tabular-nums">{count?.toLocaleString('en')}</dd>
         </div>
       ))}
     </dl>

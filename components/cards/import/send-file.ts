@@ -1,5 +1,5 @@
 // Sends a file to be previewed or imported. Unlike fetch, XMLHttpRequest tells how much has been sent.
-import { type Choices, fileTooLarge, type ImportResult, maxMegabytes, megabyte, refused } from '#lib/cards/import.ts';
+import { type Choices, type ImportResult, maxMegabytes, megabyte, refused, sizeLimitOf } from '#lib/cards/import.ts';
 
 export type Sending = { readonly file: File; readonly chosen: Choices; readonly write: boolean };
 
@@ -16,7 +16,14 @@ export async function sendFile(
   signal: AbortSignal,
   onSent: (share: number) => void,
 ): Promise<ImportResult> {
-  if (file.size > maxMegabytes.file * megabyte) return refused(fileTooLarge);
+  if (file.size > maxMegabytes.file * megabyte) {
+    const start = await file
+      .slice(0, 16)
+      .arrayBuffer()
+      .catch(() => []);
+    const { bytes, message } = sizeLimitOf(new Uint8Array(start));
+    if (file.size > bytes) return refused(message);
+  }
   const request = new XMLHttpRequest();
   const options = Object.entries({ ...chosen, name: file.name, write }).filter(([, value]) => value !== undefined);
   request.open('POST', `/api/import?${new URLSearchParams(options.map(([name, value]) => [name, String(value)]))}`);

@@ -1,4 +1,4 @@
-// A guest takes their deck and their data away.
+// A guest takes their deck and their data away, and brings the data to a browser that the site does not know.
 import { readFileSync } from 'node:fs';
 import { expect, type Page } from '@playwright/test';
 import Sqlite from 'better-sqlite3';
@@ -19,7 +19,11 @@ async function download(page: Page, extension: string): Promise<Buffer> {
   return readFileSync(await file.path());
 }
 
-test('a guest downloads their deck for Anki and their data, each once', async ({ page, context, request }) => {
+test('a guest downloads their deck for Anki and their data, each once, and moves with the data', async ({
+  page,
+  context,
+  request,
+}) => {
   await page.goto('/lessons/seat-14a');
   await page.getByRole('button', { name: 'Mark as read' }).click();
   await expect(page.getByText('You have read this lesson.')).toBeVisible();
@@ -36,7 +40,8 @@ test('a guest downloads their deck for Anki and their data, each once', async ({
   expect(deck.prepare("SELECT conf ->> 'creationOffset' FROM col").pluck().get()).toBe(-540);
   deck.close();
   await expect(page.getByText('On its way to your downloads.')).toBeVisible();
-  expect(JSON.parse(String(await download(page, '.json'))).tables.LessonRead).toMatchObject([{ slug: 'seat-14a' }]);
+  const buffer = await download(page, '.json');
+  expect(JSON.parse(String(buffer)).tables.LessonRead).toMatchObject([{ slug: 'seat-14a' }]);
   expect(await objectionsInBothThemes(page)).toEqual([]);
 
   for (const file of ['deck.apkg', 'data.json']) expect((await request.get(`/api/export/${file}`)).status()).toBe(401);
@@ -44,4 +49,16 @@ test('a guest downloads their deck for Anki and their data, each once', async ({
   await deckLink.click();
   await expect(page.getByText('You are offline. Connect and try again.')).toBeVisible();
   expect(downloads).toBe(2);
+
+  await context.setOffline(false);
+  await context.clearCookies();
+  await page.goto('/sign-in');
+  await page.getByRole('link', { name: 'Import your progress' }).click();
+  const field = page.getByLabel('Choose a file');
+  await hydrated(field);
+  await field.setInputFiles({ name: 'data.json', mimeType: 'application/json', buffer });
+  await expect(page.getByRole('term').filter({ visible: true })).toHaveText(['Lessons read']);
+  await page.getByRole('button', { name: 'Import progress' }).click();
+  await page.getByRole('link', { name: 'Continue' }).click();
+  await expect(page.getByText(`${guids.length} cards are due.`)).toBeVisible();
 });

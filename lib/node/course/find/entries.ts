@@ -25,7 +25,7 @@ const pages: readonly (readonly [href: string, title: string, text: string])[] =
   ['/review/cards/new', 'New card', 'write add own cloze markdown'],
   ['/review/stats', 'Card statistics', 'stats forecast retention calendar streak fsrs parameters optimize'],
   ['/review/export', 'Export', 'anki apkg json download backup data'],
-  ['/review/import', 'Import cards', 'anki apkg colpkg csv tsv spreadsheet upload'],
+  ['/review/import', 'Import cards or progress', 'anki apkg colpkg csv tsv spreadsheet upload json move'],
   ['/quiz', 'Quiz', 'mixed questions clock confidence'],
   ['/quiz/history', 'Judge a history', 'safe trace run step refused checker'],
   ['/demos', 'Demos', 'runs catalogue'],
