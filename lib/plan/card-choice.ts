@@ -17,7 +17,7 @@ export const secondsForNew = secondsNew + secondsFor(rightAtFirst);
 
 /** Seconds for a card tonight, with repetitions. */
 export function secondsOf(card: PlanCard, now: number): number {
-  return isNew(card) ? secondsForNew : secondsFor(retrievability(card.memory!, now));
+  return (isNew(card) ? secondsForNew : secondsFor(retrievability(card.memory!, now))) + (card.extraSeconds ?? 0);
 }
 
 export const secondsOfAll = (cards: readonly PlanCard[], now: number): number =>
@@ -26,9 +26,11 @@ export const secondsOfAll = (cards: readonly PlanCard[], now: number): number =>
 /** The first cards that fit. The last one may end a little after the time, as often as it ends a little before. */
 export function cardsWithin(cards: readonly PlanCard[], seconds: number, now: number): readonly PlanCard[] {
   let left = seconds;
-  const end = cards.findIndex((card) => {
+  const end = cards.findIndex((card, at) => {
     left -= secondsOf(card, now);
-    return left + secondsOf(card, now) / 2 < 0;
+    // Otherwise a short evening would never have room for a long card.
+    const spare = at === 0 ? (card.extraSeconds ?? 0) / 2 : 0;
+    return left + spare + secondsOf(card, now) / 2 < 0;
   });
   return end < 0 ? cards : cards.slice(0, end);
 }

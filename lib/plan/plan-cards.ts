@@ -1,6 +1,7 @@
 // The cards of a deck as the planner sees them.
 import { isOwnId } from '#lib/cards/card.ts';
 import { type Entry, importanceOf, isFront, type Priorities } from '#lib/cards/schedule/priority.ts';
+import { isUntouched } from '#lib/cards/schedule/schedule.ts';
 import { isBroughtToday, isWaiting, shareOf } from '#lib/cards/schedule/share.ts';
 import type { Day } from '#lib/day.ts';
 import type { Progress } from './types.ts';
@@ -21,7 +22,8 @@ export function planCards(
     .map((entry) => ({
       id: entry.card.id,
       depth: entry.card.depth,
-      memory: entry.memory,
+      memory: isUntouched(entry.memory) ? null : entry.memory,
+      ...(entry.card.extraSeconds ? { extraSeconds: entry.card.extraSeconds } : {}),
       ...(isOwnId(entry.card.id) || !lessonsOfPath.includes(entry.card.lesson) ? { extra: true } : {}),
       importance: importanceOf(entry.card, learner),
       ...(waits(entry) && (isFront(entry, learner) || isBroughtToday(entry, today)) ? { first: true } : {}),

@@ -89,6 +89,8 @@ export type PlanCard = {
   readonly first?: boolean;
   /** Imported, or of a lesson outside the path. Such cards get a limited share of an evening. */
   readonly extra?: boolean;
+  /** For a long own card: how much longer it takes than an ordinary one. */
+  readonly extraSeconds?: number;
 };
 
 /** What a learner has left to do, at any level. The browser plans with it while they choose their settings. */

@@ -3,6 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 import type { Card } from '#lib/cards/card.ts';
 import { mediaAddress, mediaIn } from '#lib/cards/import.ts';
 import { extraSecondsFor } from '#lib/cards/schedule/effort.ts';
+import type { Entry } from '#lib/cards/schedule/priority.ts';
 import { makeMemo } from '#lib/memo.ts';
 import { untouchedDue } from './card-states.ts';
 import { connect, type Owner, type SqlValue, type Transaction } from './database.ts';
@@ -58,18 +59,31 @@ export const findOwnCards = async (owner: Owner, ids: readonly string[]): Promis
 export const listOwnCards = (owner: Owner, lesson = ''): Promise<readonly Card[]> =>
   selectCards(owner, `:lesson IN ('', lesson) ORDER BY createdAt, id`, { lesson });
 
-const selectExisting = `SELECT OwnCard.id, ${siblingKey} FROM ${idTable} CROSS JOIN OwnCard
+const selectFacts = `SELECT OwnCard.id, ${siblingKey}, length(front) + length(back) FROM ${idTable} CROSS JOIN OwnCard
   WHERE userId = :userId AND OwnCard.id = value ORDER BY createdAt, OwnCard.id`;
 
-/** The `siblingKey` of those ids that name own cards of this learner, oldest first. */
-export async function findSiblingKeys(owner: Owner, ids: readonly string[]): Promise<ReadonlyMap<string, string>> {
+/** What the choice of a session needs to know about a card, by its id. */
+export type Facts = ReadonlyMap<string, Entry['card']>;
+
+/** For those ids that name own cards of this learner, oldest first. */
+export async function findFacts(owner: Owner, ids: readonly string[]): Promise<Facts> {
   const { query, userId } = await connect(owner);
-  return new Map(await query<[string, string]>(selectExisting, { userId, ids: [...new Set(ids)] }));
+  const rows = await query<[string, string, number]>(selectFacts, { userId, ids: [...new Set(ids)] });
+  return new Map(
+    rows.map(([id, siblingKey, length]) => [
+      id,
+      { id, lesson: '', depth: 'mid', siblingKey, extraSeconds: extraSecondsFor(length) },
+    ]),
+  );
 }
+
+const selectExisting = `SELECT OwnCard.id FROM ${idTable} CROSS JOIN OwnCard
+  WHERE userId = :userId AND OwnCard.id = value ORDER BY createdAt, OwnCard.id`;
 
 /** Those of the ids that name own cards of this learner, oldest first. */
 export async function filterOwnIds(owner: Owner, ids: readonly string[]): Promise<readonly string[]> {
-  return [...(await findSiblingKeys(owner, ids)).keys()];
+  const { query, userId } = await connect(owner);
+  return (await query<[string]>(selectExisting, { userId, ids: [...new Set(ids)] })).flat();
 }
 
 const isUntouched = `aside = false AND due = ${untouchedDue}`;

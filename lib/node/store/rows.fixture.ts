@@ -3,7 +3,7 @@ import type { CardEvent } from '#lib/cards/schedule/fold.ts';
 import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
 import type { CardState, ReviewLog } from './generated/client.ts';
 
-type MemoryColumns = Omit<CardState, 'userId' | 'cardId' | 'version' | 'aside'>;
+type MemoryColumns = Omit<CardState, 'userId' | 'cardId' | 'version' | 'aside' | 'paused'>;
 
 export function memoryOf(row: MemoryColumns): Memory {
   return {
@@ -36,5 +36,5 @@ export function eventOf(row: LogRow): CardEvent {
   if (row.kind === 'grade') return { ...base, kind: 'grade', grade: row.grade as GradeNumber };
   if (row.kind === 'undo') return { ...base, kind: 'undo', undoes: row.undoes ?? '' };
   if (row.kind === 'set') return { ...base, kind: 'set', memory: JSON.parse(row.memory ?? '') as Memory };
-  return { ...base, kind: row.kind as 'bring' | 'aside' | 'back' };
+  return { ...base, kind: row.kind as 'bring' | 'aside' | 'back' | 'pause' | 'resume' };
 }

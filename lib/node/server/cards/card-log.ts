@@ -1,7 +1,7 @@
 // Adds events to the logs of cards and stores their folds. A state is always the fold of its log.
 import 'server-only';
 import { setImmediate } from 'node:timers/promises';
-import { type CardEvent, fold, isAside, type Rules } from '#lib/cards/schedule/fold.ts';
+import { type CardEvent, fold, placeOf, type Rules } from '#lib/cards/schedule/fold.ts';
 import { listCardRanges, type States, type StoredState, saveStates } from '#lib/node/store/card-states.ts';
 import type { Transaction } from '#lib/node/store/database.ts';
 import { addEvents, findLogsIn } from '#lib/node/store/review-log.ts';
@@ -16,7 +16,7 @@ export type LogChange = {
 /** Null if no event counts. */
 export function foldState(cardId: string, events: readonly CardEvent[], rules: Rules): StoredState | null {
   const memory = fold(cardId, events, rules);
-  return memory && { version: events.length, memory, aside: isAside(events) };
+  return memory && { version: events.length, memory, ...placeOf(events) };
 }
 
 /** Returns the new states. */

@@ -38,5 +38,5 @@ export async function deckCards(
 export async function wholeDeck(userId: string, today: Day, learner: Learner): Promise<readonly (DeckCard & Entry)[]> {
   const cards = await deckCards(userId, today, { planned: learner.planned?.cards });
   const done = await findActivity(userId, today);
-  return cards.map((item) => withActivity(item, done, today));
+  return cards.filter(({ paused }) => !paused).map((item) => withActivity(item, done, today));
 }

@@ -13,7 +13,7 @@ import { findLessonsRead } from '#lib/node/store/lessons-read.ts';
 import { listSurprises } from '#lib/node/store/predictions.ts';
 import type { Activity } from '#lib/node/store/review-log.ts';
 import { findActivity } from '#lib/node/store/review-log.ts';
-import { shortlistKeys } from '#lib/node/store/summaries/own-shortlist.ts';
+import { loadShortlist } from '#lib/node/store/summaries/own-shortlist.ts';
 import { defaultMinutes, type Settings } from '#lib/plan/types.ts';
 
 export type Candidate = Entry & State;
@@ -59,14 +59,11 @@ async function ownShortlist(
   minutes: number,
   wanted: readonly string[],
 ): Promise<{ own: readonly Candidate[]; total: number }> {
-  const { keys, total } = await shortlistKeys(userId, today, Math.ceil((minutes * 60) / secondsPerCard), wanted);
+  const { facts, total } = await loadShortlist(userId, today, Math.ceil((minutes * 60) / secondsPerCard), wanted);
   if (total === 0) return { own: [], total };
-  const states = await findStates(userId, [...keys.keys()]);
+  const states = await findStates(userId, [...facts.keys()]);
   return {
-    own: [...keys].map(([id, siblingKey]) => ({
-      card: { id, lesson: '', depth: 'mid', siblingKey },
-      ...(states.get(id) ?? unstarted),
-    })),
+    own: [...facts].map(([id, card]) => ({ card, ...(states.get(id) ?? unstarted) })),
     total,
   };
 }

@@ -4,10 +4,7 @@ import { newCardsPerDay } from '#lib/cards/schedule/queue.ts';
 import { cardsPerMore } from '#lib/cards/schedule/review.ts';
 import type { Day } from '#lib/day.ts';
 import { listOwnNearDue } from '../card-states.ts';
-import { findSiblingKeys, listUnstarted } from '../own-cards.ts';
-
-/** The `siblingKey` of each card, by its id. */
-type Keys = ReadonlyMap<string, string>;
+import { type Facts, findFacts, listUnstarted } from '../own-cards.ts';
 
 const freshCount = newCardsPerDay + cardsPerMore + 1;
 const growth = 4;
@@ -17,32 +14,32 @@ async function withEnoughNotes(
   userId: string,
   list: (times: number) => Promise<readonly string[]>,
   taken: readonly string[],
-): Promise<Keys> {
+): Promise<Facts> {
   let ids = await list(1);
   const wanted = ids.length;
   for (let times = growth; ; times *= growth) {
-    const keys = await findSiblingKeys(userId, [...taken, ...ids]);
+    const facts = await findFacts(userId, [...taken, ...ids]);
     const listed = new Set(ids);
-    const notes = new Set(ids.map((id) => keys.get(id)));
-    for (const id of taken) if (!listed.has(id)) notes.delete(keys.get(id));
+    const notes = new Set(ids.map((id) => facts.get(id)?.siblingKey));
+    for (const id of taken) if (!listed.has(id)) notes.delete(facts.get(id)?.siblingKey);
     const longer = notes.size < wanted ? await list(times) : ids;
-    if (longer.length <= ids.length) return keys;
+    if (longer.length <= ids.length) return facts;
     ids = longer;
   }
 }
 
 /** The `wanted` cards, about `dueCount` of each kind near their due date, and the next new ones; oldest first. */
-export async function shortlistKeys(
+export async function loadShortlist(
   userId: string,
   today: Day,
   dueCount: number,
   wanted: readonly string[],
-): Promise<{ keys: Keys; total: number }> {
+): Promise<{ facts: Facts; total: number }> {
   const { ids: fresh, total } = await listUnstarted(userId, freshCount);
-  if (total === 0) return { keys: new Map(), total };
+  if (total === 0) return { facts: new Map(), total };
   // Cards that just fell due fade fastest, the oldest have waited longest, and the next ones give the next date.
   const nearDue = await withEnoughNotes(userId, (times) => listOwnNearDue(userId, today.end, dueCount * times), []);
   const listFresh = async (times: number): Promise<readonly string[]> =>
     times === 1 ? fresh : (await listUnstarted(userId, freshCount * times)).ids;
-  return { keys: await withEnoughNotes(userId, listFresh, [...wanted, ...nearDue.keys()]), total };
+  return { facts: await withEnoughNotes(userId, listFresh, [...wanted, ...nearDue.keys()]), total };
 }

@@ -2,7 +2,7 @@
 import 'server-only';
 import { aboutCard } from '#lib/cards/note.ts';
 import { cardGaps } from '#lib/cards/own-card.ts';
-import { fold, isAside, type Rules } from '#lib/cards/schedule/fold.ts';
+import { fold, placeOf, type Rules } from '#lib/cards/schedule/fold.ts';
 import type { FileNote } from '#lib/node/anki/read/file-note.ts';
 import type { StoredState } from '#lib/node/store/card-states.ts';
 import { saveStates } from '#lib/node/store/card-states.ts';
@@ -42,7 +42,7 @@ function stateAfter({ cardId, log, added }: LogChange, rules: Rules): [string, S
     events.filter(({ kind, at }) => kind !== 'grade' || at >= since),
     rules,
   )!;
-  return [cardId, { version: events.length, aside: isAside(events), memory }];
+  return [cardId, { version: events.length, ...placeOf(events), memory }];
 }
 
 export async function storePlan(tx: Transaction, { removed, texts, logs, notes }: Plan, rules: Rules): Promise<void> {

@@ -5,11 +5,13 @@ import { matching, standingOf } from '#lib/cards/deck/choice.ts';
 import { findAllStates } from '#lib/node/store/card-states.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
 import { findRules } from '#lib/node/store/rule-changes.ts';
+import { mergeGuest } from '../../account/merge-guest.ts';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
-import { loadDeck } from '../../plan/due-cards.ts';
+import { fileOf, importHere } from '../../moving/moving.fixture.ts';
+import { loadDeck, loadToday } from '../../plan/due-cards.ts';
 import { storeSettings } from '../../plan/plan.ts';
 import { foldState } from '../card-log.ts';
-import { deckCards } from '../deck.ts';
+import { deckCards, wholeDeck } from '../deck.ts';
 import { appendEvent } from '../reviews.ts';
 import { setAllPaused } from './bulk.ts';
 import { addDeck, now, today } from './large-deck.fixture.ts';
@@ -55,6 +57,8 @@ test.each([
   const others = await asked(userId);
   expect(others).not.toEqual([]);
   expect(others.filter((id) => tagged.includes(id))).toEqual([]);
+  const offline = await wholeDeck(userId, today, (await loadToday(userId, today)).learner);
+  expect(offline.filter(({ card }) => card.own)).toHaveLength(cards - tagged.length);
   await expectStatesToBeFolds(userId);
   // The clock of another process may be behind.
   expect(await set(userId, 'resume', now - 5000)).toBe(tagged.length);
@@ -73,4 +77,29 @@ test('a grade or a setting aside that waited offline counts, and does not end th
   const states = await findAllStates(userId);
   expect(states.get(graded)).toMatchObject({ aside: false, memory: { lastReview: now - 1000 } });
   expect(states.get(aside)).toMatchObject({ aside: true });
+});
+
+test('a pause moves with a guest who signs in, and with a data file', async () => {
+  const { userId: guest, tagged } = await learnerWith(30);
+  const before = [await asked(guest), await standings(guest)];
+  await set(guest, 'pause');
+  const [account, elsewhere] = [await site.newUser(), await site.newUser()];
+  await importHere(elsewhere, await fileOf(guest));
+  await mergeGuest(guest, account);
+  for (const userId of [account, elsewhere]) {
+    expect(await set(userId, 'resume')).toBe(tagged.length);
+    expect([await asked(userId), await standings(userId)]).toEqual(before);
+  }
+});
+
+test('a plan has fewer long cards than short ones, and at least one', async () => {
+  const askedWith = async (back: string, minutes: number): Promise<number> => {
+    const { userId } = await learnerWith(40);
+    await site.db.ownCard.updateMany({ where: { userId }, data: { back } });
+    await storeSettings(userId, { interview: '2026-04-01', minutes, level: 'senior', zone: 'UTC', kept: [] }, now);
+    return (await asked(userId)).length;
+  };
+  const long = 'A long answer. '.repeat(1000);
+  expect(await askedWith('Short.', 25)).toBeGreaterThan(5);
+  expect([await askedWith(long, 25), await askedWith(long, 10)]).toEqual([1, 1]);
 });

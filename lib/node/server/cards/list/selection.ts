@@ -6,7 +6,7 @@ import { type Choice, canBeAsked, chosenCards, maxChosen, maxSpread, sessionPart
 import type { Selection } from '#lib/cards/review/pick-study.ts';
 import type { Day } from '#lib/day.ts';
 import { findStates, listOwnNearDue, type State, unstarted } from '#lib/node/store/card-states.ts';
-import { findSiblingKeys } from '#lib/node/store/own-cards.ts';
+import { findFacts } from '#lib/node/store/own-cards.ts';
 import { type Listed, listInGroups, type View } from '#lib/node/store/summaries/own-groups.ts';
 import { countOf, type Found, findCards, listBetween, loadOwn, type Part, partsWith } from './found.ts';
 
@@ -40,10 +40,7 @@ export async function loadSelection(userId: string, choice: Choice, today: Day):
   // One more than a session has, so that one of them is not in it.
   const next = await listOwnNearDue(userId, today.end, maxChosen + 1);
   const states = await findStates(userId, [...ids, ...next]);
-  const own = [...(await findSiblingKeys(userId, ids))].map(([id, siblingKey]) => ({
-    card: { id, lesson: '', depth: 'mid' as const, siblingKey },
-    ...(states.get(id) ?? unstarted),
-  }));
+  const own = [...(await findFacts(userId, ids))].map(([id, card]) => ({ card, ...(states.get(id) ?? unstarted) }));
   const course = found.course.filter(({ aside }) => !aside);
   const chosen = chosenCards([...own, ...course], today);
   const withTexts = await loadOwn(found.view, chosen.map(({ card }) => card.id).filter(isOwnId));
