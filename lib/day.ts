@@ -42,13 +42,20 @@ export function isDate(text: string): boolean {
   return Number.isFinite(at) && new Date(at).toISOString().startsWith(text);
 }
 
+/** One plan counts with the same few dates thousands of times. */
+const [midnights, dates] = [makeMemo<Ms>(1000), makeMemo<string>(1000)];
+
+const midnightOf = (date: string): Ms => midnights(date, () => Date.parse(date));
+
 export function addDays(date: string, days: number): string {
-  return new Date(Date.parse(`${date}T00:00:00Z`) + days * dayMs).toISOString().slice(0, 10);
+  return dates(`${date} ${days}`, () =>
+    new Date(Date.parse(`${date}T00:00:00Z`) + days * dayMs).toISOString().slice(0, 10),
+  );
 }
 
 /** Days from `from` to `to`; negative if `to` is earlier. */
 export function daysBetween(from: string, to: string): number {
-  return Math.round((Date.parse(to) - Date.parse(from)) / dayMs);
+  return Math.round((midnightOf(to) - midnightOf(from)) / dayMs);
 }
 
 const starts = makeMemo<Ms>(200);

@@ -3,7 +3,7 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { DemoFilter } from '#components/demo/demo-filter.tsx';
-import { Thumbnail, ThumbnailHatch } from '#components/demo/thumbnail.tsx';
+import { stripFor, Thumbnail, ThumbnailHatch } from '#components/demo/thumbnail.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { firstDemos } from '#content/scenarios/catalogue/catalogue.ts';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
@@ -23,6 +23,7 @@ import {
   valuesOf,
 } from '#lib/node/course/demo-facets.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
+import { givingWay } from '#lib/node/give-way.ts';
 
 export const metadata: Metadata = {
   title: 'Demos',
@@ -47,6 +48,8 @@ export default async function DemosPage({ searchParams }: { searchParams: Promis
   const chosen = chosenFrom(scenarios, await searchParams);
   const some = Object.keys(chosen).length > 0;
   const found = scenarios.filter((scenario) => matches(scenario, chosen));
+  // Rendering would run all demos in one go.
+  for await (const scenario of givingWay(found)) stripFor(scenario);
   const groups = allLessons()
     .map(({ slug, title }) => ({ slug, title, demos: found.filter(({ lesson }) => lesson === slug) }))
     .filter(({ demos }) => demos.length > 0);

@@ -13,13 +13,13 @@ export const dynamic = 'force-dynamic';
 export default async function ReviewPage({ searchParams }: { searchParams: Promise<Query> }): Promise<ReactNode> {
   const query = await searchParams;
   // Without the database, the browser can still review its copy of the deck.
-  const rendered = await reviewData(query).catch((error: unknown) => void console.error(error));
+  const data = await reviewData(query).catch((error: unknown) => void console.error(error));
   return (
     <article className="page">
       {/* Keeps the space for a card, so that the links below stay where they are. */}
       <div className="min-h-[40rem]">
         <noscript>The review needs JavaScript.</noscript>
-        <OnlineReview key={stringify(query)} query={stringify(query)} rendered={rendered} />
+        <OnlineReview key={stringify(query)} query={stringify(query)} sent={data && { json: JSON.stringify(data) }} />
       </div>
       <PlaceLinks here="/review" />
     </article>

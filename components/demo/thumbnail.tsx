@@ -3,6 +3,7 @@
 // the same.
 import { firstTrace } from '#lib/demo/trace-of.ts';
 import { compile, type Scenario } from '#lib/lock/index.ts';
+import { makeMemo } from '#lib/memo.ts';
 import { maxLaneClients } from '#lib/timeline/crowd.ts';
 import { ink, soft } from '#lib/timeline/hues.ts';
 import { type Strip, stripOf } from '#lib/timeline/run-strip.ts';
@@ -12,12 +13,10 @@ const high = 40;
 /** Room for a mark at either end. */
 const edge = 4;
 
-const drawn = new Map<string, Strip>();
+const drawn = makeMemo<Strip>(1000);
 
 export function Thumbnail({ scenario }: { scenario: Scenario }) {
-  const strip = drawn.get(scenario.id) ?? stripFor(scenario);
-  drawn.set(scenario.id, strip);
-  const { rows, breaks } = strip;
+  const { rows, breaks } = stripFor(scenario);
   if (rows.length > maxLaneClients) return <CrowdThumbnail rows={rows} />;
   const x = (share: number) => round(edge + share * (wide - 2 * edge));
   const row = high / rows.length;
@@ -105,10 +104,13 @@ export function ThumbnailHatch() {
   );
 }
 
-function stripFor(scenario: Scenario): Strip {
-  const system = compile(scenario);
-  const trace = firstTrace(system);
-  return stripOf(system, trace, trace.steps.at(-1)?.at.$at ?? 1);
+/** Runs the demo, once for each process. */
+export function stripFor(scenario: Scenario): Strip {
+  return drawn(scenario.id, () => {
+    const system = compile(scenario);
+    const trace = firstTrace(system);
+    return stripOf(system, trace, trace.steps.at(-1)?.at.$at ?? 1);
+  });
 }
 
 function round(n: number): number {

@@ -5,6 +5,7 @@ import { expect, test } from '@playwright/test';
 import constants from 'next/dist/lib/constants.js';
 import { hydrated } from '../support/scripts.ts';
 import { root, startSite } from '../support/site/own-site.ts';
+import { actionNamed, callAction } from '../support/site/server-actions.ts';
 import { newFolder } from './client.ts';
 
 const inBuild = (name: string): string => path.join(root, '.next', name);
@@ -46,6 +47,20 @@ test('a start prints our three lines, and nothing of the framework', async () =>
   expect(site.log()).toBe(
     `Database: ${site.file} (new)\nNetwork: only this machine can connect\nFencepost is at ${site.address}\n`,
   );
+});
+
+test('a malformed POST to a page logs no stack trace', async () => {
+  const site = await startSite(path.join(newFolder('site'), 'site.db'));
+  const form = new FormData();
+  form.set('field', 'value');
+  const statuses = [
+    (await fetch(`${site.address}/sign-up`, { method: 'POST', body: form })).status,
+    (await callAction(site.address, actionNamed('createAccount'), '{')).status,
+  ];
+  await site.stop();
+  expect(statuses).toEqual([400, 400]);
+  expect(site.log()).toContain('Refused a POST');
+  expect(site.log()).not.toContain('    at ');
 });
 
 test('a form from before an update asks for a reload, and keeps its text', async ({ page }) => {

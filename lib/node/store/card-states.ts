@@ -79,16 +79,16 @@ export async function listOwnNearDue(owner: Owner, end: number, count: number): 
 
 /** All cards, in ranges of ids that have about `events` events each. A state's version is the length of its log. */
 export async function listCardRanges(owner: Owner, events: number): Promise<readonly CardRange[]> {
-  const { prisma, userId } = await connect(owner);
-  const select = { cardId: true, version: true };
+  const { query, userId } = await connect(owner);
+  const sql = 'SELECT cardId, version FROM CardState WHERE userId = :userId ORDER BY cardId';
   const ranges: CardRange[] = [];
   let [first, size] = ['', 0];
-  const rows = await prisma.cardState.findMany({ where: { userId }, select, orderBy: { cardId: 'asc' } });
-  for (const row of rows) {
-    if (size === 0) first = row.cardId;
-    size += row.version;
-    if (size < events && row !== rows.at(-1)) continue;
-    ranges.push({ first, last: row.cardId });
+  const rows = await query<[string, number]>(sql, { userId });
+  for (const [at, [cardId, version]] of rows.entries()) {
+    if (size === 0) first = cardId;
+    size += version;
+    if (size < events && at < rows.length - 1) continue;
+    ranges.push({ first, last: cardId });
     size = 0;
   }
   return ranges;

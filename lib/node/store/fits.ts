@@ -2,6 +2,7 @@
 import type { Weights } from '#lib/cards/schedule/schedule.ts';
 import type { Fit } from '#lib/cards/stats/fit.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
+import { insertRows, storedTime } from './sql.ts';
 
 export async function findWeights(owner: Owner): Promise<Weights> {
   const { query, userId } = await connect(owner);
@@ -16,8 +17,9 @@ export async function findFit(owner: Owner): Promise<Fit | null> {
 }
 
 /** Null goes back to the standard parameters. */
-export async function saveFit({ prisma, userId }: Transaction, fit: Fit | null): Promise<void> {
-  await prisma.fit.deleteMany({ where: { userId } });
+export async function saveFit(tx: Transaction, fit: Fit | null): Promise<void> {
+  const { query, userId } = tx;
+  await query('DELETE FROM Fit WHERE userId = :userId', { userId });
   if (fit)
-    await prisma.fit.create({ data: { ...fit, userId, weights: JSON.stringify(fit.weights), at: new Date(fit.at) } });
+    await insertRows(tx, 'Fit', [{ ...fit, userId, weights: JSON.stringify(fit.weights), at: storedTime(fit.at) }]);
 }

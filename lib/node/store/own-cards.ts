@@ -5,6 +5,7 @@ import { mediaAddress, mediaIn } from '#lib/cards/import.ts';
 import { extraSecondsFor } from '#lib/cards/schedule/effort.ts';
 import type { Entry } from '#lib/cards/schedule/priority.ts';
 import { makeMemo } from '#lib/memo.ts';
+import { givingWay } from '#lib/node/give-way.ts';
 import { untouchedDue } from './card-states.ts';
 import { connect, type Owner, type SqlValue, type Transaction } from './database.ts';
 import type { OwnCard } from './generated/client.ts';
@@ -55,9 +56,17 @@ async function selectCards(owner: Owner, where: string, values: Record<string, S
 export const findOwnCards = async (owner: Owner, ids: readonly string[]): Promise<readonly Card[]> =>
   ids.length === 0 ? [] : selectCards(owner, `id IN ${idList}`, { ids });
 
-/** Oldest first: all, or those of one lesson. */
-export const listOwnCards = (owner: Owner, lesson = ''): Promise<readonly Card[]> =>
-  selectCards(owner, `:lesson IN ('', lesson) ORDER BY createdAt, id`, { lesson });
+/** Oldest first. The texts are read a few at a time, so that other requests get their turn. */
+export async function listOwnCards(owner: Owner): Promise<readonly Card[]> {
+  const { query, userId } = await connect(owner);
+  const sql = 'SELECT id FROM OwnCard WHERE userId = :userId ORDER BY createdAt, id';
+  const cards: Card[] = [];
+  for await (const ids of givingWay(inChunks((await query<[string]>(sql, { userId })).flat(), 200))) {
+    const found = new Map((await findOwnCards(owner, ids)).map((card) => [card.id, card]));
+    cards.push(...ids.flatMap((id) => found.get(id) ?? []));
+  }
+  return cards;
+}
 
 const selectFacts = `SELECT OwnCard.id, ${siblingKey}, length(front) + length(back) FROM ${idTable} CROSS JOIN OwnCard
   WHERE userId = :userId AND OwnCard.id = value ORDER BY createdAt, OwnCard.id`;

@@ -1,9 +1,9 @@
 // Runs the site in this process: Next as a custom server, behind the front.
 import { once } from 'node:events';
 import http from 'node:http';
-import { warmUpGrader } from '#lib/node/course/practice/grader.ts';
 import { front } from '#lib/node/server/http/front.ts';
 import { startMaintenance } from '#lib/node/server/http/maintenance.ts';
+import { warmUp } from '#lib/node/server/http/warm-up.ts';
 import type { Settings } from '#lib/node/settings/read.ts';
 import { closeDatabase, database, setDatabase } from '#lib/node/store/database.ts';
 import { localHost } from './health.ts';
@@ -49,9 +49,9 @@ export async function serve(settings: Settings, dev: boolean): Promise<void> {
   closeOnSignal(server);
   // Now, so that no request waits for it. If it fails, the next request tries again and reports why.
   await database().catch(() => {});
-  // Now, so that its longest steps come before the first request. If it fails, the first answer reports why.
-  if (!dev) void warmUpGrader().catch(() => {});
-  server.on('request', front(await startNext(settings, dev), dev));
+  const site = front(await startNext(settings, dev), dev);
+  if (!dev) await warmUp(site);
+  server.on('request', site);
   await once(server.listen(settings.PORT, settings.LISTEN_ADDRESS), 'listening');
   startMaintenance();
 }

@@ -3,6 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
+import { perProcess } from '#lib/node/per-process.ts';
 import type { Rubric } from '#lib/practice/rubric.ts';
 import { parseBlanks } from '#lib/practice/template/blanks-url.ts';
 import type { Facts } from '#lib/practice/template/rule.ts';
@@ -140,17 +141,17 @@ export function readQuestion(name: string, text: string): Question {
   };
 }
 
-let kept: readonly Question[] | undefined;
+const kept = perProcess<{ questions?: readonly Question[] }>('questions', () => ({}));
 
 /** All questions, by rank. Read once in production; in development each time. */
 export function allQuestions(): readonly Question[] {
-  if (kept && process.env.NODE_ENV === 'production') return kept;
-  kept = readdirSync(folder)
+  if (kept.questions && process.env.NODE_ENV === 'production') return kept.questions;
+  kept.questions = readdirSync(folder)
     .filter((name) => name.endsWith('.mdx'))
     .sort()
     .map((name) => readQuestion(name, readFileSync(path.join(folder, name), 'utf8')))
     .sort((a, b) => a.rank - b.rank);
-  return kept;
+  return kept.questions;
 }
 
 /** One minute for the findings, three for follow-ups, two for the attack and one for the strong answer. */

@@ -1,7 +1,7 @@
 // Adds events to the logs of cards and stores their folds. A state is always the fold of its log.
 import 'server-only';
-import { setImmediate } from 'node:timers/promises';
 import { type CardEvent, fold, placeOf, type Rules } from '#lib/cards/schedule/fold.ts';
+import { givingWay } from '#lib/node/give-way.ts';
 import { listCardRanges, type States, type StoredState, saveStates } from '#lib/node/store/card-states.ts';
 import type { Transaction } from '#lib/node/store/database.ts';
 import { addEvents, findLogsIn } from '#lib/node/store/review-log.ts';
@@ -37,8 +37,5 @@ export async function storeEvents(tx: Transaction, changes: readonly LogChange[]
 
 /** All logs of a learner. They are read in parts, so that other requests get their turn in between. */
 export async function* eachLog(userId: string): AsyncGenerator<[cardId: string, log: readonly CardEvent[]]> {
-  for (const range of await listCardRanges(userId, 1000)) {
-    yield* await findLogsIn(userId, range);
-    await setImmediate();
-  }
+  for await (const range of givingWay(await listCardRanges(userId, 1000))) yield* await findLogsIn(userId, range);
 }

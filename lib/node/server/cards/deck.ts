@@ -4,30 +4,29 @@ import { type DeckCard, forgottenDays } from '#lib/cards/deck/choice.ts';
 import type { Entry } from '#lib/cards/schedule/priority.ts';
 import type { Learner } from '#lib/cards/schedule/review.ts';
 import type { Day } from '#lib/day.ts';
+import { givingWay } from '#lib/node/give-way.ts';
 import { findStates, unstarted } from '#lib/node/store/card-states.ts';
 import { listOwnCards } from '#lib/node/store/own-cards.ts';
-import { findActivity, findForgotten } from '#lib/node/store/review-log.ts';
+import { findForgotten } from '#lib/node/store/review-log.ts';
+import { inChunks } from '#lib/node/store/sql.ts';
 import { courseDeck, withActivity } from '../plan/candidates.ts';
+import { readActivity } from '../plan/reads.ts';
 
-type Part = {
-  /** Leaves out the own cards of other lessons, which may be thousands. */
-  readonly lesson?: string | undefined;
-  /** Adds these cards of unread lessons. */
-  readonly planned?: readonly string[] | undefined;
-};
-
+/** `planned` adds cards of unread lessons. */
 export async function deckCards(
   userId: string,
   today: Day,
-  { lesson, planned = [] }: Part = {},
+  planned: readonly string[] = [],
 ): Promise<readonly DeckCard[]> {
   const forgotten = await findForgotten(userId, today.end - forgottenDays * 86_400_000);
-  const cards = await listOwnCards(userId, lesson);
-  const states = await findStates(
-    userId,
-    cards.map(({ id }) => id),
-  );
-  const own = cards.map((card) => ({ card, ...(states.get(card.id) ?? unstarted) }));
+  const own = [];
+  for await (const cards of givingWay(inChunks(await listOwnCards(userId)))) {
+    const states = await findStates(
+      userId,
+      cards.map(({ id }) => id),
+    );
+    own.push(...cards.map((card) => ({ card, ...(states.get(card.id) ?? unstarted) })));
+  }
   return [...own, ...(await courseDeck(userId, planned))].map((item) => ({
     ...item,
     forgotten: forgotten.has(item.card.id),
@@ -36,7 +35,7 @@ export async function deckCards(
 
 /** All cards from which a browser picks a review by itself. */
 export async function wholeDeck(userId: string, today: Day, learner: Learner): Promise<readonly (DeckCard & Entry)[]> {
-  const cards = await deckCards(userId, today, { planned: learner.planned?.cards });
-  const done = await findActivity(userId, today);
+  const cards = await deckCards(userId, today, learner.planned?.cards);
+  const done = await readActivity(userId, today);
   return cards.filter(({ paused }) => !paused).map((item) => withActivity(item, done, today));
 }

@@ -8,8 +8,8 @@ import path from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { makeMemo } from '#lib/memo.ts';
 import { codeTools } from './code-tools.ts';
-import { acceptsGzip } from './direct.ts';
 import { hashesIn, policyAt } from './policy.ts';
+import { acceptsGzip } from './send-body.ts';
 
 type BuiltPage = {
   readonly body: Buffer;

@@ -8,17 +8,24 @@ import path from 'node:path';
 import { env } from '#lib/node/settings/schema.ts';
 import { hadOutageSince } from '#lib/node/store/database.ts';
 import { sendStudy } from '../cards/review/study-route.ts';
+import { sendTonight } from '../plan/tonight-route.ts';
+import { sendMe } from '../progress/me-route.ts';
 import { type ThisRequest, withRequest } from '../request/this-request.ts';
+import { sendDeck } from '../sync/deck-route.ts';
 import { saveOperations } from '../sync/reviews-route.ts';
 import { builtPages, sendBuiltPage } from './built-pages.ts';
 import { addressFinder } from './client-address.ts';
 import { answerDirectly, type DirectRoute } from './direct.ts';
 import { policyAt, securityHeaders } from './policy.ts';
+import { shortenLogsOfUnreadablePosts } from './unreadable-posts.ts';
 
 /** Next's own work for a request costs more than a grade may. */
 const directRoutes = new Map<string, DirectRoute>([
   ['POST /api/reviews', saveOperations],
   ['GET /api/study', sendStudy],
+  ['GET /api/me', sendMe],
+  ['GET /api/tonight', sendTonight],
+  ['GET /api/deck', sendDeck],
 ]);
 
 /** Development has no built pages to take hashes from, and React needs `eval` to show where an error was thrown. */
@@ -55,20 +62,15 @@ function closeIfUnread(request: IncomingMessage, response: ServerResponse): void
 }
 
 /** Next answers 500 to every error, also when the request itself is at fault. */
-function statusOfFailure(
-  { method, headers }: IncomingMessage,
-  pathname: string,
-  context: ThisRequest,
-  startedAt: number,
-): number {
+function statusOfFailure({ headers }: IncomingMessage, context: ThisRequest, startedAt: number): number {
   if (context.isLimited) return 429;
   if (hadOutageSince(startedAt)) return 503;
-  const isAction = method === 'POST' && !pathname.startsWith('/api/');
   const hasOddHeader = fragileHeaders.some((name) => name in headers);
-  return (isAction || hasOddHeader) && !context.hasBegun ? 400 : 500;
+  return (context.isAction || hasOddHeader) && !context.hasBegun ? 400 : 500;
 }
 
 export function front(next: RequestListener, dev: boolean): RequestListener {
+  if (!dev) shortenLogsOfUnreadablePosts(console);
   const site = new URL(env().NEXTAUTH_URL);
   const addressOf = addressFinder(env().TRUSTED_PROXIES);
   const builtPage = dev ? () => undefined : builtPages(path.join('.next', 'server', 'app'));
@@ -88,6 +90,7 @@ export function front(next: RequestListener, dev: boolean): RequestListener {
     if (asked === null) {
       Object.assign(request, { method: request.method === 'HEAD' ? 'HEAD' : 'GET', url: badAddressPage, headers: {} });
     }
+    context.isAction = request.method === 'POST' && !pathname.startsWith('/api/');
     // Next takes the nonce from the request.
     request.headers['content-security-policy'] = `script-src ${nonce}`;
     // Next fetches pages from this server, which has no TLS, by the protocol that this header names.
@@ -95,7 +98,7 @@ export function front(next: RequestListener, dev: boolean): RequestListener {
     // This header rebuilds a page, with a key that everyone who installs the package has.
     delete request.headers['x-prerender-revalidate'];
     beforeHead(response, () => {
-      if (response.statusCode === 500) response.statusCode = statusOfFailure(request, pathname, context, startedAt);
+      if (response.statusCode === 500) response.statusCode = statusOfFailure(request, context, startedAt);
       if (asked === null) response.statusCode = 400;
       const mayBePage = !pathname.startsWith('/_next/static/') || response.statusCode >= 400;
       // Any address may answer with the page for “not found”, which also has the scripts of the layout.
@@ -113,7 +116,8 @@ export function front(next: RequestListener, dev: boolean): RequestListener {
   return (request, response) => {
     const { headers, method, socket } = request;
     const address = addressOf(socket.remoteAddress ?? '', headers['x-forwarded-for']?.toString());
-    const context = { address, isHttps: headers['x-forwarded-proto'] === 'https' };
+    const isReadOnly = method === 'GET' || method === 'HEAD';
+    const context = { address, isReadOnly, isHttps: headers['x-forwarded-proto'] === 'https' };
     // A proxy may send its own idea of the host, and a save is refused unless that is the host of the page.
     if (headers.origin === site.origin) headers['x-forwarded-host'] = site.host;
     for (const [name, value] of always) response.setHeader(name, value);
@@ -122,7 +126,7 @@ export function front(next: RequestListener, dev: boolean): RequestListener {
     const mayBeBuilt = method === 'GET' && !headers.rsc && !request.url?.startsWith('/_');
     const page = mayBeBuilt && builtPage(request.url?.replace(/\?.*/, '') ?? '');
     if (page) return sendBuiltPage(page, request, response);
-    const route = request.url?.startsWith('/') && directRoutes.get(`${method} ${pathname}`);
+    const route = request.url?.startsWith('/') && directRoutes.get(`${isReadOnly ? 'GET' : method} ${pathname}`);
     withRequest(context, () =>
       route ? answerDirectly(route, request, response, context) : throughNext(request, response, context, pathname),
     );

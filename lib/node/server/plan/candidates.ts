@@ -8,13 +8,12 @@ import type { Day } from '#lib/day.ts';
 import { cardsFor } from '#lib/node/course/cards.ts';
 import { lessonAsking } from '#lib/node/course/lessons.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
-import { findCourseStates, findStates, type State, unstarted } from '#lib/node/store/card-states.ts';
-import { findLessonsRead } from '#lib/node/store/lessons-read.ts';
-import { listSurprises } from '#lib/node/store/predictions.ts';
+import { findStates, type State, unstarted } from '#lib/node/store/card-states.ts';
 import type { Activity } from '#lib/node/store/review-log.ts';
-import { findActivity } from '#lib/node/store/review-log.ts';
 import { loadShortlist } from '#lib/node/store/summaries/own-shortlist.ts';
 import { defaultMinutes, type Settings } from '#lib/plan/types.ts';
+import { oncePerRequest } from '../request/once-per-request.ts';
+import { readActivity, readCourseStates, readLessons, readSurprises } from './reads.ts';
 
 export type Candidate = Entry & State;
 
@@ -27,7 +26,7 @@ export type Candidates = {
 
 async function findWrongAt(userId: string): Promise<Priorities['wrongAt']> {
   return Object.fromEntries(
-    (await listSurprises(userId)).flatMap(([demoId, question, at]) => {
+    (await readSurprises(userId)).flatMap(([demoId, question, at]) => {
       const lesson = lessonAsking(demoId, question);
       return lesson ? [[lesson.slug, at]] : [];
     }),
@@ -42,8 +41,8 @@ export async function courseDeck(
   userId: string,
   planned: readonly string[],
 ): Promise<readonly (State & { readonly card: Card })[]> {
-  const states = await findCourseStates(userId);
-  const lessons = await findLessonsRead(userId);
+  const states = await readCourseStates(userId);
+  const lessons = await readLessons(userId);
   return cardsFor([...states.keys()])
     .filter(({ id, lesson }) => states.has(id) || lessons.has(lesson) || planned.includes(id))
     .map((card) => {
@@ -82,15 +81,14 @@ export function withActivity<E extends Entry>(entry: E, done: ReadonlyMap<string
   };
 }
 
-/** `planned` cards are included even if their lesson is still unread. */
-export async function loadCandidates(
+async function findCandidates(
   userId: string,
   today: Day,
   settings: Settings | null,
-  planned: readonly string[] = [],
+  planned: readonly string[],
 ): Promise<Candidates> {
   const { minutes = defaultMinutes, level = defaultDepth } = settings ?? {};
-  const done = await findActivity(userId, today);
+  const done = await readActivity(userId, today);
   const course = await courseDeck(userId, planned);
   const { own, total } = await ownShortlist(userId, today, minutes, [...planned, ...done.keys()]);
   return {
@@ -98,4 +96,23 @@ export async function loadCandidates(
     learner: { minutes, level, path: pathLessons().map(({ slug }) => slug), wrongAt: await findWrongAt(userId) },
     inDeck: course.length + total,
   };
+}
+
+const readCandidates = oncePerRequest(findCandidates);
+
+/** `planned` cards are included even if their lesson is still unread. */
+export async function loadCandidates(
+  userId: string,
+  today: Day,
+  settings: Settings | null,
+  planned: readonly string[] = [],
+): Promise<Candidates> {
+  // Naming a card that is there anyway would only keep callers from sharing the result.
+  const states = await readCourseStates(userId);
+  return readCandidates(
+    userId,
+    today,
+    settings,
+    planned.filter((id) => !states.has(id)),
+  );
 }

@@ -13,27 +13,27 @@ import { findRules } from '#lib/node/store/rule-changes.ts';
 import { findProgressStamp } from '#lib/node/store/summaries/stamps.ts';
 import { wholeMinutes } from '#lib/plan/minutes.ts';
 import type { Plan, Step } from '#lib/plan/types.ts';
+import { oncePerRequest } from '../request/once-per-request.ts';
 import { type Candidate, loadCandidates } from './candidates.ts';
 import { loadPlan } from './plan.ts';
 
 async function beforeGrades(userId: string, entries: readonly Candidate[], today: Day): Promise<readonly Candidate[]> {
-  const rules = await findRules(userId);
-  const logs = await findLogs(
-    userId,
-    entries.flatMap((entry) => (isGradedToday(entry, today) ? entry.card.id : [])),
-  );
+  const graded = entries.filter((entry) => isGradedToday(entry, today)).map(({ card }) => card.id);
+  if (graded.length === 0) return entries;
+  const [rules, logs] = [await findRules(userId), await findLogs(userId, graded)];
   return entries.map((entry) => {
     const earlier = logs.get(entry.card.id)?.filter(({ kind, at }) => kind !== 'grade' || at < today.start);
     return earlier ? { ...entry, memory: fold(entry.card.id, earlier, rules) } : entry;
   });
 }
 
-const plans = perProcess('day plans', () => makeMemo<Promise<Plan>>(200));
+/** A plan has a few kilobytes, and is needed again at the end of its evening. */
+const plans = perProcess('day plans', () => makeMemo<Promise<Plan>>(5000));
 
 /** Planned for seven in the evening, so that the hour of a visit changes nothing. */
 const afterDayStartMs = 15 * 3_600_000;
 
-export async function dayPlan(userId: string, today: LocalDay, settings: StoredSettings | null): Promise<Plan> {
+async function loadDayPlan(userId: string, today: LocalDay, settings: StoredSettings | null): Promise<Plan> {
   const progress = await findProgressStamp(userId, today.start);
   return plans(JSON.stringify([userId, today, settings, progress]), async () => {
     const candidates = await loadCandidates(userId, today, settings);
@@ -41,6 +41,8 @@ export async function dayPlan(userId: string, today: LocalDay, settings: StoredS
     return (await loadPlan(userId, today.start + afterDayStartMs, today, { deck })).plan;
   });
 }
+
+export const dayPlan = oncePerRequest(loadDayPlan);
 
 /** The steps without the cards that were finished today. */
 export function stepsLeft(steps: readonly Step[], entries: readonly Candidate[], today: Day): readonly Step[] {

@@ -5,18 +5,19 @@ import { type Card, isOwnId } from '#lib/cards/card.ts';
 import type { Deck } from '#lib/cards/review/pick-study.ts';
 import { type Learner, reviewOf } from '#lib/cards/schedule/review.ts';
 import type { LocalDay } from '#lib/day.ts';
+import { frontCopy } from '#lib/node/per-process.ts';
 import { findOwnCards } from '#lib/node/store/own-cards.ts';
-import { findSettings } from '#lib/node/store/plans.ts';
 import { cardsIn } from '#lib/plan/types.ts';
 import { type Candidates, loadCandidates } from './candidates.ts';
 import { dayPlan, stepsLeft } from './day-plan.ts';
 import { eveningNow, isOpen } from './evenings.ts';
+import { readSettings } from './reads.ts';
 
 /** `tonight` has the cards of each open step. */
 type Today = Candidates & { readonly learner: Learner; readonly tonight: readonly (readonly string[])[] };
 
 export async function loadToday(userId: string, today: LocalDay): Promise<Today> {
-  const [settings, running] = [await findSettings(userId), await eveningNow(userId, today)];
+  const [settings, running] = [await readSettings(userId), await eveningNow(userId, today)];
   const begun = running?.steps.find((step) => isOpen(step) && step.cardsLeft.length > 0)?.cardsLeft;
   const steps = settings && !running ? (await dayPlan(userId, today, settings)).tonight : [];
   const found = await loadCandidates(userId, today, settings, begun ?? cardsIn(steps).filter(isOwnId));
@@ -33,8 +34,7 @@ export async function loadToday(userId: string, today: LocalDay): Promise<Today>
   return { ...found, tonight, learner: { ...found.learner, planned: settings || running ? planned : null } };
 }
 
-/** For `upTo`, see `reviewOf`. */
-export async function loadDeck(userId: string, today: LocalDay, upTo = 0): Promise<Deck> {
+async function findDeck(userId: string, today: LocalDay, upTo = 0): Promise<Deck> {
   const { entries, learner, inDeck } = await loadToday(userId, today);
   const review = reviewOf(entries, learner, today, upTo);
   const ownIds = review.cards.map(({ card }) => card.id).filter(isOwnId);
@@ -46,6 +46,9 @@ export async function loadDeck(userId: string, today: LocalDay, upTo = 0): Promi
   });
   return { ...review, cards, inDeck };
 }
+
+/** For `upTo`, see `reviewOf`. */
+export const loadDeck = frontCopy('loadDeck', findDeck);
 
 /** The number of waiting cards, for the navigation. */
 export async function dueCount(userId: string, today: LocalDay): Promise<number> {

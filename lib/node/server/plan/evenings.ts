@@ -13,15 +13,15 @@ import { findStates, unstarted } from '#lib/node/store/card-states.ts';
 import type { Owner } from '#lib/node/store/database.ts';
 import { transact } from '#lib/node/store/database.ts';
 import type { LessonStep, Outcome, StoredStep } from '#lib/node/store/evenings.ts';
-import { deleteEvening, findEvening, listEvenings, saveEvening } from '#lib/node/store/evenings.ts';
-import { listExerciseResults } from '#lib/node/store/exercise-work.ts';
+import { deleteEvening, findEvening, saveEvening } from '#lib/node/store/evenings.ts';
 import { findLevelsRead } from '#lib/node/store/lessons-read.ts';
-import { listLevelsWon } from '#lib/node/store/level-results.ts';
 import { filterOwnIds } from '#lib/node/store/own-cards.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import { passageKey, type Step } from '#lib/plan/types.ts';
 import { storeReading } from '../lessons/reading.ts';
+import { oncePerRequest } from '../request/once-per-request.ts';
 import { meetsBar } from './answer-strength.ts';
+import { readEvenings, readExerciseResults, readLevelsWon } from './reads.ts';
 import { openPassages, passagesIn, passagesRead } from './taught.ts';
 
 export type StepNow = {
@@ -46,8 +46,7 @@ export function plannedStep({ outcome: _, ...step }: StoredStep, level: Depth): 
     : step;
 }
 
-/** The evening of this day with its progress; null if it was not begun. */
-export async function eveningNow(owner: Owner, day: Day): Promise<EveningNow | null> {
+async function loadEvening(owner: Owner, day: Day): Promise<EveningNow | null> {
   const evening = await findEvening(owner, day.date);
   if (!evening) return null;
   const { startedAt } = evening;
@@ -56,8 +55,8 @@ export async function eveningNow(owner: Owner, day: Day): Promise<EveningNow | n
     findStates(owner, wanted),
     filterOwnIds(owner, wanted.filter(isOwnId)),
     findLevelsRead(owner),
-    listLevelsWon(owner),
-    evening.steps.some(({ kind }) => kind === 'exercise') ? listExerciseResults(owner) : [],
+    readLevelsWon(owner),
+    evening.steps.some(({ kind }) => kind === 'exercise') ? readExerciseResults(owner) : [],
     listAttemptsSince(owner, startedAt),
     findDepth(owner),
   ]);
@@ -115,6 +114,9 @@ export async function eveningNow(owner: Owner, day: Day): Promise<EveningNow | n
   };
 }
 
+/** The evening of this day with its progress; null if it was not begun. */
+export const eveningNow = oncePerRequest(loadEvening);
+
 export const isOpen = ({ state }: StepNow): boolean => state === 'open';
 
 /**
@@ -141,7 +143,7 @@ function stepsOver(steps: readonly StepNow[]): readonly StoredStep[] {
 async function isWhollyRead(owner: Owner, step: LessonStep): Promise<boolean> {
   if ('until' in step) return step.until === null;
   const level = await findDepth(owner);
-  const read = await passagesRead(owner, level, await listEvenings(owner));
+  const read = await passagesRead(owner, level, await readEvenings(owner));
   return openPassages(lessonBySlug(step.slug), level).every((anchor) => read.has(passageKey(step.slug, anchor)));
 }
 

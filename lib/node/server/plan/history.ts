@@ -1,16 +1,14 @@
 // The evenings of a plan that are behind the learner, and what a break has changed.
 import 'server-only';
 import { addDays, dateAt, dayAt, daysBetween, type LocalDay } from '#lib/day.ts';
-import { listScores } from '#lib/node/store/attempts.ts';
-import { listEvenings, type StoredStep } from '#lib/node/store/evenings.ts';
-import { listExerciseResults } from '#lib/node/store/exercise-work.ts';
-import { listLevelsWon } from '#lib/node/store/level-results.ts';
+import type { StoredStep } from '#lib/node/store/evenings.ts';
 import type { StoredSettings } from '#lib/node/store/plans.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
 import { type Break, topicsOf } from '#lib/plan/posts.ts';
 import type { Evening, Plan } from '#lib/plan/types.ts';
 import { plannedStep } from './evenings.ts';
 import { loadPlan } from './plan.ts';
+import { readEvenings, readExerciseResults, readLevelsWon, readScores } from './reads.ts';
 
 /** The evenings before this date with the steps that were done. One without any is left out. */
 export async function finishedEvenings(
@@ -18,13 +16,13 @@ export async function finishedEvenings(
   { startedOn, level, zone }: StoredSettings,
   before: string,
 ): Promise<readonly Evening[]> {
-  const [all, won, scores, results] = await Promise.all([
-    listEvenings(userId),
-    listLevelsWon(userId),
-    listScores(userId),
-    listExerciseResults(userId),
+  const evenings = (await readEvenings(userId)).filter(({ date }) => date >= startedOn && date < before);
+  if (evenings.length === 0) return [];
+  const [won, scores, results] = await Promise.all([
+    readLevelsWon(userId),
+    readScores(userId),
+    readExerciseResults(userId),
   ]);
-  const evenings = all.filter(({ date }) => date >= startedOn && date < before);
   const unended = evenings.flatMap(({ steps }) =>
     steps.flatMap((step) => (step.kind === 'cards' && !step.outcome ? step.cards : [])),
   );

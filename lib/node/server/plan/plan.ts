@@ -8,11 +8,8 @@ import { isBegunToday } from '#lib/cards/schedule/share.ts';
 import { dateAt, type LocalDay } from '#lib/day.ts';
 import { openPath } from '#lib/node/course/open-path.ts';
 import { lessonsOfPath } from '#lib/node/course/path.ts';
-import { listScores } from '#lib/node/store/attempts.ts';
 import { transact } from '#lib/node/store/database.ts';
-import { listEvenings, type StoredEvening, type StoredStep } from '#lib/node/store/evenings.ts';
-import { listExerciseResults } from '#lib/node/store/exercise-work.ts';
-import { listLevelsWon } from '#lib/node/store/level-results.ts';
+import type { StoredEvening, StoredStep } from '#lib/node/store/evenings.ts';
 import { findSettings, type StoredSettings, saveSettings } from '#lib/node/store/plans.ts';
 import { afterSteps, withoutSteps } from '#lib/plan/adjusted.ts';
 import { type PlanOptions, planFor } from '#lib/plan/plan.ts';
@@ -20,6 +17,7 @@ import { planCards } from '#lib/plan/plan-cards.ts';
 import { defaultMinutes, type Outcome, type Plan, type Progress, type Settings, type Step } from '#lib/plan/types.ts';
 import { lastAnswers } from './answer-strength.ts';
 import { type Candidates, loadCandidates } from './candidates.ts';
+import { readEvenings, readExerciseResults, readLevelsWon, readScores, readSettings } from './reads.ts';
 import { knownIdeas, passagesKnown, passagesRead } from './taught.ts';
 
 type Choices = Pick<StoredSettings, keyof Settings | 'zone' | 'kept'>;
@@ -70,14 +68,14 @@ function settledExercises(evenings: readonly StoredEvening[]): readonly string[]
 
 /** `deck` replaces the cards as they are now. */
 export async function loadProgress(userId: string, now: number, today: LocalDay, deck?: Candidates): Promise<Progress> {
-  const settings = await findSettings(userId);
+  const settings = await readSettings(userId);
   const { level = defaultDepth, kept = [], startedOn = today.date } = settings ?? {};
   const { entries, learner } = deck ?? (await loadCandidates(userId, today, settings));
   const [evenings, scores, won, results, known] = await Promise.all([
-    listEvenings(userId),
-    listScores(userId),
-    listLevelsWon(userId),
-    listExerciseResults(userId),
+    readEvenings(userId),
+    readScores(userId),
+    readLevelsWon(userId),
+    readExerciseResults(userId),
     knownIdeas(userId),
   ]);
   const read = await passagesRead(userId, level, evenings);
@@ -126,7 +124,7 @@ export async function loadPlan(
   today: LocalDay,
   { deck, moved = [], open = [], ...tonight }: Options = {},
 ): Promise<{ readonly settings: StoredSettings | null; readonly plan: Plan }> {
-  const settings = await findSettings(userId);
+  const settings = await readSettings(userId);
   if (settings?.isStopped) return { settings, plan: noPlan };
   const progress = afterSteps(withoutSteps(await loadProgress(userId, now, today, deck), moved), open);
   const wanted = settings ?? { interview: null, minutes: defaultMinutes, level: defaultDepth };

@@ -61,6 +61,7 @@ export async function knownIdeas(userId: string): Promise<ReadonlySet<string> | 
     const first = answers.find(({ quizId }) => quizId === test.quiz);
     return first && showsKnowledge(first) ? { ...test, at: first.at } : [];
   });
+  if (answers.length === 0) return null;
   const logs = await findLogs(
     userId,
     passed.flatMap(({ cards }) => cards),

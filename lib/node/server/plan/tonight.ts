@@ -2,7 +2,8 @@
 // page needs.
 import 'server-only';
 import { addDays, type Day, dayAt, type LocalDay } from '#lib/day.ts';
-import { findSettings, type StoredSettings } from '#lib/node/store/plans.ts';
+import { frontCopy } from '#lib/node/per-process.ts';
+import type { StoredSettings } from '#lib/node/store/plans.ts';
 import { minutesOf } from '#lib/plan/minutes.ts';
 import type { ShownEvening } from '#lib/plan/shown.ts';
 import { cardsIn, type Evening, type Plan, type Step } from '#lib/plan/types.ts';
@@ -12,6 +13,7 @@ import { loadDeck } from './due-cards.ts';
 import { beginEvening, type EveningNow, eveningNow, isOpen, replaceOpenSteps, type StepNow } from './evenings.ts';
 import { finishedEvenings } from './history.ts';
 import { loadPlan } from './plan.ts';
+import { readSettings } from './reads.ts';
 import { shownEvening } from './shown-evening.ts';
 
 const notBegun = (step: Step): StepNow => ({
@@ -67,7 +69,7 @@ async function planTonight(
     const { settings, plan } = await loadPlan(userId, now, day, { open, minutes: 0 });
     return { settings, plan: { ...plan, tonight: open } };
   }
-  const settings = await findSettings(userId);
+  const settings = await readSettings(userId);
   const plan = await dayPlan(userId, day, settings);
   const { entries } = await loadCandidates(userId, day, settings, cardsIn(plan.tonight));
   return { settings, plan: { ...plan, tonight: stepsLeft(plan.tonight, entries, day) } };
@@ -82,7 +84,7 @@ async function asReviewed(userId: string, day: LocalDay, steps: readonly StepNow
   return steps.map((step) => (step === next ? { ...step, cardsLeft: all } : step));
 }
 
-export async function loadTonight(userId: string, now: number, day: LocalDay): Promise<Tonight> {
+async function findTonight(userId: string, now: number, day: LocalDay): Promise<Tonight> {
   const running = await eveningNow(userId, day);
   const { settings, plan } = await planTonight(userId, now, day, running);
   const evening = {
@@ -102,6 +104,8 @@ export async function loadTonight(userId: string, now: number, day: LocalDay): P
     tomorrow: next?.plan ?? null,
   };
 }
+
+export const loadTonight = frontCopy('loadTonight', findTonight);
 
 export type WholePlan = Pick<Plan, 'leftOut'> & Readonly<Record<'finished' | 'coming', readonly Evening[]>>;
 
@@ -147,7 +151,7 @@ export async function replanTonight(
   day: LocalDay,
   { hasMoreMinutes = false }: { readonly hasMoreMinutes?: boolean } = {},
 ): Promise<void> {
-  const [running, settings] = await Promise.all([eveningNow(userId, day), findSettings(userId)]);
+  const [running, settings] = await Promise.all([eveningNow(userId, day), readSettings(userId)]);
   if (!settings || !running || (isAllOver(running) && !hasMoreMinutes)) return;
   const spent = running.steps.reduce(
     (sum, { step, state, done }) => sum + (state === 'moved' ? 0 : done) * step.minutes,

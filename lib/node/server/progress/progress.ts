@@ -2,25 +2,21 @@
 import 'server-only';
 import type { LocalDay } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
-import { listScores } from '#lib/node/store/attempts.ts';
-import { findCourseStates } from '#lib/node/store/card-states.ts';
-import { findLessonsRead } from '#lib/node/store/lessons-read.ts';
 import { listPredictions } from '#lib/node/store/predictions.ts';
 import { listQuizAnswers } from '#lib/node/store/quiz-answers.ts';
 import { hasEvents } from '#lib/node/store/review-log.ts';
 import { loadDeck } from '../plan/due-cards.ts';
+import { readCourseStates, readLessons, readScores } from '../plan/reads.ts';
 import { newestAnswers } from '../quiz/quiz-answers.ts';
 
-export const readSlugs = async (userId: string): Promise<readonly string[]> => [
-  ...(await findLessonsRead(userId)).keys(),
-];
+export const readSlugs = async (userId: string): Promise<readonly string[]> => [...(await readLessons(userId)).keys()];
 
 /**
  * Ids of the course's cards that this learner has kept and not set aside. For the named lessons that they have read,
  * that includes every card not set aside, as the lesson page shows.
  */
 export async function keptCards(userId: string, slug?: string): Promise<readonly string[]> {
-  const [states, read] = await Promise.all([findCourseStates(userId), findLessonsRead(userId)]);
+  const [states, read] = await Promise.all([readCourseStates(userId), readLessons(userId)]);
   const ofRead = slug !== undefined && read.has(slug) ? (lessonBySlug(slug)?.cards ?? []) : [];
   const kept = new Set([...states.keys(), ...ofRead.map((card) => card.id)]);
   return [...kept].filter((id) => !states.get(id)?.aside);
@@ -28,8 +24,8 @@ export async function keptCards(userId: string, slug?: string): Promise<readonly
 
 /** A learner who has done more than keep a card, or first came some time ago, no longer needs the introduction. */
 export async function isReturning(userId: string, firstVisitMs: number, now: number): Promise<boolean> {
-  if ((await findLessonsRead(userId)).size > 0 || (await hasEvents(userId, now - firstVisitMs))) return true;
-  const lists = await Promise.all([listQuizAnswers(userId), listScores(userId), listPredictions(userId)]);
+  if ((await readLessons(userId)).size > 0 || (await hasEvents(userId, now - firstVisitMs))) return true;
+  const lists = await Promise.all([listQuizAnswers(userId), readScores(userId), listPredictions(userId)]);
   return lists.some((list) => list.length > 0);
 }
 
@@ -46,9 +42,9 @@ export type Counts = {
 export async function loadCounts(userId: string, today: LocalDay): Promise<Counts> {
   const [deck, read, answers, attempts] = await Promise.all([
     loadDeck(userId, today),
-    findLessonsRead(userId),
+    readLessons(userId),
     newestAnswers(userId),
-    listScores(userId),
+    readScores(userId),
   ]);
   return {
     inDeck: deck.inDeck,

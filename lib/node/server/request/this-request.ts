@@ -18,6 +18,10 @@ export type ThisRequest = {
   readonly address: string;
   /** A proxy says that the visitor came by HTTPS. */
   readonly isHttps?: boolean;
+  /** A GET or HEAD. */
+  readonly isReadOnly?: boolean;
+  /** A POST to a page. */
+  isAction?: boolean;
   /** From a visitor's browser. All requests with the same key make the same guest. */
   guestKey?: string | undefined;
   /** Set for a request that does not go through Next. */

@@ -2,7 +2,6 @@
 import 'server-only';
 import { execFile } from 'node:child_process';
 import path from 'node:path';
-import { setImmediate } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { generatorParameters } from 'ts-fsrs';
 import { z } from 'zod';
@@ -19,12 +18,12 @@ import {
   trialsOf,
 } from '#lib/cards/stats/fit.ts';
 import { reviewCount, type Series } from '#lib/cards/stats/series.ts';
+import { giveWay, givingWay } from '#lib/node/give-way.ts';
 
 type Trained = { readonly kind: 'trained'; readonly weights: readonly number[] };
 type InUse = { readonly weights: Weights; readonly at: number } | null;
 
 const maxTrainingMs = 60_000;
-const maxTurnMs = 10;
 const trainerOutput = z.array(z.number()).length(21).nullable();
 
 /** The weights are clamped as the scheduler clamps them. */
@@ -44,13 +43,7 @@ export async function train(set: TrainingSet): Promise<Trained | FitRefusal> {
 /** Lets other requests run in between. */
 async function replay(all: readonly Series[], weights: Weights): Promise<readonly (readonly Trial[])[]> {
   const trials: (readonly Trial[])[] = [];
-  let turnStart = performance.now();
-  for (const series of all) {
-    trials.push(trialsOf(series, weights));
-    if (performance.now() - turnStart < maxTurnMs) continue;
-    await setImmediate();
-    turnStart = performance.now();
-  }
+  for await (const series of givingWay(all)) trials.push(trialsOf(series, weights));
   return trials;
 }
 
@@ -62,7 +55,10 @@ export async function betterWeights(
   const before = await replay(all, inUse?.weights ?? null);
   const cutoff = cutoffOf(before, inUse?.at ?? null);
   if (cutoff === null) return { kind: 'too-few-spaced' };
-  const trained = await train(trainingSet(before, cutoff));
+  await giveWay();
+  const set = trainingSet(before, cutoff);
+  await giveWay();
+  const trained = await train(set);
   if (trained.kind !== 'trained') return trained;
   const comparison = compare(before, await replay(all, trained.weights), cutoff);
   return comparison.isBetter ? { ...trained, ...comparison } : { kind: 'no-better' };

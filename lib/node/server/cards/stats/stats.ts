@@ -9,6 +9,7 @@ import { type Forecast, forecastOf } from '#lib/cards/stats/forecast.ts';
 import { reviewCount } from '#lib/cards/stats/series.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { cardById } from '#lib/node/course/cards.ts';
+import { giveWay } from '#lib/node/give-way.ts';
 import { findAllStates } from '#lib/node/store/card-states.ts';
 import { findFit } from '#lib/node/store/fits.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
@@ -63,9 +64,12 @@ async function loadHardest(userId: string, seen: readonly Seen[]): Promise<Stati
 export async function loadStatistics(userId: string, today: LocalDay): Promise<Statistics | null> {
   const [all, seen, fit] = [await allSeries(userId), await seenCards(userId), await findFit(userId)];
   if (all.length === 0 && seen.length === 0 && !fit) return null;
+  await giveWay();
+  const days = studyDays(all, today);
+  await giveWay();
   return {
     forecast: await forecastFor(userId, seen, today),
-    days: studyDays(all, today),
+    days,
     reviews: reviewCount(all),
     hardest: await loadHardest(userId, seen),
     fit,

@@ -5,7 +5,7 @@ import 'server-only';
 import type { Fit } from '#lib/cards/stats/fit.ts';
 import type { StoredState } from '#lib/node/store/card-states.ts';
 import { findAllStates, saveStates } from '#lib/node/store/card-states.ts';
-import { transact } from '#lib/node/store/database.ts';
+import { type Transaction, transact } from '#lib/node/store/database.ts';
 import { saveFit } from '#lib/node/store/fits.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
 import { findRules } from '#lib/node/store/rule-changes.ts';
@@ -16,12 +16,14 @@ export async function storeFit(userId: string, fit: Fit | null): Promise<void> {
   const rules = { ...(await findRules(userId)), weights: fit?.weights ?? null };
   const states = new Map<string, StoredState | null>();
   for await (const [cardId, log] of eachLog(userId)) states.set(cardId, foldState(cardId, log, rules));
-  await transact(userId, async (tx) => {
+  async function store(tx: Transaction): Promise<void> {
     const stored = [...(await findAllStates(tx))];
     const changed = stored.flatMap(([cardId, { version }]) => (states.get(cardId)?.version === version ? [] : cardId));
     for (const [cardId, log] of await findLogs(tx, changed)) states.set(cardId, foldState(cardId, log, rules));
     await saveStates(tx, new Map(stored.map(([cardId, state]) => [cardId, states.get(cardId) ?? state])));
     // No cards are left if the learner was deleted or moved to an account meanwhile.
     await saveFit(tx, stored.length > 0 ? fit : null);
-  });
+  }
+  // Through Prisma, 5,000 states would hold the lock several times as long.
+  await transact(userId, store, { onlyPrepared: true });
 }

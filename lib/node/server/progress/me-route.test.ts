@@ -8,7 +8,7 @@ import { storeLessonRead } from '#lib/node/server/lessons/reading.ts';
 import { storeLevel } from '#lib/node/server/levels/levels.ts';
 import { storeAnswer } from '#lib/node/server/quiz/save-answer.ts';
 import { startSession } from '#lib/node/server/session/session.ts';
-import { GET } from './route.ts';
+import { sendMe } from './me-route.ts';
 
 let site: Site;
 beforeAll(async () => {
@@ -21,8 +21,9 @@ const lesson = allLessons().find((one) => one.quizzes.some((quiz) => quiz.kind =
 const quiz = lesson.quizzes.find((one) => one.kind === 'single')!;
 
 async function ask(query = '') {
-  const response = await GET(new Request(`http://localhost:3000/api/me${query}`));
-  return { status: response.status, cache: response.headers.get('Cache-Control'), body: await response.json() };
+  const answer = await sendMe(new Request(`http://localhost:3000/api/me${query}`));
+  const response = answer instanceof Response ? answer : Response.json(answer);
+  return { status: response.status, body: await response.json() };
 }
 const nobody = {
   now: expect.any(Number),
@@ -48,7 +49,7 @@ async function learner(): Promise<string> {
 
 test('a newcomer has no user, and the request does not make them a guest', async () => {
   const before = await site.everything();
-  expect(await ask()).toEqual({ status: 200, cache: 'private, no-store', body: nobody });
+  expect(await ask()).toEqual({ status: 200, body: nobody });
   expect(await ask(`?lesson=${lesson.slug}`)).toMatchObject({ body: nobody });
   expect(await site.everything()).toEqual(before);
   expect(site.cookies.size).toBe(0);
@@ -126,7 +127,6 @@ test('a lesson’s name that is far too long is refused', async () => {
   await startSession(await learner());
   expect(await ask(`?lesson=${'x'.repeat(81)}`)).toEqual({
     status: 400,
-    cache: 'private, no-store',
     body: { kind: 'bad-input' },
   });
 });

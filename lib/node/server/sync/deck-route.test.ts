@@ -13,7 +13,8 @@ import { startSession } from '#lib/node/server/session/session.ts';
 import { saveOperation } from '#lib/node/server/sync/save-operation.ts';
 import type { Change } from '#lib/sync/operation.ts';
 import { caughtUp } from '#lib/sync/stored-deck.ts';
-import { GET } from './route.ts';
+import type { PreparedJson } from '../request/prepared-json.ts';
+import { sendDeck } from './deck-route.ts';
 
 let site: Site;
 let userId: string;
@@ -28,9 +29,9 @@ async function newLearner(): Promise<void> {
 beforeEach(newLearner);
 
 const today = dayAt(Date.now(), 'UTC');
-const get = (headers: HeadersInit = {}): Promise<Response> =>
-  GET(new Request('http://localhost/api/deck', { headers }));
-const copy = async (): Promise<DeckCopy> => (await get()).json();
+const get = (headers: HeadersInit = {}): Promise<PreparedJson> =>
+  sendDeck(new Request('http://localhost/api/deck', { headers }));
+const copy = async (): Promise<DeckCopy> => JSON.parse(String(Buffer.concat((await get()).parts!)));
 const save = (change: Change): Promise<unknown> =>
   saveOperation(null, { ...change, reviewId: change.id, waited: true }, Date.now());
 const read = (slug: string): Change => ({ id: randomUUID(), kind: 'read', input: { slug } });
@@ -52,10 +53,10 @@ test('the deck is sent again only after a change, and only to its owner', async 
     () => site.cookies.clear(),
   ];
   for (const change of changes) {
-    const headers = { 'if-none-match': (await get()).headers.get('etag')! };
-    expect((await get(headers)).status).toBe(304);
+    const headers = { 'if-none-match': (await get()).etag };
+    expect((await get(headers)).parts).toBeNull();
     await change();
-    expect((await get(headers)).status).toBe(200);
+    expect((await get(headers)).parts).not.toBeNull();
   }
   const { deck, notes, others } = await copy();
   expect([deck, notes, others.length, site.cookies.size]).toEqual([[], {}, allCards().length, 0]);

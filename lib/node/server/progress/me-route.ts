@@ -1,0 +1,43 @@
+// GET /api/me: what static pages need to know about the viewer, and the server's time.
+import 'server-only';
+import { z } from 'zod';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { changedLessons } from '../lessons/reading.ts';
+import { dueCount } from '../plan/due-cards.ts';
+import { readExerciseResults, readLevelsWon, readSettings } from '../plan/reads.ts';
+import { newestAnswers } from '../quiz/quiz-answers.ts';
+import type { PlainRequest } from '../request/posted-json.ts';
+import { viewer } from '../session/viewer.ts';
+import { learnerDay } from '../session/zone.ts';
+import { keptCards, readSlugs } from './progress.ts';
+
+const query = z.object({ lesson: z.string().max(80).optional() });
+
+/** `?lesson=slug` adds that lesson's answers. Never makes a guest. */
+export async function sendMe(request: PlainRequest): Promise<object> {
+  const asked = query.safeParse(Object.fromEntries(new URL(request.url).searchParams));
+  if (!asked.success) return Response.json({ kind: 'bad-input' }, { status: 400 });
+  const who = await viewer();
+  const now = Date.now();
+  if (!who) return { now, who: null, due: 0, read: [], changed: {}, kept: [], answers: [], levels: [], exercises: [] };
+  const lesson = asked.data.lesson === undefined ? undefined : lessonBySlug(asked.data.lesson);
+  const [due, read, changed, kept, answers, levels, exercises, settings] = await Promise.all([
+    learnerDay(now).then((today) => dueCount(who.id, today)),
+    readSlugs(who.id),
+    changedLessons(who.id),
+    keptCards(who.id, lesson?.slug),
+    lesson
+      ? newestAnswers(
+          who.id,
+          lesson.quizzes.map((quiz) => quiz.id),
+        )
+      : [],
+    readLevelsWon(who.id),
+    readExerciseResults(who.id),
+    readSettings(who.id),
+  ]);
+  const name = who.name ?? who.email;
+  const own = { due, read, changed, kept, answers, levels, exercises, depth: settings?.level };
+  // Read the clock last, because the browser compares it with its own when the response arrives.
+  return { now: Date.now(), viewerId: who.id, who: { name, guest: who.guest }, ...own };
+}
