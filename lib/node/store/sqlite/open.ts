@@ -5,8 +5,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { makeMutex } from '#lib/node/mutex.ts';
 import { type Database, defaultMaxWaitMs } from '../database.ts';
 import { codeOfError } from './advice.ts';
-import { openPrepared, openPrisma } from './clients.ts';
+import { noPrisma, openPrepared, openPrisma } from './clients.ts';
 import { scrub } from './scrub.ts';
+import { shareCommits } from './shared-commit.ts';
 
 const firstPauseMs = 5;
 const maxPauseMs = 200;
@@ -42,15 +43,21 @@ export async function openSqlite(file: string): Promise<Database> {
     const realFile = realpathSync(file);
     const inodes = inodesOf(realFile);
     const inTurn = makeMutex();
+    const shared = shareCommits(preparedWriter.db, inTurn);
+    const alone = <Result>(work: () => Promise<Result>): Promise<Result> =>
+      inTurn(() => {
+        shared.flush();
+        return work();
+      });
     return {
       reader: { prisma: prismaReader.prisma, query: preparedReader.query },
       async transact(userId, work, { onlyPrepared, maxWaitMs = defaultMaxWaitMs }) {
         const giveUpAt = performance.now() + maxWaitMs;
         for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(2 * pauseMs, maxPauseMs)) {
           try {
-            return await inTurn(() =>
-              onlyPrepared ? preparedWriter.transact(work) : prismaWriter.transact(userId, work),
-            );
+            return await (onlyPrepared
+              ? shared.transact(() => work({ prisma: noPrisma, query: preparedWriter.query }))
+              : alone(() => prismaWriter.transact(userId, work)));
           } catch (error) {
             // Only taking the lock can fail in this way, so the work has not begun.
             if (!codeOfError(error).startsWith('SQLITE_BUSY') || performance.now() >= giveUpAt) throw error;
@@ -62,7 +69,7 @@ export async function openSqlite(file: string): Promise<Database> {
         if (inodesOf(realFile) !== inodes) throw Object.assign(new Error(), { code: 'DATABASE_GONE' });
       },
       scrub: () => scrub(realFile),
-      close: () => inTurn(close),
+      close: () => alone(close),
     };
   } catch (error) {
     // A monitor may call the health check every few seconds. Each failed call would leave a file open.
