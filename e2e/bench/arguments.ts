@@ -4,14 +4,16 @@ import type { Engine } from './engines/engine.ts';
 import { engines } from './engines/index.ts';
 import { type Question, questions } from './engines/questions.ts';
 
-export const usage = `usage: npm run bench -- [--runs N] [--question ID]… [--engine ID]… [--json] [--page] [--recall] [--grader] [--exercises] [--review] [--load] [--help]
+export const usage = `usage: npm run bench -- [--runs N] [--question ID]… [--engine ID]… [--json] [--page] [--recall] [--grader] [--exercises] [--review] [--request NAME]… [--load] [--help]
 
 With --page, how a demo's page answers in Chromium while a knob is turned and while a search runs. With --recall, how much
 simulated learners recall on the morning of an interview, following the real plan (N learners, 20 unless told). With
 --grader, how well and how fast the grader judges inputs that it has not learnt from. With --exercises, the time to the
 verdict on each exercise in code. With --review, the server's processor time
-for /review with 50,000 reviews in the log. With --load, what a grade and /review cost at 1 and at 20 connections, beside a
-bare statement and a bare page, and the first save of a fresh server. A run that names no question or engine ends with both. Without,
+for /review with 50,000 reviews in the log, and the longest time for which each kind of request blocks the others.
+With --request, only the blocks of the requests that have NAME in their name. With --load, what a grade, /review and an
+evening cost on SQLite and on PostgreSQL at 1 and at 20 connections, beside a bare statement and a bare page, and the start
+of a fresh server. A run that names no question or engine ends with both, but leaves out the blocks. Without,
 measures each engine on each question, in a fresh process every time, and prints the median of N runs (5 unless told).
 Ratios are to the engine '${engines[0].id}', on the same question in the same session.
 'To the verdict' is all that one waits for from asking: starting a process and loading code, or generating and compiling, and
@@ -27,6 +29,7 @@ type Asked = {
   readonly what: 'help' | 'page' | 'recall' | 'grader' | 'exercises' | 'review' | 'load' | 'engines' | 'all';
   readonly runs: number;
   readonly json: boolean;
+  readonly requests: readonly string[];
   readonly questions: readonly Question[];
   readonly engines: readonly Engine[];
 };
@@ -51,6 +54,7 @@ export function readArguments(args: readonly string[]): Asked {
       runs: { type: 'string' },
       question: multiple,
       engine: multiple,
+      request: multiple,
       json: { type: 'boolean', default: false },
       page: { type: 'boolean', default: false },
       recall: { type: 'boolean', default: false },
@@ -65,7 +69,7 @@ export function readArguments(args: readonly string[]): Asked {
   const alone = (['help', 'page', 'recall', 'grader', 'exercises', 'review', 'load'] as const).find(
     (name) => values[name],
   );
-  const what = alone ?? (values.question || values.engine ? 'engines' : 'all');
+  const what = alone ?? (values.request ? 'review' : values.question || values.engine ? 'engines' : 'all');
   const runs = Number(values.runs ?? (recall ? 20 : 5));
   if (!Number.isInteger(runs) || runs < 1 || runs > 1000)
     throw new Error('--runs must be a whole number from 1 to 1000');
@@ -73,6 +77,7 @@ export function readArguments(args: readonly string[]): Asked {
     what,
     runs,
     json,
+    requests: values.request ?? [],
     questions: chosen('question', questions, values.question),
     engines: chosen('engine', engines, values.engine),
   };

@@ -4,6 +4,7 @@
 // about a verdict.
 import { cpus } from 'node:os';
 import { readArguments, usage } from './arguments.ts';
+import type { Blocks } from './blocks/blocks.ts';
 import type { Sample } from './engines/engine.ts';
 import { engines } from './engines/index.ts';
 import type { Load } from './load/load.ts';
@@ -22,7 +23,7 @@ function asked(): ReturnType<typeof readArguments> {
   }
 }
 
-const { what, runs, json, ...chosen } = asked();
+const { what, runs, json, requests, ...chosen } = asked();
 if (what === 'help') {
   console.log(usage);
   process.exit(0);
@@ -88,7 +89,15 @@ async function reviewRows(): Promise<readonly ReviewRow[]> {
   if (!json) console.log(`\n${reviewTable(found)}`);
   return found;
 }
-const review = what === 'all' || what === 'review' ? await reviewRows() : undefined;
+const review = (what === 'all' || what === 'review') && requests.length === 0 ? await reviewRows() : undefined;
+
+async function blockFigures(): Promise<Blocks> {
+  const { benchOfBlocks, blocksTable } = await import('./blocks/blocks.ts');
+  const found = await benchOfBlocks(requests);
+  if (!json) console.log(`\n${blocksTable(found) || 'No request has such a name.'}`);
+  return found;
+}
+const blocks = what === 'review' ? await blockFigures() : undefined;
 
 async function loadFigures(): Promise<Load> {
   const { benchOfLoad, loadTable } = await import('./load/load.ts');
@@ -99,7 +108,7 @@ async function loadFigures(): Promise<Load> {
 const load = what === 'all' || what === 'load' ? await loadFigures() : undefined;
 
 const rounded = (_: string, value: unknown) => (typeof value === 'number' ? Number(value.toPrecision(6)) : value);
-if (json) console.log(JSON.stringify({ machine, runs, rows, review, load }, rounded, 2));
+if (json) console.log(JSON.stringify({ machine, runs, rows, review, blocks, load }, rounded, 2));
 const split = disagreements(rows);
 for (const line of split) console.error(`bench: no agreement on ${line}`);
 process.exitCode = split.length > 0 ? 1 : 0;

@@ -55,19 +55,23 @@ function grader(site: Server, reviews: number): (learner: StoredLearner) => Prom
   };
 }
 
-async function storeLearners(file: string, reviews: number, count: number): Promise<(turn: number) => StoredLearner> {
+async function storeLearners(
+  database: string,
+  reviews: number,
+  count: number,
+): Promise<(turn: number) => StoredLearner> {
   const tables = learnersAt(Date.now(), reviews)['plan with a date']!;
   const learners: StoredLearner[] = [];
-  for (let at = 0; at < count; at += 1) learners.push(await storeLearner(file, tables));
+  for (let at = 0; at < count; at += 1) learners.push(await storeLearner(database, tables));
   return (turn) => learners[turn % count]!;
 }
 
 /** `runs` counts all runs, because each evening is the first of its learner. */
-export async function casesOf(site: SiteServer, { statement, framework }: Peers, runs: number) {
-  const grading = await storeLearners(site.file, threeWeeks, maxConnections);
-  const reviewing = await storeLearners(site.file, threeWeeks, maxConnections);
-  const veteran = await storeLearners(site.file, 50_000, 1);
-  const newcomer = await storeLearners(site.file, threeWeeks, runs * maxConnections);
+export async function siteCases(site: SiteServer, runs: number) {
+  const grading = await storeLearners(site.database, threeWeeks, maxConnections);
+  const reviewing = await storeLearners(site.database, threeWeeks, maxConnections);
+  const veteran = await storeLearners(site.database, 50_000, 1);
+  const newcomer = await storeLearners(site.database, threeWeeks, runs * maxConnections);
   const [grade, gradeVeteran] = [grader(site, threeWeeks), grader(site, 50_000)];
   const review = (learner: StoredLearner): Promise<Buffer> => ask(site, '/review', learner);
   let evenings = 0;
@@ -79,6 +83,15 @@ export async function casesOf(site: SiteServer, { statement, framework }: Peers,
     for (let count = 0; count < gradesPerEvening; count += 1) await grade(learner);
     for (const path of ['/api/me', '/api/deck', '/']) await ask(site, path, learner);
   }
+  return {
+    grade: { name: 'a grade', server: site, times: 1000, work: (turn) => grade(grading(turn)) },
+    veteran: { name: 'a grade after 50,000', server: site, times: 400, work: () => gradeVeteran(veteran(0)) },
+    review: { name: '/review and its cards', server: site, times: 200, work: (turn) => review(reviewing(turn)) },
+    evening: { name: 'an evening', server: site, times: maxConnections, work: evening },
+  } satisfies Record<string, Case>;
+}
+
+export function peerCases({ statement, framework }: Peers) {
   const note = { text: 'a small body' };
   return {
     statement: {
@@ -101,9 +114,5 @@ export async function casesOf(site: SiteServer, { statement, framework }: Peers,
       work: () => ask(framework, '/save', undefined, note),
     },
     page: { name: 'bare page of Next', server: framework, times: 200, work: () => ask(framework, '/') },
-    grade: { name: 'a grade', server: site, times: 1000, work: (turn) => grade(grading(turn)) },
-    veteran: { name: 'a grade after 50,000', server: site, times: 400, work: () => gradeVeteran(veteran(0)) },
-    review: { name: '/review and its cards', server: site, times: 200, work: (turn) => review(reviewing(turn)) },
-    evening: { name: 'an evening', server: site, times: maxConnections, work: evening },
   } satisfies Record<string, Case>;
 }

@@ -1,125 +1,148 @@
-// `npm run bench -- --load`: the processor time and the rate of the production server, beside its peers in the same
-// run. The cases take turns. Each run has a fixed number of requests, all on loopback, and the client shares the
-// machine.
-import { randomUUID } from 'node:crypto';
-import { recallTable } from '#lib/node/course/cards.ts';
+// `npm run bench -- --load`: the processor time and the rate of the production server on each database, beside its
+// peers in the same run. The cases take turns. Each run has a fixed number of requests, all on loopback, and the client
+// and PostgreSQL share the machine.
 import { spread } from '../measure/rows.ts';
-import { buildSite, withServer } from '../measure/server.ts';
-import { type Case, casesOf, gradesPerEvening, maxConnections } from './cases.ts';
-import { withPeers } from './peers.ts';
+import { buildSite, type SiteServer, withServer } from '../measure/server.ts';
+import { type Case, gradesPerEvening, maxConnections, peerCases, siteCases } from './cases.ts';
+import { type Peers, withPeers } from './peers.ts';
+import { type Postgres, withPostgres } from './postgres.ts';
+import { type Start, startTable, timesOfStart } from './start.ts';
 
 const warmUpRuns = 2;
+const hourMs = 3_600_000;
 
-type Sample = { readonly cpuMs: number; readonly perSecond: number };
+type Database = 'SQLite' | 'PostgreSQL';
+type Site = { readonly database: Database; readonly server: SiteServer; readonly postgres?: Postgres };
+/** A peer has no site. */
+type SiteCase = Case & { readonly site?: Site };
+
+type Sample = { readonly cpuMs: number; readonly postgresMs: number | null; readonly perSecond: number };
 type LoadRow = Sample & {
   readonly name: string;
+  readonly database: Database | null;
   readonly connections: number;
   readonly overStatement: number;
   readonly overPage: number;
 };
-export type Load = {
-  readonly rows: readonly LoadRow[];
-  /** If all of them study in the same hour. */
-  readonly learners: { readonly byGrades: number; readonly byEvenings: number };
-  readonly firstSaveMs: Readonly<Record<string, ReturnType<typeof spread>>>;
+/** Learners for one process, if all of them study in the same hour. */
+type Capacity = {
+  readonly database: Database;
+  readonly byGrades: number;
+  readonly byEvenings: number;
+  /** By the site's processor time for an evening, on one core that it has to itself. */
+  readonly byCpu: number;
+  readonly peakMb: number;
 };
+export type Load = Start & { readonly rows: readonly LoadRow[]; readonly learners: readonly Capacity[] };
 
-async function measure({ server, times, each = 1, work }: Case, connections: number): Promise<Sample> {
-  const [cpuBefore, start] = [await server.cpuMs(), performance.now()];
+async function measure({ server, site, times, each = 1, work }: SiteCase, connections: number): Promise<Sample> {
+  const postgresCpuMs = (): number | null => site?.postgres?.cpuMs() ?? null;
+  const [before, postgresBefore, start] = [await server.read(), postgresCpuMs(), performance.now()];
   let turns = 0;
   const connection = async (): Promise<void> => {
     while (turns < times) await work(turns++);
   };
   await Promise.all(Array.from({ length: connections }, connection));
-  const perSecond = (times * each * 1000) / (performance.now() - start);
-  return { cpuMs: ((await server.cpuMs()) - cpuBefore) / (times * each), perSecond };
+  const count = times * each;
+  return {
+    perSecond: (count * 1000) / (performance.now() - start),
+    cpuMs: ((await server.read()).cpuMs - before.cpuMs) / count,
+    postgresMs: postgresBefore === null ? null : (postgresCpuMs()! - postgresBefore) / count,
+  };
 }
 
 async function rowsAt(
-  cases: Readonly<Record<string, Case>>,
+  peers: ReturnType<typeof peerCases>,
+  cases: readonly SiteCase[],
   connections: number,
   runs: number,
 ): Promise<readonly LoadRow[]> {
-  const samples = new Map(Object.values(cases).map((one) => [one, [] as Sample[]]));
+  const samples = new Map<SiteCase, Sample[]>([...Object.values(peers), ...cases].map((one) => [one, []]));
   for (let run = 0; run < warmUpRuns + runs; run += 1) {
     for (const [one, taken] of samples) taken.push(await measure(one, connections));
   }
-  const median = (one: Case | undefined, of: keyof Sample): number =>
+  const median = (one: SiteCase, of: keyof Sample): number =>
     spread(
       samples
-        .get(one!)!
+        .get(one)!
         .slice(warmUpRuns)
-        .map((sample) => sample[of]),
+        .map((sample) => sample[of] ?? 0),
     ).median;
-  return [...samples.keys()].map((one) => {
+  return [...samples].map(([one, [first]]) => {
     const cpuMs = median(one, 'cpuMs');
-    const [overStatement, overPage] = [cpuMs / median(cases.statement, 'cpuMs'), cpuMs / median(cases.page, 'cpuMs')];
-    return { name: one.name, connections, cpuMs, perSecond: median(one, 'perSecond'), overStatement, overPage };
+    return {
+      ...{ name: one.name, database: one.site?.database ?? null, connections, cpuMs },
+      postgresMs: first?.postgresMs === null ? null : median(one, 'postgresMs'),
+      perSecond: median(one, 'perSecond'),
+      overStatement: cpuMs / median(peers.statement, 'cpuMs'),
+      overPage: cpuMs / median(peers.page, 'cpuMs'),
+    };
   });
 }
 
-const cardIds = recallTable().map(({ id }) => id);
-const operation = (fields: object): object => ({ ...fields, reviewId: randomUUID() });
-const post = (address: string, operations: readonly object[]): Promise<Response> =>
-  fetch(`${address}/api/reviews`, { method: 'POST', body: JSON.stringify({ viewerId: 'visitor', operations }) });
-const keep = (cardId: string): object => operation({ kind: 'keep', input: { id: randomUUID(), cardId } });
-const firstSaves: Readonly<Record<string, (address: string) => Promise<Response>>> = {
-  'a grade': (address) => post(address, [operation({ kind: 'grade', grade: 3, cardId: cardIds[0], seenVersion: 0 })]),
-  'the first three cards': (address) => post(address, cardIds.slice(0, 3).map(keep)),
-};
+async function capacityOf({ database, server }: Site, rows: readonly LoadRow[]): Promise<Capacity> {
+  const last = (name: string): LoadRow => rows.findLast((row) => row.database === database && row.name === name)!;
+  return {
+    database,
+    byGrades: (3600 * last('a grade').perSecond) / gradesPerEvening,
+    byEvenings: 3600 * last('an evening').perSecond,
+    byCpu: hourMs / last('an evening').cpuMs,
+    peakMb: (await server.read()).peakMb,
+  };
+}
 
-/** A visitor's save as the very first request to a new server with an empty database. */
-async function firstSaveMs(runs: number): Promise<Load['firstSaveMs']> {
-  const times: Record<string, ReturnType<typeof spread>> = {};
-  for (const [name, save] of Object.entries(firstSaves)) {
-    const taken: number[] = [];
-    for (let run = 0; run < runs; run += 1) {
-      await withServer(async ({ address }) => {
-        const start = performance.now();
-        if (!(await (await save(address)).text()).includes('"saved"')) throw new Error(`${name} was not saved`);
-        taken.push(performance.now() - start);
-      });
-    }
-    times[name] = spread(taken);
+async function loadOn(sites: readonly Site[], peers: Peers, runs: number): Promise<Omit<Load, keyof Start>> {
+  const cases: SiteCase[] = [];
+  for (const site of sites) {
+    const own = await siteCases(site.server, 2 * (warmUpRuns + runs));
+    cases.push(...Object.values(own).map((one) => ({ ...one, site })));
+    await site.postgres?.settle();
   }
-  return times;
+  const rows: LoadRow[] = [];
+  for (const connections of [1, maxConnections])
+    rows.push(...(await rowsAt(peerCases(peers), cases, connections, runs)));
+  return { rows, learners: await Promise.all(sites.map((site) => capacityOf(site, rows))) };
+}
+
+function withSites<T>(use: (sites: readonly Site[]) => Promise<T>): Promise<T> {
+  return withPostgres((postgres) =>
+    withServer((server) => {
+      const sqlite: Site = { database: 'SQLite', server };
+      if (!postgres) return use([sqlite]);
+      return withServer((second) => use([sqlite, { database: 'PostgreSQL', server: second, postgres }]), postgres.url);
+    }),
+  );
 }
 
 export async function benchOfLoad(runs: number): Promise<Load> {
   buildSite();
-  const rows = await withPeers((peers) =>
-    withServer(async (site) => {
-      const cases = await casesOf(site, peers, 2 * (warmUpRuns + runs));
-      return [...(await rowsAt(cases, 1, runs)), ...(await rowsAt(cases, maxConnections, runs))];
-    }),
-  );
-  const perHour = (name: string): number => 3600 * rows.findLast((row) => row.name === name)!.perSecond;
-  const learners = { byGrades: perHour('a grade') / gradesPerEvening, byEvenings: perHour('an evening') };
-  return { rows, learners, firstSaveMs: await firstSaveMs(runs) };
+  const load = await withPeers((peers) => withSites((sites) => loadOn(sites, peers, runs)));
+  return { ...load, ...(await timesOfStart(runs)) };
 }
 
-export function loadTable({ rows, learners, firstSaveMs: first }: Load): string {
-  const whole = (number: number): string => Math.round(number).toLocaleString('en');
-  const line = (name: string, ...cells: readonly string[]): string =>
-    `  ${name.padEnd(26)}${cells.map((cell) => cell.padStart(13)).join('')}`;
+const whole = (number: number): string => Math.round(number).toLocaleString('en');
+const inMs = (ms: number | null): string => (ms === null ? '' : `${ms.toFixed(2)} ms`);
+const line = (name: string, ...cells: readonly string[]): string =>
+  `  ${name.padEnd(34)}${cells.map((cell) => cell.padStart(13)).join('')}`;
+
+export function loadTable({ rows, learners, ...start }: Load): string {
   return [
-    'The server under load. Its learners have three weeks of reviews and a plan; ratios are of processor time',
-    line('', 'connections', 'server CPU', 'per second', '÷ statement', '÷ bare page'),
-    ...rows.map(({ name, connections, cpuMs, perSecond, overStatement, overPage }) =>
+    'The server under load. Its learners have three weeks of reviews and a plan; ratios are of the server’s CPU',
+    ...(learners.length > 1 ? [] : ['PostgreSQL is not installed, so this shows SQLite alone.']),
+    line('', 'connections', 'server CPU', 'database CPU', 'per second', '÷ statement', '÷ bare page'),
+    ...rows.map(({ name, database, connections, cpuMs, postgresMs, perSecond, overStatement, overPage }) =>
       line(
-        name,
-        String(connections),
-        `${cpuMs.toFixed(2)} ms`,
-        whole(perSecond),
-        overStatement.toFixed(1),
-        overPage.toFixed(2),
+        database ? `${database}: ${name}` : name,
+        ...[String(connections), inMs(cpuMs), inMs(postgresMs), whole(perSecond)],
+        ...[overStatement.toFixed(1), overPage.toFixed(2)],
       ),
     ),
-    `\nLearners with ${gradesPerEvening} grades each, all in the same hour, at the rates of ${maxConnections} connections`,
-    `  ${whole(learners.byEvenings)} with the pages, plan and offline copy of an evening; ${whole(learners.byGrades)} by their grades alone`,
-    '\nThe first save on a fresh server',
-    ...Object.entries(first).map(
-      ([name, { median, min, max }]) => `  ${name}: ${whole(median)} ms (${whole(min)} … ${whole(max)})`,
+    `\nLearners per process, with ${gradesPerEvening} grades each and all in the same hour, at ${maxConnections} connections`,
+    line('', 'evenings', 'own core', 'grades only', 'peak memory'),
+    ...learners.map(({ database, byEvenings, byCpu, byGrades, peakMb }) =>
+      line(database, ...[byEvenings, byCpu, byGrades].map(whole), `${whole(peakMb)} MB`),
     ),
+    '  “Evenings” is the measured rate, with the pages, plan and offline copy. “Own core” is an hour of server CPU.',
+    `\n${startTable(start)}`,
   ].join('\n');
 }

@@ -1,4 +1,4 @@
-// Servers with a way to read their processor time.
+// Servers with a way to read their processor time, memory and blocks.
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -6,32 +6,38 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { type Running, root, startSite } from '../../support/site/own-site.ts';
 
-export type Server = { readonly address: string; cpuMs(): Promise<number> };
-export type SiteServer = Server & { readonly file: string };
+type Reading = { readonly cpuMs: number; readonly peakMb: number; readonly blockMs: number };
+export type Server = {
+  readonly address: string;
+  /** After `watch`, the next reading has the longest block in between. */
+  read(mode?: 'watch'): Promise<Reading>;
+};
+/** `database` is a SQLite file or the address of a PostgreSQL. */
+export type SiteServer = Server & { readonly database: string };
 
-export const measuredNode = [process.execPath, '--import', new URL('cpu-time.mjs', import.meta.url).href];
+export const measuredNode = [process.execPath, '--import', new URL('meter.mjs', import.meta.url).href];
 
 export function measured({ process: child }: Running, address: string): Server {
-  async function cpuMs(): Promise<number> {
-    child.send('time');
+  async function read(mode = 'read'): Promise<Reading> {
+    child.send(mode);
     return (await once(child, 'message'))[0];
   }
-  return { address, cpuMs };
+  return { address, read };
 }
 
 export function buildSite(): void {
   execFileSync(process.execPath, ['prisma/setup.mjs', 'build'], { cwd: root, stdio: ['ignore', 'ignore', 'inherit'] });
 }
 
-/** The production server on a database of its own, on the disk. */
-export async function withServer<T>(use: (server: SiteServer) => Promise<T>): Promise<T> {
+/** The production server on a SQLite file of its own, or on the PostgreSQL at `url`. */
+export async function withServer<T>(use: (server: SiteServer) => Promise<T>, url?: string): Promise<T> {
   const folder = mkdtempSync(path.join(tmpdir(), 'fencepost-bench-'));
   const site = await startSite(path.join(folder, 'site.db'), {
     launcher: measuredNode,
-    env: { LISTEN_ADDRESS: '127.0.0.1' },
+    env: { LISTEN_ADDRESS: '127.0.0.1', ...(url && { DATABASE_URL: url }) },
   });
   try {
-    return await use({ ...measured(site, `http://127.0.0.1:${site.port}`), file: site.file });
+    return await use({ ...measured(site, `http://127.0.0.1:${site.port}`), database: url ?? site.file });
   } finally {
     await site.stop();
     rmSync(folder, { recursive: true, force: true });

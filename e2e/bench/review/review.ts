@@ -40,9 +40,9 @@ async function measure(server: Server, { name, path, learner, grades }: Case): P
   let [total, cards] = [0, 0];
   for (let turn = 0; turn < requestsPerRun; turn += 1) {
     if (learner && grades) await grade(server, learner, turn);
-    const before = await server.cpuMs();
+    const before = (await server.read()).cpuMs;
     await get(server, path, learner);
-    total += (await server.cpuMs()) - before;
+    total += (await server.read()).cpuMs - before;
     if (learner) cards = JSON.parse(await get(server, '/api/study', learner)).cards.length;
     if (learner && cards === 0) throw new Error(`${name}: the review has no cards`);
   }
@@ -69,7 +69,7 @@ async function storeCases(file: string): Promise<readonly Case[]> {
 export function benchOfReview(runs: number): Promise<readonly ReviewRow[]> {
   buildSite();
   return withServer(async (server) => {
-    const cases = (await storeCases(server.file)).map((one) => ({ ...one, samples: [] as Sample[] }));
+    const cases = (await storeCases(server.database)).map((one) => ({ ...one, samples: [] as Sample[] }));
     for (let run = 0; run < warmUpRuns + runs; run += 1) {
       for (const one of cases) one.samples.push(await measure(server, one));
     }

@@ -25,7 +25,8 @@ function serverUser(): { uid: number; gid: number } | undefined {
   return { uid: id('-u'), gid: id('-g') };
 }
 
-export async function startPostgres(): Promise<PostgresServer> {
+/** A benchmark needs one that `isDurable`, with the settings of a real server. */
+export async function startPostgres({ isDurable = false } = {}): Promise<PostgresServer> {
   const user = serverUser();
   const server = await startServer('postgres', 1, (folder, [port]) => {
     if (user) fs.chownSync(folder, user.uid, user.gid);
@@ -40,8 +41,7 @@ export async function startPostgres(): Promise<PostgresServer> {
       listen_addresses: '127.0.0.1',
       unix_socket_directories: '',
       // The test does not need its data to survive a crash of the machine.
-      fsync: 'off',
-      autovacuum: 'off',
+      ...(!isDurable && { fsync: 'off', autovacuum: 'off' }),
     };
     return {
       command: findPostgres('postgres')!,

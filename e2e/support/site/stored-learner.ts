@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import Sqlite from 'better-sqlite3';
 import { encode } from 'next-auth/jwt';
+import pg from 'pg';
 import { type CardEvent, fold, standardRules } from '#lib/cards/schedule/fold.ts';
 
 export const siteSecret = 'a secret for this test alone, and no other';
@@ -32,28 +33,45 @@ export function cardTables(logs: readonly (readonly [cardId: string, events: rea
 const asStored = (value: Row[string]): unknown =>
   value instanceof Date ? value.toISOString().replace('Z', '+00:00') : value;
 
-function insert(db: Sqlite.Database, table: string, rows: readonly Row[]): void {
-  if (!rows[0]) return;
-  const names = Object.keys(rows[0]);
-  const statement = db.prepare(`INSERT INTO ${table} (${names}) VALUES (${names.map(() => '?')})`);
-  for (const row of rows) statement.run(Object.values(row).map(asStored));
-}
+// The history is older than the database, but was folded by today's rules.
+const backdateRules = `UPDATE "RuleChange" SET since = '${asStored(new Date(0))}'`;
 
-export async function storeLearner(file: string, tables: Tables): Promise<StoredLearner> {
-  const [db, userId] = [new Sqlite(file), randomUUID()];
+function storeInSqlite(file: string, tables: Tables): void {
+  const db = new Sqlite(file);
   db.transaction(() => {
-    // The history is older than the database, but was folded by today's rules.
-    db.prepare('UPDATE RuleChange SET since = ?').run(asStored(new Date(0)));
-    insert(db, 'User', [{ id: userId, createdAt: new Date() }]);
+    db.exec(backdateRules);
     for (const [table, rows] of Object.entries(tables)) {
-      const hasId = table === 'ReviewLog' || table === 'Attempt';
-      insert(
-        db,
-        table,
-        rows.map((row) => ({ ...row, userId, ...(hasId && { id: randomUUID() }) })),
-      );
+      const names = Object.keys(rows[0]!);
+      const statement = db.prepare(`INSERT INTO ${table} (${names}) VALUES (${names.map(() => '?')})`);
+      for (const row of rows) statement.run(Object.values(row).map(asStored));
     }
   })();
   db.close();
+}
+
+async function storeInPostgres(url: string, tables: Tables): Promise<void> {
+  const client = new pg.Client(url);
+  await client.connect();
+  try {
+    await client.query(backdateRules);
+    for (const [table, rows] of Object.entries(tables)) {
+      const names = Object.keys(rows[0]!).map((name) => `"${name}"`);
+      const given = `SELECT ${names} FROM json_populate_recordset(NULL::"${table}", $1)`;
+      await client.query(`INSERT INTO "${table}" (${names}) ${given}`, [JSON.stringify(rows)]);
+    }
+  } finally {
+    await client.end();
+  }
+}
+
+/** `database` is a SQLite file or the address of a PostgreSQL. */
+export async function storeLearner(database: string, tables: Tables): Promise<StoredLearner> {
+  const userId = randomUUID();
+  const owned = Object.entries(tables).flatMap(([table, rows]) => {
+    const hasId = table === 'ReviewLog' || table === 'Attempt';
+    return rows[0] ? [[table, rows.map((row) => ({ ...row, userId, ...(hasId && { id: randomUUID() }) }))]] : [];
+  });
+  const store = database.startsWith('postgres://') ? storeInPostgres : storeInSqlite;
+  await store(database, { User: [{ id: userId, createdAt: new Date() }], ...Object.fromEntries(owned) });
   return { userId, token: await encode({ token: { sub: userId }, secret: siteSecret }) };
 }

@@ -1,0 +1,52 @@
+// A visitor or learner who sends requests as the pages do. A request that does not succeed stops the benchmark.
+import { randomUUID } from 'node:crypto';
+import { visitorId } from '#lib/sync/operation.ts';
+import { actionNamed, callAction } from '../../support/site/server-actions.ts';
+import { sessionCookie } from '../../support/site/stored-learner.ts';
+import { zone } from '../review/learners.ts';
+
+export type Client = {
+  send(path: string, body?: BodyInit): Promise<Buffer>;
+  /** `expected` is a part of the answer. */
+  save(operation: object, expected?: string): Promise<void>;
+  act(name: string, input: object, expected: string): Promise<string>;
+  postForm(name: string, fields: Readonly<Record<string, string>>): Promise<void>;
+};
+
+function expecting(expected: string, answer: Buffer): string {
+  if (!answer.includes(expected)) throw new Error(`expected ${expected}, but got ${answer.subarray(0, 500)}`);
+  return String(answer);
+}
+
+export function clientOf(address: string, token?: string): Client {
+  const cookies = new Map([['fencepost-zone', zone], ...(token ? [[sessionCookie, token] as const] : [])]);
+  const headers = (): Record<string, string> => ({ cookie: [...cookies].map((pair) => pair.join('=')).join('; ') });
+  async function read(response: Response): Promise<Buffer> {
+    if (response.status >= 400) throw new Error(`${response.url} answered ${response.status}`);
+    for (const line of response.headers.getSetCookie()) {
+      const [, name = '', value = ''] = /^(.*?)=(.*?);/.exec(line) ?? [];
+      cookies.set(name, value);
+    }
+    return Buffer.from(await response.arrayBuffer());
+  }
+  const call = async (name: string, body: BodyInit): Promise<Buffer> =>
+    read(await callAction(address, actionNamed(name), body, headers()));
+  const send: Client['send'] = async (path, body) =>
+    read(await fetch(address + path, { headers: headers(), ...(body && { method: 'POST', body }) }));
+  return {
+    send,
+    async save(operation, expected = '"saved"') {
+      const operations = [{ ...operation, reviewId: randomUUID() }];
+      expecting(expected, await send('/api/reviews', JSON.stringify({ viewerId: visitorId, operations })));
+    },
+    act: async (name, input, expected) => expecting(expected, await call(name, JSON.stringify([input]))),
+    async postForm(name, fields) {
+      const form = new FormData();
+      // This is how React sends a form as the second argument.
+      for (const [field, value] of Object.entries(fields)) form.set(`_1_${field}`, value);
+      form.set('0', '[null,"$K1"]');
+      const [refusal] = /"errors":\{".*/.exec(String(await call(name, form))) ?? [];
+      if (refusal) throw new Error(`${name} was refused: ${refusal}`);
+    },
+  };
+}
