@@ -155,7 +155,7 @@ const kept: Kept = process.env.NODE_ENV === 'production' ? perProcess<Kept>('cou
  * All lessons in order. In development read again when a file has changed, so that an author sees an edit on reload.
  */
 export function allLessons(): readonly Lesson[] {
-  if (kept.lessons && process.env.NODE_ENV === 'production') return kept.lessons.all;
+  if (kept.lessons && process.env.NODE_ENV !== 'development') return kept.lessons.all;
   const names = readdirSync(folder)
     .filter((name) => name.endsWith('.mdx'))
     .sort();

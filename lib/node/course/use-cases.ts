@@ -82,9 +82,9 @@ function isHeading(node: MdxNode): boolean {
 
 let kept: readonly UseCase[] | undefined;
 
-/** All six, in their order. Read once in production; in development each time. */
+/** All six, in their order. Read once, but in development each time. */
 export function allUseCases(): readonly UseCase[] {
-  if (kept && process.env.NODE_ENV === 'production') return kept;
+  if (kept && process.env.NODE_ENV !== 'development') return kept;
   kept = readdirSync(folder)
     .filter((name) => name.endsWith('.mdx'))
     .map((name) => readUseCase(name, readFileSync(path.join(folder, name), 'utf8')))

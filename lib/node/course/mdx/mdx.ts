@@ -6,10 +6,9 @@ import type { ComponentType } from 'react';
 import * as runtime from 'react/jsx-runtime';
 import rehypeSlug from 'rehype-slug';
 import remarkGfm from 'remark-gfm';
-import { parse as parseYaml } from 'yaml';
 import { highlight } from './highlight.ts';
 import { keepUnits } from './keep-units.ts';
-import { parseOnce } from './parse-once.ts';
+import { parseOnce, parseYamlOnce } from './parse-once.ts';
 import { placeCites } from './place-cites.ts';
 
 /** A node of the syntax tree, with the fields that we use. */
@@ -38,7 +37,7 @@ export function splitFrontMatter(text: string): { readonly data: unknown; readon
   if (!match) return { data: null, body: text };
   const blank = '\n'.repeat(match[0].split('\n').length - 1);
   // The extra line stands for the opening dashes, so that the YAML parser reports the right line.
-  return { data: parseYaml(`\n${match[1]}`), body: blank + text.slice(match[0].length) };
+  return { data: parseYamlOnce(`\n${match[1]}`), body: blank + text.slice(match[0].length) };
 }
 
 export function parse(body: string): MdxNode {

@@ -3,6 +3,7 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { parse as parseYaml } from 'yaml';
 
 // Installing packages empties this folder, so a tree never outlives the parser that made it.
 const projectFolder = path.join(/* turbopackIgnore: true */ process.cwd(), 'dist', 'trees');
@@ -35,3 +36,6 @@ export function parseOnce<Tree>(text: string, parse: (text: string) => Tree, fol
   write(file, tree);
   return tree;
 }
+
+/** The data of a YAML text of the course. The prefix keeps it apart from the tree of the same text as MDX. */
+export const parseYamlOnce = (text: string): unknown => parseOnce(`yaml\0${text}`, () => parseYaml(text));

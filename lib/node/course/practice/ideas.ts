@@ -1,10 +1,10 @@
 // Reads content/ideas.yaml: what answers can say, where each idea is taught, and which cards drill it.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { parse } from 'yaml';
 import { z } from 'zod';
 import { perProcess } from '#lib/node/per-process.ts';
 import type { Idea } from '#lib/practice/claim.ts';
+import { parseYamlOnce } from '../mdx/parse-once.ts';
 import { slug } from '../mdx/slug.ts';
 
 const ids = z.array(slug).default([]);
@@ -22,16 +22,16 @@ const idea = z.strictObject({
 const ideasSchema = z.strictObject({ sound: z.array(idea), mistake: z.array(idea), tool: z.array(idea) });
 
 export function readIdeas(file: string): readonly Idea[] {
-  const parsed = ideasSchema.safeParse(parse(file));
+  const parsed = ideasSchema.safeParse(parseYamlOnce(file));
   if (!parsed.success) throw new Error(`ideas.yaml: ${z.prettifyError(parsed.error)}`);
   return (['sound', 'mistake', 'tool'] as const).flatMap((kind) => parsed.data[kind].map((one) => ({ ...one, kind })));
 }
 
 const kept = perProcess<{ file?: string; ideas?: readonly Idea[] }>('ideas', () => ({}));
 
-/** Read once in production; in development, parsed again when the file changes. */
+/** Read once; in development, parsed again when the file changes. */
 export function allIdeas(): readonly Idea[] {
-  if (kept.ideas && process.env.NODE_ENV === 'production') return kept.ideas;
+  if (kept.ideas && process.env.NODE_ENV !== 'development') return kept.ideas;
   const file = readFileSync(path.join(process.cwd(), 'content', 'ideas.yaml'), 'utf8');
   const ideas = (kept.file === file && kept.ideas) || readIdeas(file);
   Object.assign(kept, { file, ideas });

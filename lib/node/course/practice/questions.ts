@@ -143,9 +143,9 @@ export function readQuestion(name: string, text: string): Question {
 
 const kept = perProcess<{ questions?: readonly Question[] }>('questions', () => ({}));
 
-/** All questions, by rank. Read once in production; in development each time. */
+/** All questions, by rank. Read once, but in development each time. */
 export function allQuestions(): readonly Question[] {
-  if (kept.questions && process.env.NODE_ENV === 'production') return kept.questions;
+  if (kept.questions && process.env.NODE_ENV !== 'development') return kept.questions;
   kept.questions = readdirSync(folder)
     .filter((name) => name.endsWith('.mdx'))
     .sort()
@@ -169,10 +169,10 @@ export function questionById(id: string): Question | undefined {
 
 const compiled = new Map<string, ReturnType<typeof render>>();
 
-/** The model answer as a component: compiled once for each question in production, in development each time. */
+/** The model answer as a component: compiled once for each question, but in development each time. */
 export function modelAnswer({ id, body }: Question): ReturnType<typeof render> {
   const before = compiled.get(id);
-  if (before && process.env.NODE_ENV === 'production') return before;
+  if (before && process.env.NODE_ENV !== 'development') return before;
   const fresh = render(body);
   compiled.set(id, fresh);
   return fresh;

@@ -1,11 +1,11 @@
 // Reads content/rubrics/*.yaml: the points and mistakes of each practice question.
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
-import { parse } from 'yaml';
 import { z } from 'zod';
 import { perProcess } from '#lib/node/per-process.ts';
 import type { Idea } from '#lib/practice/claim.ts';
 import { levels, type Rubric } from '#lib/practice/rubric.ts';
+import { parseYamlOnce } from '../mdx/parse-once.ts';
 import { slug } from '../mdx/slug.ts';
 import { allIdeas } from './ideas.ts';
 
@@ -54,7 +54,7 @@ const rubricSchema = z
   );
 
 export function readRubric(name: string, file: string): Rubric {
-  const parsed = rubricSchema.safeParse(parse(file));
+  const parsed = rubricSchema.safeParse(parseYamlOnce(file));
   if (!parsed.success) throw new Error(`${name}: ${z.prettifyError(parsed.error)}`);
   const ideas = allIdeas();
   const ideaOf = (wanted: string, kind: Idea['kind']): Idea => {
@@ -73,11 +73,11 @@ export function readRubric(name: string, file: string): Rubric {
 
 const kept = perProcess('rubrics', () => new Map<string, { readonly file: string; readonly rubric: Rubric }>());
 
-/** Read once in production; in development, parsed again when the file changes. */
+/** Read once; in development, parsed again when the file changes. */
 export function rubricOf(questionId: string): Rubric {
   const name = `${questionId}.yaml`;
   const before = kept.get(name);
-  if (before && process.env.NODE_ENV === 'production') return before.rubric;
+  if (before && process.env.NODE_ENV !== 'development') return before.rubric;
   const file = readFileSync(path.join(process.cwd(), 'content', 'rubrics', name), 'utf8');
   if (before?.file === file) return before.rubric;
   const rubric = readRubric(name, file);
