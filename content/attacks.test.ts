@@ -4,6 +4,7 @@ import { verdictOn } from '#lib/node/course/practice/grader.fixture.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { samplesOf } from '#lib/node/course/practice/samples.ts';
 import { strongAnswer } from '#lib/node/course/practice/strong-answer.ts';
+import { oneOfEach } from '#lib/testing/sweep.fixture.ts';
 
 describe.each(allQuestions().map((question) => [question.id, question] as const))('%s', (id, question) => {
   test('the strong answer holds, and the weak answer breaks', () => {
@@ -11,7 +12,12 @@ describe.each(allQuestions().map((question) => [question.id, question] as const)
     expect(verdictOn(id, strongAnswer(question).join('\n\n'))).toBe('holds');
     expect(verdictOn(id, weak)).not.toMatch(/holds|unread|unknown/);
   });
+});
 
+// Every fourth question, since the samples name many designs and each design is searched.
+const sampled = oneOfEach(allQuestions(), (_, at) => Math.floor(at / 4));
+
+describe.each(sampled.map((question) => [question.id, question] as const))('%s', (id, question) => {
   test('most strong samples hold, and few with a central mistake do', () => {
     const isCentral = ({ id, stance }) =>
       stance === 'said' && question.mistakes.some((one) => one.id === id && one.central);

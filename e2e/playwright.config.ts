@@ -26,6 +26,8 @@ export const flags = [
   // Fewer processes pass fewer messages.
   '--in-process-gpu',
   '--enable-features=NetworkServiceInProcess2',
+  // Scripts stay compiled from page to page. A page lives for seconds, so only a search is worth optimising.
+  '--js-flags=--no-flush-bytecode --min-semi-space-size=32 --invocation-count-for-maglev=10000 --invocation-count-for-turbofan=30000',
   `--host-resolver-rules=MAP ${insecureHost} 127.0.0.1`,
 ];
 

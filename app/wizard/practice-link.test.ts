@@ -143,12 +143,13 @@ describe('at every outcome of the wizard', () => {
   });
 
   it('the grader finds no mistake in the sentence to say', () => {
-    const accused = ends.flatMap(({ candidate, question }) =>
+    const said = new Map(ends.map((end) => [`${end.question.id} ${end.candidate.say}`, end]));
+    const accused = [...said.values()].flatMap(({ candidate, question }) =>
       hearAnswer(question.id, candidate.say).mistakes.flatMap(({ id, sure }) =>
         sure ? [`${question.id}, ${id}: ${candidate.say}`] : [],
       ),
     );
-    expect([...new Set(accused)]).toEqual([]);
+    expect(accused).toEqual([]);
   });
 
   it('the filled-in lock is the recommended one, by name and in the paragraph', () => {

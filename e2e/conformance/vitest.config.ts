@@ -14,5 +14,9 @@ export default defineConfig({
     maxWorkers: 2,
     // Concurrent tests here mostly wait for a server's timeout.
     maxConcurrency: 10,
+    // Each worker loads the engine only once, and Node imports it itself, as in the unit tests.
+    isolate: false,
+    execArgv: ['--import', path.join(root, 'lib/node/install/typescript.mjs')],
+    experimental: { viteModuleRunner: false, nodeLoader: false },
   },
 });

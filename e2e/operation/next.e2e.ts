@@ -40,9 +40,10 @@ test('the service worker knows every script of the build', async ({ request }) =
   expect(scripts.filter((name) => !worker.includes(name))).toEqual([]);
 });
 
-test('a start prints our three lines, and nothing of the framework', async () => {
+test('a start prints our three lines and nothing of the framework, and each page has a nonce of its own', async () => {
   const site = await startSite(path.join(newFolder('site'), 'site.db'), { env: { LISTEN_ADDRESS: '127.0.0.1' } });
-  await fetch(`${site.address}/practice`);
+  const nonce = async () => / nonce="([^"]{22,})"/.exec(await (await fetch(`${site.address}/practice`)).text())?.[1];
+  expect([...new Set([await nonce(), await nonce()])]).toEqual([expect.any(String), expect.any(String)]);
   await site.stop();
   expect(site.log()).toBe(
     `Database: ${site.file} (new)\nNetwork: only this machine can connect\nFencepost is at ${site.address}\n`,

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from '@playwright/test';
 import Sqlite from 'better-sqlite3';
-import { type OwnSite, startSite } from '../support/site/own-site.ts';
+import { node, type OwnSite, startSite } from '../support/site/own-site.ts';
 import { actionNamed, callAction } from '../support/site/server-actions.ts';
 import { cookiesOf, grade, newFolder, rowsIn } from './client.ts';
 
@@ -35,7 +35,7 @@ test('locked for seconds, saves wait, reading goes on, and the health check says
 
 test('when the disk takes no more, a grade is refused, the health check says no, and the log says why', async () => {
   // No file may grow past 2 MB, which the write-ahead log soon reaches.
-  const launcher = ['bash', '-c', 'ulimit -f 2048; exec "$0" "$@"', process.execPath];
+  const launcher = ['bash', '-c', 'ulimit -f 2048; exec "$0" "$@"', ...node];
   site = await startSite(path.join(newFolder('site'), 'site.db'), { launcher });
   let answer = await grade(site.address);
   const cookie = cookiesOf(answer);

@@ -18,7 +18,7 @@ import path from 'node:path';
 import { type APIRequestContext, expect, type Page, test } from '@playwright/test';
 import Sqlite from 'better-sqlite3';
 import { lab } from '#lib/node/cli/lab/index.ts';
-import { freePort } from '../support/site/own-site.ts';
+import { commandFile, freePort, node } from '../support/site/own-site.ts';
 
 const root = path.resolve(import.meta.dirname, '..', '..');
 /** The cookies in the tables are encrypted with this. */
@@ -41,12 +41,12 @@ test.setTimeout(120_000);
 
 let running: ChildProcess | undefined;
 
-/**
- * Runs an npm script in its own process group, so that killing the group also ends the processes that the script has
- * started.
- */
-function runScript(args: readonly string[], env: Readonly<Record<string, string>> = {}): ChildProcess {
-  running = spawn('npm', args, {
+/** Runs it in its own process group, so that killing the group also ends the processes that it has started. */
+function runCommand(
+  [command = '', ...args]: readonly string[],
+  env: Readonly<Record<string, string>> = {},
+): ChildProcess {
+  running = spawn(command, args, {
     cwd: root,
     detached: true,
     stdio: ['ignore', 'ignore', 'pipe'],
@@ -67,7 +67,8 @@ async function startSite(release: string, port: number, time: number): Promise<s
   new Sqlite(database).exec(readFileSync(path.join(root, 'prisma', 'formats', `${release}.sql`), 'utf8')).close();
   writeFileSync(clock, String(time - Date.now()));
   const address = `http://localhost:${port}`;
-  runScript(['start'], {
+  // `npm start` is a released command too. It is slower, so only the first release uses it.
+  runCommand(release === '41f25f4' ? ['npm', 'start'] : [...node, commandFile], {
     NODE_OPTIONS: `--import=${path.join(root, 'e2e/support/site/moved-clock.mjs')}`,
     MOVED_CLOCK: clock,
     PORT: String(port),
@@ -81,7 +82,7 @@ async function startSite(release: string, port: number, time: number): Promise<s
       ({ ok }) => ok,
       () => false,
     );
-  await expect.poll(isUp, { timeout: 60_000 }).toBe(true);
+  await expect.poll(isUp, { timeout: 60_000, intervals: [200] }).toBe(true);
   return address;
 }
 
@@ -170,7 +171,7 @@ for (const release of releases) {
 
 test('npm run lab -- matrix begins to search', async () => {
   // Only its beginning: all cells take half a minute.
-  const { stderr } = runScript(['run', '-s', 'lab', '--', 'matrix']);
+  const { stderr } = runCommand(['npm', 'run', '-s', 'lab', '--', 'matrix']);
   const [progress] = await once(stderr!, 'data');
   expect(String(progress)).toMatch(/^\d+ of \d+ cells/);
 });

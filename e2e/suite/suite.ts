@@ -1,5 +1,6 @@
 // Formatting and lint, types, conformance with real servers, unit and engine tests, and end-to-end tests of a
-// production build. Every step runs even if another failed, and the last line counts. `npm test -- unit` runs one step.
+// production build. Every step runs even if another failed, and the last line counts. `npm test -- unit` runs one step,
+// and `--all` runs the long sweeps whole (lib/testing/sweep.fixture.ts).
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import fs from 'node:fs';
@@ -8,10 +9,12 @@ import { root } from '#lib/node/install/installation.mjs';
 import { buildDriver } from '#lib/node/install/prepare.mjs';
 import { type Counts, fromPlaywright, fromVitest, type Report } from './reports.ts';
 
-const asked = process.argv.slice(2);
+const asked = process.argv.slice(2).filter((word) => word !== '--all');
+if (process.argv.includes('--all')) process.env.WHOLE_SWEEPS = 'true';
 const total: Counts = { passed: 0, failed: 0, skipped: 0 };
 const files: Report['files'][number][] = [];
 const playwright = 'node_modules/@playwright/test/cli.js';
+const browserTests = [playwright, 'test', '--config', 'e2e/playwright.config.ts'];
 
 /** Runs Node, and answers whether it ended well. Unless it runs `alone`, its output appears when it has ended. */
 async function run(args: readonly string[], env: object = {}, alone = asked.length === 1): Promise<boolean> {
@@ -98,21 +101,27 @@ const steps = {
   async e2e(): Promise<void> {
     const browser = await findBrowser();
     if (browser === null) return countCheck('End-to-end tests', false);
-    const args = [playwright, 'test', '--config', 'e2e/playwright.config.ts'];
-    await suite('End-to-end tests', 'e2e', fromPlaywright, () => run(args, { CHROMIUM_PATH: browser }, true));
+    await suite('End-to-end tests', 'e2e', fromPlaywright, () => run(browserTests, { CHROMIUM_PATH: browser }, true));
   },
 };
 
 if (asked.some((name) => !(name in steps))) {
-  console.error(`usage: npm test [-- ${Object.keys(steps).join(' | ')}]`);
+  console.error(`usage: npm test -- [--all] [${Object.keys(steps).join(' | ')}]`);
   process.exit(2);
 }
 
 const isAsked = (name: keyof typeof steps): boolean => asked.length === 0 || asked.includes(name);
 const step = async (name: keyof typeof steps): Promise<unknown> => isAsked(name) && steps[name]();
 const driver = buildDriver();
+
 /** A build that fails is reported by the end-to-end tests, which try again. */
-const build = async (): Promise<unknown> => isAsked('e2e') && driver.then(() => run(['prisma/setup.mjs', 'build']));
+async function build(): Promise<void> {
+  if (!isAsked('e2e')) return;
+  await driver;
+  await run(['prisma/setup.mjs', 'build']);
+  // Playwright compiles its tests on one core and keeps the result. Now the other core has work too.
+  if (isAsked('unit')) await run([...browserTests, '--list', '--reporter=null']);
+}
 
 // Beside each other, so that no core has to wait for the last part of a step.
 await Promise.all([

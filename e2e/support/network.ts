@@ -6,6 +6,7 @@ import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
 import { test as base, type Page } from '@playwright/test';
 import { address as site } from '../playwright.config.ts';
+import { saveData } from './scripts.ts';
 
 type Fault = 'dead' | 'hanging' | 'bad-gateway';
 type Change = (body: string, path: string) => string | Promise<string>;
@@ -64,6 +65,10 @@ export const test = base.extend<{ network: Network }>({
     network.close();
   },
   baseURL: ({ network }, use) => use(network.address),
+  context: async ({ context }, use) => {
+    await saveData(context);
+    await use(context);
+  },
 });
 
 /**

@@ -1,5 +1,5 @@
 // Controls and observes the scripts of a page, for instance as if on a slow line.
-import { expect, type Locator, type Page } from '@playwright/test';
+import { type BrowserContext, expect, type Locator, type Page } from '@playwright/test';
 
 /** Holds back every script until the returned function is called. */
 export async function holdScripts(page: Page): Promise<() => void> {
@@ -12,6 +12,11 @@ export async function holdScripts(page: Page): Promise<() => void> {
     await route.continue();
   });
   return open;
+}
+
+/** Otherwise each page that stays open for some seconds builds the search index of the whole course. */
+export async function saveData(context: BrowserContext): Promise<void> {
+  await context.addInitScript("Object.defineProperty(navigator.connection, 'saveData', { value: true })");
 }
 
 /** Waits until React has hydrated this element. A click before that may be lost, or React may replace the element. */

@@ -2,6 +2,7 @@
 // since a page that has the site's scripts in memory opens an address with half of the processor time.
 import { type Browser, test as base, type Page } from '@playwright/test';
 import { address } from '../playwright.config.ts';
+import { saveData } from './scripts.ts';
 
 /** `isSpent`: a test has changed it in a way that cannot be taken back. */
 type Kept = { readonly page: Page; readonly options: string; isSpent: boolean };
@@ -11,6 +12,7 @@ const kept = new WeakMap<Browser, Kept>();
 
 async function open(browser: Browser, options: string): Promise<Kept> {
   const context = await browser.newContext();
+  await saveData(context);
   const made: Kept = { page: await context.newPage(), options, isSpent: false };
   const lasting = [
     [made.page, 'addInitScript exposeFunction'],

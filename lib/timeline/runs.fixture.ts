@@ -1,5 +1,5 @@
-// Runs for tests of the picture: every lock with every fault that makes sense for it, once with an early fault and
-// twice in random order.
+// Runs for tests of the picture: every lock with every fault that makes sense for it, with an early fault and in
+// random order.
 import {
   backends,
   type Choices,
@@ -16,6 +16,7 @@ import {
   type Trace,
   USUAL,
 } from '#lib/lock/index.ts';
+import { sweep } from '#lib/testing/sweep.fixture.ts';
 
 export type TestRun = { readonly name: string; readonly scenario: Scenario; readonly trace: Trace };
 
@@ -45,19 +46,25 @@ export function scenariosOf(lock: string, kind: FaultKind): readonly Scenario[] 
 }
 
 /**
- * In the first run of each scenario, faults strike as soon as possible from the sixth step on. The other two are
+ * In the first run of each scenario, faults strike as soon as possible from the sixth step on. The others are
  * random.
  */
 export function testRuns(): readonly TestRun[] {
   return Object.keys(backends).flatMap((lock) =>
     faultKinds.flatMap((kind) =>
       scenariosOf(lock, kind).flatMap((scenario, at): TestRun[] => {
-        const named = (how: string, trace: Trace) => ({ name: `${lock} ${kind} ${at} ${how}`, scenario, trace });
-        return [
-          named('early', run(compile(scenario), struckEarly(), 200)),
-          named('seed 1', run(compile(scenario), seeded(at + 1, 0.15), 120)),
-          named('seed 2', run(compile(scenario), seeded(at + 99, 0.4), 60)),
-        ];
+        const ways = sweep<readonly [string, Scheduler, number]>(
+          [
+            ['early', struckEarly(), 200],
+            ['seed 2', seeded(at + 99, 0.4), 60],
+          ],
+          [['seed 1', seeded(at + 1, 0.15), 120]],
+        );
+        return ways.map(([how, scheduler, steps]) => ({
+          name: `${lock} ${kind} ${at} ${how}`,
+          scenario,
+          trace: run(compile(scenario), scheduler, steps),
+        }));
       }),
     ),
   );

@@ -49,7 +49,7 @@ describe('a cell says what the engine answers', () => {
   });
 
   test.each(sample)('$lock, $trouble, fenced: $fenced, $property', (cell) => {
-    const found = answer(cell);
+    const found = knownAnswer(cell);
     const mark = markOf(found);
     if (found.kind === 'refused') {
       expect(mark).toMatchObject({ kind: 'senseless', why: expect.stringMatching(/^[A-Z“].+\.$/) });

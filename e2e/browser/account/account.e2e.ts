@@ -12,7 +12,10 @@ async function read(page: Page, slug: string) {
 
 const newDevice = async (browser: Browser) => (await browser.newContext()).newPage();
 
-test('a guest’s progress is still there after signing up, and on a second device', async ({ page, browser }) => {
+test('a guest’s progress survives signing up, and a second device gets it and adds its own', async ({
+  page,
+  browser,
+}) => {
   await read(page, 'leases');
   const email = freshEmail();
   await signUp(page, email);
@@ -22,21 +25,10 @@ test('a guest’s progress is still there after signing up, and on a second devi
   await page.goto('/lessons/leases');
   await expect(page.getByText('You have read this lesson.')).toBeVisible();
   const second = await newDevice(browser);
-  await signIn(second, email);
-  await expect(second).toHaveURL(/\/$/);
-  await expect(second.getByRole('heading', { level: 1, name: /^Tonight/ })).toBeVisible();
-  await second.goto('/lessons/leases');
-  await expect(second.getByText('You have read this lesson.')).toBeVisible();
-});
-
-test('progress that a guest made on the second device is added when they sign in there', async ({ page, browser }) => {
-  const email = freshEmail();
-  await read(page, 'leases');
-  await signUp(page, email);
-  const second = await newDevice(browser);
   await read(second, 'redlock');
   await signIn(second, email);
   await expect(second).toHaveURL(/\/$/);
+  await expect(second.getByRole('heading', { level: 1, name: /^Tonight/ })).toBeVisible();
   for (const slug of ['leases', 'redlock']) {
     await second.goto(`/lessons/${slug}`);
     await expect(second.getByText('You have read this lesson.')).toBeVisible();
@@ -64,35 +56,26 @@ test('signing out leaves nothing of the learner behind', async ({ page }) => {
   await expect(page).toHaveURL(/sign-in/);
 });
 
-test('a wrong password gives a clear message and signs nobody in', async ({ page, browser }) => {
+test('a wrong password, a taken e-mail, a short password and a bad address each give a message', async ({ page }) => {
   const email = freshEmail();
   await signUp(page, email);
-  const other = await newDevice(browser);
-  await signIn(other, email, 'wrong password here');
-  await expect(other.getByRole('main').getByRole('alert')).toContainText('Wrong e-mail or password');
-  await signIn(other, freshEmail());
-  await expect(other.getByRole('main').getByRole('alert')).toContainText('Wrong e-mail or password');
-});
-
-test('a taken e-mail, a short password and a bad address each give a message at their field', async ({
-  page,
-  browser,
-}) => {
-  const email = freshEmail();
-  await signUp(page, email);
-  const other = await newDevice(browser);
-  await other.goto('/sign-up');
-  await other.getByLabel('E-mail').fill(email.toUpperCase());
-  await other.getByLabel('Password').fill(password);
-  await other.getByRole('button', { name: 'Create the account' }).click();
-  await expect(other.getByText('There is already an account with this e-mail.')).toBeVisible();
-  await expect(other.getByLabel('E-mail')).toHaveValue(email.toUpperCase());
-  await other.locator('form').evaluate((form) => form.setAttribute('novalidate', ''));
-  await other.getByLabel('E-mail').fill('not an address');
-  await other.getByLabel('Password').fill('short');
-  await other.getByRole('button', { name: 'Create the account' }).click();
-  await expect(other.getByText('That is not an e-mail address.')).toBeVisible();
-  await expect(other.getByText('Use at least 10 characters.', { exact: true }).last()).toBeVisible();
+  await page.context().clearCookies();
+  await signIn(page, email, 'wrong password here');
+  await expect(page.getByRole('main').getByRole('alert')).toContainText('Wrong e-mail or password');
+  await signIn(page, freshEmail());
+  await expect(page.getByRole('main').getByRole('alert')).toContainText('Wrong e-mail or password');
+  await page.goto('/sign-up');
+  await page.getByLabel('E-mail').fill(email.toUpperCase());
+  await page.getByLabel('Password').fill(password);
+  await page.getByRole('button', { name: 'Create the account' }).click();
+  await expect(page.getByText('There is already an account with this e-mail.')).toBeVisible();
+  await expect(page.getByLabel('E-mail')).toHaveValue(email.toUpperCase());
+  await page.locator('form').evaluate((form) => form.setAttribute('novalidate', ''));
+  await page.getByLabel('E-mail').fill('not an address');
+  await page.getByLabel('Password').fill('short');
+  await page.getByRole('button', { name: 'Create the account' }).click();
+  await expect(page.getByText('That is not an e-mail address.')).toBeVisible();
+  await expect(page.getByText('Use at least 10 characters.', { exact: true }).last()).toBeVisible();
 });
 
 test('signing up works before any script has run', async ({ browser }) => {

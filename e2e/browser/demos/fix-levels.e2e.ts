@@ -3,6 +3,7 @@
 import { expect, type Page } from '@playwright/test';
 import { repairLevels } from '#content/levels/index.ts';
 import { bestRepair } from '#lib/levels/repair-judgement.ts';
+import { sweep } from '#lib/testing/sweep.fixture.ts';
 import { tableOf } from '../../support/level-page.ts';
 import { test } from '../../support/test.ts';
 
@@ -12,8 +13,8 @@ test('every level opens with its price', async ({ page }) => {
   }
 });
 
-/** The browser repairs one system of each kind. content/levels tests without a browser that all can be repaired. */
-const repaired = ['fix-paused-holder', 'fix-failover', 'fix-double-job'];
+/** content/levels tests without a browser that all can be repaired. */
+const repaired = sweep(['fix-paused-holder'], ['fix-failover', 'fix-double-job']);
 
 for (const level of repairLevels.filter(({ id }) => repaired.includes(id))) {
   test(`${level.id} is won by keyboard with the cheapest repair`, async ({ page }) => {

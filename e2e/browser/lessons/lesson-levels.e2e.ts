@@ -45,6 +45,8 @@ test('a link opens the fold that it leads into, also from a former anchor', asyn
   await page.goto(`/lessons/fencing#${card.id}`);
   await expect(page.locator(`#${card.id}`)).toBeInViewport();
   await expectLevel(page, 'mid');
+  // When Next hydrates a page, it writes back the address with which it began.
+  await hydrated(fold(page, 'senior'));
   await page.goto(`/lessons/fencing#${await fold(page, 'senior').locator('h3').first().getAttribute('id')}`);
   await expect(fold(page, 'senior').locator('> p').first()).toBeInViewport();
   await page.reload();

@@ -1,11 +1,10 @@
 // In an evening, a lesson moves one screen at a time. Outside it, and on paper, it is one page.
 import { expect, type Locator, type Page } from '@playwright/test';
-import { tonightKey } from '#lib/browser/storage/evening-script.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
-import type { ShownEvening, ShownStep } from '#lib/plan/shown.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { lessonBar, partEnd, skimToEnd } from '../../support/lesson-page.ts';
 import { holdScripts } from '../../support/scripts.ts';
+import { beginEveningWith } from '../../support/site/shown-evening.ts';
 import { test } from '../../support/test.ts';
 
 const lesson = lessonBySlug('fencing')!;
@@ -19,19 +18,15 @@ const text = (page: Page): Locator => page.locator('[data-lesson-text]');
 
 /** Begins an evening with these passages of the lesson, and cards after them. */
 async function beginEvening(page: Page, passages: readonly string[]): Promise<void> {
-  const common = { about: '', until: null, minutes: 5, isLearnt: false, state: 'open', done: 0 } as const;
-  const steps: readonly ShownStep[] = [
-    { ...common, kind: 'lesson', id: lesson.slug, title: 'Read', name: lesson.title, href: address, passages },
-    { ...common, kind: 'cards', id: '', title: 'Learn 2 cards', name: 'Cards', href: '/review' },
-  ];
-  const evening: ShownEvening = { date: '2026-12-18', ends: Date.now() + 3_600_000, steps };
-  await page.route('**/api/tonight', (route) => route.fulfill({ json: evening }));
   await page.setViewportSize(phone);
-  await page.goto('/icon.svg');
-  await page.evaluate(([key, value]) => localStorage.setItem(key, value), [
-    tonightKey,
-    JSON.stringify({ evening }),
-  ] as const);
+  await beginEveningWith(page, {
+    kind: 'lesson',
+    id: lesson.slug,
+    title: 'Read',
+    name: lesson.title,
+    href: address,
+    passages,
+  });
 }
 
 test('each screen is short and has one thing to do, and the last one says what comes next', async ({ page }) => {

@@ -1,5 +1,7 @@
 // The wizard: one question per page, answers in the address, and an outcome with its reasons.
 import { expect, type Page } from '@playwright/test';
+import { sweep } from '#lib/testing/sweep.fixture.ts';
+import { beginEveningWith } from '../../support/site/shown-evening.ts';
 import { test } from '../../support/test.ts';
 
 const answers = (page: Page) => page.getByRole('list', { name: 'Answers' });
@@ -14,7 +16,8 @@ async function walk(page: Page) {
   await expect(page.getByRole('heading', { name: 'Why not the others' })).toBeVisible();
 }
 
-test('the wizard asks what is protected, and challenges a cheap duplicate payment', async ({ page }) => {
+test('the wizard asks what is protected, challenges a cheap duplicate payment, and ends its step', async ({ page }) => {
+  await beginEveningWith(page, { kind: 'wizard', id: '', title: 'Choose a lock', name: 'Wizard', href: '/wizard' });
   const heading = page.getByRole('heading', { level: 1 });
   await page.goto('/wizard');
   await expect(heading).toHaveText('What are you protecting?');
@@ -28,6 +31,8 @@ test('the wizard asks what is protected, and challenges a cheap duplicate paymen
     await expect(heading).toHaveText(next);
   }
   await expect(page.getByRole('region', { name: 'Why', exact: true })).toContainText('corrected by your next answer');
+  await page.locator('[data-step-end]').getByRole('button').click();
+  await expect(page).toHaveURL('/review');
 });
 
 test('advice that fits no practice question links to none', async ({ page }) => {
@@ -87,7 +92,10 @@ test('number keys choose the answers of the wizard', async ({ page }) => {
 });
 
 test('a malformed address still shows a question', async ({ page }) => {
-  for (const query of ['?nonsense=1', '?refuses=perhaps', `?refuses=${'x'.repeat(2000)}`, '?ask=%00&__proto__=1']) {
+  for (const query of sweep(
+    ['?refuses=perhaps', '?ask=%00&__proto__=1'],
+    ['?nonsense=1', `?refuses=${'x'.repeat(2000)}`],
+  )) {
     const response = await page.goto(`/wizard${query}`);
     expect(response?.status()).toBe(200);
     await expect(answers(page)).toBeVisible();

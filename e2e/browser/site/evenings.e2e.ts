@@ -2,6 +2,7 @@
 // and a first visit by keyboard alone in Berlin.
 import { expect, type Page } from '@playwright/test';
 import { addDays, dateAt } from '#lib/day.ts';
+import { isWhole, sweep } from '#lib/testing/sweep.fixture.ts';
 import { insecureHost } from '../../playwright.config.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
 import { byKeyboard, byThumb, type Hand } from '../../support/hands.ts';
@@ -68,7 +69,7 @@ test('a newcomer plans and does the first evening with the keyboard alone', asyn
   await page.context().close();
 });
 
-test('a learner on a phone lives through twelve evenings, misses two, and ends the plan', async ({ browser }) => {
+test('a learner on a phone follows a plan of twelve evenings, misses some, and ends it', async ({ browser }) => {
   test.setTimeout(420_000);
   const timezoneId = 'America/Los_Angeles';
   const at = (day: number, hour: number, minute = 0) => evening(day, hour, minute, timezoneId);
@@ -85,11 +86,14 @@ test('a learner on a phone lives through twelve evenings, misses two, and ends t
   await byThumb(page, button(page, /^Plan my evenings/));
 
   const paths = new Map<number, readonly string[]>();
-  for (const day of [1, 2, 3, 4, 5, 7, 8, 10, 11, 12]) {
+  // The first four evenings and the last one have every kind of step but the wizard, which wizard.e2e.ts adds.
+  const days = sweep([1, 2, 3, 4, 12], [5, 7, 8, 10, 11]).toSorted((one, other) => one - other);
+  for (const day of days) {
     // Each evening begins earlier than the one before, and yesterday's cards are due all the same.
     if (day > 1) await comeBack(page, at(day, 20, 60 - 4 * day));
     const steps = (await readTonight(page, 13 - day)).join();
-    await expect(page.getByText([7, 10].includes(day) ? 'Welcome back.' : 'The plan fits.')).toBeVisible();
+    const isBack = day > 1 && !days.includes(day - 1);
+    await expect(page.getByText(isBack ? 'Welcome back.' : 'The plan fits.')).toBeVisible();
     if (day > 10) expect(steps).toMatch(/Answer again/);
     if (day > 10) expect(steps).not.toMatch(/Read|Continue|Learn|Answer aloud/);
     paths.set(day, await doTonight(page, byThumb));
@@ -99,16 +103,18 @@ test('a learner on a phone lives through twelve evenings, misses two, and ends t
     await expect(page.getByText('You can now answer')).toHaveCount(Number(metBar));
   }
   const daysWith = (path: string) => [...paths].flatMap(([day, all]) => (all.includes(path) ? day : []));
-  expect(daysWith('/practice/mock')).toEqual([7, 12]);
+  expect(daysWith('/practice/mock')).toEqual(isWhole ? [7, 12] : [12]);
   expect(daysWith('/lessons/answer-template')).toEqual([1]);
-  for (const path of ['redlock-debate', 'three-mistakes', 'sagas', 'leader-election', 'lock-service']) {
-    expect(daysWith(`/lessons/${path}`), path).not.toEqual([]);
-  }
   expect(daysWith('/practice/code/ticket-sale')).toEqual([3]);
-  expect(daysWith('/practice/code/payout-batch')).toHaveLength(1);
-  expect(daysWith('/wizard')).toHaveLength(1);
+  if (isWhole) {
+    for (const path of ['redlock-debate', 'three-mistakes', 'sagas', 'leader-election', 'lock-service']) {
+      expect(daysWith(`/lessons/${path}`), path).not.toEqual([]);
+    }
+    expect(daysWith('/practice/code/payout-batch')).toHaveLength(1);
+    expect(daysWith('/wizard')).toHaveLength(1);
+  }
   await byThumb(page, page.getByRole('link', { name: 'The whole plan' }));
-  await expect(page.getByText('✓ Done')).toHaveCount(10);
+  await expect(page.getByText('✓ Done')).toHaveCount(days.length);
   await page.goBack();
   await byThumb(page, page.getByRole('link', { name: 'How ready am I?' }));
   await expect(title(page)).toHaveText(/^You can answer 1 of \d questions$/);

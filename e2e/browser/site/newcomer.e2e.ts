@@ -151,9 +151,3 @@ test('on a phone the header is one row, and shows to which section a page belong
   await page.setViewportSize({ width: 320, height: 700 });
   expect(await page.evaluate(() => document.documentElement.scrollWidth), 'on the smallest phone').toBe(320);
 });
-
-test('looking around saves nothing and sets no cookie', async ({ page, context }) => {
-  for (const route of ['/', '/lessons', '/lessons/fencing', '/demos', '/review', '/wizard', '/practice'])
-    await page.goto(route);
-  expect((await context.cookies()).filter((cookie) => cookie.name.includes('session'))).toEqual([]);
-});

@@ -1,8 +1,9 @@
 // One page of each kind, in both themes: no accessibility violation, one h1, a title of its own, nothing wider than a
-// phone, and no error in the console.
+// phone, no error in the console, and no session for someone who only looks.
 import { expect, type Page } from '@playwright/test';
 import { allLessons } from '#lib/node/course/lessons.ts';
 import { allUseCases } from '#lib/node/course/use-cases.ts';
+import { runs, sweep } from '#lib/testing/sweep.fixture.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { reveal } from '../../support/keys.ts';
 import { collectErrors, hydrated } from '../../support/scripts.ts';
@@ -12,14 +13,14 @@ const lessons = allLessons().map(({ slug }) => `/lessons/${slug}`);
 /** Together they have every part of a lesson. */
 const lessonsOfEachKind = ['bathroom-key', 'zookeeper', 'recall-table'].map((slug) => `/lessons/${slug}`);
 
-const routes = [
+const ofEachKind = [
   ...['/', '/lessons', '/demos', '/review', '/practice', '/sources', '/sign-in', '/sign-up', '/wizard', '/decisions'],
   ...['/practice/booking', '/practice/booking/model', '/decisions/we-fence-our-own-writes', '/no-such-page'],
   ...['/practice/booking/build', '/practice/code/from-scratch'],
   ...['/plan', '/demos/experiment'],
-  ...['/use-cases', '/use-cases/booking', '/demos/pause-no-fence', '/demos/redlock-clock-jump', '/demos/seat-14a'],
+  ...['/use-cases', '/use-cases/booking', '/demos/redlock-clock-jump', '/demos/seat-14a'],
   ...lessonsOfEachKind,
-  ...['/demos/matrix', '/demos/matrix/nobody-stuck', '/drills', '/map', '/cheat-sheet', '/review/deck'],
+  ...['/demos/matrix', '/drills', '/map', '/cheat-sheet', '/review/deck'],
   ...['/review/stats', '/quiz/placement'],
   ...['/quiz', '/quiz?seed=3&n=5&depth=staff&of=seat-14a.fencing', '/quiz?seed=x'],
   ...['/quiz/history?q=history-pause-no-fence-step&seed=1', '/quiz/history?q=history-redlock-restart-safe&seed=1'],
@@ -29,6 +30,7 @@ const routes = [
   ...['/manual', '/manual/running', '/reset-password', '/account/delete'],
   ...['/progress', '/demos/break', '/demos/break/paused-holder', '/demos/fix', '/demos/fix/fix-paused-holder'],
 ];
+const routes = sweep(ofEachKind, ['/demos/pause-no-fence', '/demos/matrix/nobody-stuck']);
 
 /** How many pixels the page is wider than the window. */
 function sidewaysOf(page: Page): Promise<number> {
@@ -46,11 +48,12 @@ for (const route of routes) {
     await page.setViewportSize({ width: 390, height: 844 });
     await expect.poll(() => sidewaysOf(page)).toBeLessThanOrEqual(0);
     expect(errors).toEqual([]);
+    expect((await page.context().cookies()).filter(({ name }) => name.includes('session'))).toEqual([]);
   });
 }
 
-// A table or a long word in its text can make any of them too wide.
-for (const route of [...lessons, ...allUseCases().map(({ id }) => `/use-cases/${id}`)]) {
+// lessons/stories.e2e.ts always measures the width of each of them, without its scripts.
+for (const route of sweep([], [...lessons, ...allUseCases().map(({ id }) => `/use-cases/${id}`)])) {
   if (routes.includes(route)) continue;
   test(`${route} fits a phone, and has no error`, async ({ page }) => {
     const errors = collectErrors(page);
@@ -271,7 +274,7 @@ test('a second page keeps the chosen theme and depth, and is hydrated without be
   browser,
 }) => {
   const errors: string[] = [];
-  for (let at = 0; at < 3; at += 1) {
+  for (let at = 0; at < runs(3); at += 1) {
     const context = await browser.newContext();
     await context.addInitScript(() => {
       localStorage.setItem('fencepost-theme', 'dark');

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { pathLessons } from '#lib/node/course/path.ts';
+import { sweep } from '#lib/testing/sweep.fixture.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { moment, ready } from '../../support/demo-page.ts';
 import { gradeCard } from '../../support/keys.ts';
@@ -15,7 +16,7 @@ import { deckCopied, viewerOf } from '../../support/site/stored-work.fixture.ts'
 const title = (page: Page): Locator => page.getByRole('heading', { level: 1 });
 const button = (page: Page, name: string | RegExp): Locator => page.getByRole('button', { name }).first();
 const isStored = (page: Page, path: string): Promise<boolean> =>
-  page.evaluate(async (path) => Boolean(await caches.match(path)), path);
+  page.evaluate(async (path) => Boolean(await caches.match(path, { ignoreSearch: true })), path);
 
 /** The paths of all stored responses that contain this text. */
 const storedWith = (page: Page, text: string): Promise<string[]> =>
@@ -69,7 +70,8 @@ test('after one visit, the lessons of the path, their demos and the search work 
   await page.goto('/');
   await expect(title(page)).toHaveText('You are offline');
   expect(await objectionsInBothThemes(page)).toEqual([]);
-  for (const lesson of pathLessons()) {
+  for (const { slug } of pathLessons()) expect(await isStored(page, `/lessons/${slug}`), slug).toBe(true);
+  for (const lesson of sweep(pathLessons().slice(0, 3), pathLessons().slice(3))) {
     await page.locator(`main a[href="/lessons/${lesson.slug}"]`).last().press('Enter');
     await expect(title(page)).toHaveText(lesson.title);
     await showFirstDemo(page);

@@ -6,6 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { expect, type Page, type Request } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
+import { sweep } from '#lib/testing/sweep.fixture.ts';
 import { gradeCard } from '../../support/keys.ts';
 import { root, startSite } from '../../support/site/own-site.ts';
 import { test } from '../../support/test.ts';
@@ -54,7 +55,8 @@ test('killing the server at any moment loses no review that the browser was told
     const { sent, saved } = listen(page);
     await page.goto(`${address}/review`);
     // Crash at different moments of a request: before it is sent, while it is written, after it was answered.
-    for (const afterMs of [0, 5, 15, 60]) {
+    const moments = sweep([0, 15], [5, 60]);
+    for (const afterMs of moments) {
       await gradeCard(page, 4);
       await gradeCard(page, 4);
       // This test waits for real time on purpose: it varies the moment of the crash.
@@ -67,11 +69,11 @@ test('killing the server at any moment loses no review that the browser was told
     }
     await expect(page.getByText('Saved', { exact: true })).toBeVisible({ timeout: 60_000 });
     const kept = await reviewIds();
-    expect(kept).toHaveLength(8);
+    expect(kept).toHaveLength(2 * moments.length);
     expect(new Set(kept)).toEqual(sent);
     expect([...saved].filter((id) => !kept.includes(id))).toEqual([]);
     await page.reload();
-    await expect(page.getByText(/12 new/)).toBeVisible();
+    await expect(page.getByText(`${20 - kept.length} new`)).toBeVisible();
   } finally {
     await server.stop('SIGKILL');
   }

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { exercises } from '#content/exercises/index.ts';
 import { isNeverReleased, verdictOf, violationOf } from '#content/exercises/verdict.fixture.ts';
 import type { Guarantee } from '#lib/code/question.ts';
+import { isWhole } from '#lib/testing/sweep.fixture.ts';
 import { connectRedis, type RedisServer, startRedis } from '../servers/redis.ts';
 import { describeWith } from '../servers/suite.ts';
 import { loadLock } from './gated-client.ts';
@@ -41,12 +42,13 @@ describeWith(['redis'], 'the programs of the exercises on a real Redis', () => {
     return false;
   }
 
-  test('each program that the checker breaks without a fault breaks the same guarantee there', async () => {
+  test('a program that the checker breaks without a fault breaks the same guarantee there', async () => {
     const found: { id: string; label: string; guarantee: Guarantee; breaksThere: boolean }[] = [];
     for (const { id, label, source, goals } of programs.filter(({ isRight }) => !isRight)) {
       const outcome = verdictOf(source, goals);
       const guarantee = isNeverReleased(outcome) ? 'nobody-stuck' : violationOf(outcome)?.guarantee;
-      if (guarantee) found.push({ id, label, guarantee, breaksThere: await breaks(source, guarantee) });
+      if (!guarantee || (!isWhole && found.some((one) => one.guarantee === guarantee))) continue;
+      found.push({ id, label, guarantee, breaksThere: await breaks(source, guarantee) });
     }
     expect(found.filter(({ breaksThere }) => !breaksThere)).toEqual([]);
     expect(new Set(found.map(({ guarantee }) => guarantee))).toEqual(

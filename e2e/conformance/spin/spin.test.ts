@@ -5,6 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { check, type FencePolicy, type Ms, type Scenario } from '#lib/lock/index.ts';
+import { oneOfEach } from '#lib/testing/sweep.fixture.ts';
 import { askSpin, readReport, settingsOf, whySpinIsMissing } from './spin.ts';
 
 const scenario = (id: string) => scenarioById(id) as Scenario;
@@ -91,6 +92,12 @@ async function spinSays(of: Scenario, property: string): Promise<'holds' | 'viol
   return kind === 'violated' ? 'holds' : 'violated';
 }
 
+const cases = [...turningPoints, ...verdicts, ...notIdle];
+
+test.each(cases)('our search finds for %s: %s %s', (_, property, is, of) => {
+  expect(check(of, property).kind).toBe(is);
+});
+
 const missing = whySpinIsMissing();
 
 if (missing && process.env.CI) {
@@ -102,8 +109,9 @@ if (missing && process.env.CI) {
 }
 
 describe.skipIf(missing)(`Spin and we agree${missing ? ` (${missing})` : ''}`, () => {
-  test.each([...verdicts, ...notIdle, ...turningPoints])('%s: %s %s', async (_, property, is, of) => {
-    expect({ ours: check(of, property).kind, spin: await spinSays(of, property) }).toEqual({ ours: is, spin: is });
+  // Each question to Spin compiles a program.
+  test.each(oneOfEach(cases, ([, property, is]) => `${property} ${is}`))('%s: %s %s', async (_, property, is, of) => {
+    expect(await spinSays(of, property)).toBe(is);
   });
 
   test('on how few faults it takes to lose an update although tokens are checked on writes', async () => {

@@ -4,7 +4,8 @@ import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { TZDate } from '@date-fns/tz';
 import { type Browser, type BrowserContextOptions, expect, type Page } from '@playwright/test';
-import { root, startSite } from './own-site.ts';
+import { saveData } from '../scripts.ts';
+import { node, root, startSite } from './own-site.ts';
 
 const hourMs = 3_600_000;
 
@@ -28,7 +29,10 @@ export async function openEveningSite(name: string, port: number): Promise<Eveni
   mkdirSync(folder, { recursive: true });
   const [file, clock] = [path.join(folder, 'site.db'), path.join(folder, 'clock')];
   writeFileSync(clock, '0');
-  const launcher = [process.execPath, '--import', path.join(import.meta.dirname, 'moved-clock.mjs')];
+  const first = ['moved-clock.mjs', 'fixed-nonce.mjs'].map(
+    (name) => `--import=${path.join(import.meta.dirname, name)}`,
+  );
+  const launcher = [...node, ...first];
   const { address, process: server, stop } = await startSite(file, { port, launcher, env: { MOVED_CLOCK: clock } });
   return {
     address,
@@ -58,6 +62,7 @@ export async function learnerAt(
   const context = await browser.newContext({ baseURL: site.address, ...look });
   // These tests are long, and a missing button should not use up their time.
   context.setDefaultTimeout(20_000);
+  await saveData(context);
   await context.clock.install({ time: moment });
   return context.newPage();
 }

@@ -58,11 +58,14 @@ export function startProgram(
 
 type Options = { readonly port?: number; readonly env?: Environment; readonly launcher?: readonly string[] };
 
+/** The site of a test answers few requests, and would spend a third of its processor time on optimising its code. */
+export const node = [
+  process.execPath,
+  ...(process.env.TEST_WORKER_INDEX ? ['--no-opt', '--min-semi-space-size=32'] : []),
+];
+
 /** `launcher` is Node with its options. The site is one process, so a signal reaches the one that writes. */
-export async function startSite(
-  file: string,
-  { port, env, launcher = [process.execPath] }: Options = {},
-): Promise<OwnSite> {
+export async function startSite(file: string, { port, env, launcher = node }: Options = {}): Promise<OwnSite> {
   const chosen = port ?? (await freePort());
   const address = `http://localhost:${chosen}`;
   const settings = {

@@ -3,6 +3,7 @@
 import { readdirSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
+import { runs } from '#lib/testing/sweep.fixture.ts';
 import { addOne, pausing, programOf, quiet } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';
 import { compile } from '../experiment/system.ts';
@@ -140,7 +141,7 @@ describe.each(locks)('$title', (backend) => {
             expect(own.map(({ until }) => until.$at).some((until) => validUntil <= until)).toBe(true);
           }
         }),
-        { numRuns: 100 },
+        { numRuns: runs(100) },
       );
     });
 
@@ -152,7 +153,7 @@ describe.each(locks)('$title', (backend) => {
         if (backend.tokens(options) === 'rising') expect(fences).toEqual(fences.toSorted((a, b) => a - b));
         if (backend.tokens(options) === 'none') expect(fences.filter((fence) => fence !== 0)).toEqual([]);
       }),
-      { numRuns: 100 },
+      { numRuns: runs(100) },
     );
   });
 
@@ -161,7 +162,7 @@ describe.each(locks)('$title', (backend) => {
       fc.property(fc.integer(), (seed) => {
         expect(run(compile(two), seeded(seed, 0), 400).broken).toEqual([]);
       }),
-      { numRuns: 100 },
+      { numRuns: runs(100) },
     );
   });
 
@@ -181,7 +182,7 @@ describe.each(locks)('$title', (backend) => {
           expect(fingerprint(moved)).toBe(fingerprint(next.world));
         }
       }),
-      { numRuns: 25 },
+      { numRuns: runs(25) },
     );
   });
 });

@@ -1,6 +1,7 @@
 // What is particular to etcd's mutex: its steps, its queue, how its client counts a lease, and each of its known
 // failures.
 import { describe, expect, test, vi } from 'vitest';
+import { sweep } from '#lib/testing/sweep.fixture.ts';
 import { pausing, programOf, quiet, struckRun } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';
 import { problems } from '../experiment/problems.ts';
@@ -413,7 +414,7 @@ describe('a change of the leader alone', () => {
     },
   );
 
-  test.each(['one-believer', 'no-lost-update'])('keeps %s with three in the queue', (property) => {
+  test.each(sweep(['one-believer'], ['no-lost-update']))('keeps %s with three in the queue', (property) => {
     const verdict = check(of({ A: long, B: long, C: long }, 2), property);
     expect(verdict).toMatchObject({ kind: 'holds', faults: 2, timing: 'every-ms' });
   });

@@ -3,6 +3,7 @@
 // resource checks tokens.
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
+import { runs } from '#lib/testing/sweep.fixture.ts';
 import { pausing, programOf, quiet } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';
 import { compile } from '../experiment/system.ts';
@@ -145,7 +146,7 @@ describe.each(cases)('$backend.title $knobs', ({ backend, options }) => {
         // The run ends, since no client asks forever.
         expect(trace.steps.length).toBeLessThan(3000);
       }),
-      { numRuns: 60 },
+      { numRuns: runs(60) },
     );
   });
 });

@@ -1,6 +1,7 @@
 // What is particular to ZooKeeper's lock: its recipe, its queue, sessions as both sides see them, and its known
 // failures.
 import { describe, expect, test, vi } from 'vitest';
+import { sweep } from '#lib/testing/sweep.fixture.ts';
 import { pausing, programOf, quiet, struckRun } from '../examples.fixture.ts';
 import { check } from '../experiment/check.ts';
 import { problems } from '../experiment/problems.ts';
@@ -401,7 +402,7 @@ describe('a change of the leader alone', () => {
     },
   );
 
-  test.each(['one-believer', 'no-lost-update'])('keeps %s with three in the queue', (property) => {
+  test.each(sweep(['one-believer'], ['no-lost-update']))('keeps %s with three in the queue', (property) => {
     const verdict = check(of({ A: long, B: long, C: long }, 2), property);
     expect(verdict).toMatchObject({ kind: 'holds', faults: 2, timing: 'every-ms' });
   });

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { sweep } from '#lib/testing/sweep.fixture.ts';
 import { backends } from '../backends/registry.ts';
 import { experiment, USUAL } from '../experiment/experiment.ts';
 import type { FaultChoice } from '../experiment/experiment-faults.ts';
@@ -40,7 +41,7 @@ function serversOf(lock: string) {
 const traces: readonly { readonly scenario: Scenario; readonly trace: Trace }[] = Object.keys(backends).flatMap(
   (lock) =>
     scenariosOf(lock).flatMap((scenario) =>
-      [1, 2].map((seed) => ({ scenario, trace: run(compile(scenario), seeded(seed, 0.2), 90) })),
+      sweep([1], [2]).map((seed) => ({ scenario, trace: run(compile(scenario), seeded(seed, 0.2), 90) })),
     ),
 );
 
@@ -71,10 +72,10 @@ const TOLD: { readonly [kind in LockEvent['kind']]: RegExp } = {
 
 describe('any run of any lock under any fault', () => {
   const seen = new Set<string>();
+  const told = traces.map((one) => ({ ...one, rows: rowsOf(one.trace, compile(one.scenario)) }));
 
   test('has a row for each step, and the row describes each of its events', () => {
-    for (const { scenario, trace } of traces) {
-      const rows = rowsOf(trace, compile(scenario));
+    for (const { scenario, trace, rows } of told) {
       expect(rows).toHaveLength(trace.steps.length + 1);
       trace.steps.forEach(({ events, move }, index) => {
         const { what } = rows[index + 1] as Row;
@@ -93,8 +94,8 @@ describe('any run of any lock under any fault', () => {
   });
 
   test('its sentences name the actor once', () => {
-    for (const { scenario, trace } of traces) {
-      for (const row of rowsOf(trace, compile(scenario))) {
+    for (const { rows } of told) {
+      for (const row of rows) {
         const said = sentence({ ...row, broken: [] });
         expect(said).toMatch(/\.$/);
         if (row.who === null) expect(said).toMatch(/^[A-Z“]/);

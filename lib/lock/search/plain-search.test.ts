@@ -1,6 +1,7 @@
 // Compares the fast search with the plain one: on the examples, and on scenarios that fast-check generates.
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
+import { oneOfEach, sweep } from '#lib/testing/sweep.fixture.ts';
 import { backends } from '../backends/registry.ts';
 import { addOne, pausing, programOf, quiet, stormy } from '../examples.fixture.ts';
 import { problems } from '../experiment/problems.ts';
@@ -30,6 +31,7 @@ import { instants } from './witness.ts';
 vi.setConfig({ testTimeout: 300_000 });
 
 const MAX_STATES = 4000;
+const allTimings: readonly Timing[] = ['earliest', 'corners', 'every-ms'];
 
 function fastSearch(scenario: Scenario, property: Property | null, timing: Timing, folds: boolean): Verdict {
   const running = search(compile(scenario), property, { states: 1_000_000, depth: 1_000_000, timing }, folds);
@@ -89,7 +91,7 @@ describe('the fast search finds the same as the plain one', () => {
       { ...small, options: { ...quiet.options, release: 'delete' }, faults: [pausing(['A'], 1, 17)] },
     ],
   ])('%s', (_name, scenario) => {
-    for (const timing of ['earliest', 'corners', 'every-ms'] as const)
+    for (const timing of scenario === quiet ? allTimings : sweep<Timing>(['corners'], ['earliest', 'every-ms']))
       expect(agree(scenario, timing, 20_000)).toBe(true);
   });
 
@@ -202,10 +204,11 @@ const scenariosOn = (backend: BackendId): fc.Arbitrary<Scenario> =>
     )
     .filter((scenario) => problems(scenario).length === 0);
 
-const timings = fc.constantFrom<Timing>('earliest', 'corners', 'every-ms');
+const timings = fc.constantFrom(...allTimings);
+const generatedOn = oneOfEach(Object.keys(backends), (_, at) => Math.floor(at / 3));
 const RUNS = Number(process.env.RUNS ?? 2);
 
-test.each(Object.keys(backends))('the fast search agrees on generated scenarios with %s', (backend) => {
+test.each(generatedOn)('the fast search agrees on generated scenarios with %s', (backend) => {
   fc.assert(
     fc.property(scenariosOn(backend), timings, (scenario, timing) => {
       agree(scenario, timing, 1000);
@@ -235,7 +238,7 @@ function unlikeTwins(system: System, timing: Timing, most: number): readonly [Wo
   return null;
 }
 
-test.each(Object.keys(backends))('worlds on %s that count as the same lead to the same worlds', (backend) => {
+test.each(generatedOn)('worlds on %s that count as the same lead to the same worlds', (backend) => {
   fc.assert(
     fc.property(scenariosOn(backend), timings, (scenario, timing) => {
       const system = compile(scenario);

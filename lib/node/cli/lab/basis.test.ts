@@ -1,6 +1,7 @@
 // Tests that a verdict at the terminal says what it rests on, and that the flags which it suggests do what it says.
 import { describe, expect, test, vi } from 'vitest';
 import { experiment, USUAL, type Verdict } from '#lib/lock/index.ts';
+import { sweep } from '#lib/testing/sweep.fixture.ts';
 import { basisOf } from './basis.ts';
 import { lab } from './index.ts';
 
@@ -18,7 +19,7 @@ const fixed = '--network 1-1';
 
 describe('“holds” names a fault without room, and a similar case that breaks', () => {
   test.each([
-    ...['zookeeper', 'etcd', 'redis'].map(
+    ...sweep(['etcd', 'redis'], ['zookeeper']).map(
       (lock) => [`--lock ${lock} --fault partition:1`, /cut off .* Try --hold 50/] as const,
     ),
     ['--lock consul --fault partition:1', /cut off .* Try --hold 100/],

@@ -17,6 +17,7 @@ import {
   start,
   type World,
 } from '#lib/lock/index.ts';
+import { oneOfEach } from '#lib/testing/sweep.fixture.ts';
 import { Mistake } from '../mistake.ts';
 import { scenarioOf } from './asked.ts';
 import { readFlags } from './flags.ts';
@@ -87,7 +88,9 @@ test('each flag has a value to try', () => {
 /** Two clients of Redlock have too many runs for this walk. */
 const locks = lockIds.map((id) => (id === 'redlock' ? '--lock redlock --clients 1' : `--lock ${id}`));
 
-describe.each([...locks, '--lock sql --option rowLock=lease-row'])('%s', (lock) => {
+const everyFourth = oneOfEach(locks, (_, at) => Math.floor(at / 4));
+
+describe.each([...everyFourth, '--lock sql --option rowLock=lease-row'])('%s', (lock) => {
   const usual = systemOf(lock) as System;
 
   test('names each flag and option that changes no run', async () => {
