@@ -2,6 +2,9 @@
 DROP INDEX "CardState_userId_due_idx";
 
 -- AlterTable
+ALTER TABLE "User" ADD COLUMN     "movesTo" TEXT;
+
+-- AlterTable
 ALTER TABLE "CardState" ADD COLUMN     "paused" BOOLEAN NOT NULL DEFAULT false;
 
 -- CreateIndex

@@ -6,12 +6,12 @@ import { leavingVersion } from '../users.ts';
 /** `movesTo` is the account that gets the user's rows; null if they are deleted. */
 export type Departure = { readonly userId: string; readonly movesTo: string | null };
 
-/** Ends all sessions and ways to sign in, and frees the e-mail and the identities. `name` now holds `movesTo`. */
+/** Ends all sessions and ways to sign in, and frees the e-mail and the identities. */
 export async function beginDeparture({ prisma, userId }: Transaction, movesTo: string | null): Promise<void> {
   const secrets = { email: null, passwordHash: null, resetHash: null, resetUntil: null };
   await prisma.user.updateMany({
     where: { id: userId },
-    data: { ...secrets, sessionVersion: leavingVersion, name: movesTo },
+    data: { ...secrets, sessionVersion: leavingVersion, name: null, movesTo },
   });
   await prisma.oAuthAccount.deleteMany({ where: { userId } });
 }
@@ -25,7 +25,7 @@ export async function listDepartures(): Promise<readonly Departure[]> {
   const { prisma } = (await database()).reader;
   const users = await prisma.user.findMany({
     where: { sessionVersion: leavingVersion },
-    select: { id: true, name: true },
+    select: { id: true, movesTo: true },
   });
-  return users.map(({ id, name }) => ({ userId: id, movesTo: name }));
+  return users.map(({ id, movesTo }) => ({ userId: id, movesTo }));
 }
