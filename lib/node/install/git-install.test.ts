@@ -1,5 +1,5 @@
 // The state that npm leaves during a global install from git, with a stand-in for npm.
-import { lstatSync, mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { lstatSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';
 import { installed } from '#lib/node/cli/fencepost/command.fixture.ts';
@@ -17,15 +17,19 @@ function globalFolderAfter(env: object): string {
     npm,
     "require('node:fs').mkdirSync(process.argv.join().match(/--prefix=([^,]+)/)[1] + '/node_modules')",
   );
-  const program = `await (await import('${root}/lib/node/install/git-install.mjs')).undoGlobalLink()`;
+  const program = `
+    import fs from 'node:fs';
+    import { withoutGlobalLink } from '${root}/lib/node/install/git-install.mjs';
+    await withoutGlobalLink(async () => fs.writeFileSync('during-build', fs.readdirSync('${folder}').join()));`;
   const settings = { ...env, npm_config_global_prefix: prefix, npm_execpath: npm };
   expect(node(prefix, ['--input-type=module', '-e', program], settings)).toMatchObject({ status: 0, stderr: '' });
   return folder;
 }
 
-test('the link to npm’s temporary clone becomes a folder with the dependencies', () => {
+test('the link to npm’s temporary clone becomes a folder, which gets the dependencies after the build', () => {
   const folder = globalFolderAfter({ _PACOTE_NO_PREPARE_: 'git+file:///fencepost' });
   expect([lstatSync(folder).isDirectory(), readdirSync(folder)]).toEqual([true, ['node_modules']]);
+  expect(readFileSync(path.join(folder, '../../../during-build'), 'utf8')).toBe('');
 });
 
 test('a link that a developer made to their checkout stays', () => {

@@ -3,7 +3,7 @@ import fs from 'node:fs';
 import { createRequire } from 'node:module';
 import path from 'node:path';
 import { linkDriver } from './driver.mjs';
-import { isGitInstall, undoGlobalLink } from './git-install.mjs';
+import { isGitInstall, withoutGlobalLink } from './git-install.mjs';
 import { root } from './installation.mjs';
 import { installFromLockFile, runNode, step } from './steps.mjs';
 
@@ -98,7 +98,5 @@ export function buildSite() {
 /** Makes what `files` in package.json names. npm also calls this after `npm install`, where it does nothing. */
 export async function pack() {
   if (!['pack', 'publish'].includes(process.env.npm_command ?? '') && !isGitInstall()) return;
-  await undoGlobalLink();
-  await prepareCommand();
-  await buildSite();
+  await withoutGlobalLink(() => prepareCommand().then(buildSite));
 }
