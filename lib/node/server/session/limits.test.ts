@@ -1,6 +1,7 @@
 // Limits hold the address that exceeds them, and no other.
 import { randomUUID } from 'node:crypto';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { database } from '#lib/node/store/database.ts';
 import { from, inBrowser, newAccount, password } from '../account/account.fixture.ts';
 import { rememberBrowser } from '../account/known-browser.ts';
 import { checkPassword } from '../account/sign-in.ts';
@@ -23,6 +24,15 @@ async function guessUntilThrottled(address: string, email: string): Promise<void
     expect(await signIn(address, email)).toBe('throttled');
   });
 }
+
+test('a guess that is refused writes nothing', async () => {
+  const { email } = await newAccount(site);
+  await guessUntilThrottled('persistent', email);
+  const transact = vi.spyOn(await database(), 'transact');
+  onTestFinished(() => transact.mockRestore());
+  expect(await signIn('persistent', email)).toBe('throttled');
+  expect(transact).not.toHaveBeenCalled();
+});
 
 test('wrong passwords from elsewhere do not lock the owner out', async () => {
   const { email } = await newAccount(site);

@@ -40,6 +40,8 @@ export async function takeGuess(
 ): Promise<(() => Promise<void>) | null> {
   const source = browser ?? thisRequest()?.address;
   const [atAll, atOne] = [`guess ${source}`, `guess ${source} ${email}`];
+  // Otherwise each refused guess would cost two writes, without a limit.
+  if (await quarter.isFull(atOne, guessesAtOneAccount, now)) return null;
   if (source && !(await quarter.take(atAll, guessesAtAllAccounts, now))) return null;
   if (!(await quarter.take(atOne, guessesAtOneAccount, now))) {
     await quarter.refund(atAll);

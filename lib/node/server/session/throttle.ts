@@ -2,11 +2,13 @@
 import 'server-only';
 import { createHmac } from 'node:crypto';
 import { env } from '#lib/node/settings/schema.ts';
-import { changeTries } from '#lib/node/store/throttles.ts';
+import { changeTries, findTries } from '#lib/node/store/throttles.ts';
 
 export type Throttle = {
   /** Counts a try, unless the key has had `allowed` tries within the window. Returns whether it did. */
   take(key: string, allowed: number, now: number): Promise<boolean>;
+  /** Whether `take` would refuse. It only reads. */
+  isFull(key: string, allowed: number, now: number): Promise<boolean>;
   /** Takes back the newest try. */
   refund(key: string): Promise<void>;
   clear(key: string): Promise<void>;
@@ -21,11 +23,14 @@ export function makeThrottle(windowMs: number): Throttle {
       const times = next(before);
       return times && { times, until: (times.at(-1) ?? 0) + windowMs };
     });
+  // A try from the future was counted by a wrong clock.
+  const within = (times: readonly number[], now: number): readonly number[] =>
+    times.filter((at) => Math.abs(now - at) < windowMs);
   return {
+    isFull: async (key, allowed, now) => within(await findTries(hashOf(key)), now).length >= allowed,
     take: (key, allowed, now) =>
       change(key, (times) => {
-        // A try from the future was counted by a wrong clock.
-        const recent = times.filter((at) => Math.abs(now - at) < windowMs);
+        const recent = within(times, now);
         return recent.length < allowed ? [...recent, now] : null;
       }),
     refund: async (key) => void (await change(key, (times) => times.slice(0, -1))),
