@@ -8,6 +8,7 @@ import { Field } from './field.tsx';
 const messages: Record<string, string> = {
   CredentialsSignin: 'Wrong e-mail or password. Check both and try again.',
   Throttled: 'Too many wrong passwords. Wait 15 minutes, then try again.',
+  TryLater: 'The site cannot sign you in just now. Try again in a minute.',
   SignUpClosed: 'This site takes no new accounts.',
   TooManySignUps: 'Too many new accounts from your network. Wait an hour.',
   OAuthCallback: 'The sign-in provider did not confirm who you are. Try again.',

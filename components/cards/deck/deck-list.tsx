@@ -53,6 +53,7 @@ function Row({ deckCard, today }: { deckCard: DeckCard; today: LocalDay }) {
         {/* Plain links: a list of hundreds needs no script for each. */}
         <a
           href={cardAddress(card.id)}
+          dir="auto"
           className={`scroll-mb-28 font-[520] no-underline hover:underline pointer-coarse:block pointer-coarse:py-2.5 ${aside ? 'text-muted' : 'text-ink'}`}
         >
           <InlineCode text={question} />

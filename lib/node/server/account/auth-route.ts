@@ -15,6 +15,10 @@ const maxBytes = 10_000;
 
 const badInput = (): Response => Response.json({ kind: 'bad-input' }, { status: 400 });
 
+/** next-auth's script reads the reason from `url`. */
+const tryLater = (): Response =>
+  Response.json({ kind: 'try-later', url: `${env().NEXTAUTH_URL}/sign-in?error=TryLater` }, { status: 503 });
+
 /** next-auth answers 500 to a body or a `callbackUrl` that it cannot read. Null for such a body. */
 async function readable(request: NextRequest): Promise<NextRequest | null> {
   const { method, headers } = request;
@@ -66,7 +70,7 @@ export async function answerAuth(request: NextRequest, context: Context): Promis
   if (failure) throw failure;
   // next-auth would show the database's error to the visitor, as the reason why they are not signed in.
   const isRefused = response?.status === 401 || /[?&]error=/.test(response?.headers.get('location') ?? '');
-  if (isRefused && hadOutageSince(startedAt)) return Response.json({ kind: 'try-later' }, { status: 503 });
+  if (isRefused && hadOutageSince(startedAt)) return tryLater();
   // Its settings are checked at the start, so what is left for it to fail on is an odd address or cookie.
   return !response || response.status === 500 ? badInput() : atVisitorsHost(response, request);
 }
