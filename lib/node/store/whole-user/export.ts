@@ -35,7 +35,7 @@ async function* mediaParts(userId: string): AsyncGenerator<readonly ExportedRow[
 
 export async function exportTables(userId: string): Promise<Readonly<Record<string, Parts>>> {
   const { prisma } = await connect(userId);
-  const secrets = { passwordHash: true, sessionVersion: true, resetHash: true, resetUntil: true };
+  const secrets = { passwordHash: true, sessionVersion: true, movesTo: true, resetHash: true, resetUntil: true };
   async function* parts<Name extends Table>(table: Name, ...json: (keyof Row<Name>)[]): AsyncGenerator<ExportedRow[]> {
     for await (const rows of eachSlice(userId, table, rowsPerPart)) yield parsed(rows, json);
   }

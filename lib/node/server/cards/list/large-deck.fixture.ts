@@ -38,10 +38,8 @@ export async function addDeck(userId: string, size: number): Promise<void> {
   const changes = rows.flatMap(({ id: cardId }) => {
     const event = (seen: number) => ({ id: randomUUID(), seen, at: now - draw(14) * day });
     const grade: CardEvent = { ...event(0), kind: 'grade', grade: draw(20) === 0 ? 1 : 4 };
-    const added = [
-      ...(draw(2) === 0 ? [grade] : []),
-      ...(draw(20) === 0 ? [{ ...event(1), kind: draw(2) ? 'aside' : 'bring' } as const] : []),
-    ];
+    const added: CardEvent[] = draw(2) === 0 ? [grade] : [];
+    if (draw(20) === 0) added.push({ ...event(added.length), kind: draw(2) ? 'aside' : 'bring' });
     return added.length > 0 ? { cardId, log: [], added } : [];
   });
   await transact(userId, async (tx) => {
