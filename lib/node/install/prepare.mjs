@@ -60,11 +60,14 @@ const programs = {
 const bundlePrograms = () =>
   step({ title: 'Bundling the command', stamp: 'dist/.stamp', input: ['lib', 'content', ...schema] }, async () => {
     const { build } = await import('esbuild');
-    await build({
+    const { metafile } = await build({
       absWorkingDir: root,
       entryPoints: programs,
       outdir: 'dist',
       bundle: true,
+      // Each command loads only its part. Prisma's two clients alone have 10 MB.
+      splitting: true,
+      metafile: true,
       platform: 'node',
       format: 'esm',
       // With this, `server-only` is an empty module.
@@ -75,6 +78,9 @@ const bundlePrograms = () =>
       banner: { js: "const require = (await import('node:module')).createRequire(import.meta.url);" },
       logLevel: 'error',
     });
+    for (const file of fs.readdirSync(path.join(root, 'dist')).map((name) => `dist/${name}`)) {
+      if (file.endsWith('.js') && !metafile.outputs[file]) fs.rmSync(path.join(root, file));
+    }
     const wasm = createRequire(import.meta.url).resolve('@jitl/quickjs-wasmfile-release-sync/wasm');
     fs.copyFileSync(wasm, path.join(root, 'dist/quickjs.wasm'));
   });

@@ -28,7 +28,7 @@ beforeAll(() => {
   write(
     'node_modules/esbuild/index.js',
     `const fs = require('node:fs');
-    exports.build = () => { fs.mkdirSync('dist', { recursive: true }); fs.appendFileSync('steps', 'bundle\\n'); };`,
+    exports.build = () => { fs.mkdirSync('dist', { recursive: true }); fs.appendFileSync('steps', 'bundle\\n'); return {}; };`,
   );
   write('node_modules/@jitl/quickjs-wasmfile-release-sync/wasm');
   for (const folder of ['app', 'components', 'content']) write(`${folder}/file.ts`);

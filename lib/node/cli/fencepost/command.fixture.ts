@@ -1,7 +1,7 @@
 // Runs the command as an installed package does, in folders of its own. The site itself is left out: e2e/operation
 // starts it.
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
+import { cpSync, mkdtempSync, readdirSync, realpathSync, rmSync, symlinkSync } from 'node:fs';
 import os from 'node:os';
 import path from 'node:path';
 import { afterAll, beforeAll, expect } from 'vitest';
@@ -23,8 +23,9 @@ export function installed(): Installed {
   const root = path.join(base, 'package');
   beforeAll(async () => {
     await prepareCommand();
-    const shipped = ['package.json', 'prisma/migrations', 'prisma/postgres', 'lib/node/install', 'dist/fencepost.js'];
-    for (const name of [...shipped, 'lib/node/settings']) cpSync(name, path.join(root, name), { recursive: true });
+    const shipped = ['package.json', 'prisma/migrations', 'prisma/postgres', 'lib/node/install', 'lib/node/settings'];
+    const programs = readdirSync('dist').flatMap((name) => (name.endsWith('.js') ? `dist/${name}` : []));
+    for (const name of [...shipped, ...programs]) cpSync(name, path.join(root, name), { recursive: true });
     symlinkSync(path.resolve('node_modules'), path.join(root, 'node_modules'));
   });
   afterAll(() => rmSync(base, { recursive: true, force: true }));
