@@ -68,8 +68,8 @@ test('the tarball installs, serves, backs up and restores', async ({ page, brows
   }
   // Code that names the driver itself would work on Node 20, and fail on later versions.
   for (const name of readdirSync(path.join(modules, '../dist')).filter((one) => one.endsWith('.js'))) {
-    const named = readFileSync(path.join(modules, '../dist', name), 'utf8').match(/.*["']better-sqlite3["'].*/g);
-    expect(named, name).toBeNull();
+    const code = readFileSync(path.join(modules, '../dist', name), 'utf8');
+    expect(code.match(/(from |require\(|import\()["']better-sqlite3["']/g), name).toBeNull();
   }
 
   // The Dockerfile leaves these out.

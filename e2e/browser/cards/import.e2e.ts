@@ -25,7 +25,7 @@ test('a package is previewed, imported once and studied, and only its owner gets
   await page.goto('/review/import');
   await hydrated(page.getByLabel('Choose a file'));
   await page.getByText('Limits', { exact: true }).click();
-  await expect(page.getByText('300 MB')).toBeVisible();
+  await expect(page.getByText('300 MB', { exact: true })).toBeVisible();
   await choose(page, file);
   await expectStatus(page, 'Ready: 1 card, 2 reviews, 1 media file.');
   await expect(page.getByRole('region', { name: 'First cards' }).locator('code')).toHaveText('NX');

@@ -228,7 +228,8 @@ test('on a phone a newcomer sees the goal, the picture and a move at once, and k
   expect(await onTop()).toBe(true);
   await expect(page.getByRole('button', { name: 'Step' })).toBeInViewport();
   await movesGroup(page).getByRole('button').last().scrollIntoViewIfNeeded();
-  await page.mouse.wheel(0, 250);
+  // A wheel would scroll whatever the test before has left the mouse over.
+  await page.evaluate(() => scrollBy(0, 250));
   await expect(page.getByText('Your goal:')).not.toBeInViewport();
   await seesPicture();
   await expect(movesGroup(page).getByRole('button').last()).toBeInViewport();
