@@ -39,13 +39,21 @@ const selectByIds = `${select} AND cardId IN ${idList}`;
 const ofCourse = (sql: string): string =>
   `${sql} AND cardId < '${ownPrefix}' UNION ALL ${sql} AND cardId > '${ownPrefix}~'`;
 const selectOfCourse = ofCourse(select);
-// Every event raises a version. A fit or a new rule changes only the memory.
-const selectCourseStamp =
-  ofCourse(`SELECT ${['version', inMs('lastReview'), 'stability', 'decay', inMs('due')].map(total)}
-  FROM CardState WHERE userId = :userId`);
+// Every event raises a version. A fit changes only the memory.
+const selectCourseStamp = ofCourse(
+  `SELECT ${['version', 'stability', 'decay', 'scheduledDays'].map(total)} FROM CardState WHERE userId = :userId`,
+);
 
 export const findStates = (owner: Owner, ids: readonly string[]): Promise<States> =>
   selectStates(owner, selectByIds, ids);
+
+const selectOne = `${select} AND cardId = :cardId`;
+
+export async function findState({ query, userId }: Transaction, cardId: string): Promise<State> {
+  const [row] = await query<Row>(selectOne, { userId, cardId });
+  return row ? fromRow(row)[1] : unstarted;
+}
+
 export const findAllStates = (owner: Owner): Promise<States> => selectStates(owner, select);
 
 const courseStates = perProcess('course states', () => makeMemo<Promise<States>>(100));
@@ -116,9 +124,4 @@ export async function saveStates(tx: Transaction, states: States): Promise<void>
 
 export async function deleteStates({ prisma, userId }: Transaction, cardIds: readonly string[]): Promise<void> {
   for (const ids of inChunks(cardIds)) await prisma.cardState.deleteMany({ where: { userId, cardId: { in: ids } } });
-}
-
-/** The two users must have no card in common. */
-export async function moveStates({ prisma, userId }: Transaction, to: Transaction): Promise<void> {
-  await prisma.cardState.updateMany({ where: { userId }, data: { userId: to.userId } });
 }

@@ -5,7 +5,7 @@ import 'server-only';
 import { applied, type CardEvent, eventToUndo, standing } from '#lib/cards/schedule/fold.ts';
 import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
 import type { State } from '#lib/node/store/card-states.ts';
-import { findStates, saveStates, unstarted } from '#lib/node/store/card-states.ts';
+import { findState, saveStates } from '#lib/node/store/card-states.ts';
 import type { Transaction } from '#lib/node/store/database.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { addEvents, findLog, findLogEnd } from '#lib/node/store/review-log.ts';
@@ -67,7 +67,7 @@ function eventFor(wanted: NewEvent, log: readonly CardEvent[], now: number): Car
 export async function appendEventIn(tx: Transaction, wanted: NewEvent, now: number): Promise<WriteResult> {
   const { id, cardId, seenVersion } = wanted;
   if (!(await findCard(tx, cardId))) return { kind: 'no-such-card' };
-  const state = (await findStates(tx, [cardId])).get(cardId) ?? unstarted;
+  const state = await findState(tx, cardId);
   const { length, newestAt, isUndone, storedFor } = await findLogEnd(tx, cardId, id);
   if (storedFor) return { kind: storedFor === 'this card' ? 'saved' : 'stale', ...shown(state) };
   // An undo that names its event means the same at any version.
