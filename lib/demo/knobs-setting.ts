@@ -64,13 +64,13 @@ function experimentOf(choices: Choices, property: PropertyId): Experiment {
 }
 
 /** With other settings, the demo opens with the same faults as the author's run. */
-export function systemOf(setting: Setting): MadeSystem {
+export function systemOf(setting: Setting, steps?: number): MadeSystem {
   const made = scenarioOf(setting);
   if (made.kind === 'refused') return made;
   const system = compile(made.scenario);
   if (setting.kind === 'scenario' && setting.base !== made.scenario) {
     const asWritten = compile(setting.base);
-    const { trace } = sameFaults(asWritten, scheduleOf(asWritten, firstTrace(asWritten)), system);
+    const { trace } = sameFaults(asWritten, scheduleOf(asWritten, firstTrace(asWritten)), system, steps);
     return { kind: 'system', system: compile({ ...made.scenario, script: scriptOf(trace) }) };
   }
   return { kind: 'system', system };

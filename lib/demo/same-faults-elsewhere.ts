@@ -44,6 +44,7 @@ export function sameFaults(
   from: System,
   schedule: Schedule,
   to: System,
+  steps = maxSteps,
 ): { readonly trace: Trace; readonly missed: readonly FaultKind[] } {
   let followed = 0;
   // Computed on first use.
@@ -63,7 +64,7 @@ export function sameFaults(
       return onlyRepeats(worlds) ? null : known.pick(offered, world);
     },
   };
-  const trace = run(to, scheduler, maxSteps);
+  const trace = run(to, scheduler, steps);
   return { trace, missed: troubles.flatMap((one) => one.left().map(({ fault }) => fault.kind)) };
 }
 

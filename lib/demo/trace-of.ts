@@ -32,7 +32,7 @@ export function firstTrace(system: System): Trace {
 }
 
 /** Follows the script, then makes natural moves to the end, or until only heartbeats are left. */
-export function continueNaturally(system: System, script: readonly string[]): Trace {
+export function continueNaturally(system: System, script: readonly string[], steps = maxSteps): Trace {
   const [scheduled, quiet] = [scripted(script), natural()];
   const worlds: World[] = [];
   const scheduler: Scheduler = {
@@ -41,7 +41,7 @@ export function continueNaturally(system: System, script: readonly string[]): Tr
       return scheduled.pick(moves, world) ?? (onlyRepeats(worlds) ? null : quiet.pick(moves, world));
     },
   };
-  return run(system, scheduler, maxSteps);
+  return run(system, scheduler, steps);
 }
 
 /** Have all programs ended, and has the last world occurred before? A session can send heartbeats forever. */

@@ -163,6 +163,14 @@ async function hearSearches(page: Page): Promise<() => Promise<readonly string[]
   return () => page.evaluate(() => (globalThis as unknown as { heard: string[] }).heard);
 }
 
+test('the server leaves a long run to the browser', async ({ page }) => {
+  const errors = collectErrors(page);
+  const response = await page.goto('/demos/experiment?lock=etcd&hold=900&renew=third&at=130');
+  expect(await response.text()).not.toContain('data-demo');
+  await expect(moment(page)).toHaveValue('130');
+  expect(errors).toEqual([]);
+});
+
 test('a demo of any lock has a page with its picture', async ({ request }) => {
   for (const { id } of oneOfEach(scenarios, ({ backend }) => backend))
     expect(await (await request.get(`/demos/${id}`)).text(), id).toContain('role="img"');
