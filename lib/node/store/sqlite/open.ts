@@ -6,7 +6,7 @@ import { makeMutex } from '#lib/node/mutex.ts';
 import { type Database, defaultMaxWaitMs } from '../database.ts';
 import { codeOfError } from './advice.ts';
 import { noPrisma, openPrepared, openPrisma } from './clients.ts';
-import { scrub } from './scrub.ts';
+import { scrubberOf } from './scrub.ts';
 import { shareCommits } from './shared-commit.ts';
 
 const firstPauseMs = 5;
@@ -21,6 +21,9 @@ const writerPragmas = [
   // SQLite's own waiting would block the whole server, so `transact` waits instead.
   'busy_timeout = 0',
 ];
+
+const selectBytes = `SELECT (page_count - freelist_count) * page_size
+  FROM pragma_page_count, pragma_freelist_count, pragma_page_size`;
 
 const inodesOf = (file: string): string =>
   [file, `${file}-wal`].map((name) => statSync(name, { throwIfNoEntry: false })?.ino).join();
@@ -43,6 +46,7 @@ export async function openSqlite(file: string): Promise<Database> {
     const realFile = realpathSync(file);
     const inodes = inodesOf(realFile);
     const inTurn = makeMutex();
+    const scrubber = scrubberOf(realFile);
     const shared = shareCommits(preparedWriter.db, inTurn);
     const alone = <Result>(work: () => Promise<Result>): Promise<Result> =>
       inTurn(() => {
@@ -52,6 +56,7 @@ export async function openSqlite(file: string): Promise<Database> {
     return {
       reader: { prisma: prismaReader.prisma, query: preparedReader.query },
       async transact(userId, work, { onlyPrepared, maxWaitMs = defaultMaxWaitMs }) {
+        scrubber.postpone();
         const giveUpAt = performance.now() + maxWaitMs;
         for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(2 * pauseMs, maxPauseMs)) {
           try {
@@ -68,8 +73,8 @@ export async function openSqlite(file: string): Promise<Database> {
       async checkStorage() {
         if (inodesOf(realFile) !== inodes) throw Object.assign(new Error(), { code: 'DATABASE_GONE' });
       },
-      scrub: () => scrub(realFile),
-      close: () => alone(close),
+      scrub: async () => scrubber.scrub((await preparedReader.query<[number]>(selectBytes, []))[0]![0]),
+      close: () => scrubber.finish().then(() => alone(close)),
     };
   } catch (error) {
     // A monitor may call the health check every few seconds. Each failed call would leave a file open.

@@ -1,11 +1,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import Sqlite from 'better-sqlite3';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
 import { eraseUser } from '#lib/node/server/account/deletion.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
 import { transact } from '../database.ts';
 import { fillTables } from '../fill-tables.fixture.ts';
+import { maxQuickBytes, quietMs, scrubberOf } from './scrub.ts';
 
 let site: Site;
 beforeAll(async () => {
@@ -37,4 +38,30 @@ test('while another program reads, a deletion does not wait, and its traces go w
   await transact(id, async () => {}, { maxWaitMs: 1_000 });
   other.close();
   await expect.poll(() => filesWith(id), { timeout: 50_000 }).toEqual([]);
+});
+
+test('a large file is rewritten once no one has saved for a while, or before it is closed', async () => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const scrubber = scrubberOf(site.file);
+  async function leaveTrace(): Promise<void> {
+    const other = new Sqlite(site.file);
+    other
+      .exec("PRAGMA secure_delete = OFF; CREATE TABLE t AS SELECT printf('%.9999c', '~') AS a; DROP TABLE t")
+      .close();
+    await scrubber.scrub(maxQuickBytes + 1);
+  }
+  const traces = () => filesWith('~'.repeat(100));
+  await leaveTrace();
+  vi.advanceTimersByTime(quietMs - 1);
+  scrubber.postpone();
+  vi.advanceTimersByTime(quietMs - 1);
+  expect([vi.getTimerCount(), traces()]).toEqual([1, ['test.db']]);
+  vi.advanceTimersByTime(1);
+  expect(vi.getTimerCount()).toBe(0);
+  await scrubber.finish();
+  expect(traces()).toEqual([]);
+  await leaveTrace();
+  await scrubber.finish();
+  expect(traces()).toEqual([]);
 });
