@@ -37,7 +37,7 @@ export default async function QuizPage({ searchParams }: Props) {
   if (asked.kind !== 'round') return <Start trouble={asked.kind === 'bad' ? asked.why : null} />;
   const { round } = asked;
   if (round.seed === null || (round.of === null && round.only === null)) redirect(toAddress(await made(round)));
-  const questions = roundOf({ ...round, seed: round.seed });
+  const questions = await roundOf({ ...round, seed: round.seed });
   if (questions.length === 0) {
     return (
       <Start trouble="These lessons have no questions at this level, or the questions in the link do not exist." />

@@ -85,7 +85,7 @@ describe.each(exercises)('$id', ({ source, goals, review, repairs }) => {
 
   test.each(tried.filter(({ isRight }) => isRight))('passes $label', (repair) => expectToPass(repair.source, goals));
 
-  test.each(Object.entries(uselessPrograms))('fails a program that %s', (_, code) =>
+  test.each(oneOfEach(Object.entries(uselessPrograms), () => 'useless'))('fails a program that %s', (_, code) =>
     expect(fails(code, goals)).toBe(true),
   );
 });

@@ -30,10 +30,11 @@ type Violated = Extract<Verdict, { kind: 'violated' }>;
 type Limit = Extract<Verdict, { kind: 'unknown' }>['stoppedBy'];
 export type Search = Generator<Report, Verdict, 'stop' | undefined>;
 
-export function explore(system: System, property: PropertyId, bounds: Bounds): Search {
+/** `every` is the number of states between two reports. */
+export function explore(system: System, property: PropertyId, bounds: Bounds, every = REPORT_EVERY): Search {
   const found = system.observers.find(({ id }) => id === property);
   if (!found) throw new Error(`there is no property '${property}' to ask of scenario '${system.scenario.id}'`);
-  return search(system, found, bounds, true);
+  return search(system, found, bounds, true, every);
 }
 
 /**
@@ -45,7 +46,13 @@ export function exploreAll(system: System, bounds: Bounds): Search {
 }
 
 /** With `folds`, mirror images count as one state (search/symmetry.ts). */
-export function* search(system: System, property: Property | null, bounds: Bounds, folds: boolean): Search {
+export function* search(
+  system: System,
+  property: Property | null,
+  bounds: Bounds,
+  folds: boolean,
+  every = REPORT_EVERY,
+): Search {
   // Attach only the property in question; others would multiply the states.
   const searched: System = { ...system, properties: property ? [property] : [] };
   const { timing } = bounds;
@@ -68,16 +75,16 @@ export function* search(system: System, property: Property | null, bounds: Bound
       early = { ...violation(property, run, timing, progress()), mayBeLonger: true };
       if ((yield report()) === 'stop') return early;
     }
-    while (advance(round, REPORT_EVERY - (round.visited % REPORT_EVERY))) {
+    while (advance(round, every - (round.visited % every))) {
       if (round.found !== 0) {
         const shown = runTo(round, round.found);
         if (shown) return verdictOf(property, shown, timing, progress());
         // If a property keeps names in order, no run leads to some mirror images. So search again without them.
-        if (folds) return yield* search(system, property, bounds, false);
+        if (folds) return yield* search(system, property, bounds, false, every);
         throw new Error('the search has made a move that step.ts does not offer');
       }
       if (round.full) return stopped('states');
-      if (round.visited % REPORT_EVERY !== 0) continue;
+      if (round.visited % every !== 0) continue;
       if (bytesOfStates(round.seen) + bytesOfLocals(steps.locals) > (bounds.bytes ?? MAX_BYTES))
         return stopped('memory');
       if ((yield report()) === 'stop') return stopped('cancel');

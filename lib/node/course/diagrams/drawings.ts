@@ -5,14 +5,18 @@ import type { Card } from '#lib/cards/card.ts';
 import { describe } from '#lib/diagram/describe.ts';
 import type { Diagram, Drawing, Figure, View } from '#lib/diagram/diagram.ts';
 import { svgOf } from '#lib/diagram/svg.ts';
+import { makeMemo } from '#lib/memo.ts';
+import { perProcess } from '#lib/node/per-process.ts';
 
-const drawn = new Map<Diagram, Readonly<Record<View, Drawing>>>();
+/** By content, since each of Next's bundles has its own copy of a diagram. */
+const drawn = perProcess('drawings', () => makeMemo<Readonly<Record<View, Drawing>>>(500));
+const keys = new WeakMap<Diagram, string>();
 
 function viewsOf(diagram: Diagram): Readonly<Record<View, Drawing>> {
   const draw = (view: View): Drawing => ({ svg: svgOf(diagram, view), text: describe(diagram, view) });
-  const views = drawn.get(diagram) ?? { whole: draw('whole'), question: draw('question'), answer: draw('answer') };
-  drawn.set(diagram, views);
-  return views;
+  const key = keys.get(diagram) ?? JSON.stringify(diagram);
+  keys.set(diagram, key);
+  return drawn(key, () => ({ whole: draw('whole'), question: draw('question'), answer: draw('answer') }));
 }
 
 const figureOf = (diagram: Diagram): Figure => ({ ...viewsOf(diagram).whole, caption: diagram.caption });

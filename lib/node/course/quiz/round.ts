@@ -1,5 +1,6 @@
 // Chooses the questions of a round on the server: from the lessons in its address, no deeper than asked, mixed by its
 // seed. So a page contains only its own questions.
+import { givingWay } from '#lib/node/give-way.ts';
 import type { RoundAddress } from '#lib/quiz/address.ts';
 import { seedOf } from '#lib/quiz/history.ts';
 import { mix, upTo } from '#lib/quiz/mix.ts';
@@ -25,15 +26,18 @@ export function questionsOf(of: RoundAddress['of']): readonly Question[] {
 }
 
 /** Ignores slugs and ids that the course does not have; empty when none are left. */
-export function roundOf({
+export async function roundOf({
   seed,
   count,
   depth,
   of,
   only,
-}: RoundAddress & { readonly seed: number }): readonly RoundQuestion[] {
+}: RoundAddress & { readonly seed: number }): Promise<readonly RoundQuestion[]> {
   const among = only ? only.flatMap((id) => questionById(id) ?? []) : upTo(questionsOf(of), depth);
-  return mix(among, { seed, count }).flatMap((question) => shown(question, seed) ?? []);
+  const round = [];
+  // The engine makes some of them.
+  for await (const question of givingWay(mix(among, { seed, count }))) round.push(shown(question, seed));
+  return round.filter((question) => question !== null);
 }
 
 /** In the given order. */

@@ -11,7 +11,7 @@ import { finishMove } from './merge-guest.ts';
 
 /** The tables that can be large, with the rows that one transaction deletes. The others go with the user's row. */
 const slices: readonly (readonly [Table, number])[] = [
-  ['ReviewLog', 1000],
+  ['ReviewLog', 500],
   ['CardState', 1000],
   ['QuizAnswer', 1000],
   ['Prediction', 1000],

@@ -8,13 +8,14 @@ import { makeMemo } from '#lib/memo.ts';
 import { giveWay } from '#lib/node/give-way.ts';
 import { makeMutex } from '#lib/node/mutex.ts';
 
+const statesPerSlice = 250;
 const inTurn = makeMutex();
 /** Has room for every level with every setting. */
 const results = makeMemo<Promise<boolean>>(1000);
 
 function holds(scenario: Scenario, property: PropertyId): Promise<boolean> {
   return inTurn(async () => {
-    const search = explore(compile(scenario), property, boundsOf(scenario));
+    const search = explore(compile(scenario), property, boundsOf(scenario), statesPerSlice);
     for (;;) {
       await giveWay();
       const step = search.next();

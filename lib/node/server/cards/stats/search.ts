@@ -53,6 +53,7 @@ export async function betterWeights(
 ): Promise<(Trained & Comparison) | FitRefusal> {
   if (reviewCount(all) < minReviews) return { kind: 'too-few' };
   const before = await replay(all, inUse?.weights ?? null);
+  await giveWay();
   const cutoff = cutoffOf(before, inUse?.at ?? null);
   if (cutoff === null) return { kind: 'too-few-spaced' };
   await giveWay();
@@ -60,6 +61,8 @@ export async function betterWeights(
   await giveWay();
   const trained = await train(set);
   if (trained.kind !== 'trained') return trained;
-  const comparison = compare(before, await replay(all, trained.weights), cutoff);
+  const after = await replay(all, trained.weights);
+  await giveWay();
+  const comparison = compare(before, after, cutoff);
   return comparison.isBetter ? { ...trained, ...comparison } : { kind: 'no-better' };
 }

@@ -3,12 +3,14 @@
 // leaves the old states or the new.
 import 'server-only';
 import type { Fit } from '#lib/cards/stats/fit.ts';
+import { givingWay } from '#lib/node/give-way.ts';
 import type { StoredState } from '#lib/node/store/card-states.ts';
 import { findAllStates, saveStates } from '#lib/node/store/card-states.ts';
 import { type Transaction, transact } from '#lib/node/store/database.ts';
 import { saveFit } from '#lib/node/store/fits.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
 import { findRules } from '#lib/node/store/rule-changes.ts';
+import { inChunks } from '#lib/node/store/sql.ts';
 import { eachLog, foldState } from '../card-log.ts';
 
 /** Null goes back to the standard weights. */
@@ -20,7 +22,9 @@ export async function storeFit(userId: string, fit: Fit | null): Promise<void> {
     const stored = [...(await findAllStates(tx))];
     const changed = stored.flatMap(([cardId, { version }]) => (states.get(cardId)?.version === version ? [] : cardId));
     for (const [cardId, log] of await findLogs(tx, changed)) states.set(cardId, foldState(cardId, log, rules));
-    await saveStates(tx, new Map(stored.map(([cardId, state]) => [cardId, states.get(cardId) ?? state])));
+    for await (const some of givingWay(inChunks(stored))) {
+      await saveStates(tx, new Map(some.map(([cardId, state]) => [cardId, states.get(cardId) ?? state])));
+    }
     // No cards are left if the learner was deleted or moved to an account meanwhile.
     await saveFit(tx, stored.length > 0 ? fit : null);
   }
