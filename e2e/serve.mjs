@@ -6,7 +6,8 @@ import { root } from '../lib/node/install/installation.mjs';
 
 const deleteData = () => fs.rmSync(process.env.E2E_DATA ?? '', { recursive: true, force: true });
 deleteData();
-const options = ['--min-semi-space-size=32', '--import', path.join(root, 'e2e/support/site/fixed-nonce.mjs')];
+const preloads = ['e2e/support/site/fixed-nonce.mjs', 'lib/testing/quick-hashes.mjs'];
+const options = ['--min-semi-space-size=32', ...preloads.map((file) => `--import=${path.join(root, file)}`)];
 const server = spawn(process.execPath, [...options, path.join(root, 'prisma', 'setup.mjs'), 'start'], {
   cwd: root,
   stdio: 'inherit',

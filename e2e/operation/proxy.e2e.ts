@@ -1,9 +1,11 @@
 // The manual's examples for nginx and Caddy, and nginx with nothing but `proxy_pass`. Only ports and the certificate
 // are changed.
+
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
+import { oneOfEach } from '#lib/testing/sweep.fixture.ts';
 import { findProgram } from '../conformance/servers/process.ts';
 import { freshEmail, signUp } from '../support/account-forms.ts';
 import { allSent, gradeCard } from '../support/keys.ts';
@@ -95,7 +97,7 @@ const proxies: readonly (readonly [string, () => Promise<Running>, boolean])[] =
   ['Caddy as in the manual', startCaddy, true],
 ];
 
-for (const [name, start, takesLargeFiles] of proxies) {
+for (const [name, start, takesLargeFiles] of oneOfEach(proxies, ([name]) => name.split(' ')[0])) {
   test(`behind ${name}, a learner saves, signs up and signs out`, async ({ browser }) => {
     proxy = await start();
     const baseURL = `https://${host}:${port}`;

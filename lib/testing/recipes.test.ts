@@ -19,6 +19,7 @@ import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { type Example, examples } from './recipes.fixture.ts';
+import { isWhole } from './sweep.fixture.ts';
 
 vi.setConfig({ testTimeout: 240_000, hookTimeout: 60_000 });
 
@@ -26,6 +27,8 @@ const root = path.resolve(import.meta.dirname, '../..');
 const copy = mkdtempSync(path.join(os.tmpdir(), 'fencepost-recipes-'));
 const files = examples.filter((example): example is Example & { file: string } => example.file !== undefined);
 const commands = examples.filter(({ language }) => language === 'sh').flatMap(({ text }) => text.trim().split('\n'));
+/** A test run of its own takes a quarter of a minute. */
+const tried = commands.filter((command) => isWhole || !command.includes('vitest'));
 
 /**
  * A `diff` block shows existing lines, and with a plus the lines to add. Other blocks are new files, or are added to
@@ -78,7 +81,7 @@ beforeAll(() => {
 afterAll(() => rmSync(copy, { recursive: true, force: true }));
 
 describe('following the manual', () => {
-  test.each(commands)('%s', (command) => {
+  test.each(tried)('%s', (command) => {
     const { status, stdout, stderr } = spawnSync(command, { cwd: copy, shell: true, encoding: 'utf8' });
     expect(status, `${stdout}\n${stderr}`).toBe(0);
   });

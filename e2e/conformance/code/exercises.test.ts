@@ -45,6 +45,7 @@ describeWith(['redis'], 'the programs of the exercises on a real Redis', () => {
   test('a program that the checker breaks without a fault breaks the same guarantee there', async () => {
     const found: { id: string; label: string; guarantee: Guarantee; breaksThere: boolean }[] = [];
     for (const { id, label, source, goals } of programs.filter(({ isRight }) => !isRight)) {
+      if (!isWhole && found.length === 3) break;
       const outcome = verdictOf(source, goals);
       const guarantee = isNeverReleased(outcome) ? 'nobody-stuck' : violationOf(outcome)?.guarantee;
       if (!guarantee || (!isWhole && found.some((one) => one.guarantee === guarantee))) continue;

@@ -2,9 +2,11 @@
 // and watches, and every answer must be equal. If no lease expires, revisions are compared as numbers, counted from the
 // start of the script. If leases expire, several scripts run on one server at the same time to share the waiting, so
 // only the order of revisions is compared. Left out: a change of the leader, which needs more than one server.
+
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { etcd } from '#lib/lock/index.ts';
+import { runs } from '#lib/testing/sweep.fixture.ts';
 import { type EtcdServer, startEtcd } from '../servers/etcd.ts';
 import { describeWith } from '../servers/suite.ts';
 import { until } from '../servers/until.ts';
@@ -166,7 +168,7 @@ describeWith(['etcd'], 'the simulated etcd and the real one', () => {
           expect(withoutRefused(simulated), step).toEqual(withoutRefused(real));
         }
       }),
-      { numRuns: 40 },
+      { numRuns: runs(40) },
     );
     const all = ['granted', 'lease already exists', 'requested lease not found', 'succeeded', 'failed', 'told'];
     for (const what of all) expect(seen.get(what) ?? 0, what).toBeGreaterThan(0);

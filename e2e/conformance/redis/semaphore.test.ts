@@ -1,10 +1,12 @@
 // Compares the simulated semaphore with three Lua scripts on a sorted set in a real Redis: the same random operations,
 // answer by answer. Each script also returns the time that it has read from the server's clock, and the simulated
 // server gets that time. So the answers must be equal even in the millisecond in which a permit ends.
+
 import fc from 'fast-check';
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { FOREVER } from '#lib/lock/index.ts';
+import { runs } from '#lib/testing/sweep.fixture.ts';
 import { connectRedis, type RedisServer, startRedis } from '../servers/redis.ts';
 import { describeWith } from '../servers/suite.ts';
 import { simulatedServer } from '../simulated.ts';
@@ -105,7 +107,7 @@ describeWith(['redis'], 'the simulated semaphore and a sorted set in a real Redi
     const alike = fc.asyncProperty(steps, fc.integer({ min: 1, max: 3 }), async (script, holders) => {
       for (const what of await play(script, holders)) seen.add(what);
     });
-    await fc.assert(alike, { seed: 1, numRuns: 80 });
+    await fc.assert(alike, { seed: 1, numRuns: runs(80) });
     const afterGrant = Object.keys(LUA).flatMap((script) => [0, 1].map((reply) => `${script} ${reply} after a grant`));
     const wanted = ['acquire 1', 'acquire 0', 'renew 0', 'release 0', ...afterGrant];
     expect(wanted.filter((what) => !seen.has(what))).toEqual([]);

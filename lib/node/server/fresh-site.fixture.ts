@@ -1,6 +1,7 @@
 // Gives a test file its own migrated database, and no cookies. In the project `postgres` that is a schema of the test
 // run's server, and otherwise a file in a temporary folder.
 import 'server-only';
+import '#lib/testing/quick-hashes.mjs';
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';

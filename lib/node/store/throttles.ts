@@ -1,5 +1,5 @@
 // The table Throttle: the recent tries that count towards a limit. No user owns a row, so each has its own lock.
-import { connect, type Connection, transact } from './database.ts';
+import { type Connection, connect, transact } from './database.ts';
 import { storedTime } from './sql.ts';
 
 export type Tries = { readonly times: readonly number[]; readonly until: number };

@@ -1,11 +1,13 @@
 // A database of any earlier version is migrated without losing a row, even if the program is killed or the disk is
 // full.
+
 import { spawn, spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import Sqlite from 'better-sqlite3';
 import { expect, test } from 'vitest';
 import { root } from '#lib/node/install/installation.mjs';
+import { isWhole } from '#lib/testing/sweep.fixture.ts';
 import { type Migration, migrate } from './apply-migrations.ts';
 import {
   all,
@@ -77,7 +79,7 @@ writeFileSync(
 
 test('a process that is killed at any point leaves the old database or the new one, and the next start finishes', async () => {
   const states = new Set<number>();
-  for (let calls = 1; ; calls += 1) {
+  for (let calls = 1; ; calls += isWhole ? 1 : 3) {
     const file = await databaseAfter(all.slice(0, -2));
     const before = rowsIn(file);
     const { signal } = spawnSync(process.execPath, ['--import', killer, 'prisma/migrate.mjs', file], {
