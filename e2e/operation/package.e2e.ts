@@ -67,9 +67,9 @@ test('the tarball installs, serves, backs up and restores', async ({ page, brows
     cpSync(path.join(root, 'node_modules', binary), path.join(modules, binary));
   }
   // Code that names the driver itself would work on Node 20, and fail on later versions.
-  for (const name of readdirSync(path.join(modules, '../dist')).filter((one) => one.endsWith('.js'))) {
-    const code = readFileSync(path.join(modules, '../dist', name), 'utf8');
-    expect(code.match(/(from |require\(|import\()["']better-sqlite3["']/g), name).toBeNull();
+  for (const { path: name } of files.filter((file) => /^(dist|\.next\/server)\/.*\.js$/.test(file.path))) {
+    const code = readFileSync(path.join(modules, '..', name), 'utf8');
+    expect(code.match(/(from |\()["']better-sqlite3["']/g), name).toBeNull();
   }
 
   // The Dockerfile leaves these out.
