@@ -134,7 +134,7 @@ export function Samples({ cards, isStored }: { cards: readonly CardSides[]; isSt
           <div className="min-w-0">
             <CardText card={card} side="question" />
           </div>
-          <div className="min-w-0 text-muted">
+          <div className="min-w-0 border-line text-muted max-sm:border-l-2 max-sm:pl-3">
             <CardText card={card} side="answer" />
           </div>
         </div>

@@ -189,3 +189,9 @@ export async function moveOwnCards(from: Transaction, to: Transaction): Promise<
   );
   await from.prisma.ownCard.updateMany({ where: { userId: from.userId }, data: { userId: to.userId } });
 }
+
+export async function isTagUsed(owner: Owner, tag: string): Promise<boolean> {
+  const { query, userId } = await connect(owner);
+  const sql = `SELECT 1 FROM OwnCard WHERE userId = :userId AND replace(tags, :tag, '') <> tags LIMIT 1`;
+  return (await query(sql, { userId, tag: JSON.stringify(tag) })).length > 0;
+}

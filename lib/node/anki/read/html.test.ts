@@ -18,6 +18,11 @@ test.each([
     '```go\nif a < b {\n  x\n\n}\n```',
   ],
   ['<ol start=3><li>a<ul><li>b</ul><li>c</ol>d', '3. a\n\n   - b\n4. c\n\nd'],
+  [
+    '<table><tr><th>a<th>b<tr><td>1<br>2<td>3<tr><td colspan=2>4</table>',
+    '| a | b |\n| --- | --- |\n| 1 2 | 3 |\n| 4 |  |',
+  ],
+  ['<table><tr><th>a<th>b<tr><td>1</table>', 'a\nb\n\n1'],
   ['<table><tr><th>a<th>b<tr><td>1<td>2</table>', '| a | b |\n| --- | --- |\n| 1 | 2 |'],
   ['10<sup>3</sup> 2<sup>n</sup>', '10³ 2^(n)'],
   ['<a href="https://example.org/(a)">x</a> <a href="javascript:y()">y</a>', '[x](https://example.org/%28a%29) y'],

@@ -8,7 +8,8 @@ import type { FindMedia } from './file-note.ts';
 import { type Macros, withFormulas } from './formulas.ts';
 import * as markup from './markup.ts';
 import { Skip, tooLong } from './refusal.ts';
-import { isHidden, maxHtml } from './template.ts';
+import { isHidden, type Styles, styleOf } from './styles.ts';
+import { maxHtml } from './template.ts';
 
 type Element = {
   readonly name: string;
@@ -20,8 +21,8 @@ type Element = {
   text: string;
 };
 
-/** What a note type adds to its cards. `styles` are by selector: a tag, or a class with its dot. */
-export type Look = { readonly macros: Macros; readonly styles: ReadonlyMap<string, string> };
+/** What a note type adds to its cards. */
+export type Look = { readonly macros: Macros; readonly styles: Styles };
 const plainLook: Look = { macros: new Map(), styles: new Map() };
 
 const deepest = 100;
@@ -70,7 +71,8 @@ function blockOf({ name, text, attributes }: Element): string | null {
   if (/^h[1-6]$/.test(name)) return markup.paragraphEdge + markup.emphasized(text, 2) + markup.paragraphEdge;
   if (name === 'blockquote') return markup.block(markup.settled(text).replace(/^(?=.|\n)/gm, '> '));
   if (name === 'li' || name === 'tr') return markup.itemStart + text;
-  if (name === 'td' || name === 'th') return text + markup.cellEnd;
+  if (name === 'td' || name === 'th')
+    return text + markup.cellEnd.repeat(Number(attributes.colspan?.match(/^[1-9]\d?$/)?.[0] ?? 1));
   if (name === 'ul') return markup.list(text, null);
   if (name === 'ol') return markup.list(text, Number(attributes.start?.match(/^\d{1,6}$/)?.[0] ?? 1));
   return name === 'table' ? markup.table(text) : null;
@@ -95,8 +97,7 @@ function closed(element: Element, parent: Element, find: FindMedia): string {
 
 /** Editors put code on the clipboard as a `div` that keeps its spaces. Word processors do that to prose too. */
 function opened(name: string, attributes: Element['attributes'], parent: Element, { styles }: Look): Element {
-  const classes = attributes.class?.split(' ').map((one) => `.${one}`) ?? [];
-  const style = [...[name, ...classes].map((selector) => styles.get(selector)), attributes.style].join(';');
+  const style = styleOf(name, attributes, styles);
   const spaces = [...style.matchAll(/white-space(?:-collapse)?: *([\w-]+)/gi)].at(-1)?.[1];
   const keepsLines = spaces ? /^(pre|break)/i.test(spaces) : parent.keepsLines;
   const isMonospace = /font(-family)?:[^;]*(mono|consol|courier|menlo|monaco)/i.test(style);
@@ -142,7 +143,7 @@ export function markdownOf(html: string, side: 'question' | 'answer', find: Find
       takeText();
       const parent = parents.pop();
       if (!parent) return;
-      const isShown = side === 'answer' || !isHidden(current.attributes);
+      const isShown = side === 'answer' || !isHidden(name, current.attributes, look.styles);
       const piece =
         isShown && (name === 'anki-mathjax' ? formulaOf(current, parent, formulas) : closed(current, parent, find));
       if (piece) parent.text = parent.isCode ? parent.text + piece : markup.joined(parent.text, piece);

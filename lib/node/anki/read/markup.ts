@@ -96,7 +96,10 @@ export function list(text: string, first: number | null): string {
   return block(lines.join('\n'));
 }
 
-/** A table that only lays out the card becomes lines. */
+/** A cell of Markdown has one line. Lists and code blocks need theirs. */
+const cellOf = (text: string): string => (text.includes(ready) ? settled(text) : settled(text).replace(/\n+/g, ' '));
+
+/** A table that only lays out the card becomes lines, with a paragraph for each row of several cells. */
 export function table(text: string): string {
   const [caption = '', ...parts] = text.split(itemStart);
   const rows = parts.map((row) =>
@@ -104,11 +107,12 @@ export function table(text: string): string {
       .trim()
       .replace(/\ufdd4$/, '')
       .split(cellEnd)
-      .map(settled),
+      .map(cellOf),
   );
   const [head = [], ...body] = rows;
   const isGrid = rows.every((row) => row.length === head.length && !/\n|(?<!\\)\|/.test(row.join()));
-  if (!isGrid || head.length < 2 || body.length === 0) return block(settled(text));
+  if (head.length < 2 || body.length === 0) return block(settled(text));
+  if (!isGrid) return block(settled(text.replaceAll(itemStart, paragraphEdge)));
   return caption + block([head, head.map(() => '---'), ...body].map((row) => `| ${row.join(' | ')} |`).join('\n'));
 }
 

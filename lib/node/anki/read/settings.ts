@@ -5,6 +5,7 @@ import { macrosIn } from './formulas.ts';
 import type { Look } from './html.ts';
 import { numberAt, textAt } from './protobuf.ts';
 import { damaged, Refusal } from './refusal.ts';
+import { stylesIn } from './styles.ts';
 import { parseTemplate, type Template } from './template.ts';
 
 export type NoteType = Look & {
@@ -32,26 +33,17 @@ type JsonType = {
   tmpls: { qfmt: string; afmt: string }[];
 };
 
-/** Of a style sheet, only rules about white space matter here, and only with a plain selector. */
-function stylesIn(css: string): Look['styles'] {
-  const rules = css
-    .replace(/\/\*[^*]*\*\//g, '')
-    .split('}')
-    .map((rule) => rule.split('{'));
-  return new Map(
-    rules.flatMap(([selectors = '', style = '']) =>
-      style.includes('white-space') ? selectors.split(',').map((selector) => [selector.trim(), style] as const) : [],
-    ),
-  );
-}
-
 function noteTypeOf({ type, css, latexPre, flds, tmpls }: JsonType): NoteType {
+  const styles = stylesIn(css ?? '');
   return {
     isCloze: type === 1,
     fields: flds.map(({ name }) => String(name)),
-    templates: tmpls.map(({ qfmt, afmt }) => ({ front: parseTemplate(qfmt), back: parseTemplate(afmt) })),
+    templates: tmpls.map(({ qfmt, afmt }) => ({
+      front: parseTemplate(qfmt, styles),
+      back: parseTemplate(afmt, styles),
+    })),
     macros: macrosIn([latexPre, ...tmpls.flatMap(({ qfmt, afmt }) => [qfmt, afmt])].join('\n')),
-    styles: stylesIn(css ?? ''),
+    styles,
   };
 }
 

@@ -2,6 +2,7 @@
 // The text of a field is never read as a template, so nothing expands twice.
 import { Parser } from 'htmlparser2';
 import { Refusal, Skip, tooLong } from './refusal.ts';
+import { isHidden, type Styles } from './styles.ts';
 
 /** Text at even positions, the insides of `{{…}}` at odd ones. */
 export type Template = readonly string[];
@@ -10,15 +11,12 @@ export type Fields = ReadonlyMap<string, string>;
 /** Pasted HTML is many times longer than its text. */
 export const maxHtml = 500_000;
 
-export const isHidden = (attributes: Readonly<Record<string, string>>): boolean =>
-  'hidden' in attributes || /display: *none|visibility: *hidden/i.test(attributes.style ?? '');
-
 /** A script may reveal a hidden field. Hidden text without a field is the same on each card, and stays hidden. */
-function withoutHiddenText(source: string): string {
+function withoutHiddenText(source: string, styles: Styles): string {
   const starts: number[] = [];
   let result = source;
   const parser: Parser = new Parser({
-    onopentag: (_, attributes) => starts.push(isHidden(attributes) ? parser.startIndex : -1),
+    onopentag: (name, attributes) => starts.push(isHidden(name, attributes, styles) ? parser.startIndex : -1),
     onclosetag(_, isImplied): void {
       const [start, end] = [starts.pop() ?? -1, parser.endIndex + 1];
       if (start < 0 || isImplied || /\{\{(?!(Tags|Deck|Subdeck)\}\})[^{}]*\}\}/.test(source.slice(start, end))) return;
@@ -29,10 +27,10 @@ function withoutHiddenText(source: string): string {
   return result.replaceAll('\0', '');
 }
 
-export function parseTemplate(source: string): Template {
+export function parseTemplate(source: string, styles: Styles): Template {
   const shown = source.replace(/<(script|style)\b.*?(<\/\1>|$)/gis, '');
   if (shown.length > maxHtml) throw new Refusal('A card template in this file is too long. Shorten it in Anki.');
-  return withoutHiddenText(shown).split(/\{\{([^{}]*)\}\}/);
+  return withoutHiddenText(shown, styles).split(/\{\{([^{}]*)\}\}/);
 }
 
 export const withoutTags = (html: string): string => html.replace(/<[^<>]*>/g, '');

@@ -23,8 +23,14 @@ const markdownSigns = [
 const isMarkdown = (cell: string): boolean =>
   markdownSigns.some((sign) => sign.test(cell)) || (/^[-*] .+\n[-*] /m.test(cell) && !/\*\S|__|\\|^ {4}/m.test(cell));
 
+const pythonBlock = /^[ \t]*(async )?(def|class|for|if|while|with|try)\b.*:\n[ \t]/m;
+/** With these, the tags of a cell are meant as HTML, also around code. */
+const htmlLayout = /<(pre|code|br)\b|&(nbsp|lt);/i;
+
 /** Some lines are indented, and half of them end as lines of code do. */
 function isCode(cell: string): boolean {
+  if (cell.includes('```')) return false;
+  if (pythonBlock.test(cell)) return true;
   const lines = cell.split('\n').filter((line) => line.trim());
   return (
     /\n[ \t]/.test(cell) &&
@@ -42,7 +48,9 @@ const outsideCode = (cell: string, change: (prose: string) => string): string =>
 function fromMarkdown(cell: string, find: FindMedia): string {
   const picture = (whole: string, alt: string, name: string): string =>
     /^https?:/i.test(name) ? whole : markdownOf(`<img src="${escaped(name)}" alt="${escaped(alt)}">`, 'answer', find);
-  const markdown = outsideCode(withoutMarks(cell), (prose) =>
+  // A sheet with one line for each card has no other way to end a line of code.
+  const fenced = cell.replace(/```[^`\n]*```/g, (code) => code.replace(/<br ?\/?>/gi, '\n'));
+  const markdown = outsideCode(withoutMarks(fenced), (prose) =>
     prose.replace(/<br ?\/?>/gi, '\n').replace(/!\[([^[\]]*)\]\(([^()]+)\)/g, picture),
   );
   // One line is no heading: “# of nodes”.
@@ -65,8 +73,9 @@ function cellOf(cell: string, side: Side, statedHtml: string | undefined, find: 
     .split(markdownCode)
     .filter((_, at) => at % 2 === 0)
     .join('x');
-  if (statedHtml ? statedHtml === 'true' : htmlTags.test(prose)) return markdownOf(cell, side, find);
-  if (!cell.includes('```') && isCode(cell)) return markdownOf(`<pre>${escaped(cell)}</pre>`, side, find);
+  const isHtml = htmlTags.test(prose) && (htmlLayout.test(prose) || !isCode(cell));
+  if (statedHtml ? statedHtml === 'true' : isHtml) return markdownOf(cell, side, find);
+  if (isCode(cell)) return markdownOf(`<pre>${escaped(cell)}</pre>`, side, find);
   const text = /\[latex\]/i.test(cell) ? cell : outsideCode(cell, withoutDollars);
   if (isMarkdown(cell)) return fromMarkdown(text, find);
   if (!statedHtml && /\S<br ?\/?>/i.test(prose)) return markdownOf(cell, side, find);

@@ -6,11 +6,19 @@ import { rowsOf, type TextRow, typedSigns } from './rows.ts';
 const sheetSigns = ['\t', ';', ',', '|'];
 
 /** How surely a row is a card, by what splits it. */
-const sureness = { sheetSign: 1, typedSign: 0.9, punctuation: 0.8, gapWithoutSign: 0.7, gap: 0.6, cutQuote: 0.4 };
+const sureness = {
+  sheetSign: 1,
+  typedSign: 0.9,
+  punctuation: 0.8,
+  gapWithoutSign: 0.7,
+  gap: 0.6,
+  cutQuote: 0.4,
+  cutSentence: 0.2,
+};
 
 /** Whether each of these signs in the line is followed by a space, as in a sentence, or is a decimal comma. */
 export const isPunctuation = (line: string, sign: string): boolean =>
-  /^[,;]$/.test(sign) && !line.replace(/[,;] +(?![ "])|\d,(?=\d)/g, '').includes(sign);
+  /^[,;]$/.test(sign) && !line.replace(/(?<!\?)[,;] +(?![ "])|\d,(?=\d)/g, '').includes(sign);
 
 function surenessOf({ cells, line }: TextRow, lines: readonly string[], sign: string): number {
   if (cells.filter(Boolean).length < 2) {
@@ -21,7 +29,9 @@ function surenessOf({ cells, line }: TextRow, lines: readonly string[], sign: st
   const cutsQuote = cells.some((cell) => /[,;\t]"[^"]*$|^[^"]*"[,;\t]\S/.test(cell) && text.includes(cell));
   if (cutsQuote && sign !== '\t') return sureness.cutQuote;
   if (isTyped) return sureness.typedSign;
-  return text.includes(sign) && isPunctuation(text, sign) ? sureness.punctuation : sureness.sheetSign;
+  if (!text.includes(sign) || !isPunctuation(text, sign)) return sureness.sheetSign;
+  // The line is one question, or another sign has divided it before the comma.
+  return text.trimEnd().endsWith('?') || /:\s|>>|=/.test(cells[0]!) ? sureness.cutSentence : sureness.punctuation;
 }
 
 /** From 0 to 1. It counts lines, so that the lines of code in a quoted cell do not outnumber the rows. */
@@ -33,7 +43,8 @@ function fitOf(rows: readonly TextRow[], lines: readonly string[], sign: string)
 
 /** Many rows have no answer, or a few lines hold all the cards. */
 export function looksWrong(rows: readonly TextRow[], lines: readonly string[], sign: string): boolean {
-  const isOneLine = rows.length === 1 && rows[0]!.cells.filter(Boolean).length > 10;
+  const cells = rows.length === 1 ? rows[0]!.cells.filter(Boolean) : [];
+  const isOneLine = cells.length > 10 || cells.filter((cell) => /\w[,;]\w/.test(cell)).length > 1;
   return isOneLine || fitOf(rows, lines, sign) < 0.55;
 }
 
@@ -43,5 +54,8 @@ export function guessSeparator(lines: readonly string[]): string {
   const { delimiter } = Papa.parse(lines.join('\n'), options).meta;
   const signs = [...new Set(['\t', delimiter, ...sheetSigns, ...typedSigns])];
   const fits = signs.map((sign) => fitOf(rowsOf(lines, 0, sign), lines, sign));
-  return signs[fits.indexOf(Math.max(...fits))]!;
+  const best = Math.max(...fits);
+  // In Obsidian, cards stand among prose.
+  const isNote = best <= sureness.punctuation && lines.some((line) => /\? ?::|^\?\??$/.test(line));
+  return isNote ? '::' : signs[fits.indexOf(best)]!;
 }

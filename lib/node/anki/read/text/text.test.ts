@@ -75,6 +75,7 @@ test.each<[string, string, number]>([
   ['comma', 'What is std::mutex?,A lock - in C++\nAnd std::latch?,A counter - also in C++', 2],
   ['comma', 'lease, a lock that ends\ntoken, a number', 2],
   ['comma', 'p,a,one;two\nr,b,one;three', 2],
+  ['comma', 'What is std::mutex?, A lock\nWhat is std::latch?, A counter', 2],
   ['semicolon', '1,5;2,5\n3,5;4,5', 2],
   ['semicolon', 'Who, and when?;You, now, here\nWhy, then?;So, it, ends', 2],
   ['tab', 'a,b\tc,d\ne,f\tg,h', 2],
@@ -91,9 +92,19 @@ test.each<[string, string, number]>([
 test.each([
   '## Lease\nIt ends, unless renewed.\n\n## Token\nIt rises.\n\n## Quorum\nA majority.',
   'lease => it ends, unless renewed\ntoken => it rises\nquorum => a majority',
+  'Q: Who checks it, and when\nA: The storage, always',
+  'Who checks it, and when?\nThe storage, always',
+  'lease: it ends, unless renewed\ntoken >> it rises, always',
+  'lease,a lock that ends;token,a number;quorum,a majority;',
   'a,1;b,2;c,3;d,4;e,5;f,6;g,7;h,8;i,9;j,10;k,11;l,12',
 ])('the separator of %j looks wrong', (text) => {
   expect(read(text)).toMatchObject({ format: { separatorLooksWrong: true } });
+});
+
+test('Obsidian’s cards are found among prose with commas', () => {
+  const note =
+    'Leases matter, as clients pause.\nSee the paper, part 2.\nTokens help, too.\nWho, and when?::The storage';
+  expect(sidesIn(note)).toEqual([['Who, and when?', 'The storage']]);
 });
 
 test('any separator can be typed, and the roles of the columns chosen', () => {
@@ -149,6 +160,10 @@ test.each([
   ['- a\n- b', '- a\n- b'],
   ['- a*b\n- c*d', '\\- a\\*b\n\\- c\\*d'],
   ['def f(x):\n\treturn x * 2', '```\ndef f(x):\n\treturn x * 2\n```'],
+  ['def f(x):\n    # see `a`\n    b = 1\n    return b', '```\ndef f(x):\n    # see `a`\n    b = 1\n    return b\n```'],
+  ['function A() {\n  return <div>a</div>;\n}', '```\nfunction A() {\n  return <div>a</div>;\n}\n```'],
+  ['<pre>f() {\n  a;\n}</pre>', '```\nf() {\n  a;\n}\n```'],
+  ['```py<br>if a:<br>    b()<br>```', '```py\nif a:\n    b()\n```'],
   ['Steps\n  take\n  renew', 'Steps\n\u00a0\u00a0take\n\u00a0\u00a0renew'],
   ['$2^n$ and \\(a_1\\) or $$\\frac ab$$', '\\(2^n\\) and \\(a_1\\) or \\[\\frac ab\\]'],
   ['$5 or $6, $a/$b, $$ BEGIN $$', '$5 or $6, $a/$b, $$ BEGIN $$'],

@@ -143,6 +143,13 @@ test('a second deck with the same question keeps both cards, and each file corre
   expect(await answersAndTags()).toEqual(['a basin file::canals', 'keeps out file::locks']);
 });
 
+test('an unrelated file of the same name gets another tag, and keeps it when it grows', async () => {
+  await importSheet('export.csv', 'q,1');
+  expect(await importSheet('export.csv', 'r,2')).toMatchObject({ added: 1, tag: 'file::export-2' });
+  await importSheet('export.csv', 'r,3\ns,4');
+  expect(await answersAndTags()).toEqual(['1 file::export', '3 file::export-2', '4 file::export-2']);
+});
+
 test('a renamed file with mostly the same rows corrects them, and the learner’s choice wins', async () => {
   await importSheet('a.csv', 'q,1\nr,2');
   expect(await importSheet('a (1).csv', 'q,1\nr,3')).toMatchObject({ added: 0, updated: 1 });

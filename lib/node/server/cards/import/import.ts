@@ -4,9 +4,11 @@ import { readFile } from 'node:fs/promises';
 import type { ImportReport } from '#lib/cards/import.ts';
 import { maxOwnCards } from '#lib/cards/own-card.ts';
 import type { FileNote } from '#lib/node/anki/read/file-note.ts';
+import { fileTagOf, isNamedFileTag } from '#lib/node/anki/read/tags.ts';
 import { type Job, pathIn } from '#lib/node/anki/reader/job.ts';
 import { type Owner, transact } from '#lib/node/store/database.ts';
 import { countOwnCards } from '#lib/node/store/own-cards.ts';
+import { ownTag } from './own-tag.ts';
 import { planBatch, type Run } from './plan.ts';
 import { storedFor, storePlan } from './store.ts';
 
@@ -24,9 +26,13 @@ export async function importCards(
   const { now } = job;
   const [{ sameQuestion }, overlap] = [job.chosen, { rows: 0, byFile: new Map() }];
   const run: Run = { userId, write, now, report, sameQuestion, overlap, room: await roomFor(userId) };
+  const named = fileTagOf(job.chosen.name);
+  let tag = isNamedFileTag(named) ? undefined : named;
   for (let batch = 0; batch < batches; batch += 1) {
     signal?.throwIfAborted();
-    const notes = JSON.parse(await readFile(pathIn(job, `batch-${batch}`), 'utf8')) as FileNote[];
+    const read = JSON.parse(await readFile(pathIn(job, `batch-${batch}`), 'utf8')) as FileNote[];
+    tag ??= await ownTag(userId, named, read);
+    const notes = read.map((note) => ({ ...note, tags: note.tags.map((one) => (one === named ? tag! : one)) }));
     if (!write) planBatch(notes, await storedFor(userId, notes), run);
     else {
       await transact(userId, async (tx) => {
