@@ -4,7 +4,6 @@ import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { defineConfig } from 'vitest/config';
-import { sweep } from './testing/sweep.fixture.ts';
 
 const root = path.dirname(import.meta.dirname);
 /** These tests need modules of their own, because they replace some, or change what a module keeps. */
@@ -42,7 +41,7 @@ const sharing = {
 };
 
 /** The store is tested through the code that uses it. All those tests run a second time, on PostgreSQL. */
-const usingStore = sweep(['lib/node/server', 'lib/node/store'], ['app'])
+const usingStore = ['lib/node/server', 'lib/node/store', ...(process.env.WHOLE_SWEEPS ? ['app'] : [])]
   .flatMap((folder) => readdirSync(path.join(root, folder), { recursive: true }).map((file) => `${folder}/${file}`))
   .filter((file) => file.endsWith('.test.ts') && !file.includes('/sqlite/'))
   .filter((file) => /openSite\(|export\.fixture/.test(readFileSync(path.join(root, file), 'utf8')));

@@ -109,7 +109,8 @@ export function finishMove(guestId: string, accountId: string): Promise<void> {
 
 /** Leaves the first user alone unless they are a guest. Also finishes moves to this account that were interrupted. */
 export async function mergeGuest(guestId: string | null, accountId: string): Promise<void> {
-  if (guestId && guestId !== accountId) {
+  // Locking another account could deadlock with its own sign-in.
+  if (guestId && guestId !== accountId && (await findProfile(guestId))?.guest) {
     await transact(accountId, async (account) => {
       const guest = await lockOtherUser(account, guestId);
       if (!(await findProfile(guest))?.guest) return;

@@ -16,10 +16,13 @@ async function canHaveNote(userId: string | undefined, about: string): Promise<b
 
 type NoteResult = { readonly kind: 'saved'; readonly text: string } | { readonly kind: 'too-long' };
 
+/** As PostgreSQL would store it, so that a repeated edit finds its own text. */
+const storable = (text: string): string => text.replace(/\p{Surrogate}/gu, '\uFFFD').replaceAll('\0', '\uFFFD');
+
 /** An empty note is deleted. */
 export function storeNote(userId: string, about: string, edit: NoteEdit, now: number): Promise<NoteResult> {
   return transact(userId, async (tx) => {
-    const text = mergedNote((await findNotes(tx, [about]))[about] ?? '', edit);
+    const text = mergedNote((await findNotes(tx, [about]))[about] ?? '', { ...edit, text: storable(edit.text) });
     if (text.length > maxJoinedNote) return { kind: 'too-long' };
     await (text.trim() === '' ? deleteNotes(tx, [about]) : saveNotes(tx, [{ about, text, changedAt: new Date(now) }]));
     return { kind: 'saved', text };

@@ -131,6 +131,7 @@ test('a newer text does not take a gap with it that was studied here since', asy
 test.each([
   ['different notes are joined', 'mine', 'theirs', -1, 'mine\n\ntheirs'],
   ['a note that went on there replaces its beginning', 'one', 'one, two\nthree', 1, 'one, two\nthree'],
+  ['a note that was shortened here stays', 'TTL 30', 'TTL 300', -1, 'TTL 30'],
   ['a note that went on here stays', 'one, two', 'one', -1, 'one, two'],
   ['a line that was deleted here stays deleted', 'one', 'one\ntwo', -1, 'one'],
   ['lines that both added are kept, and the shared ones once', 'one\nmine', 'one\ntheirs', 1, 'one\nmine\n\ntheirs'],

@@ -6,7 +6,6 @@ import type { ImportReport } from '#lib/cards/import.ts';
 import type { Part } from '#lib/node/anki/data-file/parts.ts';
 import { type Job, pathIn } from '#lib/node/anki/reader/job.ts';
 import { giveWay } from '#lib/node/give-way.ts';
-import { transact } from '#lib/node/store/database.ts';
 import type { Target } from '../cards/import/import.ts';
 import { type CardChange, newMerge } from './merge.ts';
 import { mergePart } from './merge-part.ts';
@@ -14,7 +13,7 @@ import { mergePart } from './merge-part.ts';
 export async function importData(
   job: Job,
   batches: number,
-  { userId, write, signal }: Target,
+  { userId, write, signal, store }: Target,
   report: ImportReport,
 ): Promise<ImportReport> {
   const merge = { ...newMerge(true), skipped: report.skipped, omitted: report.omitted };
@@ -22,7 +21,7 @@ export async function importData(
     signal?.throwIfAborted();
     const part = deserialize(await readFile(pathIn(job, `batch-${batch}`))) as Part;
     const options = { onlyPrepared: part.table === 'ReviewLog' };
-    await (write ? transact(userId, (tx) => mergePart(tx, part, merge), options) : mergePart(userId, part, merge));
+    await (write ? store((tx) => mergePart(tx, part, merge), options) : mergePart(userId, part, merge));
     await giveWay();
   }
   const cards: Record<CardChange, number> = { added: 0, updated: 0, unchanged: 0 };

@@ -48,10 +48,11 @@ function hasLinesOf(one: string, other: string): boolean {
   return other.split('\n').every((line) => line === '' || lines.has(line));
 }
 
-/** A newer note that only extends the other, or only leaves out lines, is an edit of it. All others are joined. */
+/** A newer note that extends or shortens the other, or leaves out lines, is an edit of it. Others are joined. */
 function joinedNote(own: Row<'Note'>, incoming: Row<'Note'>, { omit }: Context): Row<'Note'> {
   if (hasLinesOf(own.text, incoming.text)) return own;
-  const isEdit = own.text.includes(incoming.text) || hasLinesOf(incoming.text, own.text);
+  const isEdit =
+    own.text.includes(incoming.text) || incoming.text.includes(own.text) || hasLinesOf(incoming.text, own.text);
   if (isEdit && own.changedAt > incoming.changedAt) return own;
   const text = mergedNote(own.text, { text: incoming.text, seen: [] });
   if (text.length <= maxJoinedNote) {

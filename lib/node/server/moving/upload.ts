@@ -8,7 +8,9 @@ import { emptyReport, type ImportResult, maxMegabytes, type Refused, refused, si
 import { type Job, pathIn, type Read } from '#lib/node/anki/reader/job.ts';
 import { readInProcess } from '#lib/node/anki/reader/process.ts';
 import { makeMutex } from '#lib/node/mutex.ts';
-import { importCards } from '../cards/import/import.ts';
+import { transact } from '#lib/node/store/database.ts';
+import { isStaying } from '#lib/node/store/whole-user/departures.ts';
+import { importCards, type Target } from '../cards/import/import.ts';
 import { mediaPlan, storeMedia } from '../cards/media.ts';
 import { importData } from './import-data.ts';
 
@@ -46,6 +48,8 @@ async function saveUpload({ body, statedSize = 0 }: Upload, path: string): Promi
   }
 }
 
+const userLeft = refused('You signed in or deleted your data during the import. Import the file again.');
+
 async function take(job: Job, { batches, isData, ...read }: Read, upload: Upload): Promise<ImportResult> {
   const { write, signal } = upload;
   const userId = await upload.userId();
@@ -55,7 +59,11 @@ async function take(job: Job, { batches, isData, ...read }: Read, upload: Upload
     return refused(`Your pictures and sounds would pass ${maxMegabytes.allMedia} MB. ${advice}`);
   }
   const report = { ...emptyReport(), ...read, kind: 'report', media: media.added.length } as const;
-  return (isData ? importData : importCards)(job, batches, { userId, write, signal }, report);
+  const store: Target['store'] = (work, options) =>
+    transact(userId, async (tx) => ((await isStaying(tx)) ? work(tx) : Promise.reject(userLeft)), options);
+  return (isData ? importData : importCards)(job, batches, { userId, write, signal, store }, report).catch((error) =>
+    error === userLeft ? userLeft : Promise.reject(error),
+  );
 }
 
 async function importIn(folder: string, upload: Upload): Promise<ImportResult> {

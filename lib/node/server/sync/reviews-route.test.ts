@@ -1,7 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import fc from 'fast-check';
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { database } from '#lib/node/store/database.ts';
+import { mergeGuest } from '../account/merge-guest.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { withRequest } from '../request/this-request.ts';
 import { startSession } from '../session/session.ts';
@@ -39,6 +41,27 @@ async function send(operations: readonly unknown[], viewerId = userId): Promise<
   const { kind, answers } = await (await post(JSON.stringify({ viewerId, operations }))).json();
   return answers?.map((answer: { kind: string }) => answer.kind) ?? kind;
 }
+
+test('a batch of a guest who signs in meanwhile stays in the browser', async () => {
+  const [db, account] = [await database(), await site.newUser()];
+  const { transact } = db;
+  const spy = vi.spyOn(db, 'transact').mockImplementationOnce(async (...given) => {
+    await mergeGuest(userId, account);
+    return transact(...given);
+  });
+  onTestFinished(() => spy.mockRestore());
+  expect(await send([grade({ cardId: 'own_moved-0' })])).toBe('somebody-else');
+});
+
+test('a note with characters that PostgreSQL cannot store is safe to repeat', async () => {
+  const note = {
+    reviewId: randomUUID(),
+    kind: 'note',
+    input: { about: 'lesson:fencing', text: 'a\0b\ud800', seen: [] },
+  };
+  expect(await send([note, note])).toEqual(['saved', 'saved']);
+  expect(await site.db.note.findMany({ where: { userId } })).toMatchObject([{ text: 'a\uFFFDb\uFFFD' }]);
+});
 
 test('grades that waited are merged once at their time, and an outdated live one is refused', async () => {
   const now = Date.now();

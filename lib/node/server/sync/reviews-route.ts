@@ -5,8 +5,8 @@ import { maxBatch } from '#lib/sync/operation.ts';
 import { type PlainRequest, postedJson } from '../request/posted-json.ts';
 import { thisRequest } from '../request/this-request.ts';
 import { refuseOthers, wrongUserResponse } from '../session/action.ts';
-import { renewSession } from '../session/session.ts';
-import { viewer } from '../session/viewer.ts';
+import { renewSession, session } from '../session/session.ts';
+import { findViewer, viewer } from '../session/viewer.ts';
 import { saveOperation } from './save-operation.ts';
 
 // Operations are parsed one by one, so that a damaged one does not block the rest.
@@ -27,5 +27,8 @@ export async function saveOperations(request: PlainRequest): Promise<object> {
   if (context) context.guestKey = posted.guestKey;
   const answers = [];
   for (const operation of posted.operations) answers.push(await saveOperation(who, operation, Date.now()));
+  // A guest who signs in meanwhile takes their cards along. The browser then keeps the batch for the account.
+  const isRefused = answers.some(({ kind }) => kind !== 'saved');
+  if (who && isRefused && !(await findViewer(await session()))) return wrongUserResponse();
   return { kind: 'answered', answers };
 }

@@ -40,6 +40,16 @@ async function checkSchema(client: pg.PoolClient, url: string): Promise<void> {
   }
 }
 
+/** The driver reads times and numbers from text, and needs PostgreSQL's default forms. */
+async function checkFormats(client: pg.PoolClient): Promise<void> {
+  const sql = `SELECT current_setting('DateStyle') LIKE 'ISO%' AND current_setting('extra_float_digits')::int > 0 AS ok`;
+  if ((await client.query(sql)).rows[0].ok) return;
+  throw new UserError(
+    'PostgreSQL writes dates or numbers in another form. Run: ' +
+      'ALTER ROLE CURRENT_USER SET DateStyle = ISO; ALTER ROLE CURRENT_USER SET extra_float_digits = 1',
+  );
+}
+
 /** For a command: one connection, for as long as the work takes. What it has not committed is rolled back. */
 export async function withClient<Result>(
   url: string,
@@ -49,6 +59,7 @@ export async function withClient<Result>(
   const client = await pool.connect().catch(explainer(url));
   try {
     return await checkSchema(client, url)
+      .then(() => checkFormats(client))
       .then(() => work(client))
       .catch(explainer(url));
   } finally {

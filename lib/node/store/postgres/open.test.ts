@@ -7,6 +7,7 @@ import { type Connection, transact } from '../database.ts';
 import { findNotes, saveNotes } from '../notes.ts';
 import { byDialect } from '../sql.ts';
 import { findProfile } from '../users.ts';
+import { withClient } from './clients.ts';
 import { statementOf } from './statements.ts';
 
 let site: Site;
@@ -36,6 +37,13 @@ test('any text can be an id or a note, and only the character 0 changes', async 
     { numRuns: 30 },
   );
 });
+
+test.each(['DateStyle%3DSQL', 'extra_float_digits%3D0'])(
+  'a server with %s is refused, with advice',
+  async (setting) => {
+    await expect(withClient(`${site.file}%20-c${setting}`, async () => {})).rejects.toThrow('ALTER ROLE');
+  },
+);
 
 test('an interview is read whatever was typed in it', async () => {
   const userId = await site.newUser();

@@ -1,7 +1,7 @@
 // Users on their way out: those being deleted, and guests whose rows are moving to an account. That takes many
 // transactions, so the user's row says so, and the work can go on after a crash.
 import { connect, database, type Owner, type Transaction } from '../database.ts';
-import { leavingVersion } from '../users.ts';
+import { findProfile, leavingVersion } from '../users.ts';
 
 /** `movesTo` is the account that gets the user's rows; null if they are deleted. */
 export type Departure = { readonly userId: string; readonly movesTo: string | null };
@@ -20,6 +20,10 @@ export async function isLeaving(owner: Owner): Promise<boolean> {
   const { prisma, userId } = await connect(owner);
   return (await prisma.user.count({ where: { id: userId, sessionVersion: leavingVersion } })) > 0;
 }
+
+/** Neither leaving nor gone. */
+export const isStaying = async (owner: Owner): Promise<boolean> =>
+  ((await findProfile(owner))?.sessionVersion ?? leavingVersion) !== leavingVersion;
 
 export async function listDepartures(): Promise<readonly Departure[]> {
   const { prisma } = (await database()).reader;

@@ -150,6 +150,13 @@ test('an unrelated file of the same name gets another tag, and keeps it when it 
   expect(await answersAndTags()).toEqual(['1 file::export', '3 file::export-2', '4 file::export-2']);
 });
 
+test('an import stops, and says so, when its guest has signed in', async () => {
+  const account = await site.newUser();
+  const signIn = () => mergeGuest(userId, account).then(() => userId);
+  const result = await importFile(userId, Buffer.from('q,1'), { userId: signIn });
+  expect(result).toMatchObject({ kind: 'refused', message: expect.stringContaining('Import the file again') });
+});
+
 test('a renamed file with mostly the same rows corrects them, and the learner’s choice wins', async () => {
   await importSheet('a.csv', 'q,1\nr,2');
   expect(await importSheet('a (1).csv', 'q,1\nr,3')).toMatchObject({ added: 0, updated: 1 });

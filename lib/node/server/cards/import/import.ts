@@ -6,21 +6,27 @@ import { maxOwnCards } from '#lib/cards/own-card.ts';
 import type { FileNote } from '#lib/node/anki/read/file-note.ts';
 import { fileTagOf, isNamedFileTag } from '#lib/node/anki/read/tags.ts';
 import { type Job, pathIn } from '#lib/node/anki/reader/job.ts';
-import { type Owner, transact } from '#lib/node/store/database.ts';
+import type { Owner, Transaction, TransactOptions } from '#lib/node/store/database.ts';
 import { countOwnCards } from '#lib/node/store/own-cards.ts';
 import { ownTag } from './own-tag.ts';
 import { planBatch, type Run } from './plan.ts';
 import { storedFor, storePlan } from './store.ts';
 
-/** `write` is false for a preview. */
-export type Target = { readonly userId: string; readonly write: boolean; readonly signal?: AbortSignal | undefined };
+export type Target = {
+  readonly userId: string;
+  /** False for a preview. */
+  readonly write: boolean;
+  readonly signal?: AbortSignal | undefined;
+  /** Runs a transaction of the user. */
+  store(work: (tx: Transaction) => Promise<void>, options?: TransactOptions): Promise<void>;
+};
 
 const roomFor = async (owner: Owner): Promise<number> => maxOwnCards - (await countOwnCards(owner));
 
 export async function importCards(
   job: Job,
   batches: number,
-  { userId, write, signal }: Target,
+  { userId, write, signal, store }: Target,
   report: ImportReport,
 ): Promise<ImportReport> {
   const { now } = job;
@@ -35,7 +41,7 @@ export async function importCards(
     const notes = read.map((note) => ({ ...note, tags: note.tags.map((one) => (one === named ? tag! : one)) }));
     if (!write) planBatch(notes, await storedFor(userId, notes), run);
     else {
-      await transact(userId, async (tx) => {
+      await store(async (tx) => {
         // Another import may have used some of it.
         run.room = await roomFor(tx);
         const stored = await storedFor(tx, notes);
