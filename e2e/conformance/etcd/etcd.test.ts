@@ -6,7 +6,6 @@
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { etcd } from '#lib/lock/index.ts';
-import { runs } from '#lib/testing/sweep.fixture.ts';
 import { type EtcdServer, startEtcd } from '../servers/etcd.ts';
 import { describeWith } from '../servers/suite.ts';
 import { until } from '../servers/until.ts';
@@ -168,7 +167,7 @@ describeWith(['etcd'], 'the simulated etcd and the real one', () => {
           expect(withoutRefused(simulated), step).toEqual(withoutRefused(real));
         }
       }),
-      { numRuns: runs(40) },
+      { numRuns: 40 },
     );
     const all = ['granted', 'lease already exists', 'requested lease not found', 'succeeded', 'failed', 'told'];
     for (const what of all) expect(seen.get(what) ?? 0, what).toBeGreaterThan(0);

@@ -8,7 +8,6 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { simulatedRedis } from '#lib/code/lua/redis.fixture.ts';
 import { scriptArgs, scriptReplies, withoutScriptName } from '#lib/code/lua/scripts.fixture.ts';
 import type { RedisReply } from '#lib/lock/index.ts';
-import { runs } from '#lib/testing/sweep.fixture.ts';
 import { connectRedis, type RedisServer, startRedis } from '../servers/redis.ts';
 import { describeWith } from '../servers/suite.ts';
 import { type RawStep, rawScripts, type Word } from './raw-script.ts';
@@ -80,7 +79,7 @@ describeWith(['redis'], 'the Redis for ordinary code and the real one', () => {
   }
 
   test('give the same replies to random commands, transactions and scripts of two clients', async () => {
-    await fc.assert(fc.asyncProperty(rawScripts, play), { seed: 1, numRuns: runs(200) });
+    await fc.assert(fc.asyncProperty(rawScripts, play), { seed: 1, numRuns: 200 });
     expect(WANTED.filter((what) => !seen.has(what))).toEqual([]);
   });
 

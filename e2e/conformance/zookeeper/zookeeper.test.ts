@@ -5,7 +5,6 @@
 
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { runs } from '#lib/testing/sweep.fixture.ts';
 import { describeWith } from '../servers/suite.ts';
 import { until } from '../servers/until.ts';
 import { connectZookeeper, startZookeeper, type Zookeeper, type ZookeeperServer } from '../servers/zookeeper.ts';
@@ -138,7 +137,7 @@ describeWith(['zookeeper'], 'the simulated ZooKeeper and the real one', () => {
 
   test('give the same answers and the same numbers, and report each deletion once', async () => {
     seen.clear();
-    await fc.assert(fc.asyncProperty(fc.array(timeless, { minLength: 4, maxLength: 4 }), agree), { numRuns: runs(50) });
+    await fc.assert(fc.asyncProperty(fc.array(timeless, { minLength: 4, maxLength: 4 }), agree), { numRuns: 50 });
     for (const what of ['found', 'not found', 'deleted', NO_NODE, 'told'])
       expect(seen.get(what) ?? 0, what).toBeGreaterThan(0);
   });

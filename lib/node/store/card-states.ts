@@ -39,9 +39,9 @@ const selectByIds = `${select} AND cardId IN ${idList}`;
 const ofCourse = (sql: string): string =>
   `${sql} AND cardId < '${ownPrefix}' UNION ALL ${sql} AND cardId > '${ownPrefix}~'`;
 const selectOfCourse = ofCourse(select);
-// Every event raises a version. A fit changes only the memory.
+// Every event raises a version. A fit or a new rule changes only the memory.
 const selectCourseStamp = ofCourse(
-  `SELECT ${['version', 'stability', 'decay', 'scheduledDays'].map(total)} FROM CardState WHERE userId = :userId`,
+  `SELECT ${['version', 'stability', 'decay', inMs('due')].map(total)} FROM CardState WHERE userId = :userId`,
 );
 
 export const findStates = (owner: Owner, ids: readonly string[]): Promise<States> =>

@@ -2,7 +2,7 @@
 DROP INDEX "CardState_userId_due_idx";
 
 -- AlterTable
-ALTER TABLE "User" ADD COLUMN     "movesTo" TEXT;
+ALTER TABLE "User" ADD COLUMN     "movesTo" TEXT COLLATE "C";
 
 -- AlterTable
 ALTER TABLE "CardState" ADD COLUMN     "paused" BOOLEAN NOT NULL DEFAULT false;
