@@ -6,14 +6,19 @@ import type { AddressInfo } from 'node:net';
 import { warmUpGrader } from '#lib/node/course/practice/grader.ts';
 import { courseJson } from '../sync/deck-route.ts';
 
-/** Next loads its renderer with the first page, so it gets one, on a port that closes again. */
-async function renderHome(site: http.RequestListener): Promise<void> {
+/** Next loads its renderer with the first page, and the engine with the first demo. */
+const firstPages = ['/', '/demos/seat-14a'];
+
+/** On a port that closes again. */
+async function renderFirstPages(site: http.RequestListener): Promise<void> {
   const server = http.createServer(site).listen(0, '127.0.0.1');
   try {
     await once(server, 'listening');
     const { port } = server.address() as AddressInfo;
-    const [page] = await once(http.get({ host: '127.0.0.1', port, agent: false }), 'response');
-    await once(page.resume(), 'end');
+    for (const path of firstPages) {
+      const [page] = await once(http.get({ host: '127.0.0.1', port, path, agent: false }), 'response');
+      await once(page.resume(), 'end');
+    }
   } finally {
     server.close();
   }
@@ -21,5 +26,6 @@ async function renderHome(site: http.RequestListener): Promise<void> {
 
 /** Call it before the server listens. If a step fails, the first request that needs it reports why. */
 export async function warmUp(site: http.RequestListener): Promise<void> {
-  for (const step of [async () => courseJson(), warmUpGrader, () => renderHome(site)]) await step().catch(() => {});
+  for (const step of [async () => courseJson(), warmUpGrader, () => renderFirstPages(site)])
+    await step().catch(() => {});
 }
