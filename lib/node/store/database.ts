@@ -38,6 +38,8 @@ export const defaultMaxWaitMs = 40_000;
 export type Database = {
   readonly reader: Connection;
   transact<Result>(userId: string, work: Work<Result>, options: TransactOptions): Promise<Result>;
+  /** The same object until the user's rows may have changed; null if that is not known. */
+  revisionOf(userId: string): object | null;
   /** Throws if writes would succeed and yet be lost. */
   checkStorage(): Promise<void>;
   /** Removes what is left of deleted rows. */

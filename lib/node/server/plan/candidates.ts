@@ -12,7 +12,7 @@ import { findStates, type State, unstarted } from '#lib/node/store/card-states.t
 import type { Activity } from '#lib/node/store/review-log.ts';
 import { loadShortlist } from '#lib/node/store/summaries/own-shortlist.ts';
 import { defaultMinutes, type Settings } from '#lib/plan/types.ts';
-import { oncePerRequest } from '../request/once-per-request.ts';
+import { sharedRead } from '../request/shared-read.ts';
 import { readActivity, readCourseStates, readLessons, readSurprises } from './reads.ts';
 
 export type Candidate = Entry & State;
@@ -98,7 +98,7 @@ async function findCandidates(
   };
 }
 
-const readCandidates = oncePerRequest(findCandidates);
+const readCandidates = sharedRead(findCandidates);
 
 /** `planned` cards are included even if their lesson is still unread. */
 export async function loadCandidates(

@@ -13,7 +13,7 @@ import { findRules } from '#lib/node/store/rule-changes.ts';
 import { findProgressStamp } from '#lib/node/store/summaries/stamps.ts';
 import { wholeMinutes } from '#lib/plan/minutes.ts';
 import type { Plan, Step } from '#lib/plan/types.ts';
-import { oncePerRequest } from '../request/once-per-request.ts';
+import { sharedRead } from '../request/shared-read.ts';
 import { type Candidate, loadCandidates } from './candidates.ts';
 import { loadPlan } from './plan.ts';
 
@@ -42,7 +42,7 @@ async function loadDayPlan(userId: string, today: LocalDay, settings: StoredSett
   });
 }
 
-export const dayPlan = oncePerRequest(loadDayPlan);
+export const dayPlan = sharedRead(loadDayPlan);
 
 /** The steps without the cards that were finished today. */
 export function stepsLeft(steps: readonly Step[], entries: readonly Candidate[], today: Day): readonly Step[] {

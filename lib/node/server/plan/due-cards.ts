@@ -8,6 +8,7 @@ import type { LocalDay } from '#lib/day.ts';
 import { frontCopy } from '#lib/node/per-process.ts';
 import { findOwnCards } from '#lib/node/store/own-cards.ts';
 import { cardsIn } from '#lib/plan/types.ts';
+import { sharedRead } from '../request/shared-read.ts';
 import { type Candidates, loadCandidates } from './candidates.ts';
 import { dayPlan, stepsLeft } from './day-plan.ts';
 import { eveningNow, isOpen } from './evenings.ts';
@@ -16,7 +17,7 @@ import { readSettings } from './reads.ts';
 /** `tonight` has the cards of each open step. */
 type Today = Candidates & { readonly learner: Learner; readonly tonight: readonly (readonly string[])[] };
 
-export async function loadToday(userId: string, today: LocalDay): Promise<Today> {
+async function findToday(userId: string, today: LocalDay): Promise<Today> {
   const [settings, running] = [await readSettings(userId), await eveningNow(userId, today)];
   const begun = running?.steps.find((step) => isOpen(step) && step.cardsLeft.length > 0)?.cardsLeft;
   const steps = settings && !running ? (await dayPlan(userId, today, settings)).tonight : [];
@@ -34,7 +35,9 @@ export async function loadToday(userId: string, today: LocalDay): Promise<Today>
   return { ...found, tonight, learner: { ...found.learner, planned: settings || running ? planned : null } };
 }
 
-async function findDeck(userId: string, today: LocalDay, upTo = 0): Promise<Deck> {
+export const loadToday = sharedRead(findToday);
+
+async function findDeck(userId: string, today: LocalDay, upTo: number): Promise<Deck> {
   const { entries, learner, inDeck } = await loadToday(userId, today);
   const review = reviewOf(entries, learner, today, upTo);
   const ownIds = review.cards.map(({ card }) => card.id).filter(isOwnId);
@@ -47,8 +50,10 @@ async function findDeck(userId: string, today: LocalDay, upTo = 0): Promise<Deck
   return { ...review, cards, inDeck };
 }
 
+const readDeck = frontCopy('readDeck', sharedRead(findDeck));
+
 /** For `upTo`, see `reviewOf`. */
-export const loadDeck = frontCopy('loadDeck', findDeck);
+export const loadDeck = (userId: string, today: LocalDay, upTo = 0): Promise<Deck> => readDeck(userId, today, upTo);
 
 /** The number of waiting cards, for the navigation. */
 export async function dueCount(userId: string, today: LocalDay): Promise<number> {

@@ -19,7 +19,7 @@ import { filterOwnIds } from '#lib/node/store/own-cards.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import { passageKey, type Step } from '#lib/plan/types.ts';
 import { storeReading } from '../lessons/reading.ts';
-import { oncePerRequest } from '../request/once-per-request.ts';
+import { sharedRead } from '../request/shared-read.ts';
 import { meetsBar } from './answer-strength.ts';
 import { readEvenings, readExerciseResults, readLevelsWon } from './reads.ts';
 import { openPassages, passagesIn, passagesRead } from './taught.ts';
@@ -115,7 +115,7 @@ async function loadEvening(owner: Owner, day: Day): Promise<EveningNow | null> {
 }
 
 /** The evening of this day with its progress; null if it was not begun. */
-export const eveningNow = oncePerRequest(loadEvening);
+export const eveningNow = sharedRead(loadEvening);
 
 export const isOpen = ({ state }: StepNow): boolean => state === 'open';
 

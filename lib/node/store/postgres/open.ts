@@ -36,6 +36,8 @@ export async function openPostgres(url: string): Promise<Database> {
         }),
       ).catch(explain);
     },
+    // Other processes write all the time.
+    revisionOf: () => null,
     // The server looks after its files, and autovacuum frees deleted rows.
     checkStorage: async () => {},
     scrub: async () => {},

@@ -6,6 +6,7 @@ import { makeMutex } from '#lib/node/mutex.ts';
 import { type Database, defaultMaxWaitMs } from '../database.ts';
 import { codeOfError } from './advice.ts';
 import { noPrisma, openPrepared, openPrisma } from './clients.ts';
+import { revisionsOf } from './revisions.ts';
 import { scrubberOf } from './scrub.ts';
 import { shareCommits } from './shared-commit.ts';
 
@@ -46,6 +47,7 @@ export async function openSqlite(file: string): Promise<Database> {
     const realFile = realpathSync(file);
     const inodes = inodesOf(realFile);
     const inTurn = makeMutex();
+    const revisions = revisionsOf(preparedWriter.db, prismaWriter);
     const scrubber = scrubberOf(realFile);
     const shared = shareCommits(preparedWriter.db, inTurn);
     const alone = <Result>(work: () => Promise<Result>): Promise<Result> =>
@@ -62,7 +64,8 @@ export async function openSqlite(file: string): Promise<Database> {
           try {
             return await (onlyPrepared
               ? shared.transact(() => work({ prisma: noPrisma, query: preparedWriter.query }))
-              : alone(() => prismaWriter.transact(userId, work)));
+              : alone(() => revisions.ownCommit(() => prismaWriter.transact(userId, work)))
+            ).finally(() => revisions.end(userId));
           } catch (error) {
             // Only taking the lock can fail in this way, so the work has not begun.
             if (!codeOfError(error).startsWith('SQLITE_BUSY') || performance.now() >= giveUpAt) throw error;
@@ -70,6 +73,7 @@ export async function openSqlite(file: string): Promise<Database> {
           }
         }
       },
+      revisionOf: revisions.of,
       async checkStorage() {
         if (inodesOf(realFile) !== inodes) throw Object.assign(new Error(), { code: 'DATABASE_GONE' });
       },

@@ -6,12 +6,14 @@ import { type Choice, type DeckCard, forgottenDays, matching, passes, traitsOf }
 import { searchedText, searchFor } from '#lib/cards/deck/search.ts';
 import { addToTally, type Group, type Tally } from '#lib/cards/deck/tally.ts';
 import type { Day } from '#lib/day.ts';
+import { givingWay } from '#lib/node/give-way.ts';
 import { findStates, unstarted } from '#lib/node/store/card-states.ts';
 import { findOwnCards } from '#lib/node/store/own-cards.ts';
 import { findForgotten } from '#lib/node/store/review-log.ts';
 import type { Listed, OwnGroup, Slice, View } from '#lib/node/store/summaries/own-groups.ts';
 import { countGroups, eachText, listInGroups, listSlices } from '#lib/node/store/summaries/own-groups.ts';
 import { courseDeck } from '../../plan/candidates.ts';
+import { sharedRead } from '../../request/shared-read.ts';
 
 /** The cards that were found in one slice. */
 export type Part = { readonly slice: Slice; readonly groups: readonly OwnGroup[] };
@@ -53,22 +55,36 @@ async function searched(userId: string, slice: Slice, words: string): Promise<Sl
   return { ...slice, ids };
 }
 
-async function findOwn(view: View, choice: Choice, tally?: Tally): Promise<readonly Part[]> {
-  const parts: Part[] = [];
-  for (const whole of await listSlices(view.userId)) {
-    const slice = choice.words === undefined ? whole : await searched(view.userId, whole, choice.words);
-    const groups = await countGroups(view, slice);
-    if (tally) addToTally(tally, slice === whole ? groups : await countGroups(view, whole), groups, choice);
-    parts.push(...partsWith([{ slice, groups }], (group) => passes(group, choice)));
+const readView = sharedRead(async (userId: string, today: Day): Promise<View> => {
+  const forgotten = await findForgotten(userId, today.end - forgottenDays * 86_400_000);
+  return { userId, today, forgotten: [...forgotten] };
+});
+
+/** All own cards that have these words. Only the first page after a change of the deck has to count them. */
+const readParts = sharedRead(async (userId: string, today: Day, words: string | undefined): Promise<Part[]> => {
+  const [view, parts] = [await readView(userId, today), [] as Part[]];
+  for (const whole of await listSlices(userId)) {
+    const slice = words === undefined ? whole : await searched(userId, whole, words);
+    parts.push({ slice, groups: await countGroups(view, slice) });
     await setImmediate();
   }
   return parts;
+});
+
+async function findOwn({ userId, today }: View, choice: Choice, tally?: Tally): Promise<readonly Part[]> {
+  const parts = await readParts(userId, today, choice.words);
+  if (tally) {
+    const all = choice.words === undefined ? parts : await readParts(userId, today, undefined);
+    for await (const { groups } of givingWay(all)) addToTally(tally, groups, [], choice);
+    for await (const { groups } of givingWay(parts)) addToTally(tally, [], groups, choice);
+  }
+  return partsWith(parts, (group) => passes(group, choice));
 }
 
 /** Also adds the whole deck to `tally`. */
 export async function findCards(userId: string, choice: Choice, today: Day, tally?: Tally): Promise<Found> {
-  const forgotten = await findForgotten(userId, today.end - forgottenDays * 86_400_000);
-  const view = { userId, today, forgotten: [...forgotten] };
+  const view = await readView(userId, today);
+  const forgotten = new Set(view.forgotten);
   const wholeCourse = (await courseDeck(userId, [])).map((item) => ({
     ...item,
     forgotten: forgotten.has(item.card.id),
