@@ -7,7 +7,7 @@ import type { Entry } from '#lib/cards/schedule/priority.ts';
 import { makeMemo } from '#lib/memo.ts';
 import { givingWay } from '#lib/node/give-way.ts';
 import { untouchedDue } from './card-states.ts';
-import { connect, type Owner, type SqlValue, type Transaction } from './database.ts';
+import { connect, type Owner, type Transaction } from './database.ts';
 import type { OwnCard } from './generated/client.ts';
 import { byDialect, idList, idTable, inChunks, total } from './sql.ts';
 
@@ -43,18 +43,21 @@ const siblingKey = `coalesce(CASE WHEN OwnCard.guid LIKE '%#_%' AND ${stem} <> O
   (SELECT guid FROM OwnCard AS other WHERE other.userId = :userId
     AND other.guid = substr(OwnCard.guid, 1, length(${stem}) - 1) LIMIT 1) END, OwnCard.guid)`;
 
-async function selectCards(owner: Owner, where: string, values: Record<string, SqlValue>): Promise<readonly Card[]> {
+const selectCards = `SELECT id, gap, front, back, tags, lesson, ${siblingKey} FROM OwnCard
+  WHERE userId = :userId AND id IN ${idList}`;
+
+export async function findOwnCards(owner: Owner, ids: readonly string[]): Promise<readonly Card[]> {
+  if (ids.length === 0) return [];
   const { query, userId } = await connect(owner);
-  const sql = `SELECT id, gap, front, back, tags, lesson, ${siblingKey} FROM OwnCard WHERE userId = :userId AND ${where}`;
-  const rows = await query<[string, number, string, string, string, string | null, string]>(sql, { userId, ...values });
+  const rows = await query<[string, number, string, string, string, string | null, string]>(selectCards, {
+    userId,
+    ids,
+  });
   return rows.map(([id, gap, front, back, tags, lesson, siblingKey]) => ({
     ...cardOfRow({ id, gap, front, back, tags, lesson }),
     siblingKey,
   }));
 }
-
-export const findOwnCards = async (owner: Owner, ids: readonly string[]): Promise<readonly Card[]> =>
-  ids.length === 0 ? [] : selectCards(owner, `id IN ${idList}`, { ids });
 
 /** Oldest first. The texts are read a few at a time, so that other requests get their turn. */
 export async function listOwnCards(owner: Owner): Promise<readonly Card[]> {
@@ -137,13 +140,6 @@ export async function findGuid(owner: Owner, values: Partial<Omit<OwnCardRow, 'l
   return (await prisma.ownCard.findFirst({ where: { userId, ...values }, select: { guid: true } }))?.guid ?? null;
 }
 
-/** The guid and the last change of each card, by its id. */
-export async function findRevisions(owner: Owner): Promise<ReadonlyMap<string, Pick<OwnCard, 'guid' | 'changedAt'>>> {
-  const { prisma, userId } = await connect(owner);
-  const rows = await prisma.ownCard.findMany({ where: { userId }, select: { id: true, guid: true, changedAt: true } });
-  return new Map(rows.map((row) => [row.id, row]));
-}
-
 const selectWithMedia = `SELECT id, CASE WHEN front LIKE :media THEN front ELSE '' END,
   CASE WHEN back LIKE :media THEN back ELSE '' END FROM OwnCard WHERE userId = :userId AND id > :after
   ORDER BY id LIMIT 250`;
@@ -175,19 +171,6 @@ export async function saveOwnRows(tx: Transaction, rows: readonly OwnCardRow[]):
     rows.map(({ id }) => id),
   );
   if (rows.length > 0) await tx.prisma.ownCard.createMany({ data: rows.map((row) => ({ ...row, userId: tx.userId })) });
-}
-
-/** Of a card that both users have, the newer text stays. */
-export async function moveOwnCards(from: Transaction, to: Transaction): Promise<void> {
-  const [moved, kept] = [await findRevisions(from), await findRevisions(to)];
-  const shared = [...moved.keys()].filter((id) => kept.has(id));
-  const isNewer = (id: string): boolean => moved.get(id)!.changedAt > kept.get(id)!.changedAt;
-  await deleteOwnRows(to, shared.filter(isNewer));
-  await deleteOwnRows(
-    from,
-    shared.filter((id) => !isNewer(id)),
-  );
-  await from.prisma.ownCard.updateMany({ where: { userId: from.userId }, data: { userId: to.userId } });
 }
 
 export async function isTagUsed(owner: Owner, tag: string): Promise<boolean> {

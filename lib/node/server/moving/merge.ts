@@ -21,8 +21,8 @@ export type Merge = {
   readonly omitted: LeftOut[];
 };
 
-export function newMerge(hasQuotas: boolean, weights: Weights = null): Merge {
-  return { hasQuotas, weights, changes: {}, cards: new Map(), skipped: [], omitted: [] };
+export function newMerge(hasQuotas: boolean): Merge {
+  return { hasQuotas, weights: null, changes: {}, cards: new Map(), skipped: [], omitted: [] };
 }
 
 /** With a user's id in place of a transaction, a merge is a preview: it counts, and writes nothing. */
