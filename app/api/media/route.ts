@@ -4,30 +4,17 @@ import { maxPictureBytes, type PictureResult } from '#lib/cards/picture.ts';
 import { extensionOf, mediaTypeOf } from '#lib/node/anki/media-formats.ts';
 import { mediaName } from '#lib/node/anki/read/media.ts';
 import { storeFile } from '#lib/node/server/cards/media.ts';
-import { isFromThisSite } from '#lib/node/server/request/posted-json.ts';
+import { isFromThisSite, readBytes } from '#lib/node/server/request/posted-json.ts';
 import { refuseOthers } from '#lib/node/server/session/action.ts';
 import { viewer, viewerOrGuest } from '#lib/node/server/session/viewer.ts';
 
 const answer = (status: number, result: PictureResult): Response => Response.json(result, { status });
 
-/** Null as soon as the body is too long. */
-async function bytesOf({ body, headers }: Request): Promise<Buffer<ArrayBuffer> | null> {
-  if (Number(headers.get('content-length')) > maxPictureBytes) return null;
-  const reader = body?.getReader();
-  const chunks: Uint8Array[] = [];
-  for (let size = 0; size <= maxPictureBytes; ) {
-    const chunk = (await reader?.read())?.value;
-    if (!chunk) return Buffer.concat(chunks);
-    chunks.push(chunk);
-    size += chunk.length;
-  }
-  return null;
-}
-
 export async function POST(request: Request): Promise<Response> {
   if (!isFromThisSite(request)) return answer(403, { kind: 'bad-input' });
   const viewerId = new URL(request.url).searchParams.get('viewerId');
-  const bytes = await bytesOf(request).catch(() => undefined);
+  const isTooLong = Number(request.headers.get('content-length')) > maxPictureBytes;
+  const bytes = isTooLong ? null : await readBytes(request, maxPictureBytes).catch(() => undefined);
   if (!viewerId || bytes === undefined) return answer(400, { kind: 'bad-input' });
   if (bytes === null) return answer(413, { kind: 'too-large' });
   if (!mediaTypeOf(`.${extensionOf(bytes)}`)?.startsWith('image/')) return answer(415, { kind: 'no-picture' });

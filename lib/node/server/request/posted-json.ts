@@ -20,11 +20,11 @@ export function isFromThisSite({ headers }: PlainRequest): boolean {
 }
 
 /** For a direct route. Events cost less than an iterator with its promises. */
-function readStream(stream: Readable, maxBytes: number): Promise<string | null> {
+function readStream(stream: Readable, maxBytes: number): Promise<Buffer<ArrayBuffer> | null> {
   const chunks: Buffer[] = [];
   let bytes = 0;
   return new Promise((resolve, reject) => {
-    stream.on('error', reject).on('end', () => resolve(Buffer.concat(chunks).toString()));
+    stream.on('error', reject).on('end', () => resolve(Buffer.concat(chunks)));
     stream.on('data', (chunk: Buffer) => {
       bytes += chunk.length;
       if (bytes <= maxBytes) return void chunks.push(chunk);
@@ -35,19 +35,22 @@ function readStream(stream: Readable, maxBytes: number): Promise<string | null> 
 }
 
 /** Null as soon as the body is too long. */
-export async function readBody({ body }: PlainRequest, maxBytes: number): Promise<string | null> {
+export async function readBytes({ body }: PlainRequest, maxBytes: number): Promise<Buffer<ArrayBuffer> | null> {
   if (body instanceof Readable) return readStream(body, maxBytes);
   // Leaving a `for await` early would close the connection before the refusal is sent.
   const parts = (body as AsyncIterable<Uint8Array> | null)?.[Symbol.asyncIterator]();
   const chunks: Uint8Array[] = [];
   for (let bytes = 0; bytes <= maxBytes; ) {
     const chunk = (await parts?.next())?.value;
-    if (!chunk) return Buffer.concat(chunks).toString();
+    if (!chunk) return Buffer.concat(chunks);
     chunks.push(chunk);
     bytes += chunk.length;
   }
   return null;
 }
+
+export const readBody = async (request: PlainRequest, maxBytes: number): Promise<string | null> =>
+  (await readBytes(request, maxBytes))?.toString() ?? null;
 
 const refusal = (status: number, message: string): Response =>
   Response.json({ kind: 'bad-input', message }, { status });
