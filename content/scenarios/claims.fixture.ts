@@ -1,8 +1,9 @@
 import { check, type PropertyId, type Verdict } from '#lib/lock/index.ts';
+import { makeMemo } from '#lib/memo.ts';
 import { scenarios, searchedScenario } from './index.ts';
 
 // The lessons make the same claims as the scenarios.
-const verdicts = new Map<string, Verdict>();
+const verdicts = makeMemo<Verdict>(Number.POSITIVE_INFINITY);
 
 /** Runs a complete search. An unknown id is an author's mistake and throws, with a list of the existing ids. */
 export function checkClaim(scenarioId: string, property: PropertyId): Verdict {
@@ -10,8 +11,5 @@ export function checkClaim(scenarioId: string, property: PropertyId): Verdict {
   if (!scenario) {
     throw new Error(`there is no scenario '${scenarioId}'; there are ${scenarios.map(({ id }) => id).join(', ')}`);
   }
-  const key = `${scenario.id} ${property}`;
-  const verdict = verdicts.get(key) ?? check(scenario, property);
-  verdicts.set(key, verdict);
-  return verdict;
+  return verdicts(`${scenario.id} ${property}`, () => check(scenario, property));
 }

@@ -115,6 +115,9 @@ export function leaveOut(list: LeftOut[], why: string, name: string): void {
   if (short && entry.names.length < 3 && !entry.names.includes(short)) entry.names.push(short);
 }
 
+export const overLimit = (max: number, things: string): string =>
+  `Over your limit of ${max.toLocaleString('en')} ${things}`;
+
 /** Texts of the file that differ from one that the learner has, with the first few. */
 export type Differences = {
   count: number;

@@ -3,6 +3,7 @@
 import MarkdownIt from 'markdown-it';
 import { delimited, type Formula, formulaAt, markEnd, markStart } from './formulas.ts';
 import { blankFor, type CardSides, joiner, type Part, type Side, withGap } from './gaps.ts';
+import { shortened } from './import.ts';
 
 const ownMedia = /^\/api\/media\/[\w-]+\.\w+$/;
 const sound = /\.(mp3|ogg|oga|opus|wav|m4a|aac|flac|webm|mp4)$/i;
@@ -57,11 +58,9 @@ for (const name of ['link_open', 'link_close']) {
   };
 }
 
-const maxLabel = 60;
-
 function pictureElsewhere(address: string, alt: string): string {
   const host = address.match(/^(?:https?:)?\/\/(?:[^/?#]*@)?(?:www\.)?([^/?#:]+)/i)?.[1];
-  const label = alt.length > maxLabel ? `${alt.slice(0, maxLabel)}…` : alt;
+  const label = shortened(alt);
   return `Picture${host ? ` on ${host}` : ''}${label && `: ${label}`}`;
 }
 

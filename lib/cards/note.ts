@@ -6,6 +6,12 @@ export type Notes = Readonly<Record<string, string>>;
 export const aboutCard = (id: string): string => `card:${id}`;
 export const aboutLesson = (slug: string): string => `lesson:${slug}`;
 
+/** Reads what `aboutCard` and `aboutLesson` write. Anything else has no kind and an empty id. */
+export function subjectOf(about: string): { readonly kind?: string; readonly id: string } {
+  const [, kind, id = ''] = /^(card|lesson):(.+)$/.exec(about) ?? [];
+  return { kind, id };
+}
+
 /** In characters. Joined notes may be longer than what can be typed. */
 export const maxNote = 10_000;
 export const maxJoinedNote = 3 * maxNote;

@@ -1,5 +1,5 @@
 // The text of a learner's own card, and its limits. The editor, the server and the import check the same ones.
-import { gapsIn, withGap } from './gaps.ts';
+import { gapsIn, plainQuestion, withGap } from './gaps.ts';
 
 export const maxOwnCards = 20_000;
 /** In characters. */
@@ -21,6 +21,10 @@ export function cardGaps(front: string): readonly number[] {
 /** Each gap stores the whole text again, so a very long text can have fewer. */
 export const maxGapsOf = ({ front, back }: Omit<OwnText, 'tags'>): number =>
   Math.min(maxGaps, Math.floor(maxCharacters / (front.length + back.length)));
+
+/** How an import's report names a text. */
+export const nameOf = ({ front }: Pick<OwnText, 'front'>): string =>
+  plainQuestion({ question: front, own: { gap: 0 } });
 
 export const tagsIn = (typed: string): string[] => [...new Set(typed.split(/[\s,]+/).filter(Boolean))];
 

@@ -1,14 +1,8 @@
 // The plain values of a data file, limited to what both databases can store.
 import { z } from 'zod';
+import { storable } from '#lib/node/storable.ts';
 
-// A database would change half a surrogate pair, and PostgreSQL refuses a zero.
-const unstorable = /[\p{Surrogate}\0]/gu;
-
-export const text = (max: number): z.ZodString =>
-  z
-    .string()
-    .max(max)
-    .overwrite((given) => given.replace(unstorable, '\uFFFD'));
+export const text = (max: number): z.ZodString => z.string().max(max).overwrite(storable);
 
 /** The id of something in the course. */
 export const name = text(80).min(1);

@@ -11,7 +11,7 @@ import { deleteMedia, findMediaSizes } from '#lib/node/store/media.ts';
 import { filterOwnIds, findTexts } from '#lib/node/store/own-cards.ts';
 import { deleteLogs, findLogs } from '#lib/node/store/review-log.ts';
 import { deleteUser, findProfile, lockOtherUser } from '#lib/node/store/users.ts';
-import { beginDeparture, isLeaving, listDepartures } from '#lib/node/store/whole-user/departures.ts';
+import { beginDeparture, isLeaving, isStaying, listDepartures } from '#lib/node/store/whole-user/departures.ts';
 import { countRows, deleteRows, findSomeRows, moveRows } from '#lib/node/store/whole-user/rows.ts';
 import { newMerge } from '../moving/merge.ts';
 import { mergeFit, mergeLogs, mergeTexts } from '../moving/merge-cards.ts';
@@ -97,7 +97,7 @@ export function finishMove(guestId: string, accountId: string): Promise<void> {
   return inShortTransactions(accountId, async (account) => {
     const guest = await lockOtherUser(account, guestId);
     if (!(await isLeaving(guest))) return false;
-    if (!(await findProfile(account)) || (await isLeaving(account))) {
+    if (!(await isStaying(account))) {
       await beginDeparture(guest, null);
       return false;
     }

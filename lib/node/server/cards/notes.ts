@@ -1,8 +1,9 @@
 // Saves a learner's notes on cards and lessons.
 import 'server-only';
 import { z } from 'zod';
-import { maxJoinedNote, mergedNote, type NoteEdit } from '#lib/cards/note.ts';
+import { maxJoinedNote, mergedNote, type NoteEdit, subjectOf } from '#lib/cards/note.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { storable } from '#lib/node/storable.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { deleteNotes, findNotes, saveNotes } from '#lib/node/store/notes.ts';
 import { action } from '../session/action.ts';
@@ -10,16 +11,13 @@ import { findCard } from './cards.ts';
 
 /** Whether `about` names a lesson, a card of the course or one of this learner's own. */
 async function canHaveNote(userId: string | undefined, about: string): Promise<boolean> {
-  const [, kind, id = ''] = /^(card|lesson):(.+)$/.exec(about) ?? [];
+  const { kind, id } = subjectOf(about);
   return Boolean(kind === 'lesson' ? lessonBySlug(id) : await findCard(userId ?? '', id));
 }
 
 type NoteResult = { readonly kind: 'saved'; readonly text: string } | { readonly kind: 'too-long' };
 
-/** As PostgreSQL would store it, so that a repeated edit finds its own text. */
-const storable = (text: string): string => text.replace(/\p{Surrogate}/gu, '\uFFFD').replaceAll('\0', '\uFFFD');
-
-/** An empty note is deleted. */
+/** An empty note is deleted. The text is made storable first, so that a repeated edit finds its own text. */
 export function storeNote(userId: string, about: string, edit: NoteEdit, now: number): Promise<NoteResult> {
   return transact(userId, async (tx) => {
     const text = mergedNote((await findNotes(tx, [about]))[about] ?? '', { ...edit, text: storable(edit.text) });

@@ -2,9 +2,8 @@
 import 'server-only';
 import { isDeepStrictEqual } from 'node:util';
 import { isOwnId } from '#lib/cards/card.ts';
-import { plainQuestion } from '#lib/cards/gaps.ts';
-import { leaveOut } from '#lib/cards/import.ts';
-import { cardGaps, maxOwnCards } from '#lib/cards/own-card.ts';
+import { leaveOut, overLimit } from '#lib/cards/import.ts';
+import { cardGaps, maxOwnCards, nameOf } from '#lib/cards/own-card.ts';
 import { type CardEvent, placeOf } from '#lib/cards/schedule/fold.ts';
 import { type Fit, minReviews } from '#lib/cards/stats/fit.ts';
 import { type CardLog, maxCardEvents } from '#lib/node/anki/data-file/parts.ts';
@@ -18,7 +17,7 @@ import { findRules } from '#lib/node/store/rule-changes.ts';
 import { countRows } from '#lib/node/store/whole-user/rows.ts';
 import { deleteCards } from '../cards/card-deletion.ts';
 import { foldState, storeEvents } from '../cards/card-log.ts';
-import { countChanges, isWriting, type Merge, overLimit } from './merge.ts';
+import { countChanges, isWriting, type Merge } from './merge.ts';
 
 /** A learner with enough reviews for a fit keeps their parameters, because the others were not tested on them. */
 export async function mergeFit(owner: Owner, fit: Fit, merge: Merge): Promise<void> {
@@ -55,7 +54,6 @@ function byText(rows: readonly OwnCardRow[]): ReadonlyMap<string, Text> {
   return texts;
 }
 
-const nameOf = ({ front }: OwnCardRow): string => plainQuestion({ question: front, own: { gap: 0 } });
 const wordsOf = ({ front, back, tags, lesson }: OwnCardRow): object => ({ front, back, tags, lesson });
 
 /** The newer one, unless it would delete a gap that was studied here after the edit. */

@@ -4,6 +4,7 @@ import { exerciseById } from '#content/exercises/index.ts';
 import { breakLevelById, repairLevelById } from '#content/levels/index.ts';
 import { isOwnId } from '#lib/cards/card.ts';
 import { leaveOut } from '#lib/cards/import.ts';
+import { subjectOf } from '#lib/cards/note.ts';
 import type { Part, RowTable } from '#lib/node/anki/data-file/parts.ts';
 import { cardById } from '#lib/node/course/cards.ts';
 import { lessonAsking, lessonBySlug } from '#lib/node/course/lessons.ts';
@@ -23,7 +24,7 @@ import { mergeRows } from './merge-rows.ts';
 const isCard = (id: string): boolean => (isOwnId(id) ? /^[\w-]+$/.test(id) : cardById(id) !== undefined);
 
 function isSubject(about: string): boolean {
-  const [, kind, id = ''] = /^(card|lesson):(.+)$/.exec(about) ?? [];
+  const { kind, id } = subjectOf(about);
   return kind === 'lesson' ? lessonBySlug(id) !== undefined : isCard(id);
 }
 

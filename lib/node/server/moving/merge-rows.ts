@@ -3,14 +3,14 @@ import 'server-only';
 import { isDeepStrictEqual } from 'node:util';
 import { type Depth, depths, isOwnId } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
-import { leaveOut } from '#lib/cards/import.ts';
+import { leaveOut, overLimit } from '#lib/cards/import.ts';
 import { maxJoinedNote, mergedNote } from '#lib/cards/note.ts';
 import type { RowTable } from '#lib/node/anki/data-file/parts.ts';
 import type { Owner } from '#lib/node/store/database.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import { countRows, findRows, type Row, saveRows } from '#lib/node/store/whole-user/rows.ts';
 import { timeOfReading } from '../lessons/reading.ts';
-import { countChanges, isWriting, type Merge, overLimit } from './merge.ts';
+import { countChanges, isWriting, type Merge } from './merge.ts';
 import { ownCardsAmong } from './merge-cards.ts';
 
 type Context = { readonly level: Depth; readonly omit: (why: string, name?: string) => void };

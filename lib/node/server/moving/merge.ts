@@ -31,6 +31,3 @@ export const isWriting = (owner: Owner): owner is Transaction => typeof owner !=
 export function countChanges({ changes }: Merge, table: Table, count: number): void {
   changes[table] = (changes[table] ?? 0) + count;
 }
-
-export const overLimit = (max: number, things: string): string =>
-  `Over your limit of ${max.toLocaleString('en')} ${things}`;

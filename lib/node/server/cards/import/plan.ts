@@ -2,10 +2,18 @@
 // this plan.
 import 'server-only';
 import type { Card } from '#lib/cards/card.ts';
-import { plainAnswer, plainQuestion } from '#lib/cards/gaps.ts';
-import { type Choices, type Differences, type ImportReport, leaveOut, mediaIn, shortened } from '#lib/cards/import.ts';
+import { plainAnswer } from '#lib/cards/gaps.ts';
+import {
+  type Choices,
+  type Differences,
+  type ImportReport,
+  leaveOut,
+  mediaIn,
+  overLimit,
+  shortened,
+} from '#lib/cards/import.ts';
 import { aboutCard } from '#lib/cards/note.ts';
-import { cardGaps, maxOwnCards, maxTags } from '#lib/cards/own-card.ts';
+import { cardGaps, maxOwnCards, maxTags, nameOf } from '#lib/cards/own-card.ts';
 import type { CardEvent, Rules } from '#lib/cards/schedule/fold.ts';
 import { type FileNote, positionOf } from '#lib/node/anki/read/file-note.ts';
 import { newGrades, otherEvents } from '#lib/node/anki/read/merge.ts';
@@ -53,8 +61,6 @@ const sampleCount = 3;
 
 export const courseIdOf = ({ guid }: FileNote): string | null =>
   guid.startsWith(courseGuidPrefix) ? guid.slice(courseGuidPrefix.length) : null;
-
-const nameOf = ({ front }: { readonly front: string }): string => plainQuestion({ question: front, own: { gap: 0 } });
 
 /** Returns whether the log changes. */
 function planLog(card: Card, note: FileNote, isInDeck: boolean, { stored, run, plan }: Context): boolean {
@@ -165,8 +171,7 @@ function planOwnText(note: FileNote, beside: OwnCardRow | undefined, context: Co
   }
   const rows = rowsOf(note, here[0], run);
   if (rows.length - here.length > Math.max(0, run.room)) {
-    for (const _ of rows)
-      leaveOut(run.report.skipped, `Over your limit of ${maxOwnCards.toLocaleString('en')} cards`, nameOf(note));
+    for (const _ of rows) leaveOut(run.report.skipped, overLimit(maxOwnCards, 'cards'), nameOf(note));
     return;
   }
   run.room -= rows.length - here.length;
