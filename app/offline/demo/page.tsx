@@ -2,10 +2,10 @@
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
 import { OfflineDemo } from '#components/offline/offline-demo.tsx';
-import { allLessons } from '#lib/node/course/lessons.ts';
+import { lessonTitles } from '#lib/node/course/lessons.ts';
 
 export const metadata: Metadata = { title: 'Demo', robots: { index: false } };
 
 export default function OfflineDemoPage(): ReactNode {
-  return <OfflineDemo lessonTitles={Object.fromEntries(allLessons().map(({ slug, title }) => [slug, title]))} />;
+  return <OfflineDemo lessonTitles={lessonTitles()} />;
 }

@@ -194,3 +194,6 @@ export function passageOf({ headings, moved, passages }: Lesson, anchor: string)
   const named = (name: string | undefined) => passages.find((passage) => passage.anchor === name);
   return named(moved[anchor] ?? anchor) ?? named(section?.anchor);
 }
+
+export const lessonTitles = (): Readonly<Record<string, string>> =>
+  Object.fromEntries(allLessons().map(({ slug, title }) => [slug, title]));

@@ -2,14 +2,11 @@
 // is the course, which is the same for every learner, so that part is turned into JSON once.
 import 'server-only';
 import { createHash } from 'node:crypto';
-import type { Backing } from '#lib/cards/backing.ts';
-import type { Card } from '#lib/cards/card.ts';
 import type { LocalDay } from '#lib/day.ts';
-import { backingOf } from '#lib/node/course/backing.ts';
 import { facesOf } from '#lib/node/course/card-faces.ts';
 import { leechParagraphs } from '#lib/node/course/card-paragraph.ts';
 import { allCards } from '#lib/node/course/cards.ts';
-import { allLessons, perCourse } from '#lib/node/course/lessons.ts';
+import { allLessons, lessonTitles, perCourse } from '#lib/node/course/lessons.ts';
 import { allPointCards } from '#lib/node/course/practice/point-cards.ts';
 import { givingWay } from '#lib/node/give-way.ts';
 import { findWeights } from '#lib/node/store/fits.ts';
@@ -19,6 +16,7 @@ import { findDeckStamp } from '#lib/node/store/summaries/stamps.ts';
 import { visitorId } from '#lib/sync/operation.ts';
 import type { StoredDeck } from '#lib/sync/stored-deck.ts';
 import { wholeDeck } from '../cards/deck.ts';
+import { backingsOf } from '../cards/review/card-extras.ts';
 import { loadToday } from '../plan/due-cards.ts';
 import { readSlugs } from '../progress/progress.ts';
 import type { PlainRequest } from '../request/posted-json.ts';
@@ -31,14 +29,10 @@ const digestOf = (value: unknown): string => createHash('sha256').update(JSON.st
 /** The JSON of an object without its braces. */
 const fieldsOf = (object: object): string => JSON.stringify(object).slice(1, -1);
 
-const backingsOf = (cards: readonly Card[]): Record<string, Backing> =>
-  Object.fromEntries(cards.map((card) => [card.id, backingOf(card, allLessons())]));
-
 export const courseJson = perCourse(() => {
-  const lessonTitles = Object.fromEntries(allLessons().map(({ slug, title }) => [slug, title]));
   const backings = backingsOf(allCards());
   // The object of backings stays open for the learner's other cards.
-  const start = `{${fieldsOf({ lessonTitles, faces: facesOf(allCards()) })},"backings":{${fieldsOf(backings)}`;
+  const start = `{${fieldsOf({ lessonTitles: lessonTitles(), faces: facesOf(allCards()) })},"backings":{${fieldsOf(backings)}`;
   return {
     start: Buffer.from(start),
     cards: new Map(allCards().map((card) => [card, Buffer.from(JSON.stringify(card))])),

@@ -7,7 +7,7 @@ import type { SessionProps } from '#lib/cards/review/session-props.ts';
 import { backingOf } from '#lib/node/course/backing.ts';
 import { facesOf } from '#lib/node/course/card-faces.ts';
 import { leechParagraphs } from '#lib/node/course/card-paragraph.ts';
-import { allLessons } from '#lib/node/course/lessons.ts';
+import { allLessons, lessonTitles } from '#lib/node/course/lessons.ts';
 import { findWeights } from '#lib/node/store/fits.ts';
 import { findNotes } from '#lib/node/store/notes.ts';
 
@@ -20,15 +20,18 @@ function backingFor(card: Card): Backing {
   return backing;
 }
 
+export const backingsOf = (cards: readonly Card[]): Record<string, Backing> =>
+  Object.fromEntries(cards.map((card) => [card.id, backingFor(card)]));
+
 type Extras = Required<Pick<SessionProps, 'backings' | 'faces' | 'lessonTitles' | 'paragraphs' | 'notes' | 'weights'>>;
 
 export async function loadExtras(userId: string, queued: SessionProps['cards']): Promise<Extras> {
   const cards = queued.map(({ card }) => card);
   const abouts = cards.map(({ id }) => aboutCard(id));
   return {
-    backings: Object.fromEntries(cards.map((card) => [card.id, backingFor(card)])),
+    backings: backingsOf(cards),
     faces: facesOf(cards),
-    lessonTitles: Object.fromEntries(allLessons().map(({ slug, title }) => [slug, title])),
+    lessonTitles: lessonTitles(),
     paragraphs: leechParagraphs(queued),
     notes: await findNotes(userId, abouts),
     weights: await findWeights(userId),
