@@ -26,7 +26,8 @@ export function SafeHtml({ html }: { html: string }): ReactNode {
 
   return (
     <>
-      {/* biome-ignore lint/a11y: the clicks come from buttons in the HTML, which also take keys */}
+      {/* biome-ignore lint/a11y/noStaticElementInteractions: the clicks come from buttons in the HTML */}
+      {/* biome-ignore lint/a11y/useKeyWithClickEvents: those buttons also take keys */}
       {/* biome-ignore lint/security/noDangerouslySetInnerHtml: the renderer escapes all HTML in its input */}
       <div ref={text} className="own-text" onClick={enlarge} dangerouslySetInnerHTML={content} />
       {enlarged && <LargePicture picture={enlarged} onClose={() => setEnlarged(null)} />}
