@@ -40,7 +40,7 @@ const sharing = {
   experimental: { viteModuleRunner: false, nodeLoader: false },
 };
 
-/** The store is tested through the code that uses it. All those tests run a second time, on PostgreSQL. */
+/** The store is tested through the code that uses it. Those tests run again on PostgreSQL; `app` only in `--all`. */
 const usingStore = ['lib/node/server', 'lib/node/store', ...(process.env.WHOLE_SWEEPS ? ['app'] : [])]
   .flatMap((folder) => readdirSync(path.join(root, folder), { recursive: true }).map((file) => `${folder}/${file}`))
   .filter((file) => file.endsWith('.test.ts') && !file.includes('/sqlite/'))

@@ -1,6 +1,6 @@
 // Fencepost has two versions of better-sqlite3. Version 13 brings its binaries, so it needs no install script, which
-// npm 12 would block. But it crashes Node 20. Version 12 runs there, but aborts Node 24.19 and later when a statement
-// is garbage collected.
+// npm 12 would block. But it crashes Node 20. Version 12 runs there, but can abort Node 24 when a statement is garbage
+// collected: compiled for 24.23, it aborts 24.16.
 const oldDriver = 'better-sqlite3';
 const newDriver = 'better-sqlite3-13';
 

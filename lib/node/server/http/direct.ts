@@ -8,7 +8,7 @@ import { isPreparedJson } from '../request/prepared-json.ts';
 import type { CookieJar, ThisRequest } from '../request/this-request.ts';
 import { sendBody } from './send-body.ts';
 
-/** Returns a value to send as JSON, a `PreparedJson`, or a `Response` to refuse. That costs a fifth of a grade. */
+/** Returns a value to send as JSON or a `PreparedJson`. A `Response` costs a fifth of a grade, so it only refuses. */
 export type DirectRoute = (request: PlainRequest) => Promise<object | null>;
 
 function jarOf(request: IncomingMessage, response: ServerResponse): CookieJar {
