@@ -32,7 +32,8 @@ test.each(
   }),
 )('a file with %s gives the same cards', (_, bytes) => {
   expect(sidesIn(bytes)).toEqual(cards);
-  expect(read(bytes).notes).toMatchObject(read(csv).notes.map(({ guid, tags }) => ({ guid, tags })));
+  // The guid of an earlier release depends on the order of the columns.
+  expect(read(bytes).notes).toEqual(read(csv).notes.map((note) => ({ ...note, byQuestion: expect.any(Object) })));
 });
 
 test.each([
