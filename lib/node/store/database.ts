@@ -34,12 +34,15 @@ export type TransactOptions = {
 /** A proxy gives up after a minute. */
 export const defaultMaxWaitMs = 40_000;
 
+/** What was read for a revision stays in memory as long as it does. */
+export const maxRevisions = 200;
+
 /** What a kind of database provides. */
 export type Database = {
   readonly reader: Connection;
   transact<Result>(userId: string, work: Work<Result>, options: TransactOptions): Promise<Result>;
   /** The same object until the user's rows may have changed; null if that is not known. */
-  revisionOf(userId: string): object | null;
+  revisionOf(userId: string): Promise<object | null>;
   /** Throws if writes would succeed and yet be lost. */
   checkStorage(): Promise<void>;
   /** Removes what is left of deleted rows. */

@@ -48,7 +48,10 @@ export async function deleteUser({ prisma, userId }: Transaction): Promise<void>
   await prisma.user.deleteMany({ where: { id: userId } });
 }
 
-/** Locks a second user's row, and returns the right to write their rows in the same transaction. */
+/**
+ * Locks a second user's row, and returns the right to write their rows in the same transaction. Only for a user who is
+ * leaving, since their revision may not end.
+ */
 export async function lockOtherUser(tx: Transaction, userId: string): Promise<Transaction> {
   await tx.prisma.user.updateMany({ where: { id: userId }, data: { sessionVersion: { increment: 0 } } });
   return { ...tx, userId };

@@ -2,11 +2,19 @@
 import 'server-only';
 import { type Memo, makeMemo } from '#lib/memo.ts';
 import { database, type Owner } from '#lib/node/store/database.ts';
-import { thisRequest } from './this-request.ts';
+import { type ThisRequest, thisRequest } from './this-request.ts';
 
 type Read<Who, Rest extends unknown[], Result> = (owner: Who, ...rest: Rest) => Promise<Result>;
 
 const maxResultsPerUser = 8;
+
+/** What results are kept for. The database is asked once in a request, and before anything is read. */
+function scopeOf(request: ThisRequest, userId: string): Promise<object> {
+  // An author's edits change the course.
+  if (process.env.NODE_ENV === 'development') return Promise.resolve(request);
+  request.scopes ??= makeMemo(maxResultsPerUser);
+  return request.scopes(userId, async () => (await (await database()).revisionOf(userId)) ?? request);
+}
 
 /**
  * Lets GET requests share a result for as long as the user's rows stay the same, or within one request if the database
@@ -20,8 +28,7 @@ export function sharedRead<Who extends Owner, Rest extends unknown[], Result>(
   return async (owner, ...rest) => {
     const request = thisRequest();
     if (!request?.isReadOnly || typeof owner !== 'string') return read(owner, ...rest);
-    // An author's edits change the course.
-    const scope = (process.env.NODE_ENV !== 'development' && (await database()).revisionOf(owner)) || request;
+    const scope = await scopeOf(request, owner);
     const memo = memos.get(scope) ?? makeMemo<Promise<Result>>(maxResultsPerUser);
     memos.set(scope, memo);
     return memo(JSON.stringify([owner, rest]), () => read(owner, ...rest));

@@ -1,8 +1,9 @@
 // The site's database on a PostgreSQL server, which several processes can share.
 import { makeKeyedMutex, makePool } from '#lib/node/mutex.ts';
-import { type Database, defaultMaxWaitMs } from '../database.ts';
+import { type Connection, type Database, defaultMaxWaitMs } from '../database.ts';
 import { openPool, prismaOn } from './clients.ts';
 import { explainer } from './failures.ts';
+import { revisionsOf } from './revisions.ts';
 import { queryOn } from './statements.ts';
 import { openWriter } from './writer.ts';
 
@@ -18,12 +19,12 @@ export async function openPostgres(url: string): Promise<Database> {
   const [[schema] = ['']] = await query<[string]>('SELECT current_schema()', {}).catch(explain);
   const writers = Array.from({ length: maxWriters }, () => openWriter(url, schema));
   const [withWriter, inTurn] = [makePool(writers), makeKeyedMutex()];
+  const reader: Connection = {
+    prisma: prismaOn(readers, url, schema),
+    query: <Row extends readonly unknown[]>(...given: Parameters<typeof query>) => query<Row>(...given).catch(explain),
+  };
   return {
-    reader: {
-      prisma: prismaOn(readers, url, schema),
-      query: <Row extends readonly unknown[]>(...given: Parameters<typeof query>) =>
-        query<Row>(...given).catch(explain),
-    },
+    reader,
     transact(userId, work, { onlyPrepared = false, maxWaitMs = defaultMaxWaitMs }) {
       const giveUpAt = performance.now() + maxWaitMs;
       // One user's saves wait here, since they would take every connection if they waited for the row.
@@ -36,8 +37,7 @@ export async function openPostgres(url: string): Promise<Database> {
         }),
       ).catch(explain);
     },
-    // Other processes write all the time.
-    revisionOf: () => null,
+    revisionOf: revisionsOf(reader),
     // The server looks after its files, and autovacuum frees deleted rows.
     checkStorage: async () => {},
     scrub: async () => {},

@@ -18,7 +18,8 @@ const maxSilenceMs = 20_000;
 /** Takes one round trip if the user exists. */
 async function lockUser(client: pg.PoolClient, userId: string, maxWaitMs: number, begin: string): Promise<void> {
   const id = pg.escapeLiteral(withoutNul(userId));
-  const lockRow = `SELECT 1 FROM "User" WHERE id = ${id} FOR UPDATE`;
+  // The update changes no value. Its new version of the row ends the user's revision (revisions.ts).
+  const lockRow = `SELECT 1 FROM "User" WHERE id = ${id} FOR UPDATE; UPDATE "User" SET name = name WHERE id = ${id}`;
   // At this level each statement sees what the lock's last holder has written. The server's default may be another.
   const results = (await client.query(`${begin} ISOLATION LEVEL READ COMMITTED;
     SET LOCAL lock_timeout = ${Math.max(1, Math.ceil(maxWaitMs))};

@@ -1,15 +1,13 @@
 // Knows when a user's rows may have changed. This process tells of its own transactions. Those of other programs show
 // in SQLite's `data_version`, which changes whenever another connection has committed.
 import type Sqlite from 'better-sqlite3';
-import type { Connection } from '../database.ts';
+import { type Connection, maxRevisions } from '../database.ts';
 
-/** What was read for a revision stays in memory as long as it does. */
-const maxUsers = 200;
 /** Equal to no version. A locked file must not fail a save that is committed. */
 const noVersion = Number.NaN;
 
 export type Revisions = {
-  of(userId: string): object;
+  of(userId: string): Promise<object>;
   /** Call it after a transaction has ended, and before it is answered. */
   end(userId: string): void;
   /** Runs a transaction of Prisma's connection, whose commit would look like another program's. */
@@ -43,11 +41,11 @@ export function revisionsOf(db: Sqlite.Database, { prisma }: Pick<Connection, 'p
     );
 
   return {
-    of(userId) {
+    async of(userId) {
       check();
       const revision = revisions.get(userId) ?? {};
       revisions.set(userId, revision);
-      if (revisions.size > maxUsers) revisions.delete(revisions.keys().next().value!);
+      if (revisions.size > maxRevisions) revisions.delete(revisions.keys().next().value!);
       return revision;
     },
     end: (userId) => void revisions.delete(userId),
