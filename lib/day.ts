@@ -65,13 +65,19 @@ function startOf(date: string, zone: string): Ms {
   return starts(`${date} ${zone}`, () => new TZDate(year, month - 1, day, firstHour, zone).getTime());
 }
 
-/** The date of the learner's day at this moment in this time zone. */
-export function dateAt(at: Ms, zone: string): string {
+function findDate(at: Ms, zone: string): string {
   const local = new TZDate(at, zone);
   const midnight = Date.UTC(local.getFullYear(), local.getMonth(), local.getDate());
   const calendar = new Date(midnight).toISOString().slice(0, 10);
   return local.getHours() < firstHour ? addDays(calendar, -1) : calendar;
 }
+
+/** Every request asks for the date, which changes only at a full minute. */
+const datesByMinute = makeMemo<string>(200);
+
+/** The date of the learner's day at this moment in this time zone. */
+export const dateAt = (at: Ms, zone: string): string =>
+  datesByMinute(`${Math.floor(at / 60_000)} ${zone}`, () => findDate(at, zone));
 
 /** The learner's day at this moment in this time zone. */
 export function dayAt(now: Ms, zone: string): LocalDay {

@@ -15,13 +15,14 @@ export type CardRange = { readonly first: string; readonly last: string };
 
 export const unstarted: State = { memory: null, version: 0, aside: false };
 
-type Row = [id: string, lastReview: number | null, decay: number | null, paused: number, ...numbers: Ten<number>];
+export type StateRow = [id: string, lastReview: number | null, decay: number | null, paused: number, ...Ten<number>];
 type Ten<T> = [T, T, T, T, T, T, T, T, T, T];
 
-const select = `SELECT cardId, ${inMs('lastReview')}, decay, paused, version, aside, ${inMs('due')}, stability,
-  difficulty, scheduledDays, learningSteps, reps, lapses, state FROM CardState WHERE userId = :userId`;
+export const stateColumns = `cardId, ${inMs('lastReview')}, decay, paused, version, aside, ${inMs('due')}, stability,
+  difficulty, scheduledDays, learningSteps, reps, lapses, state`;
+const select = `SELECT ${stateColumns} FROM CardState WHERE userId = :userId`;
 
-function fromRow(row: Row): [string, StoredState] {
+export function stateOfRow(row: StateRow): [string, StoredState] {
   const [id, lastReview, decay, paused, version, aside, due, stability, difficulty, ...counts] = row;
   const [scheduledDays, learningSteps, reps, lapses, state] = counts;
   const memory = { due, stability, difficulty, scheduledDays, learningSteps, reps, lapses, state, lastReview };
@@ -31,7 +32,7 @@ function fromRow(row: Row): [string, StoredState] {
 
 async function selectStates(owner: Owner, sql: string, ids: readonly string[] = []): Promise<States> {
   const { query, userId } = await connect(owner);
-  return new Map((await query<Row>(sql, { userId, ids })).map(fromRow));
+  return new Map((await query<StateRow>(sql, { userId, ids })).map(stateOfRow));
 }
 
 const selectByIds = `${select} AND cardId IN ${idList}`;
@@ -46,13 +47,6 @@ const selectCourseStamp = ofCourse(
 
 export const findStates = (owner: Owner, ids: readonly string[]): Promise<States> =>
   selectStates(owner, selectByIds, ids);
-
-const selectOne = `${select} AND cardId = :cardId`;
-
-export async function findState({ query, userId }: Transaction, cardId: string): Promise<State> {
-  const [row] = await query<Row>(selectOne, { userId, cardId });
-  return row ? fromRow(row)[1] : unstarted;
-}
 
 export const findAllStates = (owner: Owner): Promise<States> => selectStates(owner, select);
 

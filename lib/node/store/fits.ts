@@ -4,10 +4,14 @@ import type { Fit } from '#lib/cards/stats/fit.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
 import { insertRows, storedTime } from './sql.ts';
 
+export const selectWeights = 'SELECT weights FROM Fit WHERE userId = :userId';
+
+export const weightsOf = (stored: string | null = null): Weights => (stored === null ? null : JSON.parse(stored));
+
 export async function findWeights(owner: Owner): Promise<Weights> {
   const { query, userId } = await connect(owner);
-  const [row] = await query<[string]>('SELECT weights FROM Fit WHERE userId = :userId', { userId });
-  return row ? (JSON.parse(row[0]) as readonly number[]) : null;
+  const [row] = await query<[string]>(selectWeights, { userId });
+  return weightsOf(row?.[0]);
 }
 
 export async function findFit(owner: Owner): Promise<Fit | null> {

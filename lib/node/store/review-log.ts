@@ -52,27 +52,6 @@ export async function findLog(owner: Owner, cardId: string): Promise<readonly Ca
   return (await findLogs(owner, [cardId])).get(cardId) ?? [];
 }
 
-type LogEnd = {
-  readonly length: number;
-  readonly newestAt: number;
-  /** The undo of the new event has arrived before it. */
-  readonly isUndone: boolean;
-  /** Where an event with the new id is stored already. */
-  readonly storedFor: 'this card' | 'another' | null;
-};
-
-const selectEnd = `SELECT count(*), ${inMs('max(at)')}, ${countWhere('undoes = :id')},
-  (SELECT userId = :userId AND cardId = :cardId FROM ReviewLog WHERE id = :id)
-  FROM ReviewLog WHERE userId = :userId AND cardId = :cardId`;
-
-/** What there is to know before the event `id` is added, without reading a long log. */
-export async function findLogEnd({ query, userId }: Transaction, cardId: string, id: string): Promise<LogEnd> {
-  const rows = await query<[number, number | null, number, number | null]>(selectEnd, { userId, cardId, id });
-  const [length, newestAt, undos, isHere] = rows[0]!;
-  const storedFor = isHere === null ? null : isHere ? 'this card' : 'another';
-  return { length, newestAt: newestAt ?? 0, isUndone: undos > 0, storedFor };
-}
-
 const notUndoneSince = `FROM ReviewLog ${indexedBy('ReviewLog_userId_at_idx')} WHERE userId = :userId AND at >= :since
   AND id NOT IN (SELECT undoes FROM ReviewLog WHERE userId = :userId AND at >= :since AND undoes IS NOT NULL)`;
 

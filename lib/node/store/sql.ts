@@ -34,7 +34,9 @@ export const idList = `(SELECT value FROM ${idTable})`;
 
 /** A statement takes a limited number of values. */
 export function inChunks<Item>(items: readonly Item[], size = 500): readonly Item[][] {
-  return Array.from({ length: Math.ceil(items.length / size) }, (_, at) => items.slice(at * size, (at + 1) * size));
+  const chunks: Item[][] = [];
+  for (let start = 0; start < items.length; start += size) chunks.push(items.slice(start, start + size));
+  return chunks;
 }
 
 /** Prisma's `createMany` plans every call anew, which takes several times as long as storing the rows. */
@@ -47,7 +49,8 @@ export async function insertRows(
   const columns = Object.keys(rows[0] ?? {});
   const places = `(${columns.map(() => '?')})`;
   for (const chunk of inChunks(rows, 70)) {
-    const values = chunk.flatMap((row) => columns.map((column) => row[column] ?? null));
+    const values: (string | number | null)[] = [];
+    for (const row of chunk) for (const column of columns) values.push(row[column] ?? null);
     await query(`INSERT INTO ${table} (${columns}) VALUES ${chunk.map(() => places)} ${onConflict}`, values);
   }
 }

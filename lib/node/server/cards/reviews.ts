@@ -5,11 +5,12 @@ import 'server-only';
 import { applied, type CardEvent, eventToUndo, standing } from '#lib/cards/schedule/fold.ts';
 import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
 import type { State } from '#lib/node/store/card-states.ts';
-import { findState, saveStates } from '#lib/node/store/card-states.ts';
+import { saveStates } from '#lib/node/store/card-states.ts';
 import type { Transaction } from '#lib/node/store/database.ts';
 import { transact } from '#lib/node/store/database.ts';
-import { addEvents, findLog, findLogEnd } from '#lib/node/store/review-log.ts';
+import { addEvents, findLog } from '#lib/node/store/review-log.ts';
 import { findRules } from '#lib/node/store/rule-changes.ts';
+import { findBeforeEvent } from '#lib/node/store/summaries/before-event.ts';
 import { storeEvents } from './card-log.ts';
 import { findCard } from './cards.ts';
 
@@ -67,14 +68,13 @@ function eventFor(wanted: NewEvent, log: readonly CardEvent[], now: number): Car
 export async function appendEventIn(tx: Transaction, wanted: NewEvent, now: number): Promise<WriteResult> {
   const { id, cardId, seenVersion } = wanted;
   if (!(await findCard(tx, cardId))) return { kind: 'no-such-card' };
-  const state = await findState(tx, cardId);
-  const { length, newestAt, isUndone, storedFor } = await findLogEnd(tx, cardId, id);
+  const { state, weights, length, newestAt, isUndone, storedFor } = await findBeforeEvent(tx, cardId, id);
   if (storedFor) return { kind: storedFor === 'this card' ? 'saved' : 'stale', ...shown(state) };
   // An undo that names its event means the same at any version.
   const isFenced = seenVersion !== 'any' && !wanted.waited && !(wanted.kind === 'undo' && wanted.undoes);
   if (isFenced && seenVersion !== length) return { kind: 'stale', ...shown(state) };
   const at = timeOf(wanted, newestAt, now);
-  const rules = await findRules(tx);
+  const rules = await findRules(tx, weights);
   // A grade after all other events is one more step of the fold, so a long log need not be read.
   if (wanted.kind === 'grade' && state.memory && at > newestAt && !isUndone) {
     const grade = { id, at, seen: seenBy(wanted, length), kind: wanted.kind, grade: wanted.grade };
