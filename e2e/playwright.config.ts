@@ -33,7 +33,11 @@ export const flags = [
 
 export default defineConfig({
   testDir: import.meta.dirname,
-  testMatch: '**/*.e2e.ts',
+  // The longest test goes first, so that the others run beside it.
+  projects: [
+    { name: 'package', testMatch: '**/package.e2e.ts' },
+    { name: 'site', testMatch: '**/*.e2e.ts', testIgnore: '**/package.e2e.ts' },
+  ],
   outputDir: path.join(root, 'test-results', 'e2e'),
   reporter: [['line'], ['json', { outputFile: path.join(root, 'test-results', 'e2e.json') }]],
   fullyParallel: true,

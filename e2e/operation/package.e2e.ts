@@ -7,7 +7,7 @@ import path from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
 import { getThenDelete } from '#lib/code/locks.fixture.ts';
-import { chooseDriver, oldDriver } from '#lib/node/install/choose-driver.cjs';
+import { oldDriver } from '#lib/node/install/choose-driver.cjs';
 import { freshEmail, password, signIn, signUp } from '../support/account-forms.ts';
 import { allSent, gradeCard } from '../support/keys.ts';
 import { collectErrors } from '../support/scripts.ts';
@@ -15,6 +15,10 @@ import { type Environment, freePort, type Running, root, startProgram } from '..
 import { rowsIn } from './client.ts';
 
 const run = promisify(execFile);
+/** It may lead to an older Node than the one that packs: see .ci/run. */
+const PATH = process.env.PATH_FOR_PACKAGE ?? process.env.PATH;
+const runAsUser = (command: string, args: string[], cwd: string) =>
+  run(command, args, { cwd, env: { ...process.env, PATH } });
 
 let base: string;
 const started: Running[] = [];
@@ -27,7 +31,7 @@ test.afterAll(async () => {
 async function newUser(name: string) {
   const [home, port, command] = [path.join(base, name), await freePort(), path.join(base, 'bin', 'fencepost')];
   mkdirSync(home);
-  const env: Environment = { HOME: home, XDG_DATA_HOME: path.join(home, 'share'), PORT: String(port) };
+  const env: Environment = { PATH, HOME: home, XDG_DATA_HOME: path.join(home, 'share'), PORT: String(port) };
   const data = process.platform === 'darwin' ? 'Library/Application Support/fencepost' : 'share/fencepost';
   return {
     address: `http://localhost:${port}`,
@@ -41,7 +45,7 @@ async function newUser(name: string) {
 }
 
 test('the tarball installs, serves, backs up and restores', async ({ page, browser }) => {
-  test.setTimeout(400_000);
+  test.setTimeout(600_000);
   base = mkdtempSync(path.join(os.tmpdir(), 'fencepost-package-'));
   const { stdout } = await run('npm', ['pack', '--silent', '--json', '--pack-destination', base], {
     cwd: root,
@@ -53,22 +57,25 @@ test('the tarball installs, serves, backs up and restores', async ({ page, brows
   ).toEqual([]);
   // Like npm 12, this runs no install scripts.
   const options = ['--global', '--prefix', base, '--ignore-scripts', '--prefer-offline', '--no-audit', '--no-fund'];
-  await run('npm', ['install', ...options, path.join(base, filename)], { cwd: base });
+  await runAsUser('npm', ['install', ...options, path.join(base, filename)], base);
 
   const [first, second] = [await newUser('first'), await newUser('second')];
   const modules = path.join(base, 'lib/node_modules/fencepost/node_modules');
-  if (chooseDriver() === oldDriver) {
+  const installed = path.dirname(modules);
+  const askDriver = ['--print', "require('./lib/node/install/choose-driver.cjs').chooseDriver()"];
+  if ((await runAsUser('node', askDriver, installed)).stdout.trim() === oldDriver) {
     await expect(first.fencepost()).rejects.toMatchObject({
       code: 1,
       stderr: expect.stringMatching(/^[^\n]+npm rebuild better-sqlite3[^\n]+\n$/),
     });
-    // Without a network, that would compile for a minute and a half. The checkout has the same binary.
+    // Without a network, that compiles for a minute. On the same Node, the checkout has the same binary.
     const binary = path.join(oldDriver, 'build/Release/better_sqlite3.node');
-    cpSync(path.join(root, 'node_modules', binary), path.join(modules, binary));
+    if (PATH === process.env.PATH) cpSync(path.join(root, 'node_modules', binary), path.join(modules, binary));
+    else await runAsUser('npm', ['rebuild', oldDriver, '--ignore-scripts=false'], installed);
   }
   // Code that names the driver itself would work on Node 20, and fail on later versions.
   for (const { path: name } of files.filter((file) => /^(dist|\.next\/server)\/.*\.js$/.test(file.path))) {
-    const code = readFileSync(path.join(modules, '..', name), 'utf8');
+    const code = readFileSync(path.join(installed, name), 'utf8');
     expect(code.match(/(from |\()["']better-sqlite3["']/g), name).toBeNull();
   }
 

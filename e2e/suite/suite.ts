@@ -120,7 +120,7 @@ async function build(): Promise<void> {
   await driver;
   await run(['prisma/setup.mjs', 'build']);
   // Playwright compiles its tests on one core and keeps the result. Now the other core has work too.
-  if (isAsked('unit')) await run([...browserTests, '--list', '--reporter=null']);
+  if (isAsked('unit')) await run([...browserTests, '--list', '--grep=^$', '--pass-with-no-tests', '--reporter=null']);
 }
 
 // Beside each other, so that no core has to wait for the last part of a step.
