@@ -7,7 +7,6 @@ import { lastRevised, revisedSince } from '#lib/node/course/revised.ts';
 import { type Transaction, transact } from '#lib/node/store/database.ts';
 import { findLessonsRead, findLevelsRead, saveLessonRead } from '#lib/node/store/lessons-read.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
-import { readLessons } from '../plan/reads.ts';
 
 /** Which of two readings is stored. */
 export function timeOfReading(slug: string, before: number, at: number): number {
@@ -36,7 +35,7 @@ export async function storeLessonRead(
 
 /** The lessons corrected since this learner read them, in the course's order, each with its number of corrections. */
 export async function changedLessons(userId: string): Promise<Readonly<Record<string, number>>> {
-  const readAt = await readLessons(userId);
+  const readAt = await findLessonsRead(userId);
   const counted = allLessons().map((lesson) => {
     const at = readAt.get(lesson.slug);
     return [lesson.slug, at === undefined ? 0 : revisedSince(lesson, new Date(at))] as const;

@@ -13,7 +13,7 @@ import { findRules } from '#lib/node/store/rule-changes.ts';
 import { findProgressStamp } from '#lib/node/store/summaries/stamps.ts';
 import { wholeMinutes } from '#lib/plan/minutes.ts';
 import type { Plan, Step } from '#lib/plan/types.ts';
-import { sharedRead } from '../request/shared-read.ts';
+import { areReadsCurrent, sharedRead } from '../request/shared-read.ts';
 import { type Candidate, loadCandidates } from './candidates.ts';
 import { loadPlan } from './plan.ts';
 
@@ -35,11 +35,14 @@ const afterDayStartMs = 15 * 3_600_000;
 
 async function loadDayPlan(userId: string, today: LocalDay, settings: StoredSettings | null): Promise<Plan> {
   const progress = await findProgressStamp(userId, today.start);
-  return plans(JSON.stringify([userId, today, settings, progress]), async () => {
+  async function makePlan(): Promise<Plan> {
     const candidates = await loadCandidates(userId, today, settings);
     const deck = { ...candidates, entries: await beforeGrades(userId, candidates.entries, today) };
     return (await loadPlan(userId, today.start + afterDayStartMs, today, { deck })).plan;
-  });
+  }
+  // A plan from older rows must not be kept under this stamp.
+  if (!(await areReadsCurrent(userId))) return makePlan();
+  return plans(JSON.stringify([userId, today, settings, progress]), makePlan);
 }
 
 export const dayPlan = sharedRead(loadDayPlan);

@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type Owner, type Transaction, transact } from '#lib/node/store/database.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
-import { sharedRead } from './shared-read.ts';
+import { areReadsCurrent, sharedRead } from './shared-read.ts';
 import { withRequest } from './this-request.ts';
 
 let site: Site;
@@ -34,4 +34,15 @@ test('a POST and a transaction read each time', async () => {
   const [read, tx] = [counting(), { userId: 'ada' } as Transaction];
   expect(await inRequest(false, () => [read('ada', 'mon'), read('ada', 'mon')])).toEqual([1, 2]);
   expect(await inRequest(true, () => [read(tx, 'mon'), read(tx, 'mon')])).toEqual([1, 2]);
+});
+
+test('a GET can tell that its user has saved since its first read', async () => {
+  const userId = await site.newUser();
+  const work = async () => {
+    await counting()(userId, 'mon');
+    const before = await areReadsCurrent(userId);
+    await transact(userId, async () => {});
+    return [before, await areReadsCurrent(userId)];
+  };
+  expect(await inRequest(true, () => [work()])).toEqual([[true, false]]);
 });

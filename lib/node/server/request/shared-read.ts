@@ -16,6 +16,12 @@ function scopeOf(request: ThisRequest, userId: string): Promise<object> {
   return request.scopes(userId, async () => (await (await database()).revisionOf(userId)) ?? request);
 }
 
+/** False if the user may have saved since this request began to share reads, so that those may be older than others. */
+export async function areReadsCurrent(userId: string): Promise<boolean> {
+  const request = thisRequest();
+  return !request?.isReadOnly || (await scopeOf(request, userId)) === (await (await database()).revisionOf(userId));
+}
+
 /**
  * Lets GET requests share a result for as long as the user's rows stay the same, or within one request if the database
  * cannot tell. `read` may depend only on those rows, the course and its arguments, which are compared as JSON. Other

@@ -43,6 +43,9 @@ export async function applyMissing(
       CREATE TABLE _fencepost_key (secret TEXT NOT NULL)`);
   }
   const missing = migrations.filter(({ name }) => !applied.includes(name));
+  // Saves wait before they hold anything, so none can deadlock with a migration. The update ends every revision.
+  if (applied.length > 0 && missing.length > 0)
+    await client.query('LOCK TABLE "User" IN EXCLUSIVE MODE; UPDATE "User" SET name = name');
   for (const { name, sql } of missing) {
     await client.query(sql).catch((error: pg.DatabaseError) => {
       if (error.code !== '42P07' || applied.length > 0) throw error;

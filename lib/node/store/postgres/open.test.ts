@@ -3,10 +3,11 @@ import fc from 'fast-check';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
 import { listScores } from '../attempts.ts';
-import { type Connection, transact } from '../database.ts';
+import { type Connection, database, transact } from '../database.ts';
 import { findNotes, saveNotes } from '../notes.ts';
 import { byDialect } from '../sql.ts';
 import { findProfile } from '../users.ts';
+import { migratePostgres, postgresMigrations } from './apply-migrations.ts';
 import { withClient } from './clients.ts';
 import { statementOf } from './statements.ts';
 
@@ -51,6 +52,21 @@ test('an interview is read whatever was typed in it', async () => {
   const rest = { questionId: 'booking', blanks: '{}', paragraph: '', seconds: 1 };
   await site.db.attempt.create({ data: { id: userId, userId, interview, ...rest } });
   expect(await listScores(userId)).toMatchObject([{ untaught: ['fencing'], isMock: true }]);
+});
+
+test('a migration waits for a save before it locks any table, and ends every revision', async () => {
+  const [saving, other] = [await site.newUser(), await site.newUser()];
+  const before = await (await database()).revisionOf(other);
+  const sql = 'ALTER TABLE "Note" ADD later text; CREATE TABLE later (owner text REFERENCES "User")';
+  const countWaiting = `SELECT count(*) FROM pg_locks WHERE NOT granted AND relation = '"User"'::regclass`;
+  let migrated: Promise<unknown> | undefined;
+  await transact(saving, async (tx) => {
+    migrated = migratePostgres(site.file, [...postgresMigrations(), { name: '9_later', sql, checksum: '' }]);
+    await expect.poll(() => tx.query(countWaiting, {}), { timeout: 20_000 }).toEqual([[1]]);
+    await findNotes(tx);
+  });
+  expect(await migrated).toEqual(['9_later']);
+  expect(await (await database()).revisionOf(other)).not.toBe(before);
 });
 
 describe.each([false, true])('a transaction with onlyPrepared: %s', (onlyPrepared) => {
