@@ -79,13 +79,17 @@ export async function listOwnNearDue(owner: Owner, end: number, count: number): 
   return (await query<[string]>(selectNearDue, { userId, end: storedTime(end), count })).flat();
 }
 
-/** All cards, in ranges of ids that have about `events` events each. A state's version is the length of its log. */
-export async function listCardRanges(owner: Owner, events: number): Promise<readonly CardRange[]> {
+/** A state's version is the length of its log. */
+export async function listVersions(owner: Owner): Promise<readonly (readonly [cardId: string, version: number])[]> {
   const { query, userId } = await connect(owner);
-  const sql = 'SELECT cardId, version FROM CardState WHERE userId = :userId ORDER BY cardId';
+  return query('SELECT cardId, version FROM CardState WHERE userId = :userId ORDER BY cardId', { userId });
+}
+
+/** All cards, in ranges of ids that have about `events` events each. */
+export async function listCardRanges(owner: Owner, events: number): Promise<readonly CardRange[]> {
   const ranges: CardRange[] = [];
   let [first, size] = ['', 0];
-  const rows = await query<[string, number]>(sql, { userId });
+  const rows = await listVersions(owner);
   for (const [at, [cardId, version]] of rows.entries()) {
     if (size === 0) first = cardId;
     size += version;

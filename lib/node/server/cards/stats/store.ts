@@ -5,7 +5,7 @@ import 'server-only';
 import type { Fit } from '#lib/cards/stats/fit.ts';
 import { givingWay } from '#lib/node/give-way.ts';
 import type { StoredState } from '#lib/node/store/card-states.ts';
-import { findAllStates, saveStates } from '#lib/node/store/card-states.ts';
+import { listVersions, saveStates } from '#lib/node/store/card-states.ts';
 import { type Transaction, transact } from '#lib/node/store/database.ts';
 import { saveFit } from '#lib/node/store/fits.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
@@ -19,11 +19,12 @@ export async function storeFit(userId: string, fit: Fit | null): Promise<void> {
   const states = new Map<string, StoredState | null>();
   for await (const [cardId, log] of eachLog(userId)) states.set(cardId, foldState(cardId, log, rules));
   async function store(tx: Transaction): Promise<void> {
-    const stored = [...(await findAllStates(tx))];
-    const changed = stored.flatMap(([cardId, { version }]) => (states.get(cardId)?.version === version ? [] : cardId));
+    const stored = await listVersions(tx);
+    const changed = stored.flatMap(([cardId, version]) => (states.get(cardId)?.version === version ? [] : cardId));
     for (const [cardId, log] of await findLogs(tx, changed)) states.set(cardId, foldState(cardId, log, rules));
     for await (const some of givingWay(inChunks(stored))) {
-      await saveStates(tx, new Map(some.map(([cardId, state]) => [cardId, states.get(cardId) ?? state])));
+      const folded = some.flatMap(([cardId]) => (states.get(cardId) ? [[cardId, states.get(cardId)!] as const] : []));
+      await saveStates(tx, new Map(folded));
     }
     // No cards are left if the learner was deleted or moved to an account meanwhile.
     await saveFit(tx, stored.length > 0 ? fit : null);
