@@ -55,9 +55,21 @@ export function AsideForm({ viewerId, post, children }: { viewerId: string; post
     status.current?.focus();
   });
 
+  // The message lies over the foot of the window, where the pressed button may be.
+  useEffect(() => {
+    if (result && document.activeElement === pressed.current) pressed.current?.scrollIntoView({ block: 'nearest' });
+  }, [result]);
+
   const shown = isSaving ? 'Saving…' : (result ?? posted)?.message;
   return (
-    <form action={action} onSubmit={send} onClickCapture={ignoreSecondClick} aria-label="Cards" aria-busy={isSaving}>
+    <form
+      action={action}
+      onSubmit={send}
+      onClickCapture={ignoreSecondClick}
+      aria-label="Cards"
+      aria-busy={isSaving}
+      className={shown ? '[&_:is(a,button)]:scroll-mb-28' : undefined}
+    >
       <input type="hidden" name="viewer" value={viewerId} />
       {children}
       <p

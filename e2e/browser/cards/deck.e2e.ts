@@ -134,8 +134,14 @@ test('without the network, a press in the list gives a message and loses nothing
   await readLesson(page);
   await page.goto('/review/deck');
   await context.setOffline(true);
+  const button = page.getByRole('button', { name: `Set aside: ${first}` });
+  await button.evaluate((element) => element.scrollIntoView({ block: 'end' }));
   await pressByKey(page, `Set aside: ${first}`);
   await expect(said(page)).toHaveText('Not saved: the server did not answer. Try again.');
+  await expect(async () => {
+    const [pressed, message] = [(await button.boundingBox())!, (await said(page).boundingBox())!];
+    expect(pressed.y + pressed.height, 'the message covers the button').toBeLessThanOrEqual(message.y);
+  }).toPass({ timeout: 10_000 });
   await expect(row(page, first)).toContainText('new');
   await context.setOffline(false);
   await pressByKey(page, `Set aside: ${first}`);
