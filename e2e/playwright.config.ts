@@ -53,13 +53,12 @@ export default defineConfig({
     // Otherwise each test downloads the whole app. This also holds for `browser.newContext()`. Offline tests use
     // network.ts.
     serviceWorkers: 'block',
-    // Otherwise the server compresses the same scripts for each test.
-    extraHTTPHeaders: { 'accept-encoding': 'identity' },
     // Recording a trace takes longer than many tests do. CI records only the retry of a failed test.
     trace: process.env.CI === 'true' ? 'on-first-retry' : 'retain-on-failure',
     launchOptions: {
       ...(process.env.CHROMIUM_PATH ? { executablePath: process.env.CHROMIUM_PATH } : {}),
-      args: flags,
+      // Without memory for tiles, Chromium lays pages out but draws no pixels. No test looks at those.
+      args: [...flags, ...(process.env.CI === 'true' ? ['--force-gpu-mem-available-mb=1'] : [])],
     },
   },
   webServer: {
