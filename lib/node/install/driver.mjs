@@ -29,7 +29,19 @@ const buildArguments = (name) =>
     ? ['run', 'build-release', `--prefix=node_modules/${name}`]
     : ['rebuild', name, '--ignore-scripts=false'];
 
-export async function buildDriver() {
+/** Full-text search and spatial indexes, which take a quarter of the time to compile. */
+const withoutUnused = ['FTS3', 'FTS4', 'FTS5', 'RTREE', 'GEOPOLY'].map((part) => `-USQLITE_ENABLE_${part}`).join(' ');
+
+/** @type {Promise<void> | undefined} */
+let built;
+
+/** Later calls wait for the first, so it can begin before it is needed. */
+export function buildDriver() {
+  built ??= build();
+  return built;
+}
+
+async function build() {
   const name = chooseDriver();
   if (name === newDriver && opensDatabase(name)) return;
   const input = ['package-lock.json'];
@@ -38,7 +50,7 @@ export async function buildDriver() {
       [...buildArguments(name), '--loglevel=error'],
       'The SQLite driver could not be built. On Linux install g++, make and python3, then run the command again.',
       // Where it cannot be downloaded, it is compiled. With its own -O3 that takes twice as long.
-      { CFLAGS: process.env.CFLAGS ?? '-O1', CXXFLAGS: process.env.CXXFLAGS ?? '-O1' },
+      { CFLAGS: `${process.env.CFLAGS ?? '-O1'} ${withoutUnused}`, CXXFLAGS: process.env.CXXFLAGS ?? '-O1' },
     ),
   );
 }

@@ -203,7 +203,7 @@ test.each<[string, Uint8Array | string, string]>([
   ['a generated column', collection([], { sql: 'ALTER TABLE notes ADD big AS (zeroblob(1e9))' }), 'not an Anki'],
   [
     'a virtual table',
-    collection([], { sql: 'DROP TABLE notes; CREATE VIRTUAL TABLE notes USING fts5(id)' }),
+    collection([], { sql: 'DROP TABLE notes; CREATE VIRTUAL TABLE notes USING dbstat' }),
     'not an Anki',
   ],
   [
