@@ -51,15 +51,14 @@ async function loadEvening(owner: Owner, day: Day): Promise<EveningNow | null> {
   if (!evening) return null;
   const { startedAt } = evening;
   const wanted = evening.steps.flatMap((step) => (step.kind === 'cards' ? step.cards : []));
-  const [cards, own, read, won, results, said, level] = await Promise.all([
-    findStates(owner, wanted),
-    filterOwnIds(owner, wanted.filter(isOwnId)),
-    findLevelsRead(owner),
-    readLevelsWon(owner),
-    evening.steps.some(({ kind }) => kind === 'exercise') ? readExerciseResults(owner) : [],
-    listAttemptsSince(owner, startedAt),
-    findDepth(owner),
-  ]);
+  // One after the other, since a transaction has one connection.
+  const cards = await findStates(owner, wanted);
+  const own = await filterOwnIds(owner, wanted.filter(isOwnId));
+  const read = await findLevelsRead(owner);
+  const won = await readLevelsWon(owner);
+  const results = evening.steps.some(({ kind }) => kind === 'exercise') ? await readExerciseResults(owner) : [];
+  const said = await listAttemptsSince(owner, startedAt);
+  const level = await findDepth(owner);
   /** Retired or deleted after the evening began. */
   const isGone = (id: string): boolean => (isOwnId(id) ? !own.includes(id) : !cardById(id));
   const isOver = (id: string): boolean => isFinished(cards.get(id) ?? unstarted, startedAt, day) || isGone(id);
