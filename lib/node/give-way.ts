@@ -16,3 +16,11 @@ export async function* givingWay<Item>(items: Iterable<Item> | AsyncIterable<Ite
     turnStart = performance.now();
   }
 }
+
+/** The same result, after a pause if the work has taken a while. */
+export async function givingWayAfter<Result>(work: () => Promise<Result>): Promise<Result> {
+  const start = performance.now();
+  const result = await work();
+  if (performance.now() - start >= maxTurnMs) await giveWay();
+  return result;
+}

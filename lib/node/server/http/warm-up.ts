@@ -6,8 +6,8 @@ import type { AddressInfo } from 'node:net';
 import { warmUpGrader } from '#lib/node/course/practice/grader.ts';
 import { courseJson } from '../sync/deck-route.ts';
 
-/** Next loads its renderer with the first page, and the engine with the first demo. */
-const firstPages = ['/', '/demos/seat-14a'];
+/** Next loads its renderer with the first page, the engine with the first demo, and next-auth with its first route. */
+const firstPages = ['/', '/demos/seat-14a', '/api/auth/providers'];
 
 /** On a port that closes again. */
 async function renderFirstPages(site: http.RequestListener): Promise<void> {

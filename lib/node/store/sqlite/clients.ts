@@ -1,6 +1,7 @@
 // The two kinds of connection to a SQLite file. A connection has one transaction at a time, so callers take turns.
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
 import Sqlite from 'better-sqlite3';
+import { givingWayAfter } from '#lib/node/give-way.ts';
 import type { Connection, SqlValue, SqlValues, Work } from '../database.ts';
 import { type Prisma, PrismaClient } from '../generated/client.ts';
 import { inDialect } from '../sql.ts';
@@ -74,7 +75,10 @@ export async function openPrisma(file: string, pragmas: readonly string[]): Prom
     adapter: new PrismaBetterSqlite3({ url: `file:${file}`, fileMustExist: true }),
     transactionOptions: { maxWait: maxTransactionMs, timeout: maxTransactionMs },
     errorFormat: 'minimal',
-  });
+  }).$extends({
+    // Prisma compiles each new kind of query in this thread, and one transaction can have a dozen of them.
+    query: { $allOperations: ({ args, query }) => givingWayAfter(() => query(args)) },
+  }) as unknown as PrismaClient;
   for (const pragma of pragmas) await client.$queryRawUnsafe(`PRAGMA ${pragma}`);
   async function transact<Result>(userId: string, work: Work<Result>): Promise<Result> {
     try {
