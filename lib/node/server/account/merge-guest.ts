@@ -18,9 +18,9 @@ import { mergeFit, mergeLogs, mergeTexts } from '../moving/merge-cards.ts';
 import { mergeRows } from '../moving/merge-rows.ts';
 import { firstUpTo, inShortTransactions, mediaSlice } from '../moving/slices.ts';
 
-const rowsPerSlice = 100;
+const rowsPerSlice = 50;
 const charactersPerSlice = 500_000;
-const eventsPerSlice = { moved: 1500, folded: 250 };
+const eventsPerSlice = { moved: 750, folded: 250 };
 
 /** False if nothing was left to move. */
 type Move = (guest: Transaction, account: Transaction) => Promise<boolean>;
