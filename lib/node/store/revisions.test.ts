@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
 import { type Connection, database, transact } from './database.ts';
 import { saveNotes } from './notes.ts';
+import { isOnPostgres } from './postgres/schema.fixture.ts';
 
 let site: Site;
 beforeAll(async () => {
@@ -55,4 +56,9 @@ test('another process’s transaction ends it, also just before one of our own',
 
 test('a row that another program adds ends it', async () => {
   expect((await changedBy((userId) => site.db.note.create({ data: { userId, ...note } })))[0]).toBe(true);
+});
+
+test('on SQLite another program’s write ends every revision, also just before one of our own', async () => {
+  expect(await changedBy(site.newUser)).toEqual([!isOnPostgres, !isOnPostgres]);
+  expect(await changedBy((id) => site.newUser().then(() => withPrisma(id)))).toEqual([true, !isOnPostgres]);
 });
