@@ -1,5 +1,6 @@
 // End-to-end tests against the production build, with a fresh database for each run. Each test starts as a newcomer
 // (support/test.ts). Learners do not see each other's data, so all tests share one server.
+import '../lib/node/install/typescript.mjs';
 import { existsSync } from 'node:fs';
 import path from 'node:path';
 import { defineConfig } from '@playwright/test';
@@ -38,6 +39,8 @@ export default defineConfig({
     { name: 'package', testMatch: '**/package.e2e.ts' },
     { name: 'site', testMatch: '**/*.e2e.ts', testIgnore: '**/package.e2e.ts' },
   ],
+  // typescript.mjs compiles these in a fraction of the time.
+  build: { external: ['lib', 'content'].map((folder) => path.join(root, folder, '**')) },
   outputDir: path.join(root, 'test-results', 'e2e'),
   reporter: [['line'], ['json', { outputFile: path.join(root, 'test-results', 'e2e.json') }]],
   fullyParallel: true,

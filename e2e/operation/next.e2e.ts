@@ -40,18 +40,10 @@ test('the service worker knows every script of the build', async ({ request }) =
   expect(scripts.filter((name) => !worker.includes(name))).toEqual([]);
 });
 
-test('a start prints our three lines and nothing of the framework, and each page has a nonce of its own', async () => {
+test('a start prints three lines, each page has its own nonce, and a malformed POST logs no stack trace', async () => {
   const site = await startSite(path.join(newFolder('site'), 'site.db'), { env: { LISTEN_ADDRESS: '127.0.0.1' } });
   const nonce = async () => / nonce="([^"]{22,})"/.exec(await (await fetch(`${site.address}/practice`)).text())?.[1];
-  expect([...new Set([await nonce(), await nonce()])]).toEqual([expect.any(String), expect.any(String)]);
-  await site.stop();
-  expect(site.log()).toBe(
-    `Database: ${site.file} (new)\nNetwork: only this machine can connect\nFencepost is at ${site.address}\n`,
-  );
-});
-
-test('a malformed POST to a page logs no stack trace', async () => {
-  const site = await startSite(path.join(newFolder('site'), 'site.db'));
+  const nonces = new Set([await nonce(), await nonce()]);
   const form = new FormData();
   form.set('field', 'value');
   const statuses = [
@@ -59,9 +51,12 @@ test('a malformed POST to a page logs no stack trace', async () => {
     (await callAction(site.address, actionNamed('createAccount'), '{')).status,
   ];
   await site.stop();
+  expect([...nonces]).toEqual([expect.any(String), expect.any(String)]);
   expect(statuses).toEqual([400, 400]);
-  expect(site.log()).toContain('Refused a POST');
-  expect(site.log()).not.toContain('    at ');
+  expect(site.log().split(/(?:Refused a POST.*\n)+/)).toEqual([
+    `Database: ${site.file} (new)\nNetwork: only this machine can connect\nFencepost is at ${site.address}\n`,
+    '',
+  ]);
 });
 
 test('a form from before an update asks for a reload, and keeps its text', async ({ page }) => {

@@ -8,6 +8,7 @@ import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
 import { getThenDelete } from '#lib/code/locks.fixture.ts';
 import { oldDriver } from '#lib/node/install/choose-driver.cjs';
+import { quickCompile } from '#lib/node/install/driver.mjs';
 import { freshEmail, password, signIn, signUp } from '../support/account-forms.ts';
 import { allSent, gradeCard } from '../support/keys.ts';
 import { collectErrors } from '../support/scripts.ts';
@@ -18,7 +19,7 @@ const run = promisify(execFile);
 /** It may lead to an older Node than the one that packs: see .ci/run. */
 const PATH = process.env.PATH_FOR_PACKAGE ?? process.env.PATH;
 const runAsUser = (command: string, args: string[], cwd: string) =>
-  run(command, args, { cwd, env: { ...process.env, PATH } });
+  run(command, args, { cwd, env: { ...process.env, PATH, ...quickCompile } });
 
 let base: string;
 const started: Running[] = [];

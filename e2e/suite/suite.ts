@@ -14,7 +14,6 @@ if (process.argv.includes('--all')) process.env.WHOLE_SWEEPS = 'true';
 const total: Counts = { passed: 0, failed: 0, skipped: 0 };
 const files: Report['files'][number][] = [];
 const playwright = 'node_modules/@playwright/test/cli.js';
-const browserTests = [playwright, 'test', '--config', 'e2e/playwright.config.ts'];
 
 /** Runs Node, and answers whether it ended well. Unless it runs `alone`, its output appears when it has ended. */
 async function run(args: readonly string[], env: object = {}, alone = asked.length === 1): Promise<boolean> {
@@ -101,7 +100,8 @@ const steps = {
   async e2e(): Promise<void> {
     const browser = await findBrowser();
     if (browser === null) return countCheck('End-to-end tests', false);
-    await suite('End-to-end tests', 'e2e', fromPlaywright, () => run(browserTests, { CHROMIUM_PATH: browser }, true));
+    const args = [playwright, 'test', '--config', 'e2e/playwright.config.ts'];
+    await suite('End-to-end tests', 'e2e', fromPlaywright, () => run(args, { CHROMIUM_PATH: browser }, true));
   },
 };
 
@@ -119,8 +119,6 @@ async function build(): Promise<void> {
   if (!isAsked('e2e')) return;
   await driver;
   await run(['prisma/setup.mjs', 'build']);
-  // Playwright compiles its tests on one core and keeps the result. Now the other core has work too.
-  if (isAsked('unit')) await run([...browserTests, '--list', '--grep=^$', '--pass-with-no-tests', '--reporter=null']);
 }
 
 // Beside each other, so that no core has to wait for the last part of a step.

@@ -32,6 +32,12 @@ const buildArguments = (name) =>
 /** Full-text search and spatial indexes, which take a quarter of the time to compile. */
 const withoutUnused = ['FTS3', 'FTS4', 'FTS5', 'RTREE', 'GEOPOLY'].map((part) => `-USQLITE_ENABLE_${part}`).join(' ');
 
+/** Where the driver cannot be downloaded, it is compiled. With its own -O3 that takes twice as long. */
+export const quickCompile = {
+  CFLAGS: `${process.env.CFLAGS ?? '-O1'} ${withoutUnused}`,
+  CXXFLAGS: process.env.CXXFLAGS ?? '-O1',
+};
+
 /** @type {Promise<void> | undefined} */
 let built;
 
@@ -49,8 +55,7 @@ async function build() {
     runNpm(
       [...buildArguments(name), '--loglevel=error'],
       'The SQLite driver could not be built. On Linux install g++, make and python3, then run the command again.',
-      // Where it cannot be downloaded, it is compiled. With its own -O3 that takes twice as long.
-      { CFLAGS: `${process.env.CFLAGS ?? '-O1'} ${withoutUnused}`, CXXFLAGS: process.env.CXXFLAGS ?? '-O1' },
+      quickCompile,
     ),
   );
 }

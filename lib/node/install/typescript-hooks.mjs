@@ -1,4 +1,4 @@
-// Node calls these for each import, in a thread of their own.
+// Node calls these for each import. They are synchronous, so they can run in its main thread or in one of their own.
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { transformSync } from 'oxc-transform';
@@ -26,7 +26,6 @@ export function load(url, context, next) {
   const address = url.replace(/\?.*/, '');
   if (!/\.tsx?$/.test(address)) return next(url, context);
   const file = fileURLToPath(address);
-  // The main thread waits for this file anyway, and an asynchronous read takes several turns of the event loop.
   const { code, map, errors } = transformSync(file, readFileSync(file, 'utf8'), { sourcemap: true });
   if (errors.length > 0) throw new SyntaxError(`${file}: ${errors[0]?.message}`);
   const inline = Buffer.from(JSON.stringify(map)).toString('base64');

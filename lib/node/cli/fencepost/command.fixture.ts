@@ -30,8 +30,8 @@ export function installed(): Installed {
   });
   afterAll(() => rmSync(base, { recursive: true, force: true }));
   const node: Installed['node'] = (cwd, args, env = {}) => {
-    const options = { cwd, env: { HOME: cwd, ...env } as unknown as NodeJS.ProcessEnv, encoding: 'utf8' } as const;
-    const { status, stdout, stderr } = spawnSync(process.execPath, args, options);
+    const own = { HOME: cwd, NODE_COMPILE_CACHE: path.join(base, 'compiled'), ...env } as unknown as NodeJS.ProcessEnv;
+    const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd, env: own, encoding: 'utf8' });
     return { status, stdout, stderr };
   };
   return {
