@@ -97,7 +97,7 @@ const proxies: readonly (readonly [string, () => Promise<Running>, boolean])[] =
   ['Caddy as in the manual', startCaddy, true],
 ];
 
-for (const [name, start, takesLargeFiles] of oneOfEach(proxies, ([name]) => name.split(' ')[0])) {
+for (const [name, start, takesLargeFiles] of oneOfEach(proxies, () => 'proxy')) {
   test(`behind ${name}, a learner saves, signs up and signs out`, async ({ browser }) => {
     proxy = await start();
     const baseURL = `https://${host}:${port}`;

@@ -11,6 +11,7 @@
 //   browser                       opens a page with the storage in prisma/formats/COMMIT.browser.json, which sends it
 //
 // lib/node/store/formats.test.ts compares the rows of the same databases before and after today's migrations.
+
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -18,6 +19,7 @@ import path from 'node:path';
 import { type APIRequestContext, expect, type Page, test } from '@playwright/test';
 import Sqlite from 'better-sqlite3';
 import { lab } from '#lib/node/cli/lab/index.ts';
+import { isWhole } from '#lib/testing/sweep.fixture.ts';
 import { commandFile, freePort, node } from '../support/site/own-site.ts';
 
 const root = path.resolve(import.meta.dirname, '..', '..');
@@ -136,6 +138,8 @@ const releases = readdirSync(import.meta.dirname)
 
 for (const release of releases) {
   const table = readTable(release);
+  // Each needs a site of its own. Only here are commands and a browser's storage tried; formats.test.ts opens all rows.
+  if (!isWhole && !table.some(({ start }) => /^(lab |browser$)/.test(start))) continue;
 
   test(`the addresses of ${release} still lead to the same things, with its data`, async ({ browser }) => {
     const time = table.find(({ start }) => start.startsWith('at '))?.start.slice(3) ?? '';

@@ -27,8 +27,8 @@ const root = path.resolve(import.meta.dirname, '../..');
 const copy = mkdtempSync(path.join(os.tmpdir(), 'fencepost-recipes-'));
 const files = examples.filter((example): example is Example & { file: string } => example.file !== undefined);
 const commands = examples.filter(({ language }) => language === 'sh').flatMap(({ text }) => text.trim().split('\n'));
-/** A test run of its own takes a quarter of a minute. */
-const tried = commands.filter((command) => isWhole || !command.includes('vitest'));
+/** A test run takes a quarter of a minute, and so does preparing the copy. */
+const tried = commands.filter((command) => isWhole || !/vitest|prepare-site/.test(command));
 
 /**
  * A `diff` block shows existing lines, and with a plus the lines to add. Other blocks are new files, or are added to

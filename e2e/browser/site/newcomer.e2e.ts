@@ -1,6 +1,8 @@
 // The whole way of a newcomer, with an empty database and no account: seat 14A, a lesson, its quiz, its cards by
 // keyboard, the wizard, practice, an account, and everything again in a second browser.
+
 import { expect, type Page } from '@playwright/test';
+import { isWhole } from '#lib/testing/sweep.fixture.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
 import { gradeCard } from '../../support/keys.ts';
 import { test } from '../../support/test.ts';
@@ -81,6 +83,7 @@ test('a newcomer walks all four journeys, signs up, and finds everything in a se
   page,
   browser,
 }) => {
+  test.skip(!isWhole, 'Each step has a test of its own.');
   test.setTimeout(120_000);
   await runFirstMinute(page);
   await readAndAnswer(page);

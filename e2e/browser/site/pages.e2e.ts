@@ -14,23 +14,23 @@ const lessons = allLessons().map(({ slug }) => `/lessons/${slug}`);
 const lessonsOfEachKind = ['bathroom-key', 'zookeeper', 'recall-table'].map((slug) => `/lessons/${slug}`);
 
 const ofEachKind = [
-  ...['/', '/lessons', '/demos', '/review', '/practice', '/sources', '/sign-in', '/sign-up', '/wizard', '/decisions'],
-  ...['/practice/booking', '/practice/booking/model', '/decisions/we-fence-our-own-writes', '/no-such-page'],
-  ...['/practice/booking/build', '/practice/code/from-scratch'],
-  ...['/plan', '/demos/experiment'],
-  ...['/use-cases', '/use-cases/booking', '/demos/redlock-clock-jump', '/demos/seat-14a'],
+  ...['/', '/lessons', '/review', '/practice', '/sources', '/sign-up', '/wizard', '/no-such-page'],
+  ...['/practice/booking', '/practice/booking/model', '/plan', '/demos/experiment', '/demos/seat-14a', '/demos/matrix'],
+  ...['/use-cases', '/use-cases/booking', '/drills', '/map', '/cheat-sheet', '/manual/running'],
   ...lessonsOfEachKind,
-  ...['/demos/matrix', '/drills', '/map', '/cheat-sheet', '/review/deck'],
-  ...['/review/stats', '/quiz/placement'],
-  ...['/quiz', '/quiz?seed=3&n=5&depth=staff&of=seat-14a.fencing', '/quiz?seed=x'],
-  ...['/quiz/history?q=history-pause-no-fence-step&seed=1', '/quiz/history?q=history-redlock-restart-safe&seed=1'],
-  '/review/export',
-  ...['/review/cards/new', '/review/cards/pauses-gap'],
-  '/review/import',
-  ...['/manual', '/manual/running', '/reset-password', '/account/delete'],
-  ...['/progress', '/demos/break', '/demos/break/paused-holder', '/demos/fix', '/demos/fix/fix-paused-holder'],
+  ...['/quiz', '/quiz/placement', '/quiz?seed=3&n=5&depth=staff&of=seat-14a.fencing'],
+  ...['/quiz/history?q=history-pause-no-fence-step&seed=1', '/review/cards/pauses-gap', '/demos/break'],
 ];
-const routes = sweep(ofEachKind, ['/demos/pause-no-fence', '/demos/matrix/nobody-stuck']);
+/** Axe sees these, or pages of the same parts, in the tests of their feature or above. */
+const others = [
+  ...['/demos', '/demos/redlock-clock-jump', '/demos/pause-no-fence', '/demos/matrix/nobody-stuck'],
+  ...['/demos/break/paused-holder', '/demos/fix', '/demos/fix/fix-paused-holder'],
+  ...['/practice/booking/build', '/practice/code/from-scratch', '/progress'],
+  ...['/review/deck', '/review/stats', '/review/export', '/review/import', '/review/cards/new'],
+  ...['/quiz?seed=x', '/quiz/history?q=history-redlock-restart-safe&seed=1'],
+  ...['/sign-in', '/reset-password', '/account/delete', '/manual', '/decisions', '/decisions/we-fence-our-own-writes'],
+];
+const routes = sweep(ofEachKind, others);
 
 /** How many pixels the page is wider than the window. */
 function sidewaysOf(page: Page): Promise<number> {

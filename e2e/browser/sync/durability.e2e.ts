@@ -55,7 +55,7 @@ test('killing the server at any moment loses no review that the browser was told
     const { sent, saved } = listen(page);
     await page.goto(`${address}/review`);
     // Crash at different moments of a request: before it is sent, while it is written, after it was answered.
-    const moments = sweep([0, 15], [5, 60]);
+    const moments = sweep([15], [0, 5, 60]);
     for (const afterMs of moments) {
       await gradeCard(page, 4);
       await gradeCard(page, 4);

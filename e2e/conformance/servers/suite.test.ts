@@ -2,6 +2,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import path from 'node:path';
 import { expect, test } from 'vitest';
+import { isWhole } from '#lib/testing/sweep.fixture.ts';
 
 const root = path.resolve(import.meta.dirname, '../../..');
 
@@ -25,7 +26,7 @@ async function runWithoutServers(env: Readonly<Record<string, string>>) {
   return { code, output };
 }
 
-test('on a laptop, a suite without its server is skipped and says so', async () => {
+test.runIf(isWhole)('on a laptop, a suite without its server is skipped and says so', async () => {
   const { code, output } = await runWithoutServers({});
   expect(output).toContain('redis not installed; on Debian: apt-get install redis-server');
   expect(output).not.toMatch(/[1-9]\d* failed/);

@@ -1,8 +1,10 @@
 // Tests the bench, which compares Spin with our search: its calculations, its behaviour at a terminal, and what its
 // rows say. No test checks a speed, since that depends on who else uses the machine.
+
 import { spawnSync } from 'node:child_process';
 import path from 'node:path';
 import { describe, expect, test } from 'vitest';
+import { isWhole } from '#lib/testing/sweep.fixture.ts';
 import { readArguments, usage } from '../../bench/arguments.ts';
 import type { Engine, Sample } from '../../bench/engines/engine.ts';
 import { engines } from '../../bench/engines/index.ts';
@@ -89,7 +91,7 @@ describe('the arguments', () => {
   });
 });
 
-describe('at a terminal', () => {
+describe.runIf(isWhole)('at a terminal', () => {
   test('a wrong argument is refused in one line', () => {
     const { status, stdout, stderr } = bench(['--fast']);
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });

@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { check, type FencePolicy, type Ms, type Scenario } from '#lib/lock/index.ts';
-import { oneOfEach } from '#lib/testing/sweep.fixture.ts';
+import { isWhole, oneOfEach } from '#lib/testing/sweep.fixture.ts';
 import { askSpin, readReport, settingsOf, whySpinIsMissing } from './spin.ts';
 
 const scenario = (id: string) => scenarioById(id) as Scenario;
@@ -125,13 +125,13 @@ describe.skipIf(missing)(`Spin and we agree${missing ? ` (${missing})` : ''}`, (
     expect(check(twoPauses, 'no-lost-update')).toMatchObject({ kind: 'violated', faults: 2 });
   });
 
-  test('also in a breadth-first search', async () => {
+  test.runIf(isWhole)('also in a breadth-first search', async () => {
     const how = { order: 'breadth-first', optimise: 0 } as const;
     expect((await askSpin(settingsOf(onePause, 'no-lost-update'), how)).kind).toBe('violated');
     expect((await askSpin(settingsOf(scenario('pause-fence-writes'), 'no-stale-write'), how)).kind).toBe('holds');
   });
 
-  test('every statement of the model is reached', async () => {
+  test.runIf(isWhole)('every statement of the model is reached', async () => {
     const settings = { ...settingsOf(scenario('pause-fence-seal'), 'no-lost-update'), PROPERTY: 'NOTHING' };
     const { states, unreached } = await askSpin(settings);
     expect(unreached).toEqual([]);

@@ -1,7 +1,7 @@
 // Tests that a verdict at the terminal says what it rests on, and that the flags which it suggests do what it says.
 import { describe, expect, test, vi } from 'vitest';
 import { experiment, USUAL, type Verdict } from '#lib/lock/index.ts';
-import { sweep } from '#lib/testing/sweep.fixture.ts';
+import { isWhole, sweep } from '#lib/testing/sweep.fixture.ts';
 import { basisOf } from './basis.ts';
 import { lab } from './index.ts';
 
@@ -147,7 +147,7 @@ describe('a note on a clock', () => {
 describe('a large search for a client that finishes', () => {
   const flags = '--lock etcd --renew third --hold 50 --fault crash:1@etcd --property somebody-finishes';
 
-  test('finds one on a fixed network', async () => {
+  test.runIf(isWhole)('finds one on a fixed network', async () => {
     expect((await check(flags)).kind).toBe('holds');
   });
 
