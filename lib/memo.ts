@@ -1,16 +1,20 @@
 // Remembers the results of a costly computation. The key must name everything that the result depends on.
 
-export type Memo<T> = (key: string, compute: () => T) => T;
+export type Memo<T> = {
+  (key: string, compute: () => T): T;
+  forget(key: string): void;
+};
 
 /** Forgets the oldest result beyond `maxResults`, and a promise that fails. */
 export function makeMemo<T>(maxResults: number): Memo<T> {
   const results = new Map<string, T>();
-  return (key, compute) => {
+  function remember(key: string, compute: () => T): T {
     if (results.has(key)) return results.get(key) as T;
     const result = compute();
     results.set(key, result);
     if (results.size > maxResults) results.delete(results.keys().next().value!);
     if (result instanceof Promise) result.catch(() => results.delete(key));
     return result;
-  };
+  }
+  return Object.assign(remember, { forget: (key: string): void => void results.delete(key) });
 }

@@ -7,12 +7,14 @@ import { type ThisRequest, thisRequest } from './this-request.ts';
 type Read<Who, Rest extends unknown[], Result> = (owner: Who, ...rest: Rest) => Promise<Result>;
 
 const maxResultsPerUser = 8;
+/** A guest and the account that they sign in to. */
+const maxUsersPerRequest = 2;
 
 /** What results are kept for. The database is asked once in a request, and before anything is read. */
 function scopeOf(request: ThisRequest, userId: string): Promise<object> {
   // An author's edits change the course.
   if (process.env.NODE_ENV === 'development') return Promise.resolve(request);
-  request.scopes ??= makeMemo(maxResultsPerUser);
+  request.scopes ??= makeMemo(maxUsersPerRequest);
   return request.scopes(userId, async () => (await (await database()).revisionOf(userId)) ?? request);
 }
 

@@ -1,6 +1,7 @@
 // Knows when a user's rows may have changed. This process tells of its own transactions. Those of other programs show
 // in SQLite's `data_version`, which changes whenever another connection has committed.
 import type Sqlite from 'better-sqlite3';
+import { makeMemo } from '#lib/memo.ts';
 import { type Connection, maxRevisions } from '../database.ts';
 
 /** Equal to no version. A locked file must not fail a save that is committed. */
@@ -16,7 +17,7 @@ export type Revisions = {
 
 /** `db` and `prisma` are the two connections that write. They take turns. */
 export function revisionsOf(db: Sqlite.Database, { prisma }: Pick<Connection, 'prisma'>): Revisions {
-  const revisions = new Map<string, object>();
+  let revisions = makeMemo<object>(maxRevisions);
   const selectVersion = db.prepare('PRAGMA data_version').pluck();
   let known = version();
 
@@ -28,9 +29,13 @@ export function revisionsOf(db: Sqlite.Database, { prisma }: Pick<Connection, 'p
     }
   }
 
+  function endAll(): void {
+    revisions = makeMemo(maxRevisions);
+  }
+
   function check(): void {
     const now = version();
-    if (now !== known) revisions.clear();
+    if (now !== known) endAll();
     known = now;
   }
 
@@ -43,19 +48,16 @@ export function revisionsOf(db: Sqlite.Database, { prisma }: Pick<Connection, 'p
   return {
     async of(userId) {
       check();
-      const revision = revisions.get(userId) ?? {};
-      revisions.set(userId, revision);
-      if (revisions.size > maxRevisions) revisions.delete(revisions.keys().next().value!);
-      return revision;
+      return revisions(userId, () => ({}));
     },
-    end: (userId) => void revisions.delete(userId),
+    end: (userId) => revisions.forget(userId),
     async ownCommit(transact) {
       const before = await versionForPrisma();
       check();
       const result = await transact();
       known = version();
       // Prisma's connection does not see its own commit, so a change is another program's.
-      if ((await versionForPrisma()) !== before) revisions.clear();
+      if ((await versionForPrisma()) !== before) endAll();
       return result;
     },
   };
