@@ -57,6 +57,7 @@ export function AsideForm({ viewerId, post, children }: { viewerId: string; post
 
   // The message lies over the foot of the window, where the pressed button may be.
   useEffect(() => {
+    status.current?.parentElement?.style.setProperty('--message-height', `${status.current.offsetHeight}px`);
     if (result && document.activeElement === pressed.current) pressed.current?.scrollIntoView({ block: 'nearest' });
   }, [result]);
 
@@ -68,7 +69,7 @@ export function AsideForm({ viewerId, post, children }: { viewerId: string; post
       onClickCapture={ignoreSecondClick}
       aria-label="Cards"
       aria-busy={isSaving}
-      className={shown ? '[&_:is(a,button)]:scroll-mb-28' : undefined}
+      className={shown ? '[&_:is(a,button)]:scroll-mb-[calc(var(--message-height,6rem)+1rem)]' : undefined}
     >
       <input type="hidden" name="viewer" value={viewerId} />
       {children}
