@@ -4,6 +4,7 @@ import type { Backing } from '#lib/cards/backing.ts';
 import type { Faces } from '#lib/cards/card-face.ts';
 import { mayHaveFormula } from '#lib/cards/formulas.ts';
 import type { Notes } from '#lib/cards/note.ts';
+import { withCourseOf } from '#lib/sync/deck-by-ids.ts';
 import type { StoredDeck } from '#lib/sync/stored-deck.ts';
 import { keepMedia } from './offline/media.ts';
 import { keepFormulas, readyEvent } from './offline/register.ts';
@@ -14,6 +15,8 @@ import { newId } from './storage/id.ts';
 /** The body of /api/deck. The pages of one release may read the copy of another, so fields can only be added. */
 export type DeckCopy = StoredDeck & {
   readonly viewerId: string;
+  /** Names the version of the course. Earlier releases stored none. */
+  readonly course?: string;
   readonly read: readonly string[];
   readonly notes: Notes;
   readonly faces: Faces;
@@ -57,19 +60,23 @@ function ownTexts({ deck }: DeckCopy): readonly string[] {
     .flatMap(({ card }) => [card.question, card.answer]);
 }
 
+async function copyIn(response: Response, old: DeckCopy | null): Promise<TaggedCopy> {
+  const sent = await response.json();
+  const copy: DeckCopy = old?.course && old.course === sent.course ? withCourseOf(old, sent) : sent;
+  return { ...copy, tag: response.headers.get('ETag') ?? newId() };
+}
+
 async function download(): Promise<void> {
   // Read before the request: the new copy may lack any later answer.
   const included = ownedBy(browserUser().id, answered);
   const old = await storedCopy();
-  const response = await fetch('/api/deck', {
+  const response = await fetch(`/api/deck${old?.course ? `?course=${old.course}` : ''}`, {
     headers: old ? { 'If-None-Match': old.tag } : {},
     signal: AbortSignal.timeout(timeoutMs),
     priority: 'low',
   });
   if (!response.ok && response.status !== 304) return;
-  const copy = response.ok
-    ? { ...((await response.json()) as DeckCopy), tag: response.headers.get('ETag') ?? newId() }
-    : old;
+  const copy = response.ok ? await copyIn(response, old) : old;
   // The learner may have signed out meanwhile.
   if (copy?.viewerId !== browserUser().id) return;
   if (copy !== old)

@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import http from 'node:http';
 import { buffer } from 'node:stream/consumers';
 import { allCards } from '#lib/node/course/cards.ts';
+import { courseJson } from '#lib/node/server/sync/deck-route.ts';
 import { type StoredLearner, sessionCookie, storeLearner } from '../../support/site/stored-learner.ts';
 import type { Server, SiteServer } from '../measure/server.ts';
 import { learnersAt, zone } from '../review/learners.ts';
@@ -74,14 +75,15 @@ export async function siteCases(site: SiteServer, runs: number) {
   const newcomer = await storeLearners(site.database, threeWeeks, runs * maxConnections);
   const [grade, gradeVeteran] = [grader(site, threeWeeks), grader(site, 50_000)];
   const review = (learner: StoredLearner): Promise<Buffer> => ask(site, '/review', learner);
+  // Their browsers have the course from an earlier evening.
+  const deck = `/api/deck?course=${courseJson().digest}`;
   let evenings = 0;
   async function evening(): Promise<void> {
     const learner = newcomer(evenings++);
-    for (const path of ['/', '/lessons/fencing', '/api/me', '/api/tonight', '/api/deck'])
-      await ask(site, path, learner);
+    for (const path of ['/', '/lessons/fencing', '/api/me', '/api/tonight', deck]) await ask(site, path, learner);
     await review(learner);
     for (let count = 0; count < gradesPerEvening; count += 1) await grade(learner);
-    for (const path of ['/api/me', '/api/deck', '/']) await ask(site, path, learner);
+    for (const path of ['/api/me', deck, '/']) await ask(site, path, learner);
   }
   return {
     grade: { name: 'a grade', server: site, times: 1000, work: (turn) => grade(grading(turn)) },

@@ -7,10 +7,12 @@ import { type GradeNumber, newMemory } from '#lib/cards/schedule/schedule.ts';
 import { dayAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { allPointCards } from '#lib/node/course/practice/point-cards.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
 import { beginEvening } from '#lib/node/server/plan/evenings.ts';
 import { startSession } from '#lib/node/server/session/session.ts';
 import { saveOperation } from '#lib/node/server/sync/save-operation.ts';
+import { withCourseOf } from '#lib/sync/deck-by-ids.ts';
 import type { Change } from '#lib/sync/operation.ts';
 import { caughtUp } from '#lib/sync/stored-deck.ts';
 import type { PreparedJson } from '../request/prepared-json.ts';
@@ -29,9 +31,9 @@ async function newLearner(): Promise<void> {
 beforeEach(newLearner);
 
 const today = dayAt(Date.now(), 'UTC');
-const get = (headers: HeadersInit = {}): Promise<PreparedJson> =>
-  sendDeck(new Request('http://localhost/api/deck', { headers }));
-const copy = async (): Promise<DeckCopy> => JSON.parse(String(Buffer.concat((await get()).parts!)));
+const get = (headers: HeadersInit = {}, query = ''): Promise<PreparedJson> =>
+  sendDeck(new Request(`http://localhost/api/deck${query}`, { headers }));
+const copy = async (query = '') => JSON.parse(String(Buffer.concat((await get({}, query)).parts!)));
 const save = (change: Change): Promise<unknown> =>
   saveOperation(null, { ...change, reviewId: change.id, waited: true }, Date.now());
 const read = (slug: string): Change => ({ id: randomUUID(), kind: 'read', input: { slug } });
@@ -60,6 +62,30 @@ test('the deck is sent again only after a change, and only to its owner', async 
   }
   const { deck, notes, others } = await copy();
   expect([deck, notes, others.length, site.cookies.size]).toEqual([[], {}, allCards().length, 0]);
+});
+
+test('an old copy and the ids make the whole copy, after each kind of change', async () => {
+  const own = { id: 'own_2', guid: '2', gap: 0, front: 'a', back: 'b', lesson: 'leases' };
+  const times = { createdAt: new Date(0), changedAt: new Date(0) };
+  const changes = [
+    () => startSession(userId),
+    () => save(read('leases')),
+    () => save(easy('fencing-who-checks')),
+    () => save(easy(allPointCards()[0].id)),
+    () => site.db.ownCard.create({ data: { userId, ...own, ...times } }),
+    () => site.db.ownCard.updateMany({ where: { userId }, data: { lesson: null } }),
+    () => site.db.ownCard.deleteMany({ where: { userId } }),
+  ];
+  site.cookies.clear();
+  let stored = await copy();
+  for (const change of changes) {
+    await change();
+    const sent = await copy(`?course=${stored.course}`);
+    expect(JSON.stringify(sent).length).toBeLessThan(JSON.stringify(stored).length / 10);
+    stored = withCourseOf(stored, sent);
+    expect(stored).toEqual(await copy());
+  }
+  expect(await copy('?course=older')).toEqual(stored);
 });
 
 /** Reads three lessons, then answers the cards as they come. */

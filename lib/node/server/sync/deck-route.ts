@@ -1,7 +1,9 @@
 // GET /api/deck: all that a review needs without a network, as the `DeckCopy` of lib/browser/deck-copy.ts. Most of it
-// is the course, which is the same for every learner, so that part is turned into JSON once.
+// is the course, which is the same for every learner, so that part is turned into JSON once. A browser that has it says
+// so with `?course=`, and gets only the ids of its cards (lib/sync/deck-by-ids.ts).
 import 'server-only';
 import { createHash } from 'node:crypto';
+import type { Card } from '#lib/cards/card.ts';
 import type { LocalDay } from '#lib/day.ts';
 import { facesOf } from '#lib/node/course/card-faces.ts';
 import { leechParagraphs } from '#lib/node/course/card-paragraph.ts';
@@ -29,26 +31,35 @@ const digestOf = (value: unknown): string => createHash('sha256').update(JSON.st
 /** The JSON of an object without its braces. */
 const fieldsOf = (object: object): string => JSON.stringify(object).slice(1, -1);
 
-export const courseJson = perCourse(() => {
-  const backings = backingsOf(allCards());
-  // The object of backings stays open for the learner's other cards.
-  const start = `{${fieldsOf({ lessonTitles: lessonTitles(), faces: facesOf(allCards()) })},"backings":{${fieldsOf(backings)}`;
+/** `start` leaves the object of backings open for the learner's other cards. */
+type CourseJson = { readonly start: Buffer; readonly cards: ReadonlyMap<Card, Buffer> };
+
+function jsonOfCourse(fields: object, backings: object, sent: (card: Card) => unknown): CourseJson {
   return {
-    start: Buffer.from(start),
-    cards: new Map(allCards().map((card) => [card, Buffer.from(JSON.stringify(card))])),
-    /** The same in every process of a site. */
-    digest: digestOf([start, allLessons().map(({ body }) => body), allCards(), allPointCards()]),
+    start: Buffer.from(`{${fieldsOf(fields)},"backings":{${fieldsOf(backings)}`),
+    cards: new Map(allCards().map((card) => [card, Buffer.from(JSON.stringify(sent(card)))])),
+  };
+}
+
+export const courseJson = perCourse(() => {
+  const [fields, backings] = [{ lessonTitles: lessonTitles(), faces: facesOf(allCards()) }, backingsOf(allCards())];
+  /** The same in every process of a site. */
+  const course = digestOf([fields, backings, allLessons().map(({ body }) => body), allCards(), allPointCards()]);
+  return {
+    digest: course,
+    whole: jsonOfCourse({ course, ...fields }, backings, (card) => card),
+    byIds: jsonOfCourse({ course }, {}, ({ id }) => id),
   };
 });
 
 const cardsPerSlice = 50;
 
 async function deckJson(
+  course: CourseJson,
   viewerId: string,
   today: LocalDay,
   { learner, tonight }: Pick<StoredDeck, 'learner' | 'tonight'>,
 ): Promise<readonly Buffer[]> {
-  const course = courseJson();
   const [deck, notes, read, weights] = await Promise.all([
     wholeDeck(viewerId, today, learner),
     findNotes(viewerId),
@@ -71,7 +82,9 @@ async function deckJson(
   const rest = { viewerId, learner, tonight, notes, read, weights, paragraphs };
   return [
     course.start,
-    Buffer.from(`${fieldsOf(backings).replace(/^"/, ',"')}},${fieldsOf(rest)},"deck":[`),
+    Buffer.from(
+      `${fieldsOf(backings).replace(/^"/, course === courseJson().whole ? ',"' : '"')}},${fieldsOf(rest)},"deck":[`,
+    ),
     ...entries,
     Buffer.from(`${entries.length > 0 ? '}' : ''}],"others":[`),
     ...others.flatMap((json) => [comma, json]).slice(1),
@@ -84,7 +97,9 @@ export async function sendDeck(request: PlainRequest): Promise<PreparedJson> {
   const viewerId = (await viewer())?.id ?? visitorId;
   const today = await learnerDay(Date.now());
   const { learner, tonight } = await loadToday(viewerId, today);
-  const etag = `W/"${digestOf([courseJson().digest, viewerId, today, learner, tonight, await findDeckStamp(viewerId)])}"`;
+  const { digest, whole, byIds } = courseJson();
+  const course = new URL(request.url).searchParams.get('course') === digest ? byIds : whole;
+  const etag = `W/"${digestOf([digest, viewerId, today, learner, tonight, await findDeckStamp(viewerId)])}"`;
   const isKnown = request.headers.get('if-none-match') === etag;
-  return { etag, parts: isKnown ? null : await deckJson(viewerId, today, { learner, tonight }) };
+  return { etag, parts: isKnown ? null : await deckJson(course, viewerId, today, { learner, tonight }) };
 }
