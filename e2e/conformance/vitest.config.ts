@@ -9,6 +9,7 @@ export default defineConfig({
   root,
   test: {
     include: ['e2e/conformance/**/*.test.ts'],
+    setupFiles: ['lib/testing/seed.ts'],
     testTimeout: 60_000,
     hookTimeout: 90_000,
     maxWorkers: 2,

@@ -4,7 +4,6 @@
 // define (`races` in postgres-simulated.ts).
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { runs } from '#lib/testing/sweep.fixture.ts';
 import { connectPostgres, type PostgresServer, startPostgres } from '../servers/postgres.ts';
 import { describeWith } from '../servers/suite.ts';
 import { type Monitor, openConnection, openMonitor, type RealConnection } from './postgres-real.ts';
@@ -321,7 +320,7 @@ describeWith(['postgres'], 'the simulated PostgreSQL and the real one', () => {
     seen.clear();
     const alike = fc.asyncProperty(scripts, async (steps) => void (await play(steps)));
     // After this time, shrinking stops and the counterexample is reported.
-    await fc.assert(alike, { numRuns: runs(200), interruptAfterTimeLimit: 45_000 });
+    await fc.assert(alike, { numRuns: 200, interruptAfterTimeLimit: 45_000 });
     const wanted = ['waits', '55P03', '23505', '25P02', 'vanish', 'terminate'];
     expect(wanted.filter((what) => !seen.has(what))).toEqual([]);
   });

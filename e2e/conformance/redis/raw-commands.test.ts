@@ -79,7 +79,7 @@ describeWith(['redis'], 'the Redis for ordinary code and the real one', () => {
   }
 
   test('give the same replies to random commands, transactions and scripts of two clients', async () => {
-    await fc.assert(fc.asyncProperty(rawScripts, play), { seed: 1, numRuns: 200 });
+    await fc.assert(fc.asyncProperty(rawScripts, play), { numRuns: 200 });
     expect(WANTED.filter((what) => !seen.has(what))).toEqual([]);
   });
 

@@ -120,7 +120,7 @@ describeWith(['redis'], 'the simulated Redis and the real one', () => {
         simulated(client, request.command === 'delex' ? { command: 'del', key: request.key } : request, wall);
     };
     const alike = fc.asyncProperty(scripts, (steps) => play(steps, careless()));
-    const { failed, counterexample } = await fc.check(alike, { seed: 1, numRuns: 100 });
+    const { failed, counterexample } = await fc.check(alike, { numRuns: 100 });
     expect(failed).toBe(true);
     const [steps] = counterexample!;
     // Two commands would be enough. But a shorter script that ended early counts as equal, so shrinking may stop at a

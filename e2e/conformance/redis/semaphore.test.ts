@@ -106,7 +106,7 @@ describeWith(['redis'], 'the simulated semaphore and a sorted set in a real Redi
     const alike = fc.asyncProperty(steps, fc.integer({ min: 1, max: 3 }), async (script, holders) => {
       for (const what of await play(script, holders)) seen.add(what);
     });
-    await fc.assert(alike, { seed: 1, numRuns: 80 });
+    await fc.assert(alike, { numRuns: 80 });
     const afterGrant = Object.keys(LUA).flatMap((script) => [0, 1].map((reply) => `${script} ${reply} after a grant`));
     const wanted = ['acquire 1', 'acquire 0', 'renew 0', 'release 0', ...afterGrant];
     expect(wanted.filter((what) => !seen.has(what))).toEqual([]);
