@@ -5,7 +5,7 @@ import { type Memory, untouchedMemory } from '#lib/cards/schedule/schedule.ts';
 import { makeMemo } from '#lib/memo.ts';
 import { perProcess } from '#lib/node/per-process.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
-import { idList, inChunks, indexedBy, inMs, insertRows, startsWith, storedTime, total } from './sql.ts';
+import { idList, inChunks, indexedBy, inMs, insertInto, startsWith, storedTime, total } from './sql.ts';
 
 export type State = Place & { readonly memory: Memory | null; readonly version: number };
 export type StoredState = State & { readonly memory: Memory };
@@ -100,24 +100,26 @@ export async function listCardRanges(owner: Owner, events: number): Promise<read
   return ranges;
 }
 
-const replaceState = `ON CONFLICT (userId, cardId) DO UPDATE SET ${[
-  ...['version', 'aside', 'paused', 'due', 'stability', 'difficulty', 'scheduledDays'],
-  ...['learningSteps', 'reps', 'lapses', 'state', 'lastReview', 'decay'],
-].map((column) => `${column} = excluded.${column}`)}`;
+const changing = [
+  ...['version', 'aside', 'paused', 'due', 'lastReview', 'decay'],
+  ...['stability', 'difficulty', 'scheduledDays', 'learningSteps', 'reps', 'lapses', 'state'],
+];
+const replaceStates = insertInto(
+  'CardState',
+  ['userId', 'cardId', ...changing],
+  `ON CONFLICT (userId, cardId) DO UPDATE SET ${changing.map((column) => `${column} = excluded.${column}`)}`,
+);
 
-export async function saveStates(tx: Transaction, states: States): Promise<void> {
-  const rows = [...states].map(([cardId, { version, aside, paused, memory }]) => ({
-    userId: tx.userId,
-    cardId,
-    version,
-    aside: Number(aside),
-    paused: Number(paused === true),
-    ...memory,
-    due: storedTime(memory.due),
-    lastReview: memory.lastReview === null ? null : storedTime(memory.lastReview),
-    decay: memory.decay ?? null,
-  }));
-  await insertRows(tx, 'CardState', rows, replaceState);
+export function saveStates(tx: Transaction, states: States): Promise<void> {
+  const rows = [...states].map(([cardId, { version, aside, paused, memory }]) => {
+    const { due, lastReview, decay, stability, difficulty, scheduledDays, learningSteps, reps, lapses, state } = memory;
+    return [
+      ...[tx.userId, cardId, version, Number(aside), Number(paused === true)],
+      ...[storedTime(due), lastReview === null ? null : storedTime(lastReview), decay ?? null],
+      ...[stability, difficulty, scheduledDays, learningSteps, reps, lapses, state],
+    ];
+  });
+  return replaceStates(tx, rows);
 }
 
 export async function deleteStates({ prisma, userId }: Transaction, cardIds: readonly string[]): Promise<void> {

@@ -4,7 +4,7 @@ import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
 import type { Day } from '#lib/day.ts';
 import type { CardRange } from './card-states.ts';
 import { connect, type Owner, type SqlValues, type Transaction } from './database.ts';
-import { countWhere, idList, inChunks, indexedBy, inMs, insertRows, startsWith, storedTime } from './sql.ts';
+import { countWhere, idList, inChunks, indexedBy, inMs, insertInto, startsWith, storedTime } from './sql.ts';
 
 /** By card, each in the order of arrival. */
 export type Logs = ReadonlyMap<string, readonly CardEvent[]>;
@@ -87,22 +87,19 @@ export async function hasEvents(owner: Owner, before?: number): Promise<boolean>
 /** `length` is that of the card's log before. */
 export type NewEvents = { readonly cardId: string; readonly length: number; readonly added: readonly CardEvent[] };
 
-export async function addEvents(tx: Transaction, cards: readonly NewEvents[]): Promise<void> {
+const insertEvents = insertInto('ReviewLog', 'userId cardId id version kind at grade undoes memory seen'.split(' '));
+
+export function addEvents(tx: Transaction, cards: readonly NewEvents[]): Promise<void> {
   const rows = cards.flatMap(({ cardId, length, added }) =>
-    added.map((event, at) => ({
-      userId: tx.userId,
-      cardId,
-      id: event.id,
-      version: length + at + 1,
-      kind: event.kind,
-      grade: event.kind === 'grade' ? event.grade : null,
-      undoes: event.kind === 'undo' ? event.undoes : null,
-      memory: event.kind === 'set' ? JSON.stringify(event.memory) : null,
-      seen: event.seen === length + at ? null : event.seen,
-      at: storedTime(event.at),
-    })),
+    added.map((event, at) => [
+      ...[tx.userId, cardId, event.id, length + at + 1, event.kind, storedTime(event.at)],
+      event.kind === 'grade' ? event.grade : null,
+      event.kind === 'undo' ? event.undoes : null,
+      event.kind === 'set' ? JSON.stringify(event.memory) : null,
+      event.seen === length + at ? null : event.seen,
+    ]),
   );
-  await insertRows(tx, 'ReviewLog', rows);
+  return insertEvents(tx, rows);
 }
 
 export async function deleteLogs({ prisma, userId }: Transaction, cardIds: readonly string[]): Promise<void> {

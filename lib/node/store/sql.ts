@@ -39,18 +39,29 @@ export function inChunks<Item>(items: readonly Item[], size = 500): readonly Ite
   return chunks;
 }
 
+type Value = string | number | null;
+type Insert = (connection: Pick<Connection, 'query'>, rows: readonly (readonly Value[])[]) => Promise<void>;
+
 /** Prisma's `createMany` plans every call anew, which takes several times as long as storing the rows. */
-export async function insertRows(
-  { query }: Pick<Connection, 'query'>,
+export function insertInto(table: string, columns: readonly string[], onConflict = ''): Insert {
+  const places = `(${columns.map(() => '?')})`;
+  // By the number of rows. A prepared statement is found by its text, which is quick only for the very same string.
+  const texts: string[] = [];
+  return async ({ query }, rows) => {
+    for (const chunk of inChunks(rows, 70)) {
+      texts[chunk.length] ??= `INSERT INTO ${table} (${columns}) VALUES ${chunk.map(() => places)} ${onConflict}`;
+      await query(texts[chunk.length]!, ([] as Value[]).concat(...chunk));
+    }
+  };
+}
+
+/** For rows that name their columns. */
+export function insertRows(
+  connection: Pick<Connection, 'query'>,
   table: string,
-  rows: readonly Readonly<Record<string, string | number | null>>[],
-  onConflict = '',
+  rows: readonly Readonly<Record<string, Value>>[],
 ): Promise<void> {
   const columns = Object.keys(rows[0] ?? {});
-  const places = `(${columns.map(() => '?')})`;
-  for (const chunk of inChunks(rows, 70)) {
-    const values: (string | number | null)[] = [];
-    for (const row of chunk) for (const column of columns) values.push(row[column] ?? null);
-    await query(`INSERT INTO ${table} (${columns}) VALUES ${chunk.map(() => places)} ${onConflict}`, values);
-  }
+  const values = rows.map((row) => columns.map((column) => row[column] ?? null));
+  return insertInto(table, columns)(connection, values);
 }

@@ -31,7 +31,7 @@ const decoded = makeMemo<Promise<JWT | null>>(1000);
 export async function sessionIn(token: string | undefined): Promise<StartedSession | null> {
   if (!token) return null;
   // Decoding fails for a cookie that has ended, was changed, or comes from another installation.
-  const claims = await decoded(token, () => decode({ token, secret: env().NEXTAUTH_SECRET })).catch(() => null);
+  const claims = await decoded(token, () => decode({ token, secret: env().NEXTAUTH_SECRET }).catch(() => null));
   if (!claims?.sub || Number(claims.exp) * 1000 <= Date.now()) return null;
   // Cookies from before sessions had versions belong to the first one.
   return { userId: claims.sub, version: Number(claims.version ?? 0), startedAtMs: Number(claims.iat ?? 0) * 1000 };
@@ -44,8 +44,7 @@ export async function session(): Promise<StartedSession | null> {
 const renewAfterMs = 24 * 60 * 60_000;
 
 /** Renews the cookie once a day, so that a session ends half a year after the last visit, not after the first. */
-export async function renewSession(now: number): Promise<void> {
-  const current = await session();
+export async function renewSession(current: StartedSession | null, now: number): Promise<void> {
   if (current && Math.abs(now - current.startedAtMs) > renewAfterMs)
     await startSession(current.userId, current.version);
 }

@@ -107,9 +107,9 @@ describe('a session', () => {
     await startSession(id);
     const first = site.cookies.get(sessionCookie);
     const { iat } = (await decode({ token: first, secret: secret() })) as { iat: number };
-    await renewSession(iat * 1000 + 60 * 60_000);
+    await renewSession(await session(), iat * 1000 + 60 * 60_000);
     expect(site.cookies.get(sessionCookie)).toBe(first);
-    await renewSession(iat * 1000 + 25 * 60 * 60_000);
+    await renewSession(await session(), iat * 1000 + 25 * 60 * 60_000);
     expect(site.cookies.get(sessionCookie)).not.toBe(first);
     expect(await sessionUserId()).toBe(id);
   });
@@ -136,7 +136,7 @@ describe('a session', () => {
   });
 
   test('without a user is not renewed', async () => {
-    await renewSession(Date.now());
+    await renewSession(await session(), Date.now());
     expect(site.cookies.size).toBe(0);
   });
 

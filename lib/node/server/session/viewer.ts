@@ -47,7 +47,7 @@ async function newGuestId(): Promise<string> {
 export async function viewerOrGuest(): Promise<Viewer> {
   const known = await viewer();
   if (known) {
-    await renewSession(Date.now());
+    await renewSession(await session(), Date.now());
     return known;
   }
   const id = await newGuestId();

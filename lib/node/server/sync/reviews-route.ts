@@ -6,7 +6,7 @@ import { type PlainRequest, postedJson } from '../request/posted-json.ts';
 import { thisRequest } from '../request/this-request.ts';
 import { refuseOthers, wrongUserResponse } from '../session/action.ts';
 import { renewSession, session } from '../session/session.ts';
-import { findViewer, viewer } from '../session/viewer.ts';
+import { findViewer } from '../session/viewer.ts';
 import { saveOperation } from './save-operation.ts';
 
 // Operations are parsed one by one, so that a damaged one does not block the rest.
@@ -20,9 +20,10 @@ const batch = z.object({
 export async function saveOperations(request: PlainRequest): Promise<object> {
   const posted = await postedJson(request, batch, maxBatch.bytes);
   if (posted instanceof Response) return posted;
-  const who = await viewer();
+  const current = await session();
+  const who = await findViewer(current);
   if (refuseOthers(posted, who)) return wrongUserResponse();
-  if (who) await renewSession(Date.now());
+  if (who) await renewSession(current, Date.now());
   const context = thisRequest();
   if (context) context.guestKey = posted.guestKey;
   const answers = [];

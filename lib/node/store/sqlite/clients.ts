@@ -38,10 +38,14 @@ export function openPrepared(file: string, pragmas: readonly string[]): Prepared
     throw error;
   }
   const statements = new Map<string, Sqlite.Statement>();
-  async function query<Row>(sql: string, values: SqlValues = []): Promise<Row[]> {
-    const statement = statements.get(sql) ?? db.prepare(inDialect(sql, 'sqlite'));
+  function prepare(sql: string): Sqlite.Statement {
+    const statement = db.prepare(inDialect(sql, 'sqlite'));
     statements.set(sql, statement);
-    if (statement.reader) return statement.raw().all(bound(values)) as Row[];
+    return statement.reader ? statement.raw() : statement;
+  }
+  async function query<Row>(sql: string, values: SqlValues = []): Promise<Row[]> {
+    const statement = statements.get(sql) ?? prepare(sql);
+    if (statement.reader) return statement.all(bound(values)) as Row[];
     statement.run(bound(values));
     return [];
   }
