@@ -2,6 +2,7 @@
 
 export type Memo<T> = {
   (key: string, compute: () => T): T;
+  find(key: string): T | undefined;
   forget(key: string): void;
 };
 
@@ -16,5 +17,8 @@ export function makeMemo<T>(maxResults: number): Memo<T> {
     if (result instanceof Promise) result.catch(() => results.delete(key));
     return result;
   }
-  return Object.assign(remember, { forget: (key: string): void => void results.delete(key) });
+  return Object.assign(remember, {
+    find: (key: string): T | undefined => results.get(key),
+    forget: (key: string): void => void results.delete(key),
+  });
 }

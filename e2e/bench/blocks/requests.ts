@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { breakLevels, repairLevels } from '#content/levels/index.ts';
 import { scenarios } from '#content/scenarios/index.ts';
 import { wizard } from '#content/wizard.ts';
+import { ownPrefix } from '#lib/cards/card.ts';
 import { choicesFromQuery } from '#lib/demo/choices-url.ts';
 import { sumOf } from '#lib/demo/demo-url.ts';
 import { maxSteps } from '#lib/demo/trace-of.ts';
@@ -109,6 +110,15 @@ export const deckRequests: Requests = {
   'a grade': each([grade], (client, operation) => client.save(operation)),
   ...byPath('/', '/plan', '/plan/evenings', '/progress', '/account', '/api/me', '/api/study', '/api/deck'),
   ...byPath('/review', '/review?of=own', '/review/deck', '/review/deck?q=lease', '/review/stats', '/review/export'),
+  async '20 grades and deck pages'({ learner }) {
+    const [cardId] = new RegExp(`${ownPrefix}[\\w-]+`).exec(String(await learner.send('/review/deck')))!;
+    return async () => {
+      for (let count = 0; count < 20; count += 1) {
+        await learner.save({ ...grade, cardId });
+        await learner.send('/review/deck');
+      }
+    };
+  },
   ...byPath('/api/export/data.json', '/api/export/deck.apkg'),
   async import({ learner, newVisitor }) {
     const file = new Uint8Array(await learner.send('/api/export/deck.apkg'));

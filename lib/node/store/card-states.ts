@@ -119,9 +119,14 @@ export function saveStates(tx: Transaction, states: States): Promise<void> {
       ...[stability, difficulty, scheduledDays, learningSteps, reps, lapses, state],
     ];
   });
+  for (const cardId of states.keys()) tx.changed.cards.push({ cardId });
   return replaceStates(tx, rows);
 }
 
-export async function deleteStates({ prisma, userId }: Transaction, cardIds: readonly string[]): Promise<void> {
+export async function deleteStates(
+  { prisma, userId, changed }: Transaction,
+  cardIds: readonly string[],
+): Promise<void> {
+  for (const cardId of cardIds) changed.cards.push({ cardId });
   for (const ids of inChunks(cardIds)) await prisma.cardState.deleteMany({ where: { userId, cardId: { in: ids } } });
 }

@@ -2,6 +2,7 @@
 import 'server-only';
 import { perProcess } from '#lib/node/per-process.ts';
 import type { Prisma } from './generated/client.ts';
+import type { Changed, Revision } from './revisions.ts';
 
 export type SqlValue = string | number | null | readonly string[];
 /** By name for `:userId`, or in order for `?`. */
@@ -18,8 +19,8 @@ export type Connection = {
 
 export type Work<Result> = (connection: Connection) => Promise<Result>;
 
-/** The right to write one user's rows. */
-export type Transaction = Connection & { readonly userId: string };
+/** The right to write one user's rows. Whatever writes a card or its state says so in `changed`. */
+export type Transaction = Connection & { readonly userId: string; readonly changed: Changed };
 
 /** Whose rows to read: a user's id for what is committed, or a transaction for what it sees. */
 export type Owner = string | Transaction;
@@ -34,15 +35,12 @@ export type TransactOptions = {
 /** A proxy gives up after a minute. */
 export const defaultMaxWaitMs = 40_000;
 
-/** What was read for a revision stays in memory as long as it does. */
-export const maxRevisions = 200;
-
 /** What a kind of database provides. */
 export type Database = {
   readonly reader: Connection;
-  transact<Result>(userId: string, work: Work<Result>, options: TransactOptions): Promise<Result>;
+  transact<Result>(userId: string, work: Work<Result>, options: TransactOptions, changed?: Changed): Promise<Result>;
   /** The same object until the user's rows may have changed; null if that is not known. */
-  revisionOf(userId: string): Promise<object | null>;
+  revisionOf(userId: string): Promise<Revision | null>;
   /** Throws if writes would succeed and yet be lost. */
   checkStorage(): Promise<void>;
   /** Removes what is left of deleted rows. */
@@ -96,5 +94,11 @@ export async function transact<Result>(
   work: (tx: Transaction) => Promise<Result>,
   options: TransactOptions = {},
 ): Promise<Result> {
-  return (await database()).transact(userId, (connection) => work({ ...connection, userId }), options);
+  const changed: Changed = { cards: [] };
+  return (await database()).transact(
+    userId,
+    (connection) => work({ ...connection, userId, changed }),
+    options,
+    changed,
+  );
 }

@@ -9,7 +9,7 @@ import { givingWay } from '#lib/node/give-way.ts';
 import { untouchedDue } from './card-states.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
 import type { OwnCard } from './generated/client.ts';
-import { byDialect, idList, idTable, inChunks, total } from './sql.ts';
+import { byDialect, idList, idTable, inChunks, inMs, total } from './sql.ts';
 
 export type OwnCardRow = Omit<OwnCard, 'userId'>;
 type CardColumns = Pick<OwnCard, 'id' | 'gap' | 'front' | 'back' | 'tags' | 'lesson'>;
@@ -160,8 +160,24 @@ export async function findMediaInUse(owner: Owner): Promise<ReadonlySet<string>>
   return names;
 }
 
-export async function deleteOwnRows({ prisma, userId }: Transaction, cardIds: readonly string[]): Promise<void> {
-  for (const ids of inChunks(cardIds)) await prisma.ownCard.deleteMany({ where: { userId, id: { in: ids } } });
+/** Where a card stands in the order of the deck. */
+export type CardPlace = { readonly cardId: string; readonly createdAt: number };
+
+const selectPlaces = `SELECT OwnCard.id, ${inMs('createdAt')} FROM ${idTable} CROSS JOIN OwnCard
+  WHERE userId = :userId AND OwnCard.id = value`;
+
+/** For those ids that name own cards of this learner. */
+export async function findPlaces(owner: Owner, ids: readonly string[]): Promise<readonly CardPlace[]> {
+  const { query, userId } = await connect(owner);
+  const rows = await query<[string, number]>(selectPlaces, { userId, ids });
+  return rows.map(([cardId, createdAt]) => ({ cardId, createdAt }));
+}
+
+export async function deleteOwnRows(tx: Transaction, cardIds: readonly string[]): Promise<void> {
+  for (const ids of inChunks(cardIds)) {
+    tx.changed.cards.push(...(await findPlaces(tx, ids)));
+    await tx.prisma.ownCard.deleteMany({ where: { userId: tx.userId, id: { in: ids } } });
+  }
 }
 
 /** Replaces the rows that have the same ids. */
@@ -170,6 +186,7 @@ export async function saveOwnRows(tx: Transaction, rows: readonly OwnCardRow[]):
     tx,
     rows.map(({ id }) => id),
   );
+  for (const { id } of rows) tx.changed.cards.push({ cardId: id });
   if (rows.length > 0) await tx.prisma.ownCard.createMany({ data: rows.map((row) => ({ ...row, userId: tx.userId })) });
 }
 

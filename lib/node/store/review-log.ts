@@ -4,7 +4,7 @@ import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
 import type { Day } from '#lib/day.ts';
 import type { CardRange } from './card-states.ts';
 import { connect, type Owner, type SqlValues, type Transaction } from './database.ts';
-import { countWhere, idList, inChunks, indexedBy, inMs, insertInto, startsWith, storedTime } from './sql.ts';
+import { countWhere, idList, idTable, inChunks, indexedBy, inMs, insertInto, startsWith, storedTime } from './sql.ts';
 
 /** By card, each in the order of arrival. */
 export type Logs = ReadonlyMap<string, readonly CardEvent[]>;
@@ -70,11 +70,21 @@ export async function findActivity(owner: Owner, { start, end }: Day): Promise<R
   return new Map(rows.map((row) => [row[0], row]));
 }
 
-/** The cards that got the grade Again since then. */
-export async function findForgotten(owner: Owner, since: number): Promise<ReadonlySet<string>> {
+const selectForgotten = `SELECT cardId ${notUndoneSince} AND grade = 1`;
+const logOfCard = `ReviewLog ${indexedBy('ReviewLog_userId_cardId_version_key')}
+  WHERE userId = :userId AND cardId = value AND at >= :since`;
+const selectForgottenAmong = `SELECT value FROM ${idTable} WHERE EXISTS (SELECT 1 FROM ${logOfCard} AND grade = 1
+  AND id NOT IN (SELECT undoes FROM ${logOfCard} AND undoes IS NOT NULL))`;
+
+/** The cards that got the grade Again since then. With `ids`, only those among them. */
+export async function findForgotten(
+  owner: Owner,
+  since: number,
+  ids?: readonly string[],
+): Promise<ReadonlySet<string>> {
   const { query, userId } = await connect(owner);
-  const sql = `SELECT cardId ${notUndoneSince} AND grade = 1`;
-  return new Set((await query<[string]>(sql, { userId, since: storedTime(since) })).flat());
+  const values = { userId, since: storedTime(since), ids: ids ?? [] };
+  return new Set((await query<[string]>(ids ? selectForgottenAmong : selectForgotten, values)).flat());
 }
 
 /** With `before`, events other than grades count only if they are older. */

@@ -44,7 +44,8 @@ export async function saveUser({ prisma, userId: id }: Transaction, change: User
 export const isUniqueViolation = (error: unknown): boolean => (error as { code?: string }).code === 'P2002';
 
 /** Every table refers to its user with ON DELETE CASCADE. */
-export async function deleteUser({ prisma, userId }: Transaction): Promise<void> {
+export async function deleteUser({ prisma, userId, changed }: Transaction): Promise<void> {
+  changed.isIncomplete = true;
   await prisma.user.deleteMany({ where: { id: userId } });
 }
 

@@ -60,7 +60,7 @@ export async function openSqlite(file: string): Promise<Database> {
       });
     return {
       reader: { prisma: prismaReader.prisma, query: preparedReader.query },
-      async transact(userId, work, { onlyPrepared, maxWaitMs = defaultMaxWaitMs }) {
+      async transact(userId, work, { onlyPrepared, maxWaitMs = defaultMaxWaitMs }, changed) {
         scrubber.postpone();
         const giveUpAt = performance.now() + maxWaitMs;
         for (let pauseMs = firstPauseMs; ; pauseMs = Math.min(2 * pauseMs, maxPauseMs)) {
@@ -68,7 +68,7 @@ export async function openSqlite(file: string): Promise<Database> {
             return await (onlyPrepared
               ? shared.transact(() => work({ prisma: noPrisma, query: preparedWriter.query }))
               : alone(() => revisions.ownCommit(() => prismaWriter.transact(userId, work)))
-            ).finally(() => revisions.end(userId));
+            ).finally(() => revisions.end(userId, changed));
           } catch (error) {
             // Only taking the lock can fail in this way, so the work has not begun.
             if (!codeOfError(error).startsWith('SQLITE_BUSY') || performance.now() >= giveUpAt) throw error;
@@ -76,7 +76,7 @@ export async function openSqlite(file: string): Promise<Database> {
           }
         }
       },
-      revisionOf: revisions.of,
+      revisionOf: async (userId) => revisions.of(userId),
       async checkStorage() {
         if (inodesOf(realFile) !== inodes) throw Object.assign(new Error(), { code: 'DATABASE_GONE' });
       },

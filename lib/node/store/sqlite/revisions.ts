@@ -1,23 +1,20 @@
 // Knows when a user's rows may have changed. This process tells of its own transactions. Those of other programs show
 // in SQLite's `data_version`, which changes whenever another connection has committed.
 import type Sqlite from 'better-sqlite3';
-import { makeMemo } from '#lib/memo.ts';
-import { type Connection, maxRevisions } from '../database.ts';
+import type { Connection } from '../database.ts';
+import { makeRevisions, type Revisions } from '../revisions.ts';
 
 /** Equal to no version. A locked file must not fail a save that is committed. */
 const noVersion = Number.NaN;
 
-export type Revisions = {
-  of(userId: string): Promise<object>;
-  /** Call it after a transaction has ended, and before it is answered. */
-  end(userId: string): void;
+type FileRevisions = Revisions & {
   /** Runs a transaction of Prisma's connection, whose commit would look like another program's. */
   ownCommit<Result>(transact: () => Promise<Result>): Promise<Result>;
 };
 
 /** `db` and `prisma` are the two connections that write. They take turns. */
-export function revisionsOf(db: Sqlite.Database, { prisma }: Pick<Connection, 'prisma'>): Revisions {
-  let revisions = makeMemo<object>(maxRevisions);
+export function revisionsOf(db: Sqlite.Database, { prisma }: Pick<Connection, 'prisma'>): FileRevisions {
+  let revisions = makeRevisions();
   const selectVersion = db.prepare('PRAGMA data_version').pluck();
   let known = version();
 
@@ -30,7 +27,7 @@ export function revisionsOf(db: Sqlite.Database, { prisma }: Pick<Connection, 'p
   }
 
   function endAll(): void {
-    revisions = makeMemo(maxRevisions);
+    revisions = makeRevisions();
   }
 
   function check(): void {
@@ -46,11 +43,11 @@ export function revisionsOf(db: Sqlite.Database, { prisma }: Pick<Connection, 'p
     );
 
   return {
-    async of(userId) {
+    of(userId) {
       check();
-      return revisions(userId, () => ({}));
+      return revisions.of(userId);
     },
-    end: (userId) => revisions.forget(userId),
+    end: (userId, changed) => revisions.end(userId, changed),
     async ownCommit(transact) {
       const before = await versionForPrisma();
       check();

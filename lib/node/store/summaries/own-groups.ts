@@ -4,7 +4,7 @@ import { type Standing, soonMs } from '#lib/cards/deck/choice.ts';
 import type { Group } from '#lib/cards/deck/tally.ts';
 import type { Day } from '#lib/day.ts';
 import { connect, type SqlValue } from '../database.ts';
-import { cardOfRow } from '../own-cards.ts';
+import { type CardPlace, cardOfRow } from '../own-cards.ts';
 import { idList, inMs, storedTime } from '../sql.ts';
 
 /** Whose cards, and what their standing depends on. */
@@ -17,27 +17,10 @@ export type Slice = { readonly start: Position; readonly end: Position; readonly
 export type OwnGroup = Group & { readonly key: string };
 export type Listed = readonly [id: string, version: number, due: number | null, bytes: number];
 
-export const cardsPerSlice = 1000;
+export const cardsPerSlice = 500;
 /** Both sides of a card can have tens of kilobytes. */
 const textsPerRead = 100;
-const afterAll: Position = [storedTime(Date.UTC(9999, 0)), ''];
-
-const selectPosition = (where: string): string => `SELECT createdAt, id FROM OwnCard
-  WHERE userId = :userId ${where} ORDER BY createdAt, id LIMIT 1 OFFSET :skip`;
-
-/** Oldest first. */
-export async function listSlices(userId: string): Promise<readonly Slice[]> {
-  const { query } = await connect(userId);
-  const slices: Slice[] = [];
-  let [start] = await query<Position>(selectPosition(''), { userId, skip: 0 });
-  while (start) {
-    const values = { userId, at: start[0], id: start[1], skip: cardsPerSlice };
-    const [end]: Position[] = await query<Position>(selectPosition('AND (createdAt, id) >= (:at, :id)'), values);
-    slices.push({ start, end: end ?? afterAll });
-    start = end;
-  }
-  return slices;
-}
+const wholeDeck: Slice = { start: [storedTime(Date.UTC(1000, 0)), ''], end: [storedTime(Date.UTC(9999, 0)), ''] };
 
 const inRange = `OwnCard.userId = :userId
   AND (createdAt, id) >= (:startAt, :startId) AND (createdAt, id) < (:endAt, :endId)`;
@@ -46,6 +29,19 @@ const rangeOf = ({ start, end }: Slice): Record<string, string> => ({
   ...{ startAt: start[0], startId: start[1] },
   ...{ endAt: end[0], endId: end[1] },
 });
+
+const selectPosition = `SELECT createdAt, id FROM OwnCard WHERE ${inRange}
+  ORDER BY createdAt, id LIMIT 1 OFFSET ${cardsPerSlice}`;
+
+/** Divides a range without leaving a gap, so that any later card falls into one of the slices. Oldest first. */
+export async function listSlices(userId: string, { start, end }: Slice = wholeDeck): Promise<readonly Slice[]> {
+  const [next] = await (await connect(userId)).query<Position>(selectPosition, { userId, ...rangeOf({ start, end }) });
+  return next ? [{ start, end: next }, ...(await listSlices(userId, { start: next, end }))] : [{ start, end }];
+}
+
+export function isBefore({ cardId, createdAt }: CardPlace, { start: [startAt, startId] }: Slice): boolean {
+  return storedTime(createdAt) === startAt ? cardId < startId : storedTime(createdAt) < startAt;
+}
 
 type Text = readonly [id: string, createdAt: string, front: string, back: string, tags: string];
 

@@ -1,22 +1,16 @@
-// Finds the cards of a choice in a learner's deck. Own cards may be 20,000, so the database counts them in slices, and
-// other requests get their turn in between.
+// Finds the cards of a choice in a learner's deck, without loading those that are not shown.
 import 'server-only';
 import { setImmediate } from 'node:timers/promises';
-import { type Choice, type DeckCard, forgottenDays, matching, passes, traitsOf } from '#lib/cards/deck/choice.ts';
-import { searchedText, searchFor } from '#lib/cards/deck/search.ts';
+import { type Choice, type DeckCard, matching, passes, traitsOf } from '#lib/cards/deck/choice.ts';
 import { addToTally, type Group, type Tally } from '#lib/cards/deck/tally.ts';
 import type { Day } from '#lib/day.ts';
 import { givingWay } from '#lib/node/give-way.ts';
 import { findStates, unstarted } from '#lib/node/store/card-states.ts';
 import { findOwnCards } from '#lib/node/store/own-cards.ts';
-import { findForgotten } from '#lib/node/store/review-log.ts';
-import type { Listed, OwnGroup, Slice, View } from '#lib/node/store/summaries/own-groups.ts';
-import { countGroups, eachText, listInGroups, listSlices } from '#lib/node/store/summaries/own-groups.ts';
+import { inChunks } from '#lib/node/store/sql.ts';
+import { type Listed, listInGroups, type View } from '#lib/node/store/summaries/own-groups.ts';
 import { courseDeck } from '../../plan/candidates.ts';
-import { sharedRead } from '../../request/shared-read.ts';
-
-/** The cards that were found in one slice. */
-export type Part = { readonly slice: Slice; readonly groups: readonly OwnGroup[] };
+import { type Part, readParts, readView } from './counted.ts';
 
 export type Found = {
   readonly view: View;
@@ -36,47 +30,25 @@ export function partsWith(parts: readonly Part[], isWanted: (group: Group) => bo
     .filter(({ groups }) => groups.length > 0);
 }
 
-const maxCharactersAtOnce = 200_000;
-
-/** Neither database can ignore accents without an extension, so the texts are read. */
-async function searched(userId: string, slice: Slice, words: string): Promise<Slice> {
-  const hasWords = searchFor(words);
-  const ids: string[] = [];
-  let read = 0;
-  for await (const texts of eachText(userId, slice)) {
-    for (const [id, , question, answer, tags] of texts) {
-      if (hasWords(searchedText({ question, answer, tags: JSON.parse(tags) }))) ids.push(id);
-      read += question.length + answer.length + tags.length;
-      if (read < maxCharactersAtOnce) continue;
-      read = 0;
-      await setImmediate();
+/** Most slices have the same groups, so those are added up first. In portions, since each card may be a group. */
+function summed(parts: readonly Part[]): readonly (readonly Group[])[] {
+  const sums = new Map<string, Group & { count: number }>();
+  for (const { groups } of parts) {
+    for (const group of groups) {
+      const sum = sums.get(group.key);
+      if (sum) sum.count += group.count;
+      else sums.set(group.key, { ...group });
     }
   }
-  return { ...slice, ids };
+  return inChunks([...sums.values()]);
 }
-
-const readView = sharedRead(async (userId: string, today: Day): Promise<View> => {
-  const forgotten = await findForgotten(userId, today.end - forgottenDays * 86_400_000);
-  return { userId, today, forgotten: [...forgotten] };
-});
-
-/** All own cards that have these words. Only the first page after a change of the deck has to count them. */
-const readParts = sharedRead(async (userId: string, today: Day, words: string | undefined): Promise<Part[]> => {
-  const [view, parts] = [await readView(userId, today), [] as Part[]];
-  for (const whole of await listSlices(userId)) {
-    const slice = words === undefined ? whole : await searched(userId, whole, words);
-    parts.push({ slice, groups: await countGroups(view, slice) });
-    await setImmediate();
-  }
-  return parts;
-});
 
 async function findOwn({ userId, today }: View, choice: Choice, tally?: Tally): Promise<readonly Part[]> {
   const parts = await readParts(userId, today, choice.words);
   if (tally) {
     const all = choice.words === undefined ? parts : await readParts(userId, today, undefined);
-    for await (const { groups } of givingWay(all)) addToTally(tally, groups, [], choice);
-    for await (const { groups } of givingWay(parts)) addToTally(tally, [], groups, choice);
+    for await (const groups of givingWay(summed(all))) addToTally(tally, groups, [], choice);
+    for await (const groups of givingWay(summed(parts))) addToTally(tally, [], groups, choice);
   }
   return partsWith(parts, (group) => passes(group, choice));
 }

@@ -8,7 +8,8 @@ import type { Day } from '#lib/day.ts';
 import { findStates, listOwnNearDue, type State, unstarted } from '#lib/node/store/card-states.ts';
 import { findFacts } from '#lib/node/store/own-cards.ts';
 import { type Listed, listInGroups, type View } from '#lib/node/store/summaries/own-groups.ts';
-import { countOf, type Found, findCards, listBetween, loadOwn, type Part, partsWith } from './found.ts';
+import type { Part } from './counted.ts';
+import { countOf, type Found, findCards, listBetween, loadOwn, partsWith } from './found.ts';
 
 async function listSoonest(view: View, parts: readonly Part[]): Promise<readonly Listed[]> {
   let soonest: readonly Listed[] = [];

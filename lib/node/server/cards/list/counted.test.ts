@@ -1,0 +1,141 @@
+// Counts that were kept and brought up to date are those of the whole deck, and cost only the slices that changed.
+import { randomUUID } from 'node:crypto';
+import fc from 'fast-check';
+import { afterAll, beforeAll, expect, onTestFinished, test, vi } from 'vitest';
+import { type Choice, type DeckCard, matching, traitsOf } from '#lib/cards/deck/choice.ts';
+import { addToTally, emptyTally } from '#lib/cards/deck/tally.ts';
+import { allCards } from '#lib/node/course/cards.ts';
+import { database, transact } from '#lib/node/store/database.ts';
+import { findTexts, saveOwnRows } from '#lib/node/store/own-cards.ts';
+import { cardsPerSlice } from '#lib/node/store/summaries/own-groups.ts';
+import { mergeGuest } from '../../account/merge-guest.ts';
+import { openSite, type Site } from '../../fresh-site.fixture.ts';
+import { deleteOwnCards } from '../card-deletion.ts';
+import { ownCardId } from '../cards.ts';
+import { deckCards } from '../deck.ts';
+import { appendEvent, type NewEvent } from '../reviews.ts';
+import { storeText } from '../texts.ts';
+import { setAllPaused } from './bulk.ts';
+import { loadDeckPage } from './deck-page.ts';
+import { addDeck, now, today } from './large-deck.fixture.ts';
+
+let site: Site;
+beforeAll(async () => {
+  site = await openSite();
+});
+afterAll(() => site.close());
+
+async function learnerWith(cards: number): Promise<string> {
+  const userId = await site.newUser();
+  await addDeck(userId, cards);
+  return userId;
+}
+
+async function expectTruePages(userId: string): Promise<void> {
+  const deck = await deckCards(userId, today);
+  const groupOf = (item: DeckCard) => ({ ...traitsOf(item, today), count: 1 });
+  for (const choice of [{}, { state: 'forgotten' }, { words: 'lease' }] satisfies Choice[] as Choice[]) {
+    const tally = emptyTally();
+    addToTally(tally, deck.map(groupOf), matching(deck, { words: choice.words }, today).map(groupOf), choice);
+    const { page, ...loaded } = await loadDeckPage(userId, choice, 1, today);
+    const cards = matching(deck, choice, today).toReversed().slice(0, page.end);
+    expect(loaded).toEqual({ tally, cards });
+  }
+}
+
+let clock = now;
+const event = (more: object) => (userId: string, text: number) =>
+  appendEvent(
+    userId,
+    { id: randomUUID(), cardId: ownCardId(`${text}`, 0), seenVersion: 'any', ...more } as NewEvent,
+    ++clock,
+  );
+const write = (userId: string, guid: string, front: string) =>
+  storeText(userId, { guid, front, back: 'A lease.', tags: [guid], lesson: null, changedAt: null }, ++clock);
+
+const saves = {
+  again: event({ kind: 'grade', grade: 1 }),
+  easy: event({ kind: 'grade', grade: 4 }),
+  undo: event({ kind: 'undo' }),
+  aside: event({ kind: 'aside' }),
+  edit: (userId, text) => write(userId, `${text}`, `Edited at ${clock}`),
+  add: (userId) => write(userId, randomUUID(), `{{c1::Two}} {{c2::cards}} at ${clock}`),
+  delete: (userId, text) => deleteOwnCards(userId, [[ownCardId(`${text}`, 0)]]),
+  backdate: (userId, text) =>
+    transact(userId, async (tx) => {
+      const rows = await findTexts(tx, [`${text}`]);
+      await saveOwnRows(
+        tx,
+        rows.map((row) => ({ ...row, createdAt: new Date(text) })),
+      );
+    }),
+  pause: (userId, text) => setAllPaused(userId, { tag: 'verbs' }, text % 2 ? 'pause' : 'resume', today, ++clock),
+} satisfies Record<string, (userId: string, text: number) => Promise<unknown>>;
+
+// Texts without gaps: the oldest, those around the first slice's end, and one of the newest.
+const texts = [2, 3, 485, 499, 500, 506, 520];
+
+test('the pages are right after any saves', async () => {
+  const userId = await learnerWith(cardsPerSlice + 30);
+  await expectTruePages(userId);
+  const save = fc.tuple(fc.constantFrom(...Object.values(saves)), fc.constantFrom(...texts));
+  const stayRight = fc.asyncProperty(fc.array(save, { minLength: 1, maxLength: 3 }), async (steps) => {
+    for (const [step, text] of steps) await step(userId, text);
+    await expectTruePages(userId);
+  });
+  await fc.assert(stayRight, { numRuns: 30, endOnFailure: true });
+});
+
+test('a card is forgotten from its Again until that is undone', async () => {
+  const userId = await learnerWith(10);
+  await expectTruePages(userId);
+  for (const step of [saves.again, saves.easy, saves.undo, saves.undo]) {
+    await step(userId, 2);
+    await expectTruePages(userId);
+  }
+});
+
+test('cards that come without a state are counted', async () => {
+  const userId = await learnerWith(10);
+  await expectTruePages(userId);
+  const [row] = await findTexts(userId, ['2']);
+  await transact(userId, (tx) => saveOwnRows(tx, [{ ...row!, id: ownCardId('new', 0), guid: 'new' }]));
+  await expectTruePages(userId);
+});
+
+test('what a guest has forgotten is counted after they have moved in', async () => {
+  const [account, guest] = [await learnerWith(0), await learnerWith(0)];
+  await expectTruePages(account);
+  await event({ kind: 'grade', grade: 1, cardId: allCards()[0]!.id })(guest, 0);
+  await mergeGuest(guest, account);
+  expect(await deckCards(account, today)).toMatchObject([{ forgotten: true }]);
+  await expectTruePages(account);
+});
+
+test('another process’s save shows, also just before one of our own', async () => {
+  const [userId, other] = [await learnerWith(cardsPerSlice + 30), await site.open()];
+  onTestFinished(() => other.close());
+  await expectTruePages(userId);
+  const retag = `UPDATE OwnCard SET tags = '["other"]' WHERE userId = :userId AND guid = '2'`;
+  await other.transact(userId, ({ query }) => query(retag, { userId }), { onlyPrepared: true });
+  await saves.aside(userId, 520);
+  await expectTruePages(userId);
+});
+
+test('after a save, only the slice of its card is counted again', async () => {
+  const userId = await learnerWith(3 * cardsPerSlice);
+  const query = vi.spyOn((await database()).reader, 'query');
+  onTestFinished(() => query.mockRestore());
+  async function slicesCounted(): Promise<number> {
+    query.mockClear();
+    await loadDeckPage(userId, {}, 1, today);
+    return query.mock.calls.filter(([sql]) => sql.endsWith('GROUP BY 1')).length;
+  }
+  expect([await slicesCounted(), await slicesCounted()]).toEqual([3, 0]);
+  for (const step of [saves.again, saves.aside, saves.edit, saves.delete]) {
+    await step(userId, 520);
+    expect(await slicesCounted()).toBe(1);
+  }
+  await transact(userId, async () => {});
+  expect(await slicesCounted()).toBe(0);
+});
