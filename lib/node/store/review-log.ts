@@ -52,8 +52,10 @@ export async function findLog(owner: Owner, cardId: string): Promise<readonly Ca
   return (await findLogs(owner, [cardId])).get(cardId) ?? [];
 }
 
+/** An undo counts only on its own card, as in the fold. */
 const notUndoneSince = `FROM ReviewLog ${indexedBy('ReviewLog_userId_at_idx')} WHERE userId = :userId AND at >= :since
-  AND id NOT IN (SELECT undoes FROM ReviewLog WHERE userId = :userId AND at >= :since AND undoes IS NOT NULL)`;
+  AND cardId || ' ' || id NOT IN (
+    SELECT cardId || ' ' || undoes FROM ReviewLog WHERE userId = :userId AND at >= :since AND undoes IS NOT NULL)`;
 
 export const notImported = `NOT ${startsWith('id', 'import-')}`;
 

@@ -36,7 +36,9 @@ export const hasResetHash = async ({ prisma, userId: id }: Transaction, resetHas
   (await prisma.user.count({ where: { id, resetHash } })) > 0;
 
 /** Changes the user, or creates one. */
-export async function saveUser({ prisma, userId: id }: Transaction, change: UserChange = {}): Promise<void> {
+export async function saveUser({ prisma, userId: id, changed }: Transaction, change: UserChange = {}): Promise<void> {
+  // A new user may have the id of a guest who was merged, and whose counts are still kept.
+  changed.isIncomplete = true;
   await prisma.user.upsert({ where: { id }, create: { id, ...change }, update: change, select: { id: true } });
 }
 

@@ -39,8 +39,10 @@ export async function listSlices(userId: string, { start, end }: Slice = wholeDe
   return next ? [{ start, end: next }, ...(await listSlices(userId, { start: next, end }))] : [{ start, end }];
 }
 
-export function isBefore({ cardId, createdAt }: CardPlace, { start: [startAt, startId] }: Slice): boolean {
-  return storedTime(createdAt) === startAt ? cardId < startId : storedTime(createdAt) < startAt;
+/** The slice that this card falls into, among those of `listSlices`. */
+export function sliceAt(slices: readonly Slice[], { cardId, createdAt }: CardPlace): Slice | undefined {
+  const at = storedTime(createdAt);
+  return slices.findLast(({ start: [startAt, startId] }) => (at === startAt ? cardId >= startId : at > startAt));
 }
 
 type Text = readonly [id: string, createdAt: string, front: string, back: string, tags: string];

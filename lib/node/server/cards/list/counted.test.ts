@@ -8,6 +8,7 @@ import { allCards } from '#lib/node/course/cards.ts';
 import { database, transact } from '#lib/node/store/database.ts';
 import { findTexts, saveOwnRows } from '#lib/node/store/own-cards.ts';
 import { cardsPerSlice } from '#lib/node/store/summaries/own-groups.ts';
+import { saveUser } from '#lib/node/store/users.ts';
 import { mergeGuest } from '../../account/merge-guest.ts';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
 import { deleteOwnCards } from '../card-deletion.ts';
@@ -95,6 +96,14 @@ test('a card is forgotten from its Again until that is undone', async () => {
   }
 });
 
+test('an undo that names the grade of another card takes nothing back', async () => {
+  const [userId, id] = [await learnerWith(10), randomUUID()];
+  await event({ kind: 'grade', grade: 1, id })(userId, 2);
+  await event({ kind: 'undo', undoes: id })(userId, 3);
+  const { cards } = await loadDeckPage(userId, { state: 'forgotten' }, 1, today);
+  expect(cards.map(({ card }) => card.id)).toContain(ownCardId('2', 0));
+});
+
 test('cards that come without a state are counted', async () => {
   const userId = await learnerWith(10);
   await expectTruePages(userId);
@@ -110,6 +119,14 @@ test('what a guest has forgotten is counted after they have moved in', async () 
   await mergeGuest(guest, account);
   expect(await deckCards(account, today)).toMatchObject([{ forgotten: true }]);
   await expectTruePages(account);
+});
+
+test('a guest who has moved in and comes back under the same id has no cards', async () => {
+  const [account, guest] = [await learnerWith(0), await learnerWith(10)];
+  await expectTruePages(guest);
+  await mergeGuest(guest, account);
+  await transact(guest, (tx) => saveUser(tx));
+  await expectTruePages(guest);
 });
 
 test('another process’s save shows, also just before one of our own', async () => {

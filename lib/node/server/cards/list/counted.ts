@@ -9,7 +9,7 @@ import { type CardPlace, findPlaces } from '#lib/node/store/own-cards.ts';
 import { findForgotten } from '#lib/node/store/review-log.ts';
 import type { CardChange } from '#lib/node/store/revisions.ts';
 import type { OwnGroup, Slice, View } from '#lib/node/store/summaries/own-groups.ts';
-import { countGroups, eachText, isBefore, listSlices } from '#lib/node/store/summaries/own-groups.ts';
+import { countGroups, eachText, listSlices, sliceAt } from '#lib/node/store/summaries/own-groups.ts';
 import { keptRead } from '../../request/kept-read.ts';
 
 /** The cards that were found in one slice. */
@@ -72,10 +72,11 @@ async function recount(
       changes.map(({ cardId }) => cardId),
     )),
   ];
-  const stale = new Set(places.map((place) => before.findLast(({ slice }) => !isBefore(place, slice))));
+  const slices = before.map(({ slice }) => slice);
+  const stale = new Set(places.map((place) => sliceAt(slices, place)));
   const parts: Part[] = [];
   for (const part of before)
-    parts.push(...(stale.has(part) ? await countParts(userId, today, words, part.slice) : [part]));
+    parts.push(...(stale.has(part.slice) ? await countParts(userId, today, words, part.slice) : [part]));
   return parts;
 }
 
