@@ -6,14 +6,14 @@ import Link from 'next/link';
 import { AtLevel } from '#components/lessons/at-level.tsx';
 import { NewDay } from '#components/plan/new-day.tsx';
 import { Calibration } from '#components/progress/calibration.tsx';
-import { type CampaignPart, Levels } from '#components/progress/levels.tsx';
+import { type CampaignPart, Puzzles } from '#components/progress/puzzles.tsx';
 import { type QuestionRow, Questions } from '#components/progress/questions.tsx';
 import { type Surprise, Surprises } from '#components/progress/surprises.tsx';
 import { TopicTable } from '#components/progress/topic-table.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { exercises } from '#content/exercises/index.ts';
-import { breakLevels, repairLevels } from '#content/levels/index.ts';
+import { breakPuzzles, repairPuzzles } from '#content/puzzles/index.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { cardsOf } from '#lib/cards/card.ts';
 import { defaultDepth, depthNames } from '#lib/cards/depth.ts';
@@ -32,8 +32,8 @@ import { answersWithSureness } from '#lib/node/server/quiz/quiz-answers.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { listExerciseResults } from '#lib/node/store/exercise-work.ts';
-import { listLevelsWon } from '#lib/node/store/level-results.ts';
 import { listPredictions, type StoredPrediction } from '#lib/node/store/predictions.ts';
+import { listPuzzlesWon } from '#lib/node/store/puzzle-results.ts';
 import { eveningsOf, topicsOf } from '#lib/plan/posts.ts';
 import type { Course } from '#lib/plan/readiness.ts';
 import { cardsIn, type Evening, ranks } from '#lib/plan/types.ts';
@@ -65,7 +65,7 @@ export default async function ProgressPage() {
     listPredictions(who.id),
     answersWithSureness(who.id),
     loadDeck(who.id, day),
-    listLevelsWon(who.id),
+    listPuzzlesWon(who.id),
     listExerciseResults(who.id),
   ]);
   const judged = [...predictions, ...answers];
@@ -152,12 +152,12 @@ export default async function ProgressPage() {
       )}
       <section aria-labelledby="levels" className="mt-12">
         <h2 id="levels" className="mb-3 text-lg font-[600]">
-          Levels and exercises
+          Puzzles and exercises
         </h2>
-        <Levels
+        <Puzzles
           parts={[
-            partOf('/demos/break', 'Break it', 'broken, or shown to hold', breakLevels, isWon),
-            partOf('/demos/fix', 'Fix it', 'repaired', repairLevels, isWon),
+            partOf('/demos/break', 'Break it', 'broken, or shown to hold', breakPuzzles, isWon),
+            partOf('/demos/fix', 'Fix it', 'repaired', repairPuzzles, isWon),
             partOf('/practice/code', 'Find the bug', 'passed', exercises, isPassed),
           ]}
         />

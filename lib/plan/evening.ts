@@ -4,7 +4,7 @@ import { addDays } from '#lib/day.ts';
 import { minMockMinutes, mockMinutes } from './dates.ts';
 import { minutesOf, wholeMinutes } from './minutes.ts';
 import { answeredBefore, isDueAgain, isWeak, rehearsalOf } from './question-choice.ts';
-import { levelStep, stepsOf, type Task, take } from './tasks.ts';
+import { puzzleStep, stepsOf, type Task, take } from './tasks.ts';
 import type { PracticeQuestion, Step } from './types.ts';
 
 export type Occasion = {
@@ -63,7 +63,7 @@ export function teach(
   const isPathDone = taken.length === queue.length;
   const spare = [
     ...again.slice(weak.length, weak.length + maxAnswers + Number(isPathDone)).map(rehearsalOf),
-    ...(isPathDone && !onlyReads && level && !steps.some(({ kind }) => kind === 'level') ? [levelStep(level)] : []),
+    ...(isPathDone && !onlyReads && level && !steps.some(({ kind }) => kind === 'level') ? [puzzleStep(level)] : []),
   ];
   return { reviewMinutes, steps: [...steps, ...within(spare, room - minutesOf(steps)), ...mockOf(occasion)], taken };
 }

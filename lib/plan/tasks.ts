@@ -9,7 +9,7 @@ export type Task =
   | { readonly kind: 'activity'; readonly step: Step };
 
 /** Time to read the goal, look at the run and try a few moves. */
-const minutesForLevel = 4;
+const minutesForPuzzle = 4;
 /** Time to read twenty lines and judge them, step through the run, and pick a repair. */
 const minutesForExercise = 5;
 const minutesForWizard = 3;
@@ -18,7 +18,7 @@ const minutesToOpen = 0.3;
 /** A lesson is not begun for less than this, unless that is all of it. */
 const minReading = 2;
 
-export const levelStep = (level: string): Step => ({ kind: 'level', level, minutes: minutesForLevel });
+export const puzzleStep = (level: string): Step => ({ kind: 'level', level, minutes: minutesForPuzzle });
 
 /** A passage or a card that several parts name is taken where it comes first. */
 export function tasksOf(
@@ -36,7 +36,7 @@ export function tasksOf(
     }
     if (part.kind === 'exercise')
       return activity({ kind: 'exercise', exercise: part.exercise, minutes: minutesForExercise });
-    if (part.kind === 'level') return activity(level === undefined ? undefined : levelStep(level));
+    if (part.kind === 'level') return activity(level === undefined ? undefined : puzzleStep(level));
     if (part.kind !== 'reading') return activity({ kind: 'wizard', minutes: minutesForWizard });
     const { lesson, passages, cards } = part;
     return [

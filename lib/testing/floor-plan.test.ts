@@ -8,12 +8,12 @@ const within = (parent: string, names: string): string[] => names.split(' ').map
 /** A folder imports only from those named before it. Loose files of `lib` and `lib/node` count as their folder. */
 const floors = [
   'lib',
-  ...within('lib', 'lock timeline story code diagram cards plan practice wizard find demo quiz levels sync'),
+  ...within('lib', 'lock timeline story code diagram cards plan practice wizard find demo quiz puzzles sync'),
   'content',
   'lib/browser',
   'lib/node',
   ...within('lib/node', 'install settings reading anki course store data-file import-reader server cli'),
-  ...within('components', 'ui sync sources story diagram demo plan cards quiz levels code practice lessons wizard'),
+  ...within('components', 'ui sync sources story diagram demo plan cards quiz puzzles code practice lessons wizard'),
   ...within('components', 'progress account home offline shell'),
   'app',
   'prisma',

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { targetOf } from '#content/attacks.ts';
 import { drills } from '#content/drills.ts';
-import { breakLevels, repairLevels } from '#content/levels/index.ts';
 import { rulesByCard } from '#content/misses/findings.ts';
+import { breakPuzzles, repairPuzzles } from '#content/puzzles/index.ts';
 import type { Miss } from '#lib/cards/miss.ts';
 import { problemWith } from '#lib/cards/own-card.ts';
 import { cardById } from '#lib/node/course/cards.ts';
@@ -28,7 +28,7 @@ const oneQuizOfEachKind = new Map(allQuestions().map(({ quiz }) => [`${quiz.kind
 const misses: readonly Miss[] = [
   ...[...oneQuizOfEachKind.values()].map(({ id }): Miss => ({ kind: 'quiz', id, seed: 1 })),
   ...drills.map(({ id }): Miss => ({ kind: 'drill', id, seed: 3 })),
-  ...[...breakLevels, ...repairLevels].map(({ id }): Miss => ({ kind: 'level', id })),
+  ...[...breakPuzzles, ...repairPuzzles].map(({ id }): Miss => ({ kind: 'level', id })),
   ...allLessons().flatMap(({ predictions }) =>
     predictions.map(({ demo, question }): Miss => ({ kind: 'prediction', id: question, of: demo })),
   ),

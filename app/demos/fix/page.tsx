@@ -1,10 +1,10 @@
 // All systems to repair. Static; the browser adds the viewer's results.
 import type { Metadata } from 'next';
 import Link from 'next/link';
-import { LevelMark, LevelTally } from '#components/levels/level-mark.tsx';
+import { PuzzleMark, PuzzleTally } from '#components/puzzles/puzzle-mark.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { repairLevels } from '#content/levels/index.ts';
-import { bestRepair } from '#lib/levels/repair-judgement.ts';
+import { repairPuzzles } from '#content/puzzles/index.ts';
+import { bestRepair } from '#lib/puzzles/repair-judgement.ts';
 
 export const metadata: Metadata = {
   title: 'Fix it',
@@ -22,23 +22,23 @@ export default function FixPage() {
         </p>
       </PageHeader>
       <p className="-mt-4 mb-6 min-h-6 text-sm text-muted">
-        <LevelTally levels={repairLevels.map(({ id }) => id)} />
+        <PuzzleTally puzzles={repairPuzzles.map(({ id }) => id)} />
       </p>
       <ol className="border-t border-ink">
-        {repairLevels.map((level, at) => (
-          <li key={level.id} className="border-b border-line">
+        {repairPuzzles.map((puzzle, at) => (
+          <li key={puzzle.id} className="border-b border-line">
             <Link
-              href={`/demos/fix/${level.id}`}
+              href={`/demos/fix/${puzzle.id}`}
               prefetch={false}
               className="group grid grid-cols-[2rem_1fr] gap-x-2 py-3.5 text-ink no-underline"
             >
               <span className="pt-0.5 text-muted tabular-nums">{at + 1}</span>
               <span>
                 <span className="flex flex-wrap items-baseline justify-between gap-x-4">
-                  <span className="font-serif text-xl font-[580] group-hover:underline">{level.title}</span>
-                  <LevelMark level={level.id} par={bestRepair(level)?.cost.total ?? null} repair />
+                  <span className="font-serif text-xl font-[580] group-hover:underline">{puzzle.title}</span>
+                  <PuzzleMark puzzle={puzzle.id} par={bestRepair(puzzle)?.cost.total ?? null} repair />
                 </span>
-                <span className="mt-0.5 block text-muted">{level.story}</span>
+                <span className="mt-0.5 block text-muted">{puzzle.story}</span>
               </span>
             </Link>
           </li>

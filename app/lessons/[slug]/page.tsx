@@ -9,15 +9,15 @@ import { registry } from '#components/lessons/mdx/registry.tsx';
 import { ReadMarker } from '#components/lessons/read-marker.tsx';
 import { RestoreFolds } from '#components/lessons/restore-folds.tsx';
 import { ChangedNote } from '#components/lessons/revisions.tsx';
-import { LessonLevels } from '#components/levels/lesson-levels.tsx';
 import { TonightsPart } from '#components/plan/tonights-part.tsx';
+import { LessonPuzzles } from '#components/puzzles/lesson-puzzles.tsx';
 import { SourcesSection } from '#components/sources/sources-section.tsx';
 import { AimedLink } from '#components/ui/aimed-link.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import type { Card } from '#lib/cards/card.ts';
 import { aboutLesson } from '#lib/cards/note.ts';
 import { backingOf } from '#lib/node/course/backing.ts';
-import { levelsOfLesson } from '#lib/node/course/lesson-levels.ts';
+import { puzzlesOfLesson } from '#lib/node/course/lesson-puzzles.ts';
 import { allLessons, lessonBySlug } from '#lib/node/course/lessons.ts';
 import { render } from '#lib/node/course/mdx/mdx.ts';
 import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
@@ -73,7 +73,7 @@ export default async function LessonPage({ params }: Props) {
         <div className="mt-6">
           <LazyNote key={lesson.slug} about={aboutLesson(lesson.slug)} />
         </div>
-        <LessonLevels levels={levelsOfLesson(lesson.slug)} />
+        <LessonPuzzles puzzles={puzzlesOfLesson(lesson.slug)} />
         <ReadMarker slug={lesson.slug} />
       </div>
       <RestoreFolds slug={lesson.slug} />

@@ -4,7 +4,7 @@ import { scenarioById } from '#content/scenarios/index.ts';
 import { firstTrace } from '#lib/demo/trace-of.ts';
 import { compile } from '#lib/lock/index.ts';
 import { pictureOf } from '#lib/timeline/layout.ts';
-import { zoomToFit } from './run-picture.tsx';
+import { zoomToFit } from '../run-picture.tsx';
 import { clamped, farthest, nearest, placeAt, xOfPlace, zoomOfKey } from './zoom.ts';
 
 test('a place in a run stays the same at every scale', () => {

@@ -1,7 +1,7 @@
 'use client';
 // Every message of a run: its timeline, broken guarantees, player and panels. tuned-demo.tsx gives it the run.
 import { type ReactNode, useDeferredValue, useMemo, useRef } from 'react';
-import { RunPicture } from '#components/demo/picture/run-picture.tsx';
+import { RunPicture } from '#components/demo/run-picture.tsx';
 import { Crowd } from '#components/story/crowd-picture.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { storyOfRun } from '#lib/demo/story.ts';

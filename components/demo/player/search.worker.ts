@@ -1,10 +1,6 @@
 // Searches schedules away from the page, for demos, levels and attacks. A scenario and a level are plain data, so the
 // worker needs no registry. search-client.ts is the page's side.
 import { firstTrace } from '#lib/demo/trace-of.ts';
-import { adviceFor } from '#lib/levels/judgement.ts';
-import type { BreakLevel } from '#lib/levels/level.ts';
-import type { Picks, RepairLevel } from '#lib/levels/repair.ts';
-import { judgeWith } from '#lib/levels/repair-judgement.ts';
 import {
   boundsOf,
   compile,
@@ -17,6 +13,10 @@ import {
   type Verdict,
   verdictWords,
 } from '#lib/lock/index.ts';
+import { adviceFor } from '#lib/puzzles/judgement.ts';
+import type { BreakPuzzle } from '#lib/puzzles/puzzle.ts';
+import type { Picks, RepairPuzzle } from '#lib/puzzles/repair.ts';
+import { judgeWith } from '#lib/puzzles/repair-judgement.ts';
 
 export type SearchMessage =
   /** The hash of the scenario's first run, which shows whether the page has the same version of the engine. */
@@ -57,13 +57,13 @@ const jobs = {
   /** A sentence for each fault that had no room to strike. */
   withoutRoom: (scenario: Scenario, property: PropertyId): readonly string[] =>
     untriggeredFaults(scenario, property).map(({ text }) => text),
-  claim({ scenario, breaks }: BreakLevel): ClaimAnswer {
+  claim({ scenario, breaks }: BreakPuzzle): ClaimAnswer {
     const verdict = searchAll(scenario, breaks);
     if (verdict.kind === 'violated') return { kind: 'breaks' };
     return { kind: verdict.kind, words: verdictWords(verdict, 'always') };
   },
   advice: adviceFor,
-  repair: (level: RepairLevel, picks: Picks) => judgeWith(searchAll, level, picks),
+  repair: (level: RepairPuzzle, picks: Picks) => judgeWith(searchAll, level, picks),
 };
 export type SearchJobs = typeof jobs;
 

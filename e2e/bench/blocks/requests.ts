@@ -1,13 +1,12 @@
 // The kinds of requests whose longest block is measured.
 import { randomUUID } from 'node:crypto';
-import { breakLevels, repairLevels } from '#content/levels/index.ts';
+import { breakPuzzles, repairPuzzles } from '#content/puzzles/index.ts';
 import { scenarios } from '#content/scenarios/index.ts';
 import { wizard } from '#content/wizard.ts';
 import { ownPrefix } from '#lib/cards/card.ts';
 import { choicesFromQuery } from '#lib/demo/choices-url.ts';
 import { sumOf } from '#lib/demo/demo-url.ts';
 import { maxSteps } from '#lib/demo/trace-of.ts';
-import { allPicks } from '#lib/levels/repair.ts';
 import { compile, experiment, lockIds, natural, run, type Scenario } from '#lib/lock/index.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
@@ -15,6 +14,7 @@ import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { strongAnswer } from '#lib/node/course/practice/strong-answer.ts';
 import { allQuestions as quizQuestions } from '#lib/node/course/quiz/bank.ts';
 import { maxAnswer } from '#lib/practice/rubric.ts';
+import { allPicks } from '#lib/puzzles/repair.ts';
 import { maxBatch } from '#lib/sync/operation.ts';
 import type { StoredDeck } from '#lib/sync/stored-deck.ts';
 import { wizardHref } from '#lib/wizard/address.ts';
@@ -90,11 +90,11 @@ export const firstRequests: Requests = {
     (client, asked) =>
       client.save({ kind: 'prediction', input: { ...asked, id: randomUUID(), given: 'x', sureness: 1 } }, 'answered'),
   ),
-  'a claim on every level': each(breakLevels, (client, { id }) =>
+  'a claim on every level': each(breakPuzzles, (client, { id }) =>
     client.save({ kind: 'claim', input: { level: id } }, 'answered'),
   ),
   'repairs of every level': each(
-    repairLevels.flatMap((level) =>
+    repairPuzzles.flatMap((level) =>
       allPicks(level)
         .filter((_, at) => at % 7 === 0)
         .map((picks) => ({ level: level.id, picks })),

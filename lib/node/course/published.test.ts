@@ -5,7 +5,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { exercises } from '#content/exercises/index.ts';
 import { histories } from '#content/histories.ts';
-import { breakLevels, repairLevels } from '#content/levels/index.ts';
+import { breakPuzzles, repairPuzzles } from '#content/puzzles/index.ts';
 import { scenarios } from '#content/scenarios/index.ts';
 import { allLessons } from './lessons.ts';
 import { pointCard } from './practice/point-cards.ts';
@@ -44,7 +44,7 @@ const inCourse = inOrder([
   ...readdirSync('content/rubrics').flatMap((name) => idsOfRubric(name.replace('.yaml', ''))),
   ...exercises.map(({ id }) => `exercise ${id}`),
   ...scenarios.map(({ id }) => `demo ${id}`),
-  ...[...breakLevels, ...repairLevels].map(({ id }) => `level ${id}`),
+  ...[...breakPuzzles, ...repairPuzzles].map(({ id }) => `level ${id}`),
 ]);
 
 /** The differences between the list and the course, each with what to do about it. */

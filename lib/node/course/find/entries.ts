@@ -2,7 +2,7 @@
 import { drills } from '#content/drills.ts';
 import { exercises } from '#content/exercises/index.ts';
 import { histories } from '#content/histories.ts';
-import { breakLevels, repairLevels } from '#content/levels/index.ts';
+import { breakPuzzles, repairPuzzles } from '#content/puzzles/index.ts';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { sources } from '#content/sources.ts';
 import type { FindEntry } from '#lib/find/entry.ts';
@@ -112,8 +112,8 @@ function lessonEntries(lesson: Lesson): readonly FindEntry[] {
 
 export function allEntries(): readonly FindEntry[] {
   const levels = [
-    ...breakLevels.map((level) => ({ ...level, to: 'break' })),
-    ...repairLevels.map((level) => ({ ...level, to: 'fix' })),
+    ...breakPuzzles.map((level) => ({ ...level, to: 'break' })),
+    ...repairPuzzles.map((level) => ({ ...level, to: 'fix' })),
   ];
   return [
     ...allLessons().flatMap(lessonEntries),

@@ -1,10 +1,10 @@
 // Writes the card for a miss. It carries its own context, because it is asked days later and far from its page.
 import { targetOf } from '#content/attacks.ts';
 import { drillById } from '#content/drills.ts';
-import { breakLevelById, repairLevelById } from '#content/levels/index.ts';
 import { attackQuestions } from '#content/misses/attacks.ts';
-import { levelCards } from '#content/misses/levels.ts';
 import { situations } from '#content/misses/predictions.ts';
+import { puzzleCards } from '#content/misses/puzzles.ts';
+import { breakPuzzleById, repairPuzzleById } from '#content/puzzles/index.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
 import type { Miss } from '#lib/cards/miss.ts';
 import { asMarkdown, type EditedText } from '#lib/cards/own-card.ts';
@@ -79,9 +79,9 @@ function ofPrediction(demo: string, question: string): Written | null {
   };
 }
 
-function ofLevel(id: string): Written | null {
-  const level = breakLevelById(id) ?? repairLevelById(id);
-  const card = level && levelCards[id];
+function ofPuzzle(id: string): Written | null {
+  const level = breakPuzzleById(id) ?? repairPuzzleById(id);
+  const card = level && puzzleCards[id];
   return level && card ? { front: [card[0]], back: [card[1]], lesson: level.lesson } : null;
 }
 
@@ -111,7 +111,7 @@ function written(miss: Miss): Written | null {
     case 'drill':
       return ofDrill(miss.id, miss.seed ?? null);
     case 'level':
-      return ofLevel(miss.id);
+      return ofPuzzle(miss.id);
     case 'prediction':
       return ofPrediction(miss.of, miss.id);
     case 'attack':

@@ -1,7 +1,7 @@
 // Merges one part of a data file, without the rows about things that the course no longer has.
 import 'server-only';
 import { exerciseById } from '#content/exercises/index.ts';
-import { breakLevelById, repairLevelById } from '#content/levels/index.ts';
+import { breakPuzzleById, repairPuzzleById } from '#content/puzzles/index.ts';
 import { isOwnId } from '#lib/cards/card.ts';
 import { leaveOut } from '#lib/cards/import.ts';
 import { subjectOf } from '#lib/cards/note.ts';
@@ -42,7 +42,7 @@ const lookups: { readonly [Name in RowTable]?: Lookup<UserRow<Name>> } = {
   Note: ({ about }) => [about, isSubject(about)],
   QuizAnswer: (row) => [row.quizId, isAnswer(row)],
   Prediction: ({ demoId, question }) => [demoId, lessonAsking(demoId, question)],
-  LevelResult: ({ levelId }) => [levelId, breakLevelById(levelId) ?? repairLevelById(levelId)],
+  LevelResult: ({ levelId }) => [levelId, breakPuzzleById(levelId) ?? repairPuzzleById(levelId)],
   ExerciseWork: ({ exerciseId }) => [exerciseId, exerciseId === ownLockId || exerciseById(exerciseId)],
   Attempt: ({ questionId }) => [questionId, questionById(questionId)],
 };

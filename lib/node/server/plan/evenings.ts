@@ -24,7 +24,7 @@ import { filterOwnIds } from '#lib/node/store/own-cards.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import { passageKey, type Step } from '#lib/plan/types.ts';
 import { storeReading } from '../lessons/reading.ts';
-import { readEvenings, readExerciseResults, readLessons, readLevelsWon, readSettings } from '../request/reads.ts';
+import { readEvenings, readExerciseResults, readLessons, readPuzzlesWon, readSettings } from '../request/reads.ts';
 import { sharedRead } from '../request/shared-read.ts';
 import { meetsBar } from './answer-strength.ts';
 import { openPassages, passagesIn, passagesRead } from './taught.ts';
@@ -60,7 +60,7 @@ async function loadEvening(owner: Owner, day: Day): Promise<EveningNow | null> {
   const cards = await findStates(owner, wanted);
   const own = await filterOwnIds(owner, wanted.filter(isOwnId));
   const read = await readLessons(owner);
-  const won = await readLevelsWon(owner);
+  const won = await readPuzzlesWon(owner);
   const results = evening.steps.some(({ kind }) => kind === 'exercise') ? await readExerciseResults(owner) : [];
   const said = await listAttemptsSince(owner, startedAt);
   const level = (await readSettings(owner))?.level ?? defaultDepth;

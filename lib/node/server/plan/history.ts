@@ -6,7 +6,7 @@ import type { StoredSettings } from '#lib/node/store/plans.ts';
 import { findLogs } from '#lib/node/store/review-log.ts';
 import { type Break, topicsOf } from '#lib/plan/posts.ts';
 import type { Evening, Plan } from '#lib/plan/types.ts';
-import { readEvenings, readExerciseResults, readLevelsWon, readScores } from '../request/reads.ts';
+import { readEvenings, readExerciseResults, readPuzzlesWon, readScores } from '../request/reads.ts';
 import { plannedStep } from './evenings.ts';
 import { loadPlan } from './plan.ts';
 
@@ -19,7 +19,7 @@ export async function finishedEvenings(
   const evenings = (await readEvenings(userId)).filter(({ date }) => date >= startedOn && date < before);
   if (evenings.length === 0) return [];
   const [won, scores, results] = await Promise.all([
-    readLevelsWon(userId),
+    readPuzzlesWon(userId),
     readScores(userId),
     readExerciseResults(userId),
   ]);

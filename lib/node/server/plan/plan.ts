@@ -1,7 +1,7 @@
 // A learner's settings and the plan computed from them and their progress. The plan itself is not stored, so a missed
 // or an extra evening needs no repair.
 import 'server-only';
-import { breakLevels } from '#content/levels/index.ts';
+import { breakPuzzles } from '#content/puzzles/index.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
 import { isNew } from '#lib/cards/schedule/queue.ts';
 import { isBegunToday } from '#lib/cards/schedule/share.ts';
@@ -22,7 +22,7 @@ import {
   type Progress,
   type Step,
 } from '#lib/plan/types.ts';
-import { readEvenings, readExerciseResults, readLevelsWon, readScores, readSettings } from '../request/reads.ts';
+import { readEvenings, readExerciseResults, readPuzzlesWon, readScores, readSettings } from '../request/reads.ts';
 import { lastAnswers } from './answer-strength.ts';
 import { type Candidates, loadCandidates } from './candidates.ts';
 import { knownIdeas, passagesKnown, passagesRead } from './taught.ts';
@@ -82,7 +82,7 @@ export async function loadProgress(userId: string, now: number, today: LocalDay,
   const [evenings, scores, won, results, known] = await Promise.all([
     readEvenings(userId),
     readScores(userId),
-    readLevelsWon(userId),
+    readPuzzlesWon(userId),
     readExerciseResults(userId),
     knownIdeas(userId),
   ]);
@@ -113,7 +113,7 @@ export async function loadProgress(userId: string, now: number, today: LocalDay,
         .filter((date) => date !== undefined)
         .sort()
         .at(-1) ?? null,
-    levels: breakLevels.flatMap(({ id }) => (won.some(({ level }) => level === id) ? [] : id)),
+    levels: breakPuzzles.flatMap(({ id }) => (won.some(({ level }) => level === id) ? [] : id)),
     cards: planCards(entries, learner, today, lessonsOfPath()),
   };
 }

@@ -1,7 +1,7 @@
 // The texts and links of an evening's steps.
 import 'server-only';
 import { exerciseById } from '#content/exercises/index.ts';
-import { breakLevelById } from '#content/levels/index.ts';
+import { breakPuzzleById } from '#content/puzzles/index.ts';
 import { cardsOf } from '#lib/cards/card.ts';
 import type { Day } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
@@ -66,7 +66,7 @@ function wordsOf({ step, state, cardsLeft, isGood }: StepNow): Words {
       };
     }
     case 'level': {
-      const name = breakLevelById(step.level)?.title ?? 'a lock';
+      const name = breakPuzzleById(step.level)?.title ?? 'a lock';
       return {
         id: step.level,
         title: `${isDone ? 'Broke' : 'Break'} “${name}”`,

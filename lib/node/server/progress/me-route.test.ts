@@ -5,7 +5,7 @@ import { allLessons } from '#lib/node/course/lessons.ts';
 import { appendEvent } from '#lib/node/server/cards/reviews.ts';
 import { openSite, type Site, sessionCookie } from '#lib/node/server/fresh-site.fixture.ts';
 import { storeLessonRead } from '#lib/node/server/lessons/reading.ts';
-import { storeLevel } from '#lib/node/server/levels/levels.ts';
+import { storePuzzle } from '#lib/node/server/puzzles/puzzles.ts';
 import { storeAnswer } from '#lib/node/server/quiz/save-answer.ts';
 import { startSession } from '#lib/node/server/session/session.ts';
 import { sendMe } from './me-route.ts';
@@ -41,7 +41,7 @@ async function learner(): Promise<string> {
   const user = await site.newUser();
   await storeLessonRead(user, lesson.slug, Date.now());
   await storeAnswer(user, { id: randomUUID(), quizId: quiz.id, given: [0] }, Date.now());
-  await storeLevel(user, 'open-seat', 13, Date.now());
+  await storePuzzle(user, 'open-seat', 13, Date.now());
   const bring = { id: randomUUID(), cardId: lesson.cards[0]!.id, seenVersion: 'any', kind: 'bring' } as const;
   await appendEvent(user, bring, Date.now());
   return user;

@@ -6,7 +6,7 @@ import { changedLessons } from '../lessons/reading.ts';
 import { dueCount } from '../plan/due-cards.ts';
 import { newestAnswers } from '../quiz/quiz-answers.ts';
 import type { PlainRequest } from '../request/posted-json.ts';
-import { readExerciseResults, readLevelsWon, readSettings } from '../request/reads.ts';
+import { readExerciseResults, readPuzzlesWon, readSettings } from '../request/reads.ts';
 import { viewer } from '../session/viewer.ts';
 import { learnerDay } from '../session/zone.ts';
 import { keptCards, readSlugs } from './progress.ts';
@@ -32,7 +32,7 @@ export async function sendMe(request: PlainRequest): Promise<object> {
           lesson.quizzes.map((quiz) => quiz.id),
         )
       : [],
-    readLevelsWon(who.id),
+    readPuzzlesWon(who.id),
     readExerciseResults(who.id),
     readSettings(who.id),
   ]);

@@ -1,0 +1,11 @@
+// Shown above a puzzle if the address could not be read.
+
+export function LinkTrouble({ why, path, all }: { why: string | null; path: string; all: string }) {
+  if (why === null) return null;
+  return (
+    <p role="alert" className="mb-4 border-l-2 border-ink pl-3">
+      {why} The puzzle starts from the beginning. <a href={path}>Open it with a clean link</a>, or{' '}
+      <a href={all}>choose another puzzle</a>.
+    </p>
+  );
+}

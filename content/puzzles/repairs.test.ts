@@ -1,0 +1,71 @@
+// Every system to repair breaks with its opening settings and can be repaired. The cost of the best repair comes from
+// trying all settings.
+import { describe, expect, test, vi } from 'vitest';
+import { propertyById } from '#lib/lock/index.ts';
+import { allPicks, arePicks, choicesWith } from '#lib/puzzles/repair.ts';
+import { bestRepair, costOf, judge } from '#lib/puzzles/repair-judgement.ts';
+import { breakPuzzles, repairPuzzles } from './index.ts';
+
+vi.setConfig({ testTimeout: 240_000 });
+
+test('no repair has the same name as a puzzle to break, since one table stores both', () => {
+  const ids = [...breakPuzzles, ...repairPuzzles].map(({ id }) => id);
+  expect(new Set(ids).size).toBe(ids.length);
+  for (const { id } of repairPuzzles) expect(id).toMatch(/^fix-[a-z-]+$/);
+});
+
+describe.each(repairPuzzles)('$id', (puzzle) => {
+  test('opens with settings that a schedule breaks, and that do not conflict', () => {
+    expect(arePicks(puzzle, puzzle.broken)).toBe(true);
+    const judged = judge(puzzle, puzzle.broken);
+    expect(judged.kind).toBe('fails');
+    if (judged.kind === 'fails') {
+      expect(judged.verdict.kind).toBe('violated');
+      expect(puzzle.promises).toContain(judged.promise);
+    }
+    expect(costOf(puzzle, puzzle.broken)).not.toBeNull();
+    for (const promise of puzzle.promises) expect(propertyById(promise)?.kind).toBe('always');
+  });
+
+  test('can be repaired, and no setting that holds is cheaper than the best repair', () => {
+    const best = bestRepair(puzzle);
+    if (!best) throw new Error('there is no repair');
+    expect(judge(puzzle, best.picks).kind).toBe('holds');
+    expect(best.cost.total).toBe(best.cost.messages + best.cost.quietMs + best.cost.deadMs);
+    for (const picks of allPicks(puzzle)) {
+      const cost = costOf(puzzle, picks);
+      if (cost && cost.total < best.cost.total) expect(judge(puzzle, picks).kind, `${picks}`).not.toBe('holds');
+    }
+  });
+
+  test('has a time limit for the lock if a property needs one', () => {
+    if (puzzle.promises.includes('nobody-stuck')) expect(puzzle.story).toContain(`within ${puzzle.base.within} ms`);
+  });
+
+  test('has some knobs that do not help, so turning any knob is not enough', () => {
+    const helps = allPicks(puzzle).filter((picks) => costOf(puzzle, picks) !== null);
+    expect(helps.length).toBeGreaterThan(4);
+    expect(allPicks(puzzle).length).toBeLessThanOrEqual(64);
+  });
+
+  test('accepts only its own settings', () => {
+    const none = puzzle.knobs.map(() => 99);
+    expect(arePicks(puzzle, none)).toBe(false);
+    expect(arePicks(puzzle, [])).toBe(false);
+    expect(arePicks(puzzle, [...puzzle.broken, 0])).toBe(false);
+    expect(arePicks(puzzle, [-1, ...puzzle.broken.slice(1)])).toBe(false);
+    expect(choicesWith(puzzle, puzzle.broken)).toMatchObject({ clients: puzzle.base.clients });
+  });
+});
+
+test('the search confirms the lessons of the campaign: check tokens, and on reads too if there can be two pauses', () => {
+  const settings = (id: string) => {
+    const puzzle = repairPuzzles.find((one) => one.id === id);
+    const best = puzzle && bestRepair(puzzle);
+    return puzzle?.knobs.map(({ settings: all }, at) => all[best?.picks[at] ?? -1]?.label);
+  };
+  expect(settings('fix-paused-holder')).toContain('The token of each write');
+  expect(settings('fix-hung-worker')).toContain('The token of each read and write');
+  expect(settings('fix-dead-holder')).toContain('After each third of the lease');
+  expect(settings('fix-double-job')).toContain('A unique row for the night');
+});

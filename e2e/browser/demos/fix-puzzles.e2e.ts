@@ -1,0 +1,95 @@
+// “Fix it” in a real browser: systems are repaired by keyboard alone, and a guest without an account keeps their
+// results.
+
+import { expect, type Page } from '@playwright/test';
+import { repairPuzzles } from '#content/puzzles/index.ts';
+import { bestRepair } from '#lib/puzzles/repair-judgement.ts';
+import { tableOf } from '../../support/puzzle-page.ts';
+import { hydrated } from '../../support/scripts.ts';
+import { test } from '../../support/test.ts';
+
+test('every puzzle opens with its price', async ({ page }) => {
+  for (const { id } of repairPuzzles) {
+    expect(await (await page.request.get(`/demos/fix/${id}`)).text(), id).toMatch(/cheapest repair costs \D{0,9}\d/);
+  }
+});
+
+/** content/puzzles tests without a browser that all can be repaired. */
+const repaired = ['fix-paused-holder', 'fix-failover', 'fix-double-job'];
+
+for (const puzzle of repairPuzzles.filter(({ id }) => repaired.includes(id))) {
+  test(`${puzzle.id} is won by keyboard with the cheapest repair`, async ({ page }) => {
+    const best = bestRepair(puzzle);
+    if (!best) throw new Error('there is a repair');
+    await page.goto(`/demos/fix/${puzzle.id}`);
+    await expect(page.getByText(`The cheapest repair costs ${best.cost.total}.`)).toBeVisible();
+    for (const [at, { name, settings }] of puzzle.knobs.entries()) {
+      const wanted = best.picks[at] ?? 0;
+      const radios = page.getByRole('group', { name }).getByRole('radio');
+      const label = settings[wanted]?.label ?? '';
+      await radios.nth(puzzle.broken[at] ?? 0).focus();
+      for (let from = puzzle.broken[at] ?? 0; from < wanted; from += 1) await page.keyboard.press('ArrowDown');
+      for (let from = puzzle.broken[at] ?? 0; from > wanted; from -= 1) await page.keyboard.press('ArrowUp');
+      await expect(page.getByRole('group', { name }).getByRole('radio', { name: label, exact: true })).toBeChecked();
+    }
+    await hydrated(page.getByRole('button', { name: 'Search for a failure' }));
+    await page.getByRole('button', { name: 'Search for a failure' }).press('Enter');
+    await expect(page.getByText(/^Fixed, at a cost of/)).toBeVisible({ timeout: 40_000 });
+    await expect(page.getByText(`Fixed, at a cost of ${best.cost.total}. That is the cheapest repair.`)).toBeVisible();
+    await expect(page.getByRole('link', { name: /^Next: |^All puzzles/ })).toBeVisible();
+  });
+}
+
+test('a failed repair shows how it breaks', async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('/demos/fix/fix-paused-holder');
+  await hydrated(page.getByRole('button', { name: 'Search for a failure' }));
+  await page.getByRole('button', { name: 'Search for a failure' }).click();
+  await expect(page.getByText(/increments were accepted, but/)).toBeVisible();
+  await page.getByRole('button', { name: 'Show how it breaks' }).click();
+  await expect(page.getByRole('note').filter({ hasText: /Broken: .*overwrote/ })).toBeVisible();
+});
+
+test('turned knobs have an address; a repair from a link counts once its reader turns a knob', async ({
+  page,
+  browser,
+}) => {
+  const puzzle = repairPuzzles.find(({ id }) => id === 'fix-bare-delete');
+  const best = puzzle && bestRepair(puzzle);
+  if (!puzzle || !best) throw new Error('there is a repair');
+  const labels = puzzle.knobs.map(({ settings }, at) => settings[best.picks[at] ?? 0]?.label ?? '');
+  const radio = (on: Page, at: number, label = labels[at] ?? '') =>
+    on.getByRole('group', { name: puzzle.knobs[at]?.name }).getByRole('radio', { name: label, exact: true });
+  await page.goto(`/demos/fix/${puzzle.id}`);
+  for (const at of labels.keys()) {
+    await hydrated(radio(page, at));
+    await radio(page, at).click();
+    await expect(radio(page, at)).toBeChecked();
+  }
+  await page.getByRole('button', { name: 'Back', exact: true }).press('Enter');
+  await expect(page).toHaveURL(/\?release=delete-if-the-value-is-mine.*&at=\d+$/);
+  const address = page.url();
+  await page.reload();
+  for (const at of labels.keys()) await expect(radio(page, at)).toBeChecked();
+
+  const other = await (await browser.newContext()).newPage();
+  const sent: string[] = [];
+  other.on('request', (request) => request.method() === 'POST' && sent.push(request.url()));
+  await other.goto(address);
+  for (const at of labels.keys()) await expect(radio(other, at)).toBeChecked();
+  await expect(async () => expect(await tableOf(other)).toEqual(await tableOf(page))).toPass();
+  const search = other.getByRole('button', { name: 'Search for a failure' });
+  await search.press('Enter');
+  await expect(other.getByText('These settings came from a link')).toBeVisible({ timeout: 30_000 });
+  expect(sent).toEqual([]);
+  await radio(other, 0, puzzle.knobs[0]?.settings[0]?.label).click();
+  await radio(other, 0).click();
+  const kept = other.waitForResponse((response) => response.url().includes('/api/me'));
+  await search.press('Enter');
+  await expect(other.getByText(`Fixed, at a cost of ${best.cost.total}.`)).toBeVisible({ timeout: 30_000 });
+  await expect(other.getByText('These settings came from a link')).toHaveCount(0);
+  await kept;
+  await other.goto('/demos/fix');
+  await expect(other.getByText(`1 of ${repairPuzzles.length} won`)).toBeVisible();
+  await other.context().close();
+});

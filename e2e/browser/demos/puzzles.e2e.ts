@@ -1,0 +1,55 @@
+// What puzzles of both kinds have in common: they open from any link, hydrate, fit a phone, and axe finds nothing.
+import { expect } from '@playwright/test';
+import { objectionsInBothThemes } from '../../support/axe.ts';
+import { listening } from '../../support/puzzle-page.ts';
+import { collectErrors } from '../../support/scripts.ts';
+import { test } from '../../support/test.ts';
+
+const hostile = [
+  ['/demos/break/paused-holder', '?moves=999n'],
+  ['/demos/break/paused-holder', '?moves=1n&sum=<script>alert(1)</script>&at=1'],
+  ['/demos/break/paused-holder', '?at=1&at=2'],
+  ['/demos/fix/fix-paused-holder', '?lease=1-ms'],
+  ['/demos/fix/fix-paused-holder', `?lease=15-ms&moves=${'9n.'.repeat(500)}`],
+] as const;
+for (const [path, query] of hostile) {
+  test(`${path}${query.slice(0, 60)} gives a message and a way back`, async ({ page }) => {
+    const errors = collectErrors(page);
+    await page.goto(path + query);
+    const alert = page.getByRole('alert').filter({ hasText: 'The puzzle starts from the beginning.' });
+    await expect(alert).toContainText(/^The .+\./);
+    await alert.getByRole('link', { name: 'Open it with a clean link' }).click();
+    await expect(page).toHaveURL(new RegExp(`${path}$`));
+    await expect(alert).toHaveCount(0);
+    expect(errors).toEqual([]);
+  });
+}
+
+test('a puzzle that does not exist is a 404', async ({ page }) => {
+  expect((await page.goto('/demos/break/no-such-puzzle'))?.status()).toBe(404);
+  expect((await page.goto('/demos/fix/__proto__'))?.status()).toBe(404);
+});
+
+test('nothing that axe objects to in either theme, and nothing wider than a phone', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  for (const address of ['/demos/break/clock-jump', '/demos/fix/fix-dead-holder']) {
+    await page.goto(address);
+    await expect(page.getByRole('heading', { puzzle: 1 })).toBeVisible();
+    expect(await objectionsInBothThemes(page), address).toEqual([]);
+    const over = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
+    expect(over, address).toBeLessThanOrEqual(0);
+  }
+});
+
+test('a puzzle opened by a link and a reloaded one both hydrate without an error', async ({ page }) => {
+  const errors = collectErrors(page);
+  await page.goto('/demos/break');
+  await page.getByRole('link', { name: /The clock jump/ }).click();
+  await listening(page);
+  await page.reload();
+  await listening(page);
+  await page.goto('/demos/fix/fix-failover');
+  await page.getByRole('radio', { name: 'etcd' }).check();
+  await expect(page.getByText('The cheapest repair')).toBeVisible();
+  expect(errors).toEqual([]);
+});

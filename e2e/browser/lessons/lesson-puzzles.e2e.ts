@@ -1,0 +1,83 @@
+// A lesson shows its core and the passages for the reader's puzzle. The rest is folded, and links open the folds.
+import { expect, type Locator, type Page } from '@playwright/test';
+import type { Depth } from '#lib/cards/card.ts';
+import { lessonBySlug } from '#lib/node/course/lessons.ts';
+import { minutesAt } from '#lib/node/course/mdx/minutes.ts';
+import { hydrated } from '../../support/scripts.ts';
+import { test } from '../../support/test.ts';
+
+const { cards, quizzes, passages, moved } = lessonBySlug('fencing')!;
+const fold = (page: Page, puzzle: Depth): Locator => page.locator(`[data-passage=${puzzle}]`).first();
+
+async function expectPuzzle(page: Page, puzzle: Depth): Promise<void> {
+  await expect(page.getByRole('link', { name: `, ${minutesAt(passages, puzzle)} minutes` })).toBeVisible();
+  await expect(fold(page, 'senior')).toHaveJSProperty('open', puzzle !== 'mid');
+  await expect(fold(page, 'staff')).toHaveJSProperty('open', puzzle === 'staff');
+}
+
+async function choosePuzzle(page: Page, name: string): Promise<void> {
+  await page.goto('/lessons');
+  await page.getByRole('radio', { name }).check();
+  await page.goto('/lessons/fencing');
+}
+
+test('a newcomer reads at senior puzzle, and another puzzle changes the folds and the minutes', async ({ page }) => {
+  await page.goto('/lessons/fencing');
+  await expectPuzzle(page, 'senior');
+  await choosePuzzle(page, 'Staff');
+  await expectPuzzle(page, 'staff');
+  for (const { id, core } of [...cards, ...quizzes]) {
+    await expect(page.locator(`#${id}`)).toBeVisible({ visible: core === true });
+  }
+  await choosePuzzle(page, 'Mid');
+  await expectPuzzle(page, 'mid');
+  // The choice applies before the page's scripts have loaded.
+  await page.route('**/_next/**/*.js', (route) => route.abort());
+  await page.reload();
+  await expectPuzzle(page, 'mid');
+  await fold(page, 'staff').locator('> summary').press('Enter');
+  await expect(fold(page, 'staff').locator('> p').first()).toBeVisible();
+});
+
+test('a link opens the fold that it leads into, also from a former anchor', async ({ page }) => {
+  await page.addInitScript(() => localStorage.setItem('fencepost-depth', 'mid'));
+  const card = cards.find(({ core }) => !core)!;
+  await page.goto(`/lessons/fencing#${card.id}`);
+  await expect(page.locator(`#${card.id}`)).toBeInViewport();
+  await expectPuzzle(page, 'mid');
+  // When Next hydrates a page, it writes back the address with which it began.
+  await hydrated(fold(page, 'senior'));
+  await page.goto(`/lessons/fencing#${await fold(page, 'senior').locator('h3').first().getAttribute('id')}`);
+  await expect(fold(page, 'senior').locator('> p').first()).toBeInViewport();
+  await page.reload();
+  await expect(fold(page, 'senior').locator('> p').first()).toBeInViewport();
+  const [former, now] = Object.entries(moved)[0]!;
+  await page.goto(`/lessons/fencing#${former}`);
+  await expect(page.locator(`#${now}`)).toBeInViewport();
+});
+
+test('going back returns to the fold that the reader had opened', async ({ page }) => {
+  await page.goto('/lessons/fencing');
+  await hydrated(fold(page, 'staff'));
+  await fold(page, 'staff').locator('> summary').click();
+  // The claim explains a prediction, so it shows only after that.
+  await fold(page, 'staff').locator('[data-demo] summary').first().click();
+  const link = fold(page, 'staff').locator('.claim a').first();
+  await link.click();
+  await expect(page).toHaveURL(/\/demos\//);
+  await page.goBack();
+  await expect(link).toBeInViewport();
+});
+
+test('a first plan takes the puzzle chosen for the lessons, and a new device takes it from the plan', async ({
+  page,
+}) => {
+  await choosePuzzle(page, 'Staff');
+  await page.goto('/plan');
+  await expect(page.getByRole('radio', { name: 'Staff' })).toBeChecked();
+  await page.getByRole('main').locator('[data-enter]').click();
+  await expect.poll(async () => (await (await page.request.get('/api/me')).json()).depth).toBe('staff');
+  await page.addInitScript(() => localStorage.clear());
+  await page.goto('/lessons/fencing');
+  await expectPuzzle(page, 'staff');
+});
