@@ -34,7 +34,7 @@ test('nothing that axe objects to in either theme, and nothing wider than a phon
   await page.setViewportSize({ width: 390, height: 844 });
   for (const address of ['/demos/break/clock-jump', '/demos/fix/fix-dead-holder']) {
     await page.goto(address);
-    await expect(page.getByRole('heading', { puzzle: 1 })).toBeVisible();
+    await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
     expect(await objectionsInBothThemes(page), address).toEqual([]);
     const over = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
     expect(over, address).toBeLessThanOrEqual(0);

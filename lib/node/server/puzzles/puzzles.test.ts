@@ -47,7 +47,7 @@ test('a guest who signs in keeps their wins: the better of two results stays', a
   await storePuzzle(guest, 'open-seat', 13, 2000);
   await storePuzzle(guest, 'late-packet', 29, 3000);
   await mergeGuest(guest, account);
-  const won = [...(await listPuzzlesWon(account))].sort((a, b) => (a.puzzle < b.puzzle ? -1 : 1));
+  const won = [...(await listPuzzlesWon(account))].sort((a, b) => (a.level < b.level ? -1 : 1));
   expect(won).toEqual([
     { level: 'late-packet', best: 29 },
     { level: 'open-seat', best: 13 },

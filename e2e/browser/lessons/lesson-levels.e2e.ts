@@ -1,4 +1,4 @@
-// A lesson shows its core and the passages for the reader's puzzle. The rest is folded, and links open the folds.
+// A lesson shows its core and the passages for the reader's level. The rest is folded, and links open the folds.
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { Depth } from '#lib/cards/card.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
@@ -7,34 +7,34 @@ import { hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 
 const { cards, quizzes, passages, moved } = lessonBySlug('fencing')!;
-const fold = (page: Page, puzzle: Depth): Locator => page.locator(`[data-passage=${puzzle}]`).first();
+const fold = (page: Page, level: Depth): Locator => page.locator(`[data-passage=${level}]`).first();
 
-async function expectPuzzle(page: Page, puzzle: Depth): Promise<void> {
-  await expect(page.getByRole('link', { name: `, ${minutesAt(passages, puzzle)} minutes` })).toBeVisible();
-  await expect(fold(page, 'senior')).toHaveJSProperty('open', puzzle !== 'mid');
-  await expect(fold(page, 'staff')).toHaveJSProperty('open', puzzle === 'staff');
+async function expectLevel(page: Page, level: Depth): Promise<void> {
+  await expect(page.getByRole('link', { name: `, ${minutesAt(passages, level)} minutes` })).toBeVisible();
+  await expect(fold(page, 'senior')).toHaveJSProperty('open', level !== 'mid');
+  await expect(fold(page, 'staff')).toHaveJSProperty('open', level === 'staff');
 }
 
-async function choosePuzzle(page: Page, name: string): Promise<void> {
+async function chooseLevel(page: Page, name: string): Promise<void> {
   await page.goto('/lessons');
   await page.getByRole('radio', { name }).check();
   await page.goto('/lessons/fencing');
 }
 
-test('a newcomer reads at senior puzzle, and another puzzle changes the folds and the minutes', async ({ page }) => {
+test('a newcomer reads at senior level, and another level changes the folds and the minutes', async ({ page }) => {
   await page.goto('/lessons/fencing');
-  await expectPuzzle(page, 'senior');
-  await choosePuzzle(page, 'Staff');
-  await expectPuzzle(page, 'staff');
+  await expectLevel(page, 'senior');
+  await chooseLevel(page, 'Staff');
+  await expectLevel(page, 'staff');
   for (const { id, core } of [...cards, ...quizzes]) {
     await expect(page.locator(`#${id}`)).toBeVisible({ visible: core === true });
   }
-  await choosePuzzle(page, 'Mid');
-  await expectPuzzle(page, 'mid');
+  await chooseLevel(page, 'Mid');
+  await expectLevel(page, 'mid');
   // The choice applies before the page's scripts have loaded.
   await page.route('**/_next/**/*.js', (route) => route.abort());
   await page.reload();
-  await expectPuzzle(page, 'mid');
+  await expectLevel(page, 'mid');
   await fold(page, 'staff').locator('> summary').press('Enter');
   await expect(fold(page, 'staff').locator('> p').first()).toBeVisible();
 });
@@ -44,7 +44,7 @@ test('a link opens the fold that it leads into, also from a former anchor', asyn
   const card = cards.find(({ core }) => !core)!;
   await page.goto(`/lessons/fencing#${card.id}`);
   await expect(page.locator(`#${card.id}`)).toBeInViewport();
-  await expectPuzzle(page, 'mid');
+  await expectLevel(page, 'mid');
   // When Next hydrates a page, it writes back the address with which it began.
   await hydrated(fold(page, 'senior'));
   await page.goto(`/lessons/fencing#${await fold(page, 'senior').locator('h3').first().getAttribute('id')}`);
@@ -69,15 +69,15 @@ test('going back returns to the fold that the reader had opened', async ({ page 
   await expect(link).toBeInViewport();
 });
 
-test('a first plan takes the puzzle chosen for the lessons, and a new device takes it from the plan', async ({
+test('a first plan takes the level chosen for the lessons, and a new device takes it from the plan', async ({
   page,
 }) => {
-  await choosePuzzle(page, 'Staff');
+  await chooseLevel(page, 'Staff');
   await page.goto('/plan');
   await expect(page.getByRole('radio', { name: 'Staff' })).toBeChecked();
   await page.getByRole('main').locator('[data-enter]').click();
   await expect.poll(async () => (await (await page.request.get('/api/me')).json()).depth).toBe('staff');
   await page.addInitScript(() => localStorage.clear());
   await page.goto('/lessons/fencing');
-  await expectPuzzle(page, 'staff');
+  await expectLevel(page, 'staff');
 });
