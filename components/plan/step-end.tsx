@@ -2,6 +2,7 @@
 // The button to the next step, at the end of the current one. It only shows on the page of the current step.
 import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
+import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
 import { endCurrentStep, useEvening } from '#lib/browser/evening.ts';
 import { currentStep, type ShownStep } from '#lib/plan/shown.ts';
 import { offlineWords, useGoOn } from './use-go-on.ts';
@@ -13,9 +14,9 @@ type Props = {
   readonly kind: ShownStep['kind'];
   /** The page's lesson, question, level or exercise; cards have none. */
   readonly id?: string;
-  /** Enter presses the button. */
+  /** The button is in the thumb's bar, and Enter presses it. */
   readonly isMain?: boolean;
-  /** It fills its place in a bar, with no room around it. */
+  /** The caller has the bar. */
   readonly isInBar?: boolean;
 };
 
@@ -33,21 +34,23 @@ export function StepEnd({ kind, id = '', isMain = false, isInBar = false }: Prop
   // The server knows whether the level was solved. If it was not, the level comes again on another evening.
   const go = () =>
     goOn(async () => (isOver ? (step?.href ?? null) : endCurrentStep(kind === 'level' ? 'moved' : 'done')));
-  return (
-    <p className={isInBar ? '' : 'mt-8 font-sans print:hidden'} data-step-end="">
+  const hasBar = isMain || isInBar;
+  const button = (
+    <p className={hasBar ? mainButtonClass : 'mt-8 font-sans print:hidden'} data-step-end="">
       <Button
         // Until an exercise is passed, its own buttons lead.
         variant={kind === 'exercise' && !isMain ? 'quiet' : 'primary'}
         data-enter={isMain ? '' : undefined}
         onClick={go}
         disabled={busy}
-        className={`min-h-[3.25rem] w-full ${isInBar ? 'py-1! leading-tight' : 'sm:w-auto'}`}
+        className={`min-h-[3.25rem] w-full ${hasBar ? 'py-1! leading-tight' : 'sm:w-auto'}`}
       >
         {words(next, kind)} <Kbd>n</Kbd>
       </Button>
-      <span role="status" className={`block text-muted ${isInBar ? '' : 'min-h-6'}`}>
+      <span role="status" className={`block text-muted ${hasBar ? '' : 'min-h-6'}`}>
         {isOffline && offlineWords}
       </span>
     </p>
   );
+  return isMain && !isInBar ? <Actions>{button}</Actions> : button;
 }

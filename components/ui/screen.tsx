@@ -1,5 +1,5 @@
 'use client';
-// The parts that every screen of an interview or an exercise has: a heading that takes the focus, and a row of buttons.
+// The parts of a screen with one task: a heading that takes the focus, and a bar with the main button.
 import { type ReactNode, useEffect, useRef } from 'react';
 import { Button } from './button.tsx';
 import { Kbd } from './kbd.tsx';
@@ -37,12 +37,30 @@ export function Heading({ isLong = false, isOpening = false, children }: Heading
   );
 }
 
-/** On a phone, the row is at the bottom of the screen. */
-export function Actions({ children }: { children: ReactNode }) {
-  return <div className="flex flex-wrap items-center gap-x-3 gap-y-1 pt-5 max-sm:mt-auto">{children}</div>;
+const onPhone =
+  'max-sm:fixed max-sm:inset-x-0 max-sm:bottom-[var(--tabs-height,0px)] max-sm:border-t max-sm:border-line max-sm:px-4.5';
+/** The page ends above the bar, and the browser scrolls the focused element to above it. */
+const roomInPage =
+  'max-sm:[body:has(&)]:after:h-20 max-sm:[body:has(&)]:after:shrink-0 ' +
+  '[html:has(&)]:scroll-pb-[calc(var(--tabs-height,0px)+6rem)]!';
+
+/**
+ * The thumb's bar, one to a screen. On a phone it is fixed above the tabs. On a wider screen it follows the content,
+ * and stays in the window while long content scrolls.
+ */
+export function Actions({ children }: { children: ReactNode }): ReactNode {
+  return (
+    <div
+      data-bottom-bar=""
+      className={`z-4 flex flex-wrap items-center gap-x-3 gap-y-1 bg-paper py-2.5 font-sans sm:sticky sm:bottom-0 sm:mt-3 print:hidden ${onPhone} ${roomInPage}`}
+    >
+      {children}
+    </div>
+  );
 }
 
-export const mainButtonClass = 'min-h-13 max-sm:grow';
+/** On a phone the main button is the wide one at the right, wherever it stands among the children of `Actions`. */
+export const mainButtonClass = 'min-h-13 max-sm:order-last max-sm:grow max-sm:basis-36';
 
 export function MainButton({ onClick, children }: { onClick: () => void; children: ReactNode }) {
   return (
