@@ -86,12 +86,19 @@ export function leaseName(lease: number | 'forever'): string {
   return lease === 'forever' ? 'no expiry' : shortDuration(lease);
 }
 
-/** "Redis lock, 30 s, no check". */
-export function describeDesign({ lock, leaseSeconds, renews, renewSeconds, quorum, check }: Design): string {
-  const lease = [
+export function leaseWords({ leaseSeconds, renews, renewSeconds, quorum }: Design): string[] {
+  return [
     quorum && `${quorum.needs} of ${quorum.of} servers`,
     leaseSeconds !== null && leaseName(leaseSeconds),
     renews && (renewSeconds ? `renewed every ${shortDuration(renewSeconds)}` : 'renewed'),
-  ];
-  return [lockNames[lock], ...(isLeased(lock) ? lease : []), checkNames[check]].filter(Boolean).join(', ');
+  ].filter((words) => typeof words === 'string');
 }
+
+/** "Redis lock, 30 s, no check". */
+export function describeDesign(design: Design): string {
+  const { lock, check } = design;
+  return [lockNames[lock], ...(isLeased(lock) ? leaseWords(design) : []), checkNames[check]].join(', ');
+}
+
+/** etcd has no capital, even at the start of a sentence. */
+export const titled = (words: string): string => words.replace(/^(?!etcd)./, (letter) => letter.toUpperCase());

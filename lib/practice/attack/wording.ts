@@ -9,7 +9,7 @@ import {
   type PropertyId,
 } from '#lib/lock/index.ts';
 import { sayDuration } from '../clock.ts';
-import type { Design } from './design.ts';
+import { type Design, titled } from './design.ts';
 import type { Target, ThreatId } from './target.ts';
 
 export type AttackFinding = {
@@ -104,12 +104,12 @@ export const checksTokens = ({ fence }: Choices): boolean => fence === 'writes' 
 /** Why a run with a fault did no harm. */
 export function defendedIn({ target: { store, write, writes }, design, choices, story }: AttackFinding): string {
   const refusal = refusalIn(story);
-  const Store = store.replace(/^./, (letter) => letter.toUpperCase());
   if (refusal && 'op' in refusal)
     return `${refusal.who}’s release changed nothing: the key has ${other(refusal.who)}’s value now.`;
   if (refusal) {
     const late = `${refusal.who}’s late ${write}`;
-    if (checksTokens(choices)) return `${Store} refused ${late}: token ${refusal.fence} is lower than ${refusal.seen}.`;
+    if (checksTokens(choices))
+      return `${titled(store)} refused ${late}: token ${refusal.fence} is lower than ${refusal.seen}.`;
     if (design.check === 'idempotency-key') return `${late} had the same key, so it had no effect.`;
     return `${late} was refused: ${design.check === 'unique' ? 'the key was taken' : 'its condition no longer held'}.`;
   }

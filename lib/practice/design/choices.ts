@@ -1,0 +1,126 @@
+// The choices of the design screen as data. Each option carries the design that it leads to.
+import { shortDuration } from '#lib/units.ts';
+import {
+  type Check,
+  checkNames,
+  checks,
+  type Design,
+  isLeased,
+  type Lock,
+  leaseName,
+  lockNames,
+  locks,
+  titled,
+} from '../attack/design.ts';
+import type { DesignWords } from './diagram.ts';
+
+export type DesignOption<State> = {
+  readonly value: string;
+  readonly label: string;
+  /** It is always in view. The others are under “More”. */
+  readonly isCommon: boolean;
+  readonly leadsTo: State;
+};
+
+export type DesignChoice<State> = {
+  /** Its name in a form. */
+  readonly name: string;
+  readonly question: string;
+  readonly value: string;
+  readonly options: readonly DesignOption<State>[];
+};
+
+type Labels = Readonly<Record<string, string>>;
+
+/** `common` has the short labels of the options that are always in view. */
+function choiceOf<Value, State>(
+  asked: { readonly name: string; readonly question: string; readonly common: Labels },
+  chosen: Value,
+  among: readonly Value[],
+  labelOf: (value: Value) => string,
+  leadsTo: (value: Value) => State,
+): DesignChoice<State> {
+  const { name, question, common } = asked;
+  const options = [...new Set([...among, chosen])].map((one) => {
+    const value = String(one);
+    return { value, label: common[value] ?? titled(labelOf(one)), isCommon: value in common, leadsTo: leadsTo(one) };
+  });
+  return { name, question, value: String(chosen), options };
+}
+
+export function lockChoice<Value, State>(
+  chosen: Value,
+  among: readonly Value[],
+  labelOf: (value: Value) => string,
+  leadsTo: (value: Value) => State,
+): DesignChoice<State> {
+  const common = { none: 'No lock', redis: 'Redis', etcd: 'etcd' };
+  return choiceOf({ name: 'lock', question: 'Who goes first?', common }, chosen, among, labelOf, leadsTo);
+}
+
+export function checkChoice<Value, State>(
+  { writes }: DesignWords,
+  chosen: Value,
+  among: readonly Value[],
+  labelOf: (value: Value) => string,
+  leadsTo: (value: Value) => State,
+): DesignChoice<State> {
+  const conditional = writes === 'sells' || writes === 'books' ? 'Still free' : 'Unchanged';
+  const common = { none: 'Nothing', conditional, token: 'Token' };
+  return choiceOf({ name: 'store', question: 'What does the store check?', common }, chosen, among, labelOf, leadsTo);
+}
+
+const lengths: readonly number[] = [1, 5, 10, 15, 30, 60, 300, 600, 1800, 3600];
+
+function numberChoices(design: Design): DesignChoice<Design>[] {
+  const { leaseSeconds, renews, renewSeconds, quorum } = design;
+  const lease = choiceOf<Design['leaseSeconds'], Design>(
+    { name: 'ttl', question: 'How long is the lease?', common: { null: 'Not said', 10: '10 s', 30: '30 s' } },
+    leaseSeconds,
+    [null, ...lengths, 'forever'],
+    (length) => leaseName(length ?? 0),
+    (length) => ({ ...design, leaseSeconds: length }),
+  );
+  const renewal = choiceOf<boolean | number, Design>(
+    { name: 'heartbeat', question: 'Is it renewed?', common: { false: 'No', true: 'Yes' } },
+    renews && (renewSeconds ?? true),
+    [false, true, ...lengths],
+    (every) => `every ${shortDuration(Number(every))}`,
+    (every) => ({ ...design, renews: every !== false, renewSeconds: typeof every === 'number' ? every : undefined }),
+  );
+  if (!quorum) return [lease, renewal];
+  const { needs, of } = quorum;
+  const servers = choiceOf(
+    { name: 'quorum', question: 'How many servers must agree?', common: {} },
+    needs,
+    Array.from({ length: of }, (_, at) => at + 1),
+    (count) => `${count} of ${of}`,
+    (count) => ({ ...design, quorum: { needs: count, of } }),
+  );
+  return [lease, renewal, servers];
+}
+
+export function choicesOfDesign(heard: Design, words: DesignWords): readonly DesignChoice<Design>[] {
+  const design = { ...heard, said: null };
+  return [
+    lockChoice<Lock, Design>(
+      design.lock,
+      locks,
+      (lock) => lockNames[lock],
+      (lock) => ({ ...design, lock }),
+    ),
+    checkChoice<Check, Design>(
+      words,
+      design.check,
+      ['none', 'conditional', ...checks],
+      (check) => checkNames[check],
+      (check) => ({ ...design, check }),
+    ),
+    ...(isLeased(design.lock) ? numberChoices(design) : []),
+  ];
+}
+
+/** The attack would supply the missing lock, and so praise a design that the learner did not choose. */
+export function obstacleOf({ lock, check }: Design): string | null {
+  return lock === 'none' && check === 'token' ? 'A token comes from a lock. Choose a lock, or another check.' : null;
+}
