@@ -16,6 +16,7 @@ const booking: AnswerDiagram = {
     b: { name: 'Server B', note: 'second buyer', look: 'b' },
     seats: {
       name: 'Seats table',
+      look: 'store',
       check: 'hold only if free or expired\nconfirm only if my hold is still valid',
       blank: 'check',
     },
@@ -35,7 +36,7 @@ const payments: AnswerDiagram = {
   caption: 'The pending row’s id is the idempotency key, so every retry sends the same one.',
   rows: ['table', 'worker*2 job', 'provider'],
   boxes: {
-    table: { name: 'Payments table', check: 'one pending or charged row per order' },
+    table: { name: 'Payments table', look: 'store', check: 'one pending or charged row per order' },
     worker: { name: 'Worker', look: 'a' },
     job: { name: 'Reconciliation job' },
     provider: { name: 'Payment provider', check: 'same key: charges once, repeats the result', blank: 'check' },
@@ -56,10 +57,10 @@ const leader: AnswerDiagram = {
   caption: 'etcd elects the coordinator, and the metadata store keeps the old one out.',
   rows: ['etcd', 'old new', 'store'],
   boxes: {
-    etcd: { name: 'etcd', note: '15 s lease, renewed every 5 s' },
+    etcd: { name: 'etcd', look: 'lock', note: '15 s lease, renewed every 5 s' },
     old: { name: 'Old coordinator', note: 'frozen for 40 s', look: 'a' },
     new: { name: 'New coordinator', look: 'b' },
-    store: { name: 'Metadata store', check: 'epoch ≥ the highest it has seen', blank: 'check' },
+    store: { name: 'Metadata store', look: 'store', check: 'epoch ≥ the highest it has seen', blank: 'check' },
   },
   arrows: [
     { step: 1, from: 'etcd', to: 'old', label: 'epoch 34' },
@@ -75,10 +76,10 @@ const cron: AnswerDiagram = {
   caption: 'One row per run picks the instance. One row per customer lets a crashed run resume.',
   rows: ['runs', 'winner*5 others*2', 'sent*3 gateway*2 .*2'],
   boxes: {
-    runs: { name: 'Runs table', check: 'unique: job name and scheduled time', blank: 'check' },
+    runs: { name: 'Runs table', look: 'store', check: 'unique: job name and scheduled time', blank: 'check' },
     winner: { name: 'First instance', note: 'taken over if it misses its deadline', look: 'a' },
     others: { name: 'Nine others', note: 'skip the job', look: 'b' },
-    sent: { name: 'A row per run and customer', check: 'skip if done' },
+    sent: { name: 'A row per run and customer', look: 'store', check: 'skip if done' },
     gateway: { name: 'Mail gateway', note: 'checks nothing' },
   },
   arrows: [
@@ -100,6 +101,7 @@ const rateLimit: AnswerDiagram = {
     redis: {
       name: 'Redis',
       note: 'one key per customer',
+      look: 'store',
       check: 'one step: increment, and set a 60 s expiry if the key is new',
       blank: 'check',
     },
@@ -118,11 +120,11 @@ const file: AnswerDiagram = {
   caption: 'The conditional put protects the data. The lock only saves CPU time.',
   rows: ['lock files .', 'a*2 b', 'manifest'],
   boxes: {
-    lock: { name: 'Redis lock', note: 'only saves work' },
-    files: { name: 'Data files', note: 'never change' },
+    lock: { name: 'Redis lock', look: 'lock', note: 'only saves work' },
+    files: { name: 'Data files', look: 'store', note: 'never change' },
     a: { name: 'Worker A', look: 'a' },
     b: { name: 'Worker B', note: 'lost its lock', look: 'b' },
-    manifest: { name: 'Manifest', check: 'If-Match: only if the ETag is unchanged', blank: 'check' },
+    manifest: { name: 'Manifest', look: 'store', check: 'If-Match: only if the ETag is unchanged', blank: 'check' },
   },
   arrows: [
     { step: 1, from: 'a', to: 'lock', label: 'acquires' },
@@ -142,9 +144,10 @@ const flashSale: AnswerDiagram = {
     room: { name: 'Waiting room', note: 'a million buyers' },
     page: { name: '“Sold out”', note: 'a cached page' },
     servers: { name: 'App servers', look: 'a' },
-    redis: { name: 'Redis count', note: 'only a filter' },
+    redis: { name: 'Redis count', look: 'store', note: 'only a filter' },
     database: {
       name: 'PostgreSQL',
+      look: 'store',
       check: 'one order per sale and customer\nsubtract only where stock > 0',
       blank: 'check',
     },
@@ -163,12 +166,13 @@ const redisLock: AnswerDiagram = {
   caption: 'A long pause can still let two workers in. Here that only wastes one render.',
   rows: ['report*3 .', 'holder*3 others', 'redis'],
   boxes: {
-    report: { name: 'Report', note: 'a second render is harmless' },
+    report: { name: 'Report', look: 'store', note: 'a second render is harmless' },
     holder: { name: 'Worker A', note: 'has a new random value', look: 'a' },
     others: { name: 'Others', note: 'retry later', look: 'b' },
     redis: {
       name: 'Redis',
       note: 'one key per report',
+      look: 'lock',
       check: 'extend or delete only if the key holds my value, in one step',
       blank: 'check',
     },
@@ -190,8 +194,8 @@ const transfer: AnswerDiagram = {
   boxes: {
     phone: { name: 'Phone' },
     server: { name: 'Server', look: 'a' },
-    transfers: { name: 'Transfers', check: 'unique id' },
-    accounts: { name: 'Accounts', check: 'debit only if balance ≥ amount', blank: 'check' },
+    transfers: { name: 'Transfers', look: 'store', check: 'unique id' },
+    accounts: { name: 'Accounts', look: 'store', check: 'debit only if balance ≥ amount', blank: 'check' },
   },
   groups: { transaction: { name: 'One transaction', boxes: ['transfers', 'accounts'] } },
   arrows: [
@@ -209,11 +213,11 @@ const hotelStay: AnswerDiagram = {
   rows: ['a', 'mon tue wed*2.4 thu fri', '. b*4.4 .'],
   boxes: {
     a: { name: 'Guest A’s booking', check: 'commits only if all 5 rows changed', look: 'a' },
-    mon: { name: 'Mon' },
-    tue: { name: 'Tue' },
-    wed: { name: 'Wed', note: '1 room left', check: 'only if rooms > 0', blank: 'check' },
-    thu: { name: 'Thu' },
-    fri: { name: 'Fri' },
+    mon: { name: 'Mon', look: 'store' },
+    tue: { name: 'Tue', look: 'store' },
+    wed: { name: 'Wed', look: 'store', note: '1 room left', check: 'only if rooms > 0', blank: 'check' },
+    thu: { name: 'Thu', look: 'store' },
+    fri: { name: 'Fri', look: 'store' },
     b: { name: 'Guest B’s booking', note: 'rolls back all its nights', look: 'b' },
   },
   groups: { stock: { name: 'A row per night', boxes: ['mon', 'tue', 'wed', 'thu', 'fri'] } },
@@ -232,6 +236,7 @@ const longJob: AnswerDiagram = {
   boxes: {
     jobs: {
       name: 'Jobs table',
+      look: 'store',
       note: '60 s lease, checkpoint, result',
       check: 'write only if the attempt number is still mine',
       blank: 'check',
@@ -256,10 +261,10 @@ const cacheStampede: AnswerDiagram = {
   rows: ['others', 'lock*2 entry*3', 'winner', 'database'],
   boxes: {
     others: { name: 'All other requests', look: 'b' },
-    lock: { name: 'Redis lock, 10 s', check: 'only if absent' },
-    entry: { name: 'Cache entry', note: 'a refresh is due' },
+    lock: { name: 'Redis lock, 10 s', look: 'lock', check: 'only if absent' },
+    entry: { name: 'Cache entry', look: 'store', note: 'a refresh is due' },
     winner: { name: 'One request', look: 'a' },
-    database: { name: 'Database' },
+    database: { name: 'Database', look: 'store' },
   },
   arrows: [
     { from: 'others', to: 'lock', label: 'SET NX', fails: 'refused' },
@@ -278,8 +283,8 @@ const lockService: AnswerDiagram = {
   rows: ['client*4.9 .*1.9 database*3.2', 'leader', replicas.row],
   boxes: {
     client: { name: 'Client', note: '15 s session, renewed every 5 s', look: 'a' },
-    database: { name: 'Its database', check: 'refuses old tokens', blank: 'check' },
-    leader: { name: 'Raft leader, in zone 1', check: 'replies once 3 of 5 have the entry' },
+    database: { name: 'Its database', look: 'store', check: 'refuses old tokens', blank: 'check' },
+    leader: { name: 'Raft leader, in zone 1', look: 'lock', check: 'replies once 3 of 5 have the entry' },
     ...replicas.boxes,
   },
   groups: replicas.groups,
@@ -297,7 +302,7 @@ const kubernetesLeader: AnswerDiagram = {
   caption: 'The Lease does not fence, so both receivers make the old pod harmless.',
   rows: ['api', 'old new', 'cloud'],
   boxes: {
-    api: { name: 'Kubernetes API server', note: '15 s Lease', check: 'rejects a stale resourceVersion' },
+    api: { name: 'Kubernetes API server', note: '15 s Lease', look: 'lock', check: 'rejects a stale resourceVersion' },
     old: { name: 'Old pod', note: 'thinks it still leads', look: 'a' },
     new: { name: 'New pod', look: 'b' },
     cloud: { name: 'Cloud API', check: 'same key: returns the first database' },

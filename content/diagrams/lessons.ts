@@ -6,10 +6,15 @@ const writePath: Diagram = {
   caption: 'Writes go straight to the resource, so the lock service cannot stop a late one.',
   rows: ['lock', 'a b', 'resource'],
   boxes: {
-    lock: { name: 'Lock service', note: 'never sees the writes' },
+    lock: { name: 'Lock service', look: 'lock', note: 'never sees the writes' },
     a: { name: 'Client A', note: 'pauses, lease expires', look: 'a', blank: 'note' },
     b: { name: 'Client B', note: 'the new holder', look: 'b' },
-    resource: { name: 'Resource', note: 'a database or file store', check: 'must reject the late write' },
+    resource: {
+      name: 'Resource',
+      look: 'store',
+      note: 'a database or file store',
+      check: 'must reject the late write',
+    },
   },
   arrows: [
     { step: 1, from: 'lock', to: 'a', label: 'grants the lock' },
@@ -24,10 +29,10 @@ const fencing: Diagram = {
   caption: 'The lock service issues the tokens, and the resource checks them.',
   rows: ['lock', 'a b', 'resource'],
   boxes: {
-    lock: { name: 'Lock service', note: 'counts up at every grant' },
+    lock: { name: 'Lock service', look: 'lock', note: 'counts up at every grant' },
     a: { name: 'Client A', note: 'pauses, lease expires', look: 'a' },
     b: { name: 'Client B', note: 'the new holder', look: 'b' },
-    resource: { name: 'Resource', check: 'token ≥ the highest it has seen', blank: 'where' },
+    resource: { name: 'Resource', look: 'store', check: 'token ≥ the highest it has seen', blank: 'where' },
   },
   arrows: [
     { step: 1, from: 'lock', to: 'a', label: 'token 34' },
@@ -45,7 +50,7 @@ const checkout: Diagram = {
     provider: { name: 'Payment provider', check: 'one effect per idempotency key' },
     a: { name: 'Server A', note: 'first buyer', look: 'a' },
     b: { name: 'Server B', note: 'second buyer', look: 'b' },
-    seats: { name: 'Seats table', check: 'every update checks the seat’s row' },
+    seats: { name: 'Seats table', look: 'store', check: 'every update checks the seat’s row' },
   },
   arrows: [
     { step: 1, from: 'a', to: 'seats', label: 'holds 14A' },
@@ -58,16 +63,19 @@ const checkout: Diagram = {
 
 const seatStates: Diagram = {
   title: 'the states of a seat',
-  caption: 'Each arrow is one conditional update.',
-  rows: ['free', 'held', 'sold'],
+  caption: 'The same update holds a free seat and takes over an expired hold, so a clean-up job is optional.',
+  rows: ['free', 'held*3.8 .*3.9 expired*2.3', 'sold*3.8 .*6.2'],
   boxes: {
     free: { name: 'Free', look: 'state' },
-    held: { name: 'Held', note: 'once expired, the next buyer can take it over', look: 'state' },
+    held: { name: 'Held', look: 'state' },
+    expired: { name: 'Hold expired', look: 'state' },
     sold: { name: 'Sold', look: 'state' },
   },
   arrows: [
-    { from: 'free', to: 'held', label: 'hold for 10 min', check: 'only if free' },
-    { from: 'held', to: 'free', label: 'clean-up job', check: 'only if expired' },
+    { from: 'free', to: 'held', label: 'hold for 10 min', check: 'only if free or expired' },
+    { from: 'held', to: 'expired', label: '10 min pass' },
+    { from: 'expired', to: 'held', label: 'next buyer holds it', check: 'only if free or expired' },
+    { from: 'expired', to: 'free', label: 'optional clean-up' },
     {
       from: 'held',
       to: 'sold',
@@ -102,6 +110,7 @@ const lockService: Diagram = {
     client: { name: 'Client', note: 'keeps renewing its session', look: 'a' },
     leader: {
       name: 'Leader, in zone 1',
+      look: 'lock',
       note: 'writes the log, runs the sessions’ timers',
       check: 'replies once 3 of 5 have the entry on disk',
       blank: 'check',
@@ -121,8 +130,8 @@ const split: Diagram = {
   caption: 'Only the side with a majority can elect a leader and commit writes.',
   rows: ['old*5 .*2.4 new*7', 'f1*5 .*2.4 f2*3.5 f3*3.5'],
   boxes: {
-    old: { name: 'Old leader', note: 'cannot commit, steps down', look: 'a', blank: 'note' },
-    new: { name: 'New leader', check: '3 of 5 have the write: commits', look: 'b' },
+    old: { name: 'Old leader', note: 'cannot commit, steps down', of: 'a', blank: 'note' },
+    new: { name: 'New leader', check: '3 of 5 have the write: commits', of: 'b' },
     f1: { name: 'Follower' },
     f2: { name: 'Follower' },
     f3: { name: 'Follower' },
@@ -144,7 +153,7 @@ const saga: Diagram = {
   caption: 'Step 3 fails, so steps 4 and 5 undo the first two in reverse order.',
   rows: ['orchestrator*3 .*3.3 stock*3.7', 'orchestrator*3 .*3.3 payment*3.7', 'orchestrator*3 .*3.3 delivery*3.7'],
   boxes: {
-    orchestrator: { name: 'Orchestrator', note: 'saves the order’s progress in a row' },
+    orchestrator: { name: 'Orchestrator', note: 'saves the order’s progress in a row', look: 'a' },
     stock: { name: 'Stock service', check: 'idempotency key' },
     payment: { name: 'Payment service', check: 'idempotency key' },
     delivery: { name: 'Delivery service', check: 'idempotency key' },
@@ -163,9 +172,9 @@ const outbox: Diagram = {
   caption: 'The order and its event commit together. The relay may publish the event twice.',
   rows: ['service', 'orders outbox', 'consumer*4 .*3 relay*3'],
   boxes: {
-    service: { name: 'Order service' },
-    orders: { name: 'Orders table' },
-    outbox: { name: 'Outbox table' },
+    service: { name: 'Order service', look: 'a' },
+    orders: { name: 'Orders table', look: 'store' },
+    outbox: { name: 'Outbox table', look: 'store' },
     relay: { name: 'Relay', note: 'then marks it as sent' },
     consumer: { name: 'Consumer', check: 'skips an event id that it has seen' },
   },
@@ -181,16 +190,16 @@ const outbox: Diagram = {
 const ttl: Diagram = {
   title: 'what a TTL must cover, from left to right',
   caption: 'In the worst case, the holder freezes just before a renewal is due.',
-  rows: ['start .*2 end', 'period*10 pause*4.6 trip*3.4 margin*4', 'ttl'],
+  rows: ['start .*2 end', 'ttl', 'period*10 pause*4 rest*0.5', '. small*2'],
   isBar: true,
   boxes: {
     start: { name: 'Last renewal', look: 'words' },
-    period: { name: 'Renewal interval', note: '10 s', look: 'a' },
-    pause: { name: 'Longest pause', note: '4 s', look: 'a', blank: 'name' },
-    trip: { name: 'Round trip' },
-    margin: { name: 'Clock margin' },
     end: { name: 'Lease ends', look: 'words' },
     ttl: { name: 'Shortest TTL: a little over 14 s', check: 'the next renewal arrives before the lease ends' },
+    period: { name: 'Renewal interval', note: '10 s', of: 'a' },
+    pause: { name: 'Longest pause', note: '4 s', of: 'a', blank: 'name' },
+    rest: { name: '+' },
+    small: { name: '+ round trip and clock margin', note: 'a fraction of a second', look: 'words' },
   },
   arrows: [{ from: 'start', to: 'end', label: 'time' }],
 };
@@ -202,7 +211,7 @@ const watches: Diagram = {
   boxes: {
     a: { name: 'Client A’s znode, number 1', check: 'the lowest holds the lock', look: 'a' },
     b: { name: 'Client B’s znode, number 2', look: 'b' },
-    c: { name: 'Client C’s znode, number 3' },
+    c: { name: 'Client C’s znode, number 3', look: 'c' },
   },
   arrows: [
     { from: 'b', to: 'a', label: 'B watches', blank: 'arrow' },
@@ -212,20 +221,21 @@ const watches: Diagram = {
 
 const majorities: Diagram = {
   title: 'two clients ask five Redis nodes for a Redlock',
-  caption: 'Any two majorities share a node. As long as that node keeps A’s key, B cannot get its vote.',
-  rows: ['a*4 .*2', 'n1 n2 n3*2 n4 n5', '.*2 b*4'],
+  caption: 'Both clients ask all five nodes. Any two majorities share a node, so only one client gets three.',
+  rows: ['a', 'n1 n2 n3*1.6 n4 n5', 'b'],
   boxes: {
     a: { name: 'Client A', note: '3 of 5, in time: holds the lock', look: 'a' },
-    n1: { name: 'Node 1', look: 'a' },
-    n2: { name: 'Node 2', look: 'a' },
-    n3: { name: 'Node 3', check: 'only if the key is absent', look: 'a', blank: 'check' },
-    n4: { name: 'Node 4', look: 'b' },
-    n5: { name: 'Node 5', look: 'b' },
+    n1: { name: 'Node 1', look: 'lock', of: 'a' },
+    n2: { name: 'Node 2', look: 'lock', of: 'a' },
+    n3: { name: 'Node 3', check: 'only if the key is absent', look: 'lock', of: 'a', blank: 'check' },
+    n4: { name: 'Node 4', look: 'lock', of: 'b' },
+    n5: { name: 'Node 5', look: 'lock', of: 'b' },
     b: { name: 'Client B', note: '2 of 5: releases, retries later', look: 'b' },
   },
   arrows: [
     ...['n1', 'n2', 'n3'].map((to) => ({ from: 'a', to, label: 'SET' })),
-    { from: 'b', to: 'n3', label: 'SET', fails: 'refused' },
+    ...['n4', 'n5'].map((to) => ({ from: 'a', to, label: 'SET', fails: 'taken' })),
+    ...['n1', 'n2', 'n3'].map((to) => ({ from: 'b', to, label: 'SET', fails: 'taken' })),
     ...['n4', 'n5'].map((to) => ({ from: 'b', to, label: 'SET' })),
   ],
 };

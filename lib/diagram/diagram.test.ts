@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { lockSign, refusedBar } from '#lib/story/shapes.ts';
 import { describe } from './describe.ts';
 import type { Diagram } from './diagram.ts';
 import { svgOf } from './svg.ts';
@@ -34,6 +35,23 @@ test('the words name the boxes, the check, and the arrows in the order of their 
 test.each([svgOf, describe])('a question for the place of the check shows neither it nor its effect', (show) => {
   expect(show(diagram, 'answer')).toMatch(/token is new[\s\S]*34 (<|&#60;) 35/);
   expect(show(diagram, 'question')).not.toMatch(/token is new|Check at|34 (<|&#60;) 35/);
+});
+
+test('a client has its sign, a lock has a padlock, and a store is a cylinder', () => {
+  const boxes = {
+    a: { name: 'A', look: 'a' },
+    b: { name: 'B', look: 'lock' },
+    store: { name: 'S', look: 'store' },
+  } as const;
+  const svg = svgOf({ ...diagram, boxes }, 'whole');
+  expect(svg.match(/data-sign="\w+"/g)).toEqual(['data-sign="a"', 'data-sign="lock"']);
+  expect(svg).toContain(lockSign);
+  expect(svg).toMatch(/<path d="[^"]* A [^>]*data-box="store"/);
+});
+
+test('only an arrow that fails stops at the bar that stories use', () => {
+  expect(svgOf(diagram, 'whole').split(refusedBar)).toHaveLength(2);
+  expect(svgOf({ ...diagram, arrows: diagram.arrows.slice(1) }, 'whole')).not.toContain(refusedBar);
 });
 
 test('a label cannot become markup', () => {

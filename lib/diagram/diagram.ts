@@ -1,13 +1,21 @@
 // A whiteboard diagram as its author writes it: boxes in rows, and straight arrows between them. `blank` marks the
 // parts that its card asks for.
 
+const clients = ['a', 'b', 'c'] as const;
+type Client = (typeof clients)[number];
+
 export type DiagramBox = {
   readonly name: string;
   readonly note?: string;
   /** What this box checks. Every diagram marks its checks in the same way. */
   readonly check?: string;
-  /** `a` and `b` are clients, in their colours. A `state` is round, and `words` have no outline. */
-  readonly look?: 'a' | 'b' | 'state' | 'words';
+  /**
+   * A client has its colour and its sign, a `lock` has a padlock, and a `store` is a cylinder. A `state` is round, and
+   * `words` have no outline.
+   */
+  readonly look?: Client | 'lock' | 'store' | 'state' | 'words';
+  /** Gives a client's colour to a box that is not a client, such as a lock that the client holds. */
+  readonly of?: Client;
   /** `where` also hides which box has the check. */
   readonly blank?: 'name' | 'note' | 'check' | 'where';
 };
@@ -20,7 +28,7 @@ export type DiagramArrow = {
   readonly label?: string;
   /** The condition under which the arrow is taken. */
   readonly check?: string;
-  /** Why it has no effect. It ends in a cross. */
+  /** Why it has no effect. It stops at a bar. */
   readonly fails?: string;
   /** `arrow` also hides its line and its step. */
   readonly blank?: 'label' | 'check' | 'arrow';
@@ -51,6 +59,8 @@ export type DiagramView = 'whole' | 'question' | 'answer';
 export type Drawing = { readonly svg: string; readonly text: string };
 
 export type Figure = Drawing & { readonly caption: string };
+
+export const isClient = (look: DiagramBox['look']): look is Client => clients.some((client) => client === look);
 
 /** Why an arrow fails would give away a check that is asked for. */
 export function shownFailure({ boxes }: Diagram, { to, fails }: DiagramArrow, view: DiagramView): string | undefined {

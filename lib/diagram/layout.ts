@@ -1,15 +1,17 @@
 // Places a diagram in the width of a phone. The author's rows decide what is where; the labels decide the heights.
-import type { BoxGroup, Diagram, DiagramArrow, DiagramBox } from './diagram.ts';
+import { type BoxGroup, type Diagram, type DiagramArrow, type DiagramBox, isClient } from './diagram.ts';
 import { lineHeight, markWidth, wrap } from './wrap.ts';
 
 export const width = 350;
 export const bandPadding = 5;
+/** Half the height of a cylinder's lid. */
+export const lidRadius = 5;
 const boxPadding = 8;
 const cellGap = 10;
 const framePadding = 6;
 const frameFoot = lineHeight + 8;
 /** The visible line on each side of an upright arrow's label. */
-const stub = 19;
+const stub = 21;
 const maxLabelWidth = 190;
 
 export type Coordinates = { readonly x: number; readonly y: number };
@@ -119,13 +121,18 @@ function labelled(lane: Lane, lanes: readonly Lane[], areaOf: (key: string) => A
   return { ...lane, text };
 }
 
-function textOf({ name, note, check }: DiagramBox, { left, right }: Area): BoxText {
+function textOf({ name, note, check, look }: DiagramBox, { left, right }: Area): BoxText {
   const room = right - left - 12;
-  return { name: wrap(name, room * 0.96), note: wrap(note, room), check: wrap(check, room, markWidth) };
+  const sign = look === 'lock' || isClient(look) ? markWidth : 0;
+  return { name: wrap(name, room * 0.96, sign), note: wrap(note, room), check: wrap(check, room, markWidth) };
 }
 
-const boxHeight = ({ name, note, check }: BoxText): number =>
-  (name.length + note.length) * lineHeight + 2 * boxPadding + bandHeight(check);
+/** What a cylinder's lid and its curved foot take from the room for text. */
+export const rimsOf = ({ look }: DiagramBox): readonly [top: number, bottom: number] =>
+  look === 'store' ? [2 * lidRadius - 2, lidRadius - 2] : [0, 0];
+
+const boxHeight = (box: DiagramBox, { name, note, check }: BoxText): number =>
+  (name.length + note.length) * lineHeight + 2 * boxPadding + bandHeight(check) + sum(rimsOf(box));
 
 /** A level arrow has its label above it. */
 const levelHeight = ({ text }: LabelledLane): number => labelHeight(text) + 16;
@@ -145,7 +152,7 @@ export function layOut(diagram: Diagram): Layout {
     const upright = lanes.filter((lane) => lane.row === row && lane.isUpright);
     const top = y + (frames.some((frame) => frame.top === row) ? framePadding : 0);
     const stacks = level.map((lane) => sum(levelWith(lane).map(levelHeight)));
-    const bottom = top + Math.max(...own.map(({ text }) => boxHeight(text)), ...stacks);
+    const bottom = top + Math.max(...own.map(({ box, text }) => boxHeight(box, text)), ...stacks);
     const foot = bottom + (frames.some((frame) => frame.bottom === row) ? frameFoot : 0);
     const gap = Math.max(cellGap, ...upright.map(({ text }) => labelHeight(text) + 2 * stub));
     y = foot + gap;

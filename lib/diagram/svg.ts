@@ -1,16 +1,19 @@
 // Draws a diagram as SVG markup in the site's colours. It is a string, so that a card can carry it to the review and
 // into the offline copy without any drawing code in the browser.
-import { type Diagram, type DiagramView, shownFailure } from './diagram.ts';
+import { lockSign, refusedBar } from '#lib/story/shapes.ts';
+import { type Diagram, type DiagramBox, type DiagramView, isClient, shownFailure } from './diagram.ts';
 import {
   bandHeight,
   bandPadding,
   type Coordinates,
   labelHeight,
   layOut,
+  lidRadius,
   type PlacedArrow,
   type PlacedBox,
   type PlacedGroup,
   type Rect,
+  rimsOf,
   width,
 } from './layout.ts';
 import { fontSize, lineHeight, markWidth, widthOf } from './wrap.ts';
@@ -21,10 +24,12 @@ const ink = 'var(--ink)';
 const muted = 'var(--muted)';
 const paper = 'var(--paper)';
 const green = 'var(--right)';
-const greenSoft = 'var(--right-soft)';
+const checkBand: Attributes = { fill: 'var(--right-soft)', stroke: green, 'stroke-width': 1.5 };
 const dashed: Attributes = { fill: 'none', 'stroke-dasharray': '4 3' };
 const bold: Attributes = { 'font-weight': 600 };
 const baseline = 12.5;
+/** A circle, a square and a triangle, as in stories. */
+const clientSigns = { a: 'M-6 0A6 6 0 0 0 6 0A6 6 0 0 0 -6 0', b: 'M-5.5 -5.5H5.5V5.5H-5.5Z', c: 'M0 -7L7 5.5H-7Z' };
 
 const short = (value: string | number): string | number => (typeof value === 'number' ? +value.toFixed(1) : value);
 const escaped = (text: string): string => text.replace(/[&<>]/g, (sign) => `&#${sign.codePointAt(0)};`);
@@ -82,25 +87,49 @@ function write(block: Block, view: DiagramView): string {
   return (isBlank && view === 'answer' ? outline : '') + written.join('');
 }
 
-const hueOf = (look: string | undefined): string | undefined =>
-  look === 'a' || look === 'b' ? `--client-${look}` : undefined;
+const hueOf = (box: DiagramBox | undefined): string | undefined => {
+  const client = isClient(box?.look) ? box.look : box?.of;
+  return client && `--client-${client}`;
+};
+
+const stamp = ({ x, y }: Coordinates, outline: string, more: Attributes, quarterTurns = 0): string =>
+  path([outline], { transform: `translate(${short(x)} ${short(y)}) rotate(${90 * quarterTurns})`, ...more });
+
+/** The padlock or the client's sign, which goes before the name. */
+function signOf({ look }: DiagramBox, colour: string): Block['mark'] {
+  if (look === 'lock') return (at) => stamp(at, lockSign, { stroke: colour, 'stroke-width': 1.5, 'data-sign': look });
+  return isClient(look) ? (at) => stamp(at, clientSigns[look], { fill: colour, 'data-sign': look }) : undefined;
+}
+
+/** The outline of a box, or of the band at its foot. A store's is a cylinder, which a band shares without the lid. */
+function outlineOf({ look }: DiagramBox, frame: Rect, more: Attributes, hasLid: boolean): string {
+  if (look !== 'store') return rect(frame, { rx: look === 'state' ? 16 : 3, ...more });
+  const { left, right, top, bottom } = frame;
+  const arc = (x: number, y: number, sweep: 0 | 1) => ['A', (right - left) / 2, lidRadius, 0, 0, sweep, x, y];
+  const rim = hasLid ? top + lidRadius : top - lidRadius + 1;
+  const foot = bottom - lidRadius;
+  const body = ['M', left, rim, 'V', foot, ...arc(right, foot, 0), 'V', rim, ...arc(left, rim, hasLid ? 0 : 1)];
+  return path([...body, ...(hasLid ? arc(right, rim, 0) : [])], more);
+}
 
 function drawBox({ box, rect: frame, text }: PlacedBox, view: DiagramView, asksWhere: boolean): string {
   const check = view === 'question' && box.blank === 'where' ? [] : text.check;
+  const [lid, foot] = rimsOf(box);
   const x = (frame.left + frame.right) / 2;
-  const bandTop = frame.bottom - bandHeight(check);
-  const y = (frame.top + bandTop - (text.name.length + text.note.length) * lineHeight) / 2;
-  const hue = hueOf(box.look);
+  const bandTop = frame.bottom - foot - bandHeight(check);
+  const y = (frame.top + lid + bandTop - (text.name.length + text.note.length) * lineHeight) / 2;
+  const hue = hueOf(box);
   const colours = hue ? { fill: `var(${hue}-soft)`, stroke: `var(${hue})` } : { fill: 'var(--raised)', stroke: muted };
+  const sign = signOf(box, hue ? colours.stroke : ink);
   const noteAt = { x, y: y + text.name.length * lineHeight + 1 };
   const isCheckBlank = box.blank === 'check' || box.blank === 'where';
   return [
-    box.look === 'words' ? '' : rect(frame, { ...colours, rx: box.look === 'state' ? 16 : 3, 'data-box': '' }),
-    write({ lines: text.name, at: { x, y }, style: bold, isBlank: box.blank === 'name' }, view),
+    box.look === 'words' ? '' : outlineOf(box, frame, { ...colours, 'data-box': box.look ?? '' }, true),
+    write({ lines: text.name, at: { x, y }, style: bold, mark: sign, isBlank: box.blank === 'name' }, view),
     write({ lines: text.note, at: noteAt, isBlank: box.blank === 'note' }, view),
-    check.length > 0 ? rect({ ...frame, top: bandTop }, { fill: greenSoft, stroke: green, 'stroke-width': 1.5 }) : '',
+    check.length > 0 ? outlineOf(box, { ...frame, top: bandTop }, checkBand, false) : '',
     write({ lines: check, at: { x, y: bandTop + bandPadding }, mark: tick, isBlank: isCheckBlank }, view),
-    asksWhere && check.length === 0 ? badge({ x: frame.right - 11, y: frame.top + 11 }, '?', green) : '',
+    asksWhere && check.length === 0 ? badge({ x: frame.right - 11, y: frame.top + lid + 11 }, '?', green) : '',
   ].join('');
 }
 
@@ -112,7 +141,7 @@ function drawGroup({ group: { name, blank }, rect: frame }: PlacedGroup, view: D
   );
 }
 
-/** An upright line leaves room for its label. It ends in a head or, if it fails, in a cross. */
+/** An upright line leaves room for its label. It ends in a head or, if it fails, at a bar before its box. */
 function drawLine({ start, end, text, labelAt }: PlacedArrow, colour: string, fails: boolean): string {
   const dx = Math.sign(end.x - start.x);
   const dy = Math.sign(end.y - start.y);
@@ -122,7 +151,7 @@ function drawLine({ start, end, text, labelAt }: PlacedArrow, colour: string, fa
   const gap = dy !== 0 && labelHeight(text) > 0 ? ['V', before, 'M', start.x, after] : [];
   const line = path(['M', start.x, start.y, ...gap, 'L', ...back(7)], { stroke: colour, 'data-arrow': '' });
   const [x, y] = back(7);
-  if (fails) return line + path(['M', x - 5, y - 5, 'l10 10m0 -10l-10 10'], { stroke: ink, 'stroke-width': 2.2 });
+  if (fails) return line + stamp({ x, y }, refusedBar, { stroke: colour, 'stroke-width': 3 }, dx);
   return (
     line + path(['M', ...back(0.5), 'L', x - dy * 4.5, y - dx * 4.5, x + dy * 4.5, y + dx * 4.5], { fill: colour })
   );
@@ -134,7 +163,7 @@ function drawArrow(placed: PlacedArrow, diagram: Diagram, view: DiagramView): st
   if (view === 'question' && arrow.blank === 'arrow') {
     return write({ lines: text.label, at: labelAt, isBlank: true }, view);
   }
-  const hue = hueOf(diagram.boxes[arrow.from]?.look) ?? hueOf(diagram.boxes[arrow.to]?.look);
+  const hue = hueOf(diagram.boxes[arrow.from]) ?? hueOf(diagram.boxes[arrow.to]);
   const colour = hue ? `var(${hue})` : ink;
   const { step } = arrow;
   const mark = step === undefined ? undefined : (at: Coordinates) => badge(at, step, colour);
@@ -146,7 +175,7 @@ function drawArrow(placed: PlacedArrow, diagram: Diagram, view: DiagramView): st
   return [
     tag('g', { 'stroke-width': 1.5 }, drawLine({ ...placed, text: { ...text, fails } }, colour, failure !== undefined)),
     write({ lines: text.label, at: labelAt, mark, isBlank: arrow.blank === 'label' || arrow.blank === 'arrow' }, view),
-    text.check.length > 0 ? rect(band, { fill: greenSoft, stroke: green, 'stroke-width': 1.5 }) : '',
+    text.check.length > 0 ? rect(band, checkBand) : '',
     write(check, view),
     write({ lines: fails, at: { x, y: under + bandHeight(text.check) }, style: bold }, view),
   ].join('');
