@@ -1,14 +1,14 @@
 import Link from 'next/link';
 import { Done } from '#components/home/done.tsx';
 import { GoodLuck, HowDidItGo, Stopped } from '#components/home/ending.tsx';
-import { FirstMinute } from '#components/home/first-minute.tsx';
 import { Tonight as TonightSteps } from '#components/home/tonight.tsx';
+import { Welcome } from '#components/home/welcome.tsx';
 import { CalendarLink } from '#components/plan/calendar-link.tsx';
 import { NewDay } from '#components/plan/new-day.tsx';
-import { PageHeader } from '#components/ui/page-header.tsx';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { cardsOf } from '#lib/cards/card.ts';
 import type { LocalDay } from '#lib/day.ts';
+import { storyOf } from '#lib/demo/story.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { namesOfCourse } from '#lib/node/course/plan-names.ts';
@@ -66,7 +66,7 @@ export default async function HomePage() {
       <Setup />
       {due > 0 && (
         <p className="mt-6">
-          {cardsOf(due)} {due === 1 ? 'is' : 'are'} due. <Link href="/review">Review</Link>
+          {cardsOf(due)} {due === 1 ? 'is' : 'are'} due. <Link href="/review">Open your cards</Link>
         </p>
       )}
       <ChangedLessons changed={changed} />
@@ -124,15 +124,9 @@ function ChangedLessons({ changed }: { changed: Awaited<ReturnType<typeof change
   );
 }
 
+/** The server computes the runs, so that the page needs no engine. */
 function Newcomer() {
   const cards = firstCards.flatMap((id) => allCards().find((card) => card.id === id) ?? []);
   const scenarios = firstDemos.flatMap((id) => scenarioById(id) ?? []);
-  return (
-    <article className="page page-wide">
-      <PageHeader title="Seat 14A has been sold 47 times.">
-        <p>Distributed locks for your system-design interview. Watch each one break.</p>
-      </PageHeader>
-      <FirstMinute cards={cards} scenarios={scenarios} />
-    </article>
-  );
+  return <Welcome cards={cards} stories={scenarios.map(storyOf)} />;
 }

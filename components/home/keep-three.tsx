@@ -4,8 +4,7 @@
 import { useRouter } from 'next/navigation';
 import { useState } from 'react';
 import { useSave } from '#components/sync/use-save.ts';
-import { AimedLink } from '#components/ui/aimed-link.tsx';
-import { Button, buttonClass } from '#components/ui/button.tsx';
+import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { keeping } from '#lib/browser/save.ts';
@@ -34,12 +33,6 @@ export function KeepThree({ cards, again }: { cards: readonly Card[]; again: () 
         <p role="status" className={state === 'saved' ? '' : 'sr-only'}>
           {state === 'saved' && 'Kept.'}
         </p>
-        <AimedLink
-          href="/plan"
-          className={state === 'saved' ? buttonClass('primary') : 'inline-flex min-h-11 items-center'}
-        >
-          When is your interview?
-        </AimedLink>
         {state !== 'saved' && (
           <Button variant="plain" className="px-0!" onClick={again}>
             From the start

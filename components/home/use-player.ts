@@ -26,11 +26,13 @@ const crowdFrameMs = 35;
 /** At 230 words a minute. */
 const readingMs = (words: string) => Math.max(1000, 60 * words.length);
 
+type StoryPlayer = Frame & { readonly running: boolean; readonly ended: boolean; readonly press: () => void };
+
 /** Apart from the player of demos, whose steps are those of the engine. */
-export function useStoryPlayer(story: DemoStory) {
+export function useStoryPlayer(story: DemoStory, opensAtEnd: boolean): StoryPlayer {
   const frames = useMemo(() => framesOf(story), [story]);
   const last = frames.length - 1;
-  const [{ frame, running }, setState] = useState({ frame: 0, running: false });
+  const [{ frame, running }, setState] = useState({ frame: opensAtEnd ? last : 0, running: false });
   const { cursor, words } = frames[frame]!;
   useEffect(() => {
     if (!running) return;
@@ -47,5 +49,5 @@ export function useStoryPlayer(story: DemoStory) {
       return { frame: next, running: next < last };
     });
   }, [last]);
-  return { cursor, words, begun: frame > 0, running, ended: frame === last, press };
+  return { cursor, words, running, ended: frame === last, press };
 }
