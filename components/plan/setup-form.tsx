@@ -5,6 +5,7 @@ import { type FormEvent, type ReactNode, startTransition, useEffect, useMemo, us
 import { Button } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
+import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
 import { notSaved, useFormAction } from '#components/ui/use-form-action.ts';
 import { takeLevel, useDepth } from '#lib/browser/depth.ts';
 import { refreshMe } from '#lib/browser/me.ts';
@@ -136,14 +137,8 @@ export function SetupForm({ today, settings, suggested, progress, names, isChang
       {children}
       {/* Keeps its height, so that the buttons stay in place. */}
       <div className="min-h-[11.5rem]">{posts && <EveningPosts posts={posts} interview={date} />}</div>
-      <p className="mt-6 flex flex-wrap items-center gap-x-5 gap-y-3">
-        <Button
-          type="submit"
-          variant="primary"
-          data-enter=""
-          disabled={pending}
-          className="min-h-[3.25rem] flex-1 sm:min-h-11 sm:flex-none"
-        >
+      <Actions>
+        <Button type="submit" variant="primary" data-enter="" disabled={pending} className={mainButtonClass}>
           {isChange ? 'Change the plan' : 'Plan my evenings'} <Kbd>enter</Kbd>
         </Button>
         {!isChange && (
@@ -151,10 +146,10 @@ export function SetupForm({ today, settings, suggested, progress, names, isChang
             Skip
           </Button>
         )}
-      </p>
-      <p role="alert" className="min-h-6">
-        {fault?.field === 'form' && fault.message}
-      </p>
+        <p role="alert" className="order-first w-full empty:sr-only">
+          {fault?.field === 'form' && fault.message}
+        </p>
+      </Actions>
       <EnterClicksMainButton />
     </form>
   );

@@ -4,6 +4,7 @@ import { useFormStatus } from 'react-dom';
 import { Button, type ButtonVariant } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
+import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
 import { followLevel } from '#lib/browser/depth.ts';
 import { enterEvening } from '#lib/browser/evening.ts';
 import type { Depth } from '#lib/cards/card.ts';
@@ -18,15 +19,11 @@ function SubmitButton({ words, look }: { words: string; look: ButtonVariant }) {
       </Button>
     );
   return (
-    <Button
-      type="submit"
-      variant="primary"
-      data-enter=""
-      aria-disabled={pending}
-      className="min-h-[3.25rem] w-full sm:min-h-11 sm:w-auto"
-    >
-      {words} <Kbd>enter</Kbd>
-    </Button>
+    <Actions>
+      <Button type="submit" variant="primary" data-enter="" aria-disabled={pending} className={mainButtonClass}>
+        {words} <Kbd>enter</Kbd>
+      </Button>
+    </Actions>
   );
 }
 
@@ -47,13 +44,8 @@ export function StartButton({
     followLevel(level);
     enterEvening(evening);
   }
-  // On a phone, the steps of a varied evening can be longer than the screen.
-  const place =
-    look === 'primary'
-      ? 'mt-6 max-sm:sticky max-sm:bottom-0 max-sm:mt-3 max-sm:-mb-3 max-sm:bg-paper max-sm:py-3'
-      : 'mt-6';
   return (
-    <form action={start} onSubmit={enter} className={place}>
+    <form action={start} onSubmit={enter} className={look === 'primary' ? 'contents' : 'mt-6'}>
       <SubmitButton words={words} look={look} />
       {look === 'primary' && <EnterClicksMainButton />}
     </form>

@@ -7,6 +7,7 @@ import { CalendarLink } from '#components/plan/calendar-link.tsx';
 import { LeftOut } from '#components/plan/left-out.tsx';
 import { NewDay } from '#components/plan/new-day.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
+import { Fold } from '#components/ui/fold.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { namesOfCourse } from '#lib/node/course/plan-names.ts';
 import { isUnderWay } from '#lib/node/server/plan/plan.ts';
@@ -15,13 +16,16 @@ import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { findSettings } from '#lib/node/store/plans.ts';
 import { minutesOf } from '#lib/plan/minutes.ts';
-import { capitalised, type Names, shortDate, stepInWords } from '#lib/plan/posts.ts';
-import type { Step } from '#lib/plan/types.ts';
+import { capitalised, eveningsOf, type Names, shortDate, stepInWords } from '#lib/plan/posts.ts';
+import type { Evening, Step } from '#lib/plan/types.ts';
 
 export const metadata: Metadata = { title: 'The whole plan', description: 'Every evening until your interview.' };
 export const dynamic = 'force-dynamic';
 
-const row = 'grid grid-cols-[6.5rem_1fr] gap-x-3 border-t border-line py-3';
+const row = 'grid grid-cols-[6.5rem_1fr] gap-x-3 border-t border-line py-3 text-[0.9375rem]';
+
+/** More evenings than this would be over five screens of a phone. */
+const maxOpen = 14;
 
 function Steps({ steps, names }: { steps: readonly Step[]; names: Names }): ReactNode {
   return (
@@ -40,6 +44,26 @@ function Steps({ steps, names }: { steps: readonly Step[]; names: Names }): Reac
   );
 }
 
+type EveningsProps = { evenings: readonly Evening[]; today: string; names: Names; areDone?: boolean };
+
+function Evenings({ evenings, today, names, areDone = false }: EveningsProps): ReactNode {
+  return (
+    <ol>
+      {evenings.map(({ date, steps }) => (
+        <li key={date} className={`${row} ${areDone ? 'text-muted' : ''}`}>
+          <h2 className={date === today ? 'font-[600]' : ''}>
+            {date === today ? 'Tonight' : shortDate(date)}
+            <span className="block text-sm font-normal text-muted">
+              {areDone ? <span className="text-held">✓ Done</span> : `${minutesOf(steps)} min`}
+            </span>
+          </h2>
+          <Steps steps={steps} names={names} />
+        </li>
+      ))}
+    </ol>
+  );
+}
+
 export default async function EveningsPage(): Promise<ReactNode> {
   const who = await viewer();
   const now = Date.now();
@@ -49,29 +73,28 @@ export default async function EveningsPage(): Promise<ReactNode> {
   const tonight = await loadTonight(who.id, now, day);
   const { finished, coming, leftOut } = await wholePlan(who.id, settings, tonight);
   const names = namesOfCourse();
+  const later = coming.slice(maxOpen);
   return (
     <article className="page">
       <NewDay today={day} />
       <PageHeader title="The whole plan">
         <p>It adjusts to what you do.</p>
       </PageHeader>
-      <ol className="border-b border-line text-[0.9375rem]">
-        {[...finished, ...coming].map(({ date, steps }, at) => (
-          <li key={date} className={`${row} ${at < finished.length ? 'text-muted' : ''}`}>
-            <h2 className={date === day.date ? 'font-[600]' : ''}>
-              {date === day.date ? 'Tonight' : shortDate(date)}
-              <span className="block text-sm font-normal text-muted">
-                {at < finished.length ? <span className="text-held">✓ Done</span> : `${minutesOf(steps)} min`}
-              </span>
-            </h2>
-            <Steps steps={steps} names={names} />
-          </li>
-        ))}
-        <li className={row}>
-          <h2 className="font-[600]">{shortDate(settings.interview!)}</h2>
-          <p>Ten cards, your cheat sheet, and the interview</p>
-        </li>
-      </ol>
+      {finished.length > 0 && (
+        <Fold heading={<h2>Done</h2>} note={eveningsOf(finished.length)}>
+          <Evenings evenings={finished} today={day.date} names={names} areDone />
+        </Fold>
+      )}
+      <Evenings evenings={coming.slice(0, maxOpen)} today={day.date} names={names} />
+      {later.length > 0 && (
+        <Fold heading={<h2>Later</h2>} note={eveningsOf(later.length)}>
+          <Evenings evenings={later} today={day.date} names={names} />
+        </Fold>
+      )}
+      <div className={`${row} border-b`}>
+        <h2 className="font-[600]">{shortDate(settings.interview!)}</h2>
+        <p>Ten cards, your cheat sheet, and the interview</p>
+      </div>
       <LeftOut leftOut={leftOut} names={names} hasKept={settings.kept.length > 0} />
       <p className="mt-6 flex flex-wrap items-center gap-3">
         <Link href="/" className={buttonClass('primary')}>
