@@ -26,6 +26,7 @@ export default {
   // Types are checked by npm test; checking them again would only make the first npm start slower.
   typescript: { ignoreBuildErrors: true },
   turbopack: { root: import.meta.dirname },
+  redirects: async () => [{ source: '/map', destination: '/lessons', permanent: true }],
   // Earlier releases rendered chosen cards there.
   rewrites: async () => [{ source: '/review/chosen', destination: '/review' }],
 };

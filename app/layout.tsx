@@ -2,14 +2,11 @@ import './globals.css';
 import type { Metadata, Viewport } from 'next';
 import localFont from 'next/font/local';
 import type { ReactNode } from 'react';
-import { AppStatus } from '#components/offline/app-status.tsx';
 import { EveningBar } from '#components/plan/evening-bar.tsx';
 import { ReplayEarlyInput } from '#components/shell/replay-early-input.tsx';
 import { SiteHeader } from '#components/shell/site-header.tsx';
-import { ThemeButton } from '#components/shell/theme.tsx';
 import { SaveNotice } from '#components/sync/save-notice.tsx';
 import { Sync } from '#components/sync/sync.tsx';
-import { AimedLink } from '#components/ui/aimed-link.tsx';
 import { earlyPressScript } from '#lib/browser/early-press.ts';
 import { installScript } from '#lib/browser/offline/install-offer.ts';
 import { tonightScript } from '#lib/browser/storage/evening-script.ts';
@@ -66,14 +63,6 @@ const jetBrainsMono = localFont({
 });
 const faces = [inter, sourceSerif, sourceSerifItalic, jetBrainsMono].map((face) => face.variable).join(' ');
 
-const foot = [
-  { href: '/cheat-sheet', name: 'Cheat sheet' },
-  { href: '/wizard', name: 'Wizard' },
-  { href: '/demos', name: 'Demos' },
-  { href: '/quiz', name: 'Quiz' },
-  { href: '/manual', name: 'Manual' },
-] as const;
-
 export const metadata: Metadata = {
   title: { default: 'Fencepost: distributed locks for the interview', template: '%s · Fencepost' },
   description:
@@ -114,21 +103,6 @@ export default function RootLayout({ children }: { children: ReactNode }) {
           {children}
         </main>
         <script dangerouslySetInnerHTML={{ __html: foldScript }} />
-        <footer data-leads-away="" className="border-t border-line print:hidden">
-          <div className="mx-auto flex max-w-[72rem] flex-wrap gap-x-3 px-[1.125rem] py-2 text-sm text-muted sm:gap-x-5">
-            {foot.map(({ href, name }) => (
-              <AimedLink
-                key={href}
-                href={href}
-                className="inline-flex min-h-11 items-center text-muted underline hover:text-ink"
-              >
-                {name}
-              </AimedLink>
-            ))}
-            <ThemeButton />
-            <AppStatus />
-          </div>
-        </footer>
         <Sync />
         <ReplayEarlyInput />
       </body>

@@ -1,9 +1,10 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { AtLevel } from '#components/lessons/at-level.tsx';
+import { OpenLinkedFold } from '#components/lessons/mdx/open-linked-fold.tsx';
 import { ReadTick } from '#components/lessons/read-tick.tsx';
 import { DepthChoice } from '#components/plan/depth.tsx';
-import { PlaceLinks } from '#components/shell/place-links.tsx';
+import { Fold } from '#components/ui/fold.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import type { Depth } from '#lib/cards/card.ts';
 import type { Lesson } from '#lib/node/course/lessons.ts';
@@ -16,56 +17,73 @@ export const metadata: Metadata = {
   description: 'Distributed locks in order: from a seat sold 47 times to the answer that gets you hired.',
 };
 
+const columns = 'gap-x-16 lg:columns-2';
+
+const beside = [
+  { href: '/use-cases', name: 'Use cases' },
+  { href: '/demos', name: 'Demos' },
+  { href: '/demos/matrix', name: 'Matrix' },
+  { href: '/cheat-sheet', name: 'Cheat sheet' },
+  { href: '/sources', name: 'Sources' },
+] as const;
+
 export default function LessonsPage() {
   const path = pathLessons();
   const minutes = (depth: Depth): number => path.reduce((sum, { passages }) => sum + minutesAt(passages, depth), 0);
   const inDepth = lessonsInDepth();
   return (
-    <article className="page">
+    <article className="page page-wide">
       <PageHeader title="Lessons">
         <p>
           These {path.length} answer what interviewers ask most. They take{' '}
           <AtLevel text={(depth) => `${(minutes(depth) / 60).toFixed(1)} hours.`} />
         </p>
       </PageHeader>
-      <DepthChoice />
-      <ol aria-label="The path" className="mt-3 mb-14">
+      <div className="-mt-5 flex flex-wrap justify-between gap-x-10">
+        <nav aria-label="More to study" className="flex flex-wrap gap-x-3.5 text-sm sm:gap-x-6 sm:text-[0.9375rem]">
+          {beside.map(({ href, name }) => (
+            <Link key={href} href={href} prefetch={false} className="inline-flex min-h-11 items-center">
+              {name}
+            </Link>
+          ))}
+        </nav>
+        <DepthChoice />
+      </div>
+      <ol aria-label="The path" className={`mt-2 mb-12 border-t border-ink ${columns}`}>
         {path.map((lesson, at) => (
           <Row key={lesson.slug} lesson={lesson} number={at + 1} />
         ))}
       </ol>
       <h2 className="font-serif text-2xl font-[620]">In depth</h2>
-      <p className="mt-1 text-muted">Read these when you need them.</p>
-      <PlaceLinks here="/lessons" className="mb-6" />
-      {parts.map(({ id, title }) => (
-        <section key={id} aria-labelledby={id} className="mb-12">
-          <h3 id={id} className="mb-3 text-lg font-[600]">
-            {title}
-          </h3>
-          <ul>
-            {inDepth
-              .filter(({ part }) => part === id)
-              .map((lesson) => (
+      <p className="-mb-3 text-muted">Read these when you need them.</p>
+      {parts.map(({ id, title }) => {
+        const lessons = inDepth.filter(({ part }) => part === id);
+        return (
+          <Fold key={id} heading={<h3 id={id}>{title}</h3>} note={lessons.length}>
+            <ul className={columns}>
+              {lessons.map((lesson) => (
                 <Row key={lesson.slug} lesson={lesson} />
               ))}
-          </ul>
-        </section>
-      ))}
+            </ul>
+          </Fold>
+        );
+      })}
+      <OpenLinkedFold />
     </article>
   );
 }
 
 function Row({ lesson, number }: { lesson: Lesson; number?: number }) {
   return (
-    <li className="border-t border-line first:border-ink">
+    <li className="break-inside-avoid border-b border-line">
       <Link
         href={`/lessons/${lesson.slug}`}
-        className="group relative grid grid-cols-[2rem_1fr_auto] gap-x-2 pt-4 pb-[1.375rem] text-ink no-underline"
+        className="group relative grid grid-cols-[1.5rem_1fr_auto] gap-x-2 pt-3 pb-5 text-ink no-underline"
       >
         <span className="pt-0.5 text-muted tabular-nums">{number}</span>
         <span>
-          <span className="font-serif text-xl font-[580] group-hover:underline">{lesson.title}</span>
-          <span className="mt-0.5 block text-muted">{lesson.question}</span>
+          <span className="font-serif text-lg/snug font-[580] sm:text-xl group-hover:underline">{lesson.title}</span>
+          <span className="mt-0.5 block text-[0.9375rem]/snug text-muted">{lesson.question}</span>
         </span>
         <span className="pt-1 text-right text-sm whitespace-nowrap text-muted">
           <AtLevel text={(depth) => `${minutesAt(lesson.passages, depth)} min`} />

@@ -1,12 +1,11 @@
 // How ready a learner is, measured against their plan and their spoken answers. Below: how often they are right when
-// they are certain, and the levels and exercises.
+// they are certain, and the puzzles.
 
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { AtLevel } from '#components/lessons/at-level.tsx';
 import { NewDay } from '#components/plan/new-day.tsx';
 import { Calibration } from '#components/progress/calibration.tsx';
-import { type CampaignPart, Puzzles } from '#components/progress/puzzles.tsx';
 import { type QuestionRow, Questions } from '#components/progress/questions.tsx';
 import { type Surprise, Surprises } from '#components/progress/surprises.tsx';
 import { TopicTable } from '#components/progress/topic-table.tsx';
@@ -74,7 +73,7 @@ export default async function ProgressPage() {
   );
   if (!settings && !hasStudied && deck.inDeck + judged.length + won.length + results.length === 0)
     return <NothingYet />;
-  const isWon = new Set(won.map(({ level }) => level));
+  const isWon = new Set(won.map(({ level: puzzle }) => puzzle));
   const isPassed = new Set(results.flatMap(({ exercise, isPassed }) => (isPassed ? exercise : [])));
   const waitingIn = (slug: string) => deck.cards.filter(({ card, front }) => front && card.lesson === slug).length;
   const surprises = firstOfEach(predictions)
@@ -104,7 +103,7 @@ export default async function ProgressPage() {
         {recallInWords(ready)} {spoken.mock}
       </p>
       <Link href="/" className={`${buttonClass('primary')} mt-6 mb-8 max-md:min-h-13 max-md:w-full`}>
-        {settings ? 'Back to the plan' : 'Plan my evenings'}
+        {settings ? 'Back to tonight' : 'Plan my evenings'}
       </Link>
       <Questions rows={questions} />
       <section aria-label="Topics" className="mt-8">
@@ -150,18 +149,10 @@ export default async function ProgressPage() {
           <Surprises surprises={surprises} />
         </section>
       )}
-      <section aria-labelledby="levels" className="mt-12">
-        <h2 id="levels" className="mb-3 text-lg font-[600]">
-          Puzzles and exercises
-        </h2>
-        <Puzzles
-          parts={[
-            partOf('/demos/break', 'Break it', 'broken, or shown to hold', breakPuzzles, isWon),
-            partOf('/demos/fix', 'Fix it', 'repaired', repairPuzzles, isWon),
-            partOf('/practice/code', 'Find the bug', 'passed', exercises, isPassed),
-          ]}
-        />
-      </section>
+      <p className="mt-10">
+        <Link href="/practice/puzzles">Puzzles</Link> solved. Break it: {solved(breakPuzzles, isWon)}. Fix it:{' '}
+        {solved(repairPuzzles, isWon)}. Find the bug: {solved(exercises, isPassed)}.
+      </p>
     </article>
   );
 }
@@ -214,22 +205,8 @@ function NothingYet() {
   );
 }
 
-function partOf(
-  href: string,
-  name: string,
-  done: string,
-  levels: readonly { readonly id: string; readonly title: string }[],
-  isWon: ReadonlySet<string>,
-): CampaignPart {
-  const open = levels.find(({ id }) => !isWon.has(id));
-  return {
-    href,
-    name,
-    done,
-    won: levels.filter(({ id }) => isWon.has(id)).length,
-    of: levels.length,
-    next: open ? { href: `${href}/${open.id}`, title: open.title } : null,
-  };
+function solved(puzzles: readonly { readonly id: string }[], ids: ReadonlySet<string>): string {
+  return `${puzzles.filter(({ id }) => ids.has(id)).length} of ${puzzles.length}`;
 }
 
 /** Null if the course no longer asks this. */

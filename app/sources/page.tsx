@@ -1,5 +1,7 @@
 import type { Metadata } from 'next';
+import { OpenLinkedFold } from '#components/lessons/mdx/open-linked-fold.tsx';
 import { SourceList } from '#components/sources/cite.tsx';
+import { Fold } from '#components/ui/fold.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { formerKeys, sourceGroups } from '#content/sources.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
@@ -23,11 +25,11 @@ export default function SourcesPage() {
         <p>Papers, manuals and incident reports, with the lessons that cite them.</p>
       </PageHeader>
       {sourceGroups.map(({ title, sources }) => (
-        <section key={title} className="mb-10">
-          <h2 className="text-xl font-[600]">{title}</h2>
+        <Fold key={title} heading={<h2>{title}</h2>} note={sources.length}>
           <SourceList sources={sources} citedIn={citedIn} />
-        </section>
+        </Fold>
       ))}
+      <OpenLinkedFold />
     </article>
   );
 }

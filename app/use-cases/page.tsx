@@ -10,13 +10,13 @@ export const metadata: Metadata = {
 
 export default function UseCasesPage() {
   return (
-    <article className="page">
+    <article className="page page-wide">
       <PageHeader title="Six use cases">
         <p>Pick a situation. Watch it break, then compare a weak answer with a strong one.</p>
       </PageHeader>
-      <ol>
+      <ol className="grid gap-x-16 border-t border-ink lg:grid-cols-2">
         {allUseCases().map(({ id, title, question, decides }, at) => (
-          <li key={id} className="border-t border-line first:border-ink">
+          <li key={id} className="border-b border-line">
             <Link
               href={`/use-cases/${id}`}
               className="group grid grid-cols-[2rem_1fr] gap-x-2 py-4 text-ink no-underline"

@@ -1,5 +1,5 @@
 'use client';
-// The end of the footer: starts the service worker, says when the site works offline, and offers to install it.
+// The end of the menu: starts the service worker, says when the site works offline, and offers to install it.
 import { usePathname } from 'next/navigation';
 import { type ReactNode, useEffect, useState } from 'react';
 import { earlyOffer, type InstallOffer } from '#lib/browser/offline/install-offer.ts';
@@ -27,13 +27,13 @@ export function AppStatus(): ReactNode {
     setOffer(null);
   }
   return (
-    <div className="flex min-h-11 items-center gap-x-5 max-sm:w-full sm:flex-1 sm:flex-row-reverse">
-      <span className={isReady ? '' : 'invisible'}>Ready offline</span>
+    <>
       {offer && (
-        <button type="button" onClick={install} className="min-h-11 underline underline-offset-[0.18em] hover:text-ink">
+        <button type="button" onClick={install}>
           Install app
         </button>
       )}
-    </div>
+      {isReady && <p className="text-sm text-muted">Ready offline</p>}
+    </>
   );
 }

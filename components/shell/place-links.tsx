@@ -1,22 +1,15 @@
-// Links to the other pages in the same section of the site, as one quiet line.
+// A link to the place that a page belongs to.
 import Link from 'next/link';
-import { places, sectionOf } from './places.ts';
+import type { ReactNode } from 'react';
+import { placeOf, places } from './places.ts';
 
-export function PlaceLinks({ here, className = 'mt-12' }: { here: string; className?: string }) {
-  const place = places.find(({ href }) => href === sectionOf(here));
-  if (!place) return null;
-  const others = [place, ...place.under].filter(({ href }) => href !== here);
+export function PlaceLinks({ here, className = 'mt-12' }: { here: string; className?: string }): ReactNode {
+  const place = places.find(({ href }) => href === placeOf(here) && href !== here);
   return (
-    <nav aria-label={`More under ${place.name}`} data-leads-away="" className={`text-sm ${className}`}>
-      <ul className="flex flex-wrap gap-x-5">
-        {others.map(({ href, name }) => (
-          <li key={href}>
-            <Link href={href} prefetch={false} className="inline-flex min-h-11 items-center text-muted hover:text-ink">
-              {name}
-            </Link>
-          </li>
-        ))}
-      </ul>
-    </nav>
+    place && (
+      <Link href={place.href} data-leads-away="" className={`block py-3 text-sm ${className}`}>
+        {place.name}
+      </Link>
+    )
   );
 }

@@ -1,25 +1,21 @@
 import { expect, test } from 'vitest';
-import { places, sectionOf } from './places.ts';
-
-test('the bar has four places', () => {
-  expect(places.map(({ name }) => name)).toEqual(['Lessons', 'Review', 'Practice', 'Progress']);
-});
+import { placeOf } from './places.ts';
 
 test.each([
+  ['/', '/'],
+  ['/progress', '/'],
+  ['/plan/evenings', '/'],
+  ['/quiz/placement', '/'],
   ['/lessons/fencing', '/lessons'],
-  ['/demos', '/lessons'],
   ['/demos/matrix/nobody-stuck', '/lessons'],
-  ['/demos/seat-14a', '/lessons'],
-  ['/demos/break/paused-holder', '/practice'],
-  ['/demos/fix', '/practice'],
+  ['/use-cases/booking', '/lessons'],
   ['/quiz/history', '/review'],
-  ['/drills', '/review'],
+  ['/wizard', '/wizard'],
+  ['/demos/break/paused-holder', '/practice'],
+  ['/demos/fix/fix-failover', '/practice'],
   ['/practice/booking', '/practice'],
-  ['/', null],
-  ['/wizard', '/practice'],
-  ['/progress', '/progress'],
   ['/decisions', null],
   ['/lessonsandmore', null],
 ])('%s belongs to %s', (path, place) => {
-  expect(sectionOf(path)).toBe(place);
+  expect(placeOf(path)).toBe(place);
 });

@@ -1,48 +1,20 @@
-// The four sections in the site's header, and the pages that belong to each.
-type SitePage = { readonly href: string; readonly name: string };
+// The five places of the site, and the addresses that belong to each.
+type Place = { readonly href: string; readonly name: string; readonly under: readonly string[] };
 
-export const places: readonly (SitePage & { readonly under: readonly SitePage[] })[] = [
-  {
-    href: '/lessons',
-    name: 'Lessons',
-    under: [
-      { href: '/demos', name: 'Demos' },
-      { href: '/demos/matrix', name: 'Locks against faults' },
-      { href: '/demos/experiment', name: 'Your own experiment' },
-      { href: '/map', name: 'Concept map' },
-      { href: '/use-cases', name: 'Use cases' },
-      { href: '/cheat-sheet', name: 'Cheat sheet' },
-      { href: '/sources', name: 'Sources' },
-    ],
-  },
-  {
-    href: '/review',
-    name: 'Review',
-    under: [
-      { href: '/quiz', name: 'Quiz' },
-      { href: '/drills', name: 'Numeric drills' },
-      { href: '/review/import', name: 'Import' },
-      { href: '/review/export', name: 'Export' },
-    ],
-  },
-  {
-    href: '/practice',
-    name: 'Practice',
-    under: [
-      { href: '/wizard', name: 'Wizard' },
-      { href: '/demos/break', name: 'Break it' },
-      { href: '/demos/fix', name: 'Fix it' },
-    ],
-  },
-  { href: '/progress', name: 'Progress', under: [] },
+export const places: readonly Place[] = [
+  { href: '/', name: 'Tonight', under: ['/plan', '/progress', '/quiz/placement'] },
+  { href: '/lessons', name: 'Lessons', under: ['/demos', '/use-cases', '/cheat-sheet', '/sources'] },
+  { href: '/review', name: 'Cards', under: ['/quiz'] },
+  { href: '/wizard', name: 'Wizard', under: [] },
+  { href: '/practice', name: 'Practice', under: ['/demos/break', '/demos/fix'] },
 ];
 
-const isIn = (path: string, { href }: SitePage) => path === href || path.startsWith(`${href}/`);
-
-/** A page's section. The longest matching address decides: /demos/break is practice, other demos are lessons. */
-export function sectionOf(path: string): string | null {
-  const found = places.flatMap((place) =>
-    [place, ...place.under].filter((page) => isIn(path, page)).map(({ href }) => ({ length: href.length, place })),
+/** A page's place. The longest matching address decides: /demos/break is a puzzle, other demos belong to lessons. */
+export function placeOf(path: string): string | null {
+  const found = places.flatMap(({ href, under }) =>
+    [href, ...under]
+      .filter((one) => path === one || path.startsWith(`${one}/`))
+      .map(({ length }) => ({ length, href })),
   );
-  return found.sort((a, b) => b.length - a.length)[0]?.place.href ?? null;
+  return found.sort((a, b) => b.length - a.length)[0]?.href ?? null;
 }

@@ -32,14 +32,8 @@ export function ThemeButton() {
     changed.emit();
   }
   return (
-    <button
-      type="button"
-      onClick={change}
-      className="inline-flex min-h-11 items-center text-sm text-muted underline underline-offset-[0.18em] hover:text-ink"
-      aria-label={`Use the ${next} theme`}
-      style={{ visibility: theme ? 'visible' : 'hidden' }}
-    >
-      {next === 'dark' ? 'Dark' : 'Light'}
+    <button type="button" onClick={change}>
+      Use the {next} theme
     </button>
   );
 }

@@ -1,10 +1,8 @@
-'use client';
-// Opens the palette, also with Ctrl K or Cmd K. The palette is part of every page, so that it opens offline too. The
-// search engine and its index are loaded when the palette first opens, or after some seconds on the page.
+// Whether the palette is open. Ctrl K or Cmd K opens it. The palette is part of every page, so that it opens offline
+// too. The search engine and its index are loaded when the palette first opens, or after some seconds on the page.
 import { useEffect, useState } from 'react';
 import { keyOf } from '#components/ui/shortcut.ts';
 import { loadFinder } from './load-finder.ts';
-import { Palette } from './palette.tsx';
 
 const preloadMs = 5_000;
 
@@ -13,7 +11,7 @@ function preload(): void {
   loadFinder().catch(() => undefined);
 }
 
-export function FindButton() {
+export function useFind(): readonly [isOpen: boolean, setOpen: (isOpen: boolean) => void] {
   const [open, setOpen] = useState(false);
   useEffect(() => {
     const press = (event: KeyboardEvent) => {
@@ -29,19 +27,5 @@ export function FindButton() {
       clearTimeout(timer);
     };
   }, []);
-  return (
-    <>
-      <button
-        type="button"
-        onClick={() => setOpen(true)}
-        aria-haspopup="dialog"
-        aria-keyshortcuts="Control+K Meta+K"
-        title="Ctrl K"
-        className="inline-flex min-h-11 items-center text-[0.8125rem] text-muted hover:text-ink sm:text-[0.9375rem]"
-      >
-        Find
-      </button>
-      {open && <Palette close={() => setOpen(false)} />}
-    </>
-  );
+  return [open, setOpen];
 }
