@@ -12,7 +12,7 @@ export default function UseCasesPage() {
   return (
     <article className="page page-wide">
       <PageHeader title="Six use cases">
-        <p>Pick a situation. Watch it break, then compare a weak answer with a strong one.</p>
+        <p>Watch one break, then compare a weak answer with a strong one.</p>
       </PageHeader>
       <ol className="grid gap-x-16 border-t border-ink lg:grid-cols-2">
         {allUseCases().map(({ id, title, question, decides }, at) => (

@@ -9,7 +9,7 @@ import { drawnPosts, eveningsOf, type Post, postsInWords, purposeOf, shortDate }
 const legend = [
   ['cards', 'border-[1.5px] border-read'],
   ['lesson', 'bg-read'],
-  ['answer aloud', 'bg-ink'],
+  ['practice', 'bg-ink'],
 ] as const;
 
 function Key({ name, look }: { name: string; look: string }) {

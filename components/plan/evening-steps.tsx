@@ -22,7 +22,7 @@ export function EveningSteps({ steps }: { steps: readonly ShownStep[] }) {
         return (
           <li
             key={at}
-            className="relative grid grid-cols-[1fr_auto] content-start gap-x-4 border-t border-line py-2 pl-7 sm:grid-cols-[20rem_1fr_auto] sm:py-2.5 sm:pl-9"
+            className="relative grid grid-cols-[1fr_auto] content-start gap-x-4 border-t border-line py-2 pl-7 sm:grid-cols-[20rem_1fr_auto] lg:grid-cols-[27rem_1fr_auto] sm:py-2.5 sm:pl-9"
             style={{ minHeight: isOver ? undefined : `${minutes * 7}px` }}
           >
             <span

@@ -12,9 +12,9 @@ export type QuestionRow = {
 
 export function Questions({ rows }: { rows: readonly QuestionRow[] }): ReactNode {
   return (
-    <ul aria-label="Questions" className="max-w-[46rem] border-t border-ink">
+    <ul aria-label="Questions" className="gap-x-16 border-t border-ink lg:columns-2">
       {rows.map(({ id, title, canAnswer, state }) => (
-        <li key={id} className="flex items-baseline justify-between gap-4 border-b border-line">
+        <li key={id} className="flex break-inside-avoid items-baseline justify-between gap-4 border-b border-line">
           <Link
             href={`/practice/${id}`}
             prefetch={false}

@@ -24,7 +24,6 @@ test.describe.configure({ mode: 'serial' });
 /** From the first run on the home page to the plan's form. */
 async function firstVisit(page: Page, press: Hand): Promise<void> {
   await page.goto('/');
-  await press(page, button(page, 'Run'));
   await expect(page.getByText('47 tickets sold')).toBeVisible();
   for (const next of stepsOfStory) {
     await press(page, button(page, next));

@@ -48,8 +48,11 @@ test('Ctrl K finds a lesson, a heading, a card, a demo, a question, a history, a
 
 test('arrows move the selection, Escape closes, and the focus returns to where it was', async ({ page }) => {
   await page.goto('/lessons');
-  const button = page.getByRole('button', { name: /^Find/ });
-  await button.focus();
+  const button = page.getByRole('button', { name: 'Menu' });
+  await hydrated(button);
+  await button.press('Enter');
+  await page.keyboard.press('Tab');
+  await expect(page.getByRole('button', { name: /^Find/ })).toBeFocused();
   await page.keyboard.press('Enter');
   await page.getByRole('combobox', { name: 'Find in the course' }).fill('lease');
   const options = page.getByRole('option');

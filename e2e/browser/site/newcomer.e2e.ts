@@ -10,22 +10,16 @@ import { test } from '../../support/test.ts';
 async function runFirstMinute(page: Page) {
   await page.goto('/');
   const minute = page.getByRole('region', { name: 'The first minute' });
-  const run = () => minute.getByRole('button', { name: 'Run', exact: true }).click();
   const ended = { timeout: 20_000 };
-  await expect(minute.getByText('0 tickets sold')).toBeVisible();
-  await run();
-  await expect(minute.getByText('47 tickets sold')).toBeVisible(ended);
+  await expect(minute.getByText('47 tickets sold')).toBeVisible();
   // One run plays at its normal speed; the others jump to their end.
-  await page.emulateMedia({ reducedMotion: 'reduce' });
   await minute.getByRole('button', { name: 'Put a lock on it' }).click();
-  await run();
-  await expect(minute.getByText('1 ticket sold')).toBeVisible(ended);
+  await expect(minute.getByText('Only one request got the lock.')).toBeVisible(ended);
+  await expect(minute.getByText('1 ticket sold')).toBeVisible();
+  await page.emulateMedia({ reducedMotion: 'reduce' });
   await minute.getByRole('button', { name: 'Now pause the lock’s holder' }).click();
-  await expect(minute.getByText('0 tickets sold')).toBeVisible();
-  await run();
   await expect(minute.getByText('2 tickets sold')).toBeVisible(ended);
   await minute.getByRole('button', { name: 'Refuse the second ticket' }).click();
-  await run();
   await expect(minute.getByText(/it refused token 1/)).toBeVisible(ended);
   await minute.getByRole('button', { name: 'Remember it for the interview' }).click();
   // Each card asks first, and shows its answer only on request.
@@ -130,27 +124,9 @@ test('on a phone a run plays in view, and its result is in view when it ends', a
   await page.goto('/');
   const minute = page.getByRole('region', { name: 'The first minute' });
   for (const next of stepsOfStory) {
-    await minute.getByRole('button', { name: 'Run', exact: true }).click();
     await expect(minute.getByText(/tickets? sold/)).toBeInViewport({ ratio: 1 });
     await expect(minute.getByRole('img')).toBeInViewport({ ratio: 1 });
     await expect(minute.getByRole('status')).toBeInViewport({ ratio: 1 });
     await minute.getByRole('button', { name: next }).click();
   }
-});
-
-test('on a phone the header is one row, and shows to which section a page belongs', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  for (const [route, place] of [
-    ['/quiz', 'Review'],
-    ['/demos', 'Lessons'],
-    ['/demos/break', 'Practice'],
-    ['/wizard', 'Practice'],
-  ] as const) {
-    await page.goto(route);
-    const bar = page.getByRole('banner');
-    await expect(bar.locator('[aria-current]')).toHaveText(place);
-    expect((await bar.boundingBox())?.height).toBeLessThan(60);
-  }
-  await page.setViewportSize({ width: 320, height: 700 });
-  expect(await page.evaluate(() => document.documentElement.scrollWidth), 'on the smallest phone').toBe(320);
 });

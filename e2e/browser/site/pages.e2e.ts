@@ -30,7 +30,6 @@ const ofEachKind = [
   '/use-cases',
   '/use-cases/booking',
   '/drills',
-  '/map',
   '/cheat-sheet',
   '/manual/running',
   ...lessonsOfEachKind,
@@ -122,7 +121,7 @@ async function visitAsLearner(page: Page, look: (what: string) => Promise<void>)
   await look('tonight');
   await page.getByRole('button', { name: /^Start/ }).click();
   await expect(page.getByRole('region', { name: 'Tonight' }).getByText(/min left$/)).toBeVisible();
-  await expect(page.getByRole('contentinfo')).toBeHidden();
+  await expect(page.getByRole('navigation', { name: 'Main' })).toBeHidden();
   await look('a step of the evening');
   await page.getByRole('link', { name: 'Leave' }).click();
   await expect(page.getByRole('button', { name: /^(Start|Continue)/ })).toBeVisible();
@@ -182,7 +181,6 @@ test('every page has a title of its own', async ({ request }) => {
     '/lessons',
     '/demos',
     '/quiz',
-    '/drills',
     '/review',
     '/review/deck',
     '/practice',
@@ -225,11 +223,13 @@ test('an unknown address gives status 404, a message and a way on', async ({ pag
 test('the chosen theme is kept, and set before the first paint', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'light' });
   await page.goto('/lessons');
+  await page.getByRole('button', { name: 'Menu' }).click();
   await page.getByRole('button', { name: 'Use the dark theme' }).click();
   const background = () => page.evaluate(() => getComputedStyle(document.documentElement).backgroundColor);
   const dark = await background();
   await page.reload();
   expect(await background()).toBe(dark);
+  await page.getByRole('button', { name: 'Menu' }).click();
   await page.getByRole('button', { name: 'Use the light theme' }).click();
   expect(await background()).not.toBe(dark);
 });
@@ -279,11 +279,8 @@ test('the cheat sheet fits two phone screens, and missed points move nothing', a
   await expect(page.getByRole('heading', { name: 'What your last answers missed' })).toBeVisible();
 });
 
-test('the wizard, the design notes and the level switch are where people look for them', async ({ page }) => {
+test('the design notes and the level switch are where people look for them', async ({ page }) => {
   const links = (href: string) => page.getByRole('main').locator(`a[href="${href}"]`);
-  await page.goto('/practice');
-  await expect(links('/wizard').first()).toBeInViewport();
-  await expect(page.getByRole('contentinfo').getByRole('link', { name: 'Wizard' })).toBeVisible();
   await page.goto('/manual');
   await expect(links('/decisions')).toBeVisible();
   await page.goto('/lessons');

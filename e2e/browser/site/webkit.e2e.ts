@@ -55,7 +55,7 @@ test('in WebKit, a newcomer does the first evening, then an answer and its attac
   try {
     await browser.open(`${baseURL}/`);
     expect(await browser.run('return navigator.vendor')).toContain('Apple');
-    for (const name of ['Run', ...stepsOfStory, 'Keep them, and plan tonight', 'Plan my evenings', 'Start']) {
+    for (const name of [...stepsOfStory, 'Keep them, and plan tonight', 'Plan my evenings', 'Start']) {
       await browser.press(button(name));
     }
     const paths: string[] = [];

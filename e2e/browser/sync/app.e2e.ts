@@ -58,6 +58,7 @@ test.use({ reducedMotion: 'reduce' });
 test('after one visit, the lessons of the path, their demos and the search work offline', async ({ page, network }) => {
   test.slow();
   await page.goto('/use-cases');
+  await button(page, 'Menu').click();
   await expect(page.getByText('Ready offline')).toBeVisible({ timeout: 30_000 });
   await readyOffline(page);
   await expect.poll(() => isStored(page, '/use-cases')).toBe(true);
@@ -88,7 +89,8 @@ test('after one visit, the lessons of the path, their demos and the search work 
   await page.getByRole('combobox', { name: 'Find in the course' }).fill('where the number comes from');
   await page.getByRole('listbox', { name: 'Found' }).getByRole('option').first().click();
   await expect(page).toHaveURL(/\/lessons\/fencing#where/);
-  await page.getByRole('contentinfo').getByRole('link', { name: 'Cheat sheet' }).click();
+  await page.getByRole('navigation', { name: 'Main' }).getByRole('link', { name: 'Lessons' }).click();
+  await page.getByRole('link', { name: 'Cheat sheet' }).click();
   await expect(page).toHaveTitle(/Cheat sheet/);
   expect(faults).toEqual([]);
 });
@@ -208,7 +210,7 @@ test('the manifest names icons of the sizes that installing needs', async ({ req
   expect(found).toEqual(['192x192 any', '512x512 any', '512x512 maskable']);
 });
 
-test('the footer passes on the browser’s offer to install, even one made before hydration', async ({ page }) => {
+test('the menu passes on the browser’s offer to install, even one made before hydration', async ({ page }) => {
   const release = await holdScripts(page);
   await page.goto('/offline', { waitUntil: 'domcontentloaded' });
   await page.evaluate(() => {
@@ -216,6 +218,7 @@ test('the footer passes on the browser’s offer to install, even one made befor
     dispatchEvent(Object.assign(new Event('beforeinstallprompt'), { prompt }));
   });
   release();
+  await button(page, 'Menu').click();
   await button(page, 'Install app').click();
   await expect(button(page, 'Install app')).toBeHidden();
   expect(await page.evaluate(() => sessionStorage.getItem('prompted'))).toBe('yes');

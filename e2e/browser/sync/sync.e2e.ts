@@ -28,7 +28,7 @@ test('the home page sends the grades of a closed tab three days later, with the 
     await context.setOffline(false);
     const home = await context.newPage();
     await home.goto('/');
-    await expect(home.getByRole('link', { name: /Review.*4 due/ })).toBeVisible();
+    await expect(home.getByRole('link', { name: /Cards.*4 due/ })).toBeVisible();
     await expect(home.getByRole('main')).toContainText('4 cards');
     const grades = await gradesOf(userId, site.file);
     expect(grades.map(({ at }) => Math.abs(at.getTime() - Date.now()) < dayMs / 24)).toEqual(Array(4).fill(true));

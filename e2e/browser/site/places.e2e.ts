@@ -1,0 +1,96 @@
+// The five places: what a first visit shows, what is one press away, and how long a list may be.
+import { expect, type Page } from '@playwright/test';
+import { test } from '../../support/test.ts';
+
+const phone = { width: 390, height: 844 };
+const tabs = (page: Page) => page.getByRole('navigation', { name: 'Main' });
+const heightOf = (page: Page) => page.evaluate(() => document.documentElement.scrollHeight);
+
+test('the first screen of a phone says what this is, and each place is one press away', async ({ page }) => {
+  await page.setViewportSize(phone);
+  await page.goto('/');
+  await expect(tabs(page).getByRole('link')).toHaveText(['Tonight', 'Lessons', 'Cards', 'Wizard', 'Practice']);
+  const bar = (await tabs(page).boundingBox())!;
+  expect(bar.y + bar.height).toBe(phone.height);
+  for (const part of [
+    page.getByRole('heading', { level: 1, name: 'Learn distributed locks before your interview' }),
+    page.getByRole('link', { name: 'Plan my evenings' }),
+    page.getByText('47 tickets sold'),
+    page.getByRole('main').getByRole('img'),
+    page.getByRole('button', { name: 'Put a lock on it' }),
+  ]) {
+    const box = (await part.boundingBox())!;
+    expect(box.y + box.height).toBeLessThanOrEqual(bar.y);
+  }
+  for (const [name, text] of [
+    ['Lessons', 'Race conditions'],
+    ['Cards', 'Quiz me'],
+    ['Wizard', 'Which lock should I use?'],
+    ['Practice', 'Template'],
+  ] as const) {
+    await page.goto('/');
+    await tabs(page).getByRole('link', { name }).click();
+    await expect(tabs(page).locator('[aria-current=page]')).toHaveText(name);
+    await expect(page.getByRole('main').getByText(text).first()).toBeInViewport();
+  }
+});
+
+test('a page marks its place, and the tabs fit the smallest phone', async ({ page }) => {
+  await page.setViewportSize({ width: 320, height: 700 });
+  for (const [route, place] of [
+    ['/progress', 'Tonight'],
+    ['/map', 'Lessons'],
+    ['/demos', 'Lessons'],
+    ['/drills', 'Cards'],
+    ['/demos/break/paused-holder', 'Practice'],
+  ] as const) {
+    await page.goto(route);
+    await expect(tabs(page).locator('[aria-current]')).toHaveText(place);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth), route).toBe(320);
+  }
+});
+
+test('use cases, demos and the matrix are reached from Lessons', async ({ page }) => {
+  for (const [name, path] of [
+    ['Use cases', '/use-cases'],
+    ['Demos', '/demos'],
+    ['Matrix', '/demos/matrix'],
+  ] as const) {
+    await page.goto('/lessons');
+    await page.getByRole('link', { name, exact: true }).click();
+    await expect(page).toHaveURL(path);
+  }
+});
+
+test('the menu has Find, the account and the manual, and closes when one is chosen', async ({ page }) => {
+  await page.goto('/lessons');
+  const header = page.getByRole('banner');
+  await expect(header.getByRole('link', { name: 'Manual' })).toBeHidden();
+  await header.getByRole('button', { name: 'Menu' }).click();
+  await expect(header.getByRole('button', { name: /^Find/ })).toBeVisible();
+  await expect(header.getByRole('link', { name: 'Account' })).toBeVisible();
+  await header.getByRole('link', { name: 'Manual' }).click();
+  await expect(page).toHaveURL('/manual');
+  await expect(header.getByRole('link', { name: 'Manual' })).toBeHidden();
+});
+
+test('no list is longer than five phone screens, also with a plan of three months', async ({ page }) => {
+  await page.setViewportSize(phone);
+  await page.goto('/plan');
+  await page
+    .getByLabel('Date', { exact: true })
+    .fill(new Date(Date.now() + 90 * 86_400_000).toISOString().slice(0, 10));
+  await page.getByRole('button', { name: /^Plan my evenings/ }).click();
+  await expect(page.getByText(/days to your interview/)).toBeVisible();
+  const lists = `/ /plan /plan/evenings /progress /lessons /use-cases /demos /demos/matrix /demos/matrix/nobody-stuck
+    /sources /quiz /review/deck /review/deck?show=all /review/stats /practice /practice/puzzles /manual /decisions`;
+  for (const route of lists.split(/\s+/)) {
+    await page.goto(route);
+    expect.soft(await heightOf(page), route).toBeLessThanOrEqual(5 * phone.height);
+  }
+});
+
+test('a link to a source opens its fold', async ({ page }) => {
+  await page.goto('/sources#source-redis-locks');
+  await expect(page.locator('#source-redis-locks')).toBeInViewport();
+});
