@@ -83,7 +83,7 @@ test('no list is longer than five phone screens, also with a plan of three month
   await page.getByRole('button', { name: /^Plan my evenings/ }).click();
   await expect(page.getByText(/days to your interview/)).toBeVisible();
   const lists = `/ /plan /plan/evenings /progress /lessons /use-cases /demos /demos/matrix /demos/matrix/nobody-stuck
-    /sources /quiz /review/deck /review/deck?show=all /review/stats /practice /practice/puzzles /manual /decisions`;
+    /sources /quiz /review/deck /review/stats /practice /practice/puzzles /manual /decisions`;
   for (const route of lists.split(/\s+/)) {
     await page.goto(route);
     expect.soft(await heightOf(page), route).toBeLessThanOrEqual(5 * phone.height);

@@ -21,7 +21,7 @@ test('media and formulas that were never shown are there offline, and a picture 
   await expect.poll(() => page.evaluate(storedFonts)).toContain('KaTeX_Typewriter');
 
   network.cut();
-  await page.getByRole('link', { name: /^Review/ }).click();
+  await page.getByRole('link', { name: /^Cards/ }).click();
   await expect(page.locator('.katex .sqrt')).toBeVisible();
   await expect(page.getByText('\\(\\frac{\\)')).toBeVisible();
   expect(await page.evaluate(async () => (await document.fonts.load('1em KaTeX_Main')).length)).toBe(1);
