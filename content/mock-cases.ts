@@ -281,6 +281,35 @@ export const cases: Readonly<Record<string, MockCase>> = {
       },
     ],
   },
+  'lock-service': {
+    facts: {
+      what: 'Every team needs locks, to elect leaders and to protect long jobs. Design one service for them all: its API, what it stores, and its failover.',
+      harm: 'Two holders write to a team’s database, and the old one overwrites newer work. That must never happen.',
+      duration: 'A lock is held for minutes or hours.',
+      store:
+        'Each team writes to its own database, and can add a check there. You may build on etcd, which we already run.',
+      regions: 'One region, with three zones.',
+      load: 'About ten thousand locks are held at a time.',
+      failures:
+        'Clients crash or pause, and the network can split. Any of your servers can fail, and no lock may be lost.',
+    },
+    deciding: ['what', 'harm', 'store', 'failures'],
+    things: { telling: 'raft team zone' },
+    answers: { guarded: 'role', harm: 'wrong', check: 'yes', run: 'etcd' },
+    changes: [
+      {
+        suppose: 'Now suppose one team’s leader writes to a plain file share that accepts every write.',
+        answers: { check: 'no' },
+        wrong: ['etcd', 'redlock'],
+      },
+      {
+        suppose:
+          'Now suppose we drop etcd. Only one team needs a leader, and it runs only PostgreSQL. Its store can check a number.',
+        answers: { run: 'sql' },
+        wrong: ['advisory-lock', 'redis'],
+      },
+    ],
+  },
   file: {
     facts: {
       what: 'Workers compact tables: they merge small files into new ones, then replace the manifest that lists them. Two compacted the same table.',

@@ -38,4 +38,9 @@ export const settings: readonly CaseSetting[] = [
     prompt: 'At times we get too many requests at once. How would you handle them?',
     questions: ['rate-limit', 'cache-stampede', 'flash-sale'],
   },
+  {
+    id: 'one-owner',
+    prompt: 'Only one server at a time may own a piece of work. What would you build for that?',
+    questions: ['lock-service', 'long-job'],
+  },
 ];

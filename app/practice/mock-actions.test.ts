@@ -123,6 +123,12 @@ test('a mock takes the case that has been taught', async () => {
   expect(caseByKey((await nextMock((await viewerOrGuest()).id)).key)?.questionId).toBe('cron');
 });
 
+test('a mock on a chosen question has its case, taught or not', async () => {
+  untaught.set('leader', [rubricOf('leader').points[0].id]);
+  const user = (await viewerOrGuest()).id;
+  for (const id of Object.keys(cases)) expect(caseByKey((await nextMock(user, id)).key)?.questionId).toBe(id);
+});
+
 test.each(['aloud', 'in the template'])('an untaught point makes no card, %s', async (how) => {
   untaught.set(questionId, ['expiring-hold']);
   const id = randomUUID();
@@ -131,7 +137,9 @@ test.each(['aloud', 'in the template'])('an untaught point makes no card, %s', a
     await saveAnswer({ id, questionId, text, seconds: 1 });
     await finish(id);
   } else await storeAttempt(user, { id, questionId, blanks: { ...emptyBlanks, reason: text }, seconds: 1 }, Date.now());
-  expect(await listScores(user)).toMatchObject([{ isMock: false, untaught: ['expiring-hold'] }]);
+  expect(await listScores(user)).toMatchObject([
+    { isMock: false, isSpoken: how === 'aloud', untaught: ['expiring-hold'] },
+  ]);
   expect(await cardsOf(user)).toContain('unique-constraint');
   expect(await cardsOf(user)).not.toContain('expiring-hold');
 });

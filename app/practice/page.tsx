@@ -1,16 +1,18 @@
-// The practice questions, with the number of attempts.
-
+// The learner's next question, the puzzles, and every question with its three degrees of help.
 import type { Metadata } from 'next';
-import Link from 'next/link';
-import { PlaceLinks } from '#components/shell/place-links.tsx';
-import { buttonClass } from '#components/ui/button.tsx';
+import type { ReactNode } from 'react';
+import { HelpLinks, helpHref } from '#components/practice/help-links.tsx';
+import { Anchor } from '#components/ui/anchor.tsx';
+import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
+import { Actions, MainLink } from '#components/ui/screen.tsx';
 import { defaultDepth } from '#lib/cards/depth.ts';
-import { allQuestions } from '#lib/node/course/practice/questions.ts';
+import { allQuestions, questionById } from '#lib/node/course/practice/questions.ts';
 import { type QuestionResult, resultsByQuestion } from '#lib/node/server/practice/attempts.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import { mockMinutes } from '#lib/plan/dates.ts';
+import { type Help, helpAfter, nextQuestion } from '#lib/practice/interview/help.ts';
 import { countedPoints } from '#lib/practice/interview/score.ts';
 
 export const metadata: Metadata = {
@@ -19,72 +21,78 @@ export const metadata: Metadata = {
     'Answer interview questions about distributed locks aloud, get follow-ups, and see your design attacked.',
 };
 
-function ResultLine({ result, points }: { result: QuestionResult | undefined; points: number }) {
-  if (!result) return null;
-  return (
-    <>
-      {result.attempts} {result.attempts === 1 ? 'attempt' : 'attempts'}
-      {result.best !== null && (
-        <span className="block">
-          best {result.best} of {points}
-        </span>
-      )}
-    </>
-  );
-}
+const starts: Readonly<Record<Help, string>> = {
+  template: 'Start with the template',
+  words: 'Answer in your own words',
+  mock: 'Start the mock',
+};
 
-export default async function PracticePage() {
+const others = [
+  ['/practice/puzzles', 'Puzzles', 'Break it, fix it, find the bug'],
+  ['/practice/mock', 'Mock on any question', `${mockMinutes} minutes`],
+] as const;
+
+const describeResult = ({ attempts, best }: QuestionResult, points: number): string =>
+  `${attempts} ${attempts === 1 ? 'attempt' : 'attempts'}${best === null ? '' : `, best ${best} of ${points}`}`;
+
+export default async function PracticePage(): Promise<ReactNode> {
   const who = await viewer();
-  const found = who ? await resultsByQuestion(who.id) : {};
+  const results = who ? await resultsByQuestion(who.id) : {};
   const level = who ? await findDepth(who.id) : defaultDepth;
   const questions = allQuestions();
+  const ids = questions.map(({ id }) => id);
+  const next = questionById(nextQuestion(ids, results))!;
+  const help = helpAfter(results[next.id]);
   return (
-    <article className="page">
-      <PageHeader title="Answer practice">
-        <p>
-          Pick one of {questions.length} interview questions, and speak or type your answer. You get feedback,
-          follow-ups and an attack on your design.
-        </p>
-      </PageHeader>
-      <p className="mb-3 flex flex-wrap items-center gap-x-4 gap-y-1">
-        <Link href="/practice/mock" prefetch={false} className={buttonClass('quiet')}>
-          Start a mock interview
-        </Link>
-        <span className="text-sm text-muted">{mockMinutes} minutes. You have to ask for the facts.</span>
-      </p>
-      <p className="mb-3 flex flex-wrap items-center gap-x-4 gap-y-1">
-        <Link href="/practice/code" prefetch={false} className={buttonClass('quiet')}>
-          Find the bug in this lock
-        </Link>
-        <span className="text-sm text-muted">Review real code, then mend it.</span>
-      </p>
-      <p className="mb-8 text-sm text-muted">
-        Not sure which lock fits?{' '}
-        <Link href="/wizard" prefetch={false} className="inline-flex min-h-11 items-center">
-          Ask the wizard
-        </Link>
-      </p>
-      <ol>
-        {questions.map((question, at) => (
-          <li key={question.id} className="border-t border-line first:border-ink">
-            <Link
-              href={`/practice/${question.id}`}
-              prefetch={false}
-              className="group grid grid-cols-[2rem_1fr] gap-x-2 py-3 text-ink no-underline sm:grid-cols-[2rem_1fr_7rem]"
-            >
-              <span className="pt-0.5 text-muted tabular-nums">{at + 1}</span>
-              <span>
-                <span className="font-serif text-xl font-[580] group-hover:underline">{question.title}</span>
-                <span className="mt-0.5 block text-muted">{question.asks}</span>
-              </span>
-              <span className="text-sm text-muted max-sm:col-start-2 max-sm:mt-1 sm:pt-1 sm:text-right">
-                <ResultLine result={found[question.id]} points={countedPoints(question, level).length} />
-              </span>
-            </Link>
-          </li>
-        ))}
-      </ol>
-      <PlaceLinks here="/practice" />
+    <article className="page page-wide grid items-start gap-x-16 gap-y-8 lg:grid-cols-[23rem_1fr]">
+      <EnterClicksMainButton />
+      <div className="lg:sticky lg:top-8">
+        <PageHeader title="Practice" />
+        <section aria-labelledby="next" className="-mt-3">
+          <h2 id="next" className="text-sm text-muted">
+            Your next question
+          </h2>
+          <p className="mt-1 mb-4 font-serif text-2xl/tight font-[580] text-balance">{next.asks}</p>
+          <HelpLinks questionId={next.id} current={help} isExplained />
+          <Actions>
+            <MainLink href={helpHref(next.id, help)}>{starts[help]}</MainLink>
+          </Actions>
+        </section>
+        <ul className="mt-6 border-b border-line">
+          {others.map(([href, name, note]) => (
+            <li key={href} className="border-t border-line">
+              <Anchor href={href} className="group flex items-baseline justify-between gap-4 py-3 no-underline">
+                <span className="font-medium group-hover:underline">{name}</span>{' '}
+                <span className="text-sm text-muted">{note}</span>
+              </Anchor>
+            </li>
+          ))}
+        </ul>
+      </div>
+      <section aria-labelledby="all">
+        <h2 id="all" className="mb-2 font-[600]">
+          All {questions.length} questions
+        </h2>
+        <ol>
+          {questions.map((question) => {
+            const { id, title, asks } = question;
+            const result = results[id];
+            return (
+              <li
+                key={id}
+                className="grid items-center gap-x-6 gap-y-2 border-t border-line py-3 sm:grid-cols-[1fr_18rem]"
+              >
+                <div>
+                  <h3 className="font-serif text-lg/snug font-[580]">{title}</h3>
+                  <p className="text-sm text-muted">{asks}</p>
+                  {result && <p className="text-sm">{describeResult(result, countedPoints(question, level).length)}</p>}
+                </div>
+                <HelpLinks questionId={id} title={title} />
+              </li>
+            );
+          })}
+        </ol>
+      </section>
     </article>
   );
 }

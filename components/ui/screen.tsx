@@ -1,7 +1,8 @@
 'use client';
 // The parts of a screen with one task: a heading that takes the focus, and a bar with the main button.
 import { type ReactNode, useEffect, useRef } from 'react';
-import { Button } from './button.tsx';
+import { Anchor } from './anchor.tsx';
+import { Button, buttonClass } from './button.tsx';
 import { Kbd } from './kbd.tsx';
 
 export const headingId = 'screen-heading';
@@ -67,6 +68,14 @@ export function MainButton({ onClick, children }: { onClick: () => void; childre
     <Button variant="primary" data-enter="" className={mainButtonClass} onClick={onClick}>
       {children} <Kbd>enter</Kbd>
     </Button>
+  );
+}
+
+export function MainLink({ href, children }: { href: string; children: ReactNode }): ReactNode {
+  return (
+    <Anchor href={href} data-enter="" className={`${buttonClass('primary')} ${mainButtonClass}`}>
+      {children} <Kbd>enter</Kbd>
+    </Anchor>
   );
 }
 

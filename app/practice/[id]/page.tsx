@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Metadata } from 'next';
 import { notFound, redirect } from 'next/navigation';
+import { HelpLinks } from '#components/practice/help-links.tsx';
 import { AttemptList } from '#components/practice/interview/attempt-list.tsx';
 import { FirstAnswer } from '#components/practice/interview/first-answer.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
@@ -52,16 +53,17 @@ export default async function QuestionPage({ params, searchParams }: Props) {
         <p className="mt-3 font-serif text-[1.0625rem] text-muted sm:text-[1.1875rem]">{prompt.replace(asks, '')}</p>
         <FirstAnswer id={randomUUID()} questionId={id} seconds={seconds} save={saveAnswer} post={postAnswer} />
       </Screen>
-      <p className="mt-4 flex flex-wrap gap-x-6 text-sm">
-        {unfinished && (
-          <Anchor href={addressOf(unfinished)} className="py-3 font-medium underline underline-offset-4">
-            Continue your last attempt
-          </Anchor>
-        )}
-        <Anchor href={`/practice/${id}/build`} className="py-3 text-muted underline underline-offset-4 hover:text-ink">
-          Build an answer with the template
+      {unfinished && (
+        <Anchor
+          href={addressOf(unfinished)}
+          className="inline-block py-3 text-sm font-medium underline underline-offset-4"
+        >
+          Continue your last attempt
         </Anchor>
-      </p>
+      )}
+      <div className="mt-4">
+        <HelpLinks questionId={id} current="words" />
+      </div>
       {who && attempts.length > 0 && (
         <section aria-labelledby="attempts" className="mt-8">
           <h2 id="attempts" className="mb-2 text-[0.9375rem] font-[600]">

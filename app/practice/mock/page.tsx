@@ -1,12 +1,15 @@
-// The start of a mock interview. The page's data has the prompt, but neither the facts nor the question behind it.
+// The start of a mock interview, on the question in the address or on any. The page's data has the prompt, but neither
+// the facts nor the question behind it.
 import { randomUUID } from 'node:crypto';
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
 import { MockStart } from '#components/practice/mock/mock-start.tsx';
+import { questionById } from '#lib/node/course/practice/questions.ts';
 import { nextMock } from '#lib/node/server/practice/mocks.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { isUnfinished, listAttemptsSince } from '#lib/node/store/attempts.ts';
+import type { Query } from '#lib/query.ts';
 import { addressOf } from '../[id]/interview-props.ts';
 import { askInterviewer, saveMockDesign } from '../mock-actions.ts';
 
@@ -15,12 +18,13 @@ export const metadata: Metadata = {
   description: 'A mock interview about distributed locks: ask for the facts, give your design, and defend it.',
 };
 
-export default async function MockPage() {
+export default async function MockPage({ searchParams }: { searchParams: Promise<Query> }) {
+  const chosen = questionById(String((await searchParams).question))?.id;
   const who = await viewer();
   const today = who ? await listAttemptsSince(who.id, (await learnerDay(Date.now())).start) : [];
-  const last = today.findLast(({ interview }) => interview?.mock);
+  const last = today.findLast(({ interview, questionId }) => interview?.mock && questionId === (chosen ?? questionId));
   if (last && isUnfinished(last)) redirect(addressOf(last));
-  const { key, prompt, number } = await nextMock(who?.id ?? null);
+  const { key, prompt, number } = await nextMock(who?.id ?? null, chosen);
   const name = `mock.${number}.${key}`;
   return (
     <MockStart

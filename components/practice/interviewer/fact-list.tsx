@@ -3,7 +3,7 @@ import { topicWords } from '#lib/practice/mock/wording.ts';
 
 export function FactList({ facts }: { facts: readonly Fact[] }) {
   return (
-    <dl className="max-w-[46rem]">
+    <dl>
       {facts.map(({ topic, text }) => (
         <div key={topic} className="grid items-baseline gap-x-4 border-t border-line py-2 sm:grid-cols-[6.5rem_1fr]">
           <dt className="text-sm text-muted">{topicWords[topic].label}</dt>

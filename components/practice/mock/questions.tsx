@@ -47,7 +47,7 @@ export function Questions({ draftName, exchanges, onAsk, onDesign }: Props) {
   return (
     <>
       {count === 0 && <p className="mt-3 text-muted">Ask what you need to know. You only get the facts you ask for.</p>}
-      <ol ref={log} aria-label="Your questions" aria-live="polite" className="mt-4 max-w-[46rem] empty:mt-0">
+      <ol ref={log} aria-label="Your questions" aria-live="polite" className="mt-4 empty:mt-0">
         {exchanges.map((exchange, at) => (
           <li key={at} tabIndex={-1} className="scroll-mt-20 border-t border-line py-2.5 outline-none">
             <p className="text-sm text-muted wrap-anywhere">

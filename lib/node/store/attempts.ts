@@ -86,7 +86,8 @@ export async function listAttemptsSince(owner: Owner, since: number): Promise<re
   return (await prisma.attempt.findMany({ where, orderBy: { createdAt: 'asc' } })).map(fromRow);
 }
 
-export type ListedScore = DatedScore & { readonly untaught: readonly string[]; readonly isMock: boolean };
+export type ListedScore = DatedScore &
+  Pick<Attempt, 'isSpoken'> & { readonly untaught: readonly string[]; readonly isMock: boolean };
 
 type ScoreRow = [
   questionId: string,
@@ -95,6 +96,7 @@ type ScoreRow = [
   at: number,
   untaught: string | null,
   isMock: number,
+  isSpoken: number,
 ];
 
 /**
@@ -105,20 +107,21 @@ const field = (name: string): string =>
   `(${byDialect('interview', `replace(interview, '\\u', '\\n')::json`)} ->> '${name}')`;
 const isMock = `${field('mock')} IS NOT NULL`;
 const selectScores = `SELECT questionId, ticked, mistakes, ${inMs('createdAt')},
-  ${field('untaught')}, ${isMock}
+  ${field('untaught')}, ${isMock}, blanks = '${noBlanks}'
   FROM Attempt WHERE userId = :userId ORDER BY createdAt, id`;
 
 /** Of all attempts, oldest first. */
 export async function listScores(owner: Owner): Promise<readonly ListedScore[]> {
   const { query, userId } = await connect(owner);
   return (await query<ScoreRow>(selectScores, { userId })).map(
-    ([questionId, ticked, mistakes, at, untaught, mock]) => ({
+    ([questionId, ticked, mistakes, at, untaught, mock, spoken]) => ({
       questionId,
       at: new Date(at),
       ticked: JSON.parse(ticked) as number[],
       mistakes,
       untaught: JSON.parse(untaught ?? '[]') as string[],
       isMock: mock === 1,
+      isSpoken: spoken === 1,
     }),
   );
 }

@@ -5,9 +5,9 @@ import { notFound } from 'next/navigation';
 import { Figure } from '#components/diagram/figure.tsx';
 import { RecallCard } from '#components/lessons/mdx/exercises.tsx';
 import { StepEnd } from '#components/plan/step-end.tsx';
+import { HelpLinks } from '#components/practice/help-links.tsx';
 import { Paragraph } from '#components/practice/template/paragraph.tsx';
 import { SourcesSection } from '#components/sources/sources-section.tsx';
-import { buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { answerFigure } from '#lib/node/course/diagrams/drawings.ts';
@@ -70,11 +70,8 @@ export default async function ModelPage({ params }: Props) {
         </ul>
       </section>
       <StepEnd kind="answer" id={question.id} />
-      <p className="mt-8">
-        <Link href={`/practice/${question.id}`} className={buttonClass('primary')}>
-          Answer it yourself
-        </Link>
-      </p>
+      <h2 className="mt-8 mb-2 text-lg font-[600]">Answer it yourself</h2>
+      <HelpLinks questionId={question.id} />
       <SourcesSection cites={question.cites} />
     </article>
   );

@@ -123,8 +123,8 @@ test('the result counts attempts and takes the best and the latest', async () =>
   await storeTicks(user, { id: first.id, questionId: 'booking', ticked: [0, 1, 2] }, Date.now());
   await storeTicks(user, { id: second.id, questionId: 'booking', ticked: [5] }, Date.now());
   expect(await resultsByQuestion(user)).toEqual({
-    booking: { attempts: 2, best: 3, last: new Date(2_000) },
-    leader: { attempts: 1, best: null, last: new Date(500) },
+    booking: { attempts: 2, best: 3, last: new Date(2_000), help: 'template', isWeak: true },
+    leader: { attempts: 1, best: null, last: new Date(500), help: 'template', isWeak: true },
   });
   expect((await listAttempts(user, 'booking')).map((one) => one.id)).toEqual([second.id, first.id]);
 });

@@ -3,12 +3,13 @@ import 'server-only';
 import { targetOf } from '#content/attacks.ts';
 import { judgeTemplate } from '#lib/node/course/practice/judge-template.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
-import { addAttempt, findAttempt, listScores, updateAttempt } from '#lib/node/store/attempts.ts';
+import { addAttempt, findAttempt, type ListedScore, listScores, updateAttempt } from '#lib/node/store/attempts.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
+import type { Tried } from '#lib/practice/interview/help.ts';
 import { subjectOf } from '#lib/practice/interview/interview.ts';
-import { scoreOf } from '#lib/practice/interview/score.ts';
-import { isAbove } from '#lib/practice/rubric.ts';
+import { countedPoints, scoreOf } from '#lib/practice/interview/score.ts';
+import { isAbove, type Level } from '#lib/practice/rubric.ts';
 import type { Blanks } from '#lib/practice/template/template.ts';
 import { untaughtPoints } from '../plan/taught.ts';
 import { interviewOf } from './open-attempt.ts';
@@ -23,7 +24,7 @@ type SaveResult =
 type TickResult = { readonly kind: 'saved' } | { readonly kind: 'no-such-attempt' };
 
 /** A learner's results at one question. `best` counts the points of their level; null until there is one. */
-export type QuestionResult = { readonly attempts: number; readonly best: number | null; readonly last: Date };
+export type QuestionResult = Tried & { readonly best: number | null };
 
 /** Saves a filled template, and makes cards of its missed points. The client makes the `id`, so a repeat is safe. */
 export async function storeAttempt(
@@ -62,17 +63,34 @@ export async function storeAttempt(
   });
 }
 
-export async function resultsByQuestion(userId: string): Promise<Readonly<Record<string, QuestionResult>>> {
+/** It had a mistake, or less than half of the points that counted. */
+function isWeak({ questionId, ticked, mistakes, untaught }: ListedScore, level: Level): boolean {
+  const question = questionById(questionId);
+  const counted = question ? countedPoints(question, level, untaught) : [];
+  const said = counted.filter((point) => ticked.some((at) => question?.points[at] === point));
+  return (mistakes ?? 0) > 0 || said.length < counted.length / 2;
+}
+
+export function resultsOf(scores: readonly ListedScore[], level: Level): Readonly<Record<string, QuestionResult>> {
   const found: Record<string, QuestionResult> = {};
-  const level = await findDepth(userId);
-  for (const { questionId, ticked, at } of await listScores(userId)) {
+  for (const score of scores) {
+    const { questionId, ticked, at, isMock, isSpoken } = score;
     const points = questionById(questionId)?.points ?? [];
     const own = points.filter((point, place) => ticked.includes(place) && !isAbove(point.level, level));
     const before = found[questionId];
-    const best = Math.max(before?.best ?? 0, own.length);
-    found[questionId] = { attempts: (before?.attempts ?? 0) + 1, best: best === 0 ? null : best, last: at };
+    found[questionId] = {
+      attempts: (before?.attempts ?? 0) + 1,
+      best: Math.max(before?.best ?? 0, own.length) || null,
+      last: at,
+      help: isMock ? 'mock' : isSpoken ? 'words' : 'template',
+      isWeak: isWeak(score, level),
+    };
   }
   return found;
+}
+
+export async function resultsByQuestion(userId: string): Promise<Readonly<Record<string, QuestionResult>>> {
+  return resultsOf(await listScores(userId), await findDepth(userId));
 }
 
 type Ticks = { readonly id: string; readonly questionId: string; readonly ticked: readonly number[] };

@@ -8,7 +8,7 @@ import { wizard } from '#content/wizard.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
 import { drawnBy } from '#lib/chance.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
-import { type ListedScore, listScores } from '#lib/node/store/attempts.ts';
+import { listScores } from '#lib/node/store/attempts.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import type { Mock, MockChange } from '#lib/practice/interview/mock.ts';
 import { countedPoints } from '#lib/practice/interview/score.ts';
@@ -16,11 +16,11 @@ import type { CaseChange, MockCase } from '#lib/practice/mock/case.ts';
 import { chooseCase } from '#lib/practice/mock/choose.ts';
 import { factsAfter, type Inquiry } from '#lib/practice/mock/facts.ts';
 import { misfitOf } from '#lib/practice/mock/misfit.ts';
-import type { Level } from '#lib/practice/rubric.ts';
 import { wizardHref } from '#lib/wizard/address.ts';
 import type { Answers } from '#lib/wizard/tree.ts';
 import { type Recommendation, walk } from '#lib/wizard/walk.ts';
 import { untaughtPoints } from '../plan/taught.ts';
+import { resultsOf } from './attempts.ts';
 
 export function outcomeOf(answers: Answers): Recommendation {
   const step = walk(wizard, answers);
@@ -57,24 +57,21 @@ export const allCases: readonly HiddenCase[] = settings.flatMap(({ id: setting, 
 
 export const caseByKey = (key: string): HiddenCase | undefined => allCases.find((one) => one.key === key);
 
-/** It had a mistake, or less than half of the points that counted. */
-function isWeak({ questionId, ticked, mistakes, untaught }: ListedScore, level: Level): boolean {
-  const rubric = rubricOf(questionId);
-  const counted = countedPoints(rubric, level, untaught);
-  const said = counted.filter((point) => ticked.includes(rubric.points.indexOf(point)));
-  return (mistakes ?? 0) > 0 || said.length < counted.length / 2;
-}
-
-/** `userId` is null for a visitor. `number` counts the learner's mocks, from 1. */
-export async function nextMock(userId: string | null): Promise<{ key: string; prompt: string; number: number }> {
+/** `userId` is null for a visitor. Without `chosen`, any question can come. `number` counts the mocks, from 1. */
+export async function nextMock(
+  userId: string | null,
+  chosen?: string,
+): Promise<{ key: string; prompt: string; number: number }> {
   const [level, scores, untaught] = userId
     ? await Promise.all([findDepth(userId), listScores(userId), untaughtPoints(userId)])
     : [defaultDepth, [], null];
-  const candidates = allCases.map(({ key, prompt, questionId }) => {
-    const last = scores.findLast((score) => score.questionId === questionId);
+  const results = resultsOf(scores, level);
+  const allowed = allCases.filter(({ questionId }) => chosen === undefined || questionId === chosen);
+  const candidates = allowed.map(({ key, prompt, questionId }) => {
+    const result = results[questionId];
     const own = countedPoints(rubricOf(questionId), level);
     const unknown = own.filter(({ id }) => untaught?.get(questionId)?.includes(id));
-    const past = { isWeak: last !== undefined && isWeak(last, level), answeredAt: last?.at.getTime() ?? 0 };
+    const past = { isWeak: result?.isWeak ?? false, answeredAt: result?.last.getTime() ?? 0 };
     return { key, prompt, questionId, untaught: unknown.length, ...past };
   });
   const mocks = scores.filter(({ isMock }) => isMock);

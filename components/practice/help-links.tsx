@@ -1,0 +1,41 @@
+// The three degrees of help with one question: template, own words, mock.
+import type { ReactNode } from 'react';
+import { Anchor } from '#components/ui/anchor.tsx';
+import { type Help, helps } from '#lib/practice/interview/help.ts';
+
+const helpNames: Readonly<Record<Help, string>> = { template: 'Template', words: 'Own words', mock: 'Mock' };
+const notes: Readonly<Record<Help, string>> = {
+  template: 'Pick the parts of an answer',
+  words: 'Say or type it yourself',
+  mock: 'Ask for the facts first',
+};
+
+export const helpHref = (id: string, help: Help): string =>
+  ({ template: `/practice/${id}/build`, words: `/practice/${id}`, mock: `/practice/mock?question=${id}` })[help];
+
+type Props = {
+  readonly questionId: string;
+  /** Tells the questions of a list apart for a screen reader. */
+  readonly title?: string;
+  /** The one that this page is, or that comes next. */
+  readonly current?: Help;
+  readonly isExplained?: boolean;
+};
+
+export function HelpLinks({ questionId, title, current, isExplained = false }: Props): ReactNode {
+  return (
+    <div className="grid max-w-md grid-cols-3 divide-x divide-line rounded-[3px] border border-line font-sans text-sm">
+      {helps.map((help) => (
+        <Anchor
+          key={help}
+          href={helpHref(questionId, help)}
+          aria-label={title && `${helpNames[help]}: ${title}`}
+          aria-current={help === current ? 'step' : undefined}
+          className="min-h-11 px-2 py-3 text-center font-medium text-accent no-underline hover:bg-raised aria-[current]:bg-accent-soft aria-[current]:text-ink aria-[current]:shadow-[inset_0_-2px_var(--accent)]"
+        >
+          {helpNames[help]} {isExplained && <span className="mt-0.5 block font-normal text-muted">{notes[help]}</span>}
+        </Anchor>
+      ))}
+    </div>
+  );
+}

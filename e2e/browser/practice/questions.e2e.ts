@@ -1,0 +1,60 @@
+// Practice's first screen, and the three degrees of help with every question.
+import { expect, type Locator, type Page } from '@playwright/test';
+import { cases } from '#content/mock-cases.ts';
+import { allQuestions } from '#lib/node/course/practice/questions.ts';
+import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
+import { objectionsInBothThemes } from '../../support/axe.ts';
+import { hydrated } from '../../support/scripts.ts';
+import { test } from '../../support/test.ts';
+import { expectUnderThumb } from './thumb.fixture.ts';
+
+test.use({ viewport: { width: 390, height: 844 } });
+
+const link = (within: Locator | Page, name: RegExp | string): Locator => within.getByRole('link', { name });
+const next = (page: Page): Locator => page.getByRole('region', { name: 'Your next question' });
+const heading = (page: Page): Locator => page.getByRole('heading', { level: 1 });
+
+test('the first screen names the template, and help fades with each attempt', async ({ page }) => {
+  await page.goto('/practice');
+  for (const name of [/^Template/, /^Own words/, /^Mock/]) await expect(link(next(page), name)).toBeInViewport();
+  await expect(link(page, /^Puzzles/)).toBeInViewport();
+  expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThan(5 * 844);
+  expect(await objectionsInBothThemes(page, { within: 'main', targets: true })).toEqual([]);
+  await expectUnderThumb(link(page, 'Start with the template'));
+  await link(page, 'Start with the template').click();
+  await expect(page).toHaveURL('/practice/booking/build');
+
+  await link(page, 'Own words').click();
+  await expect(page).toHaveURL('/practice/booking');
+  const points = rubricOf('booking').points.slice(0, 5);
+  for (const [said, main] of [
+    [points.slice(0, 1), 'Answer in your own words'],
+    [points, 'Start the mock'],
+  ] as const) {
+    await hydrated(page.getByLabel('Your answer'));
+    await page.getByLabel('Your answer').fill(said.map(({ reply }) => reply).join(' '));
+    await page.getByRole('button', { name: /^Done/ }).click();
+    await expect(page.locator('[data-verdict]')).toBeVisible();
+    await page.goto('/practice');
+    await link(page, main).click();
+  }
+  await expect(page).toHaveURL('/practice/mock?question=booking');
+});
+
+for (const { id, title, asks } of allQuestions()) {
+  test(`${id} opens in the template, in own words and as a mock with its own facts`, async ({ page }) => {
+    async function open(help: string): Promise<void> {
+      await page.goto('/practice');
+      await link(page, `${help}: ${title}`).click();
+    }
+    await open('Template');
+    await expect(page).toHaveTitle(new RegExp(title));
+    await open('Own words');
+    await expect(heading(page)).toHaveText(asks);
+    await open('Mock');
+    await hydrated(page.getByLabel('Your question'));
+    await page.getByLabel('Your question').fill('What exactly goes wrong?');
+    await page.getByRole('button', { name: /^Ask/ }).click();
+    await expect(page.getByRole('list', { name: 'Your questions' })).toContainText(cases[id]!.facts.what);
+  });
+}

@@ -1,0 +1,27 @@
+// Which question a learner should answer next, and with how much help.
+
+/** From the most help to the least. */
+export const helps = ['template', 'words', 'mock'] as const;
+export type Help = (typeof helps)[number];
+
+/** A learner's last attempt at a question, and how many they have made. */
+export type Tried = { readonly attempts: number; readonly last: Date; readonly help: Help; readonly isWeak: boolean };
+
+/** After this many, another question teaches more than another try. */
+const maxAttemptsInARow = 4;
+
+/** The template comes once. A mock waits for a good answer in the learner's own words. */
+export function helpAfter(tried: Tried | undefined): Help {
+  if (!tried) return 'template';
+  return tried.help === 'template' || tried.isWeak ? 'words' : 'mock';
+}
+
+/** The learner stays with a question until its mock. Then comes a new one, or else the one that has waited longest. */
+export function nextQuestion(ids: readonly string[], tried: Readonly<Record<string, Tried>>): string {
+  const newestFirst = Object.entries(tried)
+    .filter(([id]) => ids.includes(id))
+    .sort(([, one], [, two]) => two.last.getTime() - one.last.getTime());
+  const [id, latest] = newestFirst[0] ?? [];
+  if (id && latest && latest.help !== 'mock' && latest.attempts % maxAttemptsInARow !== 0) return id;
+  return ids.find((one) => !tried[one]) ?? newestFirst.at(-1)![0];
+}
