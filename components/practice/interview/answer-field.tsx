@@ -27,7 +27,7 @@ type Props = {
   /** For a browser without script: where the form posts, and why the last post was refused. */
   readonly action?: (form: FormData) => void;
   readonly refusal?: string | undefined;
-  /** More controls for the row of buttons. */
+  /** One short button for the bar, beside the main one. */
   readonly children?: ReactNode;
 };
 
@@ -110,6 +110,17 @@ export function AnswerField(props: Props) {
         <span role="status" className="grow text-accent">
           {isListening && 'Listening'}
         </span>
+        {(isListening || (text !== '' && (canSpeak || seconds !== null))) && (
+          <Button
+            variant="plain"
+            size="small"
+            className="-my-3 self-center"
+            disabled={isSending}
+            onClick={isListening ? pause : canSpeak ? speak : watch.toggle}
+          >
+            {canSpeak ? 'Speak' : isListening || watch.running ? 'Pause' : 'Resume'}
+          </Button>
+        )}
         {seconds !== null && <Countdown seconds={seconds} taken={watch.seconds} />}
       </div>
       <textarea
@@ -135,22 +146,13 @@ export function AnswerField(props: Props) {
           </Button>
         </p>
       )}
+      <SpeechDownload speech={speech} />
       <Actions>
         <Button type="submit" variant="primary" aria-disabled={isSending} className={mainButtonClass}>
           {startsWithSpeak && <span className="size-2.5 rounded-full bg-current" />}
           {startsWithSpeak ? 'Speak' : isSending ? 'Checking…' : button} <Kbd>ctrl enter</Kbd>
         </Button>
-        {(isListening || (text !== '' && (canSpeak || seconds !== null))) && (
-          <Button
-            className="min-h-13"
-            disabled={isSending}
-            onClick={isListening ? pause : canSpeak ? speak : watch.toggle}
-          >
-            {canSpeak ? 'Speak' : isListening || watch.running ? 'Pause' : 'Resume'}
-          </Button>
-        )}
         {props.children}
-        <SpeechDownload speech={speech} />
       </Actions>
     </form>
   );
@@ -180,7 +182,13 @@ function Countdown({ seconds, taken }: { seconds: number; taken: number }) {
 function SpeechDownload({ speech: { state, install } }: { speech: Dictation }) {
   if (state !== 'downloadable' && state !== 'installing') return null;
   return (
-    <Button variant="plain" size="small" aria-disabled={state === 'installing'} onClick={install}>
+    <Button
+      variant="plain"
+      size="small"
+      className="self-start"
+      aria-disabled={state === 'installing'}
+      onClick={install}
+    >
       {state === 'installing' ? 'Downloading…' : 'Download speech recognition'}
     </Button>
   );

@@ -1,21 +1,23 @@
 // The result of an attempt: the verdict, the strong answer beside the learner's, the cards that were made, and the
 // change since the last attempt.
-import { type ReactNode, useId } from 'react';
 import { Figure } from '#components/diagram/figure.tsx';
 import { StepEnd } from '#components/plan/step-end.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import { Kbd } from '#components/ui/kbd.tsx';
-import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
+import { Actions, MainLink } from '#components/ui/screen.tsx';
 import type { Figure as Shown } from '#lib/diagram/diagram.ts';
+import { saidIn } from '#lib/practice/interview/interview.ts';
 import { compareScores, isScored, scoreOf } from '#lib/practice/interview/score.ts';
 import type { MockSummary } from '#lib/practice/mock/report.ts';
 import { gapById, type Point } from '#lib/practice/rubric.ts';
+import { HelpLinks } from '../help-links.tsx';
 import { AttemptList, type ListedAttempt } from './attempt-list.tsx';
-import { Findings, VerdictHeading } from './findings-screen.tsx';
+import { Findings } from './findings.tsx';
+import { VerdictHeading } from './findings-screen.tsx';
 import { verdictOn } from './follow-up-screens.tsx';
 import { MockReport } from './mock-report.tsx';
+import { Part } from './part.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
 export type InterviewEnding = {
@@ -34,20 +36,32 @@ type Props = InterviewEnding & { live: LiveInterview; isTonight: boolean; onward
 export function EndScreen({ live, asks, strong, figure, earlier, lastMock, isTonight, onward: [main, other] }: Props) {
   const { questionId, rubric, interview } = live;
   const { mock } = interview;
+  const more = (
+    <>
+      <LaterWords live={live} />
+      {interview.answer.notes && (
+        <Part title="In one piece, to say aloud">
+          <p className="font-serif text-[1.1875rem]/[1.6] wrap-anywhere">{interview.answer.text}</p>
+        </Part>
+      )}
+    </>
+  );
   return (
     <>
-      {mock ? (
-        <MockReport live={live} mock={mock} last={lastMock} />
-      ) : (
-        <VerdictHeading live={live} asks={asks} isOver />
-      )}
-      <div className="grid grid-cols-1 gap-x-14 gap-y-8 lg:grid-cols-2">
-        <Part title="Your answer">
-          <Findings live={live} />
-          <LaterWords live={live} />
-          {interview.answer.notes && <Paragraph text={interview.answer.text} />}
-        </Part>
-        <Part title="A strong answer">
+      <div className="grid grid-cols-1 gap-x-14 lg:grid-cols-2 lg:grid-rows-[auto_1fr]">
+        <div>
+          {mock ? (
+            <MockReport live={live} mock={mock} last={lastMock}>
+              {more}
+            </MockReport>
+          ) : (
+            <>
+              <VerdictHeading live={live} asks={asks} isOver />
+              <Findings live={live}>{more}</Findings>
+            </>
+          )}
+        </div>
+        <Part title="A strong answer" className="max-lg:mt-6 lg:row-span-2">
           <div className="space-y-3 border-t border-line py-3 font-serif text-[1.1875rem]/[1.6]">
             <Figure figure={figure} />
             {strong.map((paragraph) => (
@@ -60,8 +74,13 @@ export function EndScreen({ live, asks, strong, figure, earlier, lastMock, isTon
             A weak answer, and the sources
           </Anchor>
         </Part>
-        <Cards points={rubric.points.filter(({ id }) => interview.cards?.includes(id))} />
-        <Comparison live={live} earlier={earlier} />
+        <div>
+          <Cards points={rubric.points.filter(({ id }) => interview.cards?.includes(id))} />
+          <Comparison live={live} earlier={earlier} />
+          <Part title="This question again">
+            <HelpLinks questionId={questionId} />
+          </Part>
+        </div>
       </div>
       {mock ? <StepEnd kind="mock" isMain /> : <StepEnd kind="answer" id={questionId} isMain />}
       {isTonight ? (
@@ -70,9 +89,7 @@ export function EndScreen({ live, asks, strong, figure, earlier, lastMock, isTon
         </Anchor>
       ) : (
         <Actions>
-          <Anchor href={main.href} data-enter="" className={`${buttonClass('primary')} ${mainButtonClass}`}>
-            {main.label} <Kbd>enter</Kbd>
-          </Anchor>
+          <MainLink href={main.href}>{main.label}</MainLink>
           <Anchor href={other.href} className={buttonClass('plain')}>
             {other.label}
           </Anchor>
@@ -82,49 +99,33 @@ export function EndScreen({ live, asks, strong, figure, earlier, lastMock, isTon
   );
 }
 
-function Part({ title, children }: { title: string; children: ReactNode }) {
-  const id = useId();
-  return (
-    <section aria-labelledby={id}>
-      <h2 id={id} className="mb-2 text-[0.9375rem] font-[600]">
-        {title}
-      </h2>
-      {children}
-    </section>
-  );
-}
-
-function Paragraph({ text }: { text: string }) {
-  return (
-    <details>
-      <summary className="cursor-pointer py-3 text-[0.9375rem] text-muted">In one piece, to say aloud</summary>
-      <p className="font-serif text-[1.1875rem]/[1.6] wrap-anywhere">{text}</p>
-    </details>
-  );
-}
-
 function LaterWords({ live: { rubric, interview } }: { live: LiveInterview }) {
   const replies = interview.followUps.flatMap(({ gap: id, reply }) => {
     const gap = gapById(rubric, id);
-    return gap && reply ? { asked: gap.ask, text: reply.text, verdict: verdictOn(rubric, reply, gap) } : [];
+    if (!gap || !reply) return [];
+    const mistakes = saidIn(rubric, reply).mistakes.map((one) => `Wrong: ${gapById(rubric, one)?.label}.`);
+    return { asked: gap.ask, text: reply.text, verdict: [`${verdictOn(rubric, reply, gap)}.`, ...mistakes].join(' ') };
   });
   const mends = interview.rounds
     .filter(({ source, text }) => source === 'mended' && text !== '')
     .map(({ text }) => ({ asked: 'In the attack', text, verdict: null }));
   if (replies.length + mends.length === 0) return null;
   return (
-    <details>
-      <summary className="cursor-pointer py-3 text-[0.9375rem] text-muted">Your replies</summary>
+    <Part title="Your replies">
       {[...replies, ...mends].map(({ asked, text, verdict }, at) => (
         <div key={at} className="border-t border-line py-3 text-sm">
           <p className="text-muted">
             <InlineCode text={asked} />
           </p>
           <p className="my-1 font-serif text-lg wrap-anywhere">{text}</p>
-          {verdict && <p className="font-medium">{verdict}</p>}
+          {verdict && (
+            <p className="font-medium">
+              <InlineCode text={verdict} />
+            </p>
+          )}
         </div>
       ))}
-    </details>
+    </Part>
   );
 }
 

@@ -1,12 +1,11 @@
-// What was heard in the first answer, for the learner to read, with a test for each doubt.
+// The screen after the first answer: its verdict, its findings, and the way on.
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { Actions, Heading, MainButton } from '#components/ui/screen.tsx';
 import { nextGap } from '#lib/practice/interview/gaps.ts';
 import { verdictOf } from '#lib/practice/interview/verdict.ts';
 import { describeVerdict, headingOf } from '#lib/practice/interview/wording.ts';
-import { HeardText } from './heard-text.tsx';
-import { Missing } from './missing.tsx';
+import { Count, Findings } from './findings.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
 /** A rehearsal has no follow-ups and no attack. */
@@ -56,21 +55,10 @@ export function VerdictHeading({
       <div aria-live="polite">
         <Heading>{headingOf(verdict, isOver)}</Heading>
         <p data-verdict="" className="mt-2 text-lg">
-          {describeVerdict(verdict)}
+          <Count text={describeVerdict(verdict)} />
         </p>
       </div>
-      <p className="mb-6 text-lg text-muted">{asks}</p>
-    </>
-  );
-}
-
-export function Findings({ live: { rubric, interview, press } }: { live: LiveInterview }) {
-  const pick =
-    interview.stage === 'end' ? undefined : (id: string, option: number) => press({ kind: 'pick', id, option });
-  return (
-    <>
-      <HeardText rubric={rubric} turn={interview.answer} onPick={pick} />
-      <Missing rubric={rubric} interview={interview} onPick={pick} />
+      <p className="mb-5 text-muted">{asks}</p>
     </>
   );
 }

@@ -9,9 +9,10 @@ import { AnswerField } from './answer-field.tsx';
 import { NextButton } from './findings-screen.tsx';
 import { GapCardButton } from './gap-card-button.tsx';
 import { HeardText } from './heard-text.tsx';
+import { Part } from './part.tsx';
 import { Quote } from './quote.tsx';
 import { LessonLink } from './remark.tsx';
-import { TestQuestion } from './test-question.tsx';
+import { MainTest } from './test-question.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
 type Props = { live: LiveInterview; gap: Gap };
@@ -49,37 +50,44 @@ export function ReplyScreen({ live, gap }: Props) {
   const reply = interview.followUps.at(-1)?.reply ?? null;
   const isOpen = reply !== null && isDoubtful(rubric, reply, gap);
   const pick = (id: string, option: number) => press({ kind: 'pick', id, option });
+  const next = <NextButton live={live} />;
+  const strong = (
+    <Part title="A strong reply" className="mt-2 border-t border-ink pt-3">
+      <p className="font-serif text-[1.1875rem]/[1.6]">
+        <InlineCode text={gap.reply} />
+      </p>
+      {!(reply && closes(rubric, reply, gap)) && (
+        <p className="flex flex-wrap gap-x-4">
+          <LessonLink label={gap.label} section={gap.section} />
+          <GapCardButton kind="follow-up" gap={gap} label="this follow-up" />
+        </p>
+      )}
+    </Part>
+  );
   return (
     <>
       <div aria-live="polite">
         <Heading>{verdictOn(rubric, reply, gap)}</Heading>
       </div>
-      <p className="mt-2 mb-6 max-w-[46rem] text-lg text-muted">
+      <p className="mt-2 mb-6 text-lg text-muted">
         <InlineCode text={gap.ask} />
       </p>
       {reply && <HeardText rubric={rubric} turn={reply} />}
-      {reply && (isOpen || reply.picks) && (
-        <div className="border-t border-line py-3">
-          <TestQuestion gap={gap} turn={reply} onPick={pick} lead="Which do you mean?" />
-        </div>
-      )}
-      {!isOpen && (
+      {reply && (isOpen || reply.picks) ? (
+        <MainTest
+          gap={gap}
+          turn={reply}
+          onPick={pick}
+          lead="Which do you mean?"
+          onSkip={() => press({ kind: 'next' })}
+          next={next}
+        >
+          {strong}
+        </MainTest>
+      ) : (
         <>
-          <section className="border-t border-ink pt-3">
-            <h2 className="mb-1 text-[0.9375rem] font-medium">A strong reply</h2>
-            <p className="max-w-[46rem] font-serif text-[1.1875rem]/[1.6]">
-              <InlineCode text={gap.reply} />
-            </p>
-            {!(reply && closes(rubric, reply, gap)) && (
-              <p className="flex flex-wrap gap-x-4">
-                <LessonLink label={gap.label} section={gap.section} />
-                <GapCardButton kind="follow-up" gap={gap} label="this follow-up" />
-              </p>
-            )}
-          </section>
-          <Actions>
-            <NextButton live={live} />
-          </Actions>
+          {strong}
+          <Actions>{next}</Actions>
         </>
       )}
     </>

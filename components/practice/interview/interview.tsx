@@ -3,9 +3,8 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import type { ShownExercise } from '#components/code/exercise/exercise-play.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
-import { buttonClass } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
-import { Actions, MainButton, mainButtonClass, Screen } from '#components/ui/screen.tsx';
+import { Actions, MainButton, MainLink, Screen } from '#components/ui/screen.tsx';
 import { showProgress, showStage, useEvening } from '#lib/browser/evening.ts';
 import { currentStep } from '#lib/plan/shown.ts';
 import type { AttackResult } from '#lib/practice/attack/result.ts';
@@ -88,7 +87,7 @@ export function SpokenInterview({ saved, ending, exercise }: Props) {
   }
 
   return (
-    <Frame live={live}>
+    <Frame live={live} isNarrow={!['attack', 'code', 'end'].includes(stage)}>
       {stage === 'code' && exercise ? (
         <CodeScreen live={live} exercise={exercise} finish={leave} />
       ) : (
@@ -121,7 +120,7 @@ export function TemplateResult({
   const live = useInterview(saved);
   const onward = [
     { href: `/practice/${live.questionId}/${live.attemptId}/attack`, label: 'Attack this design' },
-    { href: formHref, label: 'Try again from this answer' },
+    { href: formHref, label: 'Change it' },
   ] as const;
   return (
     <Frame live={live}>
@@ -136,11 +135,7 @@ export function TemplateResult({
 export function TemplateAttack({ saved }: { saved: SavedInterview }) {
   const live = useInterview(saved);
   const question = `/practice/${live.questionId}`;
-  const onward = (
-    <Anchor href={`${question}?again`} data-enter="" className={`${buttonClass('primary')} ${mainButtonClass}`}>
-      Say it aloud
-    </Anchor>
-  );
+  const onward = <MainLink href={`${question}?again`}>Say it aloud</MainLink>;
   return (
     <Frame live={live}>
       <Screen>
@@ -153,20 +148,16 @@ export function TemplateAttack({ saved }: { saved: SavedInterview }) {
   );
 }
 
-function Frame({
-  live: { questionId, attemptId, interview, trouble, isSaved },
-  children,
-}: {
-  live: LiveInterview;
-  children: ReactNode;
-}) {
+type FrameProps = { live: LiveInterview; isNarrow?: boolean; children: ReactNode };
+
+function Frame({ live: { questionId, attemptId, interview, trouble, isSaved }, isNarrow, children }: FrameProps) {
   useEffect(() => {
     showStage(stageNames[interview.stage] ?? null);
     return () => showStage(null);
   }, [interview.stage]);
   const message = trouble && refusals[trouble];
   return (
-    <article className="page page-wide group/interview" data-saved={isSaved}>
+    <article className={`page group/interview ${isNarrow ? '' : 'page-wide'}`} data-saved={isSaved}>
       <EnterClicksMainButton />
       <p role="status" className={message ? 'mb-5 border-l-2 border-ink pl-3' : ''}>
         {message}

@@ -1,8 +1,10 @@
-// The top of a mock's result: the level reached, the one thing to fix first, and how each part went.
+// A mock's result: the level reached, the one thing to fix first, how each part went, and a fold with the rest.
 
+import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Heading } from '#components/ui/screen.tsx';
+import { wordsOf } from '#lib/practice/interview/first-fix.ts';
 import type { Mock } from '#lib/practice/interview/mock.ts';
 import { verdictOf } from '#lib/practice/interview/verdict.ts';
 import { describeVerdict, inWords, levelNames } from '#lib/practice/interview/wording.ts';
@@ -17,6 +19,8 @@ import {
   summaryOf,
 } from '#lib/practice/mock/report.ts';
 import { FactList } from '../interviewer/fact-list.tsx';
+import { Count, FixFirst, OtherFindings } from './findings.tsx';
+import { Part } from './part.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
 const changeWords = { right: 'Right design', wrong: 'Wrong design', skipped: 'Skipped' } as const;
@@ -30,9 +34,10 @@ const attackWords = {
 
 const describeAsking = ({ asked, deciding }: MockSummary): string => `${asked} of ${deciding} key facts`;
 
-type Props = { live: LiveInterview; mock: Mock; last: MockSummary | undefined };
+type Props = { live: LiveInterview; mock: Mock; last: MockSummary | undefined; children: ReactNode };
 
-export function MockReport({ live: { rubric, interview }, mock, last }: Props) {
+export function MockReport({ live, mock, last, children }: Props) {
+  const { rubric, interview } = live;
   const now = summaryOf(rubric, interview, mock);
   const verdict = verdictOf(rubric, interview);
   const fix = fixFirst(rubric, interview, mock);
@@ -47,37 +52,36 @@ export function MockReport({ live: { rubric, interview }, mock, last }: Props) {
     ...(last ? [['Last mock', describeLast(last)]] : []),
   ];
   return (
-    <div className="mb-8 max-w-[46rem]">
+    <>
       <Heading>{now.level ? `Level reached: ${levelNames[now.level].toLowerCase()}` : 'No level reached yet'}</Heading>
-      <p className="mt-2 mb-5 text-lg text-muted">{mock.prompt}</p>
+      <p className="mt-2 mb-5 text-muted">{mock.prompt}</p>
       {fix && (
-        <section aria-labelledby="fix-first" className="mb-3 border-t border-ink pt-3">
-          <h2 id="fix-first" className="text-[0.9375rem] font-[600]">
-            Fix first
-          </h2>
-          <p className="mt-1 font-serif text-[1.1875rem]/[1.5]">
+        <FixFirst said={fix.gap && wordsOf(rubric, interview, fix.gap)}>
+          <p>
             <InlineCode text={fix.text} />
           </p>
           <Anchor href={fix.href} className="inline-block py-3 text-sm">
             {fix.link}
           </Anchor>
-        </section>
+        </FixFirst>
       )}
       <dl data-verdict="" className="text-[0.9375rem]">
-        {rows.map(([name, value]) => (
+        {rows.map(([name, value = '']) => (
           <div key={name} className="grid grid-cols-[6.5rem_1fr] gap-x-4 border-t border-line py-2">
             <dt className="text-muted">{name}</dt>
-            <dd>{value}</dd>
+            <dd>{name === 'Your design' ? <Count text={value} /> : value}</dd>
           </div>
         ))}
       </dl>
-      <details className="border-t border-line">
-        <summary className="cursor-pointer py-3 text-[0.9375rem] text-muted">All the facts</summary>
-        <FactList facts={mock.facts} />
-      </details>
-      <Anchor href={mock.wizardHref} className="inline-block py-3 text-sm">
-        Open the wizard with these facts
-      </Anchor>
-    </div>
+      <OtherFindings live={live}>
+        {children}
+        <Part title="All the facts">
+          <FactList facts={mock.facts} />
+          <Anchor href={mock.wizardHref} className="inline-block py-3 text-sm">
+            Open the wizard with these facts
+          </Anchor>
+        </Part>
+      </OtherFindings>
+    </>
   );
 }

@@ -1,5 +1,4 @@
 // The two screens that only a mock has: the facts that the learner did not ask for, and the changed constraint.
-import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Actions, Heading, MainButton } from '#components/ui/screen.tsx';
 import { changeId, type Mock } from '#lib/practice/interview/mock.ts';
@@ -7,7 +6,7 @@ import { rightOption } from '#lib/practice/interview/options.ts';
 import { decidingFacts } from '#lib/practice/mock/facts.ts';
 import { FactList } from '../interviewer/fact-list.tsx';
 import { NextButton } from './findings-screen.tsx';
-import { TestQuestion } from './test-question.tsx';
+import { MainTest } from './test-question.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
 type Props = { live: LiveInterview; mock: Mock };
@@ -37,34 +36,24 @@ export function ChangeScreen({ live: { press }, mock: { change, picked } }: Prop
     <>
       <Heading isLong>{change.suppose}</Heading>
       <div className="mt-5">
-        <TestQuestion
+        <MainTest
           gap={{ id: changeId, ask: 'Which design fits now?', right, wrong }}
           turn={{ picks: picked === undefined ? {} : { [changeId]: picked } }}
           onPick={(id, option) => press({ kind: 'pick', id, option })}
-        />
+          onSkip={next}
+          next={<MainButton onClick={next}>Attack my design</MainButton>}
+        >
+          {explained.map((option) => (
+            <p key={option} className="mt-3 font-serif text-[1.0625rem]">
+              <b className="font-sans text-[0.9375rem] font-medium">
+                {option === rightOption ? 'Why the right one fits.' : 'Why yours fails.'}
+              </b>{' '}
+              <InlineCode text={change.options[option]!.why} />
+            </p>
+          ))}
+          <p className="mt-3 text-sm text-muted">The attack goes back to the first facts.</p>
+        </MainTest>
       </div>
-      <div aria-live="polite" className="max-w-[46rem]">
-        {explained.map((option) => (
-          <p key={option} className="mt-3 font-serif text-[1.0625rem]">
-            <b className="font-sans text-[0.9375rem] font-medium">
-              {option === rightOption ? 'Why the right one fits.' : 'Why yours fails.'}
-            </b>{' '}
-            <InlineCode text={change.options[option]!.why} />
-          </p>
-        ))}
-      </div>
-      <Actions>
-        {picked === undefined ? (
-          <Button variant="plain" onClick={next}>
-            Skip
-          </Button>
-        ) : (
-          <>
-            <p className="mb-2 w-full text-sm text-muted">The attack goes back to the first facts.</p>
-            <MainButton onClick={next}>Attack my design</MainButton>
-          </>
-        )}
-      </Actions>
     </>
   );
 }

@@ -17,7 +17,16 @@ const smallLink =
 export function Remark({ gap, sure, turn, onPick }: Props) {
   const said = turn.corrections[gap.id] ?? (sure || undefined);
   const isTested = !sure && (said === undefined || gap.id in (turn.picks ?? {}));
-  const test = onPick && isTested && <TestQuestion gap={gap} turn={turn} onPick={onPick} />;
+  const test = onPick && isTested && (
+    <>
+      <Verdict
+        word="Unsure"
+        title=""
+        why={`This may ${isMistake(gap) ? 'be a mistake' : 'earn a point'}. Answer to settle it.`}
+      />
+      <TestQuestion gap={gap} turn={turn} onPick={onPick} />
+    </>
+  );
   if (!isMistake(gap))
     return (
       <div>

@@ -5,6 +5,7 @@ import { objectionsInBothThemes } from '../../support/axe.ts';
 import { byKeyboard, byThumb, type Hand } from '../../support/hands.ts';
 import { collectErrors, holdScripts, hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
+import { expectUnderThumb } from './thumb.fixture.ts';
 
 const weak =
   'um so i would take a redis lock on the seat with a ttl of thirty seconds then read the seat and write the booking and the lock ' +
@@ -18,6 +19,7 @@ const heading = (page: Page) => page.getByRole('heading', { level: 1 });
 const button = (page: Page, name: RegExp | string) => page.getByRole('button', { name }).first();
 const region = (page: Page, name: string) => page.getByRole('region', { name });
 const verdict = (page: Page) => page.locator('[data-verdict]');
+const fold = (page: Page) => page.locator('summary', { hasText: 'All findings' });
 const refusal = (page: Page) => page.getByRole('main').getByRole('alert');
 const saved = (page: Page) => expect(page.locator('[data-saved=true]')).toBeVisible();
 
@@ -41,9 +43,16 @@ async function answerAndCorrect(page: Page, press: Hand): Promise<void> {
   const html = await (await page.goto('/practice/booking'))?.text();
   expect(html).not.toMatch(/conditional.update|unique constraint/i);
   await expectScreen(page, 'How do you sell each seat');
+  await expectUnderThumb(button(page, /^Done/));
   await say(page, press, weak);
   await expectScreen(page, 'Senior bar not met yet');
   await expect(verdict(page)).toContainText(/^1 of 5 points, \d mistake/);
+  await expect(region(page, 'Fix first')).toContainText(/You said: .*only one server can sell it.*Wrong/);
+  await expect(page.getByRole('button', { name: 'Make it a card' })).toHaveCount(1);
+  await expect(fold(page)).toContainText('4 missing points');
+  await expectUnderThumb(button(page, /^First follow-up/));
+  await press(page, fold(page));
+  await expectScreen(page, 'Senior bar not met yet');
   await expect(page.getByRole('listitem').filter({ hasText: point('payment-order').label })).toContainText('capture');
   // Claiming a point is not enough, and a wrong option gets no second try.
   const { label, right, wrong } = point('unique-constraint');
@@ -57,6 +66,7 @@ async function answerAndCorrect(page: Page, press: Hand): Promise<void> {
 async function replyToFollowUps(page: Page, press: Hand): Promise<void> {
   await press(page, button(page, /^First follow-up/));
   await expectScreen(page, 'What stops its write?');
+  await expectUnderThumb(button(page, /^Done/));
   await say(page, press, 'I would make the TTL much longer, so the lock can never expire while the server works.');
   await expectScreen(page, 'Not fixed yet');
   await press(page, button(page, /^Next follow-up/));
@@ -88,7 +98,9 @@ async function mendDesign(page: Page, press: Hand): Promise<void> {
   await press(page, button(page, /^Show my result/));
   await expect(heading(page)).toHaveText('Senior bar not met');
   await expect(verdict(page)).toContainText(/^2 of 5 points/);
-  await expect(region(page, 'Your answer')).toContainText(/From your replies.*A hold that expires/);
+  await expect(page.getByRole('button', { name: 'Make it a card' })).toHaveCount(1);
+  await press(page, fold(page));
+  await expect(region(page, 'From your replies')).toContainText('A hold that expires');
 }
 
 async function compareAndRepeat(page: Page, press: Hand): Promise<void> {
@@ -149,6 +161,7 @@ test('the text survives hydration, a refusal, a failed save and a closed tab', a
 test('a point that passed its test is still there after a visit to a lesson', async ({ page }) => {
   await page.goto('/practice/booking');
   await say(page, byKeyboard, mended);
+  await fold(page).click();
   await button(page, `I said this: ${point('expiring-hold').label}`).click();
   await button(page, point('expiring-hold').right).click();
   await page
@@ -158,6 +171,18 @@ test('a point that passed its test is still there after a visit to a lesson', as
   await page.waitForURL(/lessons/);
   await page.goBack();
   await expect(verdict(page)).toHaveText('2 of 5 points');
+});
+
+test('the thing to fix first stays in place with the result of its test', async ({ page }) => {
+  await page.goto('/practice/booking');
+  await say(page, byKeyboard, point('expiring-hold').reply);
+  const { advice, label, right } = point('conditional-update');
+  const first = region(page, 'Fix first');
+  await expect(first).toContainText(advice);
+  await first.getByRole('button', { name: 'I said this' }).click();
+  await button(page, right).click();
+  await expect(first).toContainText(`Said: ${label}`);
+  await expect(button(page, right)).toBeFocused();
 });
 
 test('a guess is tested, and without a design the learner picks one', async ({ page }) => {
@@ -173,6 +198,7 @@ test('a guess is tested, and without a design the learner picks one', async ({ p
   const { wrong, reply } = rubricOf('leader').points.find(({ id }) => id === 'epoch-check');
   await expect(page.getByText(reply)).toHaveCount(0);
   await button(page, wrong[0]).click();
+  await button(page, /^Check/).click();
   await expect(heading(page)).toHaveText('Still missing');
   for (const name of [/^Next follow-up/, /^Skip$/, /^Next follow-up/, /^Skip$/, /^Attack my design/])
     await button(page, name).click();

@@ -7,6 +7,7 @@ import { objectionsInBothThemes } from '../../support/axe.ts';
 import { collectErrors, hydrated } from '../../support/scripts.ts';
 import { reviewCode } from '../../support/site/code-review.ts';
 import { test } from '../../support/test.ts';
+import { expectUnderThumb } from './thumb.fixture.ts';
 
 const heading = (page: Page) => page.getByRole('heading', { level: 1 });
 const button = (page: Page, name: RegExp | string) => page.getByRole('button', { name }).first();
@@ -34,6 +35,7 @@ test('a mock reveals only what is asked, and a strong design without the facts i
   const html = await (await page.goto('/practice/mock'))?.text();
   for (const { facts } of Object.values(cases)) expect(html).not.toContain(facts.what);
   await hydrated(heading(page));
+  await expectUnderThumb(button(page, /^Ask/));
   await ask(page, 'What exactly goes wrong?');
   const reply = await replies(page).innerText();
   const [id] = Object.entries(cases).find(([, { facts }]) => reply.includes(facts.what))!;
@@ -55,7 +57,11 @@ test('a mock reveals only what is asked, and a strong design without the facts i
 
   await button(page, /^Next question/).click();
   await expectScreen(page, 'Now suppose');
+  await expectUnderThumb(button(page, /^Check/));
+  await button(page, /^Check/).click();
+  await expect(page.getByText('Pick an answer first.')).toBeVisible();
   await page.getByRole('group', { name: 'Which design fits now?' }).getByRole('button').first().click();
+  await button(page, /^Check/).click();
   await expect(page.getByText('Why the right one fits.')).toBeVisible();
   await button(page, /^Attack my design/).click();
   await expect(button(page, /^Last question/)).toBeVisible();

@@ -37,7 +37,7 @@ export function headingOf(verdict: InterviewVerdict, isOver: boolean): string {
   return expected.length === 0 ? 'This question is new to you' : `You made the points taught so far${help}`;
 }
 
-const counted = (count: number, noun: string): string | false => count > 0 && `${count} ${plural(count, noun)}`;
+export const counted = (count: number, noun: string): string | false => count > 0 && `${count} ${plural(count, noun)}`;
 const share = (own: number, all: number): string =>
   all === 0 ? 'No point counts yet' : `${own} of ${all} ${plural(all, 'point')}`;
 

@@ -60,14 +60,14 @@ export function levelReached(rubric: Rubric, interview: Interview): Level | null
   return levels.findLast((level) => !isAbove(level, cap) && isReached(level)) ?? null;
 }
 
-export type MockAdvice = { readonly text: string; readonly href: string; readonly link: string };
+export type MockAdvice = { readonly text: string; readonly href: string; readonly link: string; readonly gap?: Gap };
 
 const lesson = (text: string, section: string): MockAdvice => ({
   text,
   href: `/lessons/${section}`,
   link: 'Read the lesson',
 });
-const fixOf = (gap: Gap): MockAdvice => lesson(isMistake(gap) ? gap.correction : gap.advice, gap.section);
+const fixOf = (gap: Gap): MockAdvice => ({ ...lesson(isMistake(gap) ? gap.correction : gap.advice, gap.section), gap });
 const whatToAsk = 'decide#four-questions-in-this-order';
 
 function describeMisfit({ kind, words }: MockMisfit): string {

@@ -1,0 +1,69 @@
+// The one thing that the findings lead with, and a count of what is left for the fold.
+import { type Gap, isMistake, type Rubric } from '../rubric.ts';
+import { openGaps } from './gaps.ts';
+import { doubtsIn, type Interview, type InterviewNote, repliesOf, saidIn, type Turn } from './interview.ts';
+import { standingMistakes, verdictOf } from './verdict.ts';
+import { counted } from './wording.ts';
+
+export type Fix = Gap | InterviewNote;
+
+export const isNote = (fix: Fix): fix is InterviewNote => 'severity' in fix;
+
+const notesOf = ({ answer }: Interview, severity: InterviewNote['severity']): readonly InterviewNote[] =>
+  (answer.notes ?? []).filter((note) => note.severity === severity);
+
+function fixesOf(rubric: Rubric, interview: Interview): Record<'mistakes' | 'open' | 'weak', readonly Fix[]> {
+  const { expected } = verdictOf(rubric, interview);
+  const suspected = doubtsIn(interview.answer).mistakes;
+  const standing = standingMistakes(rubric, interview);
+  return {
+    mistakes: [
+      ...standing.filter(({ central }) => central),
+      ...notesOf(interview, 'wrong'),
+      ...standing.filter(({ central }) => !central),
+    ],
+    open: openGaps(rubric, interview).filter((gap) =>
+      isMistake(gap) ? suspected.includes(gap.id) : expected.includes(gap),
+    ),
+    weak: notesOf(interview, 'weak'),
+  };
+}
+
+const isSuspicion = (fix: Fix): boolean => !isNote(fix) && isMistake(fix);
+
+/** The worst mistake, or else the gravest missing point or suspicion. After the end, no test can settle a suspicion. */
+export function firstFix(rubric: Rubric, interview: Interview): Fix | undefined {
+  const { mistakes, open, weak } = fixesOf(rubric, interview);
+  return mistakes[0] ?? open.find((fix) => interview.stage !== 'end' || !isSuspicion(fix)) ?? weak[0];
+}
+
+/** "2 more mistakes, 1 missing point": all that is left to fix besides `shown`. */
+export function describeRest(rubric: Rubric, interview: Interview, shown: Fix | undefined): string {
+  const { mistakes, open, weak } = fixesOf(rubric, interview);
+  const count = (fixes: readonly Fix[], noun: string): string | false => {
+    const rest = fixes.filter(({ id }) => id !== shown?.id);
+    return counted(rest.length, rest.length < fixes.length ? `more ${noun}` : noun);
+  };
+  const points = open.filter((fix) => !isSuspicion(fix));
+  return [
+    count(mistakes, 'mistake'),
+    count(open.filter(isSuspicion), 'suspected mistake'),
+    count(points, 'missing point'),
+    count(weak, 'weak choice'),
+  ]
+    .filter(Boolean)
+    .join(', ');
+}
+
+/** The turn that a finding is about: the first answer, unless the mistake came only in a reply. */
+export function turnOf(rubric: Rubric, interview: Interview, id: string): Turn {
+  const turns = [interview.answer, ...repliesOf(interview)];
+  return turns.find((turn) => saidIn(rubric, turn).mistakes.includes(id)) ?? interview.answer;
+}
+
+/** The words that a finding rests on. A missing point has none, so it gets the whole answer. */
+export function wordsOf(rubric: Rubric, interview: Interview, fix: Fix): string | undefined {
+  if (isNote(fix)) return fix.evidence[0]?.text;
+  const { text, hearing } = turnOf(rubric, interview, fix.id);
+  return [...hearing.mistakes, ...hearing.points].find(({ id }) => id === fix.id)?.evidence[0]?.text ?? text;
+}
