@@ -1,46 +1,45 @@
-// The moves made so far, and the faults left.
-
-import type { FaultKind, World } from '#lib/lock/index.ts';
+// The single moves made so far, the faults left, and par. Par has a button, since it also tells whether the puzzle can
+// be broken.
+import { type ReactNode, useState } from 'react';
+import { Button } from '#components/ui/button.tsx';
+import { count, type World } from '#lib/lock/index.ts';
 import { faultName } from '#lib/puzzles/fault-words.ts';
 import type { BreakPuzzle } from '#lib/puzzles/puzzle.ts';
+import { useBestResult } from './best-result.ts';
 
-export function Score({
-  world,
-  used,
-  puzzle,
-  par,
-  best,
-}: {
-  world: World;
-  used: number;
-  puzzle: BreakPuzzle;
-  par: number | null;
-  /** See useBestResult. */
-  best: number | null;
-}) {
-  const kinds = [...new Set(puzzle.scenario.faults.map(({ kind }) => kind))];
-  const left = kinds.map((kind: FaultKind) => faultName(kind, world.faultsLeft[kind] ?? 0));
-  return (
-    <dl className="flex flex-wrap gap-x-6 gap-y-0.5 text-[0.9375rem] max-sm:text-sm">
-      <Figure term="Moves so far">
-        {used}
-        {best !== null && par !== null && (
-          <span className="font-normal text-muted">
-            {' '}
-            (your best {best}, par {par})
-          </span>
-        )}
-      </Figure>
-      <Figure term="Faults left">{left.length === 0 ? 'none in this puzzle' : left.join(', ')}</Figure>
-    </dl>
-  );
+type Props = {
+  readonly puzzle: BreakPuzzle;
+  readonly world: World;
+  readonly used: number;
+  readonly par: number | null;
+  readonly isBroken: boolean;
+};
+
+function parWords(par: number | null, brokenAfter: number | null): string {
+  if (par === null) return 'There is no par: the search has found no run that breaks this puzzle.';
+  if (brokenAfter !== null && brokenAfter <= par) return 'That is par: the search found no shorter run.';
+  return `Par is ${count(par, 'move')}: the shortest break, made one single move at a time.`;
 }
 
-function Figure({ term, children }: { term: string; children: React.ReactNode }) {
+export function Score({ puzzle, world, used, par, isBroken }: Props): ReactNode {
+  const best = useBestResult(puzzle.id);
+  const [isAsked, setAsked] = useState(false);
+  const kinds = [...new Set(puzzle.scenario.faults.map(({ kind }) => kind))];
+  const left = kinds.map((kind) => faultName(kind, world.faultsLeft[kind] ?? 0));
+  const showsPar = isAsked || isBroken || best !== null;
   return (
-    <div className="flex gap-1.5">
-      <dt className="whitespace-nowrap text-muted">{term}</dt>
-      <dd className="font-medium tabular-nums">{children}</dd>
-    </div>
+    <>
+      <p className="tabular-nums">
+        {isBroken ? `Broken in ${count(used, 'move')}.` : `${count(used, 'move')} so far.`}{' '}
+        <span aria-live="polite">{showsPar && parWords(par, isBroken ? used : null)}</span>
+        {best !== null && par !== null && ` Your best is ${best}.`}
+      </p>
+      <p className="mt-1 mb-2 text-sm text-muted">
+        Each line of code, delivered message or fault is one move. Faults left: {left.join(', ') || 'none'}.
+      </p>
+      <Button size="small" aria-disabled={showsPar} onClick={() => setAsked(true)}>
+        Show par
+      </Button>
+    </>
   );
 }

@@ -7,7 +7,7 @@ import { compile, type System, type Trace } from '#lib/lock/index.ts';
 import type { BreakPuzzle } from '#lib/puzzles/puzzle.ts';
 import { placeFromUrl, puzzleReducer } from './puzzle-run.ts';
 
-type PuzzleRun = {
+export type PuzzleRun = {
   readonly system: System;
   readonly state: DemoState;
   readonly send: (action: DemoAction) => void;

@@ -1,4 +1,4 @@
-// The first puzzles: a seat without a lock, a seat with one, and a holder that is paused. They teach a newcomer that the
+// The first puzzles: a seat without a lock, a seat with one, and a holder that is frozen. They teach a newcomer that the
 // whole game is to choose what happens next.
 
 import type { Program, Scenario } from '#lib/lock/index.ts';
@@ -29,6 +29,7 @@ const twoClicks: Scenario = {
     },
   },
   outcomes: bookingOutcomes,
+  words: { store: 'seat 14A', reads: 'reads', writes: 'books' },
   resource: 'none',
   network: [1, 9],
   linePace: [0, 0],
@@ -40,13 +41,12 @@ export const firstLocks = [
   puzzleOn(twoClicks, {
     id: 'open-seat',
     title: 'The unlocked seat',
-    story:
-      'A and B both want seat 14A. There is no lock, but A usually finishes before B starts. Messages take 1 to 9 ms, and you decide how long.',
-    goal: 'Sell the seat twice: make both clients write a ticket.',
+    story: 'A and B both want seat 14A, and there is no lock. Each reads the seat, and books it if it is free.',
+    goal: 'Sell the seat twice.',
     breaks: 'no-double-effect',
     hints: [
-      'A checks the seat first and writes later. What could B do in between?',
-      'Step until A’s read has reached the store. Then let B run and read, before A gets its answer and writes.',
+      'A reads the seat first and books it later. What could B do in between?',
+      'Let both read the seat before either books it.',
     ],
     lesson: 'seat-14a',
   }),
@@ -54,12 +54,12 @@ export const firstLocks = [
     id: 'locked-seat',
     title: 'The locked seat',
     story:
-      'Now a 30-second lock protects the booking. Each request tries to acquire it once, and gives up if it is taken.',
-    goal: 'Sell the seat twice, if you can.',
+      'Now a 30-second lock protects the booking. Requests r1 and r2 each try it once, and give up if it is taken.',
+    goal: 'Sell the seat twice.',
     breaks: 'no-double-effect',
     hints: [
-      'For two tickets, both must read before either writes. Who is allowed to read?',
-      'Only the holder reads, and the lock server grants the key to one client at a time. Without a pause, 30 seconds is long enough. If you cannot break it, claim that it holds: the search will try every schedule.',
+      'For two tickets, both must read before either books. Who is allowed to read?',
+      'Only the holder reads, and with no freeze 30 seconds is long enough. If no run breaks it, say that it holds.',
     ],
     lesson: 'thirty-seconds',
   }),
@@ -67,12 +67,12 @@ export const firstLocks = [
     id: 'paused-holder',
     title: 'The paused holder',
     story:
-      'A and B each add one to a number. The lock expires after 30 ms, so a crashed holder cannot block the other client forever. You may pause one client for 60 ms.',
-    goal: 'Make an update disappear: both writes are accepted, but the number only goes up by one.',
+      'A and B each take the lock, read a number and write it back plus one. The lock expires after 30 ms. You may freeze one client for 60 ms.',
+    goal: 'Lose an update: both write, but the number only goes up by one.',
     breaks: 'no-lost-update',
     hints: [
-      'A lease expires even if its holder has not finished. At which step would a pause do the most damage?',
-      'Step until A has read the value. Pause A there, before it writes. Then press Run and watch B.',
+      'A lock expires even if its holder has not finished. When would a freeze do the most damage?',
+      'Freeze A after it reads the number and before it writes. Then let B take the lock.',
     ],
     lesson: 'bathroom-key',
   }),
@@ -80,12 +80,12 @@ export const firstLocks = [
     id: 'careful-holder',
     title: 'The careful holder',
     story:
-      'Now each client checks its clock just before it writes, and stops if its lease has expired. You may pause A once, for 60 ms.',
-    goal: 'Make an update disappear despite the check.',
+      'Now each client checks that its lease (the lock’s time limit) is not over, just before it writes. You may freeze A once, for 60 ms.',
+    goal: 'Lose an update despite the check.',
     breaks: 'no-lost-update',
     hints: [
-      'A pause before the check does nothing: A wakes up, checks its clock and stops. Is there a later moment?',
-      'Step until A has answered “still mine?” with yes. Pause it there, between the check and the write, and press Run.',
+      'If you freeze A before the check, A wakes up, checks and stops. Is there a later moment?',
+      'Freeze A after it checks its lease and before it writes.',
     ],
     lesson: 'leases',
   }),

@@ -1,25 +1,17 @@
-// The registry of the campaign, in playing order.
+// The registry of the puzzles to break and to fix.
 import type { BreakPuzzle } from '#lib/puzzles/puzzle.ts';
 import type { RepairPuzzle } from '#lib/puzzles/repair.ts';
 import { fencing } from './fencing.ts';
 import { firstLocks } from './first-locks.ts';
 import { leases } from './leases.ts';
 import { lockServices, redlocks } from './lock-services.ts';
+import { puzzleOrder } from './order.ts';
 import { releases } from './releases.ts';
 import { repairPuzzles } from './repairs.ts';
 
-type Chapter = { readonly title: string; readonly puzzles: readonly BreakPuzzle[] };
-
-export const chapters: readonly Chapter[] = [
-  { title: 'A lock, and a pause', puzzles: firstLocks },
-  { title: 'Leases and timing', puzzles: leases },
-  { title: 'Releasing the lock', puzzles: releases },
-  { title: 'The lock service fails, too', puzzles: lockServices },
-  { title: 'Redlock', puzzles: redlocks },
-  { title: 'Protecting the resource', puzzles: fencing },
-];
-
-export const breakPuzzles: readonly BreakPuzzle[] = chapters.flatMap(({ puzzles }) => puzzles);
+export const breakPuzzles: readonly BreakPuzzle[] = [firstLocks, leases, releases, lockServices, redlocks, fencing]
+  .flat()
+  .sort((a, b) => puzzleOrder.indexOf(a.id) - puzzleOrder.indexOf(b.id));
 
 export { repairPuzzles };
 

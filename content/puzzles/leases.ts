@@ -8,12 +8,12 @@ export const leases = [
     id: 'late-packet',
     title: 'The late packet',
     story:
-      'No client is paused this time. But one message may stay in the network for 60 ms, longer than the lease of 30 ms.',
-    goal: 'Make an update disappear without pausing a client.',
+      'Nobody freezes this time. But one message may stay in the network for 60 ms, longer than the lease of 30 ms.',
+    goal: 'Lose an update without freezing a client.',
     breaks: 'no-lost-update',
     hints: [
       'A client can send a write on time, and the write can still arrive late.',
-      'Step until A has sent its write. Delay that write, and run: B gets the lock, writes, and then the old write arrives.',
+      'Delay A’s write. B takes the lock and writes, and then the old write arrives.',
     ],
     lesson: 'properties',
   }),
@@ -21,12 +21,12 @@ export const leases = [
     id: 'two-ms-left',
     title: 'Two milliseconds left',
     story:
-      'This puzzle has no faults. Messages take 1 to 20 ms, and each client checks its lease before it writes. The write still needs time to reach the store.',
+      'There are no faults, but a message takes 1 to 20 ms. Each client checks its lease of 30 ms before it writes.',
     goal: 'Make the store accept an old holder’s write after the new holder has written.',
     breaks: 'no-stale-write',
     hints: [
       'Every message may take 20 ms. How long after the check can the write arrive?',
-      'Deliver two messages as late as possible: the store’s answer to A, and B’s second SET. A passes its check with a few milliseconds left. Leave A’s write in the network and make B’s moves instead.',
+      'Let A check its lease as late as possible. Then let B take the lock and write before A’s write arrives.',
     ],
     lesson: 'leases',
   }),
@@ -39,7 +39,7 @@ export const leases = [
     breaks: 'one-believer',
     hints: [
       'The server’s clock decides when the lease expires, but the holder checks its own clock.',
-      'Let the server’s clock run fast before it grants the lock to A. Then press Run: B keeps retrying and gets the lock while A is still working.',
+      'Let A take the lock, then speed up Redis’s clock. B gets the lock while A is still working.',
     ],
     lesson: 'leases',
   }),
@@ -52,7 +52,7 @@ export const leases = [
     breaks: 'nobody-stuck',
     hints: [
       'If the holder crashes, how long does the lock stay taken?',
-      'Crash A as soon as it gets the lock, then press Run. B has to wait for the lease to expire.',
+      'Crash A as soon as it takes the lock. B has to wait for the lease to expire.',
     ],
     lesson: 'leases',
   }),

@@ -8,12 +8,12 @@ export const releases = [
     id: 'bare-delete',
     title: 'The bare DEL',
     story:
-      'Both clients release the lock with DEL, which deletes the key without checking its owner. You may pause one of them for 33 ms, a little longer than the lease.',
+      'Both clients release the lock with DEL, which does not check the owner. You may freeze one for 33 ms, a little longer than the lease.',
     goal: 'Make a client delete another client’s lock.',
     breaks: 'only-owner-releases',
     hints: [
       'A always deletes the key when it finishes. Who could hold the lock by then?',
-      'A must wake up while B is working. Pause A soon after it gets the lock, then press Run. A’s DEL arrives after B’s grant.',
+      'Freeze A as soon as it takes the lock. A wakes up while B is working, and its DEL hits B’s lock.',
     ],
     lesson: 'three-mistakes',
   }),
@@ -23,12 +23,12 @@ export const releases = [
       id: 'own-value-only',
       title: 'Compare, then delete',
       story:
-        'You have the same two clients and the same pause. Each lock holds a value that only its holder knows, and the server deletes the key only if the value matches.',
+        'Now each lock holds a value that only its holder knows, and Redis deletes the key only if the value matches. You have one freeze of 33 ms.',
       goal: 'Make a client delete another client’s lock.',
       breaks: 'only-owner-releases',
       hints: [
         'The late release arrives as before. What does the server check before it deletes?',
-        'The server compares and deletes in one atomic step, and values are never used twice. If you cannot break it, claim that it holds.',
+        'Redis compares and deletes in one step, and no value is used twice. If you cannot break it, say that it holds.',
       ],
       lesson: 'three-mistakes',
     },
@@ -37,12 +37,12 @@ export const releases = [
     id: 'released-twice',
     title: 'Released twice',
     story:
-      'Clients release the lock with a plain DEL, and retry if they get no reply. You may drop one reply from the lock server.',
+      'Clients release the lock with a plain DEL, and retry if they get no reply. You may lose one reply from Redis.',
     goal: 'Make a client delete another client’s lock.',
     breaks: 'only-owner-releases',
     hints: [
       'A retry is only safe if the command can run twice without harm. Can DEL?',
-      'Drop the reply to A’s DEL, and step until A retries. Then let B retry, and deliver B’s SET before A’s second DEL.',
+      'Lose the reply to A’s release. Let B take the lock before A releases it again.',
     ],
     lesson: 'three-mistakes',
   }),
@@ -50,12 +50,12 @@ export const releases = [
     id: 'lost-grant',
     title: 'The lost grant',
     story:
-      'A client that gets no reply to SET NX sends the same command again. You may drop one reply. The lock promises that a waiting client gets it within 24 ms.',
-    goal: 'Keep a client waiting longer than promised while neither client is using the lock.',
+      'A client that gets no reply to SET NX sends it again. The lock promises that a waiting client gets it within 24 ms. You may lose one reply.',
+    goal: 'Keep a client waiting longer than promised, while nobody uses the lock.',
     breaks: 'nobody-stuck',
     hints: [
       'If the first SET NX succeeded, what does the retry return?',
-      'Drop the “OK” on its way to A, then press Run. A’s own key now blocks both A’s retry and B.',
+      'Let A take the lock, and lose the reply. A’s own key now blocks both A’s retry and B.',
     ],
     lesson: 'options',
   }),

@@ -1,16 +1,7 @@
 // Computes the answers for a puzzle with the engine. Par is the length of the shortest schedule that the search finds. A
 // break counts if it replays, and a claim that a puzzle holds is checked by a complete search.
-import {
-  check,
-  compile,
-  fingerprint,
-  type Ms,
-  moves,
-  replay,
-  type Trace,
-  type Verdict,
-  type World,
-} from '#lib/lock/index.ts';
+import { check, compile, replay, type Verdict } from '#lib/lock/index.ts';
+import { shortestWin } from './choices.ts';
 import type { BreakPuzzle } from './puzzle.ts';
 
 /** Much longer than any run that a learner plays by hand. */
@@ -43,34 +34,14 @@ export function movesToBreak({ scenario, breaks }: BreakPuzzle, script: readonly
 }
 
 export type Advice =
-  /** The next move of a shortest break from the current place. */
-  | { readonly kind: 'move'; readonly label: string; readonly at: Ms }
-  /** The current place is on no known shortest way. The run was on one after `to` moves. */
-  | { readonly kind: 'back'; readonly to: number; readonly label: string; readonly at: Ms }
-  | { readonly kind: 'none' };
+  /** The next choice on the shortest way to a break. */
+  | { readonly kind: 'choice'; readonly label: string }
+  /** `back`: no choice breaks the puzzle from here. `none`: nothing breaks it at all. */
+  | { readonly kind: 'back' | 'none' };
 
-/** The next move to suggest. It looks up the world, since other orders of the same moves lead to the same worlds. */
 export function adviceFor(puzzle: BreakPuzzle, script: readonly string[]): Advice {
-  const verdict = verdictOn(puzzle);
-  if (verdict.kind !== 'violated' || script.length > maxSteps) return { kind: 'none' };
   const system = compile(puzzle.scenario);
-  const way = replay(system, verdict.script);
-  const known = new Map(way.steps.map((_, index) => [fingerprint(worldAt(way, index)), index]));
-  const taken = replay(system, script);
-  for (let place = taken.steps.length; place >= 0; place -= 1) {
-    const world = worldAt(taken, place);
-    const step = way.steps[known.get(fingerprint(world)) ?? -1];
-    const move = step && moves(system, world).find(({ label }) => label === step.move.label);
-    if (!step || !move) continue;
-    const [soon, late] = step.move.window;
-    const at = step.at.$at === late.$at && late.$at > soon.$at ? move.window[1].$at : move.window[0].$at;
-    return place === taken.steps.length
-      ? { kind: 'move', label: move.label, at }
-      : { kind: 'back', to: place, label: move.label, at };
-  }
-  return { kind: 'none' };
-}
-
-function worldAt(trace: Trace, place: number): World {
-  return trace.steps[place - 1]?.world ?? trace.start;
+  const [next] = shortestWin(system, replay(system, script)) ?? [];
+  if (next) return { kind: 'choice', label: next.label };
+  return { kind: parOf(puzzle) === null ? 'none' : 'back' };
 }

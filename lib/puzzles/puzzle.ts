@@ -33,11 +33,3 @@ export function puzzleOf(choices: Choices, puzzle: PuzzleText): BreakPuzzle {
   if (asked.kind === 'refused') throw new Error(`puzzle '${puzzle.id}': ${asked.why}`);
   return puzzleOn(asked.scenario, puzzle);
 }
-
-export type ListedPuzzle = {
-  readonly id: string;
-  readonly title: string;
-  /** What the learner should do. */
-  readonly goal: string;
-  readonly href: string;
-};

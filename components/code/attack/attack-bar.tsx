@@ -3,9 +3,8 @@ import { type ReactNode, useEffect } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
-import { mainButtonClass } from '#components/ui/screen.tsx';
+import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
 import { keyOf } from '#components/ui/shortcut.ts';
-import { BottomBar } from '../listing/bottom-bar.tsx';
 import { violationsOf } from './findings.ts';
 import type { AttackState } from './use-code-attack.ts';
 
@@ -49,29 +48,31 @@ export function AttackBar({ state, onStart, onStop, notice, children }: Props): 
     return () => window.removeEventListener('keydown', press);
   }, [isRunning, onStart]);
   return (
-    <BottomBar>
-      <div className="flex min-h-6 min-w-0 basis-full items-center gap-3 sm:order-last sm:grow sm:basis-0">
-        <p role="status" className={`min-w-0 ${state?.kind === 'rejected' ? 'font-medium text-wrong' : ''}`}>
-          <InlineCode text={notice ?? statusOf(state)} />
-        </p>
-        {isRunning && (
-          <progress
-            aria-label="Progress"
-            value={state.progress?.done ?? 0}
-            className="h-1.5 max-w-80 min-w-0 flex-1 appearance-none bg-line [&::-moz-progress-bar]:bg-accent [&::-webkit-progress-bar]:bg-line [&::-webkit-progress-value]:bg-accent"
-          />
-        )}
-      </div>
-      {/* One button for both, so that it keeps the focus. */}
-      <Button
-        variant={isRunning ? 'quiet' : 'primary'}
-        className={`${mainButtonClass} min-w-44`}
-        // The second half of a double click must not stop what the first has started.
-        onClick={({ detail }) => (isRunning ? detail > 1 || onStop() : onStart())}
-      >
-        {isRunning ? 'Stop' : hasFailed ? 'Try again' : 'Attack'} {!isRunning && <Kbd>ctrl enter</Kbd>}
-      </Button>
-      {children}
-    </BottomBar>
+    <div data-early-press="" className="contents">
+      <Actions>
+        <div className="flex min-h-6 min-w-0 basis-full items-center gap-3 sm:order-last sm:grow sm:basis-0">
+          <p role="status" className={`min-w-0 ${state?.kind === 'rejected' ? 'font-medium text-wrong' : ''}`}>
+            <InlineCode text={notice ?? statusOf(state)} />
+          </p>
+          {isRunning && (
+            <progress
+              aria-label="Progress"
+              value={state.progress?.done ?? 0}
+              className="h-1.5 max-w-80 min-w-0 flex-1 appearance-none bg-line [&::-moz-progress-bar]:bg-accent [&::-webkit-progress-bar]:bg-line [&::-webkit-progress-value]:bg-accent"
+            />
+          )}
+        </div>
+        {/* One button for both, so that it keeps the focus. */}
+        <Button
+          variant={isRunning ? 'quiet' : 'primary'}
+          className={`${mainButtonClass} min-w-44`}
+          // The second half of a double click must not stop what the first has started.
+          onClick={({ detail }) => (isRunning ? detail > 1 || onStop() : onStart())}
+        >
+          {isRunning ? 'Stop' : hasFailed ? 'Try again' : 'Attack'} {!isRunning && <Kbd>ctrl enter</Kbd>}
+        </Button>
+        {children}
+      </Actions>
+    </div>
   );
 }

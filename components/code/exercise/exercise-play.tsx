@@ -22,7 +22,8 @@ export type ShownExercise = Exercise & { readonly lines: Lines };
 
 type Props = {
   readonly exercise: ShownExercise;
-  readonly eyebrow: ReactNode;
+  /** The line above the heading, where no frame has one. */
+  readonly eyebrow?: ReactNode;
   /** Uses the learner's draft, and lets them skip a review that they have done. */
   readonly mayResume?: boolean;
   /** The review is over, so the exercise opens with the attack. */
@@ -151,14 +152,18 @@ export function ExercisePlay(props: Props): ReactNode {
   return (
     <>
       <Screen key={stage.name}>
-        <p className="-mt-3 mb-1 flex max-w-[46rem] justify-between gap-4 text-sm text-muted">
-          <span>{eyebrow}</span>
-          {mayResume && result.review !== null && stage.name === 'pick' && (
-            <button type="button" onClick={mend} className="-my-3 min-h-11 text-accent underline underline-offset-4">
+        {eyebrow && <p className="-mt-3 mb-1 text-sm text-muted">{eyebrow}</p>}
+        {mayResume && result.review !== null && stage.name === 'pick' && (
+          <p className="-mt-6 mb-1 flex h-5 max-w-[46rem] items-center justify-end text-sm pointer-events-none">
+            <button
+              type="button"
+              onClick={mend}
+              className="pointer-events-auto min-h-11 text-accent underline underline-offset-4"
+            >
               Go to the editor
             </button>
-          )}
-        </p>
+          </p>
+        )}
         {screen()}
       </Screen>
       {!isReviewing && !showsPass && onward(false)}

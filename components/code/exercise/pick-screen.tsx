@@ -2,8 +2,7 @@
 // before the page's scripts have arrived.
 import { type FormEvent, type ReactNode, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
-import { mainButtonClass } from '#components/ui/screen.tsx';
-import { BottomBar } from '../listing/bottom-bar.tsx';
+import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
 import { Line, listingClass } from '../listing/listing.tsx';
 import { type Lines, textOf } from '../listing/tokens.ts';
 
@@ -51,14 +50,16 @@ export function PickScreen({ lines, first, onPick }: Props): ReactNode {
           )}
         </div>
       </fieldset>
-      <BottomBar>
-        <Button type="submit" variant={line === null ? 'quiet' : 'primary'} className={`${mainButtonClass} min-w-40`}>
-          {line === null ? 'Pick a line' : `Line ${line} is wrong`}
-        </Button>
-        <Button className="min-h-13" onClick={() => onPick(null)}>
-          Nothing is wrong
-        </Button>
-      </BottomBar>
+      <div data-early-press="" className="contents">
+        <Actions>
+          <Button type="submit" variant={line === null ? 'quiet' : 'primary'} className={`${mainButtonClass} min-w-40`}>
+            {line === null ? 'Pick a line' : `Line ${line} is wrong`}
+          </Button>
+          <Button className="min-h-13" onClick={() => onPick(null)}>
+            Nothing is wrong
+          </Button>
+        </Actions>
+      </div>
     </form>
   );
 }

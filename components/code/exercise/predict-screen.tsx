@@ -4,11 +4,10 @@ import { ChoiceAnswer } from '#components/quiz/choice-answer.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import { Heading, headingId, mainButtonClass } from '#components/ui/screen.tsx';
+import { Actions, Heading, headingId, mainButtonClass } from '#components/ui/screen.tsx';
 import { Verdict, verdictTint } from '#components/ui/verdict.tsx';
 import type { CodeReview, Exercise } from '#lib/code/exercise.ts';
 import { isRightReview } from '#lib/practice/code/result.ts';
-import { BottomBar } from '../listing/bottom-bar.tsx';
 import { Line, type LineMark, Listing, listingClass } from '../listing/listing.tsx';
 import type { Lines } from '../listing/tokens.ts';
 import { isContradictory, reviewVerdictOf } from './review-verdict.ts';
@@ -71,7 +70,7 @@ export function PredictScreen({ exercise, review, line, checked, onBack, onCheck
           <Listing lines={exercise.lines} markOf={markOf} />
         </div>
       </div>
-      <BottomBar>
+      <Actions>
         <Button
           type="submit"
           variant={option === undefined ? 'quiet' : 'primary'}
@@ -87,7 +86,7 @@ export function PredictScreen({ exercise, review, line, checked, onBack, onCheck
             Back
           </Button>
         )}
-      </BottomBar>
+      </Actions>
     </form>
   );
 }

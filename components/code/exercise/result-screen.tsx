@@ -1,13 +1,12 @@
 // What an attack on an exercise has found: a run that breaks the code, a pass with its bounds, or no verdict yet.
 import type { ReactNode } from 'react';
 import { Button } from '#components/ui/button.tsx';
-import { Heading } from '#components/ui/screen.tsx';
+import { Actions, Heading } from '#components/ui/screen.tsx';
 import type { Goal } from '#lib/code/question.ts';
 import { AttackBar } from '../attack/attack-bar.tsx';
 import { Bounds, GuaranteeList } from '../attack/bounds.tsx';
 import { isPass, violationsOf } from '../attack/findings.ts';
 import type { AttackState } from '../attack/use-code-attack.ts';
-import { BottomBar } from '../listing/bottom-bar.tsx';
 import type { Lines } from '../listing/tokens.ts';
 import { RunScreen } from '../run/run-screen.tsx';
 
@@ -48,12 +47,12 @@ export function ResultScreen(props: Props): ReactNode {
         </div>
         <h2 className="mt-4 -mb-2 text-sm font-semibold">Within these bounds</h2>
         <Bounds outcome={state} />
-        <BottomBar>
+        <Actions>
           {onward(true)}
           <Button variant="plain" onClick={onEdit}>
             Try a change
           </Button>
-        </BottomBar>
+        </Actions>
       </div>
     );
   }

@@ -2,12 +2,11 @@
 import type { ReactNode } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { Fold } from '#components/ui/fold.tsx';
-import { Heading, MainButton } from '#components/ui/screen.tsx';
+import { Actions, Heading, MainButton } from '#components/ui/screen.tsx';
 import { troubleWords } from '#lib/code/question.ts';
 import { Bounds, GuaranteeList } from '../attack/bounds.tsx';
 import { byGuarantee, type Checked, type ViolatedFinding, violationsOf } from '../attack/findings.ts';
 import { guaranteeWords } from '../attack/words.ts';
-import { BottomBar } from '../listing/bottom-bar.tsx';
 
 type OnRun = (violation: ViolatedFinding) => void;
 type Props = { readonly outcome: Checked; readonly onRun: OnRun; readonly onEdit: () => void };
@@ -55,9 +54,9 @@ export function FindingsScreen({ outcome, onRun, onEdit }: Props): ReactNode {
         <GuaranteeList goals={outcome.findings.filter(({ kind }) => kind === 'holds')} />
         <Bounds outcome={outcome} />
       </Fold>
-      <BottomBar>
+      <Actions>
         <MainButton onClick={onEdit}>Edit the code</MainButton>
-      </BottomBar>
+      </Actions>
     </div>
   );
 }

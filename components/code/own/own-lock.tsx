@@ -64,8 +64,8 @@ export function OwnLock({ starter }: { starter: string }): ReactNode {
       <EnterClicksMainButton />
       <Screen key={stage.name}>
         <p className="-mt-3 mb-1 text-sm">
-          <Anchor href="/practice/code" className="text-muted hover:text-ink">
-            Find the bug
+          <Anchor href="/practice/puzzles" className="text-muted hover:text-ink">
+            Puzzles
           </Anchor>
         </p>
         {screen()}

@@ -1,7 +1,7 @@
 // “Break it” in a real browser: puzzles are won by keyboard alone, with moves or with a claim, and a guest without an
 // account keeps their results.
 import { expect, type Page } from '@playwright/test';
-import { breakPuzzles, chapters } from '#content/puzzles/index.ts';
+import { breakPuzzles } from '#content/puzzles/index.ts';
 import { apply, compile, type Move, moves, replay, start } from '#lib/lock/index.ts';
 import { verdictOn } from '#lib/puzzles/judgement.ts';
 import { moveWords } from '#lib/timeline/words.ts';
@@ -33,7 +33,7 @@ async function tabTo(page: Page, name: string): Promise<void> {
 
 test('a puzzle opens with the moves that Node computes', async ({ page }) => {
   const errors = collectErrors(page);
-  for (const { id, scenario } of chapters.map(({ puzzles }) => puzzles[0])) {
+  for (const { id, scenario } of breakPuzzles.slice(0, 3)) {
     await page.goto(`/demos/break/${id}`);
     const system = compile(scenario);
     await expect(movesGroup(page).getByRole('button'), id).toHaveCount(stopsOf(moves(system, start(system))).length);

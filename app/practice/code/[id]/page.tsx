@@ -3,6 +3,7 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { ExercisePage } from '#components/code/exercise/exercise-page.tsx';
 import { exerciseById, exercises } from '#content/exercises/index.ts';
+import { puzzlePlaceOf } from '#content/puzzles/list.ts';
 import { shownExercise } from '#lib/node/course/code/shown-exercise.ts';
 
 type Props = { params: Promise<{ id: string }> };
@@ -21,18 +22,5 @@ export async function generateMetadata({ params }: Props): Promise<Metadata> {
 export default async function CodeExercisePage({ params }: Props) {
   const exercise = exerciseById((await params).id);
   if (!exercise) notFound();
-  const number = exercises.indexOf(exercise) + 1;
-  const next = exercises[number];
-  return (
-    <ExercisePage
-      key={exercise.id}
-      exercise={await shownExercise(exercise)}
-      place={`${number} of ${exercises.length}`}
-      next={
-        next
-          ? { href: `/practice/code/${next.id}`, label: 'Next exercise' }
-          : { href: '/practice/code', label: 'All exercises' }
-      }
-    />
-  );
+  return <ExercisePage key={exercise.id} exercise={await shownExercise(exercise)} place={puzzlePlaceOf(exercise.id)} />;
 }

@@ -1,0 +1,103 @@
+'use client';
+// All that a break puzzle can do besides its choices: the player, single moves, the claim, par, the program and links.
+import { type ReactNode, useDeferredValue, useMemo } from 'react';
+import { CopyLink } from '#components/demo/knobs/copy-link.tsx';
+import { AsText } from '#components/demo/player/as-text.tsx';
+import { Controls } from '#components/demo/player/controls.tsx';
+import { Moves } from '#components/demo/player/moves.tsx';
+import { Fold } from '#components/demo/player/panels.tsx';
+import { ProgramPane } from '#components/demo/player/program-pane.tsx';
+import { MissButton } from '#components/sync/miss-button.tsx';
+import { Anchor } from '#components/ui/anchor.tsx';
+import { Button } from '#components/ui/button.tsx';
+import { traceText } from '#lib/demo/copy-text.ts';
+import { worldAt } from '#lib/demo/trace-of.ts';
+import { moves, natural, propertyById, rowsOf, sentence } from '#lib/lock/index.ts';
+import { budgetWords } from '#lib/puzzles/fault-words.ts';
+import type { BreakPuzzle } from '#lib/puzzles/puzzle.ts';
+import { isBroken, puzzleQuery } from './puzzle-run.ts';
+import { Score } from './puzzle-score.tsx';
+import type { Claim } from './use-claim.ts';
+import type { PuzzleRun } from './use-puzzle-run.ts';
+
+export type RelatedLesson = { readonly href: string; readonly title: string };
+
+type Props = {
+  readonly puzzle: BreakPuzzle;
+  readonly run: PuzzleRun;
+  readonly par: number | null;
+  readonly claim: Claim;
+  readonly lesson: RelatedLesson | null;
+};
+
+export function PuzzleMore({ puzzle, run: { system, state, send }, par, claim, lesson }: Props): ReactNode {
+  const { id, title, scenario, breaks } = puzzle;
+  const { trace, cursor, running, redo } = state;
+  const rows = useMemo(() => rowsOf(trace, system), [trace, system]);
+  const row = rows[cursor] ?? rows[0];
+  const moment = row ? sentence(row) : '';
+  // The panels may lag a little behind while a run plays.
+  const calm = useDeferredValue(state);
+  const world = worldAt(calm);
+  const offered = useMemo(() => moves(system, world), [system, world]);
+  // At the end of the learner's own run, Step continues with the natural move.
+  const next = (calm.trace.steps[calm.cursor] ?? natural().pick(offered, world))?.move.label ?? null;
+  const isOver = isBroken(state, breaks);
+  return (
+    <>
+      <div className="grid gap-x-12 gap-y-7 lg:grid-cols-2">
+        <Part title="One move at a time">
+          <Controls state={state} send={send} describe={moment} withNext done over={isOver || undefined} />
+          <p role="note" aria-live={running ? 'off' : 'polite'} className="my-1.5 min-h-12 text-[0.9375rem]">
+            {moment}
+          </p>
+          {!isOver && <Moves moves={offered} next={next} send={send} />}
+          {/* Not `disabled`, which would drop the focus. */}
+          <Button size="small" className="mt-2" aria-disabled={redo.length === 0} onClick={() => send({ do: 'redo' })}>
+            Redo
+          </Button>
+        </Part>
+        <Part title="Program">
+          <ProgramPane scenario={scenario} world={world} />
+        </Part>
+        {!isOver && (
+          <Part title="Think it cannot be broken?">
+            <p className="mb-2">
+              The guarantee is: <q>{propertyById(breaks)?.title}</q> Faults allowed: {budgetWords(scenario.faults)}.
+            </p>
+            <Button size="small" {...claim.button} />
+          </Part>
+        )}
+        <Part title="Score">
+          <Score puzzle={puzzle} world={world} used={cursor} par={par} isBroken={isOver} />
+        </Part>
+      </div>
+      <div className="my-6 flex flex-wrap items-baseline gap-x-6 gap-y-2">
+        <CopyLink
+          state={state}
+          turned=""
+          address={() => `/demos/break/${id}${puzzleQuery(system, state)}`}
+          text={(address) => traceText({ title, rows, trace, address })}
+        />
+        <MissButton miss={{ kind: 'level', id }} />
+      </div>
+      <Fold title="As text">
+        <AsText title={title} rows={rows} cursor={cursor} send={send} />
+      </Fold>
+      {lesson && (
+        <p className="mt-6">
+          Related lesson: <Anchor href={lesson.href}>{lesson.title}</Anchor>.
+        </p>
+      )}
+    </>
+  );
+}
+
+function Part({ title, children }: { title: string; children: ReactNode }): ReactNode {
+  return (
+    <section className="min-w-0" aria-label={title}>
+      <h2 className="mb-2 font-semibold">{title}</h2>
+      {children}
+    </section>
+  );
+}
