@@ -3,7 +3,7 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import { DemoFilter } from '#components/demo/demo-filter.tsx';
-import { stripFor, Thumbnail, ThumbnailHatch } from '#components/demo/thumbnail.tsx';
+import { Fold } from '#components/ui/fold.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { firstDemos } from '#content/scenarios/catalogue/catalogue.ts';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
@@ -23,7 +23,6 @@ import {
   valuesOf,
 } from '#lib/node/course/demo-facets.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
-import { givingWay } from '#lib/node/give-way.ts';
 
 export const metadata: Metadata = {
   title: 'Demos',
@@ -31,8 +30,6 @@ export const metadata: Metadata = {
 };
 
 const others = [
-  ['/demos/break', 'Break it', 'Choose what happens next and try to break a guarantee.'],
-  ['/demos/fix', 'Fix it', 'Change a broken lock’s settings until the search finds no failure.'],
   ['/demos/matrix', 'The matrix', 'See which faults break which locks, and how.'],
   ['/demos/experiment', 'Your own experiment', 'Choose a lock, a lease and some faults, then search for a failure.'],
 ] as const;
@@ -44,34 +41,34 @@ const asked: { readonly [facet in Facet]: { readonly title: string; readonly any
   breaks: { title: 'What breaks', any: 'Any outcome' },
 };
 
+/** A longer list is folded by lesson. */
+const maxUnfolded = 12;
+
 export default async function DemosPage({ searchParams }: { searchParams: Promise<DemoQuery> }) {
   const chosen = chosenFrom(scenarios, await searchParams);
   const some = Object.keys(chosen).length > 0;
   const found = scenarios.filter((scenario) => matches(scenario, chosen));
-  // Rendering would run all demos in one go.
-  for await (const scenario of givingWay(found)) stripFor(scenario);
   const groups = allLessons()
     .map(({ slug, title }) => ({ slug, title, demos: found.filter(({ lesson }) => lesson === slug) }))
     .filter(({ demos }) => demos.length > 0);
   return (
     <article className="page page-wide">
-      <ThumbnailHatch />
       <PageHeader title="Demos">
         <p>
-          Each demo is a small simulation where you decide what happens next. Step through it, break it, or let the
-          search find a failure.
+          Step through a simulated lock, choose what happens next, or search for a failure.
         </p>
       </PageHeader>
-      <div className="mb-14 grid gap-x-16 gap-y-10 lg:grid-cols-[minmax(0,46rem)_minmax(0,1fr)]">
+      <div className="grid items-start gap-x-16 gap-y-10 lg:grid-cols-[minmax(0,2fr)_minmax(0,3fr)]">
+      <div className="grid gap-y-8">
         <Begin />
         <Others />
       </div>
-      <section aria-labelledby="all" id="list" className="max-w-[46rem] scroll-mt-4">
+      <section aria-labelledby="all" id="list" className="scroll-mt-4">
         <h2 id="all" className="mb-3 font-serif text-2xl font-[620]">
           All demos
         </h2>
         <DemoFilter action="/demos" choices={facetNames.map((facet) => choiceOf(facet, chosen))} />
-        <p role="status" className="mt-4 mb-8 min-h-6 text-sm text-muted">
+        <p role="status" className="my-3 min-h-6 text-sm text-muted">
           {some ? (
             <>
               {found.length === 0
@@ -86,20 +83,16 @@ export default async function DemosPage({ searchParams }: { searchParams: Promis
           )}
         </p>
         {groups.map(({ slug, title, demos }) => (
-          <section key={slug} aria-labelledby={`lesson-${slug}`} className="mb-10">
-            <h3 id={`lesson-${slug}`} className="border-b border-ink pb-1.5 text-sm font-medium text-muted">
-              <Link href={`/lessons/${slug}`} className="text-muted no-underline hover:text-ink hover:underline">
-                {title}
-              </Link>
-            </h3>
+          <Fold key={slug} heading={<h3>{title}</h3>} note={count(demos.length, 'demo')} open={found.length <= maxUnfolded}>
             <ul>
               {demos.map((scenario) => (
                 <Demo key={scenario.id} scenario={scenario} />
               ))}
             </ul>
-          </section>
+          </Fold>
         ))}
       </section>
+      </div>
     </article>
   );
 }
@@ -118,15 +111,12 @@ function Begin() {
               <li key={id} className="border-b border-line">
                 <Link
                   href={`/demos/${id}`}
-                  className="group grid grid-cols-[1.75rem_1fr_auto] items-center gap-x-3 py-4 text-ink no-underline"
+                  className="group grid grid-cols-[1.75rem_1fr] gap-x-3 py-3 text-ink no-underline"
                 >
                   <span className="self-start pt-0.5 font-serif text-xl text-muted tabular-nums">{at + 1}</span>
                   <span>
                     <span className="font-serif text-xl font-[580] group-hover:underline">{scenario.title}</span>
                     <span className="mt-0.5 block text-muted">{why}</span>
-                  </span>
-                  <span className="max-sm:hidden">
-                    <Thumbnail scenario={scenario} />
                   </span>
                 </Link>
               </li>
@@ -163,14 +153,9 @@ function Demo({ scenario }: { scenario: Scenario }) {
   const { lock, breaks } = facetsOf(scenario);
   const holds = breaks.includes(nothing);
   return (
-    <li className="border-b border-line">
-      <Link
-        href={`/demos/${id}`}
-        prefetch={false}
-        className="group flex items-center gap-x-6 py-3.5 text-ink no-underline"
-      >
-        <span className="min-w-0 flex-1">
-          <span className="font-serif text-xl font-[580] group-hover:underline">{title}</span>
+    <li className="border-t border-line">
+      <Link href={`/demos/${id}`} prefetch={false} className="group block py-3 text-ink no-underline">
+          <span className="font-semibold text-accent group-hover:underline">{title}</span>
           <span className="mt-0.5 block text-muted">{point}</span>
           <span className="mt-1 block text-sm text-muted">
             {lockTitles[lock[0] ?? '']}
@@ -180,10 +165,6 @@ function Demo({ scenario }: { scenario: Scenario }) {
               {holds ? 'holds' : breaks.map((property) => (breakTitles[property] ?? property).toLowerCase()).join(', ')}
             </span>
           </span>
-        </span>
-        <span className="max-sm:hidden">
-          <Thumbnail scenario={scenario} />
-        </span>
       </Link>
     </li>
   );

@@ -2,7 +2,7 @@
 // all reads come before all writes, which gives two diagonals of marks. With a lock, one row is long and the others are
 // short.
 import { memo, type ReactNode } from 'react';
-import { type CrowdPicture, type CrowdRow, soldAt } from '#lib/timeline/crowd.ts';
+import { type CrowdPicture, type CrowdRow, soldAt } from '#lib/story/crowd.ts';
 
 const gap = 14;
 
@@ -10,7 +10,7 @@ type Props = { picture: CrowdPicture; cursor: number; label: string; isSimple?: 
 
 /** `isSimple` fits a phone, has no times, and hides everything after the current moment. */
 export function Crowd({ picture, cursor, label, isSimple = false }: Props): ReactNode {
-  const row = isSimple ? 5 : 7;
+  const row = isSimple ? 4 : 6;
   const sold = soldAt(picture, cursor);
   const requests = picture.groups.reduce((sum, { rows }) => sum + rows.length, 0);
   const second = picture.writes[1];
@@ -49,7 +49,7 @@ export function Crowd({ picture, cursor, label, isSimple = false }: Props): Reac
 
 export function Tally({ before, tickets, isOver }: { before: string; tickets: number; isOver: boolean }): ReactNode {
   return (
-    <p className="font-serif text-[1.625rem] leading-tight sm:text-[2.125rem]">
+    <p className="font-serif text-xl leading-tight sm:text-[2.125rem]">
       {before}{' '}
       <span className={`font-[680] whitespace-nowrap ${tickets > 1 ? 'text-broken' : isOver ? 'text-held' : ''}`}>
         <span className="tabular-nums">{tickets}</span> {tickets === 1 ? 'ticket' : 'tickets'} sold

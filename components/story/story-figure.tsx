@@ -1,4 +1,4 @@
-// A story with the sentence that says what happened, and the way to every message of its run.
+// A story with the sentence that says what happened, and a link to its demo.
 import type { ReactNode } from 'react';
 import { withUnits } from '#lib/units.ts';
 
@@ -18,12 +18,18 @@ export function StoryFigure({ children, happened, isBroken, more }: Props): Reac
     <figure className="max-w-[44rem] break-inside-avoid font-sans text-base leading-normal">
       {children}
       <figcaption className="mt-1">
-        <p className={`border-l-[3px] pl-3 font-medium ${isBroken ? 'border-broken' : 'border-held'}`}>
-          <span className="sr-only">{isBroken ? 'It breaks. ' : 'It works. '}</span>
-          {withUnits(happened)}
-        </p>
+        <StoryCaption happened={happened} isBroken={isBroken} />
         {more}
       </figcaption>
     </figure>
+  );
+}
+
+export function StoryCaption({ happened, isBroken }: Pick<Props, 'happened' | 'isBroken'>): ReactNode {
+  return (
+    <p className={`border-l-[3px] pl-3 font-medium ${isBroken ? 'border-broken' : 'border-held'}`}>
+      <span className="sr-only">{isBroken ? 'It breaks. ' : 'It works. '}</span>
+      {withUnits(happened)}
+    </p>
   );
 }

@@ -1,21 +1,28 @@
-// Draws the story of a run, for the home page, the lessons and the attack. Places across are percentages, so the
-// picture fits any width and its text keeps its size.
+// Draws the story of any run. Places across are percentages, so the picture fits any width and its text keeps its size.
 import { type CSSProperties, type ReactNode, useId } from 'react';
 import {
   type Bar,
-  barHeight,
   fontPx,
   minWidth,
+  type StoreState,
   type Story,
-  type StoryArrow,
   type StoryLabel,
+  type StoryLane,
 } from '#lib/story/story.ts';
-import { hatchOf, ink, soft } from '#lib/timeline/hues.ts';
-import { ClientSign } from './shapes.tsx';
-import { Svg } from './svg.tsx';
-
-const percent = (share: number): string => `${(100 * share).toFixed(1)}%`;
-const colourOf = (hue: number | null): string => (hue === null ? 'var(--ink)' : ink(hue));
+import {
+  ArrowShape,
+  BarShape,
+  colourOf,
+  EndingShape,
+  Envelope,
+  FaultShape,
+  FlightShape,
+  Hatch,
+  percent,
+  type Verdict,
+  verdictColours,
+} from './marks.tsx';
+import { ClientSign, ServerShape } from './shapes.tsx';
 
 type Props = {
   readonly story: Story;
@@ -28,12 +35,16 @@ type Props = {
 };
 
 export function StoryPicture({ story, until = 1, asks = false, label }: Props): ReactNode {
-  const { height, lanes, bars, arrows, faults, ending, captions } = story;
+  const { height, lanes, bars, arrows, faults, ending, captions, cursor } = story;
   const hatch = useId();
   const labels = story.labels.filter(({ since, isEnding }) => since <= until && until > 0 && !(isEnding && asks));
-  const verdict = asks ? 'var(--ink)' : ending.isBroken ? 'var(--broken)' : 'var(--held)';
-  const words = [...captions.map((one) => one.words), ...labels.filter((one) => one.isEnding).map(endingWords)];
-  const isBelief = ({ kind }: Bar): boolean => kind === 'believed';
+  const verdict: Verdict = asks ? 'open' : ending.isBroken ? 'broken' : 'held';
+  const result = labels.find(({ isEnding }) => isEnding);
+  const state = story.states.findLast(({ since }) => since <= until && !(asks && since >= ending.x));
+  // The store shows its own harm, and a refusal has its bar.
+  const isRefusal = arrows.some(({ kind, to }) => kind === 'refused' && to.x === ending.x && to.y === ending.y);
+  const hasMark = asks ? until >= ending.x : result && !ending.isAtStore && (ending.isBroken || !isRefusal);
+  const words = [...captions.map((one) => one.words), ...(result ? [`The result: ${result.text}.`] : [])];
   const draw = (bar: Bar, at: number): ReactNode => <BarShape key={at} bar={bar} hatch={hatch} />;
   return (
     <div role="img" aria-label={label ?? words.join(' ')} data-story="" className="@container max-w-[44rem] font-sans">
@@ -45,6 +56,7 @@ export function StoryPicture({ story, until = 1, asks = false, label }: Props): 
           {lanes.map(({ y }) => (
             <line key={y} x2="100%" y1={y} y2={y} stroke="var(--line)" />
           ))}
+          {cursor && <Cursor x={cursor.x} lanes={lanes} />}
         </svg>
         <svg
           width="100%"
@@ -53,45 +65,34 @@ export function StoryPicture({ story, until = 1, asks = false, label }: Props): 
           className="absolute transition-[clip-path] duration-700 ease-linear"
           style={{ clipPath: `inset(0 ${percent(1 - until)} 0 0)` }}
         >
-          <Svg of={[hatchOf(hatch)]} />
+          <Hatch id={hatch} />
           {labels.map((one, at) => one.pointsTo !== null && <Leader key={at} label={one} to={one.pointsTo} />)}
           {bars.filter((bar) => !isBelief(bar)).map(draw)}
           {bars.filter(isBelief).map(draw)}
           {arrows.map((arrow, at) => (
             <ArrowShape key={at} arrow={arrow} />
           ))}
-          {faults.map(({ x, y }) => (
-            <At key={`${x} ${y}`} x={x} y={y}>
-              <path
-                d="M3 -11L-6 2H-1L-3 11L6 -2H1Z"
-                fill="var(--ink)"
-                stroke="var(--paper)"
-                paintOrder="stroke"
-                strokeWidth={3}
-              />
-            </At>
+          {cursor?.flights.map((flight, at) => (
+            <FlightShape key={at} flight={flight} />
           ))}
-          <At x={ending.x} y={ending.y} isHidden={until < ending.x}>
-            <circle r={11} fill={verdict} stroke="var(--paper)" strokeWidth={2} />
-            <path
-              data-ending={asks ? 'open' : ending.isBroken ? 'broken' : 'held'}
-              d={signs[asks ? 'open' : ending.isBroken ? 'broken' : 'held']}
-              fill="none"
-              stroke="var(--paper)"
-              strokeWidth={2.25}
-            />
-          </At>
+          {faults.map((fault, at) => (
+            <FaultShape key={at} {...fault} />
+          ))}
+          {hasMark && <EndingShape x={ending.x} y={ending.y} verdict={verdict} />}
         </svg>
-        {lanes.map(({ name, role, hue, nameY }) => (
-          <span key={nameY} className={`${text} left-0 flex bg-paper pr-0.5 text-muted`} style={{ top: nameY }}>
-            {hue === null ? name : <ClientSign hue={hue} id={`${role} ${name}`} />}
-          </span>
-        ))}
+        {lanes.map((lane) =>
+          lane.kind === 'store' ? (
+            <Store key={lane.y} lane={lane} state={state} isHarmed={!asks && state?.isHarmed === true} />
+          ) : (
+            <LaneName key={lane.y} lane={lane} />
+          ),
+        )}
         {labels.map((one, at) => (
           <span
             key={at}
+            data-ending={one.isEnding ? verdict : undefined}
             className={`${text} -translate-x-1/2 ${one.isEnding ? 'font-bold' : ''}`}
-            style={styleOf(one, one.isEnding ? verdict : colourOf(one.hue))}
+            style={styleOf(one, one.isEnding ? verdictColours[verdict] : colourOf(one.hue))}
           >
             <span
               className={isOnColour(one, bars) ? undefined : `bg-paper py-px ${one.pointsTo === null ? 'px-1' : ''}`}
@@ -101,100 +102,102 @@ export function StoryPicture({ story, until = 1, asks = false, label }: Props): 
           </span>
         ))}
       </div>
-      <p className="flex items-center gap-1.5 text-xs leading-5 text-muted">
-        {bars.some(isBelief) && (
-          <>
-            <span className="h-1.5 w-5 bg-client-a opacity-55" />
-            thinks it holds the lock
-          </>
-        )}
-        <span className="ml-auto">time →</span>
-      </p>
+      <Legend story={story} />
+      {cursor && <InFlight words={cursor.words} />}
     </div>
   );
 }
 
 const text = 'absolute -translate-y-1/2';
-const signs = {
-  broken: 'M-4.5 -4.5L4.5 4.5M4.5 -4.5L-4.5 4.5',
-  held: 'M-5.5 0L-1.5 4L5.5 -4.5',
-  open: 'M-3.5 -2.5C-3.5 -7 3.5 -7 3.5 -2.5C3.5 0 0 0 0 2.5M0 4.5V6.8',
-} as const;
-
-const endingWords = ({ text }: StoryLabel): string => `The result: ${text}.`;
+const isBelief = ({ kind }: Bar): boolean => kind === 'believed';
 const isOnColour = ({ x, y }: StoryLabel, bars: readonly Bar[]): boolean =>
   bars.some((bar) => (bar.kind === 'held' || bar.kind === 'down') && bar.y === y && bar.from < x && x < bar.to);
 
-function styleOf({ x, y, width }: StoryLabel, color: string): CSSProperties {
-  return { left: `clamp(${width / 2}em, ${percent(x)}, 100% - ${width / 2}em)`, top: y, color };
-}
-
-type AtProps = { x: number; y: number; isHidden?: boolean; children: ReactNode };
-
-function At({ x, y, isHidden, children }: AtProps): ReactNode {
-  return (
-    <svg x={percent(x)} y={y} overflow="visible" visibility={isHidden ? 'hidden' : undefined} aria-hidden="true">
-      {children}
-    </svg>
-  );
+function styleOf({ x, y, width, shift }: StoryLabel, color: string): CSSProperties {
+  return { left: `clamp(${width / 2}em, ${percent(x)} + ${shift}em, 100% - ${width / 2}em)`, top: y, color };
 }
 
 function Leader({ label: { x, y, hue }, to }: { label: StoryLabel; to: number }): ReactNode {
   return <line x1={percent(x)} x2={percent(x)} y1={y} y2={to} stroke={colourOf(hue)} opacity={0.4} />;
 }
 
-function BarShape({ bar: { kind, from, to, y, hue, drains }, hatch }: { bar: Bar; hatch: string }): ReactNode {
-  const height = kind === 'believed' ? 7 : barHeight;
-  const box = { x: percent(from), width: percent(to - from), y: y - height / 2, height };
-  const colour = colourOf(hue);
-  if (kind === 'believed') return <rect {...box} fill={colour} opacity={0.55} />;
-  if (kind === 'held') {
-    return (
-      <g>
-        <rect {...box} fill={soft(hue ?? 0)} stroke={colour} strokeWidth={1.5} />
-        {drains && (
-          <svg {...box} viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
-            <path d="M0 0L1 1H0Z" fill={colour} opacity={0.18} />
-          </svg>
-        )}
-      </g>
-    );
-  }
-  const fills = { frozen: `url(#${hatch})`, down: 'var(--line)', 'cut off': 'none', busy: 'none', waiting: 'none' };
-  const isDashed = kind === 'waiting' || kind === 'cut off';
+function Cursor({ x, lanes }: { x: number; lanes: readonly StoryLane[] }): ReactNode {
+  const [top, bottom] = [(lanes[0]?.y ?? 0) - 16, lanes.at(-1)?.y];
+  return <line x1={percent(x)} x2={percent(x)} y1={top} y2={bottom} stroke="var(--accent)" strokeWidth={2} />;
+}
+
+function LaneName({ lane: { name, number, hue, y, nameY } }: { lane: StoryLane }): ReactNode {
   return (
-    <g>
-      <rect {...box} fill="var(--paper)" />
-      <rect {...box} fill={fills[kind]} stroke="var(--muted)" strokeDasharray={isDashed ? '3 3' : undefined} />
-    </g>
+    <>
+      {name && (
+        <span className={`${text} left-0 flex items-center gap-1.5 bg-paper pr-0.5 text-muted`} style={{ top: nameY }}>
+          {hue === null ? <ServerShape kind="lock" /> : <ClientSign hue={hue} id={name} />}
+          {hue === null && name}
+        </span>
+      )}
+      {number !== null && (
+        <span className={`${text} left-0 bg-paper pr-0.5 text-muted`} style={{ top: y }}>
+          {number}
+        </span>
+      )}
+    </>
   );
 }
 
-/** A read is dotted and ends in a ring. A write ends in a point, and a refused one stops at a bar. */
-function ArrowShape({ arrow: { from, to, hue, kind } }: { arrow: StoryArrow }): ReactNode {
-  const colour = colourOf(hue);
-  const down = Math.sign(to.y - from.y);
-  const tip = to.y - (down < 0 || kind === 'refused' ? down * 13 : 0);
-  const ends = {
-    read: <circle r={4} fill="var(--paper)" stroke={colour} strokeWidth={1.5} />,
-    write: <path d={`M0 ${down * 2}l5 ${-10 * down}h-10Z`} fill={colour} />,
-    refused: <path d="M-9 0H9" stroke={colour} strokeWidth={3} />,
-  };
+type StoreProps = { lane: StoryLane; state: StoreState | undefined; isHarmed: boolean };
+
+function Store({ lane: { name, y, height }, state, isHarmed }: StoreProps): ReactNode {
+  const look = isHarmed ? 'border-broken bg-broken-soft text-broken' : 'border-muted bg-raised';
   return (
-    <g>
-      <line
-        x1={percent(from.x)}
-        y1={from.y}
-        x2={percent(to.x)}
-        y2={tip}
-        stroke={colour}
-        strokeWidth={1.5}
-        strokeDasharray={kind === 'read' ? '2 4' : undefined}
-      />
-      <circle cx={percent(from.x)} cy={from.y} r={3.5} fill={colour} />
-      <At x={to.x} y={tip}>
-        {ends[kind]}
-      </At>
-    </g>
+    <span className={`${text} inset-x-0 flex items-center gap-1.5 rounded-[3px] border px-1.5 ${look}`} style={{ top: y, height }}>
+      <ServerShape kind="store" />
+      {name}
+      <span data-store={isHarmed ? 'harmed' : ''} className="ml-auto font-bold">
+        {state?.text}
+      </span>
+    </span>
+  );
+}
+
+function Legend({ story: { bars, cursor } }: { story: Story }): ReactNode {
+  return (
+    <p className="flex h-5 items-center gap-1 text-xs whitespace-nowrap text-muted">
+      {bars.some(isBelief) && (
+        <>
+          <span className="h-1.5 w-3.5 shrink-0 bg-client-a opacity-55" />
+          <span className="mr-1.5">thinks it holds the lock</span>
+        </>
+      )}
+      {bars.some(({ left }) => left !== null) && (
+        <>
+          <svg width="16" height="12" aria-hidden="true" className="shrink-0">
+            <path d="M0 0L16 12H0Z" fill="var(--client-a)" opacity={0.35} />
+            <path d="M0.5 0.5H15.5V11.5H0.5Z" fill="none" stroke="var(--client-a)" />
+          </svg>
+          lease left
+        </>
+      )}
+      <span className="ml-auto">{cursor?.isCut ? 'latest steps →' : 'time →'}</span>
+    </p>
+  );
+}
+
+const maxFlightLines = 2;
+
+/** It keeps its height with any number of messages. */
+function InFlight({ words }: { words: readonly string[] }): ReactNode {
+  const more = words.length - maxFlightLines;
+  return (
+    <div className="h-8 text-xs leading-4 text-muted">
+      {words.slice(0, maxFlightLines).map((line, at) => (
+        <p key={line} className="flex items-center gap-1 whitespace-nowrap">
+          <svg width="14" height="12" viewBox="-7 -6 14 12" aria-hidden="true" className="shrink-0">
+            <Envelope colour="currentColor" />
+          </svg>
+          <span className="truncate">{line}</span>
+          {more > 0 && at === maxFlightLines - 1 && <span className="ml-auto">and {more} more</span>}
+        </p>
+      ))}
+    </div>
   );
 }

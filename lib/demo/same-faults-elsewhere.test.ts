@@ -14,7 +14,6 @@ import {
   traceHash,
   USUAL,
 } from '#lib/lock/index.ts';
-import { endOf, runSummary, stripOf } from '#lib/timeline/run-strip.ts';
 import { baseOf, type DemoSetting, turn } from './knobs-setting.ts';
 import { sameFaults, scheduleOf } from './same-faults-elsewhere.ts';
 import { continueNaturally, firstTrace, replayScript } from './trace-of.ts';
@@ -108,44 +107,6 @@ describe('the same faults in another system', () => {
     const system = compile(paused);
     const { trace } = sameFaults(system, scheduleOf(system, firstTrace(system)), on(paused, 'redlock'));
     const again = replayScript(on(paused, 'redlock'), scriptOf(trace));
-    expect(again && endOf(again)).toBe(endOf(trace));
+    expect(again?.steps.at(-1)?.at).toEqual(trace.steps.at(-1)?.at);
   });
-});
-
-describe('a strip', () => {
-  test('has a row for each client, with everything inside the axis', () => {
-    for (const base of scenarios) {
-      const system = compile(base);
-      const trace = firstTrace(system);
-      const strip = stripOf(system, trace, endOf(trace));
-      expect(strip.rows.map(({ client }) => client)).toEqual(Object.keys(base.clients));
-      for (const { spans, marks } of strip.rows) {
-        for (const { from, to } of spans) expect(from <= to && from >= 0 && to <= 1, base.id).toBe(true);
-        for (const { at } of marks) expect(at >= 0 && at <= 1).toBe(true);
-      }
-      expect(strip.breaks).toHaveLength(trace.violations.length);
-    }
-  });
-
-  test('two simultaneous believers overlap, and the late write is marked', () => {
-    const system = compile(paused);
-    const trace = firstTrace(system);
-    const [a, b] = stripOf(system, trace, endOf(trace)).rows;
-    const believed = (row: typeof a) => row?.spans.find(({ kind }) => kind === 'believes');
-    expect(believed(a)?.to).toBeGreaterThan(believed(b)?.from ?? 1);
-    expect(a?.marks).toHaveLength(1);
-    expect(a?.spans.map(({ kind }) => kind)).toContain('paused');
-  });
-});
-
-test('the summary of a run says what happened in it', () => {
-  const system = compile(paused);
-  const broken = runSummary(system, firstTrace(system));
-  expect(broken).toMatchObject({ broken: true, clients: 2, done: 2, refused: 0 });
-  expect(broken.sentence).toMatch(/both believe they hold the lock/);
-  const quiet = runSummary(system, continueNaturally(system, []));
-  expect(quiet).toMatchObject({ broken: false, done: 2 });
-  expect(quiet.sentence).toBe('Nothing is broken.');
-  const fenced = compile(scenarioById('pause-fence-seal') as Scenario);
-  expect(runSummary(fenced, firstTrace(fenced)).refused).toBeGreaterThan(0);
 });

@@ -1,11 +1,12 @@
 // The story of a demo's run. Most demos count in milliseconds, so that a search can try each of them; their stories
 // tell a millisecond as a second.
-import { chronicle, compile, FOREVER, type Scenario, type System, type Trace, USUAL } from '#lib/lock/index.ts';
+import { chronicle, compile, FOREVER, type Lease, outcomeWords, type Scenario, type System, type Trace, USUAL } from '#lib/lock/index.ts';
 import { layOut } from '#lib/story/layout.ts';
+import { lockPlanOf } from '#lib/story/lock-plan.ts';
 import type { StoryRun } from '#lib/story/run.ts';
 import type { Story } from '#lib/story/story.ts';
-import { type CrowdPicture, crowdOf, maxLaneClients } from '#lib/timeline/crowd.ts';
-import { firstTrace } from './trace-of.ts';
+import { type CrowdPicture, crowdOf, maxLaneClients } from '#lib/story/crowd.ts';
+import { firstTrace, isFirstRun, type RunPosition } from './trace-of.ts';
 
 export type DemoStory = { readonly id: string; readonly title: string; readonly isBroken: boolean } & (
   | { readonly kind: 'crowd'; readonly picture: CrowdPicture }
@@ -38,15 +39,53 @@ export function storyOfRun(system: System, trace: Trace): DemoStory {
 function tell(system: System, trace: Trace, options: Pick<StoryRun, 'words' | 'withWrites'>): DemoStory {
   const { scenario } = system;
   const { id, title } = scenario;
-  const clients = Object.keys(scenario.clients);
-  if (clients.length > maxLaneClients) {
+  if (isCrowd(scenario)) {
     return { id, title, isBroken: trace.violations.length > 0, kind: 'crowd', picture: crowdOf(trace, scenario) };
   }
-  const choices = { ...(scenario.madeFrom?.choices ?? USUAL), fence: scenario.resource };
-  const events = chronicle(trace, system);
-  const msPerSecond = isToyTime(scenario) ? 1 : 1000;
-  const picture = layOut({ trace, events, clients, choices, broken: trace.violations, ...options, msPerSecond });
+  const picture = layOut({ ...runOf(system, trace), ...options });
   return { id, title, isBroken: picture.ending.isBroken, kind: 'lanes', picture };
+}
+
+export const isCrowd = ({ clients }: Scenario): boolean => Object.keys(clients).length > maxLaneClients;
+
+function runOf(system: System, trace: Trace): Omit<StoryRun, 'words'> {
+  const { scenario } = system;
+  return {
+    trace,
+    events: chronicle(trace, system),
+    clients: Object.keys(scenario.clients),
+    choices: { ...(scenario.madeFrom?.choices ?? USUAL), fence: scenario.resource },
+    broken: trace.violations,
+    msPerSecond: isToyTime(scenario) ? 1 : 1000,
+  };
+}
+
+const leases = new WeakMap<Trace, readonly Lease[]>();
+
+function leasesOf(system: System, trace: Trace): readonly Lease[] {
+  const found = leases.get(trace) ?? chronicle(trace, system).leases;
+  leases.set(trace, found);
+  return found;
+}
+
+/** `isOver`: no step follows the cursor. `inSeconds` tells the run with the times and tokens of its lesson. */
+type Telling = { readonly isOver: boolean; readonly inSeconds?: boolean };
+
+/** Of a run up to its cursor. */
+export function storyAt(system: System, { trace, cursor }: RunPosition, { isOver, inSeconds }: Telling): Story {
+  const { scenario } = system;
+  const violations = trace.violations.filter(({ step }) => step < cursor);
+  const broken = violations.map(({ property }) => property);
+  const run = runOf(system, { start: trace.start, steps: trace.steps.slice(0, cursor), violations, broken });
+  const plan = lockPlanOf(system, [leasesOf(system, firstTrace(system)), leasesOf(system, trace)]);
+  const { fine, earlierGrants = 0, ...words } = scenario.words ?? {};
+  const isOwnRun = isFirstRun(system, trace);
+  return layOut({
+    ...run,
+    words: { ...words, ...(inSeconds && { earlierGrants }), ...(isOwnRun && fine !== undefined && { fine }) },
+    msPerSecond: inSeconds ? run.msPerSecond : 1000,
+    stepping: { plan, isOver, outcomeWords: (outcome) => outcomeWords(scenario, outcome) },
+  });
 }
 
 /** Does the demo count milliseconds where people think in seconds? */

@@ -31,6 +31,20 @@ export function firstTrace(system: System): Trace {
   return trace;
 }
 
+export function isFirstRun(system: System, { steps }: Trace): boolean {
+  const first = firstTrace(system).steps;
+  return (
+    steps.length === first.length &&
+    steps.every(({ move, at }, index) => move.label === first[index]?.move.label && at.$at === first[index].at.$at)
+  );
+}
+
+/** The cursor after the step that shows what a run is about: its last harm or refusal, or else its end. */
+export function tellingCursor({ steps, violations }: Trace): number {
+  const refusal = steps.findIndex(({ events }) => events.some((event) => event.kind === 'accessed' && !event.accepted));
+  return Math.max(refusal, ...violations.map(({ step }) => step)) + 1 || steps.length;
+}
+
 /** Follows the script, then makes natural moves to the end, or until only heartbeats are left. */
 export function continueNaturally(system: System, script: readonly string[], steps = maxSteps): Trace {
   const scheduled = scripted(script);

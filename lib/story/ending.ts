@@ -114,6 +114,12 @@ const harms: readonly (readonly [property: string, find: Broken])[] = [
   ['nobody-stuck', stuck],
 ];
 
+const otherHarms: { readonly [property: string]: string } = {
+  'one-holder': 'two hold the lock',
+  'somebody-finishes': 'no client finishes',
+  'external-consistency': 'commits out of order',
+};
+
 export function endingOf(parts: Parts): StoryOutcome {
   const { run, attempts } = parts;
   for (const [property, find] of harms) {
@@ -125,7 +131,8 @@ export function endingOf(parts: Parts): StoryOutcome {
   const unexplained = run.broken.find(({ property }) => !(refusal && property === 'one-believer'));
   if (unexplained) {
     const at = momentOf(run, unexplained.step);
-    return { about: 'lock', isBroken: true, lane: run.clients[0] ?? storeLane, at, label: 'a guarantee breaks' };
+    const label = otherHarms[unexplained.property] ?? 'a guarantee breaks';
+    return { about: 'lock', isBroken: true, lane: run.clients[0] ?? storeLane, at, label };
   }
   if (refusal?.why) return { about: 'data', isBroken: false, lane: storeLane, at: refusal.at, label: refusal.why };
   return { ...(harmlessRelease(parts) ?? orderlyEnd(parts)), isBroken: false };

@@ -11,6 +11,7 @@ import {
   type StoryRun,
   type StorySpan,
   showsTokens,
+  storeLane,
   tokenName,
   tokenValue,
 } from './run.ts';
@@ -25,17 +26,24 @@ export function holdsOf(run: StoryRun): readonly Hold[] {
   const servers = distinct(run.events.leases.map(({ server }) => server)).length;
   const isMerged = servers > 1 && leases.every(({ server, of }) => of > 1 && server === leases[0]?.server);
   const hasKeys = distinct(leases.map(({ key }) => key)).length > 1;
+  return placeHolds(leases, ({ key, server }) => {
+    const on = hasKeys ? key : isMerged ? `${servers} servers` : null;
+    return on === null ? serverLane(run, server) : `${run.words.lock ?? 'lock'} on ${on}`;
+  });
+}
+
+/** Leases that overlap in a lane get numbered lanes. With `isNumbered`, all do. */
+export function placeHolds(leases: readonly Lease[], laneOf: (lease: Lease) => string, isNumbered = false): Hold[] {
   const placed: (Hold & { readonly slot: number })[] = [];
   for (const lease of leases) {
     const start = moment(lease.from, lease.fromStep);
     const end = lease.ended === null ? never : moment(lease.until, lease.untilStep);
-    const on = hasKeys ? lease.key : isMerged ? `${servers} servers` : null;
-    const lane = on === null ? serverLane(run, lease.server) : `${run.words.lock ?? 'lock'} on ${on}`;
+    const lane = laneOf(lease);
     const taken = placed.filter((one) => one.lane === lane && one.end > start).map(({ slot }) => slot);
     const slot = [...Array(taken.length + 1).keys()].find((one) => !taken.includes(one)) ?? 0;
     placed.push({ ...lease, lane, start, end, slot });
   }
-  const hasSlots = placed.some(({ slot }) => slot > 0);
+  const hasSlots = isNumbered || placed.some(({ slot }) => slot > 0);
   return placed.map(({ slot, ...hold }) => (hasSlots ? { ...hold, lane: `${hold.lane} ${slot + 1}` } : hold));
 }
 
@@ -56,7 +64,8 @@ function isFailedTry({ events: { beliefs } }: StoryRun, { of, ended, who, fromSt
   return of > 1 && ended === 'released' && !isUsed;
 }
 
-function serverLane({ events: { leases, failovers }, words }: StoryRun, server: NodeId): string {
+function serverLane({ events: { leases, failovers }, words, stepping }: StoryRun, server: NodeId): string {
+  if (stepping) return stepping.plan.serverLane(server);
   if (leases.some(({ of }) => of > 1)) return `lock server ${server.replace(/\D/g, '')}`;
   const [failover] = failovers;
   if (!failover || failover.who === failover.to || leases.length === 0) return words.lock ?? 'lock';
@@ -78,19 +87,19 @@ export function heldSpans(run: StoryRun, holds: readonly Hold[], blockedAt: Mome
       from: start,
       to: end,
       labels: token ? [`${who}, ${token}`] : plain,
-      drains: letsAnotherIn(hold, holds) && terms.length === 1,
+      left: letsAnotherIn(hold, holds) && terms.length === 1 ? 0 : null,
       says: `${who} gets the lock${token ? ` and ${token}` : ''}${where}.`,
     };
   });
 }
 
-/** Only such an expiry is worth drawing. */
+/** In a finished story, only such an expiry is worth drawing. */
 const letsAnotherIn = ({ ended, end, who }: Hold, holds: readonly Hold[]): boolean =>
   ended === 'expired' && holds.some((other) => other.start >= end && other.who !== who);
 
 export function expiries(run: StoryRun, holds: readonly Hold[]): Happening[] {
   return holds
-    .filter((hold) => letsAnotherIn(hold, holds))
+    .filter((hold) => (run.stepping ? hold.ended === 'expired' : letsAnotherIn(hold, holds)))
     .filter(({ untilStep }) => !run.events.clocks.some(({ step }) => step === untilStep))
     .map(({ who, lane, end, terms, from, until }) => {
       const isCutShort = run.events.clocks.some(({ at }) => at < until) && until - from < run.choices.ttl;
@@ -113,7 +122,7 @@ export function serverFaults(run: StoryRun, holds: readonly Hold[]): Happening[]
   const forgets = (step: number): boolean => holds.some((one) => one.ended === 'forgotten' && one.untilStep === step);
   const fault = (server: NodeId, at: number, step: number, label: string): Happening => {
     const lane = holds.find((one) => one.server === server)?.lane ?? serverLane(run, server);
-    return { kind: 'fault', lane, at: moment(at, step), who: null, label, says: `At the ${lane}: ${label}.` };
+    return { kind: 'fault', lane, at: moment(at, step), who: null, label, says: `At the ${lane === storeLane ? server : lane}: ${label}.` };
   };
   const clockWords = (by: number | null, rate: readonly [number, number] | null): string => {
     if (rate) return `clock runs ${rate[0] > rate[1] ? 'fast' : 'slow'}`;

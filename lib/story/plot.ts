@@ -3,7 +3,8 @@ import { beliefSpans, clientFaults, lateTokens, troubleSpans, waitSpans, withQui
 import { endingOf, toLock } from './ending.ts';
 import { expiries, heldSpans, holdsOf, serverFaults } from './lock-lanes.ts';
 import { isClient, type Plot, type StoryRun, type StorySpan, storeLane } from './run.ts';
-import { attemptsOf, losesUpdate, showsValues } from './store-lane.ts';
+import { attemptsOf, losesUpdate, storeName } from './store-lane.ts';
+import { statesOf } from './store-state.ts';
 
 export function plotOf(whole: StoryRun): Plot {
   const holds = holdsOf(whole);
@@ -42,9 +43,10 @@ export function plotOf(whole: StoryRun): Plot {
   const lockLanes = [...lanes].filter((lane) => lane !== storeLane && !isClient(run, lane));
   return {
     lockLanes: lockLanes.every((lane) => /\d$/.test(lane)) ? lockLanes.sort() : lockLanes,
-    store: run.words.store ?? (showsValues(run) ? 'counter: each adds 1' : 'store'),
+    store: storeName(run),
     spans,
     happenings,
     ending,
+    states: statesOf(run, ending, -1, end),
   };
 }

@@ -1,5 +1,5 @@
 // What a story is made from, and the moments that it picks before they have places.
-import type { Choices, Chronicle, Ms, NodeId, StoryWords, Trace } from '#lib/lock/index.ts';
+import type { Choices, Chronicle, Lease, Ms, NodeId, OpOutcome, StoryWords, Trace } from '#lib/lock/index.ts';
 import { shortDuration } from '#lib/units.ts';
 import type { BarKind } from './story.ts';
 
@@ -17,6 +17,24 @@ export type StoryRun = {
   readonly moves?: readonly { readonly who: NodeId; readonly at: Moment; readonly verb: string }[];
   /** How many of the run's milliseconds are told as one second. */
   readonly msPerSecond: number;
+  /** The reader steps through the run, and `trace` ends at the cursor. */
+  readonly stepping?: Stepping;
+};
+
+export type Stepping = {
+  readonly plan: LockPlan;
+  /** No step follows. */
+  readonly isOver: boolean;
+  outcomeWords(outcome: OpOutcome): string;
+};
+export type LockPlan = {
+  readonly lanes: readonly string[];
+  /** A majority of the servers decides. */
+  readonly isCluster: boolean;
+  /** Several clients can hold the lock at once, each in a lane of its own. */
+  readonly hasSlots: boolean;
+  laneOf(lease: Lease): string;
+  serverLane(server: NodeId): string;
 };
 
 /** A time, with the step as its fraction, because several steps can share a millisecond. */
@@ -42,7 +60,7 @@ export type StorySpan = Told & {
   readonly from: Moment;
   readonly to: Moment;
   readonly labels: readonly string[];
-  readonly drains?: boolean;
+  readonly left?: number | null;
 };
 /** Something that happens at one place. It has an arrow if it comes `from` another. */
 export type Happening = Told &
@@ -51,7 +69,18 @@ export type Happening = Told &
     readonly label: string | null;
     readonly from?: StoryPlace;
   };
-export type StoryEnding = StoryPlace & { readonly isBroken: boolean; readonly label: string };
+/** `label` is null while a run has no verdict. */
+export type StoryEnding = StoryPlace & { readonly isBroken: boolean; readonly label: string | null };
+export type PlotState = { readonly at: Moment; readonly labels: readonly string[]; readonly isHarmed: boolean };
+/** A message that has left its place and has not reached the lane `to`. */
+export type Flight = { readonly who: NodeId | null; readonly from: StoryPlace; readonly to: string };
+type PlotCursor = {
+  readonly at: Moment;
+  readonly isCut: boolean;
+  readonly isCluster: boolean;
+  readonly flights: readonly Flight[];
+  readonly words: readonly string[];
+};
 
 export type Plot = {
   readonly lockLanes: readonly string[];
@@ -60,6 +89,8 @@ export type Plot = {
   readonly spans: readonly StorySpan[];
   readonly happenings: readonly Happening[];
   readonly ending: StoryEnding;
+  readonly states: readonly PlotState[];
+  readonly cursor?: PlotCursor;
 };
 
 export const duration = ({ msPerSecond }: StoryRun, ms: Ms): string => shortDuration(ms / msPerSecond);
@@ -69,6 +100,7 @@ export const isClient = ({ clients }: StoryRun, node: NodeId): boolean => client
 export const tokenValue = ({ words }: StoryRun, fence: number): number => fence + (words.earlierGrants ?? 0);
 export const tokenName = ({ words }: StoryRun): string => words.token ?? 'token';
 
-export function showsTokens({ choices: { fence }, broken }: StoryRun): boolean {
-  return fence === 'writes' || fence === 'reads-and-writes' || broken.some((one) => one.property === 'rising-tokens');
-}
+export const checksTokens = ({ choices: { fence } }: StoryRun): boolean =>
+  fence === 'writes' || fence === 'reads-and-writes';
+export const showsTokens = (run: StoryRun): boolean =>
+  checksTokens(run) || run.broken.some(({ property }) => property === 'rising-tokens');

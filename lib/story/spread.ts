@@ -1,17 +1,16 @@
 // Gives each moment of a story its place across. A message takes a millisecond and a pause many seconds, so moments
 // keep their order and get the room that their labels need.
-import { textWidth } from '#lib/timeline/labels.ts';
 import { type Moment, type Plot, storeLane } from './run.ts';
-import { fontPx, minWidth } from './story.ts';
+import { minWidth } from './story.ts';
+import { widthOf } from './text-width.ts';
 
-/** In pixels at the least width. The estimate is for regular text, and labels are bolder. */
-export const widthOf = (text: string, isBold = false): number =>
-  Math.ceil((isBold ? 1.12 : 1.05) * textWidth(text, fontPx));
 export const barPadding = 10;
+/** Beyond the cursor, for the messages in flight. */
+export const flightRoom = 42;
 
-const first = 8;
-const last = minWidth - 30;
-const minGap = 12;
+/** A story with a cursor has more moments. It grows to the right until it fills the width. */
+const finished = { first: 8, last: minWidth - 30, minGap: 12, maxExtra: minWidth };
+const growing = { first: 12, last: minWidth - flightRoom, minGap: 7, maxExtra: 14 };
 const leftEdge: Moment = -1;
 
 type Need = readonly [from: Moment, to: Moment, px: number];
@@ -20,14 +19,16 @@ type Need = readonly [from: Moment, to: Moment, px: number];
  * A moment's share of the width. What comes after the story is at the right edge. If there is room, arrows start
  * beyond the names of the lanes.
  */
-export function spread({ spans, happenings, ending }: Plot, nameWidth: number): (at: Moment) => number {
-  const end = Math.max(ending.at, ...happenings.map(({ at }) => at));
+export function spread({ spans, happenings, ending, cursor }: Plot, nameWidth: number): (at: Moment) => number {
+  const { first, last, minGap, maxExtra } = cursor ? growing : finished;
+  const end = cursor?.at ?? Math.max(ending.at, ...happenings.map(({ at }) => at));
   const labelled = spans.filter(({ labels }) => labels.length > 0);
   const all = [
     leftEdge,
     ...labelled.flatMap(({ from, to }) => [from, to]),
     ...happenings.flatMap(({ at, from }) => [at, from?.at ?? at]),
     ending.at,
+    end,
   ];
   const moments = [...new Set(all)].filter((at) => at <= end).sort((a, b) => a - b);
   const gaps = moments.slice(1).map((_, at) => (at === 0 ? 0 : Math.min(minGap, (last - first) / moments.length)));
@@ -44,18 +45,21 @@ export function spread({ spans, happenings, ending }: Plot, nameWidth: number): 
     for (let at = open; at < stop; at += 1) gaps[at] = (gaps[at] ?? 0) + lack / (stop - open);
   };
   const barNeeds = (pick: number): Need[] =>
-    labelled.map(({ from, to, labels }) => [from, to, widthOf(labels.at(pick) ?? '') + barPadding + 2]);
+    labelled.map(({ from, to, labels }) => [from, to, widthOf(labels.at(pick) ?? labels[0] ?? '') + barPadding + 2]);
   const atStore = happenings.filter(({ lane }) => lane === storeLane);
   const storeNeeds = atStore.slice(1).map(({ at, label }, index): Need => {
     const before = atStore[index] ?? { at, label };
-    return [before.at, at, (widthOf(before.label ?? '') + widthOf(label ?? '')) / 2 + 8];
+    return [before.at, at, (widthOf(before.label ?? '') + widthOf(label ?? '')) / (cursor ? 3 : 2) + 8];
   });
   const beforeEnding: Need = [moments[moments.indexOf(ending.at) - 1] ?? ending.at, ending.at, 26];
   const firstArrow = Math.min(ending.at, ...happenings.flatMap(({ from }) => from?.at ?? []));
   const beyondNames: Need = [leftEdge, firstArrow, nameWidth];
-  for (const need of [beforeEnding, ...barNeeds(-1), ...storeNeeds, ...barNeeds(0), beyondNames]) widen(need);
+  const needs = cursor
+    ? [...barNeeds(-1), beyondNames, ...storeNeeds.toReversed(), ...barNeeds(-2), ...barNeeds(0)]
+    : [beforeEnding, ...barNeeds(-1), ...storeNeeds, ...barNeeds(0), beyondNames];
+  for (const need of needs) widen(need);
 
-  const extra = spare() / Math.max(1, gaps.length - 1);
+  const extra = Math.min(maxExtra, spare() / Math.max(1, gaps.length - 1));
   const place = (index: number): number =>
     (first + sum(gaps.slice(0, index)) + extra * Math.max(0, index - 1)) / minWidth;
   return (at) => {

@@ -39,7 +39,7 @@ function showsReads(run: StoryRun): boolean {
   const writes = run.events.accesses.filter(isWrite);
   const isStale = (write: Access): boolean =>
     write.accepted || !showsTokens(run) ? overtaken(run, write) !== undefined : write === writes[0];
-  return writes.some(isStale) || aborts(run).length > 0;
+  return run.stepping !== undefined || writes.some(isStale) || aborts(run).length > 0;
 }
 
 /** Does each client write once, and one of them over a write that it has not seen? */
@@ -49,13 +49,16 @@ export function losesUpdate(run: StoryRun): boolean {
 }
 
 /** Values beside tokens would be read as tokens. */
-export function showsValues(run: StoryRun): boolean {
+function showsValues(run: StoryRun): boolean {
   return (run.withWrites === true || showsReads(run)) && !showsTokens(run) && run.words.writes === undefined;
 }
 
+export const storeName = (run: StoryRun): string =>
+  run.words.store ?? (showsValues(run) ? 'counter: each adds 1' : 'store');
+
 export function attemptsOf(run: StoryRun): WriteAttempt[] {
   const withReads = showsReads(run);
-  const shown = run.events.accesses.filter((access) => isWrite(access) || (withReads && access.accepted));
+  const shown = run.events.accesses.filter((access) => isWrite(access) || (withReads && (access.accepted || run.stepping)));
   return [...shown.map((access) => attemptOf(run, access)), ...aborts(run), ...repeats(run)].sort(
     (a, b) => a.at - b.at,
   );
@@ -78,7 +81,7 @@ function attemptOf(run: StoryRun, access: Access): WriteAttempt {
     : (words.refused ?? 'refused');
   return {
     ...place,
-    kind: !isWrite(access) ? 'read' : accepted ? 'write' : 'refused',
+    kind: !accepted ? 'refused' : access.what,
     from: sent ?? { lane: who, at: place.at },
     who,
     step,

@@ -361,7 +361,7 @@ export function KnobsSummary({
   const parts = summaryOf(scenario, baseOf(setting), knobs);
   const whole = setting.kind === 'experiment';
   return (
-    <p className="mb-3 min-h-6 text-sm leading-6 text-muted">
+    <p className="min-h-6 text-sm leading-6 text-muted">
       {parts.map(({ text, turned }, at) => (
         <Fragment key={text}>
           {at > 0 && ', '}

@@ -2,12 +2,14 @@
 // A demo with knobs, whose address holds the settings. A turned knob changes the run at once and keeps as much of it as
 // possible.
 import { type ReactNode, useDeferredValue, useMemo, useState } from 'react';
-import { DemoView, openingOf, type SearchedSystem } from '#components/demo/player/demo-view.tsx';
+import { DemoView, type SearchedSystem } from '#components/demo/player/demo-view.tsx';
 import { type DemoState, firstState, useRun } from '#components/demo/player/use-demo.ts';
 import { traceText } from '#lib/demo/copy-text.ts';
 import { type DemoQuery, fromQuery, toQuery } from '#lib/demo/demo-url.ts';
 import { troubleWords } from '#lib/demo/fault-summary.ts';
 import { carriedOver, type DemoSetting, modelOf, pairsOf, pathOf, systemOf } from '#lib/demo/knobs-setting.ts';
+import { isCrowd } from '#lib/demo/story.ts';
+import { tellingCursor } from '#lib/demo/trace-of.ts';
 import {
   compile,
   count,
@@ -42,11 +44,12 @@ export type SearchedAnswer = { readonly property: PropertyId; readonly verdict: 
 
 /** An experiment whose first run breaks nothing opens at the start, where the reader can choose a move. */
 function openAt(system: System, setting: DemoSetting, query: DemoQuery): DemoState {
-  const state = firstState(system, openingOf(system.scenario));
+  const state = firstState(system, 'end');
   const quiet = setting.kind === 'experiment' && state.trace.violations.length === 0;
   const asked = fromQuery(system, query);
   if (asked.kind === 'place') return { ...state, trace: asked.trace, cursor: asked.cursor };
-  return quiet ? { ...state, cursor: 0 } : state;
+  if (quiet) return { ...state, cursor: 0 };
+  return isCrowd(system.scenario) ? state : { ...state, cursor: tellingCursor(state.trace) };
 }
 
 /** The server has already checked the address. If the settings are still impossible, this shows the original demo. */
@@ -96,9 +99,13 @@ export function TunedDemo({ scenario: base, setting: asked, trouble: misread, qu
           <a href={pathOf(setting)}>Continue with it</a>, or <a href="/demos">choose another demo</a>.
         </p>
       )}
+    </>
+  );
+  const summary = (
+    <>
       <KnobsSummary {...knobs} scenario={system.scenario} />
       {setting.kind === 'experiment' && (
-        <p className="-mt-1 mb-3 min-h-6 text-sm leading-6">{troubleWords(system.scenario, calm.trace)}</p>
+        <p className="min-h-6 text-sm leading-6">{troubleWords(system.scenario, calm.trace)}</p>
       )}
     </>
   );
@@ -125,6 +132,9 @@ export function TunedDemo({ scenario: base, setting: asked, trouble: misread, qu
         }
         share={share}
         above={above}
+        summary={summary}
+        point={setting.kind === 'scenario' ? base.point : null}
+        isOfLesson={setting.kind === 'scenario' && setting.knobs === null}
       />
     </KnownVerdicts>
   );

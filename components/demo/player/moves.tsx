@@ -2,7 +2,7 @@
 // has a button for each end of it, since that is where races are.
 import { memo, type ReactNode, useRef } from 'react';
 import type { Move, Ms } from '#lib/lock/index.ts';
-import { moveWords } from '#lib/timeline/words.ts';
+import { moveWords } from '#lib/demo/move-words.ts';
 import type { DemoAction } from './use-demo.ts';
 
 export const Moves = memo(function Moves({

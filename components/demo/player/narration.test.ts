@@ -12,7 +12,7 @@ import {
   type Verdict,
   verdictWords,
 } from '#lib/lock/index.ts';
-import { moveWords, shortName } from '#lib/timeline/words.ts';
+import { moveWords } from '#lib/demo/move-words.ts';
 
 function rows(id: string) {
   const scenario = scenarioById(id);
@@ -39,13 +39,6 @@ test('the table names the tokens, the refusal and the broken guarantee', () => {
   expect(fenced.some((what) => what.includes('refuses the write: token 1 is lower than 2'))).toBe(true);
   const broken = rows('pause-no-fence').filter((row) => row.broken.length > 0);
   expect(broken.map(sentence).join(' ')).toContain('Broken: A and B both believe they hold the lock');
-});
-
-test('an arrow has the command without its key and value, which are shown elsewhere', () => {
-  expect(shortName('SET lock A1 NX PX 30', ['lock'])).toBe('SET NX PX 30');
-  expect(shortName('DELEX seat:14A IFEQ r12', ['seat:14A'])).toBe('DELEX');
-  expect(shortName('write 1 (token 2)', [])).toBe('write 1');
-  expect(shortName('OK token 1', ['lock'])).toBe('OK, INCR → 1');
 });
 
 test('every first move of a scenario has a text', () => {

@@ -1,33 +1,39 @@
-// The panels under a demo's timeline.
-import type { ReactNode } from 'react';
+// The panels beside a demo's picture. A phone folds them; a wide page has room for all.
+import { type ReactNode, useId, useState } from 'react';
 
-type PanelParts = {
-  readonly moves: ReactNode;
-  readonly program: ReactNode;
-  readonly verdict: ReactNode;
-  readonly knobs: ReactNode;
-};
+const foldClass = 'flex min-h-11 items-center gap-2 font-medium text-accent';
 
-export function Panels({ moves, program, verdict, knobs }: PanelParts) {
+function FoldTitle({ title }: { title: string }): ReactNode {
   return (
-    <div className="mt-6 mb-8 grid gap-x-12 gap-y-10 lg:grid-cols-2">
-      <Part title="Break it: choose what happens next">{moves}</Part>
-      <Part title="Search for a failure">{verdict}</Part>
-      <Part title="Program" wide>
-        {program}
-      </Part>
-      <Part title="Turn the knobs" wide>
-        {knobs}
-      </Part>
-    </div>
+    <>
+      <svg width="10" height="10" aria-hidden="true" className="group-open:rotate-90 group-aria-expanded:rotate-90">
+        <path d="M2 0L8 5L2 10Z" fill="currentColor" />
+      </svg>
+      <span className="underline-offset-4 hover:underline">{title}</span>
+    </>
   );
 }
 
-function Part({ title, wide = false, children }: { title: string; wide?: boolean; children: ReactNode }) {
+export function Panel({ title, children }: { title: string; children: ReactNode }): ReactNode {
+  const [isOpen, setOpen] = useState(false);
+  const id = useId();
   return (
-    <section className={`min-w-0 ${wide ? 'lg:col-span-2' : ''}`} aria-label={title}>
-      <h2 className="mb-2 font-semibold">{title}</h2>
-      {children}
+    <section aria-label={title} className="min-w-0 border-line max-lg:border-t">
+      <h2 data-early-press="">
+        <button
+          type="button"
+          aria-expanded={isOpen}
+          aria-controls={id}
+          onClick={() => setOpen(!isOpen)}
+          className={`group w-full text-left lg:hidden ${foldClass}`}
+        >
+          <FoldTitle title={title} />
+        </button>
+        <span className="font-semibold max-lg:hidden">{title}</span>
+      </h2>
+      <div id={id} className={`pt-2 pb-6 lg:pb-10 ${isOpen ? '' : 'max-lg:[@media(scripting:enabled)]:hidden'}`}>
+        {children}
+      </div>
     </section>
   );
 }
@@ -35,11 +41,8 @@ function Part({ title, wide = false, children }: { title: string; wide?: boolean
 export function Fold({ title, children }: { title: string; children: ReactNode }): ReactNode {
   return (
     <details className="group border-t border-line last:border-b">
-      <summary className="flex min-h-11 list-none items-center gap-2 font-medium text-accent [&::-webkit-details-marker]:hidden">
-        <svg width="10" height="10" aria-hidden="true" className="group-open:rotate-90">
-          <path d="M2 0L8 5L2 10Z" fill="currentColor" />
-        </svg>
-        <span className="underline-offset-4 hover:underline">{title}</span>
+      <summary className={`list-none [&::-webkit-details-marker]:hidden ${foldClass}`}>
+        <FoldTitle title={title} />
       </summary>
       <div className="pt-1 pb-4">{children}</div>
     </details>

@@ -35,7 +35,7 @@ export function VerdictPane({
   model: SearchedSystem | null;
   trace: Trace;
   cursor: number;
-  /** Shows a script of this scenario on the timeline. */
+  /** Shows a script of this scenario in the picture. */
   show: (script: readonly string[]) => void;
 }) {
   const { scenario } = system;

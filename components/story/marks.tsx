@@ -1,0 +1,126 @@
+// What a story draws on its lanes: bars, arrows, messages in flight, faults and the sign of its ending.
+import type { ReactNode } from 'react';
+import { ink, soft } from '#lib/story/hues.ts';
+import { refusedBar } from '#lib/story/shapes.ts';
+import { type Bar, barHeight, type StoryArrow, type StoryFlight } from '#lib/story/story.ts';
+
+export const percent = (share: number): string => `${(100 * share).toFixed(1)}%`;
+export const colourOf = (hue: number | null): string => (hue === null ? 'var(--ink)' : ink(hue));
+
+type Point = { readonly x: number; readonly y: number };
+
+function At({ x, y, children }: Point & { children: ReactNode }): ReactNode {
+  return (
+    <svg x={percent(x)} y={y} overflow="visible" aria-hidden="true">
+      {children}
+    </svg>
+  );
+}
+
+/** The pattern of a frozen client. `id` must be unique on the page. */
+export function Hatch({ id }: { id: string }): ReactNode {
+  return (
+    <pattern id={id} width={6} height={6} patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+      <path d="M1 0V6" stroke="var(--muted)" strokeWidth={1.25} />
+    </pattern>
+  );
+}
+
+export function BarShape({ bar, hatch }: { bar: Bar; hatch: string }): ReactNode {
+  const { kind, from, to, y, hue, left } = bar;
+  const height = kind === 'believed' ? 7 : bar.height;
+  const box = { x: percent(from), width: percent(to - from), y: y - height / 2, height };
+  const colour = colourOf(hue);
+  if (kind === 'believed') return <rect {...box} fill={colour} opacity={0.55} />;
+  if (kind === 'held') {
+    return (
+      <g>
+        <rect {...box} fill={soft(hue ?? 0)} stroke={colour} strokeWidth={1.5} />
+        {left !== null && (
+          <svg {...box} viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
+            <path d={`M0 0L1 ${(1 - left).toFixed(2)}V1H0Z`} fill={colour} opacity={0.18} />
+          </svg>
+        )}
+      </g>
+    );
+  }
+  const fills = { frozen: `url(#${hatch})`, down: 'var(--line)', 'cut off': 'none', busy: 'none', waiting: 'none' };
+  const isDashed = kind === 'waiting' || kind === 'cut off';
+  return (
+    <g>
+      <rect {...box} fill="var(--paper)" />
+      <rect {...box} fill={fills[kind]} stroke="var(--muted)" strokeDasharray={isDashed ? '3 3' : undefined} />
+    </g>
+  );
+}
+
+function Trail({ from, to, hue, dashes }: StoryFlight & { dashes: string | undefined }): ReactNode {
+  const ends = { x1: percent(from.x), y1: from.y, x2: percent(to.x), y2: to.y };
+  return (
+    <>
+      <line {...ends} stroke={colourOf(hue)} strokeWidth={1.5} strokeDasharray={dashes} />
+      <circle cx={ends.x1} cy={from.y} r={3.5} fill={colourOf(hue)} />
+    </>
+  );
+}
+
+/** A read is dotted and ends in a ring. A write ends in a point, and a refused one stops at a bar. */
+export function ArrowShape({ arrow: { from, to, hue, kind } }: { arrow: StoryArrow }): ReactNode {
+  const colour = colourOf(hue);
+  const down = Math.sign(to.y - from.y);
+  const tip = { x: to.x, y: to.y - down * (barHeight / 2 + { read: 4, write: 2, refused: 6 }[kind]) };
+  const ends = {
+    read: <circle r={4} fill="var(--paper)" stroke={colour} strokeWidth={1.5} />,
+    write: <path d={`M0 ${down * 2}l5 ${-10 * down}h-10Z`} fill={colour} />,
+    refused: <path data-refused="" d={refusedBar} stroke={colour} strokeWidth={3} />,
+  };
+  return (
+    <g>
+      <Trail from={from} to={tip} hue={hue} dashes={kind === 'read' ? '2 4' : undefined} />
+      <At {...tip}>{ends[kind]}</At>
+    </g>
+  );
+}
+
+export function Envelope({ colour }: { colour: string }): ReactNode {
+  return <path d="M-6 -4.5H6V4.5H-6ZM-6 -4.5L0 1L6 -4.5" fill="var(--paper)" stroke={colour} strokeWidth={1.25} />;
+}
+
+export function FlightShape({ flight }: { flight: StoryFlight }): ReactNode {
+  return (
+    <g data-in-flight="">
+      <g opacity={0.6}>
+        <Trail {...flight} dashes="5 3" />
+      </g>
+      <At {...flight.to}>
+        <Envelope colour={colourOf(flight.hue)} />
+      </At>
+    </g>
+  );
+}
+
+export function FaultShape(at: Point): ReactNode {
+  return (
+    <At {...at}>
+      <path d="M3 -11L-6 2H-1L-3 11L6 -2H1Z" fill="var(--ink)" stroke="var(--paper)" paintOrder="stroke" strokeWidth={3} />
+    </At>
+  );
+}
+
+const signs = {
+  broken: 'M0 -6V2M0 4V6.5',
+  held: 'M-5.5 0L-1.5 4L5.5 -4.5',
+  open: 'M-3.5 -2.5C-3.5 -7 3.5 -7 3.5 -2.5C3.5 0 0 0 0 2.5M0 4.5V6.8',
+} as const;
+
+export type Verdict = keyof typeof signs;
+export const verdictColours = { broken: 'var(--broken)', held: 'var(--held)', open: 'var(--ink)' } as const;
+
+export function EndingShape({ x, y, verdict }: Point & { verdict: Verdict }): ReactNode {
+  return (
+    <At x={x} y={y}>
+      <circle r={11} fill={verdictColours[verdict]} stroke="var(--paper)" strokeWidth={2} />
+      <path data-mark="" d={signs[verdict]} fill="none" stroke="var(--paper)" strokeWidth={2.25} />
+    </At>
+  );
+}
