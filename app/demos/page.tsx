@@ -54,44 +54,47 @@ export default async function DemosPage({ searchParams }: { searchParams: Promis
   return (
     <article className="page page-wide">
       <PageHeader title="Demos">
-        <p>
-          Step through a simulated lock, choose what happens next, or search for a failure.
-        </p>
+        <p>Step through a simulated lock, choose what happens next, or search for a failure.</p>
       </PageHeader>
       <div className="grid items-start gap-x-16 gap-y-10 lg:grid-cols-[minmax(0,2fr)_minmax(0,3fr)]">
-      <div className="grid gap-y-8">
-        <Begin />
-        <Others />
-      </div>
-      <section aria-labelledby="all" id="list" className="scroll-mt-4">
-        <h2 id="all" className="mb-3 font-serif text-2xl font-[620]">
-          All demos
-        </h2>
-        <DemoFilter action="/demos" choices={facetNames.map((facet) => choiceOf(facet, chosen))} />
-        <p role="status" className="my-3 min-h-6 text-sm text-muted">
-          {some ? (
-            <>
-              {found.length === 0
-                ? 'No demo matches these filters.'
-                : `${count(found.length, 'demo')} of ${scenarios.length}.`}{' '}
-              <Link href="/demos" scroll={false}>
-                Show all
-              </Link>
-            </>
-          ) : (
-            `${count(scenarios.length, 'demo')}, in the order of the lessons.`
-          )}
-        </p>
-        {groups.map(({ slug, title, demos }) => (
-          <Fold key={slug} heading={<h3>{title}</h3>} note={count(demos.length, 'demo')} open={found.length <= maxUnfolded}>
-            <ul>
-              {demos.map((scenario) => (
-                <Demo key={scenario.id} scenario={scenario} />
-              ))}
-            </ul>
-          </Fold>
-        ))}
-      </section>
+        <div className="grid gap-y-8">
+          <Begin />
+          <Others />
+        </div>
+        <section aria-labelledby="all" id="list" className="scroll-mt-4">
+          <h2 id="all" className="mb-3 font-serif text-2xl font-[620]">
+            All demos
+          </h2>
+          <DemoFilter action="/demos" choices={facetNames.map((facet) => choiceOf(facet, chosen))} />
+          <p role="status" className="my-3 min-h-6 text-sm text-muted">
+            {some ? (
+              <>
+                {found.length === 0
+                  ? 'No demo matches these filters.'
+                  : `${count(found.length, 'demo')} of ${scenarios.length}.`}{' '}
+                <Link href="/demos" scroll={false}>
+                  Show all
+                </Link>
+              </>
+            ) : (
+              `${count(scenarios.length, 'demo')}, in the order of the lessons.`
+            )}
+          </p>
+          {groups.map(({ slug, title, demos }) => (
+            <Fold
+              key={slug}
+              heading={<h3>{title}</h3>}
+              note={count(demos.length, 'demo')}
+              open={found.length <= maxUnfolded}
+            >
+              <ul>
+                {demos.map((scenario) => (
+                  <Demo key={scenario.id} scenario={scenario} />
+                ))}
+              </ul>
+            </Fold>
+          ))}
+        </section>
       </div>
     </article>
   );
@@ -155,16 +158,16 @@ function Demo({ scenario }: { scenario: Scenario }) {
   return (
     <li className="border-t border-line">
       <Link href={`/demos/${id}`} prefetch={false} className="group block py-3 text-ink no-underline">
-          <span className="font-semibold text-accent group-hover:underline">{title}</span>
-          <span className="mt-0.5 block text-muted">{point}</span>
-          <span className="mt-1 block text-sm text-muted">
-            {lockTitles[lock[0] ?? '']}
-            {' · '}
-            <span className={holds ? 'text-held' : 'text-broken'}>
-              <span aria-hidden="true">{holds ? '✓ ' : '✗ '}</span>
-              {holds ? 'holds' : breaks.map((property) => (breakTitles[property] ?? property).toLowerCase()).join(', ')}
-            </span>
+        <span className="font-semibold text-accent group-hover:underline">{title}</span>
+        <span className="mt-0.5 block text-muted">{point}</span>
+        <span className="mt-1 block text-sm text-muted">
+          {lockTitles[lock[0] ?? '']}
+          {' · '}
+          <span className={holds ? 'text-held' : 'text-broken'}>
+            <span aria-hidden="true">{holds ? '✓ ' : '✗ '}</span>
+            {holds ? 'holds' : breaks.map((property) => (breakTitles[property] ?? property).toLowerCase()).join(', ')}
           </span>
+        </span>
       </Link>
     </li>
   );

@@ -16,8 +16,8 @@ export function Demo({ id, predict, nth, children }: Props): ReactNode {
   if (!scenario) return <p>There is no demo called “{id}”.</p>;
   const story = predict === 'final-value' ? storyWithWrites(scenario) : storyOf(scenario);
   const more = (
-    <Link href={`/demos/${id}#messages`} prefetch={false} className={moreClass}>
-      Every message, knobs and search<span className="sr-only">: {scenario.title}</span>
+    <Link href={`/demos/${id}`} prefetch={false} className={moreClass}>
+      Step through it<span className="sr-only">: {scenario.title}</span>
     </Link>
   );
   const told = (

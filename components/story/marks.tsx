@@ -102,7 +102,13 @@ export function FlightShape({ flight }: { flight: StoryFlight }): ReactNode {
 export function FaultShape(at: Point): ReactNode {
   return (
     <At {...at}>
-      <path d="M3 -11L-6 2H-1L-3 11L6 -2H1Z" fill="var(--ink)" stroke="var(--paper)" paintOrder="stroke" strokeWidth={3} />
+      <path
+        d="M3 -11L-6 2H-1L-3 11L6 -2H1Z"
+        fill="var(--ink)"
+        stroke="var(--paper)"
+        paintOrder="stroke"
+        strokeWidth={3}
+      />
     </At>
   );
 }

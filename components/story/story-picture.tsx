@@ -149,7 +149,10 @@ type StoreProps = { lane: StoryLane; state: StoreState | undefined; isHarmed: bo
 function Store({ lane: { name, y, height }, state, isHarmed }: StoreProps): ReactNode {
   const look = isHarmed ? 'border-broken bg-broken-soft text-broken' : 'border-muted bg-raised';
   return (
-    <span className={`${text} inset-x-0 flex items-center gap-1.5 rounded-[3px] border px-1.5 ${look}`} style={{ top: y, height }}>
+    <span
+      className={`${text} inset-x-0 flex items-center gap-1.5 rounded-[3px] border px-1.5 ${look}`}
+      style={{ top: y, height }}
+    >
       <ServerShape kind="store" />
       {name}
       <span data-store={isHarmed ? 'harmed' : ''} className="ml-auto font-bold">

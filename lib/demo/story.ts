@@ -1,11 +1,21 @@
 // The story of a demo's run. Most demos count in milliseconds, so that a search can try each of them; their stories
 // tell a millisecond as a second.
-import { chronicle, compile, FOREVER, type Lease, outcomeWords, type Scenario, type System, type Trace, USUAL } from '#lib/lock/index.ts';
+import {
+  chronicle,
+  compile,
+  FOREVER,
+  type Lease,
+  outcomeWords,
+  type Scenario,
+  type System,
+  type Trace,
+  USUAL,
+} from '#lib/lock/index.ts';
+import { type CrowdPicture, crowdOf, maxLaneClients } from '#lib/story/crowd.ts';
 import { layOut } from '#lib/story/layout.ts';
 import { lockPlanOf } from '#lib/story/lock-plan.ts';
 import type { StoryRun } from '#lib/story/run.ts';
 import type { Story } from '#lib/story/story.ts';
-import { type CrowdPicture, crowdOf, maxLaneClients } from '#lib/story/crowd.ts';
 import { firstTrace, isFirstRun, type RunPosition } from './trace-of.ts';
 
 export type DemoStory = { readonly id: string; readonly title: string; readonly isBroken: boolean } & (

@@ -13,7 +13,8 @@ export function flightsOf(run: StoryRun, plan: LockPlan): Flight[] {
     to: laneOf(to),
   }));
   return flights.filter(
-    ({ from, to }, at) => from.lane !== to && flights.findIndex((one) => one.from.lane === from.lane && one.to === to) === at,
+    ({ from, to }, at) =>
+      from.lane !== to && flights.findIndex((one) => one.from.lane === from.lane && one.to === to) === at,
   );
 }
 

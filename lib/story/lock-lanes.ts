@@ -122,7 +122,14 @@ export function serverFaults(run: StoryRun, holds: readonly Hold[]): Happening[]
   const forgets = (step: number): boolean => holds.some((one) => one.ended === 'forgotten' && one.untilStep === step);
   const fault = (server: NodeId, at: number, step: number, label: string): Happening => {
     const lane = holds.find((one) => one.server === server)?.lane ?? serverLane(run, server);
-    return { kind: 'fault', lane, at: moment(at, step), who: null, label, says: `At the ${lane === storeLane ? server : lane}: ${label}.` };
+    return {
+      kind: 'fault',
+      lane,
+      at: moment(at, step),
+      who: null,
+      label,
+      says: `At the ${lane === storeLane ? server : lane}: ${label}.`,
+    };
   };
   const clockWords = (by: number | null, rate: readonly [number, number] | null): string => {
     if (rate) return `clock runs ${rate[0] > rate[1] ? 'fast' : 'slow'}`;

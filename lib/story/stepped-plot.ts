@@ -57,7 +57,11 @@ export function steppedPlotOf(whole: StoryRun, stepping: Stepping): Plot {
   ].filter(({ at }) => at <= now);
 
   const from = firstShown(spans, happenings, now);
-  const ending = verdict.at >= from ? { ...verdict, at: Math.min(verdict.at, now) } : { ...quiet, label: null };
+  // A broken guarantee stays in sight when its moment is left out.
+  const isShown = verdict.at >= from || verdict.isBroken;
+  const ending = isShown
+    ? { ...verdict, at: Math.max(from, Math.min(verdict.at, now)) }
+    : { ...quiet, label: stepping.isOver ? quiet.label : null };
   return {
     lockLanes: [...new Set([...plan.lanes, ...holds.map(({ lane }) => lane)])],
     store: storeName(run),
@@ -69,7 +73,13 @@ export function steppedPlotOf(whole: StoryRun, stepping: Stepping): Plot {
       .map((one) => (one.from && one.from.at < from ? { ...one, from: { ...one.from, at: from } } : one)),
     ending,
     states: statesOf(run, verdict, from, now),
-    cursor: { at: now, isCut: from > -1, isCluster: plan.isCluster, flights: flightsOf(run, plan), words: flightWords(run) },
+    cursor: {
+      at: now,
+      isCut: from > -1,
+      isCluster: plan.isCluster,
+      flights: flightsOf(run, plan),
+      words: flightWords(run),
+    },
   };
 }
 
@@ -84,7 +94,10 @@ function aligned(holds: readonly Hold[]): Hold[] {
   return holds.map((hold) => {
     const own = holds.filter(({ who }) => who === hold.who);
     const before = holds.filter(({ lane, end }) => lane === hold.lane && end <= hold.start).map(({ end }) => end);
-    const start = Math.max(...before, Math.min(...own.filter(({ from }) => from === hold.from).map((one) => one.start)));
+    const start = Math.max(
+      ...before,
+      Math.min(...own.filter(({ from }) => from === hold.from).map((one) => one.start)),
+    );
     const isOrderly = hold.ended === 'released' || hold.ended === 'expired';
     const ends = own.filter(({ until, ended }) => until === hold.until && ended === hold.ended).map(({ end }) => end);
     return { ...hold, start, end: isOrderly ? Math.max(start, Math.min(...ends)) : hold.end };
@@ -111,10 +124,17 @@ const oncePerMoment = (all: readonly Happening[]): Happening[] =>
 function serverTrouble(run: StoryRun, plan: LockPlan): Happening[] {
   const { pauses, partitions, disconnections, crashes } = run.events;
   const onServers = [
-    ...pauses.map(({ who, from, until, step }) => ({ who, at: from, step, label: `frozen ${duration(run, until - from)}` })),
+    ...pauses.map(({ who, from, until, step }) => ({
+      who,
+      at: from,
+      step,
+      label: `frozen ${duration(run, until - from)}`,
+    })),
     ...partitions.map(({ who, at, step }) => ({ who, at, step, label: 'cut off' })),
     ...crashes.flatMap(({ who, restartedAt, restartedIn, wiped }) =>
-      restartedAt === null ? [] : { who, at: restartedAt, step: restartedIn, label: wiped ? 'restarts empty' : 'restarts' },
+      restartedAt === null
+        ? []
+        : { who, at: restartedAt, step: restartedIn, label: wiped ? 'restarts empty' : 'restarts' },
     ),
   ].filter(({ who }) => !isClient(run, who));
   const dropped = disconnections.map(({ who, at, step }) => ({ who, at, step, label: 'connection drops' }));
@@ -129,7 +149,9 @@ function turnedAway({ events: { failures, messages } }: StoryRun, holds: readonl
   const asked = failures
     .filter(({ op, why }) => op === 'acquire' && why === 'held')
     .flatMap(({ who, step }) => {
-      const request = messages.findLast((one) => one.from === who && one.deliveredAt !== null && (one.endedIn ?? 0) < step);
+      const request = messages.findLast(
+        (one) => one.from === who && one.deliveredAt !== null && (one.endedIn ?? 0) < step,
+      );
       const at = moment(request?.deliveredAt ?? 0, request?.endedIn ?? null);
       const hold = holds.findLast((one) => one.who !== who && one.start < at && at < one.end);
       return hold ? { who, hold, at } : [];

@@ -58,7 +58,9 @@ export const storeName = (run: StoryRun): string =>
 
 export function attemptsOf(run: StoryRun): WriteAttempt[] {
   const withReads = showsReads(run);
-  const shown = run.events.accesses.filter((access) => isWrite(access) || (withReads && (access.accepted || run.stepping)));
+  const shown = run.events.accesses.filter(
+    (access) => isWrite(access) || (withReads && (access.accepted || run.stepping)),
+  );
   return [...shown.map((access) => attemptOf(run, access)), ...aborts(run), ...repeats(run)].sort(
     (a, b) => a.at - b.at,
   );

@@ -1,6 +1,16 @@
 // What the store holds after each access, in the words of the scene: "sold to A", "highest token: 35", "value: 1".
 import { type Access, listed } from '#lib/lock/index.ts';
-import { checksTokens, type Moment, moment, type PlotState, type StoryEnding, type StoryRun, storeLane, tokenName, tokenValue } from './run.ts';
+import {
+  checksTokens,
+  type Moment,
+  moment,
+  type PlotState,
+  type StoryEnding,
+  type StoryRun,
+  storeLane,
+  tokenName,
+  tokenValue,
+} from './run.ts';
 import { overtaken } from './store-lane.ts';
 
 /** For writes whose effects add up: the state before the first one, and the words before the names of the writers. */

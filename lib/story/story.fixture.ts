@@ -13,7 +13,13 @@ function edgesOf({ x, width, shift }: Text, across: number): readonly [number, n
 
 /** The store's name shares its whole lane with the state. */
 function nameOf({ kind, name, nameY }: StoryLane): Text {
-  return { text: name, x: 0, y: nameY, width: (kind === 'store' ? minWidth : widthOf(name) + signWidth) / fontPx, shift: 0 };
+  return {
+    text: name,
+    x: 0,
+    y: nameY,
+    width: (kind === 'store' ? minWidth : widthOf(name) + signWidth) / fontPx,
+    shift: 0,
+  };
 }
 
 export function layoutFaults({ lanes, labels, bars, arrows, faults, states, ending, cursor, height }: Story): string[] {

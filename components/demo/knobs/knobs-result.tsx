@@ -22,15 +22,10 @@ export function KnobsResult({ system, trace }: { system: System; trace: Trace })
     >
       {/* The height is fixed, so that the knob stays under the finger. */}
       <p role="status" className="text-[0.9375rem] leading-6">
-        <span
-          className={`line-clamp-2 h-12 font-medium ${broken ? 'text-broken' : ''}`}
-          title={headline}
-        >
+        <span className={`line-clamp-2 h-12 font-medium ${broken ? 'text-broken' : ''}`} title={headline}>
           {headline}
         </span>{' '}
-        <span className="block h-6 truncate text-sm leading-6 text-muted tabular-nums pr-28">
-          {rest}
-        </span>
+        <span className="block h-6 truncate text-sm leading-6 text-muted tabular-nums pr-28">{rest}</span>
       </p>
       <p className="-mt-6 flex h-6 justify-end">
         <Button variant="plain" size="small" className="-my-1.5 px-0!" onClick={look}>

@@ -149,15 +149,15 @@ function Broken({
     <ol className="mb-5 list-none pl-0 text-[0.9375rem]">
       {trace.violations.map(({ property, step, words }) => (
         <li key={property} className={`mt-0! py-0.5 ${step < cursor ? '' : 'invisible'}`}>
-            <span className={isHarmless ? undefined : 'font-medium text-broken'}>{words}</span>{' '}
-            {isHarmless && <span className="font-medium text-held">No harm: the late write is refused.</span>}{' '}
-            <button
-              type="button"
-              className="text-sm whitespace-nowrap text-accent underline underline-offset-4"
-              onClick={() => seek(step + 1)}
-            >
-              at {trace.steps[step]?.at.$at} ms
-            </button>
+          <span className={isHarmless ? undefined : 'font-medium text-broken'}>{words}</span>{' '}
+          {isHarmless && <span className="font-medium text-held">No harm: the late write is refused.</span>}{' '}
+          <button
+            type="button"
+            className="text-sm whitespace-nowrap text-accent underline underline-offset-4"
+            onClick={() => seek(step + 1)}
+          >
+            at {trace.steps[step]?.at.$at} ms
+          </button>
         </li>
       ))}
     </ol>

@@ -1,8 +1,8 @@
 // The moves that the reader can make at this moment. Taking one replaces the rest of the run. A move with a time window
 // has a button for each end of it, since that is where races are.
 import { memo, type ReactNode, useRef } from 'react';
-import type { Move, Ms } from '#lib/lock/index.ts';
 import { moveWords } from '#lib/demo/move-words.ts';
+import type { Move, Ms } from '#lib/lock/index.ts';
 import type { DemoAction } from './use-demo.ts';
 
 export const Moves = memo(function Moves({

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
+import { moveWords } from '#lib/demo/move-words.ts';
 import { firstTrace } from '#lib/demo/trace-of.ts';
 import {
   compile,
@@ -12,7 +13,6 @@ import {
   type Verdict,
   verdictWords,
 } from '#lib/lock/index.ts';
-import { moveWords } from '#lib/demo/move-words.ts';
 
 function rows(id: string) {
   const scenario = scenarioById(id);

@@ -74,13 +74,13 @@ test('a lesson with three demos ships at most 45 kB of JavaScript beyond the fra
 test.describe('without script', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('a lesson shows the story of a demo, which leads to every message', async ({ page }) => {
+  test('a lesson shows the story of a demo, which leads to its own page', async ({ page }) => {
     await page.goto(lesson);
     const demo = page.locator('[data-demo]').first();
     await demo.getByText('Skip the prediction').click();
     await expect(demo.getByRole('img', { name: /A’s reply is lost/ })).toBeVisible();
-    await demo.getByRole('link', { name: /^Every message/ }).click();
+    await demo.getByRole('link', { name: /^Step through it/ }).click();
     await expect(page).toHaveURL(/\/demos\//);
-    await expect(page.locator('svg[role=img]')).toBeVisible();
+    await expect(page.locator('[data-story]')).toBeVisible();
   });
 });

@@ -1,0 +1,110 @@
+// Every run that a reader can open fits a phone: no labels overlap, and nothing is outside the picture.
+import { readdirSync, readFileSync } from 'node:fs';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { breakPuzzleById, breakPuzzles } from '#content/puzzles/index.ts';
+import { scenarioById, scenarios } from '#content/scenarios/index.ts';
+import { compile, replay, run, type System, seeded, type Trace } from '#lib/lock/index.ts';
+import { rowsFor } from '#lib/node/course/matrix/answers.ts';
+import { verdictOn } from '#lib/puzzles/judgement.ts';
+import { layoutFaults } from '#lib/story/story.fixture.ts';
+import type { Story } from '#lib/story/story.ts';
+import { runs } from '#lib/testing/sweep.fixture.ts';
+import { fromQuery } from './demo-url.ts';
+import { type DemoSetting, settingFromQuery, systemOf } from './knobs-setting.ts';
+import { questions } from './matrix-cell.ts';
+import { testRuns } from './runs.fixture.ts';
+import { isCrowd, storyAt } from './story.ts';
+import { firstTrace } from './trace-of.ts';
+
+const storiesOf = (system: System, trace: Trace, inSeconds = false): Story[] =>
+  [...Array(trace.steps.length + 1).keys()].map((cursor) =>
+    storyAt(system, { trace, cursor }, { isOver: cursor === trace.steps.length, inSeconds }),
+  );
+
+/** At every cursor. The picture must also keep its height. */
+function faultsOf(system: System, trace: Trace, inSeconds = false): string[] {
+  const stories = storiesOf(system, trace, inSeconds);
+  return stories.flatMap((story, cursor) =>
+    [...layoutFaults(story), ...(story.height === stories[0]?.height ? [] : ['another height'])].map(
+      (fault) => `step ${cursor}: ${fault}`,
+    ),
+  );
+}
+
+function systemAt({ pathname }: URL, query: Record<string, string>): System {
+  const id = pathname.split('/').at(-1) ?? '';
+  if (pathname.startsWith('/demos/break/')) return compile(breakPuzzleById(id).scenario);
+  const base = scenarioById(id);
+  const first: DemoSetting | null = base ? { kind: 'scenario', base, model: null, knobs: null } : null;
+  return systemOf(settingFromQuery(first, query).setting).system;
+}
+
+function faultsAt(address: string): string[] {
+  const url = new URL(address, 'http://localhost');
+  const query = Object.fromEntries(url.searchParams);
+  const system = systemAt(url, query);
+  const place = fromQuery(system, query);
+  if (place.kind === 'bad') return [`${address}: ${place.why}`];
+  const trace = place.kind === 'place' ? place.trace : firstTrace(system);
+  return faultsOf(system, trace).map((fault) => `${address}, ${fault}`);
+}
+
+const withLanes = scenarios.filter((scenario) => !isCrowd(scenario));
+
+test.each(withLanes.map((scenario) => [scenario.id, scenario] as const))(
+  'the demo %s fits at every step',
+  (_, demo) => {
+    const system = compile(demo);
+    expect(faultsOf(system, firstTrace(system), true)).toEqual([]);
+  },
+);
+
+describe.each(breakPuzzles.map((puzzle) => [puzzle.id, puzzle] as const))('the puzzle %s', (_, puzzle) => {
+  const system = compile(puzzle.scenario);
+
+  test('fits at every step of its opening run and of its shortest break', () => {
+    const verdict = verdictOn(puzzle);
+    const traces = [firstTrace(system), ...(verdict.kind === 'violated' ? [replay(system, verdict.script)] : [])];
+    for (const inSeconds of [false, true]) {
+      expect(traces.flatMap((trace) => faultsOf(system, trace, inSeconds))).toEqual([]);
+    }
+  });
+});
+
+describe.each(questions.map(({ id }) => id))('the matrix for %s', (property) => {
+  test.each(rowsFor(property).map((row) => [row.lock, row] as const))('the runs of %s fit', (_, { off, on }) => {
+    const addresses = [...off, ...on].flatMap((mark) => (mark.kind === 'senseless' ? [] : mark.href));
+    expect(addresses.flatMap(faultsAt)).toEqual([]);
+  });
+});
+
+test('every released link to a run fits', () => {
+  const lists = readdirSync('e2e/released').filter((file) => file.endsWith('.txt'));
+  const text = lists.map((file) => readFileSync(`e2e/released/${file}`, 'utf8')).join('\n');
+  const addresses = [...new Set(text.match(/^\/demos\/\S*moves=\S*/gm))];
+  expect(addresses.length).toBeGreaterThan(5);
+  expect(addresses.flatMap(faultsAt)).toEqual([]);
+});
+
+test('every lock fits with every fault', { timeout: 120_000 }, () => {
+  const faults = testRuns().flatMap(({ name, scenario, trace }) => {
+    const story = storyAt(compile(scenario), { trace, cursor: trace.steps.length }, { isOver: false });
+    return layoutFaults(story).map((fault) => `${name}: ${fault}`);
+  });
+  expect(faults).toEqual([]);
+});
+
+test('any schedule fits at any step, and is red exactly from the step that breaks a guarantee', () => {
+  const systems = [...withLanes, ...breakPuzzles.map(({ scenario }) => scenario)].map((one) => compile(one));
+  const fits = fc.property(fc.nat(systems.length - 1), fc.nat(), fc.nat(120), (index, seed, steps) => {
+    const trace = run(systems[index], seeded(seed, 0.2), 120);
+    const cursor = steps % (trace.steps.length + 1);
+    const story = storyAt(systems[index], { trace, cursor }, { isOver: false });
+    expect(layoutFaults(story)).toEqual([]);
+    const broken = trace.violations.filter(({ step }) => step < cursor).map(({ property }) => property);
+    if (broken.length === 0) expect(story.ending.isBroken).toBe(false);
+    if (broken.some((property) => property !== 'one-believer')) expect(story.ending.isBroken).toBe(true);
+  });
+  fc.assert(fits, { seed: 48, numRuns: runs(1000) });
+});

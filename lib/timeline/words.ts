@@ -1,0 +1,1 @@
+export { moveWords } from '#lib/demo/move-words.ts';
