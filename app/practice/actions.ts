@@ -7,6 +7,7 @@ import { questionById } from '#lib/node/course/practice/questions.ts';
 import { storeAttempt } from '#lib/node/server/practice/attempts.ts';
 import { action } from '#lib/node/server/session/action.ts';
 import { maxNotes, maxReason, maxUseCase, parseBlanks, parseSeconds } from '#lib/practice/template/blanks-url.ts';
+import { withStoreCheck } from '#lib/practice/template/design.ts';
 import { type Blanks, blankNames, costIds, fencingIds, lockIds, outageIds } from '#lib/practice/template/template.ts';
 
 // Every message is a whole sentence for the learner. Input that our forms cannot send gets one message for all cases.
@@ -74,12 +75,10 @@ export type Posted = { readonly message: string; readonly typed: Blanks };
 
 export async function postAttempt(_before: Posted | null, form: FormData): Promise<Posted | null> {
   // An action is a public address, so the input may not be a form.
-  const read = (name: string) => (form instanceof FormData ? form.get(name) : null);
-  const given = Object.fromEntries(
-    fields.flatMap((name) =>
-      typeof read(name) === 'string' ? [[name, String(read(name)).replace(/\r\n/g, '\n')]] : [],
-    ),
-  );
+  // A choice posts its radio button and then its “More”, which wins unless it is empty.
+  const read = (name: string) => (form instanceof FormData ? form.getAll(name).reduce((a, b) => b || a, '') : '');
+  const typed = Object.fromEntries(fields.map((name) => [name, String(read(name)).replace(/\r\n/g, '\n')]));
+  const given = withStoreCheck(typed as AnswerFields, String(read('store')));
   const result = await save(given);
   if (result.kind === 'saved') redirect(`/practice/${result.questionId}/${result.id}`);
   const message =

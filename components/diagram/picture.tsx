@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { Drawing } from '#lib/diagram/diagram.ts';
 
-/** Only for drawings that the server made from the course. */
+/** Only for drawings that `svgOf` made. */
 export function Picture({ drawing, className = '' }: { drawing: Drawing; className?: string }): ReactNode {
   return (
     <div

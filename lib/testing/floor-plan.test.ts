@@ -13,7 +13,10 @@ const floors = [
   'lib/browser',
   'lib/node',
   ...within('lib/node', 'install settings reading anki course store data-file import-reader server cli'),
-  ...within('components', 'ui sync sources story diagram demo plan cards quiz puzzles code practice lessons wizard'),
+  ...within(
+    'components',
+    'ui sync sources story diagram demo plan cards quiz design puzzles code practice lessons wizard',
+  ),
   ...within('components', 'progress account home offline shell'),
   'app',
   'prisma',

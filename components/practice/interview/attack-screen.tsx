@@ -1,18 +1,19 @@
 // The engine attacks the design. The learner mends it, and the engine attacks again, until nothing breaks.
 import { type ReactNode, useEffect, useState } from 'react';
-import { moreClass, StoryFigure } from '#components/story/story-figure.tsx';
+import { AttackNotes, ReportBody, RunFigure } from '#components/design/attack-report.tsx';
+import { QuestionDesign } from '#components/design/question-design.tsx';
+import type { Attacked } from '#components/design/run-attack.ts';
+import { useDesignAttack } from '#components/design/use-design-attack.ts';
 import { StoryPicture } from '#components/story/story-picture.tsx';
 import { MissButton } from '#components/sync/miss-button.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { Actions, Heading, MainButton } from '#components/ui/screen.tsx';
 import { targetOf } from '#content/attacks.ts';
-import type { Design } from '#lib/practice/attack/design.ts';
-import type { AttackResult, Broken, Defence } from '#lib/practice/attack/result.ts';
+import { type Design, describeDesign } from '#lib/practice/attack/design.ts';
+import type { AttackResult, Broken } from '#lib/practice/attack/result.ts';
 import { designOfTurn, isSameDesign } from '#lib/practice/interview/designs.ts';
 import { secondsToReply } from '#lib/practice/interview/gaps.ts';
 import { type AttackRound, subjectOf } from '#lib/practice/interview/interview.ts';
-import { DesignLine, DesignPicker } from '../attack/design-line.tsx';
-import { useDesignAttack } from '../attack/use-design-attack.ts';
 import { AnswerField } from './answer-field.tsx';
 import { Quote } from './quote.tsx';
 import type { LiveInterview } from './use-interview.ts';
@@ -33,68 +34,95 @@ type Props = {
   onResult?: (kind: AttackResult['kind'] | undefined) => void;
 };
 
-export function AttackScreen({ live, onward, onResult }: Props) {
-  const { questionId, interview, press } = live;
-  const round = interview.rounds.at(-1);
-  const { status, result, href, stop, retry } = useDesignAttack(
-    questionId,
-    round && round.source !== 'unread' ? round.design : null,
-  );
-  useEffect(() => onResult?.(result?.kind), [onResult, result]);
+export function AttackScreen({ live, onward, onResult }: Props): ReactNode {
+  const round = live.interview.rounds.at(-1);
+  const [isChanging, setChanging] = useState(false);
   if (!round) return null;
-  const choose = (design: Design) =>
-    press({ kind: 'attack', round: { source: 'chosen', design, text: '', threat: null } });
-  if (round.source === 'unread')
-    return (
-      <>
-        <Heading isLong>No clear design could be read from your answer. Which is yours?</Heading>
-        <DesignPicker first={round.design} onPick={choose} />
-      </>
-    );
+  const { source, design } = round;
+  if (source === 'unread' || isChanging) {
+    return <Picker live={live} first={design} isUnread={source === 'unread'} onClose={() => setChanging(false)} />;
+  }
   return (
     <>
-      <div className="-mt-3">
-        <DesignLine lead={sourceWords[round.source]} design={round.design} onChange={choose} />
-      </div>
-      {status === 'searching' && <Searching onStop={stop} />}
-      {(status === 'stopped' || status === 'failed') && (
-        <>
-          <Heading>{status === 'stopped' ? 'Attack stopped' : 'The attack could not run'}</Heading>
-          {status === 'failed' && <p className="mt-3 text-muted">Check your connection, or reload the page.</p>}
-          <Actions>
-            <MainButton onClick={retry}>Attack again</MainButton>
-          </Actions>
-        </>
-      )}
-      {result?.kind === 'broken' && (
-        <BrokenRun key={interview.version} live={live} round={round} broken={result} href={href} />
-      )}
-      {result && result.kind !== 'broken' && (
-        <>
-          <RoundQuote round={round} />
-          <Heading isLong>{result.kind === 'holds' ? `Nothing broke: ${result.bounds}.` : result.why}</Heading>
-          {result.kind === 'holds' && result.defence && (
-            <div className="mt-4">
-              <Told {...result.defence} href={href} />
-            </div>
-          )}
-          <p data-attack-over="" className="mt-3 font-serif text-lg">
-            The guarantee: {result.guarantee}
-          </p>
-          <Notes result={result} />
-          <Actions>
-            {onward}
-            <AttackFirstAnswer live={live} round={round} />
-          </Actions>
-        </>
-      )}
-      {result?.kind === 'broken' && <Notes result={result} />}
+      <p className="-mt-3 font-sans text-sm text-muted">
+        {sourceWords[source]}: {describeDesign(design)} ·
+        <Button variant="plain" className="px-1!" onClick={() => setChanging(true)}>
+          Change
+        </Button>
+      </p>
+      <Round live={live} round={round} onward={onward} onResult={onResult} />
     </>
   );
 }
 
-function Notes({ result: { notes } }: { result: AttackResult }) {
-  return notes.length > 0 && <p className="mt-4 max-w-[46rem] text-sm text-muted">{notes.join(' ')}</p>;
+type PickerProps = { live: LiveInterview; first: Design; isUnread: boolean; onClose: () => void };
+
+/** The button starts a new round, which is then attacked like any other. */
+function Picker({ live: { questionId, press }, first, isUnread, onClose }: PickerProps): ReactNode {
+  const [design, setDesign] = useState(first);
+  const start = (): void => {
+    press({ kind: 'attack', round: { source: 'chosen', design, text: '', threat: null } });
+    onClose();
+  };
+  return (
+    <>
+      <div className="mb-3 sm:mb-6">
+        <Heading isLong>
+          {isUnread ? 'No clear design could be read from your answer. Which is yours?' : 'Change your design'}
+        </Heading>
+      </div>
+      <QuestionDesign
+        design={design}
+        words={targetOf(questionId)}
+        onChoose={setDesign}
+        attack={{ status: 'idle', result: null, start, stop: onClose }}
+        otherAction={
+          !isUnread && (
+            <Button variant="plain" onClick={onClose}>
+              Cancel
+            </Button>
+          )
+        }
+      />
+    </>
+  );
+}
+
+function Round({ live, round, onward, onResult }: Props & { round: AttackRound }): ReactNode {
+  const { status, result, start, stop } = useDesignAttack(live.questionId, round.design, true);
+  useEffect(() => {
+    onResult?.(result?.verdict);
+    return () => onResult?.(undefined);
+  }, [onResult, result]);
+  if (status === 'searching') return <Searching onStop={stop} />;
+  if (!result) {
+    return (
+      <>
+        <Heading>{status === 'stopped' ? 'Attack stopped' : 'The attack could not run'}</Heading>
+        {status === 'failed' && <p className="mt-3 text-muted">Check your connection, or reload the page.</p>}
+        <Actions>
+          <MainButton onClick={start}>Attack again</MainButton>
+        </Actions>
+      </>
+    );
+  }
+  if (result.found.kind === 'broken') {
+    return (
+      <>
+        <BrokenRun key={live.interview.version} live={live} round={round} broken={result.found} run={result.run} />
+        <AttackNotes notes={result.notes} />
+      </>
+    );
+  }
+  return (
+    <div data-attack-over="">
+      <RoundQuote round={round} />
+      <Heading isLong>{result.title}</Heading>
+      <ReportBody report={result} />
+      <AttackFirstAnswer live={live} round={round} />
+      <Actions>{onward}</Actions>
+    </div>
+  );
 }
 
 function RoundQuote({ round: { source, text, design } }: { round: AttackRound }) {
@@ -126,10 +154,10 @@ function isUnchanged({ source, text, design }: AttackRound, before: AttackRound 
   return isSameDesign(design, before.design);
 }
 
-type BrokenProps = { live: LiveInterview; round: AttackRound; broken: Broken; href: string | null };
+type BrokenProps = { live: LiveInterview; round: AttackRound; broken: Broken; run: Attacked['run'] };
 
 /** The run's ending shows once the learner has answered this threat and it still breaks the design. */
-function BrokenRun({ live: { questionId, attemptId, interview, press, say }, round, broken, href }: BrokenProps) {
+function BrokenRun({ live: { questionId, attemptId, interview, press, say }, round, broken, run }: BrokenProps) {
   const { threat, question, fix } = broken;
   const isAnswered = round.threat === threat;
   const isUntested = isUnchanged(round, interview.rounds.at(-2));
@@ -149,7 +177,7 @@ function BrokenRun({ live: { questionId, attemptId, interview, press, say }, rou
         </p>
       )}
       <div className="mt-4">
-        {isRevealed ? <Told {...broken} href={href} /> : <StoryPicture story={broken.story} asks />}
+        {isRevealed && run ? <RunFigure run={run} /> : <StoryPicture story={broken.story} asks />}
       </div>
       {isAnswered ? (
         <AnswerField {...field} seconds={null} label="Fix your answer" button="Attack again" initial={round.text}>
@@ -180,24 +208,8 @@ function AttackFirstAnswer({
   const design = designOfTurn(subjectOf(rubric, targetOf(questionId)), interview.answer);
   if (round.source !== 'heard' || !design || isSameDesign(design, round.design)) return null;
   return (
-    <Button
-      className="min-h-13 max-sm:mt-2 max-sm:grow"
-      onClick={() => press({ kind: 'attack', round: { ...round, design } })}
-    >
+    <Button className="mt-3" onClick={() => press({ kind: 'attack', round: { ...round, design } })}>
       Attack my first answer
     </Button>
-  );
-}
-
-function Told({ story, happened, href }: Pick<Defence, 'story' | 'happened'> & { href: string | null }): ReactNode {
-  const more = href && (
-    <a href={href} target="_blank" rel="noreferrer" className={moreClass}>
-      Full run<span className="sr-only"> (opens in a new tab)</span>
-    </a>
-  );
-  return (
-    <StoryFigure happened={happened} isBroken={story.ending.isBroken} more={more}>
-      <StoryPicture story={story} />
-    </StoryFigure>
   );
 }

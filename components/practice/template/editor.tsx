@@ -1,15 +1,22 @@
 'use client';
-// The form of an answer beside the paragraph that it makes. The server judges the answer once it is saved, so no choice
-// gives the solution away. Without JavaScript it is a plain form, and the saved attempt shows the paragraph.
+// The answer template on the design screen. The attack tests the choices at once; the server judges the learner's own
+// words once they are saved. Without JavaScript it is a plain form, and the saved attempt shows the paragraph.
 import Link from 'next/link';
 import { useRouter } from 'next/navigation';
-import { type FormEvent, useActionState, useEffect, useRef, useState } from 'react';
+import { type FormEvent, type ReactNode, useActionState, useEffect, useRef, useState } from 'react';
+import { DesignScreen } from '#components/design/design-screen.tsx';
+import { useDesignAttack } from '#components/design/use-design-attack.ts';
 import { Button } from '#components/ui/button.tsx';
+import { mainButtonClass } from '#components/ui/screen.tsx';
 import { useRetry } from '#components/ui/use-retry.ts';
 import { useDraft } from '#lib/browser/drafts.ts';
 import { newId } from '#lib/browser/storage/id.ts';
+import type { Check } from '#lib/practice/attack/design.ts';
 import { aboutSeconds, clock } from '#lib/practice/clock.ts';
+import { obstacleOf } from '#lib/practice/design/choices.ts';
+import { type DesignWords, diagramOfDesign } from '#lib/practice/design/diagram.ts';
 import { currentLockId, parseBlanks, type TypedAnswer, typedOf } from '#lib/practice/template/blanks-url.ts';
+import { besideChecks, choicesOfTemplate, designOfState, type TemplateState } from '#lib/practice/template/design.ts';
 import {
   assemble,
   type Blanks,
@@ -44,8 +51,11 @@ type EditorProps = {
     readonly words: TemplateWords;
     readonly seconds: number;
   };
+  readonly designWords: DesignWords;
   /** From the address: the wizard's answer, or an earlier attempt. */
   readonly fromAddress: Blanks;
+  /** The check that its words describe. */
+  readonly heardCheck: Check;
   readonly isFromAddress: boolean;
   /** For a form without script. With script, the browser makes its own id. */
   readonly serverId: string;
@@ -54,18 +64,21 @@ type EditorProps = {
 };
 
 /** `id` is that of the attempt, from the first change on. Saving it twice saves one attempt. */
-type TemplateDraft = { readonly id: string | null; readonly typed: TypedAnswer };
+type TemplateDraft = TemplateState & { readonly id: string | null };
+
+const besideOf = (check: unknown): Check => besideChecks.find((one) => one === check) ?? 'none';
 
 /** Null also if the form says the same already. */
-function draftIn({ id, typed: stored }: Record<string, unknown>, shown: TypedAnswer): TemplateDraft | null {
+function draftIn({ id, typed: stored, beside }: Record<string, unknown>, shown: TypedAnswer): TemplateDraft | null {
   // Older drafts lack these blanks.
   const given = { cost: '', check: '', outage: '', ...Object(stored) };
   if (typeof id !== 'string' || blankNames.some((name) => typeof given[name] !== 'string')) return null;
   const typed = { ...given, lock: currentLockId(given.lock) };
-  return blankNames.every((name) => typed[name] === shown[name]) ? null : { id, typed };
+  return blankNames.every((name) => typed[name] === shown[name]) ? null : { id, typed, beside: besideOf(beside) };
 }
 
-export function Editor({ question, fromAddress, isFromAddress, serverId, save, post }: EditorProps) {
+export function Editor(props: EditorProps): ReactNode {
+  const { question, designWords, fromAddress, heardCheck, isFromAddress, serverId, save, post } = props;
   const router = useRouter();
   const [posted, postAction] = useActionState(post, null);
   const start = typedOf(posted?.typed ?? fromAddress);
@@ -76,7 +89,7 @@ export function Editor({ question, fromAddress, isFromAddress, serverId, save, p
   const form = useRef<HTMLFormElement>(null);
   const draft = useDraft<TemplateDraft>(
     question.id,
-    { id: null, typed: start },
+    { id: null, typed: start, beside: besideOf(heardCheck) },
     {
       parse: (stored) => draftIn(stored, start),
       mayOpen: () => !isFromAddress,
@@ -92,20 +105,20 @@ export function Editor({ question, fromAddress, isFromAddress, serverId, save, p
     setNewAttemptId(newId());
   }, []);
 
-  const onType = (name: keyof TypedAnswer, value: string) => {
+  const edit = (change: (before: TemplateState) => TemplateState): void => {
     setMessage(null);
-    draft.change((before) => ({
-      id: before.id ?? (isHydrated ? newAttemptId : newId()),
-      typed: { ...before.typed, [name]: value },
-    }));
+    draft.change((before) => ({ ...change(before), id: before.id ?? (isHydrated ? newAttemptId : newId()) }));
     watch.startByTyping();
   };
+  // An answer that names no lock has none, as its sentence says.
+  const onType = (name: keyof TypedAnswer, value: string): void =>
+    edit(({ typed, beside }) => ({ typed: { ...typed, lock: typed.lock || 'none', [name]: value }, beside }));
 
   const startOver = () => {
-    draft.drop({ id: newId(), typed: { ...typedOf(parseBlanks({})), useCase: question.useCase } });
+    draft.drop({ id: newId(), typed: { ...typedOf(parseBlanks({})), useCase: question.useCase }, beside: 'none' });
     setMessage(null);
     watch.reset();
-    form.current?.querySelector<HTMLElement>('#blank-cost')?.focus();
+    form.current?.querySelector<HTMLElement>('input[type=radio]')?.focus();
   };
 
   const submit = async (event: FormEvent) => {
@@ -137,85 +150,82 @@ export function Editor({ question, fromAddress, isFromAddress, serverId, save, p
 
   useRetry(message === unanswered, () => form.current?.requestSubmit());
 
-  const blanks = parseBlanks(typed);
-  const paragraph = assemble(blanks, question.words);
+  const blanks = parseBlanks({ ...typed, lock: typed.lock || 'none' });
+  const design = designOfState(draft.value);
+  const attack = useDesignAttack(question.id, design);
   const shown = message ?? (posted ? `Not saved. ${posted.message}` : null);
+  const saveButton = (isMain: boolean): ReactNode => (
+    <Button
+      type="submit"
+      variant={isMain ? 'primary' : 'quiet'}
+      data-enter={isMain ? '' : undefined}
+      className={isMain ? mainButtonClass : 'min-h-13'}
+      aria-disabled={saving}
+    >
+      {saving ? 'Saving' : 'Save attempt'}
+    </Button>
+  );
 
   return (
-    // The form includes the paragraph, since on a phone it comes before the button.
-    <form
-      ref={form}
-      action={postAction}
-      onSubmit={submit}
-      aria-label="Your answer in the template"
-      className="grid grid-cols-1 gap-x-12 gap-y-8 lg:grid-cols-[minmax(0,26rem)_minmax(0,1fr)] lg:grid-rows-[auto_1fr]"
-    >
+    <form ref={form} action={postAction} onSubmit={submit} aria-label="Your answer in the template">
       <input type="hidden" name="id" value={id} />
       <input type="hidden" name="questionId" value={question.id} />
       <input type="hidden" name="seconds" value={watch.seconds} />
-      <div>
-        {draft.restore && (
-          <p className="mb-5 border-l-2 border-line pl-3 text-sm">
-            You have an unfinished answer.{' '}
-            <Button variant="plain" size="small" className="min-h-0 p-0" onClick={draft.restore}>
-              Restore it
-            </Button>
-          </p>
-        )}
-        <BlankFields notesLabel={question.notesLabel} typed={typed} kind={lockKind(blanks.lock)} onType={onType} />
-      </div>
-
-      <div className="lg:sticky lg:top-6 lg:row-span-2 lg:self-start">
-        <div className="mb-3 flex min-h-13 flex-wrap items-center justify-between gap-x-6 gap-y-1 border-b border-line pb-2">
-          <h2 id="your-answer" className="text-sm font-[600]">
-            Your answer
-          </h2>
-          {isHydrated && (
-            <div className="flex items-center gap-3 text-sm">
-              <span role="timer" aria-label="Time taken" className="text-muted">
-                <span className="text-base text-ink tabular-nums">{clock(watch.seconds)}</span> of{' '}
-                {clock(question.seconds)}
-              </span>
-              <Button size="small" onClick={watch.toggle} className="min-w-20">
-                {watch.running ? 'Pause' : watch.seconds > 0 ? 'Continue' : 'Start timer'}
-              </Button>
-            </div>
-          )}
-        </div>
-        <section aria-labelledby="your-answer">
-          <Paragraph blanks={blanks} words={question.words} />
-          <p className="mt-3 text-sm text-muted">Say it aloud. It takes {aboutSeconds(speakingSeconds(paragraph))}.</p>
-        </section>
-        <noscript>
-          <p className="mt-4 text-muted">Without JavaScript, the paragraph appears once you save.</p>
-        </noscript>
-      </div>
-
-      <div>
-        <p role="status" className={shown ? 'mb-5 border-l-2 border-ink pl-3' : ''}>
-          {shown}
-        </p>
-        <div className="flex flex-wrap items-center gap-x-5 gap-y-3">
-          <Button type="submit" variant="primary" aria-disabled={saving}>
-            {saving ? 'Saving' : 'Save attempt'}
+      {draft.restore && (
+        <p className="mb-3 border-l-2 border-line pl-3 text-sm">
+          You have an unfinished answer.{' '}
+          <Button variant="plain" size="small" className="min-h-0 p-0" onClick={draft.restore}>
+            Restore it
           </Button>
-          {isHydrated && (
-            <Button variant="plain" className="px-0" onClick={startOver}>
-              Start over
-            </Button>
-          )}
-        </div>
-        <p className="mt-3 text-sm text-muted">
-          Saving shows feedback and the model answer.{' '}
+        </p>
+      )}
+      <DesignScreen
+        diagram={diagramOfDesign(design, designWords)}
+        choices={choicesOfTemplate(draft.value, designWords)}
+        onChoose={(state) => edit(() => state)}
+        sentence={<Paragraph blanks={blanks} words={question.words} />}
+        attack={attack}
+        obstacle={obstacleOf(design)}
+        message={shown}
+        otherAction={saveButton(false)}
+        onward={saveButton(true)}
+      >
+        <noscript>
+          <p className="mt-3 text-muted">
+            Without JavaScript, your choices show once you save, and nothing attacks them.
+          </p>
+        </noscript>
+        <BlankFields
+          typed={typed}
+          isLease={lockKind(blanks.lock) === 'lease'}
+          beside={design.check === draft.value.beside ? design.check : 'none'}
+          notesLabel={question.notesLabel}
+          onType={onType}
+        />
+        <p className="text-sm text-muted">
+          Saying it takes {aboutSeconds(speakingSeconds(assemble(blanks, question.words)))}. Save it to have your
+          reasons checked, or{' '}
           <Link
             href={`/practice/${question.id}/model`}
             prefetch={false}
             className="text-muted underline hover:text-ink"
           >
-            Skip to the model answer
+            skip to the strong answer
           </Link>
+          .
         </p>
-      </div>
+        <div className={`flex items-center gap-1 text-sm ${isHydrated ? '' : 'invisible'}`}>
+          <span role="timer" aria-label="Time taken" className="text-muted tabular-nums">
+            {clock(watch.seconds)} of {clock(question.seconds)}
+          </span>
+          <Button variant="plain" size="small" onClick={watch.toggle}>
+            {watch.running ? 'Pause' : watch.seconds > 0 ? 'Continue' : 'Start timer'}
+          </Button>
+          <Button variant="plain" size="small" onClick={startOver}>
+            Start over
+          </Button>
+        </div>
+      </DesignScreen>
     </form>
   );
 }

@@ -1,21 +1,40 @@
-// The paragraph to say, with filled blanks underlined and empty ones grey. The notes at its end are not marked.
-import { type Blanks, pieces, type TemplateWords } from '#lib/practice/template/template.ts';
+// The paragraph to say. Filled blanks are underlined, and empty ones ask to be filled.
+import type { ReactNode } from 'react';
+import { type BlankName, type Blanks, pieces, type TemplateWords } from '#lib/practice/template/template.ts';
 
-export function Paragraph({ blanks, words }: { blanks: Blanks; words: TemplateWords }) {
-  return (
-    <p className="font-serif text-xl leading-[1.6] wrap-anywhere">
-      {pieces(blanks, words).map((piece, at) =>
-        piece.blank === undefined || piece.blank === 'notes' ? (
-          piece.text
-        ) : (
-          <span
-            key={at}
-            className={piece.open ? 'text-muted' : 'underline decoration-line decoration-2 underline-offset-[0.28em]'}
-          >
-            {piece.text}
-          </span>
-        ),
-      )}
-    </p>
-  );
+const prompts: Partial<Record<BlankName, string>> = {
+  useCase: 'which use case?',
+  cost: 'do what?',
+  check: 'say how',
+  reason: 'say why',
+  ttl: 'how long?',
+  heartbeat: 'how often?',
+  fencing: 'what happens?',
+  outage: 'do what?',
+};
+
+/** A press on a blank leads to its field. */
+export function Paragraph({ blanks, words }: { blanks: Blanks; words: TemplateWords }): ReactNode {
+  const goTo = (blank: BlankName): void => {
+    const field = document.getElementById(`blank-${blank}`);
+    field?.closest('details')?.setAttribute('open', '');
+    field?.focus();
+  };
+  const parts = pieces(blanks, words).map(({ text, blank, open }, at) => {
+    if (blank === undefined || blank === 'notes') return text;
+    if (!open) {
+      return (
+        <span key={at} className="underline decoration-line decoration-2 underline-offset-4">
+          {text}
+        </span>
+      );
+    }
+    return (
+      <button key={at} type="button" className="text-accent underline underline-offset-4" onClick={() => goTo(blank)}>
+        [{prompts[blank]}]
+      </button>
+    );
+  });
+  return <p className="font-serif text-lg/normal wrap-anywhere lg:text-xl/[1.6]">{parts}</p>;
 }
+

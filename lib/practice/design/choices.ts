@@ -59,7 +59,7 @@ export function lockChoice<Value, State>(
 }
 
 export function checkChoice<Value, State>(
-  { writes }: DesignWords,
+  { writes }: Pick<DesignWords, 'writes'>,
   chosen: Value,
   among: readonly Value[],
   labelOf: (value: Value) => string,

@@ -10,7 +10,6 @@ import {
   emptyBlanks,
   fencingIds,
   gap,
-  lockGroups,
   lockIds,
   lockKind,
   outageIds,
@@ -143,10 +142,6 @@ describe('the spoken paragraph', () => {
     expect(because('Because the row can refuse it.')).toMatch(/because the row can refuse it$/);
     expect(because('Redis is there')).toMatch(/because Redis is there$/);
     expect(assemble({ ...filled, useCase: 'For booking a seat.' })).toMatch(/^For booking a seat, /);
-  });
-
-  test('offers every choice in exactly one group', () => {
-    expect(lockGroups.flatMap((group) => group.locks).sort()).toEqual([...lockIds].sort());
   });
 
   test('gives durations as people say them, and estimates the speaking time', () => {

@@ -195,16 +195,6 @@ export const lockWords: Readonly<Record<LockId, LockWords>> = {
   },
 };
 
-/** The groups of the select, in the order in which a strong answer considers them. */
-export const lockGroups: readonly { readonly label: string; readonly locks: readonly LockId[] }[] = [
-  {
-    label: 'No lock',
-    locks: ['conditional-update', 'unique-constraint', 'idempotency-key', 'atomic-counter', 'queue', 'none'],
-  },
-  { label: 'Lock inside the database', locks: ['sql', 'advisory', 'serializable', 'spanner'] },
-  { label: 'Lease', locks: ['lease-row', 'redis', 'redlock', 'zookeeper', 'etcd', 'kubernetes-lease', 'raft-log'] },
-];
-
 export const fencingWords: Readonly<Record<FencingId, string>> = {
   writes: 'Token checked on every write',
   seal: 'Token written before reading (seal)',

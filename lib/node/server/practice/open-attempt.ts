@@ -8,7 +8,7 @@ import { emptyDesign } from '#lib/practice/attack/design.ts';
 import { type Interview, type Subject, saidIn, type Turn } from '#lib/practice/interview/interview.ts';
 import { isScored } from '#lib/practice/interview/score.ts';
 import type { Level } from '#lib/practice/rubric.ts';
-import { designOfTemplate } from '#lib/practice/template/design.ts';
+import { designOfTemplate } from '#lib/practice/template/heard-design.ts';
 
 /** An older turn keeps its findings, and gets the claims that its design needs. */
 function withClaims({ rubric }: Subject, questionId: string, turn: Turn, replyTo?: string): Turn {

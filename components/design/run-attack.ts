@@ -6,18 +6,28 @@ import { choicesFromQuery, experimentLink } from '#lib/demo/choices-url.ts';
 import { attack } from '#lib/practice/attack/attack.ts';
 import type { Design } from '#lib/practice/attack/design.ts';
 import type { AttackResult, Broken } from '#lib/practice/attack/result.ts';
+import type { AttackReport } from './attack-report.tsx';
 
-export type Attacked = { readonly result: AttackResult; readonly href: string | null };
+export type Attacked = AttackReport & { readonly found: AttackResult };
 
 export const runAttack = (questionId: string, design: Design, signal: AbortSignal): Promise<Attacked> =>
   withSearchWorker(async (ask) => {
     const searches = attack(targetOf(questionId), design);
     let next = searches.next();
     while (!next.done) next = searches.next(await ask('search', next.value.scenario, next.value.property));
-    const result = next.value;
-    const shown = result.kind === 'broken' ? result : result.kind === 'holds' && result.defence;
-    return { result, href: shown ? addressOf(shown.run) : null };
+    return { ...reportOf(next.value), found: next.value };
   }, signal);
+
+function reportOf(result: AttackResult): AttackReport {
+  const { kind: verdict, guarantee, notes } = result;
+  const shown = result.kind === 'broken' ? result : result.kind === 'holds' ? result.defence : null;
+  const run = shown && { story: shown.story, happened: shown.happened, href: addressOf(shown.run) };
+  if (result.kind === 'broken') {
+    return { verdict, title: 'It breaks', run, conclusion: result.question, notes };
+  }
+  const title = result.kind === 'holds' ? `Nothing broke: ${result.bounds}.` : result.why;
+  return { verdict, title, run, conclusion: `The guarantee: ${guarantee}`, notes };
+}
 
 /** Null if the run has a length that an address does not allow. */
 export function addressOf({ choices, property, script }: Broken['run']): string | null {

@@ -1,0 +1,45 @@
+// What an attack found: its run as a story, and what the search assumed.
+import type { ReactNode } from 'react';
+import { moreClass, StoryFigure } from '#components/story/story-figure.tsx';
+import { StoryPicture } from '#components/story/story-picture.tsx';
+import type { AttackResult } from '#lib/practice/attack/result.ts';
+import type { Story } from '#lib/story/story.ts';
+
+/** `href` is the address of the full run, if it has one. */
+type ReportedRun = { readonly story: Story; readonly happened: string; readonly href: string | null };
+
+export type AttackReport = {
+  readonly verdict: AttackResult['kind'];
+  readonly title: string;
+  readonly run: ReportedRun | null;
+  readonly conclusion: string;
+  readonly notes: readonly string[];
+};
+
+export function RunFigure({ run: { story, happened, href } }: { run: ReportedRun }): ReactNode {
+  const more = href && (
+    <a href={href} target="_blank" rel="noreferrer" className={moreClass}>
+      Full run<span className="sr-only"> (opens in a new tab)</span>
+    </a>
+  );
+  return (
+    <StoryFigure happened={happened} isBroken={story.ending.isBroken} more={more}>
+      <StoryPicture story={story} />
+    </StoryFigure>
+  );
+}
+
+export function AttackNotes({ notes }: Pick<AttackReport, 'notes'>): ReactNode {
+  return notes.length > 0 && <p className="mt-2 max-w-[46rem] text-sm text-muted">{notes.join(' ')}</p>;
+}
+
+/** Everything below the title, which each screen shows as a heading of its own rank. */
+export function ReportBody({ report: { run, conclusion, notes } }: { report: AttackReport }): ReactNode {
+  return (
+    <div className="mt-3">
+      {run && <RunFigure run={run} />}
+      <p className="font-medium">{conclusion}</p>
+      <AttackNotes notes={notes} />
+    </div>
+  );
+}

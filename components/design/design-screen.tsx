@@ -1,0 +1,105 @@
+'use client';
+// The one screen for a design: a few choices change its diagram and its sentence together, and one button attacks it.
+// The template, the wizard, an interview and a “fix it” puzzle each bring their own choices as data.
+import { type ReactNode, useEffect, useRef } from 'react';
+import { Picture } from '#components/diagram/picture.tsx';
+import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
+import { Actions, MainButton } from '#components/ui/screen.tsx';
+import { describe } from '#lib/diagram/describe.ts';
+import type { Diagram } from '#lib/diagram/diagram.ts';
+import { svgOf } from '#lib/diagram/svg.ts';
+import type { DesignChoice } from '#lib/practice/design/choices.ts';
+import { type AttackReport, ReportBody } from './attack-report.tsx';
+import { Segments } from './segments.tsx';
+import type { Attack } from './use-attack.ts';
+
+type Props<State> = {
+  readonly diagram: Diagram;
+  readonly choices: readonly DesignChoice<State>[];
+  readonly onChoose: (state: State) => void;
+  readonly sentence: ReactNode;
+  readonly attack: Attack<AttackReport>;
+  /** Why this design cannot be attacked. */
+  readonly obstacle?: string | null;
+  /** Something else that the learner must read now, such as a failed save. */
+  readonly message?: string | null;
+  /** A short button beside the main one. */
+  readonly otherAction?: ReactNode;
+  /** The main button once the design holds. */
+  readonly onward?: ReactNode;
+  /** They follow the sentence. */
+  readonly children?: ReactNode;
+};
+
+const statusWords: Partial<Record<Attack<unknown>['status'], string>> = {
+  searching: 'Attacking…',
+  stopped: 'Attack stopped.',
+  failed: 'The attack could not run. Check your connection, or reload the page.',
+};
+
+export function DesignScreen<State>(props: Props<State>): ReactNode {
+  const { diagram, choices, onChoose, sentence, attack, obstacle, message, otherAction, onward, children } = props;
+  const { status, result, start, stop } = attack;
+  const line = useRef<HTMLParagraphElement>(null);
+  const words = message ?? obstacle ?? statusWords[status];
+  useEffect(() => {
+    if (message) line.current?.scrollIntoView({ block: 'nearest' });
+  }, [message]);
+  const press = (): void => {
+    if (status === 'searching') stop();
+    else if (!obstacle) start();
+    line.current?.scrollIntoView({ block: 'nearest' });
+  };
+  return (
+    <div className="grid grid-cols-1 gap-x-14 font-sans lg:grid-cols-[minmax(0,26rem)_minmax(0,1fr)]">
+      <EnterClicksMainButton />
+      <div className="max-w-[26rem] space-y-2.5">
+        {/* Every design gets the same height, so that the choices stay under the thumb. */}
+        <Picture
+          drawing={{ svg: svgOf(diagram, 'whole'), text: describe(diagram, 'whole') }}
+          className="h-52 *:size-full sm:h-64"
+        />
+        {choices.map((choice) => (
+          <Segments key={choice.name} choice={choice} onChoose={onChoose} />
+        ))}
+      </div>
+      <div className="max-lg:mt-3">
+        <p ref={line} role="status" className={words ? 'mb-3 border-l-2 border-ink pl-3' : ''}>
+          {words}
+        </p>
+        {result && <Result report={result} />}
+        <section aria-label="Your design in words" className="font-serif text-lg/normal wrap-anywhere lg:text-xl/[1.6]">
+          {sentence}
+        </section>
+        {children}
+        <Actions>
+          {onward && result?.verdict === 'holds' ? (
+            onward
+          ) : (
+            <>
+              <MainButton onClick={press}>{status === 'searching' ? 'Stop' : 'Attack this design'}</MainButton>
+              {otherAction}
+            </>
+          )}
+        </Actions>
+      </div>
+    </div>
+  );
+}
+
+/** It comes right after the choices, so that the learner can change one and attack again. */
+function Result({ report }: { report: AttackReport }): ReactNode {
+  const title = useRef<HTMLHeadingElement>(null);
+  useEffect(() => {
+    title.current?.focus({ preventScroll: true });
+    title.current?.parentElement?.scrollIntoView({ block: 'nearest' });
+  }, []);
+  return (
+    <section aria-label="Result of the attack" className="mb-4 scroll-mt-4 border-b border-line pb-4">
+      <h2 ref={title} tabIndex={-1} className="font-serif text-xl/snug font-[620] outline-none!">
+        {report.title}
+      </h2>
+      <ReportBody report={report} />
+    </section>
+  );
+}

@@ -1,0 +1,13 @@
+// The design of a judged template. Apart from design.ts, so that the template's page does not load the grader's part.
+import type { Design } from '../attack/design.ts';
+import { designOfTurn } from '../interview/designs.ts';
+import type { Subject, Turn } from '../interview/interview.ts';
+import { designOfBlanks } from './design.ts';
+import type { Blanks } from './template.ts';
+
+/** The choices decide the lock. The learner's own words can add a check, or undo one. */
+export function designOfTemplate(subject: Subject, blanks: Blanks, answer: Turn): Design | null {
+  if (blanks.lock === null) return designOfTurn(subject, answer);
+  const chosen = designOfBlanks(blanks);
+  return { ...chosen, check: designOfTurn(subject, answer, chosen)?.check ?? chosen.check };
+}
