@@ -53,11 +53,11 @@ export function DesignScreen<State>(props: Props<State>): ReactNode {
   return (
     <div className="grid grid-cols-1 gap-x-14 font-sans lg:grid-cols-[minmax(0,26rem)_minmax(0,1fr)]">
       <EnterClicksMainButton />
-      <div className="max-w-[26rem] space-y-2.5">
+      <div className="max-w-[26rem] space-y-2 lg:sticky lg:top-4 lg:self-start">
         {/* Every design gets the same height, so that the choices stay under the thumb. */}
         <Picture
           drawing={{ svg: svgOf(diagram, 'whole'), text: describe(diagram, 'whole') }}
-          className="h-52 *:size-full sm:h-64"
+          className="h-54 *:size-full sm:h-68"
         />
         {choices.map((choice) => (
           <Segments key={choice.name} choice={choice} onChoose={onChoose} />
@@ -68,7 +68,7 @@ export function DesignScreen<State>(props: Props<State>): ReactNode {
           {words}
         </p>
         {result && <Result report={result} />}
-        <section aria-label="Your design in words" className="font-serif text-lg/normal wrap-anywhere lg:text-xl/[1.6]">
+        <section aria-label="Your design in words" className="font-serif text-[1.0625rem]/[1.45] wrap-anywhere lg:text-xl/[1.6]">
           {sentence}
         </section>
         {children}

@@ -30,7 +30,7 @@ export function Segments<State>({ choice: { name, question, value, options }, on
               value={option.value}
               checked={option.value === value}
               onChange={() => choose(option.value)}
-              className={`absolute inset-0 size-full cursor-pointer appearance-none checked:outline-paper! ${inset}`}
+              className={`absolute inset-0 size-full cursor-pointer appearance-none bg-transparent checked:outline-paper! ${inset}`}
             />
             {option.label}
           </label>

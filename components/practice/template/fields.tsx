@@ -3,13 +3,7 @@ import type { ChangeEvent, ReactNode } from 'react';
 import { numberField } from '#components/ui/number-field.ts';
 import { type Check, checkNames } from '#lib/practice/attack/design.ts';
 import { maxNotes, maxReason, maxUseCase, parseSeconds, type TypedAnswer } from '#lib/practice/template/blanks-url.ts';
-import {
-  type BlankName,
-  capitalised,
-  costWords,
-  fencingWords,
-  outageWords,
-} from '#lib/practice/template/template.ts';
+import { type BlankName, capitalised, costWords, fencingWords, outageWords } from '#lib/practice/template/template.ts';
 
 const plainNumber = 'Enter a number of seconds, such as 30. The maximum is one day.';
 
@@ -42,7 +36,7 @@ export function BlankFields({ typed, isLease, beside, notesLabel, onType }: Prop
     field(
       name,
       label,
-      <textarea {...bound(name)} rows={1} maxLength={maxLength} className="field field-sizing-content" />,
+      <textarea {...bound(name)} rows={1} maxLength={maxLength} className="field field-sizing-content block resize-none" />,
     );
   const select = (name: BlankName, label: string, words: Readonly<Record<string, string>>): ReactNode =>
     field(
@@ -85,9 +79,9 @@ export function BlankFields({ typed, isLease, beside, notesLabel, onType }: Prop
   return (
     <>
       <div className="mt-4 grid grid-cols-1 gap-3 sm:grid-cols-2">
-        {text('check', `${check}${typed.cost === 'waste' && beside === 'none' ? ' (optional)' : ''}`, maxReason)}
-        {text('reason', 'Because', maxReason)}
         {select('cost', 'Two at once would', costWords)}
+        {text('check', `${check}${typed.cost === 'waste' && beside === 'none' ? ' (optional)' : ''}`, maxReason)}
+        {text('reason', 'I’d use this because', maxReason)}
         {isLease && lease}
       </div>
       <details>

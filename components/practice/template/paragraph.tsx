@@ -35,6 +35,5 @@ export function Paragraph({ blanks, words }: { blanks: Blanks; words: TemplateWo
       </button>
     );
   });
-  return <p className="font-serif text-lg/normal wrap-anywhere lg:text-xl/[1.6]">{parts}</p>;
+  return <p className="font-serif text-[1.0625rem]/[1.45] wrap-anywhere lg:text-xl/[1.6]">{parts}</p>;
 }
-

@@ -38,12 +38,12 @@ export function diagramOfDesign(design: Design, { actor, store, writes }: Design
     boxes: {
       lock: {
         name: [name, ...lease].join(', '),
-        ...(isShared ? {} : { look: 'words' }),
-        ...(check === 'owner' && isShared && { check: 'only its owner can release it' }),
+        look: isShared ? 'lock' : 'words',
+        ...(check === 'owner' && { check: 'only its owner can release it' }),
       },
       a: { name: `${titled(actor)} A`, look: 'a' },
       b: { name: `${titled(actor)} B`, look: 'b' },
-      store: { name: titled(store.replace(/^the /, '')), check: storeChecks[check] },
+      store: { name: titled(store.replace(/^the /, '')), look: 'store', check: storeChecks[check] },
     },
     arrows: [...(isShared ? fromBoth('lock', asks) : []), ...fromBoth('store', write)],
   };

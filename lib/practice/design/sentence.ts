@@ -18,7 +18,7 @@ function spokenLease({ leaseSeconds, renews, renewSeconds, quorum }: Design): st
 }
 
 function spokenCheck(check: Check, store: string): string {
-  if (check === 'owner') return 'Only its owner can release the lock.';
+  if (check === 'owner') return `Only its owner can release the lock, and ${store} checks nothing.`;
   if (check === 'client') return `The client checks before it writes, and ${store} checks nothing.`;
   return `${titled(store)} ${storeChecks[check] ?? 'checks nothing'}.`;
 }

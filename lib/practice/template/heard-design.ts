@@ -1,4 +1,4 @@
-// The design of a judged template. Apart from design.ts, so that the template's page does not load the grader's part.
+// The design of a judged template. Apart from design.ts, so that the template's page loads less.
 import type { Design } from '../attack/design.ts';
 import { designOfTurn } from '../interview/designs.ts';
 import type { Subject, Turn } from '../interview/interview.ts';
