@@ -1,6 +1,7 @@
 // The template for one question, filled from the address.
 import { randomUUID } from 'node:crypto';
 import type { ReactNode } from 'react';
+import { HelpLinks } from '#components/practice/help-links.tsx';
 import { Editor } from '#components/practice/template/editor.tsx';
 import { targetOf } from '#content/attacks.ts';
 import { heardCheckOf } from '#lib/node/course/practice/judge-template.ts';
@@ -34,6 +35,7 @@ export function TemplatePage({ question, query }: { question: CourseQuestion; qu
         save={saveAttempt}
         post={postAttempt}
       />
+      <HelpLinks questionId={question.id} current="template" />
     </article>
   );
 }

@@ -179,12 +179,16 @@ function BrokenRun({ live: { questionId, attemptId, interview, press, say }, rou
       <div className="mt-4">
         {isRevealed && run ? <RunFigure run={run} /> : <StoryPicture story={broken.story} asks />}
       </div>
+      {isAnswered && (
+        <p className="mt-2">
+          <MissButton miss={{ kind: 'attack', id: threat, of: questionId }} />
+        </p>
+      )}
       {isAnswered ? (
         <AnswerField {...field} seconds={null} label="Fix your answer" button="Attack again" initial={round.text}>
           <Button variant="plain" onClick={showFix}>
             Show me
           </Button>
-          <MissButton miss={{ kind: 'attack', id: threat, of: questionId }} />
         </AnswerField>
       ) : (
         <AnswerField {...field} seconds={secondsToReply}>

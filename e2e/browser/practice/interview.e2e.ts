@@ -203,8 +203,8 @@ test('a guess is tested, and without a design the learner picks one', async ({ p
   for (const name of [/^Next follow-up/, /^Skip$/, /^Next follow-up/, /^Skip$/, /^Attack my design/])
     await button(page, name).click();
   await expectScreen(page, 'No clear design');
-  await page.getByLabel('Lock').selectOption('etcd');
-  await page.getByLabel('Check in the store').selectOption('token');
+  await page.getByRole('radio', { name: 'etcd' }).check();
+  await page.getByRole('radio', { name: 'Token' }).check();
   await button(page, 'Attack this design').click();
   await expectScreen(page, 'Nothing broke');
   await expect(page.getByRole('figure')).toContainText(/token 2.*token 3.*refused.*token 2 is lower than 3/s);
@@ -233,11 +233,12 @@ test('the design of a template answer is attacked, and the search can be stopped
   await Promise.all([new Promise((resolve) => worker.once('close', resolve)), button(page, 'Stop').click()]);
   for (const name of [/^Attack again/, 'I don’t know', 'Show me']) await button(page, name).click();
   await expect(heading(page)).toContainText('Nothing broke');
-  await page.getByText('Change', { exact: true }).click();
-  const check = page.getByLabel('Check in the store');
-  await check.press('Home');
+  await button(page, 'Change').click();
+  await expect(page.getByRole('radio', { name: 'Still free' })).toBeChecked();
+  await page.getByRole('radio', { name: 'Nothing' }).check();
+  await expect(page.getByRole('region', { name: 'Your design in words' })).toContainText('table checks nothing');
+  await button(page, 'Attack this design').click();
   await expect(heading(page)).toContainText('freezes');
-  await expect(check).toBeFocused();
 });
 
 test.describe('without script', () => {

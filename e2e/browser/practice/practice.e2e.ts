@@ -34,6 +34,7 @@ test('the paragraph follows what is typed, and the findings wait until it is sav
   await expect(findings).toHaveCount(0);
   await save(page);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Senior bar not met');
+  await page.getByText('All findings').click();
   await expect(findings.filter({ hasText: 'Holds a lock' })).toContainText('hold the row lock');
   await expect(findings.filter({ hasText: 'A unique key as a safety net' })).toContainText(
     'unique constraint on flight',

@@ -68,7 +68,7 @@ async function walkWizard(page: Page) {
 async function practise(page: Page) {
   await page.getByRole('main').locator('a[href^="/practice/"]').first().click();
   await expect(page).toHaveURL(/\/practice\/[a-z-]+\/build\?/);
-  await expect(page.getByLabel('Lock')).not.toHaveValue('');
+  await expect(page.getByLabel('Because')).not.toHaveValue('');
   await page.getByRole('button', { name: 'Save attempt' }).click();
   await expect(page).toHaveURL(/\/practice\/[a-z-]+\/[0-9a-f-]{36}/);
 }

@@ -132,7 +132,7 @@ async function visitAsLearner(page: Page, look: (what: string) => Promise<void>)
   await reveal(page);
   await look('its answer');
   await page.goto('/practice/booking/build');
-  await page.getByLabel('Lock').selectOption('redis');
+  await page.getByRole('radio', { name: 'Redis' }).check();
   await look('the template');
   await page.getByRole('button', { name: 'Save attempt' }).click();
   await expect(page.getByRole('region', { name: 'A strong answer' })).toBeVisible();
