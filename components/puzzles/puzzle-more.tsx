@@ -66,6 +66,7 @@ export function PuzzleMore({ puzzle, run: { system, state, send }, par, claim, l
               The guarantee is: <q>{propertyById(breaks)?.title}</q> Faults allowed: {budgetWords(scenario.faults)}.
             </p>
             <Button size="small" {...claim.button} />
+            <p className="mt-2 min-h-12">{claim.words}</p>
           </Part>
         )}
         <Part title="Score">

@@ -61,6 +61,11 @@ export function PuzzlePlay({ puzzle, par, place, lesson }: Props): ReactNode {
     if (hasPlayed && document.activeElement === document.body) group.current?.focus({ preventScroll: true });
   });
 
+  const more = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (isMoreOpen) more.current?.querySelector('button')?.scrollIntoView({ block: 'nearest' });
+  }, [isMoreOpen]);
+
   function play(action: Parameters<typeof send>[0]): void {
     claim.forget();
     send(action);
@@ -79,7 +84,8 @@ export function PuzzlePlay({ puzzle, par, place, lesson }: Props): ReactNode {
     if (claim.isRight) {
       return (
         <>
-          <strong className="font-semibold text-held">Solved: it holds.</strong> {claim.words}
+          <strong className="font-semibold text-held">Solved: it holds.</strong> A search of every order of events found
+          no way to break it with these faults.
         </>
       );
     }
@@ -156,15 +162,16 @@ export function PuzzlePlay({ puzzle, par, place, lesson }: Props): ReactNode {
         <div className={`flex flex-col bg-paper pt-1 pb-2.5 max-sm:grow ${isMoreOpen ? '' : stickyChoices}`}>
           <div
             role="status"
+            data-report=""
             aria-live={running ? 'off' : 'polite'}
-            className="text-[0.9375rem]/5 sm:min-h-24 sm:text-base"
+            className="text-[0.9375rem]/5 max-lg:mt-auto sm:min-h-24 sm:text-base"
           >
             <p>{report()}</p>
             {hint.words && !isSolved && (
               <p className="mt-1 border-l-2 border-accent pl-2 text-muted max-sm:text-sm/[1.125rem]">{hint.words}</p>
             )}
           </div>
-          <p className="-mx-2 mt-auto flex justify-between *:px-2! lg:order-last lg:mt-2">
+          <p className="-mx-2 flex justify-between *:px-2! lg:order-last lg:mt-2">
             {/* Not `disabled`, which would drop the focus. */}
             <Button
               variant="plain"
@@ -194,9 +201,10 @@ export function PuzzlePlay({ puzzle, par, place, lesson }: Props): ReactNode {
       </div>
       {/* Hidden instead of removed, since it also keeps the run in the address. */}
       <div
+        ref={more}
         id="more"
         hidden={!isMoreOpen}
-        className="mt-4 border-t border-line pt-4 pb-10 max-lg:[&_:is(a,button,input)]:scroll-mt-[22rem]"
+        className="mt-4 border-t border-line pt-4 pb-10 [&_button]:scroll-mb-48 max-lg:[&_:is(a,button,input)]:scroll-mt-[22rem]"
       >
         <PuzzleMore puzzle={puzzle} run={{ ...run, send: play }} par={par} claim={claim} lesson={lesson} />
       </div>

@@ -67,24 +67,24 @@ describe.each(breakPuzzles)('$id', (puzzle) => {
 
 const [take, read, check, rest] = [
   'A takes the lock',
-  'A reads the number',
+  'A reads the counter',
   'A checks its lease',
   'Let the rest play out',
 ];
 const expire = 'A’s lock expires, B takes it';
 const failOver = 'Crash redis1, the primary';
 const majority = ['A locks redis1', 'B locks redis2', 'A locks redis3'];
-const byB = [expire, 'B reads the number', 'B checks its lease'];
+const byB = [expire, 'B reads the counter', 'B checks its lease'];
 
 /** The second hint of each puzzle, as presses. */
 const hinted: { readonly [puzzle: string]: readonly string[] } = {
-  'open-seat': ['A reads the seat', 'B reads the seat', 'A books the seat', 'B books the seat'],
+  'open-seat': ['A reads the seat', 'B reads the seat', 'A sells the seat', 'B sells the seat'],
   'paused-holder': [
     take,
     read,
     'Freeze A',
     expire,
-    'B reads the number',
+    'B reads the counter',
     'B writes',
     'B releases the lock',
     'A writes',

@@ -61,7 +61,7 @@ export const fencing = [
       id: 'one-transaction',
       title: 'Lock and data in one transaction',
       story:
-        'Each client runs SELECT … FOR UPDATE, writes and commits in the database that stores the number. You have one freeze and one crash.',
+        'Each client runs SELECT … FOR UPDATE, writes and commits in the database that stores the counter. You have one freeze and one crash.',
       goal: 'Lose an update.',
       breaks: 'no-lost-update',
       hints: [

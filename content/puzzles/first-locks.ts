@@ -6,6 +6,7 @@ import { puzzleOf, puzzleOn } from '#lib/puzzles/puzzle.ts';
 import { choicesOf } from '../failures.ts';
 import { pauseNoFence } from '../scenarios/leases/pause-no-fence.ts';
 import { bookingOutcomes } from '../scenarios/programs/booking.ts';
+import { bookingWords } from '../scenarios/programs/words.ts';
 import { seat14aLockedTwo } from '../scenarios/use-cases/seat-14a-locked-two.ts';
 import { seat14aTwo } from '../scenarios/use-cases/seat-14a-two.ts';
 
@@ -29,7 +30,7 @@ const twoClicks: Scenario = {
     },
   },
   outcomes: bookingOutcomes,
-  words: { store: 'seat 14A', reads: 'reads', writes: 'books' },
+  words: { ...bookingWords, client: 'server' },
   resource: 'none',
   network: [1, 9],
   linePace: [0, 0],
@@ -41,12 +42,13 @@ export const firstLocks = [
   puzzleOn(twoClicks, {
     id: 'open-seat',
     title: 'The unlocked seat',
-    story: 'A and B both want seat 14A, and there is no lock. Each reads the seat, and books it if it is free.',
+    story:
+      'Two servers, A and B, each have a buyer for seat 14A. Each reads the seat, and sells it if it is free. There is no lock.',
     goal: 'Sell the seat twice.',
     breaks: 'no-double-effect',
     hints: [
-      'A reads the seat first and books it later. What could B do in between?',
-      'Let both read the seat before either books it.',
+      'A reads the seat first and sells it later. What could B do in between?',
+      'Let both read the seat before either sells it.',
     ],
     lesson: 'seat-14a',
   }),
@@ -58,7 +60,7 @@ export const firstLocks = [
     goal: 'Sell the seat twice.',
     breaks: 'no-double-effect',
     hints: [
-      'For two tickets, both must read before either books. Who is allowed to read?',
+      'For two tickets, both must read before either sells. Who is allowed to read?',
       'Only the holder reads, and with no freeze 30 seconds is long enough. If no run breaks it, say that it holds.',
     ],
     lesson: 'thirty-seconds',
@@ -67,12 +69,12 @@ export const firstLocks = [
     id: 'paused-holder',
     title: 'The paused holder',
     story:
-      'A and B each take the lock, read a number and write it back plus one. The lock expires after 30 ms. You may freeze one client for 60 ms.',
-    goal: 'Lose an update: both write, but the number only goes up by one.',
+      'A and B each take the lock, read a counter and write it back plus one. The lock expires after 30 ms. You may freeze one client for 60 ms.',
+    goal: 'Lose an update: both write, but the counter only goes up by one.',
     breaks: 'no-lost-update',
     hints: [
       'A lock expires even if its holder has not finished. When would a freeze do the most damage?',
-      'Freeze A after it reads the number and before it writes. Then let B take the lock.',
+      'Freeze A after it reads the counter and before it writes. Then let B take the lock.',
     ],
     lesson: 'bathroom-key',
   }),

@@ -23,7 +23,17 @@ type PuzzleText = Omit<BreakPuzzle, 'scenario'>;
 export function puzzleOn(scenario: Scenario, puzzle: PuzzleText): BreakPuzzle {
   const { script: _script, states: _states, searchOn: _searchOn, ...rest } = scenario;
   const { id, title, lesson, story, breaks } = puzzle;
-  const bare: Scenario = { ...rest, id: `puzzle ${id}`, title, lesson, point: story, expect: { [breaks]: 'holds' } };
+  // Hints and the engine count tokens from 1, wherever a lesson's story starts.
+  const words = { ...scenario.words, earlierGrants: 0 };
+  const bare: Scenario = {
+    ...rest,
+    words,
+    id: `puzzle ${id}`,
+    title,
+    lesson,
+    point: story,
+    expect: { [breaks]: 'holds' },
+  };
   return { ...puzzle, scenario: bare };
 }
 

@@ -16,12 +16,14 @@ export function actLabel(system: System, act: Act, steps: readonly TraceStep[]):
       const [former] = steps
         .flatMap(({ events }) => events)
         .flatMap((event) => (event.kind === 'freed' && event.by === null ? event.whose : []));
-      return former && former !== who ? `${former}’s lock expires, ${who} takes it` : `${who} takes the lock`;
+      // A lock that lasts as long as a connection does not expire.
+      const hasExpired = former && former !== who && !system.backend.connections;
+      return hasExpired ? `${former}’s lock expires, ${who} takes it` : `${who} takes the lock`;
     }
     case 'read':
-      return `${who} reads the ${sellsSeat(system) ? 'seat' : 'number'}`;
+      return `${who} reads the ${sellsSeat(system) ? 'seat' : 'counter'}`;
     case 'write':
-      return sellsSeat(system) ? `${who} books the seat` : `${who} writes`;
+      return sellsSeat(system) ? `${who} sells the seat` : `${who} writes`;
     case 'check':
       return `${who} checks its lease`;
     case 'release':
@@ -43,7 +45,7 @@ function actOutcome(system: System, act: Act): string {
         : `${who} has read ${act.value}.`;
     case 'write':
       if (!act.isAccepted) return `The store refused ${who}’s write.`;
-      return sellsSeat(system) ? `${who} has a ticket.` : `${who} has written ${act.value}.`;
+      return sellsSeat(system) ? `${who} has sold the seat.` : `${who} has written ${act.value}.`;
     case 'check':
       return act.isStillHolder
         ? `${who} sees time left on its lease.`

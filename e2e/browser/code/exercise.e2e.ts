@@ -1,6 +1,7 @@
 // An exercise from the first pick to the pass: by keyboard, on a phone, and on a slow network.
 import { expect, type Locator, type Page } from '@playwright/test';
 import { exercises } from '#content/exercises/index.ts';
+import { allPuzzles, puzzlePlaceOf } from '#content/puzzles/list.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { byKeyboard } from '../../support/hands.ts';
 import { collectErrors, holdScripts, hydrated } from '../../support/scripts.ts';
@@ -23,10 +24,10 @@ async function chooseByArrows(page: Page, radio: Locator): Promise<void> {
 
 test('by keyboard: pick the line, see the run, type the repair, pass', async ({ page }) => {
   const errors = collectErrors(page);
-  await page.goto('/practice/code');
-  await byKeyboard(page, page.getByRole('link', { name: 'Start' }));
+  await page.goto('/practice/puzzles');
+  await byKeyboard(page, page.getByRole('link', { name: first.title }));
   await hydrated(line(page, wrongLine));
-  await page.getByRole('link', { name: 'Find the bug' }).focus();
+  await page.getByRole('link', { name: 'Puzzles', exact: true }).focus();
   await chooseByArrows(page, line(page, wrongLine));
   await expect(heading(page)).toBeFocused();
   await chooseByArrows(page, option(page, prediction(true)));
@@ -52,9 +53,9 @@ test('by keyboard: pick the line, see the run, type the repair, pass', async ({ 
   await expect(heading(page)).toHaveText(/^Passed/);
   await expect(page.locator('[data-bounds]')).toContainText('clients');
   await page.keyboard.press('Enter');
-  await expect(heading(page)).toHaveText(exercises[1]!.title);
-  await byKeyboard(page, page.getByRole('link', { name: 'Find the bug' }));
-  await expect(page.getByText(`1 of ${exercises.length} passed`)).toBeVisible();
+  await expect(heading(page)).toHaveText(allPuzzles[puzzlePlaceOf(first.id).number]!.title);
+  await byKeyboard(page, page.getByRole('link', { name: 'Puzzles', exact: true }));
+  await expect(page.getByText(`1 of ${allPuzzles.length} solved`)).toBeVisible();
   expect(errors).toEqual([]);
 });
 
@@ -130,13 +131,13 @@ test('a program that is right passes only by a right review', async ({ page }) =
   await expect(heading(page)).toHaveText('Nothing broke');
   await button(page, 'Review it again').click();
   await review(false, /^Wrong/);
-  await page.getByRole('link', { name: 'Find the bug' }).click();
+  await page.getByRole('link', { name: 'Puzzles', exact: true }).click();
   await expect(page.getByRole('link', { name: sound.title })).toContainText('Started');
   await page.getByRole('link', { name: sound.title }).click();
   await review(true, /^Right: this code has no bug/);
-  await expect(page.getByRole('link', { name: 'Next exercise' })).toBeVisible();
-  await page.getByRole('link', { name: 'Find the bug' }).click();
-  await expect(page.getByRole('link', { name: sound.title })).toContainText('Passed after a miss');
+  await expect(page.getByRole('link', { name: 'Next puzzle' })).toBeVisible();
+  await page.getByRole('link', { name: 'Puzzles', exact: true }).click();
+  await expect(page.getByRole('link', { name: sound.title })).toContainText('Solved after a miss');
 });
 
 test('Back and a reload return to the screen that was left', async ({ page }) => {

@@ -1,285 +1,227 @@
-// “Break it” in a real browser: puzzles are won by keyboard alone, with moves or with a claim, and a guest without an
-// account keeps their results.
-import { expect, type Page } from '@playwright/test';
-import { breakPuzzles } from '#content/puzzles/index.ts';
-import { apply, compile, type Move, moves, replay, start } from '#lib/lock/index.ts';
+// “Break it” in a real browser: puzzles are won with their choices, with single moves or with a claim, each fits a
+// phone, and a guest without an account keeps their results.
+import { expect, type Locator, type Page } from '@playwright/test';
+import { breakPuzzleById, breakPuzzles } from '#content/puzzles/index.ts';
+import { allPuzzles } from '#content/puzzles/list.ts';
+import { moveWords } from '#lib/demo/move-words.ts';
+import { compile, replay } from '#lib/lock/index.ts';
+import { choicesAfter } from '#lib/puzzles/choices.ts';
 import { verdictOn } from '#lib/puzzles/judgement.ts';
-import { moveWords } from '#lib/timeline/words.ts';
 import { moment, movesGroup } from '../../support/demo-page.ts';
-import { listening, tableOf } from '../../support/puzzle-page.ts';
+import { byKeyboard } from '../../support/hands.ts';
+import { choice, choices, listening, tableOf, winningLabels } from '../../support/puzzle-page.ts';
 import { collectErrors } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 
-/** The moves that Tab reaches: each at its earliest instant, and also at its latest if that is another one. */
-function stopsOf(
-  offered: readonly Move[],
-): readonly { readonly move: Move; readonly at: number; readonly text: string }[] {
-  const inOrder = [...offered.filter(({ kind }) => kind === 'take'), ...offered.filter(({ kind }) => kind === 'fault')];
-  return inOrder.flatMap((move) => {
-    const [soon, late] = move.window.map(({ $at }) => $at) as [number, number];
-    const first = { move, at: soon, text: moveWords(move) };
-    return soon === late ? [first] : [first, { move, at: late, text: `or ${late} ms` }];
-  });
+const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
+const report = (page: Page): Locator => page.locator('[data-report]');
+const nextPuzzle = (page: Page): Locator => page.getByRole('link', { name: 'Next puzzle' });
+const saved = (page: Page): Promise<unknown> => page.waitForResponse((response) => response.url().includes('/api/me'));
+
+async function open(page: Page, id: string): Promise<void> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto(`/demos/break/${id}`);
+  await listening(page);
 }
 
-/** Presses Tab until the element with this text has the focus. */
-async function tabTo(page: Page, name: string): Promise<void> {
-  for (let presses = 0; presses < 80; presses += 1) {
-    if ((await page.evaluate(() => document.activeElement?.textContent?.trim())) === name) return;
-    await page.keyboard.press('Tab');
-  }
-  throw new Error(`Tab does not lead to “${name}”`);
+async function choose(page: Page, ...labels: readonly string[]): Promise<void> {
+  for (const label of labels) await choice(page, label).press('Enter');
 }
 
-test('a puzzle opens with the moves that Node computes', async ({ page }) => {
+const pausedHolder = ['A takes the lock', 'A reads the counter', 'Freeze A', 'Let the rest play out'];
+
+test('a guest solves the first puzzle by keyboard, and the list and the lesson show it', async ({ page }) => {
   const errors = collectErrors(page);
-  for (const { id, scenario } of breakPuzzles.slice(0, 3)) {
-    await page.goto(`/demos/break/${id}`);
-    const system = compile(scenario);
-    await expect(movesGroup(page).getByRole('button'), id).toHaveCount(stopsOf(moves(system, start(system))).length);
+  await page.goto('/practice/puzzles');
+  await byKeyboard(page, page.getByRole('link', { name: 'Start: The unlocked seat' }));
+  await listening(page);
+  for (const label of ['A reads the seat', 'B reads the seat', 'A sells the seat']) {
+    await byKeyboard(page, choice(page, label));
   }
+  await expect(report(page)).toContainText('A has sold the seat.');
+  const kept = saved(page);
+  await byKeyboard(page, choice(page, 'B sells the seat'));
+  await expect(report(page)).toContainText('Solved');
+  await expect(choices(page)).toBeFocused();
+  await kept;
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('The paused holder');
+  await page.getByRole('link', { name: 'Puzzles', exact: true }).click();
+  await expect(page.getByText(`1 of ${allPuzzles.length} solved`)).toBeVisible();
+  await expect(page.getByRole('link', { name: /The unlocked seat/ })).toContainText('Solved');
+  await expect(page.getByRole('link', { name: 'Next: The paused holder' })).toBeVisible();
+  await page.goto('/lessons/seat-14a');
+  await expect(page.getByRole('link', { name: /The unlocked seat/ })).toContainText('Solved');
   expect(errors).toEqual([]);
 });
 
-test('a puzzle whose lock holds is won by keyboard with that claim', async ({ page }) => {
-  const puzzle = breakPuzzles.find(({ id }) => id === 'locked-seat');
-  const verdict = puzzle && verdictOn(puzzle);
-  if (verdict?.kind !== 'holds') throw new Error('the lock of this puzzle holds');
-  await page.goto(`/demos/break/${puzzle?.id}`);
-  await listening(page);
-  await page.getByRole('button', { name: 'Reset' }).focus();
-  await tabTo(page, 'It holds');
-  await page.keyboard.press('Enter');
-  await expect(page.getByText(/^No failure found .*\([\d,]+ states?, /)).toContainText(
-    `${verdict.states.toLocaleString('en-US')} states`,
-    { timeout: 30_000 },
-  );
-  await expect(page.getByRole('link', { name: /^Next: |^All puzzles/ })).toBeVisible();
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+  async function expectOneScreen(page: Page, where: string): Promise<void> {
+    const overflow = await page.evaluate(() => {
+      const { scrollHeight, scrollWidth } = document.documentElement;
+      return [scrollWidth - innerWidth, scrollHeight - innerHeight];
+    });
+    expect.soft(overflow, where).toEqual([0, 0]);
+  }
+
+  test('every puzzle fits the screen at every turn, with its longer hint, and at its end', async ({ page }) => {
+    test.slow();
+    for (const puzzle of breakPuzzles) {
+      await open(page, puzzle.id);
+      await button(page, 'Hint').tap();
+      await expectOneScreen(page, `${puzzle.id} with a hint`);
+      await button(page, 'Next hint').tap();
+      const system = compile(puzzle.scenario);
+      const win = winningLabels(puzzle);
+      let offered = choicesAfter(system, replay(system, []));
+      for (let turn = 0; offered.length > 0; turn += 1) {
+        await expect(choices(page).getByRole('button')).toHaveText(offered.map(({ label }) => label));
+        await expectOneScreen(page, `${puzzle.id} at turn ${turn}`);
+        const { label, trace } = offered.find((one) => one.label === win?.[turn]) ?? offered[0]!;
+        await choose(page, label);
+        offered = choicesAfter(system, trace);
+      }
+      await expect(report(page)).toContainText(win ? 'Solved' : 'Nothing broke');
+      await expectOneScreen(page, `${puzzle.id} at its end`);
+    }
+  });
+
+  test('“More” keeps the picture in sight above the single moves', async ({ page }) => {
+    await open(page, 'paused-holder');
+    await button(page, 'More').tap();
+    await expect(button(page, 'Step')).toBeInViewport();
+    await movesGroup(page).getByRole('button').last().scrollIntoViewIfNeeded();
+    await expect(page.getByRole('img', { name: /a picture of the run/ })).toBeInViewport({ ratio: 0.9 });
+  });
 });
 
-/** content/puzzles tests without a browser that all puzzles can be won. */
-const played = ['failover', 'paused-holder'];
+test('a run that breaks nothing says so, and a lock that holds is solved with that claim', async ({ page }) => {
+  const verdict = verdictOn(breakPuzzleById('locked-seat')!);
+  await open(page, 'locked-seat');
+  await choose(page, 'r1 takes the lock', 'r2 tries the lock', 'Let the rest play out');
+  await expect(report(page)).toContainText('Nothing broke.');
+  await choose(page, 'It holds');
+  await expect(report(page)).toContainText('Solved: it holds.', { timeout: 30_000 });
+  await expect(nextPuzzle(page)).toBeVisible();
+  await button(page, 'More').click();
+  await expect(page.getByText(/^No failure found /)).toContainText(`${verdict.states.toLocaleString('en-US')} states`);
+});
 
-for (const puzzle of breakPuzzles.filter(({ id }) => played.includes(id))) {
-  test(`${puzzle.id} is won by keyboard at par`, async ({ page }) => {
-    const verdict = verdictOn(puzzle);
-    if (verdict.kind !== 'violated') throw new Error('this puzzle can be broken');
-    await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.goto(`/demos/break/${puzzle.id}`);
-    await listening(page);
-    const system = compile(puzzle.scenario);
-    const way = replay(system, verdict.script);
-    let world = start(system);
-    await movesGroup(page).focus();
-    for (const [index, { move, at }] of way.steps.entries()) {
-      const stops = stopsOf(moves(system, world));
-      const place = stops.findIndex((stop) => stop.move.label === move.label && stop.at === at.$at);
-      expect(place, `${move.label} at ${at.$at} ms is on offer`).toBeGreaterThanOrEqual(0);
-      // The list may change a moment after the picture, and the focus would be lost with an old button.
-      const buttons = movesGroup(page).getByRole('button');
-      await expect(buttons).toContainText(stops.map(({ text }) => text));
-      await expect(buttons.nth(place)).toContainText(`${at.$at} ms`);
-      for (let press = 0; press <= place; press += 1) await page.keyboard.press('Tab');
-      await expect(buttons.nth(place)).toBeFocused();
-      await page.keyboard.press('Enter');
-      world = apply(system, world, move, at).world;
-      await expect(moment(page)).toHaveValue(String(index + 1));
-    }
-    await expect(page.getByText(`Broken in ${verdict.script.length} moves. That is par`)).toBeVisible();
-    await expect(page.getByRole('status').filter({ hasText: verdict.words })).toBeVisible();
-    await expect(page.getByRole('link', { name: /^Next: |^All puzzles/ })).toBeVisible();
-    // The moves are gone, and the focus has moved to what replaced them.
-    await expect(page.getByRole('region', { name: 'How it ended' })).toBeFocused();
-    await expect(page).toHaveURL(new RegExp(`&at=${verdict.script.length}$`));
-  });
-}
+test('a wrong claim reveals that a break exists, and not which', async ({ page }) => {
+  await open(page, 'paused-holder');
+  await choose(page, 'Freeze B', 'A takes the lock', 'Let the rest play out', 'It holds');
+  await expect(report(page)).toHaveText('It does not hold: you can break it with the faults allowed. Keep looking.');
+  await expect(nextPuzzle(page)).toHaveCount(0);
+  await choose(page, 'Start over');
+  await expect(report(page)).toHaveText('You choose what happens first.');
+  await expect(choices(page)).toBeFocused();
+});
 
-/** Breaks the paused holder: go on to the answer of A's read, pause A, then run to the end. */
-async function breakPausedHolder(page: Page): Promise<void> {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('/demos/break/paused-holder');
-  await listening(page);
-  for (let moved = 0; moved < 8; moved += 1) await page.getByRole('button', { name: 'Step' }).press('Enter');
-  await movesGroup(page)
-    .getByRole('button', { name: /^Pause A for 60 ms/ })
-    .first()
-    .press('Enter');
-  await page.getByRole('button', { name: 'Run', exact: true }).press('Enter');
-  await expect(page.getByText('Broken in 29 moves. That is par')).toBeVisible();
-}
+test('single moves win at par', async ({ page }) => {
+  const puzzle = breakPuzzleById('failover')!;
+  const verdict = verdictOn(puzzle);
+  if (verdict.kind !== 'violated') throw new Error('this puzzle can be broken');
+  await open(page, puzzle.id);
+  await button(page, 'More').click();
+  await button(page, 'Show par').press('Enter');
+  await expect(page.getByText(`Par is ${verdict.script.length} moves`)).toBeVisible();
+  for (const [index, { move, at }] of replay(compile(puzzle.scenario), verdict.script).steps.entries()) {
+    const named = movesGroup(page).getByRole('button', { name: moveWords(move) });
+    await named.filter({ hasText: ` ${at.$at} ms` }).press('Enter');
+    await expect(moment(page)).toHaveValue(String(index + 1));
+  }
+  await expect(page.getByText(`Broken in ${verdict.script.length} moves. That is par`)).toBeVisible();
+  await expect(report(page)).toContainText(verdict.words);
+  await expect(choices(page)).toBeFocused();
+  await expect(page).toHaveURL(new RegExp(`&at=${verdict.script.length}$`));
+});
 
-test('a reload keeps the run and the moment; a link opens both elsewhere, and counts only after its reader makes a move', async ({
+test('a reload keeps the run; a link opens it elsewhere, and counts only after its reader makes a move', async ({
   page,
   browser,
 }) => {
-  const kept = page.waitForResponse((response) => response.url().includes('/api/me'));
-  await breakPausedHolder(page);
-  await kept;
+  await open(page, 'paused-holder');
+  await choose(page, ...pausedHolder);
   await expect(page).toHaveURL(/\?moves=[\w.~]+&sum=\w+&at=29$/);
   const address = page.url();
   const table = await tableOf(page);
   await page.reload();
-  await expect(moment(page)).toHaveValue('29');
-  expect(await tableOf(page)).toEqual(table);
+  await expect(report(page)).toContainText('Broken.');
+  await expect.poll(() => tableOf(page)).toEqual(table);
 
   const other = await (await browser.newContext()).newPage();
   const sent: string[] = [];
   other.on('request', (request) => request.method() === 'POST' && sent.push(request.url()));
   await other.goto(address);
-  await expect(other.getByText('This run came from a link, so it does not count as your win.')).toBeVisible();
+  await expect(report(other)).toContainText('This run came from a link, so it does not count as your win.');
+  await button(other, 'More').click();
   await expect(moment(other)).toHaveValue('29');
   expect(await tableOf(other)).toEqual(table);
   expect(other.url()).toBe(address);
   // Stepping back and forth is not a move.
-  await other.getByRole('button', { name: 'Back', exact: true }).press('Enter');
-  await other.getByRole('button', { name: 'Step' }).press('Enter');
-  await expect(other.getByText('This run came from a link')).toBeVisible();
+  await button(other, 'Back').press('Enter');
+  await button(other, 'Step').press('Enter');
+  await expect(report(other)).toContainText('This run came from a link');
   expect(sent).toEqual([]);
-  await other.getByRole('button', { name: 'Back', exact: true }).press('Enter');
+  await button(other, 'Back').press('Enter');
   await expect(moment(other)).toHaveValue('28');
-  const mine = other.waitForResponse((response) => response.url().includes('/api/me'));
+  const mine = saved(other);
   await movesGroup(other)
     .getByRole('button', { name: /comes next/ })
     .press('Enter');
-  await expect(other.getByText('Broken in 29 moves. That is par')).toBeVisible();
-  await expect(other.getByText('This run came from a link')).toHaveCount(0);
+  await expect(report(other)).toContainText('Solved');
   await mine;
-  await other.goto('/progress');
-  await expect(other.getByText(`1 of ${breakPuzzles.length} broken, or shown to hold`)).toBeVisible();
+  await other.goto('/practice/puzzles');
+  await expect(other.getByText(`1 of ${allPuzzles.length} solved`)).toBeVisible();
   await other.context().close();
 });
 
-test('a broken puzzle is over: hints and moves are gone, and the run does not continue past the break', async ({
-  page,
-}) => {
-  await breakPausedHolder(page);
-  await expect(page.getByRole('region', { name: 'Hints' })).toBeHidden();
-  await expect(page.getByRole('button', { name: 'It holds' })).toBeHidden();
+test('a released link opens its run', async ({ page }) => {
+  await page.goto('/demos/break/paused-holder?moves=8n.1.20n&sum=12txc1e1&at=29');
+  await expect(report(page)).toContainText('Broken.');
+});
+
+test('a broken puzzle is over: hints and moves are gone, and the run does not continue', async ({ page }) => {
+  await open(page, 'paused-holder');
+  await choose(page, ...pausedHolder);
+  await button(page, 'More').click();
+  for (const name of ['Hint', 'It holds']) await expect(button(page, name)).toBeHidden();
   await expect(movesGroup(page)).toHaveCount(0);
-  await page.getByRole('button', { name: 'Step' }).press('Enter');
+  await button(page, 'Step').press('Enter');
   await page.keyboard.press('End');
   await expect(moment(page)).toHaveValue('29');
   await expect(moment(page)).toHaveAttribute('max', '29');
-  await page.getByRole('button', { name: 'Watch it again' }).press('Enter');
+  await button(page, 'Run').press('Enter');
   await expect(page.getByText('Broken in 29 moves.')).toBeVisible();
-  await page.getByRole('button', { name: 'Start over' }).press('Enter');
+  await choose(page, 'Start over');
   await expect(moment(page)).toHaveValue('0');
-  await expect(page.getByRole('region', { name: 'Your move' })).toBeFocused();
-  await expect(page.getByRole('region', { name: 'Hints' })).toBeVisible();
+  await expect(button(page, 'Hint')).toBeVisible();
 });
 
-test('“comes next” marks the move that Step makes, also after the learner’s own move', async ({ page }) => {
-  await page.goto('/demos/break/paused-holder');
-  await listening(page);
-  await movesGroup(page)
-    .getByRole('button', { name: /^Pause A for 60 ms/ })
-    .first()
-    .press('Enter');
-  await expect(page.getByText('comes next', { exact: true })).toHaveCount(1);
-  const next = movesGroup(page).getByRole('button', { name: /comes next/ });
-  await expect(next).toHaveText(/^Let B run/);
-  await page.getByRole('button', { name: 'Step' }).press('Enter');
+test('“comes next” marks the move that Step makes, also after a choice', async ({ page }) => {
+  await open(page, 'paused-holder');
+  await choose(page, 'Freeze A');
+  await button(page, 'More').click();
+  await expect(movesGroup(page).getByRole('button', { name: /comes next/ })).toHaveText(/^Let B run/);
+  await button(page, 'Step').press('Enter');
   await expect(page.getByRole('note')).toHaveText(/^B /);
 });
 
-test('asking for hints never loses the focus', async ({ page }) => {
-  await page.goto('/demos/break/paused-holder');
-  await listening(page);
-  await page.getByRole('button', { name: 'Show par' }).press('Enter');
-  await expect(page.getByText('Par is 29 moves')).toBeFocused();
-  await page.getByRole('button', { name: 'Give me a hint' }).press('Enter');
-  await page.getByRole('button', { name: 'Another hint' }).press('Enter');
-  const exact = page.getByRole('button', { name: 'Show the exact next move' });
-  await exact.press('Enter');
-  await expect(exact).toBeFocused();
-  await expect(page.getByText(/^Next: /)).toBeVisible();
-  await expect(exact).toBeFocused();
-  await movesGroup(page)
-    .getByRole('button', { name: /^Pause A for 60 ms/ })
-    .first()
-    .press('Enter');
-  await exact.press('Enter');
-  await page.getByRole('button', { name: 'Go back there' }).press('Enter');
-  await expect(exact).toBeFocused();
-  const undo = page.getByRole('button', { name: 'Undo' });
-  await undo.press('Enter');
-  await expect(undo).toHaveAttribute('aria-disabled', 'true');
-  await expect(undo).toBeFocused();
-});
-
-test('on a phone a newcomer sees the goal, the picture and a move at once, and keeps picture and player in sight', async ({
-  page,
-}) => {
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto('/demos/break/paused-holder');
-  await expect(page.getByText('Your goal:')).toBeInViewport();
-  // Time scrolls sideways, so check all lanes from the first to the last instead.
-  const lanes = page.locator('[data-names] > span');
-  const seesPicture = async () => {
-    for (const name of ['redis', 'store']) await expect(lanes.filter({ hasText: name })).toBeInViewport({ ratio: 0.9 });
-  };
-  await seesPicture();
-  const first = movesGroup(page).getByRole('button').first();
-  const onTop = () =>
-    first.evaluate((button) => {
-      const { left, top, width, height } = button.getBoundingClientRect();
-      return button.contains(document.elementFromPoint(left + width / 2, top + height / 2));
-    });
-  expect(await onTop()).toBe(true);
-  await expect(page.getByRole('button', { name: 'Step' })).toBeInViewport();
-  await movesGroup(page).getByRole('button').last().scrollIntoViewIfNeeded();
-  // A wheel would scroll whatever the test before has left the mouse over.
-  await page.evaluate(() => scrollBy(0, 250));
-  await expect(page.getByText('Your goal:')).not.toBeInViewport();
-  await seesPicture();
-  await expect(movesGroup(page).getByRole('button').last()).toBeInViewport();
-  await expect(page.getByRole('button', { name: 'Step' })).toBeInViewport();
-});
-
-test('a wrong claim reveals that a break exists, and not which', async ({ page }) => {
-  await page.goto('/demos/break/paused-holder');
-  await listening(page);
-  await page.getByRole('button', { name: 'It holds' }).press('Enter');
-  await expect(page.getByText(/you can break it with the faults allowed/)).toBeVisible();
-  await expect(page.getByRole('region', { name: 'Claim that it holds' })).not.toContainText(/Pause [AB]|in \d+ moves/);
-  await expect(page.getByRole('link', { name: /^Next: / })).toHaveCount(0);
-});
-
-test('three hints lead from a nudge to the exact next move, and back to the way for a learner who has left it', async ({
-  page,
-}) => {
-  await page.goto('/demos/break/paused-holder');
-  await listening(page);
-  await page.getByRole('button', { name: 'Give me a hint' }).click();
-  await page.getByRole('button', { name: 'Another hint' }).click();
-  await page.getByRole('button', { name: 'Show the exact next move' }).click();
-  await expect(page.getByText('Next: Let A run: acquire.')).toBeVisible();
-  await movesGroup(page)
-    .getByRole('button', { name: /^Pause A for 60 ms/ })
-    .first()
-    .click();
-  await page.getByRole('button', { name: 'Show the exact next move' }).click();
-  await page.getByRole('button', { name: 'Go back there' }).click();
-  await expect(moment(page)).toHaveValue('0');
-});
-
-test('a guest’s win is kept: the index, the puzzle and its lesson show it', async ({ page }) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('/demos/break/careful-holder');
-  await listening(page);
-  const step = page.getByRole('button', { name: 'Step' });
-  for (let moved = 0; moved < 11; moved += 1) await step.press('Enter');
-  await movesGroup(page)
-    .getByRole('button', { name: /^Pause A for 60 ms/ })
-    .first()
-    .press('Enter');
-  const kept = page.waitForResponse((response) => response.url().includes('/api/me'));
-  await page.getByRole('button', { name: 'Run', exact: true }).press('Enter');
-  await expect(page.getByText(/^Broken in 28 moves\. That is par/)).toBeVisible();
-  await kept;
-  await page.goto('/demos/break');
-  await expect(page.getByText(`1 of ${breakPuzzles.length} won`)).toBeVisible();
-  await expect(page.getByRole('link', { name: /The careful holder/ })).toContainText('Won at par, 28');
-  await page.goto('/lessons/leases');
-  await expect(page.getByRole('link', { name: /Break it: The careful holder/ })).toContainText('Won');
+test('three hints lead from a nudge to the next choice, say when to undo, and keep the focus', async ({ page }) => {
+  await open(page, 'paused-holder');
+  await button(page, 'Hint').press('Enter');
+  await expect(report(page)).toContainText('When would a freeze do the most damage?');
+  await page.keyboard.press('Enter');
+  await expect(report(page)).toContainText('Freeze A after it reads');
+  await page.keyboard.press('Enter');
+  await expect(report(page)).toContainText('Choose “A takes the lock”.');
+  await expect(button(page, 'Hide hint')).toBeFocused();
+  await choose(page, 'Freeze A');
+  await expect(report(page)).toContainText('Undo');
+  await button(page, 'Undo').press('Enter');
+  await expect(report(page)).toContainText('Choose “A takes the lock”.');
+  await expect(button(page, 'Undo')).toHaveAttribute('aria-disabled', 'true');
+  await expect(button(page, 'Undo')).toBeFocused();
 });

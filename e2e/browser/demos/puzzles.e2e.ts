@@ -1,5 +1,6 @@
 // What puzzles of both kinds have in common: they open from any link, hydrate, fit a phone, and axe finds nothing.
 import { expect } from '@playwright/test';
+import { allPuzzles } from '#content/puzzles/list.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
 import { listening } from '../../support/puzzle-page.ts';
 import { collectErrors } from '../../support/scripts.ts';
@@ -25,6 +26,15 @@ for (const [path, query] of hostile) {
   });
 }
 
+test('the three released lists lead to the one list', async ({ page }) => {
+  for (const path of ['/demos/break', '/demos/fix', '/practice/code']) {
+    await page.goto(path);
+    await expect(page).toHaveURL(/\/practice\/puzzles$/);
+  }
+  await expect(page.getByRole('main').getByRole('listitem')).toHaveCount(allPuzzles.length);
+  await expect(page.getByRole('link', { name: 'Check your own lock' })).toBeVisible();
+});
+
 test('a puzzle that does not exist is a 404', async ({ page }) => {
   expect((await page.goto('/demos/break/no-such-puzzle'))?.status()).toBe(404);
   expect((await page.goto('/demos/fix/__proto__'))?.status()).toBe(404);
@@ -32,7 +42,7 @@ test('a puzzle that does not exist is a 404', async ({ page }) => {
 
 test('nothing that axe objects to in either theme, and nothing wider than a phone', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  for (const address of ['/demos/break/clock-jump', '/demos/fix/fix-dead-holder']) {
+  for (const address of ['/practice/puzzles', '/demos/break/clock-jump', '/demos/fix/fix-dead-holder']) {
     await page.goto(address);
     await expect(page.getByRole('heading', { level: 1 })).toBeVisible();
     expect(await objectionsInBothThemes(page), address).toEqual([]);
@@ -43,7 +53,7 @@ test('nothing that axe objects to in either theme, and nothing wider than a phon
 
 test('a puzzle opened by a link and a reloaded one both hydrate without an error', async ({ page }) => {
   const errors = collectErrors(page);
-  await page.goto('/demos/break');
+  await page.goto('/practice/puzzles');
   await page.getByRole('link', { name: /The clock jump/ }).click();
   await listening(page);
   await page.reload();

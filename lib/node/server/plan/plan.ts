@@ -113,7 +113,8 @@ export async function loadProgress(userId: string, now: number, today: LocalDay,
         .filter((date) => date !== undefined)
         .sort()
         .at(-1) ?? null,
-    levels: breakPuzzles.flatMap(({ id }) => (won.some(({ level }) => level === id) ? [] : id)),
+    // The first puzzle is the race that the first lesson shows.
+    levels: breakPuzzles.slice(1).flatMap(({ id }) => (won.some(({ level }) => level === id) ? [] : id)),
     cards: planCards(entries, learner, today, lessonsOfPath()),
   };
 }
