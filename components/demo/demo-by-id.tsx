@@ -3,18 +3,34 @@ import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { moreClass } from '#components/story/story-figure.tsx';
 import { scenarioById } from '#content/scenarios/index.ts';
+import { sliders } from '#content/sliders.ts';
 import { storyOf, storyWithWrites } from '#lib/demo/story.ts';
 import { pose } from '#lib/quiz/prediction.ts';
 import { DemoStoryFigure } from './demo-story.tsx';
 import { AskFirst } from './prediction.tsx';
+import { SliderStory } from './slider-story.tsx';
 
-type Props = { id: string; predict?: string | undefined; nth?: number | undefined; children?: ReactNode };
+export type DemoProps = {
+  readonly id: string;
+  /** A question to ask first. `children` explain its answer. */
+  readonly predict?: string | undefined;
+  /** Lets the reader drag a length of the run. */
+  readonly drag?: keyof typeof sliders | undefined;
+  readonly children?: ReactNode;
+};
 
-/** `predict` names a question to ask first, and `children` explain its answer. `nth` counts a page's questions. */
-export function Demo({ id, predict, nth, children }: Props): ReactNode {
+/** `nth` counts a page's questions. */
+export function Demo({
+  id,
+  predict,
+  drag,
+  nth,
+  children,
+}: DemoProps & { readonly nth?: number | undefined }): ReactNode {
   const scenario = scenarioById(id);
   if (!scenario) return <p>There is no demo called “{id}”.</p>;
   const story = predict === 'final-value' ? storyWithWrites(scenario) : storyOf(scenario);
+  const slider = drag && sliders[drag];
   const more = (
     <Link href={`/demos/${id}`} prefetch={false} className={moreClass}>
       Step through it<span className="sr-only">: {scenario.title}</span>
@@ -22,9 +38,13 @@ export function Demo({ id, predict, nth, children }: Props): ReactNode {
   );
   const told = (
     <div className="*:not-first:mt-[1.1em] [&>.claim]:block">
-      <div data-demo-story="">
-        <p className="mb-2 font-sans text-base font-semibold">{scenario.title}</p>
-        <DemoStoryFigure story={story} happened={scenario.point} more={more} />
+      <div data-demo-story="" className="clear-right min-[70rem]:w-[44rem]">
+        <p className="mb-2 font-sans text-base font-semibold">{(slider ?? scenario).title}</p>
+        {slider ? (
+          <SliderStory slider={slider} more={more} />
+        ) : (
+          <DemoStoryFigure story={story} happened={scenario.point} more={more} />
+        )}
       </div>
       {children}
     </div>

@@ -8,7 +8,6 @@ import { TraceInLesson } from '#components/quiz/trace-in-lesson.tsx';
 import { Fold } from '#components/ui/fold.tsx';
 import type { Backing } from '#lib/cards/backing.ts';
 import type { Card } from '#lib/cards/card.ts';
-import { cardKindWords } from '#lib/cards/card-kind.ts';
 import { aboutCard } from '#lib/cards/note.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
 import { CardInline } from './card-inline.tsx';
@@ -22,12 +21,8 @@ export type Exercises = {
 
 /** A card to try in place. Opening it fills in the blanks of its diagram, which needs no script. */
 export function RecallCard({ card, children }: { card: Card; children?: ReactNode }) {
-  const { diagram, ...text } = card;
-  const inline = (
-    <CardInline card={text} kind={cardKindWords(card)}>
-      {children}
-    </CardInline>
-  );
+  const { diagram } = card;
+  const inline = <CardInline card={card}>{children}</CardInline>;
   if (!diagram) return inline;
   return (
     <div className="recall-card group/card border-t border-line pt-4 *:border-t-0">

@@ -1,7 +1,7 @@
 // The components that an author may use in a lesson. Each lesson gets its own set, since cards, quizzes and sources are
 // looked up in its data.
 import { Children, type ComponentType, type ReactNode } from 'react';
-import { Demo } from '#components/demo/demo-by-id.tsx';
+import { Demo, type DemoProps } from '#components/demo/demo-by-id.tsx';
 import { Figure } from '#components/diagram/figure.tsx';
 import { Cite, CiteNotes } from '#components/sources/cite.tsx';
 import { sourceByKey } from '#content/sources.ts';
@@ -57,11 +57,7 @@ export function registry(parts: LessonParts): Record<string, ComponentType<never
     DontSay,
     Depth: DepthFold,
     Claim,
-    Demo: ({ id, predict, children }: { id: string; predict?: string; children?: ReactNode }) => (
-      <Demo id={id} predict={predict} nth={nthOf(id, predict)}>
-        {children}
-      </Demo>
-    ),
+    Demo: (props: DemoProps) => <Demo {...props} nth={nthOf(props.id, props.predict)} />,
     Diagram: ({ id }: { id: string }) => <Figure figure={lessonFigure(id)} />,
     Cite: ({ of }: { of: string }) => <Cite {...lookUp(of)} />,
     CiteNotes: ({ of }: { of: string }) => <CiteNotes cited={of.split(' ').map(lookUp)} />,

@@ -12,6 +12,7 @@ import { expectVerdict } from '../../support/verdict.ts';
 
 const lesson = lessonBySlug('leases')!;
 const demo = scenarioById('crash-holder')!;
+const outcome = 'No write is lost. After A’s crash, B waits 10 s';
 const question = /What happens to B\?/;
 const truth = /B gets it when A’s lease has run out/;
 const untruth = /B waits forever/;
@@ -35,17 +36,17 @@ async function predict(page: Page, answer: RegExp, sureness: string) {
 
 test('a demo reveals nothing before the answer, and then says whether the prediction was right', async ({ page }) => {
   await openLesson(page);
-  expect(await block(page).innerText()).not.toContain(demo.title);
-  for (const part of [picture(page), explanation(page), page.getByText(demo.point)]) await expect(part).toBeHidden();
+  expect(await block(page).innerText()).not.toContain('A works for');
+  for (const part of [picture(page), explanation(page), page.getByText(outcome)]) await expect(part).toBeHidden();
   await predict(page, truth, 'Fairly sure');
   await expect(page.getByText(/^Right\. B waits for A’s lease to run out/)).toBeVisible();
   await expectVerdict(page.getByText('Right.', { exact: true }), 'right');
   await expect(picture(page)).toBeInViewport({ ratio: 1 });
   await expect(explanation(page)).toBeVisible();
   await block(page)
-    .getByRole('link', { name: /^Every message/ })
+    .getByRole('link', { name: /^Step through it/ })
     .click();
-  await expect(page.getByRole('heading', { name: 'Every message' })).toBeInViewport();
+  await expect(page.getByRole('heading', { name: demo.title })).toBeInViewport();
   await expect(page.getByRole('region', { name: 'Turn the knobs' })).toBeVisible();
   await page.goBack();
   await expect(picture(page)).toBeVisible();
@@ -109,7 +110,7 @@ test('a printed lesson has the picture and the explanation in place of the quest
   await page.emulateMedia({ media: 'print' });
   await expect(asked(page)).toBeHidden();
   const printed = (await page.locator('main').innerText()).replaceAll('\u00a0', ' ');
-  expect(printed).toContain(demo.point);
+  expect(printed).toContain(outcome);
   expect(printed).toContain(lesson.cards.find(({ core, kind }) => core && kind !== 'number')!.answer);
 });
 

@@ -1,0 +1,69 @@
+// The runs in which a reader drags a length, by the id that `<Demo drag="…">` names. The engine plays every stop, and
+// the sentence under the picture is read from that run.
+import type { Slider, SliderRun } from '#lib/demo/slider.ts';
+import { type Choices, FOREVER, type Ms, type Scenario, type StoryWords } from '#lib/lock/index.ts';
+import { shortDuration } from '#lib/units.ts';
+import { plain, standard } from './scenarios/programs/standard.ts';
+
+const second = 1000;
+const inWords = (length: Ms): string => shortDuration(Math.round(length / second));
+
+/** Two clients each add 1. B asks for the lock again every second, of which the round trip takes 2 ms. */
+const inSeconds: Choices = { ...plain, ttl: 30 * second, patience: FOREVER, options: { retry: [998, 998] } };
+
+function scenarioOf(choices: Choices, words: StoryWords): Scenario {
+  const header = { id: 'slider', title: '', lesson: 'none', point: '', states: 0, script: [], words };
+  return standard(choices, { ...header, expect: { 'no-lost-update': 'holds' } });
+}
+
+const work = 20 * second;
+
+const lease: Slider = {
+  title: `A works for ${inWords(work)}, writes, and crashes`,
+  label: 'Drag the lease',
+  lengths: [5, 10, 15, 30, 60, 120, 300].map((seconds) => seconds * second),
+  opensAt: 30 * second,
+  setUp: (ttl) => ({
+    scenario: scenarioOf(
+      { ...inSeconds, ttl, hold: work, recheck: false, faults: [{ kind: 'crash', atMost: 1, target: 'A' }] },
+      { busy: 'works for' },
+    ),
+    after: 'deliver store→A: written 1',
+    fault: 'crash A',
+  }),
+  tell({ events: { leases, crashes }, losesWrite }: SliderRun): string {
+    const [ofA, ofB] = leases;
+    if (losesWrite) {
+      return `The lease ends after ${inWords(ofA!.until - ofA!.from)}, while A still works. B gets in, and a write is lost.`;
+    }
+    return `No write is lost. After A’s crash, B waits ${inWords(ofB!.from - crashes[0]!.at)} for the lease to end.`;
+  },
+};
+
+const pause: Slider = {
+  title: `A pauses while it holds a ${inWords(inSeconds.ttl)} lease`,
+  label: 'Drag the pause',
+  lengths: [5, 15, 25, 35, 60].map((seconds) => seconds * second),
+  opensAt: 60 * second,
+  safeguard: 'The store checks tokens',
+  setUp: (lasts, isGuarded) => ({
+    scenario: scenarioOf(
+      {
+        ...inSeconds,
+        fence: isGuarded ? 'writes' : 'none',
+        faults: [{ kind: 'pause', atMost: 1, target: 'A', lasts }],
+      },
+      { earlierGrants: 33 },
+    ),
+    after: 'A: still mine?',
+    fault: `pause A for ${lasts} ms`,
+  }),
+  tell({ events: { accesses }, losesWrite }: SliderRun): string {
+    if (losesWrite) return 'A wakes up without the lock. Nothing checks its late write, so it overwrites B’s.';
+    return accesses.some(({ accepted }) => !accepted)
+      ? 'A wakes up without the lock, but the store has seen B’s higher token and refuses A’s write.'
+      : 'A wakes up before its lease ends, so it writes first and no write is lost.';
+  },
+};
+
+export const sliders = { lease, pause } as const;
