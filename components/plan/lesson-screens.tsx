@@ -133,8 +133,8 @@ export function LessonScreens({ slug, passages, showWhole }: Props): ReactNode {
         />
       )}
       <nav aria-label="This lesson" className="fixed inset-x-0 bottom-0 z-[4] border-t border-line bg-paper">
-        <div className="mx-auto max-w-[72rem] px-[1.125rem] py-2.5">
-          <div className="flex max-w-[36rem] items-center gap-x-4">
+        <div className="mx-auto max-w-[48.25rem] px-[1.125rem] py-2.5">
+          <div className="flex max-w-[36rem] items-center gap-x-4 min-[70rem]:mx-auto">
             <Button variant="plain" className={`px-0! ${at === 0 ? 'invisible' : ''}`} onClick={() => go(at - 1)}>
               Back
             </Button>

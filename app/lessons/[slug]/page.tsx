@@ -3,6 +3,7 @@ import Link from 'next/link';
 import { notFound } from 'next/navigation';
 import { LazyNote } from '#components/cards/lazy-note.tsx';
 import { AtLevel } from '#components/lessons/at-level.tsx';
+import { Contents } from '#components/lessons/mdx/contents.tsx';
 import { MoreExercises } from '#components/lessons/mdx/exercises.tsx';
 import { OpenLinkedFold } from '#components/lessons/mdx/open-linked-fold.tsx';
 import { registry } from '#components/lessons/mdx/registry.tsx';
@@ -46,7 +47,7 @@ export default async function LessonPage({ params }: Props) {
   const parts = { ...lesson, backing };
   const Body = await render(lesson.body);
   return (
-    <article className="page">
+    <article className="page relative min-[70rem]:max-w-[72rem] min-[70rem]:px-72">
       <PageHeader
         eyebrow={
           // One string, so that the text after it does not move when the web fonts load.
@@ -60,6 +61,7 @@ export default async function LessonPage({ params }: Props) {
       {[...lesson.retired, 'what-has-changed'].map((id) => (
         <span key={id} id={id} />
       ))}
+      <Contents headings={lesson.headings} />
       <ChangedNote revised={lesson.revised} />
       <p className="prose mb-6" data-lesson-question="">
         <span className="sr-only">The interviewer asks: </span>

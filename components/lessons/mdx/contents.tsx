@@ -1,0 +1,23 @@
+import type { ReactNode } from 'react';
+import type { Heading } from '#lib/node/course/mdx/mdx.ts';
+
+/** A lesson's sections, in the left margin of a wide screen. */
+export function Contents({ headings }: { headings: readonly Heading[] }): ReactNode {
+  const sections = headings.filter(({ depth }) => depth === 2);
+  return (
+    <nav aria-label="Contents" className="absolute inset-y-12 left-[1.125rem] w-56 max-[70rem]:hidden print:hidden">
+      <ol className="sticky top-16 border-l border-line text-sm">
+        {sections.map(({ anchor, text }) => (
+          <li key={anchor}>
+            <a
+              href={`#${anchor}`}
+              className="flex min-h-11 items-center py-1 pl-4 text-muted no-underline hover:text-ink"
+            >
+              {text}
+            </a>
+          </li>
+        ))}
+      </ol>
+    </nav>
+  );
+}
