@@ -1,7 +1,7 @@
 // A whiteboard diagram as its author writes it: boxes in rows, and straight arrows between them. `blank` marks the
 // parts that its card asks for.
 
-const clients = ['a', 'b', 'c'] as const;
+export const clients = ['a', 'b', 'c'] as const;
 type Client = (typeof clients)[number];
 
 export type DiagramBox = {

@@ -1,7 +1,7 @@
 // Draws a diagram as SVG markup in the site's colours. It is a string, so that a card can carry it to the review and
 // into the offline copy without any drawing code in the browser.
-import { lockSign, refusedBar } from '#lib/story/shapes.ts';
-import { type Diagram, type DiagramBox, type DiagramView, isClient, shownFailure } from './diagram.ts';
+import { clientSign, lockSign, refusedBar } from '#lib/story/shapes.ts';
+import { clients, type Diagram, type DiagramBox, type DiagramView, isClient, shownFailure } from './diagram.ts';
 import {
   bandHeight,
   bandPadding,
@@ -28,8 +28,6 @@ const checkBand: Attributes = { fill: 'var(--right-soft)', stroke: green, 'strok
 const dashed: Attributes = { fill: 'none', 'stroke-dasharray': '4 3' };
 const bold: Attributes = { 'font-weight': 600 };
 const baseline = 12.5;
-/** A circle, a square and a triangle, as in stories. */
-const clientSigns = { a: 'M-6 0A6 6 0 0 0 6 0A6 6 0 0 0 -6 0', b: 'M-5.5 -5.5H5.5V5.5H-5.5Z', c: 'M0 -7L7 5.5H-7Z' };
 
 const short = (value: string | number): string | number => (typeof value === 'number' ? +value.toFixed(1) : value);
 const escaped = (text: string): string => text.replace(/[&<>]/g, (sign) => `&#${sign.codePointAt(0)};`);
@@ -98,7 +96,9 @@ const stamp = ({ x, y }: Coordinates, outline: string, more: Attributes, quarter
 /** The padlock or the client's sign, which goes before the name. */
 function signOf({ look }: DiagramBox, colour: string): Block['mark'] {
   if (look === 'lock') return (at) => stamp(at, lockSign, { stroke: colour, 'stroke-width': 1.5, 'data-sign': look });
-  return isClient(look) ? (at) => stamp(at, clientSigns[look], { fill: colour, 'data-sign': look }) : undefined;
+  return isClient(look)
+    ? (at) => stamp(at, clientSign(clients.indexOf(look)), { fill: colour, 'data-sign': look })
+    : undefined;
 }
 
 /** The outline of a box, or of the band at its foot. A store's is a cylinder, which a band shares without the lid. */
