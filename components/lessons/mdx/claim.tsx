@@ -1,4 +1,4 @@
-// A sentence that the tests have checked by searching all schedules of a scenario. It cites its run like a source.
+// A sentence that the tests have checked by searching all schedules of a scenario. It links to the demo.
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { scenarioById } from '#content/scenarios/index.ts';
@@ -27,15 +27,13 @@ type ClaimProps = {
 export function Claim({ scenario, property, children }: ClaimProps) {
   return (
     <span className="claim">
-      {children}
+      {children}{' '}
       <Link
         href={addressOfClaim(scenario, property)}
         prefetch={false}
-        className="ml-px align-super font-sans text-[0.6875rem] leading-none no-underline hover:underline"
-        aria-label="Run the demo that checks this"
-        title="Run the demo that checks this"
+        className="font-sans text-[0.8125rem] whitespace-nowrap print:hidden"
       >
-        {'\u2060[run]'}
+        See the demo
       </Link>
     </span>
   );

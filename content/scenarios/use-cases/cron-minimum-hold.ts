@@ -11,8 +11,8 @@ export const cronMinimumHold: Scenario = standard(minimumHold, {
   id: 'cron-minimum-hold',
   title: 'A cron job with a minimum holding time',
   lesson: 'other-mistakes',
-  point: 'A finishes quickly but keeps the lock, so B, whose clock is behind, skips the job.',
-  words: { ...cronWords, fine: 'taken: B skips the job' },
+  point: 'A finishes quickly but keeps the lock for its minimum time, so B, whose clock is behind, skips the job.',
+  words: { ...cronWords, fine: `held for at least ${minimumHold.minHold} s: B skips` },
   does: 'run the job of 02:00',
   says: {
     acquire: "const lease = await lock.acquire('backup', { ttl: 30 });",
