@@ -55,7 +55,11 @@ export default async function PracticePage(): Promise<ReactNode> {
           <p className="mt-1 mb-4 font-serif text-2xl/tight font-[580] text-balance">{next.asks}</p>
           <HelpLinks questionId={next.id} current={help} isExplained />
           <Actions>
-            <MainLink href={helpHref(next.id, help)}>{starts[help]}</MainLink>
+            <MainLink href={helpHref(next.id, help)}>
+              <span className="text-center leading-tight">
+                {starts[help]} <span className="block text-xs font-normal sm:hidden">{next.title}</span>
+              </span>
+            </MainLink>
           </Actions>
         </section>
         <ul className="mt-6 border-b border-line">

@@ -6,7 +6,7 @@ import { HelpLinks } from '#components/practice/help-links.tsx';
 import { AttemptList } from '#components/practice/interview/attempt-list.tsx';
 import { FirstAnswer } from '#components/practice/interview/first-answer.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
-import { Heading, Screen } from '#components/ui/screen.tsx';
+import { Heading } from '#components/ui/screen.tsx';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import { eveningNow, isOpen } from '#lib/node/server/plan/evenings.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
@@ -48,11 +48,9 @@ export default async function QuestionPage({ params, searchParams }: Props) {
   if (who && unfinished && (await isTonightsStep(who.id, unfinished))) redirect(addressOf(unfinished));
   return (
     <article className="page">
-      <Screen>
-        <Heading>{asks}</Heading>
-        <p className="mt-3 font-serif text-[1.0625rem] text-muted sm:text-[1.1875rem]">{prompt.replace(asks, '')}</p>
-        <FirstAnswer id={randomUUID()} questionId={id} seconds={seconds} save={saveAnswer} post={postAnswer} />
-      </Screen>
+      <Heading>{asks}</Heading>
+      <p className="mt-3 font-serif text-[1.0625rem] text-muted sm:text-[1.1875rem]">{prompt.replace(asks, '')}</p>
+      <FirstAnswer id={randomUUID()} questionId={id} seconds={seconds} save={saveAnswer} post={postAnswer} />
       {unfinished && (
         <Anchor
           href={addressOf(unfinished)}

@@ -12,6 +12,9 @@ import { refusalOf, refusals } from '#lib/practice/interview/wording.ts';
 import { useStopwatch } from '../stopwatch.ts';
 import { type Dictation, useSpeech } from './use-speech.ts';
 
+/** A message in the bar is seen however far the page has scrolled. */
+export const barMessageClass = 'mb-1.5 w-full border-l-2 border-ink pl-3';
+
 type Props = {
   readonly draftName: string;
   /** The time to aim for; null for no clock. */
@@ -101,7 +104,7 @@ export function AnswerField(props: Props) {
       action={props.action}
       onSubmit={submit}
       onKeyDown={submitByKey}
-      className="mt-6 flex max-w-[46rem] grow scroll-mb-4 flex-col"
+      className="mt-6 flex max-w-[46rem] scroll-mb-4 flex-col"
     >
       <div className="mb-2 flex flex-wrap items-baseline gap-x-3 text-[0.9375rem]">
         <label htmlFor={id} className="font-medium">
@@ -133,11 +136,8 @@ export function AnswerField(props: Props) {
         onChange={({ target }) => type(target.value)}
         placeholder={canSpeak || isListening ? 'Speak or type' : 'Type, or use your keyboard’s microphone'}
         aria-describedby={`${headingId} ${id}-message`}
-        className="field grow px-3.5 py-3 font-serif text-lg/normal -outline-offset-1 placeholder:text-muted max-sm:h-36 sm:text-xl/normal"
+        className="field px-3.5 py-3 font-serif text-lg/normal -outline-offset-1 placeholder:text-muted sm:text-xl/normal"
       />
-      <p id={`${id}-message`} role="alert" className={message ? 'mt-3 border-l-2 border-ink pl-3' : ''}>
-        {message}
-      </p>
       {restore && (
         <p className="mt-2 text-sm">
           You have an unfinished answer.
@@ -148,6 +148,9 @@ export function AnswerField(props: Props) {
       )}
       <SpeechDownload speech={speech} />
       <Actions>
+        <p id={`${id}-message`} role="alert" className={message ? barMessageClass : 'sr-only'}>
+          {message}
+        </p>
         <Button type="submit" variant="primary" aria-disabled={isSending} className={mainButtonClass}>
           {startsWithSpeak && <span className="size-2.5 rounded-full bg-current" />}
           {startsWithSpeak ? 'Speak' : isSending ? 'Checking…' : button} <Kbd>ctrl enter</Kbd>

@@ -4,17 +4,15 @@ import dynamic from 'next/dynamic';
 import type { ReactNode } from 'react';
 import type { ShownExercise } from '#components/code/exercise/exercise-play.tsx';
 import { Button } from '#components/ui/button.tsx';
-import { MainButton, Screen } from '#components/ui/screen.tsx';
+import { MainButton } from '#components/ui/screen.tsx';
 import type { ReviewAnswer } from '#lib/practice/code/result.ts';
 import { reviewOutcomeOf } from '#lib/practice/mock/code-review.ts';
 import type { LiveInterview } from './use-interview.ts';
 
 const notice = (text: string): ReactNode => (
-  <Screen>
-    <p role="status" className="text-muted">
-      {text}
-    </p>
-  </Screen>
+  <p role="status" className="text-muted">
+    {text}
+  </p>
 );
 
 // Without a network the mock can still be ended.

@@ -7,11 +7,10 @@ import type { Turn } from '#lib/practice/interview/interview.ts';
 import { type Gap, isAbove, isMistake, type Rubric } from '#lib/practice/rubric.ts';
 import { AnswerField } from './answer-field.tsx';
 import { NextButton } from './findings-screen.tsx';
-import { GapCardButton } from './gap-card-button.tsx';
 import { HeardText } from './heard-text.tsx';
 import { Part } from './part.tsx';
 import { Quote } from './quote.tsx';
-import { LessonLink } from './remark.tsx';
+import { Remedies } from './remark.tsx';
 import { MainTest } from './test-question.tsx';
 import type { LiveInterview } from './use-interview.ts';
 
@@ -58,8 +57,7 @@ export function ReplyScreen({ live, gap }: Props) {
       </p>
       {!(reply && closes(rubric, reply, gap)) && (
         <p className="flex flex-wrap gap-x-4">
-          <LessonLink label={gap.label} section={gap.section} />
-          <GapCardButton kind="follow-up" gap={gap} label="this follow-up" />
+          <Remedies {...gap} card="follow-up" />
         </p>
       )}
     </Part>

@@ -4,7 +4,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import type { ShownExercise } from '#components/code/exercise/exercise-play.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
-import { Actions, MainButton, MainLink, Screen } from '#components/ui/screen.tsx';
+import { Actions, MainButton, MainLink } from '#components/ui/screen.tsx';
 import { showProgress, showStage, useEvening } from '#lib/browser/evening.ts';
 import { currentStep } from '#lib/plan/shown.ts';
 import type { AttackResult } from '#lib/practice/attack/result.ts';
@@ -17,10 +17,8 @@ import { CodeScreen } from './code-screen.tsx';
 import { EndScreen, type InterviewEnding } from './end-screen.tsx';
 import { FindingsScreen, NextButton } from './findings-screen.tsx';
 import { FollowUpScreen, ReplyScreen } from './follow-up-screens.tsx';
-import { QuestionIdContext } from './gap-card-button.tsx';
 import { ChangeScreen, MockFindingsScreen } from './mock-screens.tsx';
-import { AttemptIdContext } from './test-question.tsx';
-import { type LiveInterview, type SavedInterview, useInterview } from './use-interview.ts';
+import { AttemptContext, type LiveInterview, type SavedInterview, useInterview } from './use-interview.ts';
 
 const stageNames: Partial<Record<InterviewStage, string>> = {
   'follow-up': 'Follow-up',
@@ -91,7 +89,7 @@ export function SpokenInterview({ saved, ending, exercise }: Props) {
       {stage === 'code' && exercise ? (
         <CodeScreen live={live} exercise={exercise} finish={leave} />
       ) : (
-        <Screen key={followUps.length}>{screen()}</Screen>
+        <div key={followUps.length}>{screen()}</div>
       )}
       {stage !== 'end' && !(isRehearsal && stage === 'findings') && (
         <button
@@ -124,9 +122,7 @@ export function TemplateResult({
   ] as const;
   return (
     <Frame live={live}>
-      <Screen>
-        <EndScreen live={live} isTonight={useTonight(live).isTonight} onward={onward} {...ending} />
-      </Screen>
+      <EndScreen live={live} isTonight={useTonight(live).isTonight} onward={onward} {...ending} />
     </Frame>
   );
 }
@@ -138,9 +134,7 @@ export function TemplateAttack({ saved }: { saved: SavedInterview }) {
   const onward = <MainLink href={`${question}?again`}>Say it aloud</MainLink>;
   return (
     <Frame live={live}>
-      <Screen>
-        <AttackScreen live={live} onward={onward} />
-      </Screen>
+      <AttackScreen live={live} onward={onward} />
       <Anchor href={`${question}/${live.attemptId}`} className={quietLink}>
         Back to your answer
       </Anchor>
@@ -162,9 +156,7 @@ function Frame({ live: { questionId, attemptId, interview, trouble, isSaved }, i
       <p role="status" className={message ? 'mb-5 border-l-2 border-ink pl-3' : ''}>
         {message}
       </p>
-      <QuestionIdContext value={questionId}>
-        <AttemptIdContext value={attemptId}>{children}</AttemptIdContext>
-      </QuestionIdContext>
+      <AttemptContext value={{ questionId, attemptId }}>{children}</AttemptContext>
     </article>
   );
 }

@@ -6,9 +6,8 @@ import { type Interview, saidIn, type Turn } from '#lib/practice/interview/inter
 import { verdictOf } from '#lib/practice/interview/verdict.ts';
 import { levelNames } from '#lib/practice/interview/wording.ts';
 import { isAbove, type Point, type Rubric } from '#lib/practice/rubric.ts';
-import { GapCardButton } from './gap-card-button.tsx';
 import { Part } from './part.tsx';
-import { LessonLink, Met, Objection } from './remark.tsx';
+import { Met, Objection, Remedies } from './remark.tsx';
 import type { PickOption } from './test-question.tsx';
 
 /** `except` is shown elsewhere. */
@@ -39,7 +38,7 @@ export function Missing({ rubric, interview, onPick, except }: Props) {
     <>
       <Group title="From your replies">
         {later.map(({ id, label }) => (
-          <li key={id} className="py-0.5">
+          <li key={id}>
             <Met label={label} />
           </li>
         ))}
@@ -55,7 +54,7 @@ function Group({ title, children }: { title: string; children: readonly ReactNod
   if (children.length === 0) return null;
   return (
     <Part title={title} className="border-t border-line py-3">
-      <ul>{children}</ul>
+      <ul className="space-y-2">{children}</ul>
     </Part>
   );
 }
@@ -69,8 +68,7 @@ export function MissingPoint({ point, turn, onPick, isNew = false }: PointProps)
     <>
       <p>{isEarned ? <Met label={point.label} /> : <InlineCode text={point.advice} />}</p>
       <Objection gap={point} turn={turn} onPick={isTestedAbove ? undefined : onPick} words="I said this">
-        <LessonLink label={point.label} section={point.section} />
-        {!isEarned && !isNew && <GapCardButton kind="point" gap={point} />}
+        <Remedies {...point} card={isEarned || isNew ? null : 'point'} />
       </Objection>
     </>
   );

@@ -1,12 +1,12 @@
 // What the interviewer says about one finding. Where it is unsure, or the learner objects, it asks a question.
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, use, useState } from 'react';
 import { MissButton } from '#components/sync/miss-button.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { InterviewNote, Turn } from '#lib/practice/interview/interview.ts';
 import { type Gap, isMistake } from '#lib/practice/rubric.ts';
-import { GapCardButton, useQuestionId } from './gap-card-button.tsx';
 import { type PickOption, TestQuestion } from './test-question.tsx';
+import { AttemptContext } from './use-interview.ts';
 
 /** Without `onPick`, the finding cannot be tested. */
 type Props = { gap: Gap; sure: boolean; turn: Turn; onPick?: PickOption | undefined };
@@ -22,7 +22,7 @@ export function Remark({ gap, sure, turn, onPick }: Props) {
       <Verdict
         word="Unsure"
         title=""
-        why={`This may ${isMistake(gap) ? 'be a mistake' : 'earn a point'}. Answer to settle it.`}
+        why={`This may ${isMistake(gap) ? 'be a mistake' : 'earn a point'}. Pick what you would say.`}
       />
       <TestQuestion gap={gap} turn={turn} onPick={onPick} />
     </>
@@ -43,8 +43,7 @@ export function Remark({ gap, sure, turn, onPick }: Props) {
         <>
           <Verdict word={word} title={sure ? `${gap.label}.` : ''} why={gap.correction} />
           <Objection gap={gap} turn={turn} onPick={sure ? onPick : undefined} words="Disagree">
-            <LessonLink label={gap.label} section={gap.section} />
-            {said && <GapCardButton kind="follow-up" gap={gap} />}
+            <Remedies {...gap} card={said ? 'follow-up' : null} />
           </Objection>
         </>
       )}
@@ -53,7 +52,6 @@ export function Remark({ gap, sure, turn, onPick }: Props) {
 }
 
 export function NoteRemark({ note: { id, severity, finding, why, lesson } }: { note: InterviewNote }) {
-  const of = useQuestionId();
   if (severity === 'good')
     return (
       <p data-rule={id} className="text-muted">
@@ -65,8 +63,7 @@ export function NoteRemark({ note: { id, severity, finding, why, lesson } }: { n
     <div data-rule={id}>
       <Verdict word={severity === 'wrong' ? 'Wrong' : 'Weak'} title={finding} why={why} />
       <p className="flex flex-wrap gap-x-4">
-        <LessonLink label={finding} section={lesson} />
-        <MissButton miss={{ kind: 'rule', id, of }} label={finding} />
+        <Remedies id={id} label={finding} section={lesson} card="rule" />
       </p>
     </div>
   );
@@ -130,14 +127,21 @@ export function Objection({
   );
 }
 
-export function LessonLink({ label, section }: { label: string; section: string }) {
+type RemediesProps = Pick<Gap, 'id' | 'label' | 'section'> & { card: 'point' | 'follow-up' | 'rule' | null };
+
+/** The lesson of a finding, and the button that makes this kind of card of it. */
+export function Remedies({ id, label, section, card }: RemediesProps): ReactNode {
+  const { questionId } = use(AttemptContext);
   return (
-    <Anchor
-      href={`/lessons/${section}`}
-      aria-label={`Lesson: ${label}`}
-      className={`${smallLink} text-muted hover:text-ink`}
-    >
-      Lesson
-    </Anchor>
+    <>
+      <Anchor
+        href={`/lessons/${section}`}
+        aria-label={`Lesson: ${label}`}
+        className={`${smallLink} text-muted hover:text-ink`}
+      >
+        Lesson
+      </Anchor>
+      {card && <MissButton miss={{ kind: card, id, of: questionId }} label={label} />}
+    </>
   );
 }

@@ -1,14 +1,14 @@
 // A short question that settles a doubt. The options stay in place after the pick, so the focus does too.
-import { createContext, type ReactNode, use, useId, useState } from 'react';
+import { type ReactNode, use, useId, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Actions, MainButton } from '#components/ui/screen.tsx';
 import type { Turn } from '#lib/practice/interview/interview.ts';
 import { optionsOf, rightOption, type Tested } from '#lib/practice/interview/options.ts';
+import { barMessageClass } from './answer-field.tsx';
+import { AttemptContext } from './use-interview.ts';
 
 export type PickOption = (id: string, option: number) => void;
-
-export const AttemptIdContext = createContext('');
 
 /** `lead` replaces the question, where the screen shows that already. `chosen` still waits for its check. */
 type Props = {
@@ -24,11 +24,11 @@ export function TestQuestion({ gap, turn, onPick, lead = gap.ask, chosen }: Prop
   const picked = turn.picks?.[gap.id];
   const isOver = picked !== undefined;
   return (
-    <fieldset aria-labelledby={id} className="my-1 max-w-[46rem] min-w-0 font-sans text-[0.9375rem]">
+    <fieldset aria-labelledby={id} className="my-1 min-w-0 font-sans text-[0.9375rem]">
       <p id={id} className="mb-2 font-medium">
         <InlineCode text={lead} />
       </p>
-      {optionsOf(gap, use(AttemptIdContext)).map(({ value, text }) => {
+      {optionsOf(gap, use(AttemptContext).attemptId).map(({ value, text }) => {
         const isMissed = isOver && value === rightOption && value !== picked;
         const isRight = value === rightOption && value === picked;
         const look = isRight
@@ -69,8 +69,13 @@ export function MainTest({ onPick, onSkip, next, children, ...test }: MainProps)
   return (
     <>
       <TestQuestion {...test} chosen={chosen} onPick={(_, option) => choose(option)} />
-      <div aria-live="polite">{isOver ? children : isEarly && chosen === null && <p>Pick an answer first.</p>}</div>
+      <div aria-live="polite">{isOver && children}</div>
       <Actions>
+        {isEarly && chosen === null && (
+          <p role="alert" className={barMessageClass}>
+            Pick an answer first.
+          </p>
+        )}
         {isOver ? (
           next
         ) : (

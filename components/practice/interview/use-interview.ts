@@ -1,6 +1,6 @@
 'use client';
 // Connects the screens of one attempt to its store.
-import { useEffect, useState, useSyncExternalStore } from 'react';
+import { createContext, useEffect, useState, useSyncExternalStore } from 'react';
 import { targetOf } from '#content/attacks.ts';
 import { type InterviewAddress, type InterviewStore, openInterview, type Snapshot } from '#lib/browser/interview.ts';
 import { refreshMe } from '#lib/browser/me.ts';
@@ -15,6 +15,8 @@ export type SavedInterview = InterviewAddress & {
 export type LiveInterview = InterviewAddress &
   Snapshot &
   Pick<InterviewStore, 'press' | 'say'> & { readonly rubric: Rubric };
+
+export const AttemptContext = createContext<InterviewAddress>({ questionId: '', attemptId: '' });
 
 /** A store outlives its page, since the back button brings the page back with its old data. */
 const stores = new Map<string, InterviewStore>();

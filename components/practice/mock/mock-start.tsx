@@ -3,7 +3,7 @@
 import { useRouter } from 'next/navigation';
 import { useEffect } from 'react';
 import { Button } from '#components/ui/button.tsx';
-import { Heading, Screen } from '#components/ui/screen.tsx';
+import { Heading } from '#components/ui/screen.tsx';
 import { useDraft } from '#lib/browser/drafts.ts';
 import { showProgress } from '#lib/browser/evening.ts';
 import { refreshMe } from '#lib/browser/me.ts';
@@ -72,7 +72,7 @@ export function MockStart({ id, caseKey, draftName, prompt, ask, save }: Props) 
   const last = exchanges.at(-1);
   return (
     <article className="page">
-      <Screen key={String(isDesigning)}>
+      <div key={String(isDesigning)}>
         <p className="mb-2 text-sm text-muted">Mock interview</p>
         <Heading isLong>{prompt}</Heading>
         {isDesigning ? (
@@ -100,7 +100,7 @@ export function MockStart({ id, caseKey, draftName, prompt, ask, save }: Props) 
             onDesign={() => change({ isDesigning: true })}
           />
         )}
-      </Screen>
+      </div>
       <ReadAloud text={isDesigning ? null : last ? replyOf(last) : prompt} />
       <noscript>
         <p className="mt-4">

@@ -64,7 +64,7 @@ export function Questions({ draftName, exchanges, onAsk, onDesign }: Props) {
         key={count}
         draftName={`${draftName}.question.${count}`}
         seconds={null}
-        rows={2}
+        rows={3}
         label="Your question"
         button="Ask"
         refuse={refusalOfQuestion}

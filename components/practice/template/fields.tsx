@@ -36,7 +36,12 @@ export function BlankFields({ typed, isLease, beside, notesLabel, onType }: Prop
     field(
       name,
       label,
-      <textarea {...bound(name)} rows={1} maxLength={maxLength} className="field field-sizing-content block resize-none" />,
+      <textarea
+        {...bound(name)}
+        rows={1}
+        maxLength={maxLength}
+        className="field field-sizing-content block resize-none"
+      />,
     );
   const select = (name: BlankName, label: string, words: Readonly<Record<string, string>>): ReactNode =>
     field(

@@ -120,11 +120,13 @@ test('a missed prediction, drill, claim, repair, answer and attack each become o
     .getByRole('textbox')
     .fill('I take a Redis lock with a TTL, and the lock guarantees that only one server can sell the seat.');
   await press(page, /^Done/);
-  await makeCard(page.getByRole('listitem').filter({ hasText: 'Disagree' }).first());
+  await makeCard(region(page, 'Fix first'));
+  await page.getByText('All findings').click();
   await makeCard(page.getByRole('listitem').filter({ hasText: 'I said this' }).first());
   await page.goto('/practice/booking?lock=redis&ttl=30&fencing=none');
   await press(page, 'Save attempt');
   await hydrated(button(page, 'Make it a card'));
+  await page.getByText('All findings').click();
   await makeCard(page.locator('[data-rule="no-fencing"]'));
   await page.getByRole('link', { name: 'Attack this design' }).click();
   await press(page, 'I don’t know');

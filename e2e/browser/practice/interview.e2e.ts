@@ -147,6 +147,7 @@ test('the text survives hydration, a refusal, a failed save and a closed tab', a
   await hydrated(field(page));
   await button(page, /^Done/).click();
   await expect(refusal(page)).toHaveText('Say what you would build, and why.');
+  await expect(refusal(page)).toBeInViewport({ ratio: 1 });
   await expect(field(page)).toHaveValue('asdf');
   await page.route('**/practice/booking', (route) => route.abort());
   await field(page).fill(weak);

@@ -57,8 +57,9 @@ test('the moves of an interview outlast their tab', async ({ page, context }) =>
   await press(page, /^Done/);
   await expect(button(page, /^First follow-up/)).toBeVisible();
   await stopSaves(context);
+  await page.getByText('All findings').click();
   await press(page, /^I said this/);
-  await page.getByRole('main').getByRole('group').getByRole('group').getByRole('button').first().click();
+  await page.getByRole('main').locator('fieldset').getByRole('button').first().click();
   await press(page, /^First follow-up/);
   await expect(notice(page, 'Not saved yet')).toBeVisible();
   const userId = await viewerOf(page);

@@ -33,6 +33,11 @@ test('a suspicion leads only while a test can settle it, and is counted after th
   expect(findings(play(start, { kind: 'finish' }))).toEqual([undefined, '1 suspected mistake']);
 });
 
+test('a missing point comes before a suspicion whose opposite was said', () => {
+  expect(findings(begin(...senior.slice(0, 4), 'lock-alone?'))).toEqual(['payment-order', '1 suspected mistake']);
+  expect(findings(begin('lock-alone?'))).toEqual(['lock-alone', '5 missing points']);
+});
+
 test('a wrong choice in the template is a mistake, and a weak one comes after the missing points', () => {
   const start = begin(...senior.slice(1));
   const note = (severity: InterviewNote['severity']): InterviewNote => ({

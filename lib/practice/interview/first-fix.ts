@@ -1,5 +1,5 @@
 // The one thing that the findings lead with, and a count of what is left for the fold.
-import { type Gap, isMistake, type Rubric } from '../rubric.ts';
+import { closersOf, type Gap, isMistake, type Rubric } from '../rubric.ts';
 import { openGaps } from './gaps.ts';
 import { doubtsIn, type Interview, type InterviewNote, repliesOf, saidIn, type Turn } from './interview.ts';
 import { standingMistakes, verdictOf } from './verdict.ts';
@@ -12,7 +12,10 @@ export const isNote = (fix: Fix): fix is InterviewNote => 'severity' in fix;
 const notesOf = ({ answer }: Interview, severity: InterviewNote['severity']): readonly InterviewNote[] =>
   (answer.notes ?? []).filter((note) => note.severity === severity);
 
-function fixesOf(rubric: Rubric, interview: Interview): Record<'mistakes' | 'open' | 'weak', readonly Fix[]> {
+/** `open` has the missing points and the suspected mistakes, gravest first. */
+type Fixes = Record<'mistakes' | 'weak', readonly Fix[]> & { open: readonly Gap[] };
+
+function fixesOf(rubric: Rubric, interview: Interview): Fixes {
   const { expected } = verdictOf(rubric, interview);
   const suspected = doubtsIn(interview.answer).mistakes;
   const standing = standingMistakes(rubric, interview);
@@ -29,12 +32,15 @@ function fixesOf(rubric: Rubric, interview: Interview): Record<'mistakes' | 'ope
   };
 }
 
-const isSuspicion = (fix: Fix): boolean => !isNote(fix) && isMistake(fix);
-
-/** The worst mistake, or else the gravest missing point or suspicion. After the end, no test can settle a suspicion. */
+/** The worst mistake, or else the gravest missing point or suspicion. */
 export function firstFix(rubric: Rubric, interview: Interview): Fix | undefined {
   const { mistakes, open, weak } = fixesOf(rubric, interview);
-  return mistakes[0] ?? open.find((fix) => interview.stage !== 'end' || !isSuspicion(fix)) ?? weak[0];
+  const { points } = saidIn(rubric, interview.answer);
+  // After the end, no test can settle a suspicion.
+  const shown = open.filter((gap) => interview.stage !== 'end' || !isMistake(gap));
+  // A suspicion is likely unfounded if the answer also has the point that replaces the mistake.
+  const likely = shown.find((gap) => !closersOf(gap).some((id) => points.includes(id)));
+  return mistakes[0] ?? likely ?? shown[0] ?? weak[0];
 }
 
 /** "2 more mistakes, 1 missing point": all that is left to fix besides `shown`. */
@@ -44,10 +50,10 @@ export function describeRest(rubric: Rubric, interview: Interview, shown: Fix | 
     const rest = fixes.filter(({ id }) => id !== shown?.id);
     return counted(rest.length, rest.length < fixes.length ? `more ${noun}` : noun);
   };
-  const points = open.filter((fix) => !isSuspicion(fix));
+  const points = open.filter((fix) => !isMistake(fix));
   return [
     count(mistakes, 'mistake'),
-    count(open.filter(isSuspicion), 'suspected mistake'),
+    count(open.filter(isMistake), 'suspected mistake'),
     count(points, 'missing point'),
     count(weak, 'weak choice'),
   ]
