@@ -2,11 +2,10 @@ import { stringify } from 'node:querystring';
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
 import { OnlineReview } from '#components/cards/review/online-review.tsx';
-import { PlaceLinks } from '#components/shell/place-links.tsx';
 import { reviewData } from '#lib/node/server/cards/review/review-data.ts';
 import type { Query } from '#lib/query.ts';
 
-export const metadata: Metadata = { title: 'Review', description: 'The recall cards that are due, one at a time.' };
+export const metadata: Metadata = { title: 'Cards', description: 'The recall cards that are due, one at a time.' };
 /** The first card is in the HTML, so that it shows before any script has loaded. */
 export const dynamic = 'force-dynamic';
 
@@ -15,13 +14,9 @@ export default async function ReviewPage({ searchParams }: { searchParams: Promi
   // Without the database, the browser can still review its copy of the deck.
   const data = await reviewData(query).catch((error: unknown) => void console.error(error));
   return (
-    <article className="page">
-      {/* Keeps the space for a card, so that the links below stay where they are. */}
-      <div className="min-h-[40rem]">
-        <noscript>The review needs JavaScript.</noscript>
-        <OnlineReview key={stringify(query)} query={stringify(query)} sent={data && { json: JSON.stringify(data) }} />
-      </div>
-      <PlaceLinks here="/review" />
+    <article className="page max-w-[44rem]">
+      <noscript>Cards need JavaScript.</noscript>
+      <OnlineReview key={stringify(query)} query={stringify(query)} sent={data && { json: JSON.stringify(data) }} />
     </article>
   );
 }

@@ -2,20 +2,20 @@
 // A field for cards that ask for a number. Typing one before the answer shows makes it harder to believe afterwards
 // that you knew it. An empty field turns the card like any other.
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
-import { Button } from '#components/ui/button.tsx';
-import { Kbd } from '#components/ui/kbd.tsx';
 import { numberField } from '#components/ui/number-field.ts';
 import type { Card } from '#lib/cards/card.ts';
 import { typedNumber } from '#lib/cards/typed-number.ts';
 
 type Props = {
+  /** Of the form. Its button is in the thumb's bar. */
+  readonly id: string;
   readonly card: Card;
   /** The field takes the focus, so a screen reader needs the question as its description. */
   readonly questionId: string;
   readonly commit: (typed: number | null) => void;
 };
 
-export function TypedAnswer({ card, questionId, commit }: Props): ReactNode {
+export function TypedAnswer({ id, card, questionId, commit }: Props): ReactNode {
   const [text, setText] = useState('');
   const [fault, setFault] = useState('');
   const input = useRef<HTMLInputElement>(null);
@@ -29,6 +29,7 @@ export function TypedAnswer({ card, questionId, commit }: Props): ReactNode {
   }
   return (
     <form
+      id={id}
       onSubmit={(event) => {
         event.preventDefault();
         submit();
@@ -58,9 +59,6 @@ export function TypedAnswer({ card, questionId, commit }: Props): ReactNode {
         />
         {card.unit && <span className="text-muted">{card.unit}</span>}
       </label>
-      <Button type="submit" variant="primary">
-        Show answer <Kbd>enter</Kbd>
-      </Button>
       <p id={faultId} role="alert" className="min-h-6 w-full text-sm">
         {fault}
       </p>

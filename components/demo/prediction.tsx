@@ -2,13 +2,14 @@
 // Asks before it tells: the picture of a demo and its explanation stay folded until the reader has predicted the
 // outcome. The fold also opens without script, for a search in the page, and in print.
 import Link from 'next/link';
-import { type FormEvent, type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
+import { SurenessChoice, surenessIn } from '#components/quiz/sureness-choice.tsx';
 import { useSave } from '#components/sync/use-save.ts';
 import { Button } from '#components/ui/button.tsx';
 import { Verdict } from '#components/ui/verdict.tsx';
 import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
-import { type Sureness, surenessWords } from '#lib/quiz/calibration.ts';
+import type { Sureness } from '#lib/quiz/calibration.ts';
 import type { Posed } from '#lib/quiz/prediction.ts';
 
 /** `given` is null if the reader skipped the question. */
@@ -70,29 +71,20 @@ export function AskFirst({ posed, name, children }: Props): ReactNode {
   );
 }
 
-type Group = 'given' | 'sureness';
-const missingTexts: Record<Group, string> = {
-  given: 'Choose the outcome that you expect.',
-  sureness: 'Say how sure you are, even if it is a guess.',
-};
-
 type FormProps = { posed: Posed; predict: (given: string, sureness: Sureness) => void };
 
 function PredictionForm({ posed, predict }: FormProps): ReactNode {
-  const [missing, setMissing] = useState<readonly Group[]>([]);
-  const [fixed, setFixed] = useState<readonly Group[]>([]);
+  // `mended` keeps the room of the message, so that the options do not move.
+  const [fault, setFault] = useState<'missing' | 'mended' | null>(null);
+  const faultId = useId();
   const form = useRef<HTMLFormElement>(null);
   const submit = (entries: FormData): void => {
-    const unanswered = (['given', 'sureness'] as const).filter((group) => !entries.has(group));
-    setMissing(unanswered);
-    setFixed([]);
-    const [first] = unanswered;
-    if (first === undefined) predict(String(entries.get('given')), Number(entries.get('sureness')) as Sureness);
-    else form.current?.querySelector<HTMLInputElement>(`[name=${first}]`)?.focus();
+    if (entries.has('given')) predict(String(entries.get('given')), surenessIn(entries));
+    else {
+      setFault('missing');
+      form.current?.querySelector('input')?.focus();
+    }
   };
-  const answered = ({ target }: FormEvent<HTMLFormElement>) =>
-    setFixed((before) => [...before, (target as HTMLInputElement).name as Group]);
-  const errorOf = (group: Group) => (missing.includes(group) ? (fixed.includes(group) ? 'fixed' : 'open') : null);
   return (
     // React replays a submission made before hydration by calling `action`.
     <form
@@ -103,11 +95,24 @@ function PredictionForm({ posed, predict }: FormProps): ReactNode {
         event.preventDefault();
         submit(new FormData(event.currentTarget));
       }}
-      onChange={answered}
       className="border-t border-ink pt-2"
     >
       <p className="text-[0.8125rem] text-muted">Predict</p>
-      <Choices name="given" error={errorOf('given')} legend={<span className="font-[560]">{posed.ask}</span>}>
+      <fieldset
+        className="min-w-0"
+        aria-describedby={fault === 'missing' ? faultId : undefined}
+        onChange={() => setFault(fault && 'mended')}
+      >
+        <legend className="font-[560]">{posed.ask}</legend>
+        {fault && (
+          <p
+            id={faultId}
+            role="alert"
+            className={`mt-1 border-l-2 border-ink pl-2.5 text-[0.9375rem] font-medium ${fault === 'mended' ? 'invisible' : ''}`}
+          >
+            Choose the outcome that you expect.
+          </p>
+        )}
         <ul className="mt-1 list-none! pl-0!">
           {posed.options.map(({ id, text }) => (
             <li key={id} className="mt-0! border-b border-line">
@@ -124,80 +129,36 @@ function PredictionForm({ posed, predict }: FormProps): ReactNode {
             </li>
           ))}
         </ul>
-      </Choices>
-      <Choices
-        name="sureness"
-        error={errorOf('sureness')}
-        className="mt-3"
-        legend={<span className="text-muted">How sure are you?</span>}
-      >
-        <div className="flex flex-wrap gap-x-6">
-          {Object.entries(surenessWords).map(([value, words]) => (
-            <label key={value} className="flex min-h-11 items-center gap-2.5">
-              <input type="radio" name="sureness" value={value} required className="size-4 shrink-0 accent-accent" />
-              {words}
-            </label>
-          ))}
-        </div>
-      </Choices>
-      <Button type="submit" variant="primary" className="mt-2">
+      </fieldset>
+      <SurenessChoice />
+      <Button type="submit" variant="primary" data-check="" className="mt-2">
         Show what happens
       </Button>
     </form>
   );
 }
 
-/** One question of the form, with its error message. */
-function Choices({
-  name,
-  legend,
-  error,
-  className = '',
-  children,
-}: {
-  name: Group;
-  legend: ReactNode;
-  /** `fixed` keeps the room of the message, so that the buttons below do not move. */
-  error: 'open' | 'fixed' | null;
-  className?: string;
-  children: ReactNode;
-}) {
-  const id = useId();
-  return (
-    <fieldset className={`min-w-0 ${className}`} aria-describedby={error === 'open' ? id : undefined}>
-      <legend>{legend}</legend>
-      {error && (
-        <p
-          id={id}
-          role="alert"
-          className={`mt-1 border-l-2 border-ink pl-2.5 text-[0.9375rem] font-medium ${error === 'fixed' ? 'invisible' : ''}`}
-        >
-          {missingTexts[name]}
-        </p>
-      )}
-      {children}
-    </fieldset>
-  );
-}
-
-/** `brought`: how many cards come first in the next review, because the reader was certain and wrong. */
+/**
+ * A prediction comes before its explanation, so a miss is not called wrong. `brought`: how many cards come first,
+ * because the reader was certain.
+ */
 function Result({ posed, given, brought }: { posed: Posed; given: string; brought: number }): ReactNode {
   const right = given === posed.right;
   return (
     <div className="mb-4 border-y border-line py-3">
       <p className="font-[560]">
-        <Verdict right={right} /> {posed.told}
+        {right ? <Verdict right /> : 'It goes differently.'} {posed.told}
       </p>
       {!right && (
         <p className="text-[0.9375rem] text-muted">
-          You said: “{posed.options.find(({ id }) => id === given)?.text}”. It comes back in your review.
+          You said: “{posed.options.find(({ id }) => id === given)?.text}”. It comes back in your cards.
         </p>
       )}
       {brought > 0 && (
         <p className="text-[0.9375rem] text-muted">
           You were certain, so{' '}
-          {brought === 1 ? 'a card from this lesson comes' : `${brought} cards from this lesson come`} first in your{' '}
-          <Link href="/review">next review</Link>.
+          {brought === 1 ? 'a card from this lesson comes' : `${brought} cards from this lesson come`} first in{' '}
+          <Link href="/review">your cards</Link>.
         </p>
       )}
     </div>

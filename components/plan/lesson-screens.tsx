@@ -5,8 +5,8 @@ import './lesson-screens.css';
 import { type ReactNode, useEffect, useLayoutEffect, useState } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
-import { Kbd } from '#components/ui/kbd.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
+import { Actions, MainButton } from '#components/ui/screen.tsx';
 import { showProgress } from '#lib/browser/evening.ts';
 import { linkedElement, onAnchorChange } from '#lib/browser/linked-element.ts';
 import { keepPlace, keptPlace } from '#lib/browser/storage/reading-place.ts';
@@ -22,11 +22,11 @@ type Props = {
   readonly showWhole: (from: Element | undefined) => void;
 };
 
-/** What a screen still waits for, and what its button says meanwhile. */
+/** What a screen still waits for, what the main button says meanwhile, and the link that passes over it. */
 const tasks = [
-  { waits: '[data-demo] form', words: 'Skip the prediction', isMain: false },
-  { waits: '[data-question=open]', words: 'Skip the question', isMain: false },
-  { waits: '.recall-card > details:not([open])', words: 'Show answer', isMain: true },
+  { waits: '[data-demo] form', words: 'Show what happens', skip: 'Skip the prediction' },
+  { waits: '[data-question=open]', words: 'Check', skip: 'Skip the question' },
+  { waits: '.recall-card > details:not([open])', words: 'Show answer', skip: null },
 ] as const;
 
 type Task = (typeof tasks)[number];
@@ -111,11 +111,18 @@ export function LessonScreens({ slug, passages, showWhole }: Props): ReactNode {
     setAt(to);
   }
 
-  function press(): void {
-    if (!reveal(screen && task && waitingIn(screen, task))) go(at + 1);
+  const waiting = (): Element | undefined => screen && task && waitingIn(screen, task);
+
+  function pass(): void {
+    if (!reveal(waiting())) go(at + 1);
   }
 
-  const isMain = task?.isMain ?? true;
+  /** A question or a prediction has a button of its own, which the screens hide and press. */
+  function press(): void {
+    if (task?.skip) waiting()?.querySelector<HTMLElement>('[data-check]')?.click();
+    else pass();
+  }
+
   return (
     <div
       data-screen={at + 1}
@@ -132,34 +139,31 @@ export function LessonScreens({ slug, passages, showWhole }: Props): ReactNode {
           }
         />
       )}
-      <nav aria-label="This lesson" className="fixed inset-x-0 bottom-0 z-[4] border-t border-line bg-paper">
-        <div className="mx-auto max-w-[48.25rem] px-[1.125rem] py-2.5">
-          <div className="flex max-w-[36rem] items-center gap-x-4 min-[70rem]:mx-auto">
-            <Button variant="plain" className={`px-0! ${at === 0 ? 'invisible' : ''}`} onClick={() => go(at - 1)}>
-              Back
-            </Button>
-            <p
-              role="status"
-              className="min-w-14 empty:hidden text-[0.9375rem] whitespace-nowrap text-muted tabular-nums"
-            >
-              {screen && `${at + 1} of ${screens.length}`}
-            </p>
-            <div className="ml-auto max-w-80 min-w-0 flex-1" {...pressOnce}>
-              {screen ? (
-                <Button
-                  variant={isMain ? 'primary' : 'plain'}
-                  data-enter={isMain ? '' : undefined}
-                  className="min-h-[3.25rem] w-full"
-                  onClick={press}
-                >
-                  {task?.words ?? 'Continue'} {isMain && <Kbd>enter</Kbd>}
-                </Button>
-              ) : (
-                <StepEnd kind="lesson" id={slug} isMain isInBar />
-              )}
-            </div>
+      <nav aria-label="This lesson">
+        {task?.skip && (
+          <Button variant="plain" size="small" data-skip="" className="px-0! text-muted!" onClick={pass}>
+            {task.skip}
+          </Button>
+        )}
+        <Actions>
+          <Button
+            variant="plain"
+            className={`min-w-11 px-0! ${at === 0 ? 'invisible' : ''}`}
+            onClick={() => go(at - 1)}
+          >
+            Back
+          </Button>
+          <p role="status" className="min-w-14 text-[0.9375rem] whitespace-nowrap text-muted tabular-nums empty:hidden">
+            {screen && `${at + 1} of ${screens.length}`}
+          </p>
+          <div className="contents" {...pressOnce}>
+            {screen ? (
+              <MainButton onClick={press}>{task?.words ?? 'Continue'}</MainButton>
+            ) : (
+              <StepEnd kind="lesson" id={slug} isMain isInBar />
+            )}
           </div>
-        </div>
+        </Actions>
       </nav>
       <EnterClicksMainButton />
     </div>

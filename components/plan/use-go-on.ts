@@ -4,6 +4,8 @@
 import { useRouter } from 'next/navigation';
 import { useEffect, useState, useTransition } from 'react';
 import { worksOffline } from '#lib/browser/offline/register.ts';
+import { browserUser } from '#lib/browser/storage/browser-user.ts';
+import { forgetSteps } from '#lib/browser/storage/review-storage.ts';
 
 export const offlineWords = 'No connection. Your place is saved.';
 
@@ -34,6 +36,8 @@ export function useGoOn() {
     setOffline(isStuck);
     if (!isStuck) {
       const href = await next();
+      // The next cards must not offer to undo a grade of an earlier step.
+      forgetSteps(browserUser().id);
       open(() => router.push(href ?? '/'));
     }
     setBusy(false);

@@ -8,6 +8,6 @@ export function AnswerFields(props: AnswerProps) {
   const { quiz, answered } = props;
   if (quiz.kind === 'order') return <OrderAnswer {...props} />;
   // Another key for the next try, so that its field is empty again.
-  if (quiz.kind === 'number') return <NumberAnswer key={`${answered}`} {...props} />;
+  if (quiz.kind === 'number' || quiz.kind === 'drill') return <NumberAnswer key={`${answered}`} {...props} />;
   return <ChoiceAnswer {...props} />;
 }

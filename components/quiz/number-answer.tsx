@@ -1,43 +1,101 @@
 'use client';
-// A number field. A text that is no number cannot be checked, and the field says why. After checking, it shows the
-// working, and an explanation for mistakes that the author expected.
-import { useEffect, useId, useRef, useState } from 'react';
+// A number field, or one for each number of a drill. A text that is no number cannot be checked, and the field says
+// why. After checking, it shows the working, and an explanation for mistakes that the author expected.
+import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { numberField } from '#components/ui/number-field.ts';
 import { Verdict } from '#components/ui/verdict.tsx';
 import { numberIn, typedNumber } from '#lib/cards/typed-number.ts';
-import { isCorrect } from '#lib/quiz/quiz.ts';
+import { type DrillField, fieldWords, fitsField } from '#lib/quiz/drill.ts';
 import type { AnswerProps } from './choice-answer.tsx';
 
-export function NumberAnswer({ quiz, given, answered, choose, titleId }: AnswerProps) {
-  const [text, setText] = useState('');
+export function NumberAnswer({ quiz, given, answered, choose, titleId }: AnswerProps): ReactNode {
+  const { sum, answer = Number.NaN, tolerance = 0, unit = '' } = quiz;
+  const fields = sum?.asked ?? [{ label: '', answer, tolerance, unit }];
+  const [texts, setTexts] = useState<readonly string[]>(() => fields.map(() => ''));
+  const checked = answered && given !== null ? [given].flat() : [];
+  const missed = fields.filter((field, at) => !fitsField(field, checked[at]));
+  const expected = quiz.options.find((option) => option.value === given);
+
+  function type(at: number, text: string): void {
+    const typed = texts.with(at, text);
+    setTexts(typed);
+    // A drill is ready when every field has a number.
+    choose(sum ? typed.flatMap((one) => numberIn(one) ?? []) : numberIn(text));
+  }
+
+  return (
+    <>
+      <div className="flex flex-wrap gap-x-6">
+        {fields.map((field, at) => (
+          <NumberField
+            key={field.label}
+            field={field}
+            text={texts[at] ?? ''}
+            checked={checked[at]}
+            type={(text) => type(at, text)}
+            titleId={titleId}
+          />
+        ))}
+      </div>
+      {answered && (
+        <div className="text-[0.9375rem] text-muted">
+          {missed.map((field) => (
+            <p key={field.label} className="text-ink">
+              {sum ? fieldWords(field, field.answer) : `The answer is ${answer} ${unit}`.trim()}.{' '}
+              {expected && <InlineCode text={expected.why} />}
+            </p>
+          ))}
+          {(sum?.working ?? [quiz.why ?? []].flat()).map((line) => (
+            <p key={line}>
+              <InlineCode text={line} />
+            </p>
+          ))}
+        </div>
+      )}
+    </>
+  );
+}
+
+type FieldProps = {
+  /** Without a label, the question names it. */
+  readonly field: DrillField;
+  readonly text: string;
+  /** The number, once it is checked. */
+  readonly checked: number | undefined;
+  readonly type: (text: string) => void;
+  readonly titleId: string;
+};
+
+function NumberField({ field, text, checked, type, titleId }: FieldProps): ReactNode {
   const [message, setMessage] = useState('');
   const input = useRef<HTMLInputElement>(null);
   const faultId = useId();
+  const labelId = useId();
+  const answered = checked !== undefined;
   const typed = typedNumber(text);
   const fault =
     typed.kind === 'refused' ? typed.why : typed.kind === 'nothing' ? 'Type a number, such as 40, 1,000 or 4.4.' : '';
   useEffect(() => input.current?.setCustomValidity(answered ? '' : fault), [answered, fault]);
-  const number = typeof given === 'number' ? given : null;
-  const expected = number === null ? undefined : quiz.options.find((option) => option.value === number);
-  const right = number !== null && isCorrect(quiz, number);
-  const shown = answered ? String(number) : text;
+  const right = fitsField(field, checked);
   return (
-    <>
+    <div>
+      <p id={labelId} className="text-sm text-muted">
+        {field.label}
+      </p>
       <span className="flex flex-wrap items-center gap-2">
         <input
           ref={input}
           className="field w-36! tabular-nums"
           {...numberField}
-          aria-labelledby={titleId}
-          value={shown}
+          aria-labelledby={field.label ? labelId : titleId}
+          value={checked ?? text}
           readOnly={answered}
           aria-invalid={message === '' ? undefined : true}
           aria-describedby={message === '' ? undefined : faultId}
           onChange={(event) => {
-            setText(event.target.value);
             setMessage('');
-            choose(numberIn(event.target.value));
+            type(event.target.value);
           }}
           onInvalid={(event) => {
             // Shows the message below the field instead of in the browser's bubble.
@@ -46,29 +104,12 @@ export function NumberAnswer({ quiz, given, answered, choose, titleId }: AnswerP
             event.currentTarget.focus();
           }}
         />
-        {quiz.unit && <span className="text-muted">{quiz.unit}</span>}
-        {answered && number !== null && <Verdict right={right}>{right ? 'Right' : 'Wrong'}</Verdict>}
+        {field.unit && <span className="text-muted">{field.unit}</span>}
+        {answered && <Verdict right={right}>{right ? 'Right' : 'Wrong'}</Verdict>}
       </span>
-      {!answered && (
-        <p id={faultId} role="alert" className="mt-1 min-h-6 text-sm">
-          {message}
-        </p>
-      )}
-      {answered && number !== null && (
-        <div className="mt-2 text-[0.9375rem] text-muted">
-          {!right && (
-            <p>
-              The answer is {quiz.answer}
-              {quiz.unit ? ` ${quiz.unit}` : ''}. {expected && <InlineCode text={expected.why} />}
-            </p>
-          )}
-          {quiz.why && (
-            <p>
-              <InlineCode text={quiz.why} />
-            </p>
-          )}
-        </div>
-      )}
-    </>
+      <p id={faultId} role="alert" className={`mt-1 text-sm ${answered ? 'min-h-1' : 'min-h-6'}`}>
+        {message}
+      </p>
+    </div>
   );
 }

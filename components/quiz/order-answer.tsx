@@ -4,13 +4,8 @@
 import { useState } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Verdict, verdictTint } from '#components/ui/verdict.tsx';
-import { type Quiz, shownOrder } from '#lib/quiz/quiz.ts';
+import { shownOrder } from '#lib/quiz/quiz.ts';
 import type { AnswerProps } from './choice-answer.tsx';
-
-/** The order before the reader moves anything. */
-export function startingOrder(quiz: Quiz): readonly number[] {
-  return shownOrder(quiz);
-}
 
 const ways = [
   ['up', -1, '↑'],
@@ -21,7 +16,7 @@ const moveButton =
   'size-9 rounded-[3px] border border-line text-muted hover:border-ink hover:text-ink aria-disabled:opacity-30 pointer-coarse:size-11';
 
 export function OrderAnswer({ quiz, given, answered, choose, titleId }: AnswerProps) {
-  const order = Array.isArray(given) ? (given as readonly number[]) : startingOrder(quiz);
+  const order = Array.isArray(given) ? (given as readonly number[]) : shownOrder(quiz);
   const [announcement, setAnnouncement] = useState('');
   function move(from: number, to: number) {
     if (!(to in order)) return;

@@ -4,6 +4,7 @@ import { useRouter } from 'next/navigation';
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useOutboxState } from '#components/sync/use-save.ts';
 import { buttonClass } from '#components/ui/button.tsx';
+import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
 import type { RoundQuestion } from '#lib/quiz/round-state.ts';
 import { Round } from './round.tsx';
 
@@ -27,20 +28,20 @@ export function Placement({ questions, known, topics }: Props): ReactNode {
   if (!isOver) {
     return (
       <>
-        <p className="-mt-5 mb-3 text-muted">Your plan skips what you get right without guessing.</p>
+        <p className="-mt-5 text-muted">Your plan skips what you get right, unless you mark it as a guess.</p>
         <Round questions={asked} placementEnd={<Saving />} />
       </>
     );
   }
   return (
-    <div className="max-w-[42rem]">
+    <div>
       <h2 ref={title} tabIndex={-1} className="border-t border-ink pt-4 text-2xl font-[600] outline-none">
         {known === 0 ? 'Your plan teaches every topic' : `Your plan skips ${known} of ${topics} topics`}
       </h2>
       <p className="mt-1 font-serif text-xl leading-snug">
         {known === 0
           ? 'It starts with the basics.'
-          : 'Reviews check what you skip. If you miss a card, its topic comes back.'}
+          : 'Cards check what you skip. If you miss one, its topic comes back.'}
       </p>
       {wasTakenBefore && (
         <p className="mt-2 text-muted">You have answered these questions. Only first answers count.</p>
@@ -58,7 +59,7 @@ function Saving(): ReactNode {
     if (waiting === 0) router.refresh();
   }, [waiting, router]);
   return (
-    <div className="max-w-[42rem] border-t border-ink pt-4">
+    <div className="border-t border-ink pt-4">
       <p role="status">{trouble ? 'Your plan will use your answers once they are sent.' : 'Saving your answers…'}</p>
       {trouble && <HomeLink />}
     </div>
@@ -68,8 +69,10 @@ function Saving(): ReactNode {
 /** Loads the whole page, since the router may hold a plan from before the test. */
 function HomeLink(): ReactNode {
   return (
-    <a href="/" className={`${buttonClass('primary')} mt-6 w-full sm:w-auto`}>
-      Go to your plan
-    </a>
+    <Actions>
+      <a href="/" className={`${buttonClass('primary')} ${mainButtonClass}`}>
+        Go to your plan
+      </a>
+    </Actions>
   );
 }

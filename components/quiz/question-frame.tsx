@@ -7,18 +7,13 @@ import { Verdict, verdictTint } from '#components/ui/verdict.tsx';
 import type { Quiz } from '#lib/quiz/quiz.ts';
 import { quizKinds, quizKindWords } from '#lib/quiz/quiz-kind.ts';
 
-const small = {
-  section: 'scroll-mt-4 border-t border-line pt-5 font-sans text-base leading-normal',
-  title: 'mt-0! font-sans text-[1.0625rem]! font-[560]!',
-  status: 'min-h-11',
-};
-const large = { section: 'max-w-[42rem]', title: 'text-xl leading-snug font-[560]', Heading: 'h2' } as const;
-/** In a lesson, on a page of its own, one of a round, or one of the placement test, which gives no verdict. */
 const looks = {
-  lesson: { ...small, Heading: 'h3' },
-  page: { ...small, Heading: 'h2' },
-  round: { ...large, status: 'min-h-12 gap-y-2 py-2' },
-  placement: { ...large, status: 'min-h-3' },
+  lesson: {
+    section: 'scroll-mt-4 border-t border-line pt-5 font-sans text-base leading-normal',
+    title: 'mt-0! font-sans text-[1.0625rem]! font-[560]!',
+    Heading: 'h3',
+  },
+  round: { section: '', title: 'text-xl leading-snug font-[560]', Heading: 'h2' },
 } as const;
 
 export function QuestionFrame({
@@ -27,6 +22,7 @@ export function QuestionFrame({
   titleId,
   above,
   verdict,
+  prompt,
   next,
   sectionRef,
   titleRef,
@@ -39,6 +35,8 @@ export function QuestionFrame({
   above?: ReactNode;
   /** Once it is answered. An answer of an earlier visit `isOld`, and may have no card. */
   verdict: { readonly right: boolean; readonly words?: string; readonly isOld?: boolean } | null;
+  /** What to do, after Check was pressed without an answer. */
+  prompt: string;
   /** Shown beside the verdict. */
   next?: ReactNode;
   sectionRef?: Ref<HTMLElement>;
@@ -46,7 +44,7 @@ export function QuestionFrame({
   verdictRef?: Ref<HTMLElement>;
   children: ReactNode;
 }) {
-  const { section, title, status, Heading } = looks[place];
+  const { section, title, Heading } = looks[place];
   return (
     <section
       ref={sectionRef}
@@ -56,13 +54,14 @@ export function QuestionFrame({
       className={section}
     >
       {above}
-      <p className="text-[0.8125rem] text-muted">
-        {place === 'round' || place === 'placement' ? quizKinds[quiz.kind] : quizKindWords(quiz)}
-      </p>
+      <p className="text-[0.8125rem] text-muted">{place === 'round' ? quizKinds[quiz.kind] : quizKindWords(quiz)}</p>
       <Heading id={titleId} ref={titleRef} tabIndex={-1} className={`outline-none ${title}`}>
         <InlineCode text={quiz.question} />
       </Heading>
-      <div role="status" className={`flex flex-wrap items-center gap-x-5 ${status}`}>
+      <div role="status" className="flex min-h-11 flex-wrap items-center gap-x-5">
+        {!verdict && prompt && (
+          <span className="border-l-2 border-ink pl-2.5 text-[0.9375rem] font-medium">{prompt}</span>
+        )}
         {verdict && (
           <>
             <Verdict
@@ -75,7 +74,7 @@ export function QuestionFrame({
             </Verdict>
             {next}
             {!verdict.right && !verdict.isOld && (
-              <span className="text-sm text-muted">It comes back in your review.</span>
+              <span className="text-sm text-muted">It comes back in your cards.</span>
             )}
           </>
         )}

@@ -10,7 +10,7 @@ import { useMe } from '#lib/browser/me.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { fitsQuestion, isCorrect, type Quiz, type QuizResponse, verdictWords } from '#lib/quiz/quiz.ts';
 import { AnswerFields } from './answer-fields.tsx';
-import { startingOrder } from './order-answer.tsx';
+import { askForAnswer, firstControl } from './ask-for-answer.ts';
 import { QuestionFrame } from './question-frame.tsx';
 import { saveAnswer } from './save-answer.ts';
 
@@ -20,11 +20,12 @@ export function QuizInline({ quiz, lesson }: { quiz: Quiz; lesson: string }) {
   const [chosen, setChosen] = useState<QuizResponse | null>(null);
   /** `undefined`: nothing checked in this visit, so the saved answer is shown; `null`: trying again. */
   const [checked, setChecked] = useState<QuizResponse | null | undefined>(undefined);
+  const [prompt, setPrompt] = useState('');
   const titleId = useId();
   const verdict = useRef<HTMLElement>(null);
   const fields = useRef<HTMLDivElement>(null);
   const answer = checked === undefined ? (savedAnswer ?? null) : checked;
-  const given = answer ?? chosen ?? (quiz.kind === 'order' ? startingOrder(quiz) : null);
+  const given = answer ?? chosen;
   const right = answer !== null && isCorrect(quiz, answer);
   const isReady = given !== null && fitsQuestion(quiz, given);
 
@@ -32,14 +33,13 @@ export function QuizInline({ quiz, lesson }: { quiz: Quiz; lesson: string }) {
   // focus.
   useEffect(() => {
     if (checked === undefined) return;
-    if (checked === null) fields.current?.querySelector<HTMLElement>('input, [aria-disabled=false]')?.focus();
+    if (checked === null) fields.current?.querySelector<HTMLElement>(firstControl)?.focus();
     else verdict.current?.focus();
   }, [checked]);
 
   function check() {
     if (answer !== null) return;
-    // The field shows why it cannot be checked.
-    if (!isReady || given === null) return void fields.current?.querySelector('input')?.reportValidity();
+    if (!isReady) return setPrompt(askForAnswer(quiz, fields.current));
     setChecked(given);
     saveAnswer({ id: newId(), quizId: quiz.id, given }, isCorrect(quiz, given));
   }
@@ -47,6 +47,7 @@ export function QuizInline({ quiz, lesson }: { quiz: Quiz; lesson: string }) {
   function tryAgain() {
     setChecked(null);
     setChosen(null);
+    setPrompt('');
   }
 
   return (
@@ -57,6 +58,7 @@ export function QuizInline({ quiz, lesson }: { quiz: Quiz; lesson: string }) {
       verdict={
         answer === null ? null : { right, words: verdictWords(quiz, answer, right), isOld: checked === undefined }
       }
+      prompt={isReady ? '' : prompt}
       verdictRef={verdict}
       next={
         <Button variant="plain" size="small" className="px-0!" onClick={tryAgain}>
@@ -75,12 +77,12 @@ export function QuizInline({ quiz, lesson }: { quiz: Quiz; lesson: string }) {
         <AnswerFields quiz={quiz} given={given} answered={answer !== null} choose={setChosen} titleId={titleId} />
         {answer === null && (
           <Button
-            variant={chosen !== null && isReady ? 'primary' : 'quiet'}
+            variant={isReady ? 'primary' : 'quiet'}
             size="small"
             className="mt-3 min-w-28"
             onClickCapture={pressOnce.onClickCapture}
             onClick={check}
-            disabled={!isReady && quiz.kind !== 'number'}
+            data-check=""
           >
             Check
           </Button>

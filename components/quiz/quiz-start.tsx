@@ -1,77 +1,97 @@
-// Settings of a quiz round: number of questions, depth, and clock. A plain form that leads to the address of the round,
-// so it needs no script.
-import Link from 'next/link';
+// Settings of a quiz round: what it asks, how many questions, the level and the clock. A plain form that leads to the
+// address of the round, so it needs no script. Below it, one drill or history can be picked.
+import type { ReactNode } from 'react';
 import { DepthChoice } from '#components/plan/depth.tsx';
 import { Button } from '#components/ui/button.tsx';
+import { Fold } from '#components/ui/fold.tsx';
+import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
+import { counts, type RoundKind, roundKinds } from '#lib/quiz/address.ts';
+import { FollowAnchor } from './follow-anchor.tsx';
+
+type Entry = { readonly id: string; readonly title: string; readonly href: string };
 
 type Props = {
   readonly hasRead: boolean;
   /** The questions come from these. */
-  readonly lessons: readonly { readonly slug: string; readonly title: string }[];
-  readonly available: number;
-  readonly counts: readonly number[];
+  readonly lessons: readonly Entry[];
+  readonly kind: RoundKind;
+  readonly drills: readonly Entry[];
+  readonly histories: readonly Entry[];
 };
 
-const legend = 'float-left mr-5 flex min-h-11 w-24 items-center text-muted';
+const kindWords: Readonly<Record<RoundKind, readonly [name: string, about: string]>> = {
+  all: ['Everything', 'mixed, as in an interview'],
+  questions: ['Questions', 'from the lessons'],
+  drills: ['Numeric drills', 'new numbers each time'],
+  histories: ['Histories', 'is this run safe?'],
+};
 
-export function QuizStart({ hasRead, lessons, available, counts }: Props) {
+const row = 'flex flex-wrap items-center gap-x-5 border-b border-line';
+const option = 'flex min-h-11 items-center gap-2';
+const box = 'size-4 shrink-0 accent-accent';
+
+export function QuizStart({ hasRead, lessons, kind, drills, histories }: Props): ReactNode {
   return (
-    <div className="max-w-[42rem]">
-      <p className="font-serif text-xl leading-snug text-balance">
+    <>
+      <p className="mt-4 font-serif text-lg leading-snug">
         {hasRead
-          ? `You have read ${lessons.length === 1 ? 'one lesson' : `${lessons.length} lessons`}. The quiz draws from up to ${available} questions.`
+          ? `You have read ${lessons.length === 1 ? 'one lesson' : `${lessons.length} lessons`}. The quiz asks about what you have read.`
           : 'You have not read a lesson yet, so the questions come from the first lessons.'}
       </p>
-      <details className="mt-2 text-[0.9375rem]" open={!hasRead}>
-        <summary className="cursor-pointer text-muted">Lessons in this quiz</summary>
-        <ul className="mt-1">
-          {lessons.map(({ slug, title }) => (
-            <li key={slug} className="py-0.5">
-              <Link href={`/lessons/${slug}`} prefetch={false}>
-                {title}
-              </Link>
-            </li>
+      <form action="/quiz" method="get" className="mt-2 text-[0.9375rem]">
+        <fieldset aria-label="What to ask" className="grid border-b border-line pb-1 sm:grid-cols-2">
+          {roundKinds.map((one) => (
+            <label key={one} className={option}>
+              <input type="radio" name="kind" value={one} defaultChecked={one === kind} className={box} />
+              <span className="font-medium">{kindWords[one][0]}</span>{' '}
+              <span className="text-sm text-muted">{kindWords[one][1]}</span>
+            </label>
           ))}
-        </ul>
-      </details>
-      <form action="/quiz" method="get" className="mt-6 border-t border-ink">
-        <fieldset className="flex flex-wrap items-center gap-x-5 border-b border-line py-1 text-[0.9375rem]">
-          <legend className={legend}>Questions</legend>
+        </fieldset>
+        <fieldset className={row}>
+          <legend className="float-left flex min-h-11 w-20 items-center text-muted">How many</legend>
           {counts.map((count) => (
-            <label key={count} className="flex min-h-11 items-center gap-2">
-              <input
-                type="radio"
-                name="n"
-                value={count}
-                defaultChecked={count === 10}
-                className="size-4 accent-accent"
-              />
+            <label key={count} className={option}>
+              <input type="radio" name="n" value={count} defaultChecked={count === 10} className={box} />
               {count}
             </label>
           ))}
         </fieldset>
-        <div className="border-b border-line py-1 [&_legend]:w-24">
+        <div className="border-b border-line [&_legend]:mr-0 [&_legend]:w-20">
           <DepthChoice />
         </div>
-        <label className="flex min-h-11 items-baseline gap-3 border-b border-line py-3 text-[0.9375rem]">
-          <input type="checkbox" name="clock" value="on" className="size-4 shrink-0 translate-y-0.5 accent-accent" />
-          <span>
-            With a clock
-            <span className="block text-muted">
-              You get 90 seconds per question, or 150 for a long one. You can keep going after time runs out.
-            </span>
-          </span>
+        <label className={option}>
+          <input type="checkbox" name="clock" value="on" className={box} />
+          With a clock <span className="text-sm text-muted">90 s a question, 150 s if long</span>
         </label>
-        <p className="mt-6">
-          <Button type="submit" variant="primary">
+        <Actions>
+          <Button type="submit" variant="primary" className={`${mainButtonClass} sm:min-w-44`}>
             Start
           </Button>
-        </p>
+        </Actions>
       </form>
-      <p className="mt-10 text-[0.9375rem] text-muted">
-        You can also <a href="/quiz/history">judge a history</a>: read the events of a short run and decide whether it
-        is safe.
-      </p>
-    </div>
+      <div className="text-[0.9375rem] max-sm:-mt-6">
+        <Links heading="Lessons in this quiz" entries={lessons} />
+        <Links heading="Pick one drill" entries={drills} />
+        <Links heading="Pick one history" entries={histories} />
+      </div>
+      <FollowAnchor targets={Object.fromEntries(drills.map(({ id, href }) => [id, href]))} />
+    </>
+  );
+}
+
+function Links({ heading, entries }: { heading: string; entries: readonly Entry[] }): ReactNode {
+  return (
+    <Fold heading={heading} note={entries.length}>
+      <ul className="gap-x-6 pb-3 sm:columns-2">
+        {entries.map(({ id, title, href }) => (
+          <li key={id} id={id} className="break-inside-avoid">
+            <a href={href} className="flex min-h-11 items-center py-1">
+              {title}
+            </a>
+          </li>
+        ))}
+      </ul>
+    </Fold>
   );
 }

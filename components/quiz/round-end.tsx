@@ -4,9 +4,10 @@ import Link from 'next/link';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { Button, buttonClass } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
+import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
 import { Verdict } from '#components/ui/verdict.tsx';
 import type { Depth } from '#lib/cards/card.ts';
-import { surenessThen, surenessWords } from '#lib/quiz/calibration.ts';
+import { notStated, surenessThen, surenessWords } from '#lib/quiz/calibration.ts';
 import { verdictWords } from '#lib/quiz/quiz.ts';
 import {
   byLesson,
@@ -39,34 +40,43 @@ export function RoundEnd({ questions, state, focus, depth, another, again }: Pro
   const missed = missedOf(questions, state);
   const late = state.answers.filter((answer) => answer.late).length;
   const ids = missed.map(({ question }) => question.quiz.id);
+  const certainty = certaintyWords(state);
+  const anotherRound = { href: another, words: 'Another round' };
+  const retry = {
+    href: `/quiz?n=${ids.length}&depth=${depth}&only=${ids.join('.')}`,
+    words: `Retry the missed ${missed.length === 1 ? 'question' : 'questions'}`,
+  };
+  const main = missed.length > 0 ? retry : anotherRound;
   return (
-    <div className="max-w-[42rem]">
-      <h2 ref={title} tabIndex={-1} className="border-t border-ink pt-4 text-2xl font-[600] outline-none">
+    <div>
+      <h2 ref={title} tabIndex={-1} className="pt-4 text-2xl font-[600] outline-none">
         {questions.length - missed.length} of {questions.length} right
       </h2>
-      <p className="mt-1 font-serif text-xl leading-snug">{certaintyWords(state)}</p>
+      <p className="mt-1 font-serif text-xl leading-snug">{certainty}</p>
       {late > 0 && (
         <p className="mt-1 text-muted">{late === 1 ? 'One answer' : `${late} answers`} came after time ran out.</p>
       )}
-      <p className="mt-5 flex flex-wrap items-center gap-x-4 gap-y-2">
-        {missed.length > 0 && (
-          <a href={`/quiz?n=${ids.length}&depth=${depth}&only=${ids.join('.')}`} className={buttonClass('primary')}>
-            Retry the missed {missed.length === 1 ? 'question' : 'questions'}
+      <Actions>
+        <a href={main.href} className={`${buttonClass('primary')} ${mainButtonClass}`}>
+          {main.words}
+        </a>
+      </Actions>
+      <p className="flex flex-wrap items-center gap-x-5">
+        {main === retry && (
+          <a href={anotherRound.href} className={`${buttonClass('plain')} px-0!`}>
+            {anotherRound.words}
           </a>
         )}
-        <a href={another} className={buttonClass(missed.length > 0 ? 'quiet' : 'primary')}>
-          Another round
-        </a>
         <Button variant="plain" className="px-0!" onClick={again}>
           Repeat this round
         </Button>
       </p>
       {missed.length > 0 && (
-        <section aria-labelledby="missed" className="mt-10">
+        <section aria-labelledby="missed" className="mt-6">
           <h3 id="missed" className="text-lg font-[600]">
-            Your mistakes, most confident first
+            Your mistakes{certainty && ', most confident first'}
           </h3>
-          <p className="text-muted">{missed.length === 1 ? 'It comes' : 'They come'} back in your review.</p>
+          <p className="text-muted">{missed.length === 1 ? 'It comes' : 'They come'} back in your cards.</p>
           <ol className="mt-2 border-t border-line">
             {missed.map((one) => (
               <MissedQuestion key={one.question.quiz.id} {...one} />
@@ -87,17 +97,19 @@ export function RoundEnd({ questions, state, focus, depth, another, again }: Pro
           right: `${right} of ${asked}`,
         }))}
       />
-      <ResultTable
-        title="By confidence"
-        rowsAre="You said"
-        rows={calibrationOfRound(state)
-          .toReversed()
-          .map(({ sureness, came }) => ({
-            id: sureness,
-            name: surenessWords[sureness],
-            right: came.length === 0 ? 'none' : `${came.filter(Boolean).length} of ${came.length}`,
-          }))}
-      />
+      {certainty && (
+        <ResultTable
+          title="By confidence"
+          rowsAre="You said"
+          rows={calibrationOfRound(state)
+            .toReversed()
+            .map(({ sureness, came }) => ({
+              id: sureness,
+              name: surenessWords[sureness],
+              right: came.length === 0 ? 'none' : `${came.filter(Boolean).length} of ${came.length}`,
+            }))}
+        />
+      )}
       <p className="mt-8 text-[0.9375rem] text-muted">Share this page’s link to give a friend the same questions.</p>
     </div>
   );
@@ -108,7 +120,7 @@ function MissedQuestion({ question, answer }: Missed) {
   return (
     <li className="border-b border-line py-4">
       <p className={`text-[0.8125rem] ${answer.sureness === 3 ? 'font-[560]' : 'text-muted'}`}>
-        {surenessThen[answer.sureness]}
+        {answer.sureness !== notStated && surenessThen[answer.sureness]}
       </p>
       <p className="font-[560]">
         <InlineCode text={quiz.question} />

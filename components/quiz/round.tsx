@@ -4,13 +4,15 @@
 // round without verdicts: it asks what was not taught yet, so it explains nothing and makes no cards.
 import Link from 'next/link';
 import { type ReactNode, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
-import { Button } from '#components/ui/button.tsx';
+import { Button, buttonClass } from '#components/ui/button.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
+import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
 import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import { readText, writeText } from '#lib/browser/storage/local-store.ts';
 import type { Depth } from '#lib/cards/card.ts';
-import type { Sureness } from '#lib/quiz/calibration.ts';
+import { drillAddress, historyAddress } from '#lib/quiz/address.ts';
+import { notStated } from '#lib/quiz/calibration.ts';
 import { dontKnow, isDontKnow } from '#lib/quiz/placement.ts';
 import { fitsQuestion, type QuizResponse, verdictWords } from '#lib/quiz/quiz.ts';
 import {
@@ -24,13 +26,13 @@ import {
   toStore,
 } from '#lib/quiz/round-state.ts';
 import { AnswerFields } from './answer-fields.tsx';
+import { askForAnswer } from './ask-for-answer.ts';
 import { HistoryAnswer } from './history-answer.tsx';
-import { startingOrder } from './order-answer.tsx';
 import { QuestionFrame } from './question-frame.tsx';
 import { limitOf, RoundClock } from './round-clock.tsx';
 import { RoundEnd } from './round-end.tsx';
 import { saveAnswer } from './save-answer.ts';
-import { SurenessChoice } from './sureness-choice.tsx';
+import { SurenessChoice, surenessIn } from './sureness-choice.tsx';
 
 const key = 'fencepost-round';
 
@@ -79,7 +81,9 @@ export function Round(props: Props) {
       // “I don’t know” is no guess, so it stays out of the learner's calibration.
       const input = { id, quizId: quiz.id, given, ...(!isDontKnow(given) && { sureness }) };
       if (isPlacement) void save({ kind: 'answer', input });
-      else saveAnswer(input, correct, history?.seed);
+      else if (!quiz.sum) saveAnswer(input, correct, history?.seed);
+      // Of a drill, only a miss is saved: as a card with the same numbers.
+      else if (!correct) void save({ kind: 'miss', input: { kind: 'drill', id: quiz.id, seed: quiz.sum.seed } });
     }
     setState((before) => ({ ...before, answers: before.answers.map((one) => ({ ...one, kept: true })) }));
   }, [questions, state.answers, isPlacement]);
@@ -130,38 +134,48 @@ type AskedProps = {
 function AskedQuestion({ question, place, of, answer, focus, isPlacement, stopClock, check, next }: AskedProps) {
   const { quiz, history, paragraph } = question;
   const titleId = useId();
-  const [chosen, setChosen] = useState<QuizResponse | null>(quiz.kind === 'order' ? startingOrder(quiz) : null);
-  const [sureness, setSureness] = useState<Sureness | null>(null);
+  const [chosen, setChosen] = useState<QuizResponse | null>(null);
+  const [prompt, setPrompt] = useState('');
   const late = useRef(false);
   const title = useRef<HTMLHeadingElement>(null);
-  const nextButton = useRef<HTMLButtonElement>(null);
+  const verdict = useRef<HTMLElement>(null);
+  const form = useRef<HTMLFormElement>(null);
   const given = answer?.given ?? chosen;
   const answered = answer !== null;
-  const ready = given !== null && sureness !== null && fitsQuestion(quiz, given);
+  const isReady = given !== null && fitsQuestion(quiz, given);
+  const renewal = of === 1 ? renewalOf(question) : null;
 
-  // A new question is read from its title; after the verdict, the next button is at hand.
+  // A new question is read from its title; after the verdict, the main button is at hand.
   useEffect(() => {
-    if (focus) (answered ? nextButton.current : title.current)?.focus();
+    if (!focus) return;
+    if (!answered) return title.current?.focus();
+    form.current?.querySelector<HTMLElement>('[data-main]')?.focus({ preventScroll: true });
+    verdict.current?.scrollIntoView({ block: 'nearest' });
   }, [focus, answered]);
 
-  function submit() {
-    if (!ready || given === null || sureness === null || answered) return;
-    const correct = isRight(question, given);
-    check({ id: newId(), given, sureness, correct, late: late.current, kept: false });
+  function submit(fields: HTMLFormElement): void {
+    if (answered) next();
+    else if (isReady) {
+      const sureness = surenessIn(new FormData(fields));
+      check({ id: newId(), given, sureness, correct: isRight(question, given), late: late.current, kept: false });
+    } else setPrompt(askForAnswer(quiz, fields));
   }
 
-  function pass() {
-    check({ id: newId(), given: dontKnow, sureness: 1, correct: false, late: false, kept: false });
+  function pass(): void {
+    check({ id: newId(), given: dontKnow, sureness: notStated, correct: false, late: false, kept: false });
   }
 
+  const onward = place + 1 === of ? 'See the result' : 'Continue';
   return (
     <QuestionFrame
       quiz={quiz}
-      place={isPlacement ? 'placement' : 'round'}
+      place="round"
+      prompt={isReady ? '' : prompt}
+      verdictRef={verdict}
       titleId={titleId}
       titleRef={title}
       above={
-        <p className="mb-5 flex min-h-11 flex-wrap items-center justify-between gap-x-6 border-b border-ink text-[0.9375rem] text-muted">
+        <p className="mb-2 flex min-h-11 flex-wrap items-center justify-between gap-x-6 text-sm text-muted">
           <span className="tabular-nums">
             Question {place + 1} of {of}
           </span>
@@ -180,16 +194,13 @@ function AskedQuestion({ question, place, of, answer, focus, isPlacement, stopCl
       verdict={
         answer && { right: answer.correct, words: verdictWords(quiz, answer.given, answer.correct, remarkOn(answer)) }
       }
-      next={
-        <Button ref={nextButton} variant="primary" size="small" onClick={next}>
-          {place + 1 === of ? 'See the result' : 'Next question'}
-        </Button>
-      }
     >
       <form
+        ref={form}
+        noValidate
         onSubmit={(event) => {
           event.preventDefault();
-          submit();
+          submit(event.currentTarget);
         }}
       >
         {history ? (
@@ -203,38 +214,50 @@ function AskedQuestion({ question, place, of, answer, focus, isPlacement, stopCl
         ) : (
           <AnswerFields quiz={quiz} given={given} answered={answered} choose={setChosen} titleId={titleId} />
         )}
-        {!answered && (
-          <>
-            <SurenessChoice chosen={sureness} choose={setSureness} />
-            <Button
-              onClickCapture={pressOnce.onClickCapture}
-              type="submit"
-              variant={isPlacement ? 'primary' : 'quiet'}
-              className="mt-3"
-              disabled={quiz.kind === 'number' ? sureness === null : !ready}
-            >
-              {isPlacement ? 'Next' : 'Check'}
-            </Button>
+        {answered ? (
+          <p className="mt-4 text-[0.9375rem] text-muted">
+            From <Link href={paragraph.href}>{paragraph.title}</Link>
+            {quiz.kind === 'predict' && quiz.demo && (
+              <>
+                . <Link href={`/demos/${quiz.demo}`}>Run it and see</Link>
+              </>
+            )}
+          </p>
+        ) : (
+          <SurenessChoice />
+        )}
+        {renewal && !answered && (
+          <a href={renewal.href} className="inline-flex min-h-11 items-center text-sm">
+            {renewal.words}
+          </a>
+        )}
+        <div className="contents" onClickCapture={pressOnce.onClickCapture}>
+          <Actions>
+            {renewal && answered ? (
+              <a href={renewal.href} data-main="" className={`${buttonClass('primary')} ${mainButtonClass}`}>
+                {renewal.words}
+              </a>
+            ) : (
+              <Button type="submit" variant="primary" data-main="" className={`${mainButtonClass} sm:min-w-44`}>
+                {isPlacement ? 'Next' : answered ? onward : 'Check'}
+              </Button>
+            )}
             {isPlacement && (
-              <Button onClickCapture={pressOnce.onClickCapture} className="mt-3 ml-3" onClick={pass}>
+              <Button className="min-h-13" onClick={pass}>
                 I don’t know
               </Button>
             )}
-          </>
-        )}
+          </Actions>
+        </div>
       </form>
-      {answered && (
-        <p className="mt-4 text-[0.9375rem] text-muted">
-          From <Link href={paragraph.href}>{paragraph.title}</Link>
-          {quiz.kind === 'predict' && quiz.demo && (
-            <>
-              . <Link href={`/demos/${quiz.demo}`}>Run it and see</Link>
-            </>
-          )}
-        </p>
-      )}
     </QuestionFrame>
   );
+}
+
+/** A drill or a history that is played alone leads to the same question with fresh numbers, and needs no result. */
+function renewalOf({ quiz, history }: RoundQuestion): { readonly words: string; readonly href: string } | null {
+  if (quiz.sum) return { words: 'New numbers', href: drillAddress(quiz.id, quiz.sum.nextSeed) };
+  return history && { words: 'Another history', href: historyAddress(quiz.id) };
 }
 
 function remarkOn({ correct, sureness }: RoundAnswer): string {

@@ -1,25 +1,22 @@
 'use client';
 // Asks how sure the reader is before showing the verdict, because afterwards people remember having known.
-import { type Sureness, surenessWords } from '#lib/quiz/calibration.ts';
+import type { ReactNode } from 'react';
+import { notStated, type Sureness, statedSurenesses, surenessWords } from '#lib/quiz/calibration.ts';
 
-const levels: readonly Sureness[] = [1, 2, 3];
+/** What a form with a `SurenessChoice` says. */
+export const surenessIn = (entries: FormData): Sureness =>
+  statedSurenesses.find((one) => `${one}` === entries.get('sureness')) ?? notStated;
 
-export function SurenessChoice({ chosen, choose }: { chosen: Sureness | null; choose: (sureness: Sureness) => void }) {
+export function SurenessChoice(): ReactNode {
   return (
-    <fieldset className="mt-4 flex flex-wrap items-center gap-x-6">
-      <legend className="mr-6 flex min-h-11 max-sm:min-h-9 sm:float-left items-center text-muted">
-        How sure are you?
+    <fieldset className="mt-2 flex flex-wrap items-center gap-x-5 text-[0.9375rem] text-muted">
+      <legend className="mr-5 flex min-h-8 items-center max-sm:items-end sm:float-left sm:min-h-11">
+        How sure are you? (optional)
       </legend>
-      {levels.map((level) => (
-        <label key={level} className="flex min-h-11 items-center gap-2.5">
-          <input
-            type="radio"
-            name="sureness"
-            checked={chosen === level}
-            onChange={() => choose(level)}
-            className="size-4 shrink-0 accent-accent"
-          />
-          {surenessWords[level]}
+      {statedSurenesses.map((sureness) => (
+        <label key={sureness} className="flex min-h-11 items-center gap-2.5">
+          <input type="radio" name="sureness" value={sureness} className="size-4 shrink-0 accent-accent" />
+          {surenessWords[sureness]}
         </label>
       ))}
     </fieldset>

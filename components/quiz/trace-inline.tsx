@@ -7,8 +7,10 @@ import { Button } from '#components/ui/button.tsx';
 import { useMe } from '#lib/browser/me.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import type { Scenario } from '#lib/lock/index.ts';
+import { historyAddress } from '#lib/quiz/address.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
 import type { TraceQuestion } from '#lib/quiz/trace-question.ts';
+import { askForAnswer } from './ask-for-answer.ts';
 import { HistoryAnswer } from './history-answer.tsx';
 import { QuestionFrame } from './question-frame.tsx';
 import { saveAnswer } from './save-answer.ts';
@@ -18,13 +20,8 @@ type Props = {
   /** The history that the page came with. */
   readonly first: TraceQuestion;
   readonly scenario: Scenario;
-  /** Left out on the question’s own page, whose address names the history. */
-  readonly lesson?: string;
+  readonly lesson: string;
 };
-
-function historyAddress({ id }: Quiz, { seed }: TraceQuestion): string {
-  return `/quiz/history?q=${id}&seed=${seed}`;
-}
 
 export function TraceInline({ quiz, first, scenario, lesson }: Props) {
   const me = useMe(lesson);
@@ -32,6 +29,7 @@ export function TraceInline({ quiz, first, scenario, lesson }: Props) {
   const [chosen, setChosen] = useState<number | null>(null);
   const [answered, setAnswered] = useState(false);
   const [making, setMaking] = useState<'idle' | 'busy' | 'failed'>('idle');
+  const [prompt, setPrompt] = useState('');
   const titleId = useId();
   const section = useRef<HTMLElement>(null);
   const verdict = useRef<HTMLElement>(null);
@@ -39,7 +37,7 @@ export function TraceInline({ quiz, first, scenario, lesson }: Props) {
   const touched = useRef(false);
 
   // Replaces a question that was answered on an earlier visit, if it is still below the screen.
-  const answeredBefore = lesson !== undefined && me?.answers.some(({ quizId }) => quizId === quiz.id) === true;
+  const answeredBefore = me?.answers.some(({ quizId }) => quizId === quiz.id) === true;
   useEffect(() => {
     const top = section.current?.getBoundingClientRect().top ?? 0;
     if (answeredBefore && !touched.current && top > window.innerHeight) void makeAnother();
@@ -57,8 +55,8 @@ export function TraceInline({ quiz, first, scenario, lesson }: Props) {
       setHistory(made);
       setChosen(null);
       setAnswered(false);
+      setPrompt('');
       setMaking('idle');
-      if (lesson === undefined) window.history.replaceState(null, '', historyAddress(quiz, made));
       return true;
     } catch {
       setMaking('failed');
@@ -78,9 +76,10 @@ export function TraceInline({ quiz, first, scenario, lesson }: Props) {
   return (
     <QuestionFrame
       quiz={quiz}
-      place={lesson === undefined ? 'page' : 'lesson'}
+      place="lesson"
       titleId={titleId}
       verdict={answered ? { right: chosen === history.right } : null}
+      prompt={chosen === null ? prompt : ''}
       sectionRef={section}
       titleRef={title}
       verdictRef={verdict}
@@ -88,7 +87,8 @@ export function TraceInline({ quiz, first, scenario, lesson }: Props) {
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          if (chosen === null || answered) return;
+          if (answered) return;
+          if (chosen === null) return setPrompt(askForAnswer(quiz, event.currentTarget));
           touched.current = true;
           setAnswered(true);
           const input = { id: newId(), quizId: quiz.id, given: [history.seed, chosen] };
@@ -108,7 +108,7 @@ export function TraceInline({ quiz, first, scenario, lesson }: Props) {
         />
         <p className="mt-3 flex flex-wrap items-center gap-x-5 gap-y-2">
           {!answered && (
-            <Button type="submit" size="small" disabled={chosen === null}>
+            <Button type="submit" size="small" data-check="">
               Check
             </Button>
           )}
@@ -121,11 +121,9 @@ export function TraceInline({ quiz, first, scenario, lesson }: Props) {
           >
             Another history
           </Button>
-          {lesson !== undefined && (
-            <Link href={historyAddress(quiz, history)} prefetch={false} className="text-sm">
-              Link to this one
-            </Link>
-          )}
+          <Link href={historyAddress(quiz.id, history.seed)} prefetch={false} className="text-sm">
+            Link to this one
+          </Link>
           <span role="status" className="text-sm text-muted">
             {making === 'failed' && 'The next history could not be loaded. Try again.'}
           </span>

@@ -1,5 +1,5 @@
 'use client';
-// Offered after any miss: makes a card of it for today's review.
+// Offered after any miss: makes a card of it for today.
 import { type ReactNode, useEffect, useState } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { outbox } from '#lib/browser/outbox/outbox.ts';
@@ -13,7 +13,7 @@ type Props = { readonly miss: Miss; readonly label?: string };
 const words = {
   idle: 'Make it a card',
   saving: 'Adding…',
-  saved: 'In today’s review',
+  saved: 'In today’s cards',
   waiting: 'Will be added when you are online',
   failed: 'Not saved. Try again',
 } as const;

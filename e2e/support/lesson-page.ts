@@ -15,7 +15,7 @@ export const partEnd = (page: Page): Locator => page.getByText('That is all of t
 export async function skimToEnd(page: Page): Promise<void> {
   await lessonBar(page).evaluate(async (bar) => {
     for (let presses = 0; presses < 300 && !document.querySelector('[data-part-end]'); presses += 1) {
-      [...bar.querySelectorAll('button')].at(-1)?.click();
+      (bar.querySelector<HTMLElement>('[data-skip]') ?? [...bar.querySelectorAll('button')].at(-1))?.click();
       // React draws the next screen in a microtask.
       await Promise.resolve();
     }

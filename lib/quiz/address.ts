@@ -5,6 +5,9 @@ import { type Depth, depths } from '#lib/cards/card.ts';
 import { defaultDepth } from '#lib/cards/depth.ts';
 import { type Query, withQuery } from '#lib/query.ts';
 
+export const roundKinds = ['all', 'questions', 'drills', 'histories'] as const;
+export type RoundKind = (typeof roundKinds)[number];
+
 export type RoundAddress = {
   /** Null: the server draws a seed and puts it into the address. */
   readonly seed: number | null;
@@ -14,6 +17,8 @@ export type RoundAddress = {
   readonly of: readonly string[] | 'all' | null;
   /** Only these questions, for instance those missed in another round. */
   readonly only: readonly string[] | null;
+  /** Without it, a round has questions and histories, so that saved addresses keep their rounds. */
+  readonly kind?: RoundKind | undefined;
   readonly clock: boolean;
 };
 
@@ -35,6 +40,8 @@ export function numberIn(text: string | readonly string[] | undefined, from: num
   return number >= from && number <= to ? number : null;
 }
 
+export const kindIn = ({ kind }: Query): RoundKind | undefined => roundKinds.find((one) => one === kind);
+
 /** `level` is the depth of a new round that names none. With a seed and no depth, an address means “staff”. */
 export function fromAddress(query: Query, level: Depth = defaultDepth): FromAddress {
   const { seed, n, depth, of, only, clock } = query;
@@ -51,20 +58,30 @@ export function fromAddress(query: Query, level: Depth = defaultDepth): FromAddr
   const questions = only === undefined ? null : namesIn(only);
   if (lessons === undefined || questions === undefined)
     return bad('The lessons or questions in the link cannot be read.');
-  const round = { seed: number, count, depth: known, of: lessons, only: questions, clock: clock === 'on' };
+  const kind = kindIn(query);
+  if (query.kind !== undefined && !kind) return bad(`The kind in the link must be one of ${roundKinds.join(', ')}.`);
+  const round = { seed: number, count, depth: known, of: lessons, only: questions, kind, clock: clock === 'on' };
   return { kind: 'round', round };
 }
 
-export function toAddress({ seed, count, depth, of, only, clock }: RoundAddress): string {
+export function toAddress({ seed, count, depth, of, only, kind, clock }: RoundAddress): string {
   return withQuery('/quiz', {
     seed: seed ?? undefined,
     n: count,
     depth,
+    kind,
     of: of === 'all' ? of : of?.join('.'),
     only: only?.join('.'),
     clock: clock ? 'on' : undefined,
   });
 }
+
+/** A round of one drill. Without a seed, the server draws one. */
+export const drillAddress = (id: string, seed?: number): string =>
+  withQuery('/quiz', { seed: seed && seed % (maxRoundSeed + 1), n: 1, only: id });
+
+/** A round of one history. Without a seed, the server draws one. */
+export const historyAddress = (id: string, seed?: number): string => withQuery('/quiz/history', { q: id, seed });
 
 function namesIn(text: string | readonly string[]): readonly string[] | undefined {
   if (typeof text !== 'string' || !/^[a-z0-9-]+(\.[a-z0-9-]+)*$/.test(text)) return undefined;

@@ -3,7 +3,12 @@
 // knows the answer.
 
 /** 1 a guess, 2 fairly sure, 3 certain. */
-export type Sureness = 1 | 2 | 3;
+export const statedSurenesses = [1, 2, 3] as const;
+type Stated = (typeof statedSurenesses)[number];
+
+/** The learner was asked, and did not say. Such an answer is in no row of the calibration. */
+export const notStated = 0;
+export type Sureness = Stated | typeof notStated;
 
 export type Predicted = {
   /** The same for every prediction of one question about one demo. */
@@ -14,14 +19,14 @@ export type Predicted = {
 };
 
 export type Calibrated = {
-  readonly sureness: Sureness;
+  readonly sureness: Stated;
   /** Whether each counted prediction came true, oldest first. */
   readonly came: readonly boolean[];
 };
 
-export const surenessWords: Readonly<Record<Sureness, string>> = { 1: 'A guess', 2: 'Fairly sure', 3: 'Certain' };
+export const surenessWords: Readonly<Record<Stated, string>> = { 1: 'A guess', 2: 'Fairly sure', 3: 'Certain' };
 /** The same, said afterwards. */
-export const surenessThen: Readonly<Record<Sureness, string>> = {
+export const surenessThen: Readonly<Record<Stated, string>> = {
   1: 'You guessed',
   2: 'You were fairly sure',
   3: 'You were certain',
@@ -45,7 +50,7 @@ export function firstOfEach<P extends Predicted>(predictions: readonly P[]): rea
 /** One row for each sureness, also for those without predictions. */
 export function calibrationOf(predictions: readonly Predicted[]): readonly Calibrated[] {
   const counted = firstOfEach(predictions);
-  return ([1, 2, 3] as const).map((sureness) => ({
+  return statedSurenesses.map((sureness) => ({
     sureness,
     came: counted.filter((one) => one.sureness === sureness).map(({ correct }) => correct),
   }));
@@ -61,7 +66,7 @@ export function rowWords({ came }: Calibrated): string {
 
 /** One or two sentences about the rows, which claim no more than so few predictions allow. */
 export function advice(rows: readonly Calibrated[]): string {
-  const [guess, fairly, certain] = [1, 2, 3].map((sureness) => rows.find((row) => row.sureness === sureness));
+  const [guess, fairly, certain] = statedSurenesses.map((sureness) => rows.find((row) => row.sureness === sureness));
   if (certain && certain.came.length >= enough) {
     const words = `When you were certain, you were right ${rightOf(certain)} of ${certain.came.length} times.`;
     if (shareOf(certain) < 0.75)

@@ -48,3 +48,11 @@ export function otherNumbers(drill: Drill, seed: number | null): number {
   while (sumOf(drill, next).question === now) next += 1;
   return next;
 }
+
+/** Allows for the rounding of decimal fractions. */
+export const fitsField = ({ answer, tolerance = 0 }: DrillField, typed: number | undefined): boolean =>
+  typed !== undefined && Math.abs(typed - answer) <= tolerance + 1e-9;
+
+/** “Validity: 4828 ms”. */
+export const fieldWords = ({ label, unit }: DrillField, value: number | undefined): string =>
+  `${label}: ${value}${unit ? ` ${unit}` : ''}`;

@@ -6,6 +6,6 @@ import type { QuizResponse } from './quiz.ts';
 export const dontKnow: QuizResponse = [];
 export const isDontKnow = (given: QuizResponse): boolean => typeof given !== 'number' && given.length === 0;
 
-/** Right, and not a guess. */
+/** Right, and not marked as a guess. A lesson does not ask how sure the reader is, and its answers show nothing. */
 export const showsKnowledge = ({ correct, sureness }: { correct: boolean; sureness: Sureness | null }): boolean =>
-  correct && (sureness ?? 0) >= 2;
+  correct && sureness !== null && sureness !== 1;

@@ -9,6 +9,7 @@ export const quizKinds: Readonly<Record<QuizKind, string>> = {
   number: 'Type a number',
   predict: 'Predict the outcome',
   trace: 'Judge a history',
+  drill: 'Numeric drill',
 };
 
 /** With the level of interview that it is for, unless it is for all. */

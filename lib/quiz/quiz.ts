@@ -1,8 +1,9 @@
 // Quiz questions as data, and how answers are judged. Pure, so that the page can answer at once and the server can
 // judge again without trusting the page.
 import type { Depth } from '#lib/cards/card.ts';
+import { fitsField, type Sum } from './drill.ts';
 
-export type QuizKind = 'single' | 'several' | 'order' | 'number' | 'predict' | 'trace';
+export type QuizKind = 'single' | 'several' | 'order' | 'number' | 'predict' | 'trace' | 'drill';
 
 /** The question about a history: is it safe, at which step does it break, which write should have been refused? */
 export const traceAsks = ['safe', 'step', 'refused'] as const;
@@ -21,7 +22,7 @@ export type Quiz = {
   readonly id: string;
   readonly kind: QuizKind;
   readonly question: string;
-  /** The card whose paragraph answers the question. */
+  /** The card whose paragraph answers the question. Empty for a drill. */
   readonly card: string;
   /** In an ordering the options are in the right order. */
   readonly options: readonly QuizOption[];
@@ -35,6 +36,8 @@ export type Quiz = {
   /** For kind `trace`: the question, and the property it is about. The engine makes the options for each history. */
   readonly ask?: TraceAsk;
   readonly property?: string;
+  /** For kind `drill`: the numbers that it asks for this time, their seed, and a seed that gives others. */
+  readonly sum?: Sum & { readonly seed: number; readonly nextSeed: number };
   readonly depth: Depth;
   /** Shown in place in its lesson, and not in the fold at the end. */
   readonly core?: true | undefined;
@@ -42,7 +45,7 @@ export type Quiz = {
 
 /**
  * The positions of the chosen options for single, several and predict; their chosen order for order; a number for
- * number; the seed of the history and the chosen position for trace.
+ * number; the seed of the history and the chosen position for trace; a number for each field of a drill.
  */
 export type QuizResponse = readonly number[] | number;
 
@@ -50,6 +53,7 @@ export type QuizResponse = readonly number[] | number;
 export function fitsQuestion(quiz: Quiz, given: QuizResponse): boolean {
   if (quiz.kind === 'number') return typeof given === 'number' && Number.isFinite(given);
   if (typeof given === 'number') return false;
+  if (quiz.sum) return given.length === quiz.sum.asked.length && given.every(Number.isFinite);
   if (quiz.kind === 'trace') return given.length === 2 && given.every((one) => Number.isInteger(one) && one >= 0);
   const inRange = given.every((at) => Number.isInteger(at) && at >= 0 && at < quiz.options.length);
   if (!inRange || new Set(given).size !== given.length) return false;
@@ -61,6 +65,7 @@ export function fitsQuestion(quiz: Quiz, given: QuizResponse): boolean {
 export function isCorrect(quiz: Quiz, given: QuizResponse): boolean {
   if (quiz.kind === 'trace') throw new Error(`${quiz.id} is judged by the engine`);
   if (typeof given === 'number') return Math.abs(given - (quiz.answer ?? Number.NaN)) <= (quiz.tolerance ?? 0);
+  if (quiz.sum) return quiz.sum.asked.every((field, at) => fitsField(field, given[at]));
   if (quiz.kind === 'order') return given.every((at, place) => at === place);
   const right = quiz.options.flatMap((option, at) => (option.correct ? [at] : []));
   return right.length === given.length && right.every((at) => given.includes(at));

@@ -1,6 +1,7 @@
 // A round of mixed questions as a value: the answers, how sure the reader was, and the results. The page keeps it in
 // session storage, so that a reload continues the round, and checks it on the way back like any other input.
-import { type Calibrated, calibrationOf, type Sureness } from './calibration.ts';
+import { type Calibrated, calibrationOf, notStated, type Sureness } from './calibration.ts';
+import { fieldWords } from './drill.ts';
 import { fitsQuestion, isCorrect, type Quiz, type QuizResponse } from './quiz.ts';
 import type { TraceQuestion } from './trace-question.ts';
 
@@ -38,6 +39,9 @@ export function isRight({ quiz, history }: RoundQuestion, given: QuizResponse): 
   return history !== null && typeof given !== 'number' && given[1] === history.right;
 }
 
+/** The seed of a history or of a drill's numbers. Other questions are always the same, and have none. */
+const seedIn = ({ quiz, history }: RoundQuestion): number | undefined => (history ?? quiz.sum)?.seed;
+
 /** Index of the question on screen, or the number of questions once the round is over. */
 export function questionIndexOf({ answers, explaining }: RoundState): number {
   return explaining ? answers.length - 1 : answers.length;
@@ -72,8 +76,9 @@ export function calibrationOfRound({ answers }: RoundState): readonly Calibrated
   return calibrationOf(answers.map(({ sureness, correct }, at) => ({ key: `${at}`, sureness, correct, at })));
 }
 
-/** One sentence on how well the reader's certainty matched the results. */
+/** One sentence on how well the reader's certainty matched the results. Empty if they never stated it. */
 export function certaintyWords(state: RoundState): string {
+  if (state.answers.every(({ sureness }) => sureness === notStated)) return '';
   const [guess, , certain] = calibrationOfRound(state);
   const right = (row: Calibrated | undefined) => row?.came.filter(Boolean).length ?? 0;
   const times = (count: number) => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`);
@@ -87,12 +92,13 @@ export function certaintyWords(state: RoundState): string {
   if (guessed > 0 && right(guess) > guessed / 2) {
     return `You guessed ${times(guessed)} and were right ${times(right(guess))}. You know more than you think.`;
   }
-  return 'You were not certain of any answer in this round.';
+  return 'You marked no answer as certain in this round.';
 }
 
 /** The right answer in words, one line for each part. */
 export function rightWords({ quiz, history }: RoundQuestion): string {
   if (history) return history.options[history.right]?.text ?? '';
+  if (quiz.sum) return quiz.sum.asked.map((field) => fieldWords(field, field.answer)).join('\n');
   if (quiz.kind === 'number') return [quiz.answer, quiz.unit].filter((part) => part !== undefined).join(' ');
   if (quiz.kind === 'order') return inOrder(quiz.options.map(({ text }) => text));
   return quiz.options
@@ -105,6 +111,7 @@ export function rightWords({ quiz, history }: RoundQuestion): string {
 export function givenWords({ quiz, history }: RoundQuestion, given: QuizResponse): string {
   if (typeof given === 'number') return [given, quiz.unit].filter((part) => part !== undefined).join(' ');
   if (history) return history.options[given[1] ?? -1]?.text ?? '';
+  if (quiz.sum) return quiz.sum.asked.map((field, at) => fieldWords(field, given[at])).join('\n');
   const texts = given.map((at) => quiz.options[at]?.text ?? '');
   return quiz.kind === 'order' ? inOrder(texts) : texts.join('\n');
 }
@@ -135,12 +142,12 @@ function readAnswer(question: RoundQuestion, answer: unknown): RoundAnswer | nul
   const { id, given, sureness, late, kept } = answer as { [key: string]: unknown };
   const isGiven = typeof given === 'number' || (Array.isArray(given) && given.every((one) => typeof one === 'number'));
   if (typeof id !== 'string' || !isGiven || !fitsQuestion(question.quiz, given as QuizResponse)) return null;
-  if (sureness !== 1 && sureness !== 2 && sureness !== 3) return null;
+  if (sureness !== notStated && sureness !== 1 && sureness !== 2 && sureness !== 3) return null;
   const correct = isRight(question, given as QuizResponse);
   return { id, given: given as QuizResponse, sureness, correct, late: late === true, kept: kept === true };
 }
 
 /** Identifies the questions: another version of the course may ask others at the same address. */
 function idOf(questions: readonly RoundQuestion[]): string {
-  return questions.map(({ quiz, history }) => `${quiz.id}${history ? ` ${history.seed}` : ''}`).join();
+  return questions.map((one) => [one.quiz.id, seedIn(one) ?? []].flat().join(' ')).join();
 }

@@ -1,11 +1,10 @@
 // The learner's whole deck: its cards, where each one stands, and a way to study any part of it.
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { AsideForm } from '#components/cards/deck/aside-form.tsx';
 import { DeckCounts, FoundHead } from '#components/cards/deck/deck-counts.tsx';
 import { DeckFilter } from '#components/cards/deck/deck-filter.tsx';
-import { DeckLinks, PageLinks } from '#components/cards/deck/deck-links.tsx';
+import { DeckTools, PageLinks } from '#components/cards/deck/deck-links.tsx';
 import { DeckList } from '#components/cards/deck/deck-list.tsx';
 import { ReadyChoices } from '#components/cards/deck/ready-choices.tsx';
 import { DeleteButton } from '#components/cards/editor/delete-button.tsx';
@@ -34,12 +33,6 @@ export const metadata: Metadata = {
 };
 export const dynamic = 'force-dynamic';
 
-const toReview = (
-  <Link href="/review" className="pointer-coarse:inline-flex pointer-coarse:min-h-11 pointer-coarse:items-center">
-    Review
-  </Link>
-);
-
 export default async function DeckPage({ searchParams }: { searchParams: Promise<Query> }) {
   const who = await viewer();
   const today = await learnerDay(Date.now());
@@ -63,62 +56,66 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
     cards: Math.min(count, maxChosen),
   });
   return (
-    <article className="page">
+    <article className="page page-wide">
       <NewDay today={today} />
-      <PageHeader eyebrow={toReview} title="Your deck">
+      <DeckTools />
+      <PageHeader title="Your deck">
         {deleted}
         <DeckCounts all={tally.all} />
       </PageHeader>
-      <DeckLinks />
       {asked.kind === 'bad' && (
         <p role="alert" className="mb-6 border-y border-line py-3">
           {asked.why} Here is your whole deck.
         </p>
       )}
-      <ReadyChoices
-        choices={[
-          { title: 'Today’s review', href: '/review', cards: await dueCount(who.id, today) },
-          ready('What you forgot in the last 7 days', { state: 'forgotten' }, askable.state.get('forgotten')),
-          ready(stateNames.soon, { state: 'soon' }, askable.state.get('soon')),
-          ready('Your own cards', { of: 'own' }, askable.of.get('own')),
-        ]}
-        lessons={allLessons().map(({ slug, title }) => ready(title, { lesson: slug }, askable.lesson.get(slug)))}
-      />
-      <h2 className="mb-3 border-b border-ink pb-1.5 font-medium">All cards</h2>
-      <DeckFilter
-        key={listAddress(choice)}
-        words={choice.words ?? ''}
-        maxLetters={maxLetters}
-        filters={filtersOf(tally, choice, allLessons())}
-        whole={isWhole ? null : listAddress({})}
-      />
-      <section id="found" aria-label="Found" className="mt-6 scroll-mt-4">
-        {/* Also shown without a row, to report the result of the last click. */}
-        <AsideForm viewerId={who.id} post={postAside}>
-          <FoundHead tally={tally} choice={choice} />
-          {own > 0 && !isWhole && (
-            <DeleteButton
-              count={own}
-              remove={deleteListed.bind(null, { viewerId: who.id, address: listAddress(choice), count: own })}
-            >
-              Delete {own === totalOf(tally.found) ? cardsOf(own) : `your own ${cardsOf(own)}`}
-            </DeleteButton>
-          )}
-          <DeckList cards={cards} lessons={allLessons()} today={today} />
-        </AsideForm>
-        <PageLinks page={page} addressOf={(number) => `${listAddress(choice, number)}#found`} />
-      </section>
+      <div className="grid gap-x-14 lg:grid-cols-[22rem_minmax(0,1fr)] *:min-w-0">
+        <div>
+          <ReadyChoices
+            choices={[
+              { title: 'Today’s cards', href: '/review', cards: await dueCount(who.id, today) },
+              ready('What you forgot in the last 7 days', { state: 'forgotten' }, askable.state.get('forgotten')),
+              ready(stateNames.soon, { state: 'soon' }, askable.state.get('soon')),
+              ready('Your own cards', { of: 'own' }, askable.of.get('own')),
+            ]}
+            lessons={allLessons().map(({ slug, title }) => ready(title, { lesson: slug }, askable.lesson.get(slug)))}
+          />
+        </div>
+        <div>
+          <h2 className="mb-3 border-b border-ink pb-1.5 font-medium">All cards</h2>
+          <DeckFilter
+            key={listAddress(choice)}
+            words={choice.words ?? ''}
+            maxLetters={maxLetters}
+            filters={filtersOf(tally, choice, allLessons())}
+            whole={isWhole ? null : listAddress({})}
+          />
+          <section id="found" aria-label="Found" className="mt-6 scroll-mt-4">
+            {/* Also shown without a row, to report the result of the last click. */}
+            <AsideForm viewerId={who.id} post={postAside}>
+              <FoundHead tally={tally} choice={choice} />
+              {own > 0 && !isWhole && (
+                <DeleteButton
+                  count={own}
+                  remove={deleteListed.bind(null, { viewerId: who.id, address: listAddress(choice), count: own })}
+                >
+                  Delete {own === totalOf(tally.found) ? cardsOf(own) : `your own ${cardsOf(own)}`}
+                </DeleteButton>
+              )}
+              <DeckList cards={cards} lessons={allLessons()} today={today} />
+            </AsideForm>
+            <PageLinks page={page} addressOf={(number) => `${listAddress(choice, number)}#found`} />
+          </section>
+        </div>
+      </div>
     </article>
   );
 }
 
 function NoDeck({ children }: { children: ReactNode }) {
   return (
-    <article className="page">
-      <PageHeader eyebrow={toReview} title="Your deck">
-        {children}
-      </PageHeader>
-      <DeckLinks />
+    <article className="page max-w-[44rem]">
+      <DeckTools />
+      <PageHeader title="Your deck">{children}</PageHeader>
       <EmptyDeck starter={recallTable().map(({ id }) => id)} />
     </article>
   );

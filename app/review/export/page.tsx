@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import type { ReactNode } from 'react';
-import { BackToDeck } from '#components/cards/deck/deck-links.tsx';
+import { DeckTools } from '#components/cards/deck/deck-links.tsx';
 import { DownloadLink } from '#components/cards/import/download-link.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { cardsOf } from '#lib/cards/card.ts';
@@ -14,8 +14,9 @@ export const dynamic = 'force-dynamic';
 export default async function ExportPage(): Promise<ReactNode> {
   const who = await viewer();
   return (
-    <article className="page">
-      <PageHeader eyebrow={<BackToDeck />} title="Export" />
+    <article className="page max-w-[48rem]">
+      <DeckTools />
+      <PageHeader title="Export" />
       {who ? (
         <>
           <Section title="For Anki">

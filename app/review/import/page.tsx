@@ -1,6 +1,6 @@
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
-import { BackToDeck } from '#components/cards/deck/deck-links.tsx';
+import { DeckTools } from '#components/cards/deck/deck-links.tsx';
 import { Importer } from '#components/cards/import/importer.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 
@@ -11,8 +11,9 @@ export const metadata: Metadata = {
 
 export default function ImportPage(): ReactNode {
   return (
-    <article className="page">
-      <PageHeader eyebrow={<BackToDeck />} title="Import">
+    <article className="page max-w-[48rem]">
+      <DeckTools />
+      <PageHeader title="Import">
         <p>
           Cards from Anki, a spreadsheet or notes, or your progress from another Fencepost site. You see a preview
           first.

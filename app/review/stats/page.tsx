@@ -2,6 +2,7 @@
 import type { Metadata } from 'next';
 import Link from 'next/link';
 import type { ReactNode } from 'react';
+import { DeckTools } from '#components/cards/deck/deck-links.tsx';
 import { Calendar } from '#components/cards/stats/calendar.tsx';
 import { Forecast } from '#components/cards/stats/forecast.tsx';
 import { Hardest } from '#components/cards/stats/hardest.tsx';
@@ -24,7 +25,7 @@ export const dynamic = 'force-dynamic';
 
 const reviewLink = (
   <Link href="/review" className={`${buttonClass('primary')} max-md:min-h-13 max-md:w-full`}>
-    Review cards
+    Study your cards
   </Link>
 );
 
@@ -35,8 +36,9 @@ export default async function StatisticsPage(): Promise<ReactNode> {
   if (!statistics) return <NothingYet />;
   const { forecast, days, reviews, hardest, fit } = statistics;
   return (
-    <article className="page">
+    <article className="page max-w-[48rem]">
       <NewDay today={today} />
+      <DeckTools />
       <PageHeader title={title} />
       <Forecast {...forecast} today={today.date} />
       {forecast.counts[0] !== 0 && reviewLink}
@@ -50,9 +52,10 @@ export default async function StatisticsPage(): Promise<ReactNode> {
 
 function NothingYet(): ReactNode {
   return (
-    <article className="page">
+    <article className="page max-w-[48rem]">
+      <DeckTools />
       <PageHeader title={title}>
-        <p>Review your first cards. This page then shows when they return and how many you remember.</p>
+        <p>Study your first cards. This page then shows when they return and how many you remember.</p>
       </PageHeader>
       {reviewLink}
     </article>

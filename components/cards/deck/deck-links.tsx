@@ -1,27 +1,9 @@
-// Links from the deck to the pages around it, and back.
+// Links between the pages of the deck, and back to Cards.
 import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import type { ListPage } from '#lib/cards/deck/listing.ts';
-
-export function DeckLinks(): ReactNode {
-  return (
-    <nav aria-label="Deck" className="-mt-3 mb-8 flex flex-wrap items-center gap-x-5">
-      <Anchor href="/review/cards/new" className={buttonClass('quiet')}>
-        New card
-      </Anchor>
-      <Anchor href="/review/import" className="py-2.5">
-        Import
-      </Anchor>
-      <Anchor href="/review/export" className="py-2.5">
-        Export
-      </Anchor>
-      <Anchor href="/review/stats" className="py-2.5">
-        Statistics
-      </Anchor>
-    </nav>
-  );
-}
+import { DeckMenu } from '../cards-head.tsx';
 
 export function PageLinks({
   page: { number, last },
@@ -50,13 +32,14 @@ export function PageLinks({
   );
 }
 
-export function BackToDeck(): ReactNode {
+/** The line above the title of every deck tool. */
+export function DeckTools(): ReactNode {
   return (
-    <Anchor
-      href="/review/deck"
-      className="pointer-coarse:inline-flex pointer-coarse:min-h-11 pointer-coarse:items-center"
-    >
-      Your deck
-    </Anchor>
+    <div className="-mt-3 flex items-center text-[0.9375rem]">
+      <Anchor href="/review" className="inline-flex min-h-11 items-center">
+        Cards
+      </Anchor>
+      <DeckMenu />
+    </div>
   );
 }

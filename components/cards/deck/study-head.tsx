@@ -3,9 +3,9 @@
 // its first values, since the server may render the page again during the review, when fewer cards match.
 import Link from 'next/link';
 import { useState } from 'react';
-import { PageHeader } from '#components/ui/page-header.tsx';
 import { cardsOf } from '#lib/cards/card.ts';
 import type { ChosenStudy } from '#lib/cards/review/pick-study.ts';
+import { CardsHead } from '../cards-head.tsx';
 
 type Props = { readonly chosen: ChosenStudy | null; readonly trouble: string | null; readonly cards: number };
 
@@ -14,9 +14,9 @@ export function StudyHead(props: Props) {
   if (!chosen) {
     return (
       <>
-        <PageHeader title="Review" />
+        <CardsHead mode="/review" />
         {trouble && (
-          <p role="alert" className="mb-6 border-y border-line py-3">
+          <p role="alert" className="border-b border-line py-3">
             {trouble} Here is what is due. <Link href="/review/deck">Choose from your deck</Link>
           </p>
         )}
@@ -25,18 +25,13 @@ export function StudyHead(props: Props) {
   }
   const { words, back, total, ahead } = chosen;
   return (
-    <PageHeader
-      eyebrow={
-        <Link href={back} className="pointer-coarse:inline-flex pointer-coarse:min-h-11 pointer-coarse:items-center">
-          Back to your deck
-        </Link>
-      }
-      title="Review"
-    >
-      <p>
+    <>
+      <CardsHead mode="/review" />
+      <p className="mt-3 text-muted">
         You chose {words}: {total > cards ? `the first ${cardsOf(cards)}` : cardsOf(cards)}
-        {ahead === 0 ? '.' : ahead === cards ? ', ahead of time.' : `, ${ahead} of them ahead of time.`}
+        {ahead === 0 ? '.' : ahead === cards ? ', ahead of time.' : `, ${ahead} of them ahead of time.`}{' '}
+        <Link href={back}>Back to your deck</Link>
       </p>
-    </PageHeader>
+    </>
   );
 }

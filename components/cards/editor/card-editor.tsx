@@ -130,7 +130,7 @@ export function CardEditor(props: EditorProps): ReactNode {
             <>
               Added <Anchor href={cardAddress(made[0])}>{cardsOf(made.length)}</Anchor>
               {made.length > 1 ? ', one a day. The first is in ' : ' to '}
-              <Anchor href="/review">today’s review</Anchor>.
+              <Anchor href="/review">today’s cards</Anchor>.
             </>
           )}
         </p>

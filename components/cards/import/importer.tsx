@@ -184,7 +184,7 @@ export function Importer(): ReactNode {
           <li>In Anki: File, Export, with scheduling information.</li>
           <li>In a spreadsheet: question, then answer, one card per row.</li>
           <li>In notes: “Q:” and “A:”, or questions as headings.</li>
-          <li>On another Fencepost site: Review, Export, Download data.</li>
+          <li>On another Fencepost site: Cards, Deck, Export, Download data.</li>
         </ul>
       )}
       <Limits />

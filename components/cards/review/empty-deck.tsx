@@ -5,9 +5,9 @@ import { useRouter } from 'next/navigation';
 import { useSave } from '#components/sync/use-save.ts';
 import { Button, buttonClass } from '#components/ui/button.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
+import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
 import { keeping } from '#lib/browser/save.ts';
 import { minutesFor } from '#lib/cards/schedule/effort.ts';
-import { DeckLinks } from './deck-links.tsx';
 
 export function EmptyDeck({ starter, refresh }: { starter: readonly string[]; refresh?: (() => void) | undefined }) {
   const router = useRouter();
@@ -16,25 +16,25 @@ export function EmptyDeck({ starter, refresh }: { starter: readonly string[]; re
     if (await saving.save(...starter.map(keeping))) (refresh ?? router.refresh)();
   }
   return (
-    <section aria-label="No cards yet" className="border-t border-ink pt-6">
+    <section aria-label="No cards yet" className="pt-6" data-early-press="">
       <p className="text-lg">
         Your deck is empty. Cards come from the lessons you read and from single cards you keep. Or start with the
         essentials: {starter.length} cards, about {minutesFor(starter.length)} min.
       </p>
-      <p className="mt-6 mb-9 flex flex-wrap gap-3" data-early-press="">
+      <Actions>
         <Button
           variant="primary"
+          className={mainButtonClass}
           {...pressOnce}
           onClick={start}
           disabled={saving.state === 'saving' || saving.state === 'saved'}
         >
           Start with {starter.length} cards
         </Button>
-        <Link href="/lessons" className={buttonClass('quiet')}>
+        <Link href="/lessons" className={`${buttonClass('quiet')} min-h-13`}>
           Read a lesson
         </Link>
-      </p>
-      <DeckLinks isEmpty />
+      </Actions>
     </section>
   );
 }

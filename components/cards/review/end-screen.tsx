@@ -4,6 +4,8 @@ import Link from 'next/link';
 import { useEffect, useRef } from 'react';
 import { StepEnd } from '#components/plan/step-end.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
+import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
+import { useEvening } from '#lib/browser/evening.ts';
 import { cardsOf } from '#lib/cards/card.ts';
 import type { ChosenStudy } from '#lib/cards/review/pick-study.ts';
 import { dayName } from '#lib/day.ts';
@@ -42,12 +44,19 @@ export function EndScreen({
 }) {
   const hasDone = graded + aside > 0;
   const others = chosen?.othersDue ?? 0;
+  const isInEvening = Boolean(useEvening());
+  const links = [
+    ...(others > 0 ? [{ href: '/review', words: 'Study what is due' }] : []),
+    ...(chosen ? [{ href: chosen.back, words: 'Back to your deck' }] : []),
+    { href: '/lessons', words: 'Read a lesson' },
+    ...(more === null ? [] : [{ href: `/review?more=${more}`, words: 'More cards' }]),
+  ];
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     if (hasDone) heading.current?.focus();
   }, [hasDone]);
   return (
-    <section aria-label="Done" className="mt-4 border-t border-ink pt-6">
+    <section aria-label="Done" className="pt-3">
       <h2 ref={heading} tabIndex={-1} className="font-serif text-[1.625rem] font-[560] outline-none">
         {hasDone || sharedOver > 0 ? 'Done for now.' : 'Nothing is due.'}
       </h2>
@@ -56,27 +65,21 @@ export function EndScreen({
         {aside > 0 && `You set ${cardsOf(aside)} aside. `}
         <span data-silent-tonight="">{whatIsNext(others, sharedOver, next && onDay(next, today))}</span>
       </p>
-      <StepEnd kind="cards" />
-      <p className="mt-4 flex flex-wrap gap-3" data-silent-tonight="">
-        {others > 0 && (
-          <Link href="/review" className={buttonClass('primary')}>
-            Review what is due
-          </Link>
-        )}
-        {chosen && (
-          <Link href={chosen.back} className={buttonClass('quiet')}>
-            Back to your deck
-          </Link>
-        )}
-        {more !== null && (
-          <Link href={`/review?more=${more}`} prefetch={false} className={buttonClass('quiet')}>
-            More cards
-          </Link>
-        )}
-        <Link href="/lessons" className={buttonClass('quiet')}>
-          Read a lesson
-        </Link>
-      </p>
+      <StepEnd kind="cards" isMain />
+      {!isInEvening && (
+        <Actions>
+          {links.map(({ href, words }, at) => (
+            <Link
+              key={href}
+              href={href}
+              prefetch={false}
+              className={at === 0 ? `${buttonClass('primary')} ${mainButtonClass}` : `${buttonClass('quiet')} min-h-13`}
+            >
+              {words}
+            </Link>
+          ))}
+        </Actions>
+      )}
       {hasDone && <KeepStorage />}
     </section>
   );

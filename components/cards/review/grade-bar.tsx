@@ -11,12 +11,15 @@ import {
   preview,
   type Weights,
 } from '#lib/cards/schedule/schedule.ts';
-import { dayName, type LocalDay } from '#lib/day.ts';
+import { daysBetween, type LocalDay } from '#lib/day.ts';
 
-/** Minutes for a learning card, which comes back within this review; the day for any other. */
+const dayMs = 86_400_000;
+
+/** Minutes for a learning card, which comes back within this review; the learner's days for any other. */
 function comesBack(after: Memory, now: number, today: LocalDay): string {
   const isLearning = after.state === 1 || after.state === 3;
-  return isLearning ? `in ${durationText(after.due - now)}` : dayName(dueDate(after, today), today.date);
+  const days = isLearning ? 0 : daysBetween(today.date, dueDate(after, today));
+  return `in ${durationText(days > 0 ? days * dayMs : after.due - now)}`;
 }
 
 export function GradeBar({
@@ -35,13 +38,13 @@ export function GradeBar({
   grade: (given: GradeNumber) => void;
 }) {
   return (
-    <fieldset aria-label="How well did you know it?" className="grid grid-cols-4 gap-2">
+    <fieldset aria-label="How well did you know it?" className="grid w-full grid-cols-4 gap-2">
       {preview(cardId, memory, now, weights).map(({ grade: given, after }) => (
         <button
           key={given}
           type="button"
           onClick={() => grade(given)}
-          className="flex min-h-14 flex-col items-center rounded-[3px] border border-muted px-1 py-2 hover:border-ink hover:bg-raised"
+          className="flex min-h-14 flex-col items-center justify-center rounded-[3px] border border-muted hover:border-ink hover:bg-raised"
         >
           <span className="flex items-center gap-2 font-[560]">
             {grades[given - 1]} <Kbd>{given}</Kbd>

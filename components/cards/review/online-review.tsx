@@ -3,10 +3,10 @@
 // does not answer it uses the stored deck.
 import { Fragment, type ReactNode, useEffect, useReducer, useState } from 'react';
 import { NewDay } from '#components/plan/new-day.tsx';
-import { PageHeader } from '#components/ui/page-header.tsx';
 import { useHydrated } from '#components/ui/use-hydrated.ts';
 import { fetchReview, isOutdated, noteShown } from '#lib/browser/fetch-review.ts';
 import type { ReviewData } from '#lib/cards/review/session-props.ts';
+import { CardsHead } from '../cards-head.tsx';
 import { StudyHead } from '../deck/study-head.tsx';
 import { EmptyDeck } from './empty-deck.tsx';
 import { Session } from './session.tsx';
@@ -17,7 +17,7 @@ function ReviewScreen({ data, refresh }: { data: ReviewData; refresh: () => void
   if (data.kind === 'empty') {
     return (
       <>
-        <PageHeader title="Review" />
+        <CardsHead mode="/review" />
         <EmptyDeck starter={data.starter} refresh={refresh} />
       </>
     );
@@ -37,8 +37,8 @@ function ReviewScreen({ data, refresh }: { data: ReviewData; refresh: () => void
 
 const loading: ReactNode = (
   <>
-    <PageHeader title="Review" />
-    <p role="status" className="text-sm text-muted">
+    <CardsHead mode="/review" />
+    <p role="status" className="mt-3 text-sm text-muted">
       Loading your cards…
     </p>
   </>

@@ -1,11 +1,12 @@
 'use client';
-// The card on the screen. The answer takes the place of its button, so a second press there hits only text. Grades and
-// links come below.
+// The card on the screen. The grades take the place of “Show answer” in the thumb's bar, so the second half of a double
+// press is dropped.
 import { type ReactNode, useEffect, useId, useRef } from 'react';
 import { Picture } from '#components/diagram/picture.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
+import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
 import { Verdict } from '#components/ui/verdict.tsx';
 import type { Card } from '#lib/cards/card.ts';
 import { cardKindWords } from '#lib/cards/card-kind.ts';
@@ -30,12 +31,10 @@ function TypedVerdict({ card, typed }: { card: Card; typed: number | null }) {
 /** A question with more characters than this is set as text, not as a headline. */
 const maxHeadline = 280;
 
-/** The grades cover this much of the screen's lower edge. */
-const gradeBarPx = 100;
-
 /** In a long text, the gap can be far from the button that fills it. */
 function showGap(marks: readonly Element[]): void {
-  const isInView = ({ top, bottom }: DOMRect): boolean => top >= 0 && bottom <= innerHeight - gradeBarPx;
+  const barTop = document.querySelector('[data-bottom-bar]')?.getBoundingClientRect().top ?? innerHeight;
+  const isInView = ({ top, bottom }: DOMRect): boolean => top >= 0 && bottom <= Math.min(barTop, innerHeight);
   if (!marks.some((mark) => isInView(mark.getBoundingClientRect()))) marks[0]?.scrollIntoView({ block: 'nearest' });
 }
 
@@ -98,41 +97,46 @@ export function ReviewCard({ shown, review, children }: Props): ReactNode {
   const { id, card, memory } = shown;
   const questionId = useId();
   const hasActed = Object.keys(state.sent).length > 0;
+  const formId = useId();
+  const isTyped = card.value !== undefined;
   const hasGap = Boolean(card.own?.gap);
   return (
-    <section aria-label="Card" className="mt-4 touch-manipulation border-t border-ink pt-6" {...pressOnce}>
+    <section aria-label="Card" className="touch-manipulation pt-3" {...pressOnce}>
       <div className="min-h-56">
         <Question id={questionId} shown={shown} takesFocus={hasActed} isFilled={hasGap && state.revealed} />
         {card.diagram && <Picture drawing={card.diagram[state.revealed ? 'answer' : 'question']} className="mt-3" />}
-        <div className="mt-6 min-h-26">
+        <div className="mt-6">
           <div aria-live="polite">
             {state.revealed && (
               <>
                 <TypedVerdict card={card} typed={state.typed} />
                 {hasGap && <p className="sr-only">{plainAnswer({ ...card, answer: '' })}</p>}
-                {card.own && !hasGap && <div ref={bringIntoView} className="scroll-mb-44" />}
-                <div ref={card.diagram && bringIntoView} className="scroll-mb-28 font-serif text-xl leading-relaxed">
+                {card.own && !hasGap && <div ref={bringIntoView} className="scroll-mb-20" />}
+                <div ref={card.diagram && bringIntoView} className="font-serif text-xl leading-relaxed">
                   <CardText card={card} side="back" />
                 </div>
               </>
             )}
           </div>
-          {state.revealed ? null : card.value !== undefined ? (
-            <TypedAnswer card={card} questionId={questionId} commit={reveal} />
-          ) : (
-            <Button variant="primary" onClick={() => reveal(null)} className="min-h-14 w-full">
-              Show answer <Kbd>space</Kbd>
-            </Button>
+          {isTyped && !state.revealed && (
+            <TypedAnswer id={formId} card={card} questionId={questionId} commit={reveal} />
           )}
         </div>
       </div>
       {state.revealed && children}
-      {/* Stays on the screen under a long answer. */}
-      <div className={`min-h-22 py-3 ${state.revealed ? 'sticky bottom-0 bg-paper' : ''}`}>
-        {state.revealed && (
+      <Actions>
+        {state.revealed ? (
           <GradeBar cardId={id} memory={memory} now={now} today={state.today} weights={state.weights} grade={grade} />
+        ) : (
+          <Button
+            variant="primary"
+            {...(isTyped ? { type: 'submit', form: formId } : { onClick: () => reveal(null) })}
+            className={`${mainButtonClass} h-14 w-full`}
+          >
+            Show answer <Kbd>{isTyped ? 'enter' : 'space'}</Kbd>
+          </Button>
         )}
-      </div>
+      </Actions>
     </section>
   );
 }

@@ -13,7 +13,6 @@ import { countsOf, remaining } from '#lib/cards/schedule/queue.ts';
 import { grades } from '#lib/cards/schedule/schedule.ts';
 import { loadMarkdown } from '../card-text.tsx';
 import { CardDetails } from './card-details.tsx';
-import { DeckLinks } from './deck-links.tsx';
 import { EndScreen } from './end-screen.tsx';
 import { LeechHelp } from './leech-help.tsx';
 import { ReviewCard } from './review-card.tsx';
@@ -84,10 +83,15 @@ export function Session(props: SessionProps): ReactNode {
   }, [page, current?.id]);
   return (
     <div>
-      <div className="flex min-h-10 flex-wrap items-baseline justify-between gap-x-6 text-sm text-muted">
+      <div className="flex min-h-11 flex-wrap items-center justify-between gap-x-6 text-sm text-muted">
         <Counts {...review} />
         <SaveStatus {...review} />
       </div>
+      {page.added && (!current || state.done.length === 0) && (
+        <p className="-mt-2 text-sm text-muted">
+          {page.cards.length - page.added} from your plan, and {page.added} that you missed or added today.
+        </p>
+      )}
       {state.notice && (
         <p role="alert" className="mt-3 border-l-2 border-ink pl-4">
           <InlineCode text={state.notice} />
@@ -111,7 +115,6 @@ export function Session(props: SessionProps): ReactNode {
       )}
       <UndoAndAside {...review} />
       {current && state.revealed && <CardDetails key={current.id} shown={current} page={page} />}
-      {!page.chosen && <DeckLinks />}
     </div>
   );
 }

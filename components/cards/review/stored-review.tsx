@@ -2,13 +2,14 @@
 // The review, made in the browser from its copy of the deck.
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { buttonClass } from '#components/ui/button.tsx';
-import { PageHeader } from '#components/ui/page-header.tsx';
+import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
 import { type DeckNow, deckNow } from '#lib/browser/deck-now.ts';
 import { browserUser } from '#lib/browser/storage/browser-user.ts';
 import { serverTime } from '#lib/browser/storage/server-time.ts';
 import { askedIn } from '#lib/cards/deck/choice-address.ts';
 import { chosenStudy, dueStudy, type Study } from '#lib/cards/review/pick-study.ts';
 import { reviewOf, upToIn } from '#lib/cards/schedule/review.ts';
+import { CardsHead } from '../cards-head.tsx';
 import { StudyHead } from '../deck/study-head.tsx';
 import { Session } from './session.tsx';
 import { FromCopy } from './use-outbox.ts';
@@ -56,22 +57,21 @@ function StoredSession({ stored }: { stored: DeckNow }): ReactNode {
 
 export function StoredReview(): ReactNode {
   const stored = useDeckNow();
-  if (stored === undefined) return <PageHeader title="Review" />;
+  if (stored === undefined) return <CardsHead mode="/review" />;
   if (stored?.deck.length) return <StoredSession key={`${stored.viewerId} ${stored.today.end}`} stored={stored} />;
   return (
     <>
-      <PageHeader title="Review">
-        <p>
-          {stored
-            ? 'Your deck is empty. Cards come from the lessons you read.'
-            : 'Your cards are not on this device yet. Reload when you are online.'}
-        </p>
-      </PageHeader>
-      <p>
-        <a href="/lessons" className={buttonClass('primary')}>
+      <CardsHead mode="/review" />
+      <p className="mt-6 text-lg">
+        {stored
+          ? 'Your deck is empty. Cards come from the lessons you read.'
+          : 'Your cards are not on this device yet. Reload when you are online.'}
+      </p>
+      <Actions>
+        <a href="/lessons" className={`${buttonClass('primary')} ${mainButtonClass}`}>
           Read a lesson
         </a>
-      </p>
+      </Actions>
     </>
   );
 }

@@ -9,7 +9,7 @@ import { Folded, Table } from './table.tsx';
 const unfolded = 12;
 const head = ['Day', 'Grade', 'Interval'];
 const eventNames = {
-  bring: 'Added to review',
+  bring: 'Added to your cards',
   aside: 'Set aside',
   pause: 'Paused',
   resume: 'Resumed',

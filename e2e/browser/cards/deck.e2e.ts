@@ -2,6 +2,7 @@
 import path from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
+import { cardsPerPage } from '#lib/cards/deck/listing.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons, lessonBySlug } from '#lib/node/course/lessons.ts';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
@@ -89,7 +90,8 @@ test('the button sets a card aside too, and the end of a review counts those car
   await expect(page.getByRole('heading', { name: 'Done for now.' })).toBeFocused();
   await expect(page.getByText(`You set ${cards} cards aside.`)).toBeVisible();
   await allSent(page);
-  await page.getByRole('main').getByRole('link', { name: 'Your deck' }).click();
+  await page.getByText('Deck', { exact: true }).click();
+  await page.getByRole('navigation', { name: 'Deck' }).getByRole('link', { name: 'Your deck' }).click();
   await expect(page.getByText(`${cards} cards: ${cards} set aside.`)).toBeVisible();
   await expect(page.getByRole('link', { name: /^Study these/ })).toHaveCount(0);
 });
@@ -101,7 +103,8 @@ test('the list shows the state of each card, has a filter form, and sets cards a
   await page.goto('/review');
   await gradeCard(page, 4);
   await allSent(page);
-  await page.getByRole('main').getByRole('link', { name: 'Your deck' }).click();
+  await page.getByText('Deck', { exact: true }).click();
+  await page.getByRole('navigation', { name: 'Deck' }).getByRole('link', { name: 'Your deck' }).click();
   await expect(page.getByRole('heading', { level: 1, name: 'Your deck' })).toBeVisible();
   await expect(row(page, first)).toContainText(/\d+ [A-Z][a-z]+|day/);
   await expect(row(page, second)).toContainText('new');
@@ -265,10 +268,10 @@ test('a deck of the whole course is listed in pages and filtered', async ({ page
   await db.lessonRead.createMany({ data: others.map(({ slug }) => ({ userId, slug, at: new Date() })) });
   await db.$disconnect();
   await page.goto('/review/deck');
-  await expect(page.getByRole('button', { name: /^Set aside: / })).toHaveCount(50);
+  await expect(page.getByRole('button', { name: /^Set aside: / })).toHaveCount(cardsPerPage);
   await page.getByRole('link', { name: 'Next', exact: true }).click();
-  await expect(page.getByText(`Page 2 of ${Math.ceil(allCards().length / 50)}`)).toBeVisible();
-  await expect(row(page, plain(allCards()[50]!.question))).toBeVisible();
+  await expect(page.getByText(`Page 2 of ${Math.ceil(allCards().length / cardsPerPage)}`)).toBeVisible();
+  await expect(row(page, plain(allCards()[cardsPerPage]!.question))).toBeVisible();
   await page.goto('/review/deck?kind=number&q=lease');
   await expect(found(page).getByText(new RegExp(`^\\d+ of ${allCards().length} cards\\.$`))).toBeVisible();
 });

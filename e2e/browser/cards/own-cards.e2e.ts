@@ -38,7 +38,7 @@ test('a visitor writes a card with gaps, keeps it through a failed save, reviews
   await context.setOffline(false);
   await page.reload();
   await button(page, 'Add 2 cards').dblclick();
-  await page.getByRole('link', { name: 'today’s review' }).click();
+  await page.getByRole('link', { name: 'today’s cards' }).click();
 
   await expect(region(page, 'Card').locator('pre')).toHaveText('SET <b> NX PX [ms]');
   await reveal(page);
@@ -66,7 +66,7 @@ test('a visitor writes a card with gaps, keeps it through a failed save, reviews
   await press(page, 'Delete this card');
   expect(await objectionsInBothThemes(page, { within: 'main' })).toEqual([]);
   await press(page, 'Yes, delete 1 card');
-  await expect(page.getByRole('main')).toContainText(/Deleted 1 card.*New card.*Your deck is empty/);
+  await expect(page.getByRole('main')).toContainText(/New card.*Deleted 1 card.*Your deck is empty/);
 });
 
 test('a visitor’s note and miss, made offline, are sent by the next page', async ({ page, context }) => {
@@ -80,7 +80,7 @@ test('a visitor’s note and miss, made offline, are sent by the next page', asy
   const quiz = page.getByRole('region', { name: 'Which value makes a reliable fencing token?' });
   await quiz.getByRole('radio', { name: /clock/ }).check();
   await quiz.getByRole('button', { name: 'Check' }).click();
-  await expect(quiz).toContainText('It comes back in your review');
+  await expect(quiz).toContainText('It comes back in your cards');
   await page.close();
   await context.setOffline(false);
   const next = await context.newPage();
@@ -97,7 +97,7 @@ test('a missed prediction, drill, claim, repair, answer and attack each become o
 }) => {
   async function makeCard(within: Locator | Page = page): Promise<void> {
     await within.getByRole('button', { name: 'Make it a card' }).first().dblclick();
-    await expect(within.getByRole('button', { name: 'In today’s review' })).toBeFocused();
+    await expect(within.getByRole('button', { name: 'In today’s cards' })).toBeFocused();
   }
   await page.goto('/demos/break/open-seat');
   await press(page, 'It holds');
@@ -109,12 +109,13 @@ test('a missed prediction, drill, claim, repair, answer and attack each become o
   await page.getByRole('radio', { name: 'B waits forever' }).check();
   await page.getByRole('radio', { name: 'Fairly sure' }).check();
   await press(page, 'Show what happens');
-  await expect(page.getByText(/It comes back in your review/)).toBeVisible();
-  await page.goto('/drills');
+  await expect(page.getByText(/It comes back in your cards/)).toBeVisible();
+  await page.goto('/quiz?n=1&only=redlock-majority');
   await hydrated(button(page, 'Check'));
   for (const field of await page.locator('main form').first().getByRole('textbox').all()) await field.fill('999');
   await press(page, 'Check');
-  await makeCard();
+  await expect(page.getByText('It comes back in your cards')).toBeVisible();
+  await allSent(page);
   await page.goto('/practice/booking');
   await page
     .getByRole('textbox')

@@ -1,7 +1,10 @@
 // A review does what the learner meant: after a double press, and on any keyboard.
 
 import { type CDPSession, expect, type Locator, type Page } from '@playwright/test';
+import { drillById } from '#content/drills.ts';
 import { tonightKey } from '#lib/browser/storage/evening-script.ts';
+import { drillAddress } from '#lib/quiz/address.ts';
+import { sumOf } from '#lib/quiz/drill.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { openReviewOf } from '../../support/site/seeded-review.fixture.ts';
 import { shiftClock } from '../../support/site/stored-work.fixture.ts';
@@ -58,7 +61,7 @@ for (const width of [360, 390, 1200]) {
       await openReviewOf(page, [{ id: 'leases-definition' }, { id: 'leases-crash' }, allLinks, { id: 'leases-third' }]);
       const press = await handOf(page, hasTouch);
       for (const [done, gap] of [0, 130, 450, 300].entries()) {
-        await press(button(page, /^Show answer/), [later, gap], 0.1 + done * 0.26);
+        await press(button(page, /^Show answer/), [later, gap], [0.1, 0.6, 0.75, 0.9][done]);
         await expect(grades(page)).toBeInViewport();
         await expectLeft(page, 4 - done);
         await press(button(page, /^Hard/), [50, gap]);
@@ -145,7 +148,7 @@ test('drills and quizzes take French digits, and a double click on “Check” k
 }) => {
   const cdp = await context.newCDPSession(page);
   const field = page.locator('input[inputmode=decimal]:visible').first();
-  for (const address of ['/lessons/leases', '/drills']) {
+  for (const address of ['/lessons/leases', drillAddress('hot-row', 1)]) {
     await page.goto(address);
     await hydrated(field);
     await field.focus();
@@ -154,7 +157,7 @@ test('drills and quizzes take French digits, and a double click on “Check” k
     await expect(field).toHaveValue('60');
   }
   const drill = page.locator('#hot-row');
-  await drill.getByLabel('At most').fill('125');
+  await drill.getByLabel('At most').fill(String(sumOf(drillById('hot-row')!, 1).asked[0]!.answer));
   await drill.evaluate((element) => element.scrollIntoView());
   await (await handOf(page, false))(drill.getByRole('button', { name: 'Check' }), [0, 130]);
   await expectVerdict(drill.getByText('Right.'), 'right');

@@ -51,7 +51,7 @@ test('a learner reads their statistics on a phone, fits parameters, reviews with
 
   await press('Fit to my reviews');
   await expect(parameters).toContainText(/use personal parameters.*less error/);
-  await page.getByRole('link', { name: 'Review cards' }).click();
+  await page.getByRole('link', { name: 'Study your cards' }).click();
   await reveal(page);
   const promised = await page.getByRole('button', { name: /Easy/ }).innerText();
   const sent = page.waitForRequest('**/api/reviews');

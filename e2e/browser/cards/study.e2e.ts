@@ -48,7 +48,7 @@ test('a missed question explains every option and brings its card into today’s
   }
   expect(missed).toBe(true);
   expect(await question.locator('li p').count()).toBe(count);
-  await expect(question.getByText('It comes back in your review')).toBeVisible();
+  await expect(question.getByText('It comes back in your cards')).toBeVisible();
   await allSent(page);
   await page.reload();
   await expect(question.getByText('Wrong.', { exact: true })).toBeVisible();
@@ -118,7 +118,7 @@ test('every kind of question can be answered from the keyboard', async ({ page }
   const choice = page.locator('section').filter({ hasText: 'Choose one' }).last();
   await choice.getByRole('radio').first().focus();
   await page.keyboard.press('Enter');
-  await expect(choice.getByRole('button', { name: 'Check' })).toBeDisabled();
+  await expect(choice.getByText('Choose an answer first.')).toBeVisible();
   await page.keyboard.press('Space');
   await page.keyboard.press('Enter');
   await expect(choice.getByText(/^(Right|Wrong|Not quite)(: .*)?\.$/)).toBeFocused();

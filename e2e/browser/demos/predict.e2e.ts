@@ -6,6 +6,7 @@ import { scenarioById } from '#content/scenarios/index.ts';
 import { facesOf } from '#lib/node/course/card-faces.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { objections } from '../../support/axe.ts';
+import { allSent } from '../../support/keys.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 import { expectVerdict } from '../../support/verdict.ts';
@@ -61,7 +62,10 @@ test('after a certain but wrong prediction, its cards come first in the review, 
 }) => {
   await openLesson(page);
   await predict(page, untruth, 'Certain');
-  await expectVerdict(page.getByText('Wrong.', { exact: true }), 'wrong');
+  await expect(block(page).getByRole('status').first()).toContainText(
+    /^It goes differently\..*You said: “B waits forever/,
+  );
+  await expect(block(page).locator('[data-mark=tick]')).toHaveCount(0);
   const forSenior = lesson.cards.filter(({ depth }) => depth !== 'staff');
   await expect(page.getByText(`${forSenior.length} cards from this lesson come first`)).toBeVisible();
   await page.goto('/review');
@@ -90,18 +94,14 @@ test('all of it works from the keyboard', async ({ page }) => {
 
 test('an unanswered question has a message beside it, and gets the focus', async ({ page }) => {
   await openLesson(page);
-  const sure = page.getByRole('group', { name: 'How sure are you?' });
   const go = page.getByRole('button', { name: 'Show what happens' });
   await hydrated(go);
   await go.click();
   await expect(asked(page).getByRole('alert')).toBeVisible();
   await expect(asked(page)).toHaveAccessibleDescription(/Choose the outcome/);
-  await expect(sure).toHaveAccessibleDescription(/Say how sure you are/);
   await expect(asked(page).getByRole('radio').first()).toBeFocused();
   await page.getByRole('radio', { name: truth }).check();
   await expect(asked(page).getByRole('alert')).toHaveCount(0);
-  await go.click();
-  await expect(sure.getByRole('radio').first()).toBeFocused();
   expect(await objections(page, { within: 'form' })).toEqual([]);
 });
 
@@ -114,9 +114,18 @@ test('a printed lesson has the picture and the explanation in place of the quest
   expect(printed).toContain(lesson.cards.find(({ core, kind }) => core && kind !== 'number')!.answer);
 });
 
-test('nothing shows before both questions are answered, and a skipped prediction is not saved', async ({ page }) => {
+test('a prediction runs without confidence, and then counts in no row of the progress page', async ({ page }) => {
   await openLesson(page);
   await page.getByRole('radio', { name: truth }).check();
+  await page.getByRole('button', { name: 'Show what happens' }).click();
+  await expectVerdict(page.getByText('Right.', { exact: true }), 'right');
+  await allSent(page);
+  await page.goto('/progress');
+  await expect(page.getByRole('row', { name: /^(A guess|Fairly sure|Certain) none yet/ })).toHaveCount(3);
+});
+
+test('nothing shows before an outcome is chosen, and a skipped prediction is not saved', async ({ page }) => {
+  await openLesson(page);
   await page.getByRole('button', { name: 'Show what happens' }).click();
   await expect(block(page).getByRole('alert')).toBeVisible();
   await expect(picture(page)).toBeHidden();

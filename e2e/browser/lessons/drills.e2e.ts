@@ -1,15 +1,21 @@
-// The numeric drills, by keyboard alone.
+// The numeric drills in “Quiz me”: alone, in a round, and from a saved link.
 import { expect } from '@playwright/test';
-import { drills } from '#content/drills.ts';
+import { drillById } from '#content/drills.ts';
+import { drillAddress } from '#lib/quiz/address.ts';
+import { sumOf } from '#lib/quiz/drill.ts';
+import { allSent } from '../../support/keys.ts';
+import { hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 import { expectVerdict } from '../../support/verdict.ts';
 
-test('a drill is checked by keyboard, shows its working, and can be done again with other numbers', async ({
+test('a drill is checked by keyboard, shows its working, becomes a card, and can be done with other numbers', async ({
   page,
 }) => {
-  await page.goto('/drills');
+  const { question, asked, working } = sumOf(drillById('redlock-validity')!, 7);
+  await page.goto(drillAddress('redlock-validity', 7));
   const drill = page.locator('#redlock-validity');
   const field = drill.getByLabel('Validity');
+  await hydrated(field);
   await field.focus();
   await page.keyboard.press('Enter');
   await expect(drill.getByRole('alert')).toContainText('Type a number');
@@ -18,22 +24,40 @@ test('a drill is checked by keyboard, shows its working, and can be done again w
   await page.keyboard.press('Enter');
   await expect(drill.getByRole('alert')).toHaveText('Type a decimal point, not a comma: 4.88.');
   await expect(field).toBeFocused();
-  await field.fill('4880');
+  await field.fill('1');
   await page.keyboard.press('Enter');
-  await expect(drill.getByText('Wrong. Validity: 4828 ms.')).toBeVisible();
   await expectVerdict(drill.getByText('Wrong.', { exact: true }), 'wrong');
-  await expect(drill.getByText('5000 × 0.01 + 2 = 52 ms', { exact: false })).toBeVisible();
-  const before = await drill.locator('p').first().textContent();
-  await drill.getByRole('button', { name: 'New numbers' }).press('Enter');
-  await expect(drill.locator('p').first()).not.toHaveText(before ?? '');
-  await expect(page.getByText('None solved on this visit')).toBeVisible();
+  await expect(drill.getByText(`Validity: ${asked[0]!.answer} ms.`)).toBeVisible();
+  await expect(drill.getByText(working[0]!)).toBeVisible();
+  await expect(drill.getByRole('link', { name: 'New numbers' })).toBeFocused();
+  await allSent(page);
+  await page.keyboard.press('Enter');
+  await expect(drill.getByRole('heading')).not.toHaveText(question);
+  await page.getByRole('link', { name: 'My cards' }).click();
+  await expect(page.getByRole('region', { name: 'Card', exact: true })).toContainText(question);
 });
 
-test('a correct number is counted', async ({ page }) => {
+test('a drill with two numbers waits for both', async ({ page }) => {
+  const { asked } = sumOf(drillById('redlock-majority')!, 3);
+  await page.goto(drillAddress('redlock-majority', 3));
+  await hydrated(page.getByRole('button', { name: 'Check' }));
+  for (const { label, answer } of asked) {
+    await page.getByRole('button', { name: 'Check' }).press('Enter');
+    await expect(page.getByRole('textbox', { name: label })).toBeFocused();
+    await page.keyboard.type(String(answer));
+  }
+  await page.keyboard.press('Enter');
+  await expectVerdict(page.getByText('Right.', { exact: true }), 'right');
+});
+
+test('the old address offers a round of drills, also to a newcomer, and its anchor opens one drill', async ({
+  page,
+}) => {
   await page.goto('/drills');
-  const drill = page.locator('#hot-row');
-  await drill.getByLabel('At most').fill('125');
-  await drill.getByRole('button', { name: 'Check' }).click();
-  await expectVerdict(drill.getByText('Right.'), 'right');
-  await expect(page.getByText(`1 of ${drills.length} solved on this visit.`)).toBeVisible();
+  await expect(page.getByRole('radio', { name: /^Numeric drills/ })).toBeChecked();
+  await page.getByRole('button', { name: 'Start' }).click();
+  await expect(page.getByText('Question 1 of 10')).toBeVisible();
+  await expect(page.getByText('Numeric drill', { exact: true })).toBeVisible();
+  await page.goto('/drills#hot-row');
+  await expect(page.locator('#hot-row').getByLabel('At most')).toBeVisible();
 });

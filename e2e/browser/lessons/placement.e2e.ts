@@ -6,7 +6,7 @@ import { shownOrder } from '#lib/quiz/quiz.ts';
 import { allSent } from '../../support/keys.ts';
 import { test } from '../../support/test.ts';
 
-const ways = ['Certain', 'wrong', 'pass', 'A guess', 'Fairly sure', 'Certain', 'pass', 'Certain'] as const;
+const ways = ['Certain', 'wrong', 'pass', 'A guess', 'Fairly sure', 'unsaid', 'pass', 'Certain'] as const;
 
 test('only right answers that are no guess are skipped, and the lessons ask the others again', async ({ page }) => {
   await page.goto('/quiz/placement', { waitUntil: 'networkidle' });
@@ -25,7 +25,7 @@ test('only right answers that are no guess are skipped, and the lessons ask the 
     const options = shownOrder(quiz).map((index, place) => ({ ...quiz.options[index]!, place }));
     for (const { place } of options.filter(({ correct }) => correct !== (way === 'wrong')))
       await question.locator('li input').nth(place).check();
-    await question.getByRole('radio', { name: way === 'wrong' ? 'Certain' : way }).check();
+    if (way !== 'unsaid') await question.getByRole('radio', { name: way === 'wrong' ? 'Certain' : way }).check();
     await question.getByRole('button', { name: 'Next' }).press('Enter');
   }
   const result = page.getByRole('heading', { name: 'Your plan skips 4 of 8 topics' });

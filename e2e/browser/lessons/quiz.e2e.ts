@@ -22,7 +22,7 @@ async function answerByKeyboard(page: Page) {
   const main = page.getByRole('main');
   const place = await main.getByText(/^Question \d+ of \d+$/).textContent();
   const kind = await main
-    .getByText(/^(Choose one|Choose all|Put in order|Type a number|Predict|Judge a history)/)
+    .getByText(/^(Choose one|Choose all|Put in order|Type a number|Predict|Judge a history|Numeric drill)/)
     .textContent();
   const reach = async (what: () => Promise<boolean>) => {
     for (let presses = 0; presses < 40; presses += 1) {
@@ -33,10 +33,16 @@ async function answerByKeyboard(page: Page) {
   };
   const focused = (property: string) => () =>
     page.evaluate((css) => document.activeElement?.matches(css) === true, property);
-  if (kind === 'Type a number') {
+  if (kind === 'Type a number' || kind === 'Numeric drill') {
     await reach(focused('form input[inputmode]'));
-    await page.keyboard.type('12');
-  } else if (kind !== 'Put in order') {
+    for (const _ of await main.getByRole('textbox').all()) {
+      await page.keyboard.type('12');
+      await page.keyboard.press('Tab');
+    }
+  } else if (kind === 'Put in order') {
+    await reach(focused('form [aria-disabled=false]'));
+    await page.keyboard.press('Space');
+  } else {
     await reach(focused('form input:not([name=sureness])'));
     await page.keyboard.press('Space');
   }
@@ -46,7 +52,7 @@ async function answerByKeyboard(page: Page) {
   await page.keyboard.press('ArrowRight');
   await expect(main.getByRole('radio', { name: 'Certain' })).toBeChecked();
   await page.keyboard.press('Enter');
-  await expect(main.getByRole('button', { name: /Next question|See the result/ })).toBeFocused();
+  await expect(main.getByRole('button', { name: /Continue|See the result/ })).toBeFocused();
   const verdict = main.getByRole('status').getByText(/^(Right|(Wrong|Not quite), and you were certain)[.:]/);
   const isRight = (await verdict.textContent())?.startsWith('Right');
   await expect(verdict.locator(`[data-mark=${isRight ? 'tick' : 'cross'}]`)).toBeVisible();
@@ -68,7 +74,7 @@ test('a newcomer does a round by keyboard alone, sees where they were certain an
   await page.getByRole('radio', { name: '5', exact: true }).focus();
   await page.keyboard.press('Space');
   await page.keyboard.press('Enter');
-  await expect(page).toHaveURL(/\/quiz\?seed=\d+&n=5&depth=senior&of=/);
+  await expect(page).toHaveURL(/\/quiz\?seed=\d+&n=5&depth=senior&kind=all&of=/);
   await hydrated(page);
   // A new round does not take the focus. After the first answer, the focus follows the questions.
   await question(page).focus();
@@ -84,7 +90,7 @@ test('a newcomer does a round by keyboard alone, sees where they were certain an
   await expect(missed).toHaveCount(5 - right);
   await expect(missed.first().getByRole('term')).toHaveText(['You answered', 'The right answer']);
   await expect(missed.locator('[data-mark=tick]')).toHaveCount(0);
-  await expect(page.getByText(/back in your review/)).toBeVisible();
+  await expect(page.getByText(/back in your cards/)).toBeVisible();
   await page.getByRole('link', { name: /Retry the missed/ }).click();
   await expect(page).toHaveURL(/depth=senior&only=/);
   await expect(page.getByText(`Question 1 of ${5 - right}`)).toBeVisible();
@@ -141,6 +147,22 @@ test('how sure the learner was counts on the progress page', async ({ page }) =>
   await expect(page.getByRole('row', { name: 'A guess none yet' })).toBeVisible();
 });
 
+test('Check without an answer says what to do, and an answer without confidence counts in no row', async ({ page }) => {
+  await page.goto('/quiz?seed=1&n=1&only=fencing-quiz-enforcer');
+  await hydrated(page);
+  const check = page.getByRole('button', { name: 'Check' });
+  await check.press('Enter');
+  await expect(page.getByText('Choose an answer first.')).toBeVisible();
+  await page.keyboard.press('Space');
+  await check.click();
+  await page.getByRole('button', { name: 'See the result' }).press('Enter');
+  await expect(page.getByRole('heading', { name: /^[01] of 1 right$/ })).toBeVisible();
+  await expect(page.getByRole('main')).not.toContainText(/certain|guess|confiden/i);
+  await allSent(page);
+  await page.goto('/progress');
+  await expect(page.getByRole('row', { name: /^(A guess|Fairly sure|Certain) none yet/ })).toHaveCount(3);
+});
+
 test('a round has questions from the lessons that were read, no deeper than chosen', async ({ page }) => {
   await page.goto('/lessons/fencing');
   await page.getByRole('button', { name: 'Mark as read' }).click();
@@ -150,7 +172,7 @@ test('a round has questions from the lessons that were read, no deeper than chos
   await expect(page.getByText('You have read one lesson')).toBeVisible();
   await page.getByRole('radio', { name: 'Mid', exact: true }).check();
   await page.getByRole('button', { name: 'Start' }).click();
-  await expect(page).toHaveURL(/depth=mid&of=fencing$/);
+  await expect(page).toHaveURL(/depth=mid&kind=all&of=fencing$/);
   await page.goto('/quiz');
   await expect(page.getByRole('radio', { name: 'Mid', exact: true })).toBeChecked();
 });
@@ -180,7 +202,7 @@ test('a history is judged as the engine judges it, and its link opens the run at
   await hydrated(page);
   await page.getByRole('radio').nth(known.right).check();
   await page.getByRole('button', { name: 'Check' }).click();
-  await expect(page.getByText('Right.', { exact: true })).toBeFocused();
+  await expect(page.getByRole('link', { name: 'Another history' })).toBeFocused();
   await expectVerdict(page.getByText('Right.', { exact: true }), 'right');
   await expectVerdict(page.getByText('Right, your answer'), 'right');
   await expect(page.getByText(`Broken: ${known.told}`)).toBeVisible();
@@ -201,12 +223,12 @@ test('after a wrong answer to a history, its card can be reviewed', async ({ pag
     .check();
   await page.getByRole('button', { name: 'Check' }).click();
   const verdict = page.getByText('Wrong.', { exact: true });
-  await expect(verdict).toBeFocused();
+  await expect(verdict).toBeInViewport();
   await expectVerdict(verdict, 'wrong');
   await expectVerdict(page.getByText('Wrong, your answer'), 'wrong');
   await expect(page.getByText('The right answer')).toBeVisible();
   await expect(page.locator('[data-mark=tick]')).toHaveCount(0);
-  await expect(page.getByText('It comes back in your review')).toBeVisible();
+  await expect(page.getByText('It comes back in your cards')).toBeVisible();
   await allSent(page);
   await page.goto('/review');
   await expect(page.getByRole('region', { name: 'Card', exact: true })).toContainText(known.claim);
@@ -217,11 +239,13 @@ test('“Another history” shows a different one, and its address repeats it', 
   await hydrated(page);
   const shown = () => page.getByRole('list', { name: 'The history' }).textContent();
   const before = await shown();
-  await page.getByRole('button', { name: 'Another history' }).click();
-  await expect(page).not.toHaveURL(/seed=1$/);
-  // Two seeds in a row may give the same history; three hardly ever do.
-  if ((await shown()) === before) await page.getByRole('button', { name: 'Another history' }).click();
-  await expect.poll(shown).not.toBe(before);
+  // Two seeds in a row may give the same history.
+  await expect(async () => {
+    await page.getByRole('link', { name: 'Another history' }).click();
+    await hydrated(page);
+    expect(await shown()).not.toBe(before);
+  }).toPass();
+  await expect(page).toHaveURL(/q=history-pause-no-fence-safe&seed=(?!1$)\d+/);
   const after = await shown();
   await page.reload();
   expect(await shown()).toBe(after);
@@ -250,6 +274,7 @@ test('a quiz link with a bad value shows a message and a way on', async ({ page 
     ['/quiz?seed=1&n=100000', 'The number of questions in the link must be'],
     ['/quiz?seed=1&n=%3Cscript%3E', 'The number of questions in the link must be'],
     ['/quiz?seed=1&n=5&depth=principal', 'The depth in the link'],
+    ['/quiz?seed=1&n=5&kind=poems', 'The kind in the link'],
     ['/quiz?seed=1&n=5&of=no-such-lesson', 'These lessons have no questions'],
     ['/quiz?seed=1&only=no-such-question', 'These lessons have no questions'],
     ['/quiz/history?q=no-such-question', 'The question in the link does not exist'],

@@ -50,16 +50,19 @@ test('each screen is short and has one thing to do, and the last one says what c
       presses += 1
     ) {
       expect(presses, `presses on screen ${at}`).toBeLessThan(2);
-      const words = await mainButton(page).innerText();
+      const words = (await mainButton(page).innerText()).trim();
       asked.add(words);
       await page.keyboard.press('Enter');
       if (words === 'Show answer') await expect(text(page).locator('.recall-card details > p:focus')).toBeVisible();
-      if (!words.startsWith('Skip')) continue;
-      await expect(position(page), 'Enter skips nothing').toHaveText(`${at} of ${count}`);
-      await mainButton(page).dispatchEvent('click');
+      if (['Continue', 'Show answer'].includes(words)) continue;
+      await expect(text(page).getByText(/^(Choose (an|the)|Use the arrows|Type a number,)/)).toBeInViewport();
+      await expect(position(page), 'the main button skips nothing').toHaveText(`${at} of ${count}`);
+      await lessonBar(page)
+        .getByRole('button', { name: /^Skip the/ })
+        .click();
     }
   }
-  expect([...asked].sort()).toEqual(['Continue', 'Show answer', 'Skip the prediction', 'Skip the question']);
+  expect([...asked].sort()).toEqual(['Check', 'Continue', 'Show answer', 'Show what happens']);
   await expect(partEnd(page)).toBeFocused();
   await expect(mainButton(page)).toHaveText(/^Next: Learn 2 cards/);
   await lessonBar(page).getByRole('button', { name: 'Back' }).click();
@@ -73,7 +76,7 @@ test('an answer makes “Continue” the main button, and a reload resumes witho
   const question = page.locator(`#${quiz.id}`);
   await beginEvening(page, core);
   await page.goto(`${address}#${quiz.id}`);
-  await expect(mainButton(page)).toHaveText('Skip the question');
+  await expect(mainButton(page)).toHaveText(/^Check/);
   await question.getByRole('radio').first().check();
   await page.keyboard.press('Enter');
   await expect(mainButton(page)).toHaveText(/^Continue/);

@@ -32,11 +32,14 @@ async function reviewCards(page: Page, press: Hand): Promise<void> {
 
 async function readLesson(page: Page, press: Hand): Promise<void> {
   const main = lessonBar(page).getByRole('button').last();
+  const skip = lessonBar(page).getByRole('button', { name: /^Skip the/ });
   await expect(main).toBeVisible();
   for (let presses = 0; !(await partEnd(page).isVisible()); presses += 1) {
     expect(presses, 'the lesson ends').toBeLessThan(60);
+    // A wrong answer would add cards to the plan.
+    if (await skip.isVisible()) await press(page, skip);
     // A test presses so fast that two taps at one place, or Enter twice, would be a double press.
-    if (press === byThumb) await main.tap({ position: { x: presses % 2 === 0 ? 4 : 180, y: 20 } });
+    else if (press === byThumb) await main.tap({ position: { x: presses % 2 === 0 ? 4 : 180, y: 20 } });
     else await press(page, main).then(() => page.keyboard.press('Shift'));
   }
 }
@@ -90,6 +93,15 @@ async function walkWizard(page: Page, press: Hand): Promise<void> {
   await expect(page.getByText(/^Recommendation after/)).toBeVisible();
 }
 
+/** Does a step that is no lesson, up to the button to the next step. */
+export async function doStep(page: Page, press: Hand, path: string): Promise<void> {
+  if (path === '/review') await reviewCards(page, press);
+  else if (path === '/practice/mock') await mockInterview(page, press);
+  else if (path === '/wizard') await walkWizard(page, press);
+  else if (path.startsWith('/practice/code/')) await reviewCode(page, press, true);
+  else if (path.startsWith('/practice/')) await answerAloud(page, press);
+}
+
 /** Returns the paths of the steps. To save time, only the first step is read press by press, if it is a lesson. */
 export async function doTonight(page: Page, press: Hand): Promise<readonly string[]> {
   const paths: string[] = [];
@@ -99,12 +111,8 @@ export async function doTonight(page: Page, press: Hand): Promise<readonly strin
     expect(paths.push(path), 'the evening ends').toBeLessThan(12);
     await expect(page.getByRole('region', { name: 'Tonight' })).toContainText(/\d+ min left/);
     const isSkimmed = path.startsWith('/lessons/') && paths.length > 1;
-    if (path === '/review') await reviewCards(page, press);
-    else if (path === '/practice/mock') await mockInterview(page, press);
-    else if (path === '/wizard') await walkWizard(page, press);
-    else if (path.startsWith('/practice/code/')) await reviewCode(page, press, true);
-    else if (path.startsWith('/practice/')) await answerAloud(page, press);
-    else if (path.startsWith('/lessons/')) await (isSkimmed ? skimToEnd(page) : readLesson(page, press));
+    if (path.startsWith('/lessons/')) await (isSkimmed ? skimToEnd(page) : readLesson(page, press));
+    else await doStep(page, press, path);
     const before = page.url();
     const stepEnd = page.locator('[data-step-end]').getByRole('button');
     // After a skimmed lesson, a tap would come so soon after the last one that it counted as a double tap.

@@ -34,6 +34,8 @@ export function storeSteps(viewerId: string, before: readonly DoneCard[], after:
   );
 }
 
+export const forgetSteps = (viewerId: string): void => writeLocal(undoKey(viewerId), null);
+
 /** The answer on the screen. It is shown again only on the same day, and only if the card has had no review since. */
 export type OpenAnswer = Pick<SessionState, 'typed'> & {
   readonly cardId: string;

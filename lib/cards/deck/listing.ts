@@ -3,7 +3,7 @@ import type { Card } from '../card.ts';
 import { plainQuestion } from '../gaps.ts';
 import type { DeckCard } from './choice.ts';
 
-const cardsPerPage = 50;
+export const cardsPerPage = 25;
 const maxRow = 200;
 
 export type ListPage = { readonly start: number; readonly end: number; readonly number: number; readonly last: number };

@@ -25,6 +25,8 @@ export type SessionProps = {
   readonly sharedOver?: number;
   /** For the address that asks for more cards than today’s share; null if there are none. */
   readonly more?: number | null;
+  /** How many of the cards come on top of those that the plan promised. */
+  readonly added?: number;
   readonly nextDue: number | null;
   /** When the server rendered this page. */
   readonly now: number;

@@ -151,3 +151,11 @@ test('fewer long cards fit, and even the shortest evening has room for one', () 
   expect(asked(knowing(long, asked(long)))).toEqual([]);
   expect(asked(long, { ...learner, minutes: 5 })).toHaveLength(1);
 });
+
+test('a card that was missed today is counted apart from those that the plan promised', () => {
+  const who = { ...learner, planned: { date: today.date, cards: ['a0', 'a1'], since: today.start } };
+  const promised = many(2, 'a');
+  const missed = { ...fresh('missed'), broughtAt: timeOn(0) };
+  expect(reviewOf(promised, who, today).added).toBeUndefined();
+  expect(reviewOf([...promised, missed], who, today)).toMatchObject({ cards: { length: 3 }, added: 1 });
+});

@@ -25,6 +25,8 @@ export type Review<E> = {
   readonly sharedOver: number;
   /** The `upTo` that gives more cards after these; null when no others wait. */
   readonly more: number | null;
+  /** How many cards come on top of those that the plan promised, because they were made, kept or missed today. */
+  readonly added?: number;
 };
 
 export const cardsPerMore = 20;
@@ -62,8 +64,10 @@ export function reviewOf<E extends DeckEntry>(deck: readonly E[], learner: Learn
   const { minutes, planned } = learner;
   const { share, waiting: unplanned, hasPostponed } = shareOf(deck, learner, minutes, today);
   const isGraded = (entry: E): boolean => isGradedToday(entry, today);
-  const first = planned?.date === today.date ? plannedCards(deck, share, planned, today) : share;
+  const plan = planned?.date === today.date ? planned : null;
+  const first = plan ? plannedCards(deck, share, plan, today) : share;
   const asked = new Set(onePerNote(first, deck.filter(isGraded)));
+  const added = plan?.cards.length ? [...asked].filter(({ card }) => !plan.cards.includes(card.id)).length : 0;
   // The plan may have picked another card of a note than the share did.
   const askedNotes = new Set([...asked].map(noteOf));
   const waiting = unplanned.filter((entry) => asked.has(entry) || !askedNotes.has(noteOf(entry)));
@@ -84,6 +88,7 @@ export function reviewOf<E extends DeckEntry>(deck: readonly E[], learner: Learn
       later.length > 0 || hasPostponed || waiting.length < unplanned.length ? today.end : nextDueOf(deck, asked, today),
     sharedOver: Math.ceil((later.filter((entry) => !isNew(entry)).length * secondsPerCard) / (minutes * 60)),
     more: later.length > 0 ? total() + cardsPerMore : null,
+    ...(added > 0 && { added }),
   };
 }
 

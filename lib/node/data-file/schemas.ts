@@ -32,7 +32,7 @@ const dayMs = 86_400_000;
 const maxIntervalDays = 37_000;
 
 const newId = z.string().transform((): string => randomUUID());
-const sureness = z.literal([1, 2, 3]);
+const sureness = z.literal([0, 1, 2, 3]);
 /** Of JSON whose strings have no schema of ours. */
 const isStorable = (json: string | null): boolean => !/(?<!\\)(\\\\)*\\u(0000|d[89a-f])/.test(json ?? '');
 

@@ -3,7 +3,7 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import type { ReactNode } from 'react';
 import { CardText } from '#components/cards/card-text.tsx';
-import { BackToDeck } from '#components/cards/deck/deck-links.tsx';
+import { DeckTools } from '#components/cards/deck/deck-links.tsx';
 import { DeleteButton } from '#components/cards/editor/delete-button.tsx';
 import { NoteField } from '#components/cards/note-field.tsx';
 import { OwnText } from '#components/cards/own-text.tsx';
@@ -45,8 +45,9 @@ export default async function CardPage({ params }: { params: Promise<{ id: strin
   // The server renders the Markdown, so the browser does not load the library.
   const Text = card.own ? OwnText : CardText;
   return (
-    <article className="page">
-      <PageHeader eyebrow={<BackToDeck />} title={card.own ? 'Your card' : 'Card'} />
+    <article className="page max-w-[48rem]">
+      <DeckTools />
+      <PageHeader title={card.own ? 'Your card' : 'Card'} />
       <section aria-label="Question" className="border-t border-ink pt-6 font-serif text-2xl leading-snug font-[560]">
         <Text card={card} side="question" />
       </section>

@@ -1,7 +1,7 @@
 // Writes a new card. `?simpler=CARD` starts from the text of a card that the learner keeps forgetting.
 import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
-import { BackToDeck } from '#components/cards/deck/deck-links.tsx';
+import { DeckTools } from '#components/cards/deck/deck-links.tsx';
 import { CardEditor } from '#components/cards/editor/card-editor.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import type { Card } from '#lib/cards/card.ts';
@@ -29,7 +29,8 @@ export default async function NewCardPage({ searchParams }: { searchParams: Prom
   const draftName = `new.${hard?.id ?? ''}`;
   return (
     <article className="page page-wide">
-      <PageHeader eyebrow={<BackToDeck />} title={hard ? 'A simpler card' : 'New card'}>
+      <DeckTools />
+      <PageHeader title={hard ? 'A simpler card' : 'New card'}>
         {hard && 'Cut it down to one fact, in your own words.'}
       </PageHeader>
       <CardEditor

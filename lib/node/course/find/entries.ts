@@ -7,6 +7,7 @@ import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { sources } from '#content/sources.ts';
 import type { FindEntry } from '#lib/find/entry.ts';
 import { wordsOf } from '#lib/find/words.ts';
+import { drillAddress, historyAddress } from '#lib/quiz/address.ts';
 import { traceAsks } from '#lib/quiz/trace-question.ts';
 import { allLessons, type Lesson } from '../lessons.ts';
 import { type MdxNode, parse } from '../mdx/mdx.ts';
@@ -20,13 +21,13 @@ const pages: readonly (readonly [href: string, title: string, text: string])[] =
   ['/practice/mock', 'Mock interview', 'mock rehearse clarify ask facts level report'],
   ['/practice/code', 'Find the bug in this lock', 'code exercises review javascript typescript redis'],
   ['/practice/code/own', 'Check your own lock', 'code paste attack editor ioredis javascript typescript'],
-  ['/review', 'Review', 'recall cards due today'],
+  ['/review', 'Cards', 'review recall cards due today'],
   ['/review/deck', 'Your deck', 'all cards list set aside study ahead filter search'],
   ['/review/cards/new', 'New card', 'write add own cloze markdown'],
   ['/review/stats', 'Card statistics', 'stats forecast retention calendar streak fsrs parameters optimize'],
   ['/review/export', 'Export', 'anki apkg json download backup data'],
   ['/review/import', 'Import cards or progress', 'anki apkg colpkg csv tsv spreadsheet upload json move'],
-  ['/quiz', 'Quiz', 'mixed questions clock confidence'],
+  ['/quiz', 'Quiz me', 'mixed questions clock confidence'],
   ['/quiz/history', 'Judge a history', 'safe trace run step refused checker'],
   ['/demos', 'Demos', 'runs catalogue'],
   ['/demos/matrix', 'The matrix', 'lock fault fencing table'],
@@ -34,7 +35,7 @@ const pages: readonly (readonly [href: string, title: string, text: string])[] =
   ['/demos/fix', 'Fix it', 'levels repair knobs'],
   ['/demos/experiment', 'Experiment', 'any lock any fault knobs'],
   ['/cheat-sheet', 'Cheat sheet', 'print one page numbers recall'],
-  ['/drills', 'Numeric drills', 'sums numbers arithmetic'],
+  ['/quiz?kind=drills', 'Numeric drills', 'sums numbers arithmetic'],
   ['/sources', 'Sources', 'bibliography'],
   ['/progress', 'Progress', 'calibration predictions levels'],
   ['/manual', 'Manual', 'help install self-host backup restore proxy settings'],
@@ -159,7 +160,7 @@ export function allEntries(): readonly FindEntry[] {
         kind: 'history',
         title: `${scenarioById(demo)?.title ?? demo}: ${traceAsks[ask]}`,
         text: 'judge a history',
-        href: `/quiz/history?q=${id}`,
+        href: historyAddress(id),
       }),
     ),
     ...drills.map(
@@ -168,7 +169,7 @@ export function allEntries(): readonly FindEntry[] {
         kind: 'drill',
         title,
         text: 'numeric drill',
-        href: `/drills#${id}`,
+        href: drillAddress(id),
       }),
     ),
     ...sources.map(

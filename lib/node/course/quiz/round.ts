@@ -1,7 +1,9 @@
 // Chooses the questions of a round on the server: from the lessons in its address, no deeper than asked, mixed by its
 // seed. So a page contains only its own questions.
+import { drills } from '#content/drills.ts';
 import { givingWay } from '#lib/node/give-way.ts';
-import type { RoundAddress } from '#lib/quiz/address.ts';
+import type { RoundAddress, RoundKind } from '#lib/quiz/address.ts';
+import { otherNumbers, sumOf } from '#lib/quiz/drill.ts';
 import { seedOf } from '#lib/quiz/history.ts';
 import { mix, upTo } from '#lib/quiz/mix.ts';
 import type { Quiz } from '#lib/quiz/quiz.ts';
@@ -20,9 +22,24 @@ export function firstLessons(): readonly string[] {
     .map(({ slug }) => slug);
 }
 
+/** Each round gives them their numbers. The server stores no answer to a drill, so they are not in the bank. */
+const drillQuestions: readonly QuizQuestion[] = drills.map(({ id, lesson, title }) => ({
+  id,
+  lesson,
+  depth: 'mid',
+  quiz: { id, kind: 'drill', question: title, card: '', options: [], depth: 'mid' },
+}));
+
+function questionsOfKind(kind: RoundKind | undefined): readonly QuizQuestion[] {
+  if (kind === undefined) return allQuestions();
+  if (kind === 'all') return [...allQuestions(), ...drillQuestions];
+  if (kind === 'drills') return drillQuestions;
+  return allQuestions().filter(({ quiz }) => (quiz.kind === 'trace') === (kind === 'histories'));
+}
+
 /** All questions that a round on these lessons can ask. */
-export function questionsOf(of: RoundAddress['of']): readonly QuizQuestion[] {
-  return of === 'all' ? allQuestions() : allQuestions().filter(({ lesson }) => of?.includes(lesson));
+export function questionsOf(of: RoundAddress['of'], kind?: RoundKind): readonly QuizQuestion[] {
+  return questionsOfKind(kind).filter(({ lesson }) => of === 'all' || of?.includes(lesson));
 }
 
 /** Ignores slugs and ids that the course does not have; empty when none are left. */
@@ -32,24 +49,40 @@ export async function roundOf({
   depth,
   of,
   only,
+  kind,
 }: RoundAddress & { readonly seed: number }): Promise<readonly RoundQuestion[]> {
-  const among = only ? only.flatMap((id) => questionById(id) ?? []) : upTo(questionsOf(of), depth);
+  const among = only
+    ? only.flatMap((id) => questionById(id) ?? drillQuestions.filter((drill) => drill.id === id))
+    : upTo(questionsOf(of, kind), depth);
   const round = [];
   // The engine makes some of them.
-  for await (const question of givingWay(mix(among, { seed, count }))) round.push(shown(question, seed));
+  for await (const question of givingWay(mix(among, { seed, count })))
+    round.push(shown(question, question.quiz.kind === 'drill' ? seed : seedOf(`${seed} ${question.id}`)));
   return round.filter((question) => question !== null);
 }
 
-/** In the given order. */
-export function questionsNamed(ids: readonly string[]): readonly RoundQuestion[] {
-  return ids.flatMap((id) => questionById(id) ?? []).flatMap((question) => shown(question, 0) ?? []);
+/** In the given order. `seed` makes their histories. */
+export function questionsNamed(ids: readonly string[], seed = 0): readonly RoundQuestion[] {
+  return ids.flatMap((id) => questionById(id) ?? []).flatMap((question) => shown(question, seed) ?? []);
 }
 
-function shown({ id, lesson, quiz }: QuizQuestion, seed: number): RoundQuestion | null {
-  const history = quiz.kind === 'trace' ? traceQuestionOf(quiz, seedOf(`${seed} ${id}`)) : null;
+function withNumbers(quiz: Quiz, seed: number): Quiz {
+  const drill = quiz.kind === 'drill' && drills.find(({ id }) => id === quiz.id);
+  if (!drill) return quiz;
+  const sum = sumOf(drill, seed);
+  return { ...quiz, question: sum.question, sum: { ...sum, seed, nextSeed: otherNumbers(drill, seed) } };
+}
+
+function shown({ lesson, quiz }: QuizQuestion, seed: number): RoundQuestion | null {
+  const history = quiz.kind === 'trace' ? traceQuestionOf(quiz, seed) : null;
   const title = lessonBySlug(lesson)?.title;
   if (title === undefined || (quiz.kind === 'trace' && !history)) return null;
-  return { quiz, lesson: { slug: lesson, title }, paragraph: paragraphOf(quiz, { slug: lesson, title }), history };
+  return {
+    quiz: withNumbers(quiz, seed),
+    lesson: { slug: lesson, title },
+    paragraph: paragraphOf(quiz, { slug: lesson, title }),
+    history,
+  };
 }
 
 function paragraphOf({ card: id }: Quiz, own: { slug: string; title: string }): RoundQuestion['paragraph'] {

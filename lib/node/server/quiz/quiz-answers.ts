@@ -31,7 +31,7 @@ export async function newestAnswers(userId: string, quizIds?: readonly string[])
   return newest.map(({ quizId, given, correct }) => ({ quizId, given, correct }));
 }
 
-/** Answers with a stated certainty, oldest first. */
+/** Answers that were asked for their certainty, oldest first. */
 export async function answersWithSureness(userId: string): Promise<readonly Predicted[]> {
   return (await listQuizAnswers(userId)).flatMap(({ quizId: key, sureness, correct, at }) =>
     sureness === null ? [] : { key, sureness, correct, at },

@@ -26,7 +26,7 @@ const name = z.string().min(1).max(80);
 
 const reading = z.strictObject({ slug: name });
 const keeping = z.strictObject({ id, cardId: name });
-const sureness = z.literal([1, 2, 3]);
+const sureness = z.literal([0, 1, 2, 3]);
 const given = z.union([z.number(), z.array(z.int().nonnegative()).max(20)]);
 const answer = z.strictObject({ id, quizId: name, given, sureness: sureness.optional() });
 

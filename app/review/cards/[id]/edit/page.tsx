@@ -1,7 +1,7 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import type { ReactNode } from 'react';
-import { BackToDeck } from '#components/cards/deck/deck-links.tsx';
+import { DeckTools } from '#components/cards/deck/deck-links.tsx';
 import { CardEditor } from '#components/cards/editor/card-editor.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import { textOfCard } from '#lib/node/server/cards/texts.ts';
@@ -17,7 +17,8 @@ export default async function EditCardPage({ params }: { params: Promise<{ id: s
   if (!who || !stored) notFound();
   return (
     <article className="page page-wide">
-      <PageHeader eyebrow={<BackToDeck />} title="Edit card" />
+      <DeckTools />
+      <PageHeader title="Edit card" />
       <CardEditor draftName={id} viewerId={who.id} cardId={id} text={stored.text} save={saveCard} />
     </article>
   );

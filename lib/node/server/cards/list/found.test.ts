@@ -1,6 +1,8 @@
 // The database finds the same cards as the rules do in a whole deck, which is how the browser finds them offline.
+
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { type CardChoice, type DeckCard, matching, states, traitsOf } from '#lib/cards/deck/choice.ts';
+import { cardsPerPage } from '#lib/cards/deck/listing.ts';
 import { addToTally, emptyTally } from '#lib/cards/deck/tally.ts';
 import { chosenStudy, selectedStudy } from '#lib/cards/review/pick-study.ts';
 import { cardsPerSlice } from '#lib/node/store/summaries/own-groups.ts';
@@ -48,7 +50,7 @@ test.each<CardChoice>([
   // The fifth page of the whole deck has cards of two slices.
   for (const wanted of [5, 999]) {
     const { page, ...loaded } = await loadDeckPage(userId, choice, wanted, today);
-    expect(page.number).toBe(Math.min(wanted, Math.ceil(found.length / 50)));
+    expect(page.number).toBe(Math.min(wanted, Math.ceil(found.length / cardsPerPage)));
     expect(loaded).toEqual({ tally, cards: listed.slice(page.start, page.end) });
   }
   expect(selectedStudy(noneDue, await loadSelection(userId, choice, today), choice, today, '')).toEqual(

@@ -1,0 +1,111 @@
+// On a phone, the button at the bottom right is always the main action, and never a skip.
+import { expect, type Page } from '@playwright/test';
+import { byThumb } from '../../support/hands.ts';
+import { lessonBar, partEnd } from '../../support/lesson-page.ts';
+import { hydrated } from '../../support/scripts.ts';
+import { button, doStep } from '../../support/site/evening-steps.ts';
+import { test } from '../../support/test.ts';
+
+test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+
+const inEvening = { x: 250, y: 810 };
+const aboveTabs = { x: 250, y: 810 - 56 };
+
+/** The words of the button or link at the thumb's place. */
+const atThumb = (page: Page, place = inEvening): Promise<string | undefined> =>
+  page.evaluate(
+    ({ x, y }) => document.elementFromPoint(x, y)?.closest<HTMLElement>('a, button')?.firstChild?.textContent?.trim(),
+    place,
+  );
+
+/** Presses from within the page, since two taps at one place in a test's time would be a double tap. */
+async function pressThumb(page: Page, words: RegExp): Promise<void> {
+  await expect.poll(() => atThumb(page)).toMatch(words);
+  await page.evaluate(({ x, y }) => document.elementFromPoint(x, y)?.closest('button')?.click(), inEvening);
+}
+
+/** Presses the main button too early, then gives some answer and presses it again. */
+async function answer(page: Page, words: RegExp): Promise<void> {
+  const text = page.locator('[data-lesson-text]');
+  const position = await lessonBar(page).getByRole('status').first().innerText();
+  await pressThumb(page, words);
+  await expect(text.getByText(/^(Choose (an|the)|Use the arrows|Type a number,)/)).toBeInViewport();
+  const control = text.locator('input:focus, button:focus');
+  if (await control.getAttribute('inputmode')) await control.fill('1');
+  else await byThumb(page, control);
+  await pressThumb(page, words);
+  await expect.poll(() => atThumb(page)).toBe('Continue');
+  await expect(lessonBar(page).getByRole('status').first()).toHaveText(position);
+}
+
+async function readLesson(page: Page, met: Set<string>): Promise<void> {
+  const kinds = [
+    ['question', '[data-question=open]:visible'],
+    ['prediction', '[data-demo] form:visible'],
+    ['card', '.recall-card > details:not([open]):visible'],
+  ] as const;
+  await expect(lessonBar(page).getByRole('button').last()).toBeVisible();
+  for (let screens = 0; !(await partEnd(page).isVisible()); screens += 1) {
+    expect(screens, 'the lesson ends').toBeLessThan(80);
+    const counts = await Promise.all(kinds.map(([, selector]) => page.locator(selector).count()));
+    const kind = kinds.find((_, at) => counts[at])?.[0] ?? 'text';
+    met.add(kind);
+    if (kind === 'question') await answer(page, /^Check$/);
+    else if (kind === 'prediction') await answer(page, /^Show what happens$/);
+    else await pressThumb(page, kind === 'card' ? /^Show answer$/ : /^Continue$/);
+  }
+}
+
+async function gradeCards(page: Page, met: Set<string>): Promise<void> {
+  await hydrated(button(page, /^Show answer/));
+  await expect(button(page, /^Undo/)).toBeHidden();
+  for (let cards = 0; await button(page, /^Show answer/).isVisible(); cards += 1) {
+    expect(cards, 'the cards end').toBeLessThan(80);
+    await pressThumb(page, /^Show answer$/);
+    await expect(page.getByRole('group', { name: 'How well did you know it?' })).toHaveText(
+      /^(\D+\d? ?in \d+ [a-z]+){4}$/,
+    );
+    await pressThumb(page, /^Good/);
+    met.add('grade');
+  }
+}
+
+test('the thumb does a whole evening in one place, and skips nothing', async ({ page }) => {
+  test.slow();
+  await page.goto('/plan');
+  await byThumb(page, button(page, /^Plan my evenings/));
+  await hydrated(button(page, /^Start/));
+  await byThumb(page, button(page, /^Start/));
+  await page.waitForURL((url) => url.pathname !== '/');
+  const met = new Set<string>();
+  for (let path = new URL(page.url()).pathname; path !== '/'; path = new URL(page.url()).pathname) {
+    const before = page.url();
+    if (path.startsWith('/lessons/')) await readLesson(page, met);
+    else if (path === '/review') await gradeCards(page, met);
+    else await doStep(page, byThumb, path);
+    const last = page.url();
+    await pressThumb(page, /^(Next: |Finish the evening)/);
+    await page.waitForURL((url) => url.href !== before && url.href !== last);
+  }
+  expect([...met].sort()).toEqual(['card', 'grade', 'prediction', 'question', 'text']);
+});
+
+test('outside an evening the main button is above the tabs, and the end of the page is above it', async ({ page }) => {
+  for (const [address, words] of [
+    ['/review', /^Start with/],
+    ['/quiz', /^Start$/],
+    ['/quiz?n=5&kind=drills', /^Check$/],
+    ['/quiz/history', /^Check$/],
+    ['/quiz/placement', /^Next$/],
+  ] as const) {
+    await page.goto(address);
+    expect(await atThumb(page, aboveTabs), address).toMatch(words);
+    const hidden = await page.evaluate(() => {
+      scrollTo(0, document.body.scrollHeight);
+      const end = document.querySelector('main')!.getBoundingClientRect().bottom;
+      return end - document.querySelector('[data-bottom-bar]')!.getBoundingClientRect().top;
+    });
+    expect(hidden, address).toBeLessThanOrEqual(0);
+    expect(await atThumb(page, aboveTabs), address).toMatch(words);
+  }
+});
