@@ -67,7 +67,8 @@ test.each([
     [answer(true, 1), answer(true, 1), answer(false, 1)],
     'You guessed 3 times and were right twice. You know more than you think.',
   ],
-  [[answer(false, 1), answer(true, 2)], 'You were not certain of any answer in this round.'],
+  [[answer(false, 1), answer(true, 2)], 'You marked no answer as certain in this round.'],
+  [[answer(false, 0), answer(true, 0)], ''],
 ])('certainty is told truly (%#)', (answers, words) => {
   expect(certaintyWords(of(...answers))).toBe(words);
 });
