@@ -22,7 +22,7 @@ export async function readByViewer(): Promise<readonly string[]> {
 
 function QuizPage({ children }: { children: ReactNode }): ReactNode {
   return (
-    <article className="page max-w-[44rem]">
+    <article className="page">
       <CardsHead mode="/quiz" />
       {children}
     </article>
@@ -45,7 +45,7 @@ export async function StartScreen({ kind = 'all', trouble }: StartProps): Promis
         hasRead={read.length > 0}
         kind={kind}
         lessons={allLessons().flatMap(({ slug, title }) =>
-          of.includes(slug) ? { id: `lesson-${slug}`, title, href: `/lessons/${slug}` } : [],
+          of.includes(slug) ? { id: slug, title, href: `/lessons/${slug}` } : [],
         )}
         drills={drills.map(({ id, title }) => ({ id, title, href: drillAddress(id) }))}
         histories={questionsOf('all', 'histories').map(({ id, quiz }) => ({

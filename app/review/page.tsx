@@ -14,7 +14,7 @@ export default async function ReviewPage({ searchParams }: { searchParams: Promi
   // Without the database, the browser can still review its copy of the deck.
   const data = await reviewData(query).catch((error: unknown) => void console.error(error));
   return (
-    <article className="page max-w-[44rem]">
+    <article className="page">
       <noscript>Cards need JavaScript.</noscript>
       <OnlineReview key={stringify(query)} query={stringify(query)} sent={data && { json: JSON.stringify(data) }} />
     </article>

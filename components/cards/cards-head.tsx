@@ -21,7 +21,7 @@ const modeClass =
 
 export function CardsHead({ mode }: { mode: (typeof modes)[number][0] }): ReactNode {
   return (
-    <header className="-mt-3 flex flex-wrap items-center gap-x-3 border-b border-line sm:gap-x-6">
+    <header className="-mt-2 flex flex-wrap items-center gap-x-3 border-b border-line sm:gap-x-6">
       <h1 className="font-serif text-2xl/11 font-[640] sm:text-[2rem]">Cards</h1>
       <nav aria-label="Mode" data-leads-away="" className="-mb-px flex self-end text-[0.9375rem]">
         {modes.map(([href, name]) => (

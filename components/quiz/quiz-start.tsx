@@ -1,12 +1,12 @@
+'use client';
 // Settings of a quiz round: what it asks, how many questions, the level and the clock. A plain form that leads to the
 // address of the round, so it needs no script. Below it, one drill or history can be picked.
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect } from 'react';
 import { DepthChoice } from '#components/plan/depth.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { Fold } from '#components/ui/fold.tsx';
 import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
 import { counts, type RoundKind, roundKinds } from '#lib/quiz/address.ts';
-import { FollowAnchor } from './follow-anchor.tsx';
 
 type Entry = { readonly id: string; readonly title: string; readonly href: string };
 
@@ -31,6 +31,11 @@ const option = 'flex min-h-11 items-center gap-2';
 const box = 'size-4 shrink-0 accent-accent';
 
 export function QuizStart({ hasRead, lessons, kind, drills, histories }: Props): ReactNode {
+  // Saved links name a drill in their anchor, such as `/drills#hot-row`, which the server never sees.
+  useEffect(() => {
+    const linked = drills.find(({ id }) => location.hash === `#${id}`);
+    if (linked) location.replace(linked.href);
+  }, [drills]);
   return (
     <>
       <p className="mt-4 font-serif text-lg leading-snug">
@@ -75,7 +80,6 @@ export function QuizStart({ hasRead, lessons, kind, drills, histories }: Props):
         <Links heading="Pick one drill" entries={drills} />
         <Links heading="Pick one history" entries={histories} />
       </div>
-      <FollowAnchor targets={Object.fromEntries(drills.map(({ id, href }) => [id, href]))} />
     </>
   );
 }
@@ -85,7 +89,7 @@ function Links({ heading, entries }: { heading: string; entries: readonly Entry[
     <Fold heading={heading} note={entries.length}>
       <ul className="gap-x-6 pb-3 sm:columns-2">
         {entries.map(({ id, title, href }) => (
-          <li key={id} id={id} className="break-inside-avoid">
+          <li key={id} className="break-inside-avoid">
             <a href={href} className="flex min-h-11 items-center py-1">
               {title}
             </a>

@@ -34,7 +34,7 @@ const question = (id: string, lesson: string, more: Partial<Quiz> = {}): RoundQu
   history: null,
 });
 const questions = [question('a', 'one'), question('b', 'two'), question('c', 'one')];
-const answer = (correct: boolean, sureness: 1 | 2 | 3 = 2): RoundAnswer => ({
+const answer = (correct: boolean, sureness: RoundAnswer['sureness'] = 2): RoundAnswer => ({
   id: 'x',
   given: [correct ? 0 : 1],
   sureness,

@@ -7,7 +7,7 @@ export const metadata: Metadata = { title: 'Cards', robots: { index: false } };
 /** The service worker shows this page for /review when the server does not answer. */
 export default function OfflineReviewPage(): ReactNode {
   return (
-    <article className="page max-w-[44rem]">
+    <article className="page">
       <StoredReview />
     </article>
   );

@@ -19,7 +19,7 @@ export default async function PlacementPage(): Promise<ReactNode> {
   const first = who ? await placementAnswers(who.id) : [];
   const open = placement.map(({ quiz }) => quiz).filter((id) => !first.some(({ quizId }) => quizId === id));
   return (
-    <article className="page max-w-[44rem]">
+    <article className="page">
       <PageHeader title="Skip what you know" />
       <noscript>
         <p className="mb-10">The placement test needs JavaScript.</p>

@@ -113,7 +113,7 @@ export default async function DeckPage({ searchParams }: { searchParams: Promise
 
 function NoDeck({ children }: { children: ReactNode }) {
   return (
-    <article className="page max-w-[44rem]">
+    <article className="page">
       <DeckTools />
       <PageHeader title="Your deck">{children}</PageHeader>
       <EmptyDeck starter={recallTable().map(({ id }) => id)} />

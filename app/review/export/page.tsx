@@ -14,7 +14,7 @@ export const dynamic = 'force-dynamic';
 export default async function ExportPage(): Promise<ReactNode> {
   const who = await viewer();
   return (
-    <article className="page max-w-[48rem]">
+    <article className="page">
       <DeckTools />
       <PageHeader title="Export" />
       {who ? (

@@ -11,7 +11,7 @@ export const metadata: Metadata = {
 
 export default function ImportPage(): ReactNode {
   return (
-    <article className="page max-w-[48rem]">
+    <article className="page">
       <DeckTools />
       <PageHeader title="Import">
         <p>

@@ -36,7 +36,7 @@ export default async function StatisticsPage(): Promise<ReactNode> {
   if (!statistics) return <NothingYet />;
   const { forecast, days, reviews, hardest, fit } = statistics;
   return (
-    <article className="page max-w-[48rem]">
+    <article className="page">
       <NewDay today={today} />
       <DeckTools />
       <PageHeader title={title} />
@@ -52,7 +52,7 @@ export default async function StatisticsPage(): Promise<ReactNode> {
 
 function NothingYet(): ReactNode {
   return (
-    <article className="page max-w-[48rem]">
+    <article className="page">
       <DeckTools />
       <PageHeader title={title}>
         <p>Study your first cards. This page then shows when they return and how many you remember.</p>

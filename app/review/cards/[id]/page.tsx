@@ -45,7 +45,7 @@ export default async function CardPage({ params }: { params: Promise<{ id: strin
   // The server renders the Markdown, so the browser does not load the library.
   const Text = card.own ? OwnText : CardText;
   return (
-    <article className="page max-w-[48rem]">
+    <article className="page">
       <DeckTools />
       <PageHeader title={card.own ? 'Your card' : 'Card'} />
       <section aria-label="Question" className="border-t border-ink pt-6 font-serif text-2xl leading-snug font-[560]">
