@@ -67,13 +67,13 @@ export function StoryPicture({ story, until = 1, asks = false, label }: Props): 
         >
           <Hatch id={hatch} />
           {labels.map((one, at) => one.pointsTo !== null && <Leader key={at} label={one} to={one.pointsTo} />)}
+          {cursor?.flights.map((flight, at) => (
+            <FlightShape key={at} flight={flight} />
+          ))}
           {bars.filter((bar) => !isBelief(bar)).map(draw)}
           {bars.filter(isBelief).map(draw)}
           {arrows.map((arrow, at) => (
             <ArrowShape key={at} arrow={arrow} />
-          ))}
-          {cursor?.flights.map((flight, at) => (
-            <FlightShape key={at} flight={flight} />
           ))}
           {faults.map((fault, at) => (
             <FaultShape key={at} {...fault} />
@@ -123,7 +123,7 @@ function Leader({ label: { x, y, hue }, to }: { label: StoryLabel; to: number })
 
 function Cursor({ x, lanes }: { x: number; lanes: readonly StoryLane[] }): ReactNode {
   const [top, bottom] = [(lanes[0]?.y ?? 0) - 16, lanes.at(-1)?.y];
-  return <line x1={percent(x)} x2={percent(x)} y1={top} y2={bottom} stroke="var(--accent)" strokeWidth={2} />;
+  return <line x1={percent(x)} x2={percent(x)} y1={top} y2={bottom} stroke="var(--ink)" strokeWidth={1.5} />;
 }
 
 function LaneName({ lane: { name, number, hue, y, nameY } }: { lane: StoryLane }): ReactNode {
@@ -189,18 +189,25 @@ const maxFlightLines = 2;
 
 /** It keeps its height with any number of messages. */
 function InFlight({ words }: { words: readonly string[] }): ReactNode {
-  const more = words.length - maxFlightLines;
   return (
-    <div className="h-8 text-xs leading-4 text-muted">
-      {words.slice(0, maxFlightLines).map((line, at) => (
-        <p key={line} className="flex items-center gap-1 whitespace-nowrap">
-          <svg width="14" height="12" viewBox="-7 -6 14 12" aria-hidden="true" className="shrink-0">
+    <div className="flex h-8 gap-1 text-xs leading-4 whitespace-nowrap text-muted">
+      {words.length > 0 && (
+        <>
+          <svg width="14" height="16" viewBox="-7 -8 14 16" aria-hidden="true" className="shrink-0">
             <Envelope colour="currentColor" />
           </svg>
-          <span className="truncate">{line}</span>
-          {more > 0 && at === maxFlightLines - 1 && <span className="ml-auto">and {more} more</span>}
-        </p>
-      ))}
+          <p className="mr-1">
+            {words.length > maxFlightLines ? `${maxFlightLines} of ${words.length}` : 'on the way'}
+          </p>
+        </>
+      )}
+      <div className="min-w-0 text-ink">
+        {words.slice(0, maxFlightLines).map((line) => (
+          <p key={line} className="truncate">
+            {line}
+          </p>
+        ))}
+      </div>
     </div>
   );
 }
