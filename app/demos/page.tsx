@@ -54,7 +54,7 @@ export default async function DemosPage({ searchParams }: { searchParams: Promis
   return (
     <article className="page page-wide">
       <PageHeader title="Demos">
-        <p>Step through a simulated lock, choose what happens next, or search for a failure.</p>
+        <p>Step through a simulated lock, and try to break it.</p>
       </PageHeader>
       <div className="grid items-start gap-x-16 gap-y-10 lg:grid-cols-[minmax(0,2fr)_minmax(0,3fr)]">
         <div className="grid gap-y-8">

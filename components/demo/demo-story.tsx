@@ -14,7 +14,7 @@ export function DemoStoryFigure({ story, ...caption }: Props): ReactNode {
         <StoryPicture story={story.picture} />
       ) : (
         <div data-story="" className="mb-3">
-          <Crowd picture={story.picture} cursor={story.picture.steps} label={story.title} isSimple />
+          <Crowd picture={story.picture} cursor={story.picture.steps} label={story.title} />
         </div>
       )}
     </StoryFigure>

@@ -87,7 +87,7 @@ function Run({ story, step, at, go }: RunProps): ReactNode {
   return (
     <div ref={box} className="scroll-my-3">
       {story.kind === 'crowd' ? (
-        <Crowd picture={story.picture} cursor={cursor} label={label} isSimple />
+        <Crowd picture={story.picture} cursor={cursor} label={label} />
       ) : (
         <TwoRequests story={story.picture} until={cursor} label={label} />
       )}

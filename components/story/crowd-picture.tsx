@@ -5,16 +5,15 @@ import { memo, type ReactNode } from 'react';
 import { type CrowdPicture, type CrowdRow, soldAt } from '#lib/story/crowd.ts';
 
 const gap = 14;
+const rowHeight = 4;
 
-type Props = { picture: CrowdPicture; cursor: number; label: string; isSimple?: boolean };
+type Props = { picture: CrowdPicture; cursor: number; label: string };
 
-/** `isSimple` fits a phone, has no times, and hides everything after the current moment. */
-export function Crowd({ picture, cursor, label, isSimple = false }: Props): ReactNode {
-  const row = isSimple ? 4 : 6;
+export function Crowd({ picture, cursor, label }: Props): ReactNode {
   const sold = soldAt(picture, cursor);
   const requests = picture.groups.reduce((sum, { rows }) => sum + rows.length, 0);
   const second = picture.writes[1];
-  const height = picture.groups.reduce((sum, { rows }) => sum + gap + rows.length * row, 0);
+  const height = picture.groups.reduce((sum, { rows }) => sum + gap + rows.length * rowHeight, 0);
   return (
     <div>
       <Tally
@@ -23,26 +22,19 @@ export function Crowd({ picture, cursor, label, isSimple = false }: Props): Reac
         isOver={cursor === picture.steps}
       />
       <div className="mt-4 flex border-y border-line py-2">
-        <Names picture={picture} height={height} row={row} />
-        <svg
-          role="img"
-          aria-label={label}
-          height={height + (isSimple ? 0 : 18)}
-          className="block min-w-0 flex-1 font-sans"
-        >
+        <Names picture={picture} height={height} />
+        <svg role="img" aria-label={label} height={height} className="block min-w-0 flex-1 font-sans">
           {second !== undefined && second <= cursor && (
             <svg x={place(picture, second)} y={0} width="100%" height={height} overflow="hidden" aria-hidden="true">
               <rect x={0} y={0} width="100%" height={height} fill="var(--broken-soft)" />
               <line x1={1} x2={1} y1={0} y2={height} stroke="var(--broken)" strokeWidth={2} />
             </svg>
           )}
-          <Rows picture={picture} height={height} row={row} isSimple={isSimple} />
-          {(!isSimple || cursor < picture.steps) && (
-            <Veil picture={picture} cursor={cursor} height={height} row={row} isSimple={isSimple} />
-          )}
+          <Rows picture={picture} />
+          {cursor < picture.steps && <Veil picture={picture} cursor={cursor} height={height} />}
         </svg>
       </div>
-      <Legend lock={picture.locks > 0} more={!isSimple || sold > 1} />
+      <Legend lock={picture.locks > 0} more={sold > 1} />
     </div>
   );
 }
@@ -63,39 +55,26 @@ function place(picture: CrowdPicture, step: number): string {
   return `${(1.5 + (97 * step) / Math.max(1, picture.steps)).toFixed(2)}%`;
 }
 
-type Size = { picture: CrowdPicture; height: number; row: number };
+type Size = { picture: CrowdPicture; height: number };
 
 /** The middle of each request's row. */
-function linesOf({ groups }: CrowdPicture, height: number): readonly number[] {
+function linesOf({ groups }: CrowdPicture): readonly number[] {
   let top = 0;
   return groups.flatMap(({ rows }) => {
     const from = top + gap / 2;
-    top += gap + rows.length * height;
-    return rows.map((_, at) => from + (at + 0.5) * height);
+    top += gap + rows.length * rowHeight;
+    return rows.map((_, at) => from + (at + 0.5) * rowHeight);
   });
 }
 
-const Rows = memo(function Rows({ picture, height, row: size, isSimple }: Size & { isSimple: boolean }) {
-  const lines = linesOf(picture, size);
+const Rows = memo(function Rows({ picture }: { picture: CrowdPicture }) {
+  const lines = linesOf(picture);
   return (
     <>
       {picture.groups
         .flatMap(({ rows }) => rows)
         .map((row, at) => (
           <Row key={row.id} row={row} y={lines[at] as number} picture={picture} />
-        ))}
-      {!isSimple &&
-        picture.ticks.map(({ step, at }) => (
-          <text
-            key={step}
-            x={place(picture, step)}
-            y={height + 14}
-            textAnchor={step === 0 ? 'start' : step === picture.steps ? 'end' : 'middle'}
-            fontSize={11}
-            fill="var(--muted)"
-          >
-            {at} ms
-          </text>
         ))}
     </>
   );
@@ -136,13 +115,13 @@ function Row({ row, y, picture }: { row: CrowdRow; y: number; picture: CrowdPict
 }
 
 /** The names have their own column, so that the line of the current moment does not cross them. */
-function Names({ picture, height, row }: Size) {
+function Names({ picture, height }: Size) {
   let top = 0;
   return (
     <div aria-hidden="true" className="relative w-15 shrink-0 sm:w-20" style={{ height }}>
       {picture.groups.map(({ name, rows }) => {
-        const y = top + (gap + rows.length * row) / 2;
-        top += gap + rows.length * row;
+        const y = top + (gap + rows.length * rowHeight) / 2;
+        top += gap + rows.length * rowHeight;
         return (
           <span
             key={name}
@@ -157,15 +136,14 @@ function Names({ picture, height, row }: Size) {
   );
 }
 
-function Veil({ picture, cursor, height, row, isSimple }: Size & { cursor: number; isSimple: boolean }) {
+function Veil({ picture, cursor, height }: Size & { cursor: number }) {
   const x = place(picture, cursor);
   return (
     <svg x={x} y={0} width="100%" height={height} overflow="hidden" aria-hidden="true">
-      <rect x={3} y={0} width="100%" height={height} fill="var(--paper)" opacity={isSimple ? 1 : 0.55} />
-      {isSimple &&
-        linesOf(picture, row).map((y) => (
-          <line key={y} x1={3} x2="100%" y1={y} y2={y} stroke="var(--line)" strokeWidth={1} />
-        ))}
+      <rect x={3} y={0} width="100%" height={height} fill="var(--paper)" />
+      {linesOf(picture).map((y) => (
+        <line key={y} x1={3} x2="100%" y1={y} y2={y} stroke="var(--line)" strokeWidth={1} />
+      ))}
       <line x1={3} x2={3} y1={0} y2={height} stroke="var(--ink)" strokeWidth={1} />
     </svg>
   );

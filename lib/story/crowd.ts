@@ -1,7 +1,7 @@
 // The picture of a run with many clients, which have no room for lanes. Each request is one thin row that shows when it
 // read, when its write was accepted, and how it ended. Positions are counted in steps, since everything happens within
 // a few milliseconds.
-import { chronicle, type Ms, type NodeId, type Scenario, type Trace } from '#lib/lock/index.ts';
+import { chronicle, type NodeId, type Scenario, type Trace } from '#lib/lock/index.ts';
 
 /** A run with more clients than this is shown as a crowd. */
 export const maxLaneClients = 8;
@@ -20,7 +20,6 @@ export type CrowdRow = {
 export type CrowdPicture = {
   readonly steps: number;
   readonly groups: readonly { readonly name: string; readonly rows: readonly CrowdRow[] }[];
-  readonly ticks: readonly { readonly step: number; readonly at: Ms }[];
   readonly writes: readonly number[];
   readonly locks: number;
 };
@@ -53,26 +52,9 @@ export function crowdOf(trace: Trace, scenario: Scenario): CrowdPicture {
   return {
     steps: trace.steps.length,
     groups: Object.entries(groups).map(([name, ids]) => ({ name, rows: ids.map(row) })),
-    ticks: ticksOf(trace),
     writes: writes.map(({ step }) => step + 1),
     locks: Object.keys(trace.start.nodes).filter((id) => id !== 'store' && !scenario.clients[id]).length,
   };
-}
-
-/** Times for the start, the end, and as many moments between them as there is room for. */
-function ticksOf(trace: Trace): { step: number; at: Ms }[] {
-  const steps = trace.steps.length;
-  const ticks = [{ step: 0, at: trace.start.now.$at }];
-  // The texts at both ends are not centred, so they need more room.
-  const apart = (from: number, to: number) => (to - from) / steps > (from === 0 || to === steps ? 0.17 : 0.11);
-  trace.steps.forEach(({ at: { $at: at } }, index) => {
-    const before = ticks.at(-1);
-    if (before?.at !== at && apart(before?.step ?? 0, index + 1) && apart(index + 1, steps)) {
-      ticks.push({ step: index + 1, at });
-    }
-  });
-  const end = trace.steps.at(-1);
-  return end ? [...ticks, { step: steps, at: end.at.$at }] : ticks;
 }
 
 /** How many tickets are sold after this number of steps. */

@@ -86,7 +86,7 @@ export function layOutWithPlaces(run: StoryRun): { readonly story: Story; placeO
         ...label,
         width: inEm(widthOf(label.text, label.isEnding)),
         shift: inEm(shift),
-        y: y + (row === null ? 0 : (lane === storeLane ? 1 : -1) * rowOffset(height, row)),
+        y: y + (row === null ? 0 : lane === storeLane ? rowOffset(height, row) + 2 : -rowOffset(height, row)),
         pointsTo: row === null ? null : laneOf(lane).y,
       };
     }),

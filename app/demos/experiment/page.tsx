@@ -1,7 +1,6 @@
-// Any experiment: the address contains the lock, its clients and the faults. The matrix and the levels link here. An
+// Any experiment: the address contains the lock, its clients and the faults. The matrix and the puzzles link here. An
 // experiment from the matrix shows the result there and a link back to its row.
 import type { Metadata } from 'next';
-import Link from 'next/link';
 import { ExperimentAtFullWidth } from '#components/demo/demo-page.tsx';
 import { AimedLink } from '#components/ui/aimed-link.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
@@ -30,7 +29,8 @@ export default async function ExperimentPage({ searchParams }: Props) {
             <>
               <AimedLink href="/demos">Demos</AimedLink>
               <span aria-hidden="true"> / </span>
-              <Link href={cell.address}>Back to this row of the matrix</Link>
+              {/* A page load makes the row the `:target`, which unfolds the matrix on a phone. */}
+              <a href={cell.address}>Back to this row of the matrix</a>
             </>
           }
           title={
@@ -47,10 +47,7 @@ export default async function ExperimentPage({ searchParams }: Props) {
         </PageHeader>
       ) : (
         <PageHeader eyebrow={<AimedLink href="/demos">Demos</AimedLink>} title="Your own experiment">
-          <p>
-            Each client adds one to a shared number under the lock you choose. Change the settings, make the moves
-            yourself, or search for a run that breaks the lock.
-          </p>
+          <p>Each client adds one to a shared number, under the lock that you choose.</p>
         </PageHeader>
       )}
       <ExperimentAtFullWidth

@@ -1,10 +1,13 @@
 // How to explain the matrix in an interview, and what it is based on. The lengths come from the experiment itself.
+import { Panel } from '#components/demo/player/panels.tsx';
 import { MATRIX_FAULTS, type MatrixFault, matrixRows, USUAL } from '#lib/lock/index.ts';
 
 export function Guide() {
   return (
     <div className="prose">
-      <h2 id="guide">How to read it in an interview</h2>
+      <h2 id="guide" className="mt-0!">
+        How to read it in an interview
+      </h2>
       <p>
         Read along a row. Start with <em>One holder at a time</em>: a pause breaks every lock that can expire, because a
         paused client cannot notice that its time is up. Fencing does not change that. The semaphore has two permits, so
@@ -47,34 +50,35 @@ const meanings: { readonly [trouble in MatrixFault]: string } = {
 
 export function Bounds() {
   return (
-    <div className="prose">
-      <h2 id="bounds">What was searched</h2>
-      <p>
-        {clients === 2 ? 'Two' : clients} clients each add one to a number: acquire, read, work for {hold} ms, check the
-        lease, write, release. A lease lasts {ttl} ms and needs no renewal for such short work, and every message takes
-        1 ms. The column’s fault happens at most once, at any step. “With fencing” means that the store checks and
-        records the token on reads and writes. The search tries the moves in every order, but only at the earliest and
-        latest time of each move. With “data outside”, a database’s sessions end after being idle for one lease, and its
-        tokens come from a counter.
-      </p>
-      <dl className="grid grid-cols-[auto_1fr] gap-x-6 gap-y-1 font-sans text-[0.9375rem]">
-        {MATRIX_FAULTS.map((trouble) => (
-          <div key={trouble} className="col-span-2 grid grid-cols-subgrid border-b border-line py-1.5">
-            <dt className="font-medium">{trouble}</dt>
-            <dd>{meanings[trouble]}</dd>
-          </div>
-        ))}
-      </dl>
-      <p>Some rows differ from this experiment:</p>
-      <ul>
-        {matrixRows()
-          .filter(({ legend }) => legend !== null)
-          .map(({ row, title, legend }) => (
-            <li key={row}>
-              <strong>{title}.</strong> {legend}
-            </li>
+    <Panel title="What was searched">
+      <div id="bounds" className="prose">
+        <p>
+          {clients === 2 ? 'Two' : clients} clients each add one to a number: acquire, read, work for {hold} ms, check
+          the lease, write, release. A lease lasts {ttl} ms and needs no renewal for such short work, and every message
+          takes 1 ms. The column’s fault happens at most once, at any step. “With fencing” means that the store checks
+          and records the token on reads and writes. The search tries the moves in every order, but only at the earliest
+          and latest time of each move. With “data outside”, a database’s sessions end after being idle for one lease,
+          and its tokens come from a counter.
+        </p>
+        <dl className="grid grid-cols-[auto_1fr] gap-x-6 gap-y-1 font-sans text-[0.9375rem]">
+          {MATRIX_FAULTS.map((trouble) => (
+            <div key={trouble} className="col-span-2 grid grid-cols-subgrid border-b border-line py-1.5">
+              <dt className="font-medium">{trouble}</dt>
+              <dd>{meanings[trouble]}</dd>
+            </div>
           ))}
-      </ul>
-    </div>
+        </dl>
+        <p>Some rows differ from this experiment:</p>
+        <ul>
+          {matrixRows()
+            .filter(({ legend }) => legend !== null)
+            .map(({ row, title, legend }) => (
+              <li key={row}>
+                <strong>{title}.</strong> {legend}
+              </li>
+            ))}
+        </ul>
+      </div>
+    </Panel>
   );
 }

@@ -11,8 +11,10 @@ export function Matrix({ property }: { property: PropertyId }) {
     <article className="page page-wide">
       <PageHeader eyebrow={<Link href="/demos">Demos</Link>} title="Every lock against every fault" />
       <MatrixTable property={property} rows={rowsFor(property)} troubles={MATRIX_FAULTS} />
-      <Guide />
-      <Bounds />
+      <div className="grid gap-x-16 gap-y-8 lg:grid-cols-2">
+        <Guide />
+        <Bounds />
+      </div>
     </article>
   );
 }

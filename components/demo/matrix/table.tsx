@@ -3,6 +3,7 @@
 // of the course. With it, the reader chooses fencing and order, and the address changes with them.
 import Link from 'next/link';
 import { useCallback, useEffect, useId, useState } from 'react';
+import { Button } from '#components/ui/button.tsx';
 import { addressOf, type CellMark, type MatrixLine, questions } from '#lib/demo/matrix-cell.ts';
 import {
   type Fencing,
@@ -24,8 +25,13 @@ type MatrixProps = {
   readonly troubles: readonly string[];
 };
 
+/** A phone shows this many locks, until the reader asks for all or follows a link to one. */
+const maxFirstLocks = 12;
+const foldedAway = 'max-sm:[@media(scripting:enabled)]:group-not-has-[:target]/matrix:hidden';
+
 export function MatrixTable({ property, rows, troubles }: MatrixProps) {
   const [view, look] = useView(troubles.length);
+  const [showsAll, setShowsAll] = useState(false);
   const { name = property, failure, takeaway } = questions.find(({ id }) => id === property) ?? {};
   const shown = sorted(rows, view);
   const asked = shown.filter((row) => onlyWhy(row) === null);
@@ -53,7 +59,7 @@ export function MatrixTable({ property, rows, troubles }: MatrixProps) {
           </ul>
         </nav>
       </details>
-      <table className="mb-10 w-full table-fixed border-collapse text-sm">
+      <table className="group/matrix peer mb-10 w-full table-fixed border-collapse text-sm">
         <caption className="sr-only">
           {name}: each lock against each fault, without and with fencing. Each cell links to its run.
         </caption>
@@ -72,11 +78,25 @@ export function MatrixTable({ property, rows, troubles }: MatrixProps) {
             ))}
           </tr>
         </thead>
-        {asked.map((row) => (
-          <Lock key={row.lock} row={row} view={view} troubles={troubles} property={name} />
+        {asked.map((row, at) => (
+          <Lock
+            key={row.lock}
+            isFolded={!showsAll && at >= maxFirstLocks}
+            row={row}
+            view={view}
+            troubles={troubles}
+            property={name}
+          />
         ))}
-        {idle.length > 0 && <Idle rows={idle} columns={troubles.length} />}
+        {idle.length > 0 && <Idle isFolded={!showsAll} rows={idle} columns={troubles.length} />}
       </table>
+      <Button
+        aria-expanded={showsAll}
+        onClick={() => setShowsAll(!showsAll)}
+        className="-mt-6 mb-10 w-full peer-has-[:target]:hidden sm:hidden [@media(scripting:none)]:hidden"
+      >
+        {showsAll ? 'Show fewer locks' : `Show all ${rows.length} locks`}
+      </Button>
     </>
   );
 }
@@ -207,7 +227,9 @@ function Lock({
   view,
   troubles,
   property,
+  isFolded,
 }: {
+  isFolded: boolean;
   row: MatrixLine;
   view: MatrixView;
   troubles: readonly string[];
@@ -216,7 +238,10 @@ function Lock({
   const lines = linesOf(row, view.fencing);
   const fencing = view.fencing === 'both' ? (['off', 'on'] as const) : [view.fencing];
   return (
-    <tbody id={row.lock} className={`border-b border-line target:bg-accent-soft ${belowHead}`}>
+    <tbody
+      id={row.lock}
+      className={`border-b border-line target:bg-accent-soft ${belowHead} ${isFolded ? foldedAway : ''}`}
+    >
       <tr className="sm:hidden">
         <th scope="rowgroup" colSpan={troubles.length + 1} className={`pt-3 text-left ${lockName}`}>
           {row.title}
@@ -267,10 +292,10 @@ function Reason({ why, columns }: { why: string; columns: number }) {
 }
 
 /** One row for all locks for which the question makes no sense. */
-function Idle({ rows, columns }: { rows: readonly MatrixLine[]; columns: number }) {
+function Idle({ rows, columns, isFolded }: { rows: readonly MatrixLine[]; columns: number; isFolded: boolean }) {
   const reasons = [...new Set(rows.map(onlyWhy))];
   return (
-    <tbody className="border-b border-line">
+    <tbody className={`border-b border-line ${isFolded ? foldedAway : ''}`}>
       {reasons.map((why) => (
         <tr key={why}>
           <td colSpan={columns + 1} className="py-3">

@@ -1,5 +1,6 @@
 // The buttons of the player, and a slider over all moments of the run. A button with nothing to do is `aria-disabled`
 // instead of `disabled`, which would drop the focus and the arrow keys.
+import type { ReactNode } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { speeds, useSpeed } from './playing-speed.ts';
 import { type DemoAction, type DemoState, isOver } from './use-demo.ts';
@@ -21,6 +22,7 @@ export function Controls({
   over,
   withNext = false,
   isHarmless = false,
+  children,
 }: {
   state: DemoState;
   send: (action: DemoAction) => void;
@@ -34,6 +36,8 @@ export function Controls({
   done?: boolean;
   /** Step has nothing to do. By default, the run decides. */
   over?: boolean | undefined;
+  /** Comes right after the slider. */
+  children?: ReactNode;
 }) {
   const { trace, cursor, running } = state;
   const last = trace.steps.length;
@@ -76,6 +80,7 @@ export function Controls({
         />
         <span className="w-17 text-right text-sm whitespace-nowrap text-muted tabular-nums">{at} ms</span>
       </label>
+      {children}
       {!withNext && <SpeedChoice />}
       {firstBreak && !withNext && !isHarmless && (
         <Button

@@ -79,16 +79,21 @@ export function DemoView(props: DemoViewProps): ReactNode {
           <div className={hasPoint ? 'invisible' : ''}>{summary}</div>
         </div>
         <div className="mt-3">
-          <Controls state={state} send={send} describe={moment} isHarmless={isHarmless} />
+          <Controls state={state} send={send} describe={moment} isHarmless={isHarmless}>
+            <p
+              role="status"
+              aria-live={running ? 'off' : 'polite'}
+              className="min-h-18 basis-full text-[0.9375rem] leading-6"
+            >
+              <span className="mr-1.5 text-muted tabular-nums">
+                {cursor} of {trace.steps.length}
+              </span>{' '}
+              {moment}
+            </p>
+          </Controls>
         </div>
-        <p role="status" aria-live={running ? 'off' : 'polite'} className="mt-2 min-h-12 text-[0.9375rem] leading-6">
-          <span className="mr-1.5 text-muted tabular-nums">
-            {cursor} of {trace.steps.length}
-          </span>{' '}
-          {moment}
-        </p>
         {isOfLesson && isToyTime(scenario) && !isCrowd(scenario) && (
-          <p className="text-sm text-muted">
+          <p className="mt-2 text-sm text-muted">
             A second in the picture is 1 ms in the steps{scenario.words?.earlierGrants && ', where tokens start at 1'}.
           </p>
         )}

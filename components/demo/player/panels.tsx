@@ -1,4 +1,5 @@
-// The panels beside a demo's picture. A phone folds them; a wide page has room for all.
+'use client';
+// The parts of a page beside its picture or table. A phone folds them; a wide page has room for all.
 import { type ReactNode, useId, useState } from 'react';
 
 const foldClass = 'flex min-h-11 items-center gap-2 font-medium text-accent';

@@ -12,15 +12,24 @@ test.describe('the list of demos', () => {
     await expect(begin.getByRole('link')).toHaveCount(3);
     const others = page.getByRole('navigation', { name: 'More to try' });
     for (const [name, address] of [
-      ['Break it', '/demos/break'],
-      ['Fix it', '/demos/fix'],
       ['The matrix', '/demos/matrix'],
       ['Your own experiment', '/demos/experiment'],
     ] as const) {
       await expect(others.getByRole('link', { name: new RegExp(`^${name}`) })).toHaveAttribute('href', address);
     }
+    await expect(others.getByRole('link')).toHaveCount(2);
     await begin.getByRole('link').first().press('Enter');
     await expect(page).toHaveURL('/demos/seat-14a');
+  });
+
+  test('is at most five screens of a phone, and unfolds the demos of a lesson', async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 844 });
+    await page.goto('/demos');
+    expect(await page.evaluate(() => document.documentElement.scrollHeight)).toBeLessThanOrEqual(5 * 844);
+    const list = page.getByRole('region', { name: 'All demos' });
+    await list.locator('summary').first().click();
+    await list.getByRole('link').first().click();
+    await expect(page.locator('[data-picture]')).toBeVisible();
   });
 
   test('is filtered by keyboard at once, and the filter is in the address', async ({ page }) => {
@@ -36,7 +45,7 @@ test.describe('the list of demos', () => {
     await expect(page).toHaveURL('/demos?lock=etcd&breaks=nothing');
     await list.getByRole('link', { name: 'Show all' }).press('Enter');
     await expect(page).toHaveURL('/demos');
-    await expect(list.getByRole('listitem')).toHaveCount(scenarios.length);
+    await expect(list.getByRole('listitem', { includeHidden: true })).toHaveCount(scenarios.length);
     await expect(page.getByRole('combobox', { name: 'Lock' })).toHaveValue('');
   });
 
@@ -44,7 +53,7 @@ test.describe('the list of demos', () => {
     const page = await (await browser.newContext({ javaScriptEnabled: false })).newPage();
     await page.goto('/demos?lock=constructor&use=<script>&breaks=a&breaks=b');
     const list = page.getByRole('region', { name: 'All demos' });
-    await expect(list.getByRole('listitem')).toHaveCount(scenarios.length);
+    await expect(list.getByRole('listitem', { includeHidden: true })).toHaveCount(scenarios.length);
     await page.getByRole('combobox', { name: 'Use case' }).selectOption('cron');
     await page.getByRole('button', { name: 'Show' }).click();
     await expect(page).toHaveURL(/\/demos\?.*use=cron/);

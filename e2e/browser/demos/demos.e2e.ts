@@ -52,7 +52,7 @@ test('the search finds the counterexample in a worker, and shows it', async ({ p
   await page.getByRole('button', { name: 'Show me' }).click();
   await expect(page.getByText(/This run: broken/).first()).toBeVisible();
   // The run plays where the reader can see it.
-  await expect(page.getByRole('region', { name: /timeline/ })).toBeInViewport({ ratio: 0.9 });
+  await expect(page.locator('[data-story]')).toBeInViewport({ ratio: 0.9 });
 });
 
 test('a search that finds nothing names its bounds', async ({ page }) => {
@@ -89,7 +89,8 @@ test('47 requests sell 47 tickets without a lock and one with it', async ({ page
     ['seat-14a', /47 tickets sold/],
     ['seat-14a-locked', /1 ticket sold/],
   ] as const) {
-    await page.goto(`/demos/${id}`);
+    await page.goto(`/demos/${id}?at=0`);
+    await expect(page.getByText('0 tickets sold')).toBeVisible();
     await page.getByRole('button', { name: 'Run', exact: true }).click();
     await expect(page.getByText(sold).first()).toBeVisible();
   }
@@ -189,6 +190,7 @@ for (const { id, searchOn = id } of new Set([...searched, ...ofEachLock])) {
     await ready(page);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(390);
     const heard = await hearSearches(page);
+    await page.getByRole('button', { name: 'Search for a failure' }).click();
     await page.getByRole('button', { name: 'Search for a counterexample' }).click();
     await expect.poll(heard).toEqual([traceHash(firstTrace(compile(scenarioById(searchOn) as Scenario)))]);
     // The page has compared it with its own hash, and would show a message here if they differed.

@@ -100,7 +100,8 @@ test('an experiment whose quiet run breaks nothing opens at the start of that ru
   await ready(page);
   expect(await momentOf(page)).toBe(0);
   await expect(page.getByText(/^No fault has happened yet\./)).toBeVisible();
-  expect(await page.getByRole('region', { name: /timeline/ }).evaluate((box) => box.scrollLeft)).toBe(0);
+  await expect(page.locator('[data-ending]')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Choose what happens next' }).click();
   await page.getByRole('button', { name: /^Pause A for 60 ms/ }).press('Enter');
   await expect(page.getByText('What goes wrong in this run: pause A for 60 ms.')).toBeVisible();
 });

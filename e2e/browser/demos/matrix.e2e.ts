@@ -91,6 +91,24 @@ test('fencing and order are chosen by keyboard, are in the address, and stay for
   await expect(page.getByLabel('Order', { exact: true })).toHaveValue('by-5');
 });
 
+test('a phone shows at most five screens before “Show all”, and a link to a later lock unfolds it', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  for (const address of ['/demos/matrix/one-believer', '/demos/matrix/nobody-stuck', '/demos/matrix']) {
+    await page.goto(address);
+    expect(await page.evaluate(() => document.documentElement.scrollHeight), address).toBeLessThanOrEqual(5 * 844);
+  }
+  const last = page.locator('tbody#queue');
+  await expect(last).toBeHidden();
+  const all = page.getByRole('button', { name: /^Show all \d+ locks/ });
+  await hydrated(all);
+  await all.click();
+  await last.getByRole('link').first().click();
+  await page.getByRole('link', { name: 'Back to this row of the matrix' }).click();
+  await expect(last).toBeInViewport();
+});
+
 test.describe('on a phone, without script', () => {
   test.use({ viewport: { width: 390, height: 844 }, javaScriptEnabled: false });
 

@@ -1,7 +1,16 @@
-// Lays out the demos of every lesson and use case on a phone, and measures what the browser has drawn.
-import { expect } from '@playwright/test';
+// Lays out the pictures of lessons, demos, puzzles and stored runs on a phone, and measures what the browser has drawn.
+import { expect, type Page } from '@playwright/test';
+import { breakPuzzles } from '#content/puzzles/index.ts';
+import { scenarios } from '#content/scenarios/index.ts';
+import { toQuery } from '#lib/demo/demo-url.ts';
+import { questions } from '#lib/demo/matrix-cell.ts';
+import { isCrowd } from '#lib/demo/story.ts';
+import { compile, replay } from '#lib/lock/index.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
+import { rowsFor } from '#lib/node/course/matrix/answers.ts';
 import { allUseCases } from '#lib/node/course/use-cases.ts';
+import { verdictOn } from '#lib/puzzles/judgement.ts';
+import { slow } from '#lib/testing/sweep.fixture.ts';
 import { test } from '../../support/test.ts';
 
 const phone = { width: 390, height: 844 };
@@ -31,7 +40,7 @@ function faultsOf(stories: Element[], limit: number): string[] {
       for (const box of range.getClientRects()) parts.push({ text: textContent, box, px });
     }
     const labels = parts.filter(({ px }) => px < 20);
-    const mark = story.querySelector('[data-ending]')?.getBoundingClientRect();
+    const mark = story.querySelector('[data-mark]')?.getBoundingClientRect();
     const faults = [
       ...(parts.length < 4 ? ['has no labels'] : []),
       ...(whole.height > limit ? [`is ${whole.height} px high`] : []),
@@ -45,32 +54,64 @@ function faultsOf(stories: Element[], limit: number): string[] {
         ...labels.slice(0, at).flatMap((other) => (overlap(box, other.box) ? `has “${text}” on “${other.text}”` : [])),
       ]),
     ];
-    return faults.map((fault) => `${story.closest<HTMLElement>('[data-demo]').dataset.demo} ${fault}`);
+    return faults.map((fault) => `${story.closest<HTMLElement>('[data-demo]')?.dataset.demo ?? ''} ${fault}`);
   });
 }
 
 // The server draws the stories, so one page can show the others in turn, without scripts.
-test('at 390 px every demo is whole on one screen, no labels overlap, and nothing scrolls sideways', async ({
-  page,
-}) => {
+test.beforeEach(async ({ page }) => {
   await page.setViewportSize(phone);
   await page.route('**/*.js', (route) => route.abort());
   await page.goto(pages[0].address);
   await page.evaluate(() => Promise.all([...document.fonts].map((font) => font.load().catch(() => null))));
-  for (const { address, demos } of pages) {
-    const isWide = await page.evaluate(
-      (html) => {
-        document
-          .querySelector('main')
-          .replaceWith(new DOMParser().parseFromString(html, 'text/html').querySelector('main'));
-        for (const fold of document.querySelectorAll('details')) fold.open = true;
-        return document.documentElement.scrollWidth > innerWidth;
-      },
-      await (await page.request.get(address)).text(),
-    );
-    const stories = page.locator('[data-demo-story]');
-    expect(await stories.count(), address).toBe(demos.length);
-    expect.soft(await stories.evaluateAll(faultsOf, maxHeight), address).toEqual([]);
-    expect.soft(isWide, `${address} scrolls sideways`).toBe(false);
+});
+
+async function expectWhole(page: Page, address: string, selector: string, count: number): Promise<void> {
+  const isWide = await page.evaluate(
+    (html) => {
+      document
+        .querySelector('main')
+        .replaceWith(new DOMParser().parseFromString(html, 'text/html').querySelector('main'));
+      for (const fold of document.querySelectorAll('details')) fold.open = true;
+      return document.documentElement.scrollWidth > innerWidth;
+    },
+    await (await page.request.get(address)).text(),
+  );
+  const stories = page.locator(selector);
+  expect.soft(await stories.count(), address).toBe(count);
+  expect.soft(await stories.evaluateAll(faultsOf, maxHeight), address).toEqual([]);
+  expect.soft(isWide, `${address} scrolls sideways`).toBe(false);
+}
+
+test('at 390 px every demo is whole on one screen, no labels overlap, and nothing scrolls sideways', async ({
+  page,
+}) => {
+  for (const { address, demos } of pages) await expectWhole(page, address, '[data-demo-story]', demos.length);
+});
+
+test('so is the picture on the page of every demo', async ({ page }) => {
+  for (const { id } of scenarios.filter((scenario) => !isCrowd(scenario))) {
+    await expectWhole(page, `/demos/${id}`, '[data-story]', 1);
   }
 });
+
+test('so is every puzzle, at its start and one step before the end of its shortest break', slow, async ({ page }) => {
+  test.slow();
+  for (const puzzle of breakPuzzles) {
+    const system = compile(puzzle.scenario);
+    const verdict = verdictOn(puzzle);
+    const script = verdict.kind === 'violated' ? verdict.script.slice(0, -1) : [];
+    for (const query of ['', toQuery(system, replay(system, script), script.length)]) {
+      await expectWhole(page, `/demos/break/${puzzle.id}${query}`, '[data-story]', 1);
+    }
+  }
+});
+
+for (const { id, name } of questions) {
+  test(`so is every run of the matrix that breaks “${name}”`, slow, async ({ page }) => {
+    test.slow();
+    for (const mark of rowsFor(id).flatMap(({ off, on }) => [...off, ...on])) {
+      if (mark.kind === 'broken') await expectWhole(page, mark.href, '[data-story]', 1);
+    }
+  });
+}
