@@ -57,21 +57,26 @@ export function PuzzleMore({ puzzle, run: { system, state, send }, par, claim, l
             Redo
           </Button>
         </Part>
-        <Part title="Program">
-          <ProgramPane scenario={scenario} world={world} />
-        </Part>
-        {!isOver && (
-          <Part title="Think it cannot be broken?">
-            <p className="mb-2">
-              The guarantee is: <q>{propertyById(breaks)?.title}</q> Faults allowed: {budgetWords(scenario.faults)}.
-            </p>
-            <Button size="small" {...claim.button} />
-            <p className="mt-2 min-h-12">{claim.words}</p>
+        <div className="grid content-start gap-y-7">
+          {!isOver && (
+            <Part title="Think it cannot be broken?">
+              <p className="mb-2">
+                The guarantee is: <q>{propertyById(breaks)?.title}</q> Faults allowed: {budgetWords(scenario.faults)}.
+              </p>
+              <Button size="small" {...claim.button} />
+              <p className="mt-2">{claim.words}</p>
+            </Part>
+          )}
+          <Part title="Score">
+            <Score puzzle={puzzle} world={world} used={cursor} par={par} isBroken={isOver} />
           </Part>
-        )}
-        <Part title="Score">
-          <Score puzzle={puzzle} world={world} used={cursor} par={par} isBroken={isOver} />
-        </Part>
+        </div>
+        <div className="min-w-0 lg:col-span-2">
+          {' '}
+          <Part title="Program">
+            <ProgramPane scenario={scenario} world={world} />
+          </Part>
+        </div>
       </div>
       <div className="my-6 flex flex-wrap items-baseline gap-x-6 gap-y-2">
         <CopyLink

@@ -3,8 +3,9 @@
 // “More”. Only the run up to the break counts, so undone choices cost nothing.
 import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { playerKeys } from '#components/demo/player/keyboard.ts';
-import { RunPicture } from '#components/demo/run-picture.tsx';
+import { RunPicture } from '#components/demo/player/run-picture.tsx';
 import { Button } from '#components/ui/button.tsx';
+import { pressOnce } from '#components/ui/press-once.ts';
 import { mainButtonClass } from '#components/ui/screen.tsx';
 import { save } from '#lib/browser/save.ts';
 import { scriptOf, traceOf } from '#lib/lock/index.ts';
@@ -29,6 +30,8 @@ type Props = {
 
 /** While “More” is open, the picture stays in sight above it, unless the screen is low. */
 const stickyPicture = 'top-0 z-3 max-lg:[@media(min-height:40rem)]:sticky';
+/** Keeps the focused element out from behind that picture. */
+const clearOfPicture = 'max-lg:[&_:is(a,button,input,summary)]:scroll-mt-[22rem]';
 /** A low phone scrolls the picture behind the choices. */
 const stickyChoices = 'max-sm:sticky max-sm:bottom-[var(--tabs-height,0px)]';
 
@@ -91,8 +94,7 @@ export function PuzzlePlay({ puzzle, par, place, lesson }: Props): ReactNode {
     }
     if (claim.words) return claim.words;
     const outcome = outcomeOf(system, soFar.start, soFar.steps, Math.min(undo.at(-1)?.cursor ?? 0, cursor - 1));
-    if (choices.length > 0)
-      return `${outcome} ${cursor === 0 ? 'You choose what happens first.' : 'What happens next?'}`;
+    if (choices.length > 0) return cursor === 0 ? 'You choose what happens first.' : outcome;
     return (
       <>
         {outcome} <strong className="font-semibold">Nothing broke.</strong> Try again, or say that it holds in every
@@ -131,11 +133,17 @@ export function PuzzlePlay({ puzzle, par, place, lesson }: Props): ReactNode {
       );
     }
     return (
-      <div key="open" data-early-press="" className="grid grid-cols-2 gap-2 lg:grid-cols-1">
-        {choices.map(({ label, trace: after }, index) => (
+      <div
+        key="open"
+        data-early-press=""
+        className={`grid gap-2 lg:grid-cols-1 ${choices.length === 3 ? 'grid-cols-3' : 'grid-cols-2'}`}
+      >
+        {choices.map(({ label, trace: after }) => (
           <Button
             key={label}
-            className={`min-h-13 border-accent! px-2! py-1! text-[0.9375rem]/tight text-accent! ${index === 2 && choices.length === 3 ? 'max-lg:col-span-2' : ''}`}
+            // The second half of a double tap must not skip the win.
+            onClickCapture={after.broken.length > 0 ? pressOnce.onClickCapture : undefined}
+            className="min-h-13 border-accent! px-1! py-1! text-[0.9375rem]/tight text-accent!"
             onClick={() => play({ do: 'load', script: scriptOf(after), play: false })}
           >
             {label}
@@ -147,7 +155,11 @@ export function PuzzlePlay({ puzzle, par, place, lesson }: Props): ReactNode {
 
   const canUndo = undo.length > 0 || claim.isRight;
   return (
-    <section aria-label={puzzle.title} onKeyDown={playerKeys(state, play)} className="flex min-w-0 grow flex-col">
+    <section
+      aria-label={puzzle.title}
+      onKeyDown={playerKeys(state, play)}
+      className={`flex min-w-0 grow flex-col ${isMoreOpen ? clearOfPicture : ''}`}
+    >
       <LinkTrouble why={trouble} path={`/demos/break/${puzzle.id}`} />
       <div className="max-lg:contents lg:grid lg:grid-cols-[minmax(0,1fr)_22rem] lg:gap-x-12">
         <div className={`min-w-0 bg-paper ${isMoreOpen ? stickyPicture : ''}`}>
@@ -164,14 +176,14 @@ export function PuzzlePlay({ puzzle, par, place, lesson }: Props): ReactNode {
             role="status"
             data-report=""
             aria-live={running ? 'off' : 'polite'}
-            className="text-[0.9375rem]/5 max-lg:mt-auto sm:min-h-24 sm:text-base"
+            className="text-[0.9375rem]/5 max-lg:mt-auto sm:min-h-26 sm:text-base"
           >
             <p>{report()}</p>
             {hint.words && !isSolved && (
               <p className="mt-1 border-l-2 border-accent pl-2 text-muted max-sm:text-sm/[1.125rem]">{hint.words}</p>
             )}
           </div>
-          <p className="-mx-2 flex justify-between *:px-2! lg:order-last lg:mt-2">
+          <p className="-mx-2 flex justify-between *:px-2!">
             {/* Not `disabled`, which would drop the focus. */}
             <Button
               variant="plain"
@@ -204,7 +216,7 @@ export function PuzzlePlay({ puzzle, par, place, lesson }: Props): ReactNode {
         ref={more}
         id="more"
         hidden={!isMoreOpen}
-        className="mt-4 border-t border-line pt-4 pb-10 [&_button]:scroll-mb-48 max-lg:[&_:is(a,button,input)]:scroll-mt-[22rem]"
+        className="mt-4 border-t border-line pt-4 pb-10 [&_button]:scroll-mb-48"
       >
         <PuzzleMore puzzle={puzzle} run={{ ...run, send: play }} par={par} claim={claim} lesson={lesson} />
       </div>

@@ -37,9 +37,11 @@ export function Score({ puzzle, world, used, par, isBroken }: Props): ReactNode 
       <p className="mt-1 mb-2 text-sm text-muted">
         Each line of code, delivered message or fault is one move. Faults left: {left.join(', ') || 'none'}.
       </p>
-      <Button size="small" aria-disabled={showsPar} onClick={() => setAsked(true)}>
-        Show par
-      </Button>
+      {!isBroken && (
+        <Button size="small" aria-disabled={showsPar} onClick={() => setAsked(true)}>
+          Show par
+        </Button>
+      )}
     </>
   );
 }

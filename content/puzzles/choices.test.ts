@@ -72,7 +72,7 @@ const [take, read, check, rest] = [
   'Let the rest play out',
 ];
 const expire = 'A’s lock expires, B takes it';
-const failOver = 'Crash redis1, the primary';
+const failOver = 'Crash the primary';
 const majority = ['A locks redis1', 'B locks redis2', 'A locks redis3'];
 const byB = [expire, 'B reads the counter', 'B checks its lease'];
 

@@ -7,26 +7,24 @@ export const lockServices = [
   puzzleOf(choicesOf('F4'), {
     id: 'failover',
     title: 'The failover',
-    story:
-      'The Redis primary copies each write to its replica after a short delay. You may crash the primary, and the replica takes over.',
+    story: 'The Redis primary copies each write to its replica a little later. You may crash the primary.',
     goal: 'Make two clients believe at the same moment that they hold the lock.',
     breaks: 'one-believer',
     hints: [
       'The primary answers the client without waiting for the replica to get its copy.',
-      'Crash the primary as soon as A takes the lock: the copy has not reached the replica. Then let B take the lock.',
+      'Crash the primary as soon as A takes the lock, before it is copied. Then let B take the lock.',
     ],
     lesson: 'options',
   }),
   puzzleOf(choicesOf('F14'), {
     id: 'same-number',
     title: 'The same number twice',
-    story:
-      'Each lock comes with a token from a counter, which is copied to the replica a little later. You may crash the primary.',
+    story: 'Each lock gets the next token. The replica learns of it a little later. You may crash the primary.',
     goal: 'Make the lock service issue a token that is no higher than an earlier one.',
     breaks: 'rising-tokens',
     hints: [
-      'The counter is replicated like any other key. What value does the replica have when it takes over?',
-      'Crash the primary as soon as A takes the lock, before the counter is copied. Then let B take the lock.',
+      'Which token does the replica think is next when it takes over?',
+      'Crash the primary as soon as A takes the lock, before it is copied. Then let B take the lock.',
     ],
     lesson: 'options',
   }),
@@ -71,7 +69,7 @@ export const redlocks = [
     breaks: 'one-believer',
     hints: [
       'Any two majorities share at least one node. How could that node lose A’s key?',
-      'Let A lock redis1, B redis2, and A redis3. Jump the clock, so that A’s key expires there, and let B lock redis3.',
+      'Let A lock redis1, B redis2, and A redis3. Then jump the clock, and let B lock redis3.',
     ],
     lesson: 'redlock',
   }),

@@ -85,7 +85,7 @@ export function faultWordsOf(system: System, world: World, fault: Fault): { labe
     case 'restart':
       return { label: `Restart ${node}`, outcome: `${node} is running again.` };
     case 'failover':
-      return { label: `Crash ${node}, the primary`, outcome: `${node} has crashed, and its replica takes over.` };
+      return { label: 'Crash the primary', outcome: 'The primary is down. The replica takes over.' };
     case 'partition':
       return { label: `Cut ${node} off`, outcome: `${node} cannot reach the lock service.` };
     case 'loss':
@@ -93,7 +93,7 @@ export function faultWordsOf(system: System, world: World, fault: Fault): { labe
     case 'delay':
       return { label: `Delay ${message}`, outcome: `The network holds ${message} for ${fault.lasts} ms.` };
     case 'clockJump':
-      return { label: `Jump ${node}’s clock ahead`, outcome: `The clock of ${node} has jumped ${fault.by} ms ahead.` };
+      return { label: `Jump ${node}’s clock ahead`, outcome: `${node}’s clock has jumped ${fault.by} ms ahead.` };
     case 'clockRate': {
       const [verb, speed] = fault.rate[0] > fault.rate[1] ? ['Speed up', 'fast'] : ['Slow down', 'slow'];
       return { label: `${verb} ${node}’s clock`, outcome: `The clock of ${node} runs ${speed}.` };

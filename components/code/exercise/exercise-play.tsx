@@ -135,15 +135,17 @@ export function ExercisePlay(props: Props): ReactNode {
       );
     }
     return (
-      <>
-        <Heading isLong isOpening={isOpening}>
-          {exercise.title}
-        </Heading>
-        <p className="mt-2 max-w-[46rem] text-muted max-sm:text-sm">
-          <InlineCode text={exercise.task} />
-        </p>
+      <div className="gap-x-12 lg:grid lg:grid-cols-[20rem_minmax(0,1fr)]">
+        <div>
+          <Heading isLong isOpening={isOpening}>
+            {exercise.title}
+          </Heading>
+          <p className="mt-2 max-w-[46rem] text-muted max-sm:text-sm">
+            <InlineCode text={exercise.task} />
+          </p>
+        </div>
         <PickScreen lines={lines} first={line} onPick={(picked) => setStage({ name: 'predict', line: picked })} />
-      </>
+      </div>
     );
   }
 
@@ -154,7 +156,7 @@ export function ExercisePlay(props: Props): ReactNode {
       <Screen key={stage.name}>
         {eyebrow && <p className="-mt-3 mb-1 text-sm text-muted">{eyebrow}</p>}
         {mayResume && result.review !== null && stage.name === 'pick' && (
-          <p className="-mt-6 mb-1 flex h-5 max-w-[46rem] items-center justify-end text-sm pointer-events-none">
+          <p className="-mt-6 mb-1 flex h-5 items-center justify-end text-sm pointer-events-none">
             <button
               type="button"
               onClick={mend}

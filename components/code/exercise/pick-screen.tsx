@@ -25,7 +25,7 @@ export function PickScreen({ lines, first, onPick }: Props): ReactNode {
     else onPick(line);
   }
   return (
-    <form onSubmit={submit} className="mt-4 flex max-w-[46rem] grow flex-col">
+    <form onSubmit={submit} className="mt-4 max-w-[46rem] lg:mt-2">
       <fieldset className="min-w-0">
         <legend className="mb-2 font-semibold">Which line is wrong, if any?</legend>
         <div className={`${listingClass} border-t border-line pt-1`}>

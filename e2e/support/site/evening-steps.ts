@@ -3,6 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { byThumb, type Hand } from '../hands.ts';
 import { lessonBar, partEnd, skimToEnd } from '../lesson-page.ts';
+import { solvePuzzle } from '../puzzle-page.ts';
 import { hydrated } from '../scripts.ts';
 import { reviewCode } from './code-review.ts';
 
@@ -111,8 +112,18 @@ export async function doTonight(page: Page, press: Hand): Promise<readonly strin
     expect(paths.push(path), 'the evening ends').toBeLessThan(12);
     await expect(page.getByRole('region', { name: 'Tonight' })).toContainText(/\d+ min left/);
     const isSkimmed = path.startsWith('/lessons/') && paths.length > 1;
+<<<<<<< ours
     if (path.startsWith('/lessons/')) await (isSkimmed ? skimToEnd(page) : readLesson(page, press));
     else await doStep(page, press, path);
+=======
+    if (path === '/review') await reviewCards(page, press);
+    else if (path === '/practice/mock') await mockInterview(page, press);
+    else if (path === '/wizard') await walkWizard(page, press);
+    else if (path.startsWith('/demos/break/')) await solvePuzzle(page, press);
+    else if (path.startsWith('/practice/code/')) await reviewCode(page, press, true);
+    else if (path.startsWith('/practice/')) await answerAloud(page, press);
+    else if (path.startsWith('/lessons/')) await (isSkimmed ? skimToEnd(page) : readLesson(page, press));
+>>>>>>> theirs
     const before = page.url();
     const stepEnd = page.locator('[data-step-end]').getByRole('button');
     // After a skimmed lesson, a tap would come so soon after the last one that it counted as a double tap.

@@ -1,1 +1,0 @@
-export { RunPicture } from './player/run-picture.tsx';

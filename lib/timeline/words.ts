@@ -1,1 +1,0 @@
-export { moveWords } from '#lib/demo/move-words.ts';
