@@ -54,7 +54,9 @@ function FixRemark({ live, fix }: { live: LiveInterview; fix: Fix }): ReactNode 
   return (
     <>
       {isDoubtful && <Remark gap={fix} sure={false} turn={turn} onPick={onPick} />}
-      {(!isDoubtful || turn.corrections[fix.id] === false) && <MissingPoint point={fix} turn={turn} onPick={onPick} />}
+      {(!isDoubtful || turn.corrections[fix.id] === false) && (
+        <MissingPoint point={fix} turn={turn} onPick={onPick} isFirst />
+      )}
     </>
   );
 }

@@ -7,7 +7,7 @@ import { verdictOf } from '#lib/practice/interview/verdict.ts';
 import { levelNames } from '#lib/practice/interview/wording.ts';
 import { isAbove, type Point, type Rubric } from '#lib/practice/rubric.ts';
 import { Part } from './part.tsx';
-import { Met, Objection, Remedies } from './remark.tsx';
+import { Met, Objection, Remedies, Verdict } from './remark.tsx';
 import type { PickOption } from './test-question.tsx';
 
 /** `except` is shown elsewhere. */
@@ -59,14 +59,18 @@ function Group({ title, children }: { title: string; children: readonly ReactNod
   );
 }
 
-type PointProps = { point: Point; turn: Turn; onPick: PickOption | undefined; isNew?: boolean };
+type PointProps = { point: Point; turn: Turn; onPick: PickOption | undefined; isNew?: boolean; isFirst?: boolean };
 
-export function MissingPoint({ point, turn, onPick, isNew = false }: PointProps) {
+export function MissingPoint({ point, turn, onPick, isNew = false, isFirst = false }: PointProps) {
   const isEarned = turn.corrections[point.id] === true;
   const isTestedAbove = turn.hearing.points.some(({ id, sure }) => id === point.id && !sure);
   return (
     <>
-      <p>{isEarned ? <Met label={point.label} /> : <InlineCode text={point.advice} />}</p>
+      {isFirst && !isEarned ? (
+        <Verdict word="Missing" title={point.advice} />
+      ) : (
+        <p>{isEarned ? <Met label={point.label} /> : <InlineCode text={point.advice} />}</p>
+      )}
       <Objection gap={point} turn={turn} onPick={isTestedAbove ? undefined : onPick} words="I said this">
         <Remedies {...point} card={isEarned || isNew ? null : 'point'} />
       </Objection>

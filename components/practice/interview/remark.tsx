@@ -21,7 +21,6 @@ export function Remark({ gap, sure, turn, onPick }: Props) {
     <>
       <Verdict
         word="Unsure"
-        title=""
         why={`This may ${isMistake(gap) ? 'be a mistake' : 'earn a point'}. Pick what you would say.`}
       />
       <TestQuestion gap={gap} turn={turn} onPick={onPick} />
@@ -80,7 +79,7 @@ export function Met({ label }: { label: string }) {
 }
 
 /** A word and not a colour, since red means a broken guarantee. */
-function Verdict({ word, title, why }: { word: string; title: string; why: string }) {
+export function Verdict({ word, title = '', why = '' }: { word: string; title?: string; why?: string }) {
   return (
     <p className={word === 'Withdrawn' ? 'text-muted' : ''}>
       <b
