@@ -51,7 +51,7 @@ export function DesignScreen<State>(props: Props<State>): ReactNode {
     line.current?.scrollIntoView({ block: 'nearest' });
   };
   return (
-    <div className="grid grid-cols-1 gap-x-14 font-sans lg:grid-cols-[minmax(0,26rem)_minmax(0,1fr)]">
+    <div data-columns="" className="grid grid-cols-1 gap-x-14 font-sans lg:grid-cols-[minmax(0,26rem)_minmax(0,1fr)]">
       <EnterClicksMainButton />
       <div className="max-w-[26rem] space-y-2 lg:sticky lg:top-4 lg:self-start">
         {/* Every design gets the same height, so that the choices stay under the thumb. */}
@@ -68,7 +68,10 @@ export function DesignScreen<State>(props: Props<State>): ReactNode {
           {words}
         </p>
         {result && <Result report={result} />}
-        <section aria-label="Your design in words" className="font-serif text-[1.0625rem]/[1.45] wrap-anywhere lg:text-xl/[1.6]">
+        <section
+          aria-label="Your design in words"
+          className="font-serif text-[1.0625rem]/[1.45] wrap-anywhere lg:text-xl/[1.6]"
+        >
           {sentence}
         </section>
         {children}

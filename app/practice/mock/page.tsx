@@ -33,6 +33,7 @@ export default async function MockPage({ searchParams }: { searchParams: Promise
       caseKey={key}
       draftName={name}
       prompt={prompt}
+      chosen={chosen}
       ask={askInterviewer}
       save={saveMockDesign}
     />

@@ -85,7 +85,7 @@ export function SpokenInterview({ saved, ending, exercise }: Props) {
   }
 
   return (
-    <Frame live={live} isNarrow={!['attack', 'code', 'end'].includes(stage)}>
+    <Frame live={live} isWide={stage === 'code' || stage === 'end'}>
       {stage === 'code' && exercise ? (
         <CodeScreen live={live} exercise={exercise} finish={leave} />
       ) : (
@@ -121,7 +121,7 @@ export function TemplateResult({
     { href: formHref, label: 'Change it' },
   ] as const;
   return (
-    <Frame live={live}>
+    <Frame live={live} isWide>
       <EndScreen live={live} isTonight={useTonight(live).isTonight} onward={onward} {...ending} />
     </Frame>
   );
@@ -142,16 +142,20 @@ export function TemplateAttack({ saved }: { saved: SavedInterview }) {
   );
 }
 
-type FrameProps = { live: LiveInterview; isNarrow?: boolean; children: ReactNode };
+/** The attack is one centred column, and wide only while it shows the design screen. */
+type FrameProps = { live: LiveInterview; isWide?: boolean; children: ReactNode };
 
-function Frame({ live: { questionId, attemptId, interview, trouble, isSaved }, isNarrow, children }: FrameProps) {
+function Frame({ live: { questionId, attemptId, interview, trouble, isSaved }, isWide, children }: FrameProps) {
   useEffect(() => {
     showStage(stageNames[interview.stage] ?? null);
     return () => showStage(null);
   }, [interview.stage]);
   const message = trouble && refusals[trouble];
   return (
-    <article className={`page group/interview ${isNarrow ? '' : 'page-wide'}`} data-saved={isSaved}>
+    <article
+      className={`page group/interview ${isWide ? 'page-wide' : 'has-data-columns:max-w-6xl'}`}
+      data-saved={isSaved}
+    >
       <EnterClicksMainButton />
       <p role="status" className={message ? 'mb-5 border-l-2 border-ink pl-3' : ''}>
         {message}

@@ -10,6 +10,7 @@ import { refreshMe } from '#lib/browser/me.ts';
 import { type Fact, topics } from '#lib/practice/interview/mock.ts';
 import { refusals } from '#lib/practice/interview/wording.ts';
 import { type Inquiry, maxInquiries } from '#lib/practice/mock/facts.ts';
+import { HelpLinks } from '../help-links.tsx';
 import { AnswerField } from '../interview/answer-field.tsx';
 import { FactList } from '../interviewer/fact-list.tsx';
 import { ReadAloud } from '../interviewer/read-aloud.tsx';
@@ -24,6 +25,8 @@ type Props = {
   readonly caseKey: string;
   readonly draftName: string;
   readonly prompt: string;
+  /** The question, if the learner chose it. */
+  readonly chosen: string | undefined;
   readonly ask: (question: {
     caseKey: string;
     inquiry: Inquiry;
@@ -42,7 +45,7 @@ function isExchange(value: unknown): value is Exchange {
 const parse = ({ exchanges, isDesigning }: Record<string, unknown>): MockDraft | null =>
   Array.isArray(exchanges) && exchanges.every(isExchange) ? { exchanges, isDesigning: isDesigning === true } : null;
 
-export function MockStart({ id, caseKey, draftName, prompt, ask, save }: Props) {
+export function MockStart({ id, caseKey, draftName, prompt, chosen, ask, save }: Props) {
   const router = useRouter();
   const { value, change, drop } = useDraft<MockDraft>(draftName, { exchanges: [], isDesigning: false }, { parse });
   const { exchanges, isDesigning } = value;
@@ -102,6 +105,7 @@ export function MockStart({ id, caseKey, draftName, prompt, ask, save }: Props) 
         )}
       </div>
       <ReadAloud text={isDesigning ? null : last ? replyOf(last) : prompt} />
+      {chosen && exchanges.length === 0 && <HelpLinks questionId={chosen} current="mock" />}
       <noscript>
         <p className="mt-4">
           The mock interview needs JavaScript. <a href="/practice">Answer a practice question</a>

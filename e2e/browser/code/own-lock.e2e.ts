@@ -94,8 +94,8 @@ test('no other page loads the editor or the interpreter, nor does the service wo
   const asked: string[] = [];
   page.on('request', (one) => asked.push(one.url()));
   await page.goto('/practice');
-  await page.getByRole('link', { name: 'Find the bug in this lock' }).click();
-  const link = page.getByRole('link', { name: 'Start', exact: true });
+  await page.getByRole('link', { name: /^Puzzles/ }).click();
+  const link = page.getByRole('link', { name: /^Start: / });
   await hydrated(link);
   await link.hover();
   expect(await objectionsInBothThemes(page, { targets: true })).toEqual([]);
