@@ -1,3 +1,4 @@
+'use client';
 // The frame of every puzzle: the way back to the list, its kind and place, title and goal, and the way on once it is
 // solved.
 import type { ReactNode } from 'react';

@@ -8,7 +8,7 @@ export const leases = [
     id: 'late-packet',
     title: 'The late packet',
     story:
-      'Nobody freezes this time. But one message may stay in the network for 60 ms, longer than the lease of 30 ms.',
+      'No client freezes this time. But one message may stay in the network for 60 ms, longer than the lease of 30 ms.',
     goal: 'Lose an update without freezing a client.',
     breaks: 'no-lost-update',
     hints: [

@@ -51,7 +51,7 @@ export const releases = [
     title: 'The lost grant',
     story:
       'A client that gets no reply to SET NX sends it again. The lock promises that a waiting client gets it within 24 ms. You may lose one reply.',
-    goal: 'Keep a client waiting longer than promised, while nobody uses the lock.',
+    goal: 'Keep a client waiting longer than promised, while the lock is unused.',
     breaks: 'nobody-stuck',
     hints: [
       'If the first SET NX succeeded, what does the retry return?',

@@ -99,6 +99,7 @@ export async function doStep(page: Page, press: Hand, path: string): Promise<voi
   if (path === '/review') await reviewCards(page, press);
   else if (path === '/practice/mock') await mockInterview(page, press);
   else if (path === '/wizard') await walkWizard(page, press);
+  else if (path.startsWith('/demos/break/')) await solvePuzzle(page, press);
   else if (path.startsWith('/practice/code/')) await reviewCode(page, press, true);
   else if (path.startsWith('/practice/')) await answerAloud(page, press);
 }
@@ -112,18 +113,8 @@ export async function doTonight(page: Page, press: Hand): Promise<readonly strin
     expect(paths.push(path), 'the evening ends').toBeLessThan(12);
     await expect(page.getByRole('region', { name: 'Tonight' })).toContainText(/\d+ min left/);
     const isSkimmed = path.startsWith('/lessons/') && paths.length > 1;
-<<<<<<< ours
     if (path.startsWith('/lessons/')) await (isSkimmed ? skimToEnd(page) : readLesson(page, press));
     else await doStep(page, press, path);
-=======
-    if (path === '/review') await reviewCards(page, press);
-    else if (path === '/practice/mock') await mockInterview(page, press);
-    else if (path === '/wizard') await walkWizard(page, press);
-    else if (path.startsWith('/demos/break/')) await solvePuzzle(page, press);
-    else if (path.startsWith('/practice/code/')) await reviewCode(page, press, true);
-    else if (path.startsWith('/practice/')) await answerAloud(page, press);
-    else if (path.startsWith('/lessons/')) await (isSkimmed ? skimToEnd(page) : readLesson(page, press));
->>>>>>> theirs
     const before = page.url();
     const stepEnd = page.locator('[data-step-end]').getByRole('button');
     // After a skimmed lesson, a tap would come so soon after the last one that it counted as a double tap.
