@@ -26,7 +26,11 @@ export default {
   // Types are checked by npm test; checking them again would only make the first npm start slower.
   typescript: { ignoreBuildErrors: true },
   turbopack: { root: import.meta.dirname },
-  redirects: async () => [{ source: '/map', destination: '/lessons', permanent: true }],
+  redirects: async () => [
+    { source: '/map', destination: '/lessons', permanent: true },
+    // The browser keeps the anchor, which names a drill.
+    { source: '/drills', destination: '/quiz?kind=drills', permanent: true },
+  ],
   // Earlier releases rendered chosen cards there.
   rewrites: async () => [{ source: '/review/chosen', destination: '/review' }],
 };

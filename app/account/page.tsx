@@ -55,7 +55,7 @@ export default async function AccountPage({ searchParams }: { searchParams: Prom
         <div>
           <dt>Cards</dt>
           <dd>
-            {state.inDeck} in your deck, {state.due} due. <Link href="/review">Review</Link>
+            {state.inDeck} in your deck, {state.due} due. <Link href="/review">Open your cards</Link>
           </dd>
         </div>
         <div>

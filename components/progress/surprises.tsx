@@ -30,7 +30,7 @@ export function Surprises({ surprises }: { surprises: readonly Surprise[] }) {
             {waiting > 0 ? (
               <>
                 {waiting === 1 ? 'One card from this lesson comes' : `${waiting} cards from this lesson come`} first in
-                your <Link href="/review">next review</Link>.
+                your <Link href="/review">cards</Link>.
               </>
             ) : (
               'You have since reviewed this lesson’s cards.'

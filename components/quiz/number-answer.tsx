@@ -80,7 +80,7 @@ function NumberField({ field, text, checked, type, titleId }: FieldProps): React
   const right = fitsField(field, checked);
   return (
     <div>
-      <p id={labelId} className="text-sm text-muted">
+      <p id={labelId} className="mb-1 text-sm empty:hidden text-muted">
         {field.label}
       </p>
       <span className="flex flex-wrap items-center gap-2">

@@ -16,6 +16,9 @@ const looks = {
   round: { section: '', title: 'text-xl leading-snug font-[560]', Heading: 'h2' },
 } as const;
 
+/** The first option of a long history is a screen below its question. */
+const staysInView = 'sticky top-0 z-1 bg-paper in-data-tonight:top-[3.1875rem]';
+
 export function QuestionFrame({
   quiz,
   place,
@@ -45,6 +48,7 @@ export function QuestionFrame({
   children: ReactNode;
 }) {
   const { section, title, Heading } = looks[place];
+  const isPrompting = !verdict && prompt !== '';
   return (
     <section
       ref={sectionRef}
@@ -58,10 +62,8 @@ export function QuestionFrame({
       <Heading id={titleId} ref={titleRef} tabIndex={-1} className={`outline-none ${title}`}>
         <InlineCode text={quiz.question} />
       </Heading>
-      <div role="status" className="flex min-h-11 flex-wrap items-center gap-x-5">
-        {!verdict && prompt && (
-          <span className="border-l-2 border-ink pl-2.5 text-[0.9375rem] font-medium">{prompt}</span>
-        )}
+      <div role="status" className={`flex min-h-11 flex-wrap items-center gap-x-5 ${isPrompting ? staysInView : ''}`}>
+        {isPrompting && <span className="border-l-2 border-ink pl-2.5 text-[0.9375rem] font-medium">{prompt}</span>}
         {verdict && (
           <>
             <Verdict

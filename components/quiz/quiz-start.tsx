@@ -40,7 +40,7 @@ export function QuizStart({ hasRead, lessons, kind, drills, histories }: Props):
     <>
       <p className="mt-4 font-serif text-lg leading-snug">
         {hasRead
-          ? `You have read ${lessons.length === 1 ? 'one lesson' : `${lessons.length} lessons`}. The quiz asks about what you have read.`
+          ? `You have read ${lessons.length === 1 ? 'one lesson' : `${lessons.length} lessons`}. The questions come from what you have read.`
           : 'You have not read a lesson yet, so the questions come from the first lessons.'}
       </p>
       <form action="/quiz" method="get" className="mt-2 text-[0.9375rem]">
@@ -52,6 +52,9 @@ export function QuizStart({ hasRead, lessons, kind, drills, histories }: Props):
               <span className="text-sm text-muted">{kindWords[one][1]}</span>
             </label>
           ))}
+          <p className="pb-1 text-sm text-muted sm:col-span-2">
+            If those lessons have no drill or history, you get them from the whole course.
+          </p>
         </fieldset>
         <fieldset className={row}>
           <legend className="float-left flex min-h-11 w-20 items-center text-muted">How many</legend>

@@ -21,7 +21,7 @@ function DueCount(): ReactNode {
   const me = useMe();
   if (!me || me.due === 0) return null;
   return (
-    <span className="ml-1 text-xs font-normal tabular-nums max-sm:-mt-3 max-sm:ml-0.5 max-sm:w-0">
+    <span className="ml-1 text-xs font-normal whitespace-nowrap tabular-nums max-sm:-mt-3 max-sm:ml-0.5 max-sm:w-0">
       <span aria-hidden="true">{me.due > 99 ? '99+' : me.due}</span>
       <span className="sr-only">, {me.due} due</span>
     </span>

@@ -39,11 +39,11 @@ export function Heading({ isLong = false, isOpening = false, children }: Heading
 }
 
 const onPhone =
-  'max-sm:fixed max-sm:inset-x-0 max-sm:bottom-[var(--tabs-height,0px)] max-sm:border-t max-sm:border-line max-sm:px-4.5';
+  'max-sm:fixed max-sm:inset-x-0 max-sm:bottom-[var(--tabs-height)] max-sm:border-t max-sm:border-line max-sm:px-4.5';
 /** The page ends above the bar, and the browser scrolls the focused element to above it. */
 const roomInPage =
   'max-sm:[body:has(&)]:after:h-20 max-sm:[body:has(&)]:after:shrink-0 ' +
-  '[html:has(&)]:scroll-pb-[calc(var(--tabs-height,0px)+6rem)]!';
+  '[html:has(&)]:scroll-pb-[calc(var(--tabs-height)+6rem)]!';
 
 /**
  * The thumb's bar, one to a screen. On a phone it is fixed above the tabs. On a wider screen it follows the content,
@@ -79,11 +79,7 @@ export function MainLink({ href, children }: { href: string; children: ReactNode
   );
 }
 
-/** On a phone, it fills the height below the site's header or the session's bar. */
+/** On a phone, it fills the height between the header, or the evening's bar, and the thumb's bar. */
 export function Screen({ children }: { children: ReactNode }) {
-  return (
-    <div className="flex flex-col max-sm:min-h-[calc(100svh-9rem)] max-sm:in-data-tonight:min-h-[calc(100svh-6rem)]">
-      {children}
-    </div>
-  );
+  return <div className="flex flex-col max-sm:min-h-[calc(100svh-11.5rem-var(--tabs-height))]">{children}</div>;
 }

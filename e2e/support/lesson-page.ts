@@ -11,6 +11,10 @@ export async function openFolds(page: Page): Promise<void> {
 export const lessonBar = (page: Page): Locator => page.getByRole('navigation', { name: 'This lesson' });
 export const partEnd = (page: Page): Locator => page.getByText('That is all of this lesson for tonight.');
 
+/** What a question or a prediction says when its button is pressed too early. */
+export const promptToAnswer = (page: Page): Locator =>
+  page.getByText(/^(Choose (an answer|the outcome)|Use the arrows|Type a number, such)/).filter({ visible: true });
+
 /** Presses through tonight's screens from within the page, which is much quicker than a press each. */
 export async function skimToEnd(page: Page): Promise<void> {
   await lessonBar(page).evaluate(async (bar) => {

@@ -78,7 +78,9 @@ export function AsideForm({ viewerId, post, children }: { viewerId: string; post
         role="status"
         tabIndex={-1}
         className={
-          shown ? 'sticky bottom-0 -mx-[1.125rem] border-t border-ink bg-paper px-[1.125rem] py-3 text-[0.9375rem]' : ''
+          shown
+            ? 'sticky bottom-(--tabs-height) -mx-[1.125rem] border-t border-ink bg-paper px-[1.125rem] py-3 text-[0.9375rem]'
+            : ''
         }
       >
         {shown}

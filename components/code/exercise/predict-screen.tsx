@@ -123,7 +123,7 @@ function Feedback({ exercise: { lines, lesson }, review, line, option }: Feedbac
         <InlineCode text={review.why} />
       </p>
       <p className="text-sm text-muted">
-        {!isRight && 'This miss is a card in your review. '}
+        {!isRight && 'It comes back in your cards. '}
         <Anchor href={`/lessons/${lesson}`} data-leads-away="" className="inline-flex min-h-11 items-center">
           Read the lesson
         </Anchor>

@@ -269,6 +269,8 @@ test('a deck of the whole course is listed in pages and filtered', async ({ page
   await db.$disconnect();
   await page.goto('/review/deck');
   await expect(page.getByRole('button', { name: /^Set aside: / })).toHaveCount(cardsPerPage);
+  await page.setViewportSize({ width: 390, height: 844 });
+  expect(await page.evaluate(() => document.body.scrollHeight)).toBeLessThanOrEqual(5 * 844);
   await page.getByRole('link', { name: 'Next', exact: true }).click();
   await expect(page.getByText(`Page 2 of ${Math.ceil(allCards().length / cardsPerPage)}`)).toBeVisible();
   await expect(row(page, plain(allCards()[cardsPerPage]!.question))).toBeVisible();

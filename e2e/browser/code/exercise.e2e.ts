@@ -76,7 +76,7 @@ test.describe('on a phone', () => {
     await button(page, 'Line 2 is wrong').tap();
     await option(page, prediction(false)).tap();
     await button(page, 'Check').tap();
-    await expect(page.locator('[data-feedback]')).toContainText(/Wrong line.*card in your review/);
+    await expect(page.locator('[data-feedback]')).toContainText(/Wrong line.*back in your cards/);
     await expect(page.locator('[data-mark=tick]')).toHaveCount(0);
     await expect(page.locator(`[data-quoted="${wrongLine}"]`)).toBeInViewport();
     await look(page);

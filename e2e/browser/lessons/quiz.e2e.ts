@@ -287,6 +287,15 @@ test('a quiz link with a bad value shows a message and a way on', async ({ page 
   await expect(page.getByText('Question 1 of 10')).toBeVisible();
 });
 
+test('on a phone, Check on a long history says what to do where the learner sees it', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto(`/quiz/history?q=${asked.id}&seed=3`);
+  await hydrated(page);
+  await page.getByRole('button', { name: 'Check' }).click();
+  await expect(page.getByRole('radio').first()).toBeInViewport();
+  await expect(page.getByText('Choose an answer first.')).toBeInViewport();
+});
+
 test('at phone width a round and a history never scroll sideways', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const lessons = allLessons().map(({ slug }) => slug);

@@ -2,7 +2,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
-import { lessonBar, partEnd, skimToEnd } from '../../support/lesson-page.ts';
+import { lessonBar, partEnd, promptToAnswer, skimToEnd } from '../../support/lesson-page.ts';
 import { holdScripts } from '../../support/scripts.ts';
 import { beginEveningWith } from '../../support/site/shown-evening.ts';
 import { test } from '../../support/test.ts';
@@ -55,7 +55,7 @@ test('each screen is short and has one thing to do, and the last one says what c
       await page.keyboard.press('Enter');
       if (words === 'Show answer') await expect(text(page).locator('.recall-card details > p:focus')).toBeVisible();
       if (['Continue', 'Show answer'].includes(words)) continue;
-      await expect(text(page).getByText(/^(Choose (an|the)|Use the arrows|Type a number,)/)).toBeInViewport();
+      await expect(promptToAnswer(page)).toBeInViewport();
       await expect(position(page), 'the main button skips nothing').toHaveText(`${at} of ${count}`);
       await lessonBar(page)
         .getByRole('button', { name: /^Skip the/ })

@@ -1,7 +1,7 @@
 // On a phone, the button at the bottom right is always the main action, and never a skip.
 import { expect, type Page } from '@playwright/test';
 import { byThumb } from '../../support/hands.ts';
-import { lessonBar, partEnd } from '../../support/lesson-page.ts';
+import { lessonBar, partEnd, promptToAnswer } from '../../support/lesson-page.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { button, doStep } from '../../support/site/evening-steps.ts';
 import { test } from '../../support/test.ts';
@@ -29,7 +29,7 @@ async function answer(page: Page, words: RegExp): Promise<void> {
   const text = page.locator('[data-lesson-text]');
   const position = await lessonBar(page).getByRole('status').first().innerText();
   await pressThumb(page, words);
-  await expect(text.getByText(/^(Choose (an|the)|Use the arrows|Type a number,)/)).toBeInViewport();
+  await expect(promptToAnswer(page)).toBeInViewport();
   const control = text.locator('input:focus, button:focus');
   if (await control.getAttribute('inputmode')) await control.fill('1');
   else await byThumb(page, control);
