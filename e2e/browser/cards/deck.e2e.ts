@@ -59,7 +59,7 @@ test('“s” sets a card aside, “u” takes that back, and neither waits for 
   await page.reload();
   await expect(question(page)).toHaveText(second);
   await expect(page.getByText(`${cards - 1} new, 0 learning, 0 to review`)).toBeVisible();
-  await expect(page.getByRole('link', { name: new RegExp(`^Review ?, ${cards - 1} due$`) })).toBeVisible();
+  await expect(page.getByRole('link', { name: new RegExp(`^Cards ?, ${cards - 1} due$`) })).toBeVisible();
 });
 
 test('a key pressed in the open palette does nothing to the card behind it', async ({ page }) => {
@@ -112,7 +112,7 @@ test('the list shows the state of each card, has a filter form, and sets cards a
   await expect(said(page)).toContainText(`Set aside: “${second}”`);
   await expect(row(page, second)).toContainText('set aside');
   await expect(page.getByRole('button', { name: `Restore: ${second}` })).toBeFocused();
-  await expect(page.getByRole('link', { name: new RegExp(`^Review ?, ${cards - 2} due$`) })).toBeVisible();
+  await expect(page.getByRole('link', { name: new RegExp(`^Cards ?, ${cards - 2} due$`) })).toBeVisible();
   await page.getByLabel('Status').selectOption({ label: 'Set aside (1)' });
   await page.getByRole('button', { name: 'Show' }).press('Enter');
   await expect(page).toHaveURL(/state=aside.*#found$/);

@@ -141,9 +141,9 @@ test('the header counts a graded card without asking the server', async ({ page 
   await expect(page.getByText('You have read this lesson.')).toBeVisible();
   const { due } = await (await page.request.get('/api/me')).json();
   await page.goto('/review');
-  await expect(page.getByRole('link', { name: new RegExp(`Review.*${due} due`) })).toBeVisible();
+  await expect(page.getByRole('link', { name: new RegExp(`Cards.*${due} due`) })).toBeVisible();
   await page.route('/api/me', (route) => route.abort());
   await gradeCard(page, 4);
-  await expect(page.getByRole('link', { name: new RegExp(`Review.*${due - 1} due`) })).toBeVisible();
+  await expect(page.getByRole('link', { name: new RegExp(`Cards.*${due - 1} due`) })).toBeVisible();
   expect((await (await page.request.get('/api/me')).json()).due).toBe(due - 1);
 });

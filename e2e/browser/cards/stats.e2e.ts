@@ -36,7 +36,7 @@ test('a learner reads their statistics on a phone, fits parameters, reviews with
   await expect(page.getByText('You have read this lesson.')).toBeVisible();
   await page.goto('/progress');
   await page.getByRole('main').getByRole('link', { name: 'Card statistics' }).click();
-  await expect(page.getByText('Review your first cards.')).toBeVisible();
+  await expect(page.getByText('Study your first cards.')).toBeVisible();
   const { viewerId } = await (await page.request.get('/api/me')).json();
   await studyUntilTenDaysAgo(viewerId);
 

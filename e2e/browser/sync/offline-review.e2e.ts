@@ -117,7 +117,7 @@ test('a reload offline continues the review, also weeks later, and signing out l
   await expect(page.getByText('1 not saved yet')).toBeVisible();
   for (const left of [6, 7]) {
     await page.keyboard.press('u');
-    await expect(page.getByRole('link', { name: new RegExp(`Review.*${left} due`) })).toBeVisible();
+    await expect(page.getByRole('link', { name: new RegExp(`Cards.*${left} due`) })).toBeVisible();
   }
   await page.goto('/review?state=later');
   await expect(page.getByText(/1 card, ahead of time/)).toBeVisible();
