@@ -70,14 +70,14 @@ export function DemoView(props: DemoViewProps): ReactNode {
           <Figure system={system} state={state} inSeconds={isOfLesson} />
         </div>
         {/* Both take their room, so that a turned knob does not move under the finger. */}
-        <div className="mt-1 grid *:[grid-area:1/1]">
-          {point !== null && (
+        {point !== null && (
+          <div className="mt-2 grid *:[grid-area:1/1]">
             <div className={hasPoint ? '' : 'invisible'}>
               <StoryCaption happened={point} isBroken={isBroken} />
             </div>
-          )}
-          <div className={hasPoint ? 'invisible' : ''}>{summary}</div>
-        </div>
+            <div className={hasPoint ? 'invisible' : ''}>{summary}</div>
+          </div>
+        )}
         <div className="mt-3">
           <Controls state={state} send={send} describe={moment} isHarmless={isHarmless}>
             <p
@@ -92,6 +92,7 @@ export function DemoView(props: DemoViewProps): ReactNode {
             </p>
           </Controls>
         </div>
+        {point === null && <div className="mt-2">{summary}</div>}
         {isOfLesson && isToyTime(scenario) && !isCrowd(scenario) && (
           <p className="mt-2 text-sm text-muted">
             A second in the picture is 1 ms in the steps{scenario.words?.earlierGrants && ', where tokens start at 1'}.
@@ -99,7 +100,6 @@ export function DemoView(props: DemoViewProps): ReactNode {
         )}
       </div>
       <div className="min-w-0">
-        <Broken state={state} isHarmless={isHarmless} seek={(to) => send({ do: 'seek', to })} />
         <Panel title="Choose what happens next">
           <Moves moves={offered} next={calm.trace.steps[calm.cursor]?.move.label ?? null} send={send} />
           <p className="mt-2 flex gap-2">
@@ -113,6 +113,7 @@ export function DemoView(props: DemoViewProps): ReactNode {
         </Panel>
         <Panel title="Search for a failure">
           <VerdictPane system={system} model={searched} trace={trace} cursor={cursor} show={show} />
+          <Broken state={state} isHarmless={isHarmless} seek={(to) => send({ do: 'seek', to })} />
         </Panel>
         <Panel title="Change the settings">{knobs}</Panel>
         <Panel title="The clients’ code">
@@ -151,7 +152,7 @@ function Broken({
 }) {
   if (trace.violations.length === 0) return null;
   return (
-    <ol className="mb-5 list-none pl-0 text-[0.9375rem]">
+    <ol className="mt-4 list-none pl-0 text-[0.9375rem]">
       {trace.violations.map(({ property, step, words }) => (
         <li key={property} className={`mt-0! py-0.5 ${step < cursor ? '' : 'invisible'}`}>
           <span className={isHarmless ? undefined : 'font-medium text-broken'}>{words}</span>{' '}
