@@ -1,56 +1,11 @@
 'use client';
-// The button to the next step, at the end of the current one. It only shows on the page of the current step.
-import { Button } from '#components/ui/button.tsx';
-import { Kbd } from '#components/ui/kbd.tsx';
+// The button to the next step, which may stand in the thumb's bar. A lesson uses `StepButton`, and so loads no bar.
+import { Fragment, type ReactNode } from 'react';
 import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
-import { endCurrentStep, useEvening } from '#lib/browser/evening.ts';
-import { currentStep, type ShownStep } from '#lib/plan/shown.ts';
-import { offlineWords, useGoOn } from './use-go-on.ts';
+import { StepButton, type StepButtonProps } from './step-button.tsx';
 
-const words = (step: ShownStep | undefined, kind: ShownStep['kind']): string =>
-  step ? `Next: ${step.title}` : kind === 'sheet' ? 'I am ready' : 'Finish the evening';
-
-type Props = {
-  readonly kind: ShownStep['kind'];
-  /** The page's lesson, question, level or exercise; cards have none. */
-  readonly id?: string;
-  /** The button is in the thumb's bar, and Enter presses it. */
-  readonly isMain?: boolean;
-  /** The caller has the bar. */
-  readonly isInBar?: boolean;
-};
-
-export function StepEnd({ kind, id = '', isMain = false, isInBar = false }: Props) {
-  const evening = useEvening();
-  const { goOn, busy, isOffline } = useGoOn();
-  const at = evening ? currentStep(evening) : -1;
-  const step = evening?.steps[at];
-  // The server may count the cards, the answer or the exercise as done before this page does.
-  const own = evening?.steps.findLast((one) => one.kind === kind && one.id === id);
-  const isOver =
-    kind === 'cards' ? step?.kind !== 'cards' : ['answer', 'mock', 'exercise'].includes(kind) && own?.state === 'done';
-  if (!evening || !(isOver || (step?.kind === kind && step.id === id))) return null;
-  const next = isOver ? step : evening.steps.slice(at + 1).find(({ state }) => state === 'open');
-  // The server knows whether the level was solved. If it was not, the level comes again on another evening.
-  const go = () =>
-    goOn(async () => (isOver ? (step?.href ?? null) : endCurrentStep(kind === 'level' ? 'moved' : 'done')));
-  const hasBar = isMain || isInBar;
-  const button = (
-    <p className={hasBar ? mainButtonClass : 'mt-8 font-sans print:hidden'} data-step-end="">
-      <Button
-        // Until an exercise is passed, its own buttons lead.
-        variant={kind === 'exercise' && !isMain ? 'quiet' : 'primary'}
-        data-enter={isMain ? '' : undefined}
-        onClick={go}
-        disabled={busy}
-        className={`min-h-[3.25rem] w-full ${hasBar ? 'py-1! leading-tight' : 'sm:w-auto'}`}
-      >
-        {words(next, kind)} <Kbd>n</Kbd>
-      </Button>
-      <span role="status" className={`block text-muted ${hasBar ? '' : 'min-h-6'}`}>
-        {isOffline && offlineWords}
-      </span>
-    </p>
-  );
-  return isMain && !isInBar ? <Actions>{button}</Actions> : button;
+/** `isInBar`: the caller has the bar. */
+export function StepEnd({ isInBar = false, ...step }: StepButtonProps & { readonly isInBar?: boolean }): ReactNode {
+  const barClass = step.isMain || isInBar ? mainButtonClass : undefined;
+  return <StepButton {...step} barClass={barClass} Frame={step.isMain && !isInBar ? Actions : Fragment} />;
 }

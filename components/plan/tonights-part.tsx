@@ -6,7 +6,7 @@ import { useHydrated } from '#components/ui/use-hydrated.ts';
 import { useEvening } from '#lib/browser/evening.ts';
 import { openingMark } from '#lib/browser/storage/evening-script.ts';
 import { currentStep } from '#lib/plan/shown.ts';
-import { StepEnd } from './step-end.tsx';
+import { StepButton } from './step-button.tsx';
 
 type ScreensCode = typeof import('./lesson-screens.tsx');
 
@@ -41,6 +41,6 @@ export function TonightsPart({ slug }: { slug: string }): ReactNode {
     from.scrollIntoView();
   }, [whole]);
 
-  if (!passages || !code || whole) return <StepEnd kind="lesson" id={slug} />;
+  if (!passages || !code || whole) return <StepButton kind="lesson" id={slug} />;
   return <code.LessonScreens key={passages.join()} slug={slug} passages={passages} showWhole={showWhole} />;
 }

@@ -1,12 +1,10 @@
-'use client';
 // The puzzles that belong to a lesson, at its end. The list is static; the marks load afterwards.
 import type { ReactNode } from 'react';
-import { useMe } from '#lib/browser/me.ts';
 import type { ListedPuzzle } from '#lib/puzzles/listed.ts';
 import { PuzzleRow } from './puzzle-row.tsx';
+import { SolvedMark } from './solved-mark.tsx';
 
 export function LessonPuzzles({ puzzles }: { puzzles: readonly ListedPuzzle[] }): ReactNode {
-  const won = useMe()?.levels.map(({ level }) => level);
   if (puzzles.length === 0) return null;
   return (
     <section aria-labelledby="puzzles" className="mt-12">
@@ -15,7 +13,7 @@ export function LessonPuzzles({ puzzles }: { puzzles: readonly ListedPuzzle[] })
       </h2>
       <ul className="mt-2 border-t border-line">
         {puzzles.map((puzzle) => (
-          <PuzzleRow key={puzzle.id} puzzle={puzzle} mark={won?.includes(puzzle.id) ? 'Solved' : null} />
+          <PuzzleRow key={puzzle.id} puzzle={puzzle} mark={<SolvedMark id={puzzle.id} />} />
         ))}
       </ul>
     </section>

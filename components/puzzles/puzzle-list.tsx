@@ -1,6 +1,6 @@
 'use client';
 // All puzzles with the learner's marks, and a button to the first one that is not solved.
-import type { ComponentProps, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { useExerciseResults } from '#lib/browser/code/results.ts';
@@ -17,7 +17,7 @@ export function PuzzleList({ groups }: { groups: readonly Group[] }): ReactNode 
   const results = useExerciseResults();
 
   /** It never says whether a program has something to mend. */
-  function markOf({ kind, id }: ListedPuzzle): ComponentProps<typeof PuzzleRow>['mark'] {
+  function markOf({ kind, id }: ListedPuzzle): string | null {
     if (kind !== 'bug') return wins?.some(({ level }) => level === id) ? 'Solved' : null;
     const result = results.find(({ exercise }) => exercise === id);
     if (!result) return null;

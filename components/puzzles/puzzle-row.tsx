@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { type ListedPuzzle, puzzleKindNames } from '#lib/puzzles/listed.ts';
 
-type Props = { readonly puzzle: ListedPuzzle; readonly mark: 'Solved' | 'Solved after a miss' | 'Started' | null };
+type Props = { readonly puzzle: ListedPuzzle; readonly mark: ReactNode };
 
 export function PuzzleRow({ puzzle: { kind, number, title, href }, mark }: Props): ReactNode {
   return (

@@ -48,7 +48,7 @@ test('a demo reveals nothing before the answer, and then says whether the predic
     .getByRole('link', { name: /^Step through it/ })
     .click();
   await expect(page.getByRole('heading', { name: demo.title })).toBeInViewport();
-  await expect(page.getByRole('region', { name: 'Turn the knobs' })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Change the settings' })).toBeVisible();
   await page.goBack();
   await expect(picture(page)).toBeVisible();
   await expect(asked(page)).toHaveCount(0);

@@ -1,0 +1,63 @@
+'use client';
+// The button to the next step, at the end of the current one. It only shows on the page of the current step.
+import { type ComponentType, Fragment, type ReactNode } from 'react';
+import { Button } from '#components/ui/button.tsx';
+import { Kbd } from '#components/ui/kbd.tsx';
+import { endCurrentStep, useEvening } from '#lib/browser/evening.ts';
+import { currentStep, type ShownStep } from '#lib/plan/shown.ts';
+import { offlineWords, useGoOn } from './use-go-on.ts';
+
+const words = (step: ShownStep | undefined, kind: ShownStep['kind']): string =>
+  step ? `Next: ${step.title}` : kind === 'sheet' ? 'I am ready' : 'Finish the evening';
+
+export type StepButtonProps = {
+  readonly kind: ShownStep['kind'];
+  /** The page's lesson, question, level or exercise; cards have none. */
+  readonly id?: string;
+  /** The button is in the thumb's bar, and Enter presses it. */
+  readonly isMain?: boolean;
+};
+
+/** The button's class in a bar, and the bar itself unless the caller has it. */
+type Bar = { readonly barClass?: string | undefined; readonly Frame?: ComponentType<{ children: ReactNode }> };
+
+export function StepButton({
+  kind,
+  id = '',
+  isMain = false,
+  barClass,
+  Frame = Fragment,
+}: StepButtonProps & Bar): ReactNode {
+  const evening = useEvening();
+  const { goOn, busy, isOffline } = useGoOn();
+  const at = evening ? currentStep(evening) : -1;
+  const step = evening?.steps[at];
+  // The server may count the cards, the answer or the exercise as done before this page does.
+  const own = evening?.steps.findLast((one) => one.kind === kind && one.id === id);
+  const isOver =
+    kind === 'cards' ? step?.kind !== 'cards' : ['answer', 'mock', 'exercise'].includes(kind) && own?.state === 'done';
+  if (!evening || !(isOver || (step?.kind === kind && step.id === id))) return null;
+  const next = isOver ? step : evening.steps.slice(at + 1).find(({ state }) => state === 'open');
+  // The server knows whether the level was solved. If it was not, the level comes again on another evening.
+  const go = () =>
+    goOn(async () => (isOver ? (step?.href ?? null) : endCurrentStep(kind === 'level' ? 'moved' : 'done')));
+  return (
+    <Frame>
+      <p className={barClass ?? 'mt-8 font-sans print:hidden'} data-step-end="">
+        <Button
+          // Until an exercise is passed, its own buttons lead.
+          variant={kind === 'exercise' && !isMain ? 'quiet' : 'primary'}
+          data-enter={isMain ? '' : undefined}
+          onClick={go}
+          disabled={busy}
+          className={`min-h-[3.25rem] w-full ${barClass ? 'py-1! leading-tight' : 'sm:w-auto'}`}
+        >
+          {words(next, kind)} <Kbd>n</Kbd>
+        </Button>
+        <span role="status" className={`block text-muted ${barClass ? '' : 'min-h-6'}`}>
+          {isOffline && offlineWords}
+        </span>
+      </p>
+    </Frame>
+  );
+}
