@@ -119,10 +119,10 @@ const signs = {
   open: 'M-3.5 -2.5C-3.5 -7 3.5 -7 3.5 -2.5C3.5 0 0 0 0 2.5M0 4.5V6.8',
 } as const;
 
-export type Verdict = keyof typeof signs;
+export type EndingKind = keyof typeof signs;
 export const verdictColours = { broken: 'var(--broken)', held: 'var(--held)', open: 'var(--ink)' } as const;
 
-export function EndingShape({ x, y, verdict }: Point & { verdict: Verdict }): ReactNode {
+export function EndingShape({ x, y, verdict }: Point & { verdict: EndingKind }): ReactNode {
   return (
     <At x={x} y={y}>
       <circle r={11} fill={verdictColours[verdict]} stroke="var(--paper)" strokeWidth={2} />

@@ -13,13 +13,13 @@ import {
   ArrowShape,
   BarShape,
   colourOf,
+  type EndingKind,
   EndingShape,
   Envelope,
   FaultShape,
   FlightShape,
   Hatch,
   percent,
-  type Verdict,
   verdictColours,
 } from './marks.tsx';
 import { ClientSign, ServerShape } from './shapes.tsx';
@@ -38,7 +38,7 @@ export function StoryPicture({ story, until = 1, asks = false, label }: Props): 
   const { height, lanes, bars, arrows, faults, ending, captions, cursor } = story;
   const hatch = useId();
   const labels = story.labels.filter(({ since, isEnding }) => since <= until && until > 0 && !(isEnding && asks));
-  const verdict: Verdict = asks ? 'open' : ending.isBroken ? 'broken' : 'held';
+  const verdict: EndingKind = asks ? 'open' : ending.isBroken ? 'broken' : 'held';
   const result = labels.find(({ isEnding }) => isEnding);
   const state = story.states.findLast(({ since }) => since <= until && !(asks && since >= ending.x));
   // The store shows its own harm, and a refusal has its bar.
@@ -122,7 +122,8 @@ function Leader({ label: { x, y, hue }, to }: { label: StoryLabel; to: number })
 }
 
 function Cursor({ x, lanes }: { x: number; lanes: readonly StoryLane[] }): ReactNode {
-  const [top, bottom] = [(lanes[0]?.y ?? 0) - 16, lanes.at(-1)?.y];
+  const top = (lanes[0]?.y ?? 0) - 16;
+  const bottom = lanes.at(-1)?.y;
   return <line x1={percent(x)} x2={percent(x)} y1={top} y2={bottom} stroke="var(--ink)" strokeWidth={1.5} />;
 }
 

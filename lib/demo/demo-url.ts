@@ -8,13 +8,12 @@ import {
   moves,
   natural,
   type System,
-  scriptOf,
   start,
   type Trace,
   traceHash,
   type World,
 } from '#lib/lock/index.ts';
-import { firstTrace, maxSteps, replayScript } from './trace-of.ts';
+import { firstTrace, isFirstRun, maxSteps, replayScript } from './trace-of.ts';
 
 export type DemoQuery = { readonly [key: string]: string | readonly string[] | undefined };
 export type FromUrl =
@@ -31,7 +30,7 @@ const noMoment = 'The link points to a step that this run does not have.';
 /** `?at=…`, with the moves unless it is the run that the demo opens with. */
 export function toQuery(system: System, trace: Trace, cursor: number): string {
   const pairs: string[] = [];
-  if (!sameScript(scriptOf(trace), scriptOf(firstTrace(system)))) {
+  if (!isFirstRun(system, trace)) {
     pairs.push(`moves=${encode(system, trace)}`, `sum=${sumOf(trace)}`);
   }
   pairs.push(`at=${cursor}`);
@@ -126,8 +125,4 @@ function pickChosen(system: System, world: World, [, index, wait]: RegExpExecArr
 
 function bad(why: string): FromUrl {
   return { kind: 'bad', why };
-}
-
-function sameScript(a: readonly string[], b: readonly string[]): boolean {
-  return a.length === b.length && a.every((line, index) => line === b[index]);
 }

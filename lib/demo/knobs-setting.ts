@@ -27,7 +27,7 @@ import {
 } from './choices-url.ts';
 import { type DemoQuery, fromQuery } from './demo-url.ts';
 import { sameFaults, scheduleOf } from './same-faults-elsewhere.ts';
-import { firstTrace, type RunPosition } from './trace-of.ts';
+import { firstTrace, isFirstRun, type RunPosition, tellingCursor } from './trace-of.ts';
 
 export type DemoSetting =
   /**
@@ -171,18 +171,14 @@ function withAcceptedHeartbeat(setting: DemoSetting): DemoSetting {
   return scenarioOf(faster).kind === 'scenario' ? faster : setting;
 }
 
-/** The run to show when a turned knob replaces the system: the same faults, at the step where something breaks. */
+/** The run to show when a turned knob replaces the system: the same faults, at the step that shows what they do. */
 export function carriedOver(from: System, { trace, cursor }: RunPosition, to: System): RunPosition {
-  const asOpened = sameScript(scriptOf(trace), scriptOf(firstTrace(from)));
+  const asOpened = isFirstRun(from, trace);
   const next = asOpened ? firstTrace(to) : sameFaults(from, scheduleOf(from, trace), to).trace;
   const broken = next.violations[0];
   // A reader at the start stays there, unless the old run broke nothing and the new one does.
   const stays = cursor === 0 && !(asOpened && trace.violations.length === 0 && broken);
-  return { trace: next, cursor: stays ? 0 : broken ? broken.step + 1 : next.steps.length };
-}
-
-export function sameScript(a: readonly string[], b: readonly string[]): boolean {
-  return a.length === b.length && a.every((line, index) => line === b[index]);
+  return { trace: next, cursor: stays ? 0 : tellingCursor(next) };
 }
 
 /** The smaller setting on which claims are searched: a crowd has too many schedules. */

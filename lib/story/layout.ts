@@ -113,7 +113,8 @@ function cursorOf(
 ): StoryCursor | null {
   if (!cursor) return null;
   const flights = cursor.flights.map(({ who, from, to }, at) => {
-    const [start, { y, height, number }] = [laneOf(from.lane).y, laneOf(to)];
+    const start = laneOf(from.lane).y;
+    const { y, height, number } = laneOf(to);
     const place = Math.min(2, cursor.flights.slice(0, at).filter((one) => one.to === to).length);
     const short = number === null ? Math.sign(y - start) * (height / 2 + 7) : 0;
     const end = { x: x(cursor.at) + (11 + 12 * place) / minWidth, y: y - short };

@@ -9,7 +9,6 @@ import { type DemoQuery, fromQuery, toQuery } from '#lib/demo/demo-url.ts';
 import { troubleWords } from '#lib/demo/fault-summary.ts';
 import { carriedOver, type DemoSetting, modelOf, pairsOf, pathOf, systemOf } from '#lib/demo/knobs-setting.ts';
 import { isCrowd } from '#lib/demo/story.ts';
-import { tellingCursor } from '#lib/demo/trace-of.ts';
 import {
   compile,
   count,
@@ -44,12 +43,11 @@ export type SearchedAnswer = { readonly property: PropertyId; readonly verdict: 
 
 /** An experiment whose first run breaks nothing opens at the start, where the reader can choose a move. */
 function openAt(system: System, setting: DemoSetting, query: DemoQuery): DemoState {
-  const state = firstState(system, 'end');
+  const state = firstState(system, isCrowd(system.scenario) ? 'end' : 'break');
   const quiet = setting.kind === 'experiment' && state.trace.violations.length === 0;
   const asked = fromQuery(system, query);
   if (asked.kind === 'place') return { ...state, trace: asked.trace, cursor: asked.cursor };
-  if (quiet) return { ...state, cursor: 0 };
-  return isCrowd(system.scenario) ? state : { ...state, cursor: tellingCursor(state.trace) };
+  return quiet ? { ...state, cursor: 0 } : state;
 }
 
 /** The server has already checked the address. If the settings are still impossible, this shows the original demo. */

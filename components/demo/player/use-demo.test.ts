@@ -44,9 +44,9 @@ describe('going through a run', () => {
     expect(again).toMatchObject({ cursor: 0, running: true });
   });
 
-  test('opens just after the first broken guarantee, or at the end of a run that breaks none', () => {
+  test('opens just after the last broken guarantee, or at the end of a run that breaks none', () => {
     const { trace, cursor } = firstState(paused, 'break');
-    expect(cursor).toBe((trace.violations[0]?.step ?? -1) + 1);
+    expect(cursor).toBe((trace.violations.at(-1)?.step ?? -1) + 1);
     expect(cursor).toBeLessThan(trace.steps.length);
     const quiet = firstState(compile(scenarioById('seat-14a-locked-two') ?? (scenarios[0] as never)), 'break');
     expect(quiet.cursor).toBe(quiet.trace.steps.length);

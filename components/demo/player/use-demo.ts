@@ -10,6 +10,7 @@ import {
   onlyRepeats,
   type RunPosition,
   replayScript,
+  tellingCursor,
   worldAt,
 } from '#lib/demo/trace-of.ts';
 import {
@@ -46,12 +47,10 @@ export type DemoAction =
   /** Shows another run, such as a counterexample. `play` plays it from its start. */
   | { readonly do: 'load'; readonly script: readonly string[]; readonly play: boolean };
 
-/** `break` is the step that first breaks a guarantee, or the end of a run that breaks none. */
+/** `break` is the run's last harm or refusal, or the end of a run without any. */
 export function firstState(system: System, place: 'start' | 'break' | 'end'): DemoState {
   const trace = firstTrace(system);
-  const last = trace.steps.length;
-  const firstBreak = trace.violations[0];
-  const cursor = { start: 0, break: firstBreak ? firstBreak.step + 1 : last, end: last }[place];
+  const cursor = { start: 0, break: tellingCursor(trace), end: trace.steps.length }[place];
   return { trace, cursor, running: false, undo: [], redo: [] };
 }
 

@@ -13,9 +13,8 @@ export function addressOfClaim(id: string, property: PropertyId): string {
   const scenario = scenarioById(id);
   if (!scenario) throw new Error(`a claim names the scenario “${id}”, and there is none`);
   const { violations } = firstTrace(compile(scenario));
-  const at = violations.findIndex((violation) => violation.property === property);
-  // Without `at`, the demo opens at its first break.
-  return at > 0 ? `/demos/${id}?at=${(violations[at]?.step ?? 0) + 1}` : `/demos/${id}`;
+  const broken = violations.find((violation) => violation.property === property);
+  return broken ? `/demos/${id}?at=${broken.step + 1}` : `/demos/${id}`;
 }
 
 type ClaimProps = {

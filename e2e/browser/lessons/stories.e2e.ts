@@ -37,7 +37,9 @@ function faultsOf(stories: Element[], limit: number): string[] {
       const range = document.createRange();
       range.selectNode(walker.currentNode);
       const px = Number.parseFloat(getComputedStyle(parentElement).fontSize);
-      for (const box of range.getClientRects()) parts.push({ text: textContent, box, px });
+      // A long message ends in an ellipsis, at the edge of its line.
+      const line = parentElement.closest('.truncate');
+      for (const box of (line ?? range).getClientRects()) parts.push({ text: textContent, box, px });
     }
     const labels = parts.filter(({ px }) => px < 20);
     const mark = story.querySelector('[data-mark]')?.getBoundingClientRect();
@@ -66,17 +68,27 @@ test.beforeEach(async ({ page }) => {
   await page.evaluate(() => Promise.all([...document.fonts].map((font) => font.load().catch(() => null))));
 });
 
+/** The server leaves a long run to the browser. */
+async function expectWholeWithScript(page: Page, address: string): Promise<void> {
+  const other = await page.context().newPage();
+  await other.setViewportSize(phone);
+  await other.goto(address);
+  const story = other.locator('[data-story]');
+  await expect(story).toBeVisible();
+  expect.soft(await story.evaluateAll(faultsOf, maxHeight), address).toEqual([]);
+  await other.close();
+}
+
 async function expectWhole(page: Page, address: string, selector: string, count: number): Promise<void> {
-  const isWide = await page.evaluate(
-    (html) => {
-      document
-        .querySelector('main')
-        .replaceWith(new DOMParser().parseFromString(html, 'text/html').querySelector('main'));
-      for (const fold of document.querySelectorAll('details')) fold.open = true;
-      return document.documentElement.scrollWidth > innerWidth;
-    },
-    await (await page.request.get(address)).text(),
-  );
+  const html = await (await page.request.get(address)).text();
+  if (html.includes('Computing a long run')) return expectWholeWithScript(page, address);
+  const isWide = await page.evaluate((html) => {
+    document
+      .querySelector('main')
+      .replaceWith(new DOMParser().parseFromString(html, 'text/html').querySelector('main'));
+    for (const fold of document.querySelectorAll('details')) fold.open = true;
+    return document.documentElement.scrollWidth > innerWidth;
+  }, html);
   const stories = page.locator(selector);
   expect.soft(await stories.count(), address).toBe(count);
   expect.soft(await stories.evaluateAll(faultsOf, maxHeight), address).toEqual([]);
