@@ -56,7 +56,7 @@ export function StoryPicture({ story, until = 1, asks = false, label }: Props): 
           {lanes.map(({ y }) => (
             <line key={y} x2="100%" y1={y} y2={y} stroke="var(--line)" />
           ))}
-          {cursor && <Cursor x={cursor.x} lanes={lanes} />}
+          {cursor && <Cursor x={cursor.x} lanes={lanes} isNamed={labels.length + cursor.flights.length === 0} />}
         </svg>
         <svg
           width="100%"
@@ -121,10 +121,20 @@ function Leader({ label: { x, y, hue }, to }: { label: StoryLabel; to: number })
   return <line x1={percent(x)} x2={percent(x)} y1={y} y2={to} stroke={colourOf(hue)} opacity={0.4} />;
 }
 
-function Cursor({ x, lanes }: { x: number; lanes: readonly StoryLane[] }): ReactNode {
+/** `isNamed` says what the line is, while the picture is empty. */
+function Cursor({ x, lanes, isNamed }: { x: number; lanes: readonly StoryLane[]; isNamed: boolean }): ReactNode {
   const top = (lanes[0]?.y ?? 0) - 16;
-  const bottom = lanes.at(-1)?.y;
-  return <line x1={percent(x)} x2={percent(x)} y1={top} y2={bottom} stroke="var(--ink)" strokeWidth={1.5} />;
+  const bottom = lanes.at(-1)?.y ?? 0;
+  return (
+    <>
+      <line x1={percent(x)} x2={percent(x)} y1={top} y2={bottom} stroke="var(--ink)" strokeWidth={1.5} />
+      {isNamed && (
+        <text x={percent(x)} dx={5} y={bottom - 20} fill="var(--muted)">
+          now
+        </text>
+      )}
+    </>
+  );
 }
 
 function LaneName({ lane: { name, number, hue, y, nameY } }: { lane: StoryLane }): ReactNode {

@@ -1,12 +1,12 @@
 // What the story of a run says at its cursor.
 import { expect, test } from 'vitest';
-import { scenarioById } from '#content/scenarios/index.ts';
+import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { type Choices, compile, type System } from '#lib/lock/index.ts';
 import { shortName } from '#lib/story/in-flight.ts';
 import { layoutFaults } from '#lib/story/story.fixture.ts';
 import type { Story } from '#lib/story/story.ts';
 import { scenarioOf } from './runs.fixture.ts';
-import { storyAt, storyOf } from './story.ts';
+import { isCrowd, storyAt, storyOf } from './story.ts';
 import { firstTrace, tellingCursor } from './trace-of.ts';
 
 function storiesOf(system: System): Story[] {
@@ -73,6 +73,19 @@ test.each([
   const cursor = tellingCursor(firstTrace(compile(scenarioById(id))));
   const verdicts = ofDemo(id).map(verdictOf);
   expect(verdicts.indexOf(verdict)).toBe(cursor);
+});
+
+test('every demo opens with the verdict of its lesson’s story', () => {
+  for (const scenario of scenarios.filter((one) => !isCrowd(one))) {
+    const system = compile(scenario);
+    const trace = firstTrace(system);
+    const cursor = tellingCursor(trace);
+    const story = storyAt(system, { trace, cursor }, { isOver: cursor === trace.steps.length });
+    expect([story.ending.isBroken, typeof verdictOf(story)], scenario.id).toEqual([
+      storyOf(scenario).isBroken,
+      'string',
+    ]);
+  }
 });
 
 test('a lease drains while its holder is frozen, and says how long it has left', () => {

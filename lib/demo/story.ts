@@ -94,7 +94,12 @@ export function storyAt(system: System, { trace, cursor }: RunPosition, { isOver
     ...run,
     words: { ...words, ...(inSeconds && { earlierGrants }), ...(isOwnRun && fine !== undefined && { fine }) },
     msPerSecond: inSeconds ? run.msPerSecond : 1000,
-    stepping: { plan, isOver, outcomeWords: (outcome) => outcomeWords(scenario, outcome) },
+    stepping: {
+      plan,
+      isOver,
+      withTokens: 'rising-tokens' in scenario.expect,
+      outcomeWords: (outcome) => outcomeWords(scenario, outcome),
+    },
   });
 }
 

@@ -41,8 +41,16 @@ export function isFirstRun(system: System, { steps }: Trace): boolean {
 
 /** The cursor after the step that shows what a run is about: its last harm or refusal, or else its end. */
 export function tellingCursor({ steps, violations }: Trace): number {
-  const refusal = steps.findIndex(({ events }) => events.some((event) => event.kind === 'accessed' && !event.accepted));
-  return Math.max(refusal, ...violations.map(({ step }) => step)) + 1 || steps.length;
+  const accesses = steps.flatMap(({ events }, step) =>
+    events.flatMap((event) => (event.kind === 'accessed' ? { ...event, step } : [])),
+  );
+  const refusal = accesses.find(({ accepted }) => !accepted);
+  // A demo about two holders does not check for the lost update that follows.
+  const writes = violations.length > 0 ? accesses.filter(({ what, accepted }) => what === 'write' && accepted) : [];
+  const lost = writes.find(({ value }, at) => value <= (writes[at - 1]?.value ?? 0));
+  // Whether two believers do harm shows only later.
+  const harms = violations.filter(({ property }) => refusal || lost || property !== 'one-believer');
+  return Math.max(refusal?.step ?? -1, lost?.step ?? -1, ...harms.map(({ step }) => step)) + 1 || steps.length;
 }
 
 /** Follows the script, then makes natural moves to the end, or until only heartbeats are left. */

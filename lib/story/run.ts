@@ -25,6 +25,8 @@ export type Stepping = {
   readonly plan: LockPlan;
   /** No step follows. */
   readonly isOver: boolean;
+  /** The run is about the order of tokens, so it shows them from its start. */
+  readonly withTokens: boolean;
   outcomeWords(outcome: OpOutcome): string;
 };
 export type LockPlan = {
@@ -103,4 +105,4 @@ export const tokenName = ({ words }: StoryRun): string => words.token ?? 'token'
 export const checksTokens = ({ choices: { fence } }: StoryRun): boolean =>
   fence === 'writes' || fence === 'reads-and-writes';
 export const showsTokens = (run: StoryRun): boolean =>
-  checksTokens(run) || run.broken.some(({ property }) => property === 'rising-tokens');
+  checksTokens(run) || run.stepping?.withTokens || run.broken.some(({ property }) => property === 'rising-tokens');

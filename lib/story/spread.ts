@@ -45,7 +45,11 @@ export function spread({ spans, happenings, ending, cursor }: Plot, nameWidth: n
     for (let at = open; at < stop; at += 1) gaps[at] = (gaps[at] ?? 0) + lack / (stop - open);
   };
   const barNeeds = (pick: number): Need[] =>
-    labelled.map(({ from, to, labels }) => [from, to, widthOf(labels.at(pick) ?? labels[0] ?? '') + barPadding + 2]);
+    labelled.map(({ from, to, labels }) => [
+      from,
+      to,
+      widthOf(labels.at(pick) ?? labels[0] ?? '') + barPadding + (cursor ? 8 : 2),
+    ]);
   const atStore = happenings.filter(({ lane }) => lane === storeLane);
   const storeNeeds = atStore.slice(1).map(({ at, label }, index): Need => {
     const before = atStore[index] ?? { at, label };

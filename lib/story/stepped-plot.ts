@@ -107,9 +107,10 @@ function aligned(holds: readonly Hold[]): Hold[] {
 /** Each bar drains to the share of its lease that is left. A lease that still runs also says how long it has. */
 function leaseSpans(run: StoryRun, holds: readonly Hold[]): StorySpan[] {
   return heldSpans(run, holds).map((span, at) => {
-    const { who, until, terms, ended, end } = holds[at] as Hold;
+    const { who, of, until, terms, ended, end } = holds[at] as Hold;
     const term = terms.at(-1);
-    const labels = [...new Set([...span.labels, who])];
+    // A key on one server of several is not the lock yet.
+    const labels = [...new Set([...(of > 1 ? [`${who}’s key`] : span.labels), who])];
     if (!term || term.until >= FOREVER || term.lasts <= 0) return { ...span, labels, left: null };
     const leftMs = ended === 'expired' ? 0 : term.until - (end === never ? run.events.endsAt : until);
     const timed = end === never ? [`${labels[0]}, ${duration(run, leftMs)} left`] : [];

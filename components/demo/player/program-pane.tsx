@@ -16,7 +16,7 @@ export const ProgramPane = memo(function ProgramPane({ scenario, world }: { scen
     );
   }
   return (
-    <div className="grid gap-x-8 gap-y-5 sm:grid-cols-2">
+    <div className="grid grid-cols-[repeat(auto-fit,minmax(min(24rem,100%),1fr))] gap-x-8 gap-y-5">
       {clients.map(([id, program], hue) => (
         <Client key={id} title={scenario.title} id={id} hue={hue % 4} world={world} lines={codeOf(program)} />
       ))}
