@@ -9,6 +9,7 @@ import { describe } from '#lib/diagram/describe.ts';
 import type { Diagram } from '#lib/diagram/diagram.ts';
 import { svgOf } from '#lib/diagram/svg.ts';
 import type { DesignChoice } from '#lib/practice/design/choices.ts';
+import { withUnits } from '#lib/units.ts';
 import { type AttackReport, ReportBody } from './attack-report.tsx';
 import { Segments } from './segments.tsx';
 import type { Attack } from './use-attack.ts';
@@ -53,11 +54,11 @@ export function DesignScreen<State>(props: Props<State>): ReactNode {
   return (
     <div data-columns="" className="grid grid-cols-1 gap-x-14 font-sans lg:grid-cols-[minmax(0,26rem)_minmax(0,1fr)]">
       <EnterClicksMainButton />
-      <div className="max-w-[26rem] space-y-2 lg:sticky lg:top-4 lg:self-start">
+      <div className="flex max-w-[26rem] flex-wrap gap-x-3 gap-y-2 lg:sticky lg:top-4 lg:self-start">
         {/* Every design gets the same height, so that the choices stay under the thumb. */}
         <Picture
           drawing={{ svg: svgOf(diagram, 'whole'), text: describe(diagram, 'whole') }}
-          className="h-54 *:size-full sm:h-68"
+          className="h-54 w-full *:size-full sm:h-68"
         />
         {choices.map((choice) => (
           <Segments key={choice.name} choice={choice} onChoose={onChoose} />
@@ -72,7 +73,7 @@ export function DesignScreen<State>(props: Props<State>): ReactNode {
           aria-label="Your design in words"
           className="font-serif text-[1.0625rem]/[1.45] wrap-anywhere lg:text-xl/[1.6]"
         >
-          {sentence}
+          {typeof sentence === 'string' ? withUnits(sentence) : sentence}
         </section>
         {children}
         <Actions>

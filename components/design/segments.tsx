@@ -2,12 +2,13 @@
 import type { ReactNode } from 'react';
 import type { DesignChoice } from '#lib/practice/design/choices.ts';
 
-const segment = 'min-h-11 min-w-0 flex-1 cursor-pointer px-1.5 text-center text-sm leading-tight';
+const segment = 'min-h-11 min-w-11 flex-1 cursor-pointer px-1 text-center text-sm leading-tight';
 const inset = 'outline-offset-[-4px]!';
 
 type Props<State> = { readonly choice: DesignChoice<State>; readonly onChoose: (state: State) => void };
 
-export function Segments<State>({ choice: { name, question, value, options }, onChoose }: Props<State>): ReactNode {
+export function Segments<State>({ choice, onChoose }: Props<State>): ReactNode {
+  const { name, question, value, isNarrow, options } = choice;
   const common = options.filter(({ isCommon }) => isCommon);
   const more = options.filter(({ isCommon }) => !isCommon);
   const isMoreChosen = more.some((option) => option.value === value);
@@ -16,7 +17,7 @@ export function Segments<State>({ choice: { name, question, value, options }, on
     if (option) onChoose(option.leadsTo);
   };
   return (
-    <fieldset className="min-w-0">
+    <fieldset className={`min-w-0 grow ${isNarrow ? 'basis-2/5' : 'basis-full'}`}>
       <legend className="mb-1 text-sm text-muted">{question}</legend>
       <div className="flex divide-x divide-line overflow-hidden rounded-[3px] border border-muted">
         {common.map((option) => (

@@ -1,142 +1,86 @@
 'use client';
-// “Fix it”: change the settings until the search finds no break. The cost comes from the quiet run and shows at once;
-// whether the promises hold needs the search.
-import { useDeferredValue, useMemo, useState } from 'react';
-import { CopyLink } from '#components/demo/knobs/copy-link.tsx';
-import { useSearchWorker } from '#components/demo/player/search-client.ts';
+// “Fix it” on the design screen: change the design until the attack finds no break. The cost comes from the quiet run
+// and shows at once; whether the promises hold needs the search.
+import { type ReactNode, useDeferredValue, useMemo } from 'react';
+import { withSearchWorker } from '#components/demo/player/search-client.ts';
+import { DesignScreen } from '#components/design/design-screen.tsx';
+import { useAttack } from '#components/design/use-attack.ts';
+import { moreClass } from '#components/story/story-figure.tsx';
 import { MissButton } from '#components/sync/miss-button.tsx';
-import { Button } from '#components/ui/button.tsx';
 import { save } from '#lib/browser/save.ts';
-import { traceText } from '#lib/demo/copy-text.ts';
-import { count, faultWords, rowsOf } from '#lib/lock/index.ts';
-import type { Picks, RepairPuzzle } from '#lib/puzzles/repair.ts';
-import { costOf, type Judged } from '#lib/puzzles/repair-judgement.ts';
+import { experimentLink } from '#lib/demo/choices-url.ts';
+import type { PuzzlePlace } from '#lib/puzzles/listed.ts';
+import { choicesWith, type RepairPuzzle } from '#lib/puzzles/repair.ts';
+import { choicesOfRepair, showRepair } from '#lib/puzzles/repair-design.ts';
+import { type Cost, costOf, finishes } from '#lib/puzzles/repair-judgement.ts';
 import { useBestResult } from './best-result.ts';
 import { LinkTrouble } from './link-trouble.tsx';
-import { type NextPuzzle, NextPuzzleLink } from './puzzle-result.tsx';
-import { CostTable, Verdict } from './repair-result.tsx';
-import { RepairRun } from './repair-run.tsx';
+import { NextPuzzleButton } from './puzzle-frame.tsx';
+import { reportOfRepair } from './repair-report.ts';
 import { useRepair } from './use-repair.ts';
 
-type RepairProps = {
+type Props = {
   readonly puzzle: RepairPuzzle;
+  readonly place: PuzzlePlace;
   /** The cost of the cheapest repair. */
   readonly best: number;
-  readonly next: NextPuzzle | null;
+  readonly children: ReactNode;
 };
 
-type SearchResult = { readonly picks: Picks; readonly judged: Judged };
+const notYours = 'These settings came from a link, so this is not your win yet. Change a setting and attack again.';
 
-export function RepairPlay({ puzzle, best, next }: RepairProps) {
-  const repair = useRepair(puzzle);
-  const { picks, refused, fromLink, trouble, system, state, send } = repair;
-  const [result, setResult] = useState<SearchResult | null>(null);
-  const { busy, progress, failure, run, stop } = useSearchWorker();
-  const ownBest = useBestResult(puzzle.id);
-  // Lets the radio button respond before the run is computed.
+export function RepairPlay({ puzzle, place, best, children }: Props): ReactNode {
+  const { picks, fromLink, script, trouble, choose } = useRepair(puzzle);
+  const attack = useAttack(picks.join(), async (signal) => {
+    const judged = await withSearchWorker((ask) => ask('repair', puzzle, picks), signal);
+    const report = reportOfRepair(puzzle, picks, judged, best);
+    if (judged.kind !== 'holds') return report;
+    if (fromLink) return { ...report, title: 'It holds', conclusion: `${report.conclusion} ${notYours}` };
+    void save({ kind: 'repair', input: { level: puzzle.id, picks } });
+    return report;
+  });
+  // Lets the choice respond before the run is computed.
   const calm = useDeferredValue(picks);
   const cost = useMemo(() => costOf(puzzle, calm), [puzzle, calm]);
-  const judged = result && samePicks(result.picks, picks) ? result.judged : null;
-
-  const turn = (knob: number, setting: number) => {
-    stop();
-    repair.turn(knob, setting);
-  };
-  const checkAll = () => {
-    setResult(null);
-    run(async (ask) => {
-      const found = await ask('repair', puzzle, picks);
-      setResult({ picks, judged: found });
-      if (found.kind === 'holds' && !fromLink) void save({ kind: 'repair', input: { level: puzzle.id, picks } });
-    });
-  };
-
+  const shown = showRepair(puzzle, picks);
+  const runHref = experimentLink(choicesWith(puzzle, picks), puzzle.promises[0] ?? finishes, script ?? null);
   return (
-    <section aria-label={puzzle.title} className="min-w-0">
-      <LinkTrouble why={trouble} path={repair.path} all="/demos/fix" />
-      <div className="grid gap-x-12 gap-y-8 lg:grid-cols-[1fr_20rem]">
-        <div className="grid content-start gap-x-8 gap-y-5 sm:grid-cols-2">
-          {puzzle.knobs.map(({ name, settings }, knob) => (
-            <fieldset key={name} className="min-w-0">
-              <legend className="mb-1 font-medium">{name}</legend>
-              {settings.map(({ label }, setting) => (
-                <label key={label} className="flex min-h-9 items-start gap-2.5 py-1.5 pointer-coarse:min-h-11">
-                  <input
-                    type="radio"
-                    name={`${puzzle.id} ${name}`}
-                    checked={picks[knob] === setting}
-                    onChange={() => turn(knob, setting)}
-                    className="mt-1 size-4 shrink-0 accent-(--accent)"
-                  />
-                  <span className="min-w-0">{label}</span>
-                </label>
-              ))}
-            </fieldset>
-          ))}
+    <>
+      <LinkTrouble why={trouble ?? null} path={`/demos/fix/${puzzle.id}`} />
+      <DesignScreen
+        {...shown}
+        choices={choicesOfRepair(puzzle, picks)}
+        onChoose={choose}
+        attack={attack}
+        onward={<NextPuzzleButton place={place} />}
+      >
+        <CostLine cost={cost} best={best} own={useBestResult(puzzle.id)} />
+        <div className="flex flex-wrap items-center gap-x-6">
+          {!shown.obstacle && (
+            <a href={runHref} className={moreClass}>
+              {script ? 'Step through the run of this link' : 'Step through a run of this design'}
+            </a>
+          )}
+          {children}
+          {attack.result?.verdict === 'broken' && <MissButton miss={{ kind: 'level', id: puzzle.id }} />}
         </div>
-        <CostTable cost={cost} best={best} own={ownBest} />
-      </div>
-      <div className="mt-6 flex min-h-11 flex-wrap items-center gap-x-4 gap-y-2">
-        {/* One button for both, so that it keeps the focus. */}
-        <Button variant={busy ? 'quiet' : 'primary'} onClick={busy ? stop : checkAll}>
-          {busy ? 'Stop' : 'Search for a failure'}
-        </Button>
-        {judged?.kind === 'fails' && <MissButton miss={{ kind: 'level', id: puzzle.id }} />}
-        {busy && (
-          <span className="text-sm tabular-nums">
-            {progress
-              ? `${count(progress.states, 'state')}, ${progress.depth} moves deep, ${faultWords(progress.faults)}`
-              : 'Searching'}
-          </span>
-        )}
-      </div>
-      <div role="status" className="mt-3 min-h-24 max-w-[44rem]">
-        {failure && <p>{failure}</p>}
-        {judged && <Verdict judged={judged} cost={cost} best={best} fromLink={fromLink} />}
-      </div>
-      {judged?.kind === 'holds' && (
-        <p className="mt-3">
-          <NextPuzzleLink next={next} all="/demos/fix" />
-        </p>
-      )}
-      <div className="mt-6">
-        {refused !== null ? (
-          <p>{conflictWords(refused)}</p>
-        ) : (
-          <RepairRun
-            system={system}
-            state={state}
-            send={send}
-            script={judged?.kind === 'fails' && judged.verdict.kind === 'violated' ? judged.verdict.script : null}
-          />
-        )}
-      </div>
-      {/* Outside of the run, since conflicting settings have no run, but an address. */}
-      <div className="mt-4">
-        <CopyLink
-          state={state}
-          turned={picks.join()}
-          address={repair.address}
-          text={(address) =>
-            refused === null
-              ? traceText({
-                  title: puzzle.title,
-                  rows: rowsOf(state.trace, system),
-                  trace: state.trace,
-                  address,
-                })
-              : `${puzzle.title}\n\n${conflictWords(refused)}\n${address}\n`
-          }
-        />
-      </div>
-    </section>
+      </DesignScreen>
+    </>
   );
 }
 
-function conflictWords(why: string): string {
-  return `These settings cannot be combined: ${why}.`;
-}
-
-function samePicks(a: Picks, b: Picks): boolean {
-  return a.length === b.length && a.every((pick, at) => pick === b[at]);
+function CostLine({ cost, best, own }: { cost: Cost | null; best: number; own: number | null }): ReactNode {
+  return (
+    <section aria-label="Cost" className="mt-3 text-sm text-muted tabular-nums">
+      {cost && (
+        <p>
+          <b className="font-semibold text-ink">Cost: {cost.total}.</b> That is {cost.messages} messages, plus{' '}
+          {cost.quietMs} ms until all clients finish, plus {cost.deadMs} ms until the next one finishes if A crashes.
+        </p>
+      )}
+      <p>
+        The cheapest repair costs {best}.{own === null ? '' : ` Your best so far: ${own}.`}
+      </p>
+    </section>
+  );
 }

@@ -1,8 +1,11 @@
 // Every system to repair breaks with its opening settings and can be repaired. The cost of the best repair comes from
 // trying all settings.
 import { describe, expect, test, vi } from 'vitest';
+import { choicesFromQuery, choicesToQuery } from '#lib/demo/choices-url.ts';
+import { svgOf } from '#lib/diagram/svg.ts';
 import { propertyById } from '#lib/lock/index.ts';
 import { allPicks, arePicks, choicesWith } from '#lib/puzzles/repair.ts';
+import { showRepair } from '#lib/puzzles/repair-design.ts';
 import { bestRepair, costOf, judge } from '#lib/puzzles/repair-judgement.ts';
 import { breakPuzzles, repairPuzzles } from './index.ts';
 
@@ -48,6 +51,24 @@ describe.each(repairPuzzles)('$id', (puzzle) => {
     expect(allPicks(puzzle).length).toBeLessThanOrEqual(64);
   });
 
+  test('draws and says every setting that the engine searches, and links to its run', () => {
+    const open = allPicks(puzzle).filter((picks) => showRepair(puzzle, picks).obstacle === null);
+    const shown = open.map((picks) => ({ ...showRepair(puzzle, picks), choices: choicesWith(puzzle, picks) }));
+    // Without a lock there is no lease to show.
+    const searched = shown.map(({ choices, diagram }) =>
+      JSON.stringify(diagram.boxes.lock.look === 'lock' ? choices : { ...choices, ttl: 0 }),
+    );
+    expect(new Set(shown.map(({ sentence }) => sentence)).size).toBe(new Set(searched).size);
+    expect(new Set(shown.map(({ diagram }) => svgOf(diagram, 'whole'))).size).toBe(new Set(searched).size);
+    for (const { choices, sentence } of shown) {
+      expect(sentence.includes('older token')).toBe(choices.fence !== 'none');
+      const query = new URLSearchParams(choicesToQuery(choices, puzzle.promises[0]));
+      expect(choicesFromQuery(Object.fromEntries(query))).toMatchObject({ choices });
+    }
+    for (const picks of allPicks(puzzle).filter((one) => showRepair(puzzle, one).obstacle !== null))
+      expect(choicesWith(puzzle, picks).fence).not.toBe('none');
+  });
+
   test('accepts only its own settings', () => {
     const none = puzzle.knobs.map(() => 99);
     expect(arePicks(puzzle, none)).toBe(false);
@@ -64,8 +85,8 @@ test('the search confirms the lessons of the campaign: check tokens, and on read
     const best = puzzle && bestRepair(puzzle);
     return puzzle?.knobs.map(({ settings: all }, at) => all[best?.picks[at] ?? -1]?.label);
   };
-  expect(settings('fix-paused-holder')).toContain('The token of each write');
-  expect(settings('fix-hung-worker')).toContain('The token of each read and write');
-  expect(settings('fix-dead-holder')).toContain('After each third of the lease');
-  expect(settings('fix-double-job')).toContain('A unique row for the night');
+  expect(settings('fix-paused-holder')).toContain('Token on writes');
+  expect(settings('fix-hung-worker')).toContain('Token on reads too');
+  expect(settings('fix-dead-holder')).toContain('Every third of the lease');
+  expect(settings('fix-double-job')).toContain('Unique row');
 });

@@ -4,25 +4,26 @@ import type { Knob, RepairPuzzle } from '#lib/puzzles/repair.ts';
 import { choicesOf } from '../failures.ts';
 
 const fence: Knob = {
-  name: 'What the store checks',
+  name: 'What does the store check?',
+  slug: 'what-the-store-checks',
   settings: [
     { label: 'Nothing', change: { fence: 'none' } },
-    { label: 'The token of each write', change: { fence: 'writes' } },
-    { label: 'The token of each read and write', change: { fence: 'reads-and-writes' } },
+    { label: 'Token on writes', slug: 'the-token-of-each-write', change: { fence: 'writes' } },
+    { label: 'Token on reads too', slug: 'the-token-of-each-read-and-write', change: { fence: 'reads-and-writes' } },
   ],
 };
 const recheck: Knob = {
   name: 'Before the write',
   settings: [
     { label: 'Just write', change: { recheck: false } },
-    { label: 'Check that the lease is still valid', slug: 'look-at-the-clock-still-mine', change: { recheck: true } },
+    { label: 'Check the lease', slug: 'look-at-the-clock-still-mine', change: { recheck: true } },
   ],
 };
 const renew: Knob = {
   name: 'Renewal',
   settings: [
     { label: 'Never', change: { renew: 'none' } },
-    { label: 'After each third of the lease', change: { renew: 'third' } },
+    { label: 'Every third of the lease', slug: 'after-each-third-of-the-lease', change: { renew: 'third' } },
   ],
 };
 const lease = (...lengths: readonly number[]): Knob => ({
@@ -30,7 +31,7 @@ const lease = (...lengths: readonly number[]): Knob => ({
   settings: lengths.map((ttl) => ({ label: `${ttl} ms`, change: { ttl } })),
 });
 const poll = (...lengths: readonly number[]): Knob => ({
-  name: 'A waiting client retries after',
+  name: 'Retry after',
   slug: 'who-waits-asks-again-after',
   settings: lengths.map((ms) => ({ label: `${ms} ms`, change: { options: { retry: [ms, ms] } } })),
 });
@@ -57,7 +58,7 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
       lease(15, 24, 40),
       renew,
       {
-        name: 'A waiting client retries after',
+        name: 'Retry after',
         slug: 'who-waits-asks-again-after',
         settings: [
           { label: '2 to 4 ms', change: { options: { retry: [2, 4] } } },
@@ -80,7 +81,7 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
         name: 'Release',
         settings: [
           { label: 'DEL the key', change: { release: 'blind' } },
-          { label: 'Delete if the value is mine', change: { release: 'safe' } },
+          { label: 'Delete if it is mine', slug: 'delete-if-the-value-is-mine', change: { release: 'safe' } },
         ],
       },
       fence,
@@ -98,14 +99,15 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
     base: { ...choicesOf('F4'), renew: 'none', patience: 40, maxStates: 60_000 },
     knobs: [
       {
-        name: 'Lock service',
+        name: 'Who goes first?',
+        slug: 'lock-service',
         settings: [
+          { label: 'Redis', slug: 'redis-a-replica-copied-to-later', change: { lock: 'redis-replica' } },
           {
-            label: 'Redis, asynchronous replica',
-            slug: 'redis-a-replica-copied-to-later',
-            change: { lock: 'redis-replica' },
+            label: 'Redis with WAIT',
+            slug: 'redis-wait-for-one-copy-wait',
+            change: { lock: 'redis-replica', options: { waitFor: 1 } },
           },
-          { label: 'Redis, wait for one copy (WAIT)', change: { lock: 'redis-replica', options: { waitFor: 1 } } },
           { label: 'etcd', change: { lock: 'etcd' } },
           { label: 'ZooKeeper', change: { lock: 'zookeeper' } },
         ],
@@ -124,10 +126,11 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
     base: { ...choicesOf('F5'), faults: [{ kind: 'clockJump', atMost: 1 }], maxStates: 60_000 },
     knobs: [
       {
-        name: 'Lock service',
+        name: 'Who goes first?',
+        slug: 'lock-service',
         settings: [
-          { label: 'Redlock, three nodes', change: { lock: 'redlock', options: { replicas: 3 } } },
-          { label: 'Redis, one node', change: { lock: 'redis', options: { replicas: 1 } } },
+          { label: 'Redlock', slug: 'redlock-three-nodes', change: { lock: 'redlock', options: { replicas: 3 } } },
+          { label: 'One Redis', slug: 'redis-one-node', change: { lock: 'redis', options: { replicas: 1 } } },
           { label: 'etcd', change: { lock: 'etcd', options: { replicas: 1 } } },
           { label: 'ZooKeeper', change: { lock: 'zookeeper', options: { replicas: 1 } } },
         ],
@@ -156,13 +159,13 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
     base: choicesOf('F17'),
     knobs: [
       {
-        name: 'What stops the second run',
+        name: 'Who goes first?',
         slug: 'what-keeps-the-second-one-out',
         settings: [
-          { label: 'A lock in Redis', change: { lock: 'redis' } },
-          { label: 'A lock in etcd', change: { lock: 'etcd' } },
-          { label: 'A unique row for the night', change: { lock: 'unique-constraint' } },
-          { label: 'An idempotency key', change: { lock: 'idempotency-key' } },
+          { label: 'Redis', slug: 'a-lock-in-redis', change: { lock: 'redis' } },
+          { label: 'etcd', slug: 'a-lock-in-etcd', change: { lock: 'etcd' } },
+          { label: 'Unique row', slug: 'a-unique-row-for-the-night', change: { lock: 'unique-constraint' } },
+          { label: 'Idempotency key', slug: 'an-idempotency-key', change: { lock: 'idempotency-key' } },
         ],
       },
       lease(30, 60),
@@ -179,15 +182,17 @@ export const repairPuzzles: readonly RepairPuzzle[] = [
     base: { ...choicesOf('F13'), faults: [{ kind: 'pause', atMost: 2 }] },
     knobs: [
       {
-        name: 'What keeps the others out',
+        name: 'Who goes first?',
+        slug: 'what-keeps-the-others-out',
         settings: [
-          { label: 'A lock in Redis', change: { lock: 'redis' } },
-          { label: 'A lock in ZooKeeper', change: { lock: 'zookeeper' } },
+          { label: 'Redis', slug: 'a-lock-in-redis', change: { lock: 'redis' } },
+          { label: 'ZooKeeper', slug: 'a-lock-in-zookeeper', change: { lock: 'zookeeper' } },
           {
-            label: 'A row lock in the database that has the number',
+            label: 'Row lock',
+            slug: 'a-row-lock-in-the-database-that-has-the-number',
             change: { lock: 'sql', options: { data: 'inside' } },
           },
-          { label: 'No lock: a conditional update', change: { lock: 'conditional-update' } },
+          { label: 'Conditional write', slug: 'no-lock-a-conditional-update', change: { lock: 'conditional-update' } },
         ],
       },
       fence,

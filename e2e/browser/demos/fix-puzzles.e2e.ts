@@ -4,7 +4,6 @@
 import { expect, type Page } from '@playwright/test';
 import { repairPuzzles } from '#content/puzzles/index.ts';
 import { bestRepair } from '#lib/puzzles/repair-judgement.ts';
-import { tableOf } from '../../support/puzzle-page.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 
@@ -32,8 +31,8 @@ for (const puzzle of repairPuzzles.filter(({ id }) => repaired.includes(id))) {
       for (let from = puzzle.broken[at] ?? 0; from > wanted; from -= 1) await page.keyboard.press('ArrowUp');
       await expect(page.getByRole('group', { name }).getByRole('radio', { name: label, exact: true })).toBeChecked();
     }
-    await hydrated(page.getByRole('button', { name: 'Search for a failure' }));
-    await page.getByRole('button', { name: 'Search for a failure' }).press('Enter');
+    await hydrated(page.getByRole('button', { name: 'Attack this design' }));
+    await page.getByRole('button', { name: 'Attack this design' }).press('Enter');
     await expect(page.getByText(/^Fixed, at a cost of/)).toBeVisible({ timeout: 40_000 });
     await expect(page.getByText(`Fixed, at a cost of ${best.cost.total}. That is the cheapest repair.`)).toBeVisible();
     await expect(page.getByRole('link', { name: /^Next: |^All puzzles/ })).toBeVisible();
@@ -43,8 +42,8 @@ for (const puzzle of repairPuzzles.filter(({ id }) => repaired.includes(id))) {
 test('a failed repair shows how it breaks', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('/demos/fix/fix-paused-holder');
-  await hydrated(page.getByRole('button', { name: 'Search for a failure' }));
-  await page.getByRole('button', { name: 'Search for a failure' }).click();
+  await hydrated(page.getByRole('button', { name: 'Attack this design' }));
+  await page.getByRole('button', { name: 'Attack this design' }).click();
   await expect(page.getByText(/increments were accepted, but/)).toBeVisible();
   await page.getByRole('button', { name: 'Show how it breaks' }).click();
   await expect(page.getByRole('note').filter({ hasText: /Broken: .*overwrote/ })).toBeVisible();
@@ -78,7 +77,7 @@ test('turned knobs have an address; a repair from a link counts once its reader 
   await other.goto(address);
   for (const at of labels.keys()) await expect(radio(other, at)).toBeChecked();
   await expect(async () => expect(await tableOf(other)).toEqual(await tableOf(page))).toPass();
-  const search = other.getByRole('button', { name: 'Search for a failure' });
+  const search = other.getByRole('button', { name: 'Attack this design' });
   await search.press('Enter');
   await expect(other.getByText('These settings came from a link')).toBeVisible({ timeout: 30_000 });
   expect(sent).toEqual([]);

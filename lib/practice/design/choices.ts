@@ -27,6 +27,8 @@ export type DesignChoice<State> = {
   readonly name: string;
   readonly question: string;
   readonly value: string;
+  /** It needs only half a row. */
+  readonly isNarrow?: boolean;
   readonly options: readonly DesignOption<State>[];
 };
 
@@ -75,20 +77,21 @@ const lengths: readonly number[] = [1, 5, 10, 15, 30, 60, 300, 600, 1800, 3600];
 function numberChoices(design: Design): DesignChoice<Design>[] {
   const { leaseSeconds, renews, renewSeconds, quorum } = design;
   const lease = choiceOf<Design['leaseSeconds'], Design>(
-    { name: 'ttl', question: 'How long is the lease?', common: { null: 'Not said', 10: '10 s', 30: '30 s' } },
+    { name: 'ttl', question: 'Lease', common: { 10: '10 s', 30: '30 s' } },
     leaseSeconds,
     [null, ...lengths, 'forever'],
-    (length) => leaseName(length ?? 0),
+    (length) => (length === null ? 'not said' : leaseName(length)),
     (length) => ({ ...design, leaseSeconds: length }),
   );
   const renewal = choiceOf<boolean | number, Design>(
-    { name: 'heartbeat', question: 'Is it renewed?', common: { false: 'No', true: 'Yes' } },
+    { name: 'heartbeat', question: 'Renewal', common: { false: 'No', true: 'Yes' } },
     renews && (renewSeconds ?? true),
     [false, true, ...lengths],
     (every) => `every ${shortDuration(Number(every))}`,
     (every) => ({ ...design, renews: every !== false, renewSeconds: typeof every === 'number' ? every : undefined }),
   );
-  if (!quorum) return [lease, renewal];
+  const timing = [lease, renewal].map((choice) => ({ ...choice, isNarrow: true }));
+  if (!quorum) return timing;
   const { needs, of } = quorum;
   const servers = choiceOf(
     { name: 'quorum', question: 'How many servers must agree?', common: {} },
@@ -97,7 +100,7 @@ function numberChoices(design: Design): DesignChoice<Design>[] {
     (count) => `${count} of ${of}`,
     (count) => ({ ...design, quorum: { needs: count, of } }),
   );
-  return [lease, renewal, servers];
+  return [...timing, servers];
 }
 
 export function choicesOfDesign(heard: Design, words: DesignWords): readonly DesignChoice<Design>[] {

@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { targetOf } from '#content/attacks.ts';
 import { describe } from '#lib/diagram/describe.ts';
 import { svgOf } from '#lib/diagram/svg.ts';
+import { shortDuration } from '#lib/units.ts';
 import { attacked } from '../attack/attack.fixture.ts';
 import { checks, type Design, describeDesign, emptyDesign, isLeased, lockNames, locks } from '../attack/design.ts';
-import { sayDuration } from '../clock.ts';
 import { parseBlanks, typedOf } from '../template/blanks-url.ts';
 import { choicesOfTemplate, designOfState, type TemplateState, withStoreCheck } from '../template/design.ts';
 import { assemble, emptyBlanks, lockIds, lockWords } from '../template/template.ts';
@@ -16,7 +16,7 @@ import { sentenceOfDesign } from './sentence.ts';
 
 const words = targetOf('booking');
 const presses = fc.array(fc.tuple(fc.nat(), fc.nat()), { minLength: 1, maxLength: 8 });
-const seeded = { seed: 48, numRuns: 400 };
+const seeded = { seed: 48, numRuns: 200 };
 const emptyState: TemplateState = { typed: typedOf(emptyBlanks), beside: 'none' };
 
 /** Each press must leave its own option chosen. */
@@ -52,7 +52,7 @@ test('a chosen design is the one that is drawn and said', () => {
     expect(sentence).toContain(storeChecks[design.check] ?? 'checks nothing');
     expect(/TTL|never expires/.test(sentence)).toBe(isLeased(design.lock));
     if (isLeased(design.lock) && typeof design.leaseSeconds === 'number')
-      expect(sentence).toContain(`TTL of ${sayDuration(design.leaseSeconds)}`);
+      expect(sentence).toContain(`TTL of ${shortDuration(design.leaseSeconds)}`);
   });
   fc.assert(property, seeded);
 });

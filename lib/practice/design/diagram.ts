@@ -19,7 +19,11 @@ export const storeChecks: { readonly [check in Check]?: string } = {
 /** These keep requests apart only inside one process, so the clients share nothing. */
 const localLocks: readonly string[] = ['mutex', 'single-flight'];
 
-export function diagramOfDesign(design: Design, { actor, store, writes }: DesignWords): Diagram {
+/** `lock` is added to the lock's name. The others replace the usual words. */
+export type DiagramDetails = Partial<Readonly<Record<'lock' | 'acquire' | 'write' | 'check', string>>>;
+
+export function diagramOfDesign(design: Design, words: DesignWords, details: DiagramDetails = {}): Diagram {
+  const { actor, store, writes } = words;
   const { lock, check } = design;
   const isLocal = localLocks.includes(lock);
   // The attack gives a token without a lock the benefit of the doubt.
@@ -37,14 +41,17 @@ export function diagramOfDesign(design: Design, { actor, store, writes }: Design
     rows: ['lock', 'a b', 'store'],
     boxes: {
       lock: {
-        name: [name, ...lease].join(', '),
+        name: [name, ...lease, details.lock].filter(Boolean).join(', '),
         look: isShared ? 'lock' : 'words',
         ...(check === 'owner' && { check: 'only its owner can release it' }),
       },
       a: { name: `${titled(actor)} A`, look: 'a' },
       b: { name: `${titled(actor)} B`, look: 'b' },
-      store: { name: titled(store.replace(/^the /, '')), look: 'store', check: storeChecks[check] },
+      store: { name: titled(store.replace(/^the /, '')), look: 'store', check: details.check ?? storeChecks[check] },
     },
-    arrows: [...(isShared ? fromBoth('lock', asks) : []), ...fromBoth('store', write)],
+    arrows: [
+      ...(isShared ? fromBoth('lock', details.acquire ?? asks) : []),
+      ...fromBoth('store', details.write ?? write),
+    ],
   };
 }

@@ -1,6 +1,7 @@
 // A design in words, for a design that has no filled template behind it.
+
+import { shortDuration } from '#lib/units.ts';
 import { type Check, type Design, isLeased, type Lock, lockNames, titled } from '../attack/design.ts';
-import { sayDuration } from '../clock.ts';
 import { storeChecks } from './diagram.ts';
 
 function spokenLock(lock: Lock): string {
@@ -12,8 +13,8 @@ function spokenLock(lock: Lock): string {
 function spokenLease({ leaseSeconds, renews, renewSeconds, quorum }: Design): string {
   const granted = quorum ? `, granted by ${quorum.needs} of ${quorum.of} servers` : '';
   if (leaseSeconds === 'forever') return `${granted}. It never expires`;
-  const length = leaseSeconds === null ? 'a TTL' : `a TTL of ${sayDuration(leaseSeconds)}`;
-  const every = renewSeconds ? ` every ${sayDuration(renewSeconds)}` : '';
+  const length = leaseSeconds === null ? 'a TTL' : `a TTL of ${shortDuration(leaseSeconds)}`;
+  const every = renewSeconds ? ` every ${shortDuration(renewSeconds)}` : '';
   return `${granted}. It has ${length}, ${renews ? `with a heartbeat${every}` : 'without renewal'}`;
 }
 

@@ -1,0 +1,51 @@
+// The verdict on a repair, as the design screen reports it.
+import type { AttackReport } from '#components/design/attack-report.tsx';
+import { addressOf } from '#components/design/run-attack.ts';
+import { chronicle, compile, propertyById, replay, verdictWords } from '#lib/lock/index.ts';
+import { choicesWith, type Picks, type RepairPuzzle, repaired } from '#lib/puzzles/repair.ts';
+import { costOf, finishes, type Judged } from '#lib/puzzles/repair-judgement.ts';
+import { layOut } from '#lib/story/layout.ts';
+
+/** `best` is the cost of the cheapest repair. */
+export function reportOfRepair(puzzle: RepairPuzzle, picks: Picks, judged: Judged, best: number): AttackReport {
+  if (judged.kind === 'refused') {
+    return { verdict: 'unknown', title: 'Not attacked', run: null, conclusion: judged.why, notes: [] };
+  }
+  const results = judged.kind === 'holds' ? judged.promises : [judged];
+  const notes = results.map(
+    ({ promise, verdict }) =>
+      `“${propertyById(promise)?.title}” ${verdictWords(verdict, promise === finishes ? 'sometimes' : 'always')}`,
+  );
+  if (judged.kind === 'holds') {
+    const total = costOf(puzzle, picks)?.total ?? best;
+    const compared = total <= best ? 'That is the cheapest repair.' : `Another repair costs ${total - best} less.`;
+    return { verdict: 'holds', title: 'Solved', run: null, conclusion: `It costs ${total}. ${compared}`, notes };
+  }
+  const { promise: property, verdict } = judged;
+  const asked = repaired(puzzle, picks, property);
+  const conclusion = 'Change the design, and attack it again.';
+  if (verdict.kind !== 'violated' || property === finishes || asked.kind === 'refused') {
+    return {
+      verdict: verdict.kind === 'violated' ? 'broken' : 'unknown',
+      title: 'Not yet',
+      run: null,
+      conclusion,
+      notes,
+    };
+  }
+  const choices = choicesWith(puzzle, picks);
+  const system = compile(asked.scenario);
+  const trace = replay(system, verdict.script);
+  const story = layOut({
+    trace,
+    events: chronicle(trace, system),
+    clients: Object.keys(asked.scenario.clients),
+    choices,
+    // The search ends a run with the step that breaks the guarantee.
+    broken: [{ property, step: trace.steps.length - 1 }],
+    words: {},
+    msPerSecond: 1000,
+  });
+  const run = { story, happened: verdict.words, href: addressOf({ choices, property, script: verdict.script }) };
+  return { verdict: 'broken', title: 'It breaks', run, conclusion, notes };
+}

@@ -1,0 +1,91 @@
+// A repair on the design screen. The diagram and the sentence are read from the choices that the engine searches, so
+// they cannot disagree with its verdict.
+import type { Diagram } from '#lib/diagram/diagram.ts';
+import { backends, type Choices } from '#lib/lock/index.ts';
+import { type Check, type Design, isLeased, locks } from '#lib/practice/attack/design.ts';
+import type { DesignChoice } from '#lib/practice/design/choices.ts';
+import { type DiagramDetails, diagramOfDesign } from '#lib/practice/design/diagram.ts';
+import { sentenceOfDesign } from '#lib/practice/design/sentence.ts';
+import { choicesWith, type Picks, type RepairPuzzle, repaired } from './repair.ts';
+import { finishes } from './repair-judgement.ts';
+import { slugOf } from './repair-url.ts';
+
+const words = { actor: 'client', store: 'the store', writes: 'writes' };
+
+/** In the engine, these checks are backends in the place of a lock. */
+const checks: Readonly<Record<string, Check>> = {
+  'conditional-update': 'conditional',
+  'unique-constraint': 'unique',
+  'idempotency-key': 'idempotency-key',
+};
+
+function designOf({ lock, ttl, renew, fence }: Choices): Design {
+  return {
+    lock: lock === 'redis-replica' ? 'redis' : (locks.find((id) => id === lock) ?? 'none'),
+    leaseSeconds: ttl / 1000,
+    renews: renew === 'auto' ? !!backends[lock]?.heartbeatsPerTtl : renew !== 'none',
+    check: checks[lock] ?? (fence === 'none' ? 'none' : 'token'),
+    said: null,
+  };
+}
+
+/** What a puzzle's knobs can set and a design has no place for: its words in the diagram, and its sentence. */
+type Detail = DiagramDetails & { readonly sentence: string };
+
+function detailsOf({ lock, fence, recheck, release, options }: Choices, design: Design): Detail[] {
+  const retry = Array.isArray(options.retry) ? `${[...new Set(options.retry)].join(' to ')} ms` : null;
+  const details: (Detail | false)[] = [
+    design.check === 'token' &&
+      fence === 'reads-and-writes' && {
+        check: 'refuses an older token, also on reads',
+        sentence: 'It checks reads too.',
+      },
+    lock === 'redis-replica' &&
+      (options.waitFor
+        ? { lock: 'waits for its replica', sentence: 'Redis waits for its replica.' }
+        : { lock: 'copied later', sentence: 'Redis copies the lock to its replica later.' }),
+    release === 'blind' && { lock: 'released by DEL', sentence: 'A release deletes the key, whoever owns it.' },
+    recheck && { write: 'checks lease, then writes', sentence: 'A client checks its lease before it writes.' },
+    isLeased(design.lock) &&
+      retry !== null && { acquire: `retries after ${retry}`, sentence: `A waiting client retries after ${retry}.` },
+  ];
+  return details.filter((detail) => detail !== false);
+}
+
+type ShownRepair = {
+  readonly diagram: Diagram;
+  readonly sentence: string;
+  /** Why these settings cannot be combined. */
+  readonly obstacle: string | null;
+};
+
+export function showRepair(puzzle: RepairPuzzle, picks: Picks): ShownRepair {
+  const choices = choicesWith(puzzle, picks);
+  const design = designOf(choices);
+  const details = detailsOf(choices, design);
+  const isRefused = repaired(puzzle, picks, finishes).kind === 'refused';
+  return {
+    diagram: diagramOfDesign(design, words, Object.assign({}, ...details)),
+    sentence: [sentenceOfDesign(design, words.store), ...details.map(({ sentence }) => sentence)].join(' '),
+    obstacle: isRefused
+      ? 'This design keeps the data itself, so no other store can check a token. Choose “Nothing”.'
+      : null,
+  };
+}
+
+/** The numbers come last, where two of them share a row. */
+export function choicesOfRepair({ knobs }: RepairPuzzle, picks: Picks): readonly DesignChoice<Picks>[] {
+  const choices = knobs.map((knob, at) => ({
+    name: slugOf(knob),
+    question: knob.name,
+    value: String(picks[at]),
+    isNarrow: knob.settings.every(({ label }) => /^\d+ ms$/.test(label)),
+    options: knob.settings.map(({ label }, setting) => ({
+      value: String(setting),
+      label,
+      isCommon: true,
+      leadsTo: picks.with(at, setting),
+    })),
+  }));
+  return choices.sort((one, other) => Number(one.isNarrow) - Number(other.isNarrow));
+}
