@@ -3,7 +3,7 @@ import type { Metadata } from 'next';
 import { WizardKeys } from '#components/wizard/keys.tsx';
 import { Notices } from '#components/wizard/notices.tsx';
 import { WizardOutcome } from '#components/wizard/outcome.tsx';
-import { WizardQuestion } from '#components/wizard/question.tsx';
+import { WizardQuestion, wizardTitle } from '#components/wizard/question.tsx';
 import { wizard } from '#content/wizard.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import type { Query } from '#lib/query.ts';
@@ -25,8 +25,9 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
   const page = pageOf(wizard, await readAddress(props));
   const title =
     page.kind === 'outcome' ? `Recommended: ${page.candidate.name}` : (page.pending?.simpler ?? page.question).text;
+  const isFirst = page.kind === 'question' && page.path.length === 0 && !page.pending;
   return {
-    title: title.replaceAll('`', ''),
+    title: isFirst ? wizardTitle : title.replaceAll('`', ''),
     description:
       'Do you need a lock, and which one? Answer a few questions to see the reasons for and against every option.',
   };

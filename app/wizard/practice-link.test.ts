@@ -2,6 +2,7 @@
 // the grader and the attack. The test is in this folder because wizard and practice do not import each other.
 import { describe, expect, it } from 'vitest';
 import { targetOf } from '#content/attacks.ts';
+import { designOfAdvice } from '#content/wizard/designs.ts';
 import { wizard } from '#content/wizard.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';
@@ -116,7 +117,14 @@ const ends = outcomes().map((outcome) => {
   if (question === undefined) throw new Error(`no question ${practice.question}`);
   const sent = parseBlanks(new URL(practiceHref(practice, blanks), 'http://localhost').searchParams);
   const answers: Answers = Object.fromEntries(path.map((one) => [one.question.id, one.choice.id]));
-  return { query: new URLSearchParams(answers).toString(), candidate, answers, question, sent };
+  return {
+    query: new URLSearchParams(answers).toString(),
+    candidate,
+    answers,
+    question,
+    sent,
+    design: designOfAdvice(outcome),
+  };
 });
 
 /** The template has no menu for a check beside the lock, so these are read from the sentence to say. */
@@ -135,6 +143,22 @@ describe('at every outcome of the wizard', () => {
       const design = { ...chosen, check: chosen.check === 'none' ? said : chosen.check };
       expect.soft(attacked(question.id, design).kind, `${question.id}: ${query}`).toBe('holds');
     }
+  });
+
+  it('the design on the screen holds, and has the check that the advice says', () => {
+    for (const { query, candidate, question, design } of ends) {
+      if (!design) continue;
+      expect.soft(attacked(question.id, design).kind, query).toBe('holds');
+      const said = saidChecks.find(([, words]) => words.test(candidate.say));
+      if (said) expect.soft(design.check, query).toBe(said[0]);
+    }
+  });
+
+  it('advice that the engine cannot model is not attacked as something else', () => {
+    const unattacked = new Set(ends.filter(({ design }) => !design).map(({ candidate }) => candidate.id));
+    expect([...unattacked].sort().join(' ')).toBe(
+      'cut-off escrow exclusion-constraint home-region lock-object proxy reservation sharded-counter versioned-entry',
+    );
   });
 
   it('a lease is renewed at least three times within its TTL', () => {

@@ -1,150 +1,169 @@
-// The recommendation: the sentence to say, the reasons from the learner's answers, and links to the answers that would
-// change it.
+// The recommendation on the design screen, with the sentence to say. Its reasons, and the answers that would change
+// it, are folded below.
 import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { StepEnd } from '#components/plan/step-end.tsx';
 import { SourceList } from '#components/sources/cite.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
+import { Fold } from '#components/ui/fold.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import { PageHeader } from '#components/ui/page-header.tsx';
+import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
+import { targetOf } from '#content/attacks.ts';
 import { sourceByKey } from '#content/sources.ts';
+import { designOfAdvice } from '#content/wizard/designs.ts';
 import { practiceHref, wizardHref } from '#lib/wizard/address.ts';
 import type { Flip } from '#lib/wizard/flips.ts';
-import type { WizardAnswer } from '#lib/wizard/given.ts';
 import type { Answers, Tree } from '#lib/wizard/tree.ts';
 import type { Recommendation } from '#lib/wizard/walk.ts';
 import { Flips } from './flips.tsx';
 import { GivenAnswers } from './given-answers.tsx';
+import { RecommendedDesign } from './recommended-design.tsx';
 import { Rejections } from './rejections.tsx';
 
-/** The answers that the learner did not give, shown above the advice because they may be wrong. */
-function Assumptions({ tree, answers, path }: { tree: Tree; answers: Answers; path: readonly WizardAnswer[] }) {
+type Props = {
+  readonly tree: Tree;
+  readonly answers: Answers;
+  readonly outcome: Recommendation;
+  readonly flips: readonly Flip[];
+  readonly lessonTitle: string;
+};
+
+export function WizardOutcome({ tree, answers, outcome, flips, lessonTitle }: Props): ReactNode {
+  const { candidate, alternative, path } = outcome;
   const assumed = path.filter(({ source }) => source === 'assumed');
-  if (assumed.length === 0) return null;
+  const links = [
+    [`/lessons/${candidate.lesson}`, `Lesson: ${lessonTitle}`],
+    [`/demos/${candidate.demo.id}`, 'Run the demo'],
+    ['/demos/matrix', 'Compare all locks under faults'],
+    ['/demos/experiment', 'Set up your own experiment'],
+    [wizardHref(tree, {}), 'Start again'],
+  ] as const;
   return (
-    <section aria-labelledby="assumed" className="mb-8 border-b border-line">
-      <h2 id="assumed" className="font-[600]">
-        Check what we assumed
-      </h2>
-      <GivenAnswers tree={tree} answers={answers} path={assumed} />
-    </section>
-  );
-}
-
-const bodyText = 'mt-3 max-w-[42rem] font-serif text-[1.125rem] leading-[1.6]';
-
-function Section({
-  id,
-  title,
-  className = 'mt-12',
-  children,
-}: {
-  id: string;
-  title: string;
-  className?: string;
-  children: ReactNode;
-}) {
-  return (
-    <section aria-labelledby={id} className={className}>
-      <h2 id={id} className="font-serif text-2xl leading-tight font-[620] tracking-[-0.01em]">
-        {title}
-      </h2>
-      {children}
-    </section>
-  );
-}
-
-export function WizardOutcome({
-  tree,
-  answers,
-  outcome,
-  flips,
-  lessonTitle,
-}: {
-  tree: Tree;
-  answers: Answers;
-  outcome: Recommendation;
-  flips: readonly Flip[];
-  lessonTitle: string;
-}) {
-  const { candidate, alternative, path, practice, blanks } = outcome;
-  const cited = candidate.cites.flatMap((key) => sourceByKey(key) ?? []);
-  return (
-    <article className="page">
-      <PageHeader
-        eyebrow={`Recommendation after ${path.length} ${path.length === 1 ? 'question' : 'questions'}`}
-        title={<InlineCode text={candidate.title} />}
-      />
-      <Assumptions tree={tree} answers={answers} path={path} />
-      <section aria-labelledby="say">
-        <h2 id="say" className="text-sm text-muted">
-          Say it like this
-        </h2>
-        <p className="mt-1 max-w-[42rem] border-l-2 border-accent pl-4 font-serif text-[1.3125rem] leading-[1.45]">
-          “<InlineCode text={candidate.say} />”
-        </p>
-      </section>
-
-      <StepEnd kind="wizard" />
-      <ul aria-label="Next steps" data-silent-tonight="" className="mt-6 flex flex-wrap items-center gap-x-6 gap-y-2">
-        {practice && (
-          <li>
-            <Link href={practiceHref(practice, blanks)} prefetch={false} className={buttonClass('primary')}>
-              Practise this answer
-            </Link>
-          </li>
-        )}
-        <li>
-          <Link href={`/lessons/${candidate.lesson}`} className="inline-flex min-h-11 items-center">
-            Lesson: {lessonTitle}
-          </Link>
-        </li>
-        <li>
-          <Link href={`/demos/${candidate.demo.id}`} prefetch={false} className="inline-flex min-h-11 items-center">
-            Run the demo
-          </Link>
-        </li>
-      </ul>
-      <p className="mt-2 max-w-[42rem] text-[0.9375rem] text-muted">
-        In the demo: <InlineCode text={candidate.demo.shows} />
-      </p>
-
-      <Section id="why" title="Why">
-        <p className={bodyText}>
-          <InlineCode text={candidate.because} />
-        </p>
-        <h3 className="mt-6 font-[600]">How your answers led here</h3>
-        <GivenAnswers tree={tree} answers={answers} path={path} reasons={outcome.reasons} />
-        <p className="border-t border-line">
-          <Link href={wizardHref(tree, {})} className="inline-flex min-h-11 items-center text-[0.9375rem]">
-            Start again
-          </Link>
-        </p>
-      </Section>
-
-      <Section id="watch" title="What to watch out for" className="mt-10">
-        <p className={bodyText}>
-          <InlineCode text={candidate.watch} />
-        </p>
-      </Section>
-
-      <Section id="alternative" title={`The alternative: ${alternative.candidate.name}`}>
-        <p className={bodyText}>
-          <InlineCode text={alternative.when} />
-        </p>
-      </Section>
-
-      <Section id="flips" title="What would change the recommendation">
-        <Flips tree={tree} answers={answers} path={path} flips={flips} />
-      </Section>
-
-      <Section id="rejected" title="Why not the others">
-        <Rejections outcome={outcome} />
-      </Section>
-
-      <Section id="sources" title="Sources">
-        <SourceList sources={cited} />
-      </Section>
+    <article className="page page-wide max-sm:pt-3">
+      <header className="mb-2 sm:mb-6">
+        <p className="text-sm text-muted">{`Recommendation after ${path.length} ${path.length === 1 ? 'question' : 'questions'}`}</p>
+        <h1 className="font-serif text-2xl/tight font-[620] text-balance sm:text-[2.375rem]">
+          <InlineCode text={candidate.title} />
+        </h1>
+      </header>
+      {/* Above the advice, because they may be wrong. */}
+      {assumed.length > 0 && (
+        <section aria-labelledby="assumed" className="mb-6 max-w-[46rem] border-b border-line">
+          <h2 id="assumed" className="font-[600]">
+            Check what we assumed
+          </h2>
+          <GivenAnswers tree={tree} answers={answers} path={assumed} />
+        </section>
+      )}
+      <Advice outcome={outcome} />
+      <div className="mt-4 grid grid-cols-1 gap-x-14 lg:grid-cols-[minmax(0,1fr)_20rem]">
+        <div>
+          <Part title="Why">
+            <Text text={candidate.because} />
+            <h3 className="font-[600]">How your answers led here</h3>
+            <GivenAnswers tree={tree} answers={answers} path={path} reasons={outcome.reasons} />
+          </Part>
+          <Part title="What to watch out for">
+            <Text text={candidate.watch} />
+          </Part>
+          <Part title={`The alternative: ${alternative.candidate.name}`}>
+            <Text text={alternative.when} />
+          </Part>
+          <Part title="What would change the recommendation">
+            <Flips tree={tree} answers={answers} path={path} flips={flips} />
+          </Part>
+          <Part title="Why not the others">
+            <Rejections outcome={outcome} />
+          </Part>
+          <Part title="Sources">
+            <SourceList sources={candidate.cites.flatMap((key) => sourceByKey(key) ?? [])} />
+          </Part>
+        </div>
+        <ul aria-label="Next steps" className="border-t border-line pt-1">
+          {links.map(([href, label]) => (
+            <li key={label} data-silent-tonight={href.startsWith('/wizard') ? undefined : ''}>
+              <Link href={href} prefetch={false} className="inline-flex min-h-11 items-center">
+                {label}
+              </Link>
+              {href.endsWith(`/demos/${candidate.demo.id}`) && (
+                <p className="text-sm text-muted">
+                  <InlineCode text={candidate.demo.shows} />
+                </p>
+              )}
+            </li>
+          ))}
+        </ul>
+      </div>
     </article>
+  );
+}
+
+function Advice({ outcome }: { outcome: Recommendation }): ReactNode {
+  const { candidate, practice, blanks } = outcome;
+  const design = designOfAdvice(outcome);
+  const say = (
+    <section aria-labelledby="say" className="mt-4">
+      <h2 id="say" className="text-sm text-muted">
+        Say the recommendation like this
+      </h2>
+      <p className="mt-1 max-w-[46rem] border-l-2 border-accent pl-4 font-serif text-lg/normal lg:text-xl/[1.6]">
+        “<InlineCode text={candidate.say} />”
+      </p>
+    </section>
+  );
+  // During an evening, its next step takes the place of the link.
+  const onward = (isMain: boolean): ReactNode => (
+    <>
+      <StepEnd kind="wizard" isMain={isMain} isInBar />
+      <Link
+        href={practice ? practiceHref(practice, blanks) : `/lessons/${candidate.lesson}`}
+        prefetch={false}
+        data-silent-tonight=""
+        data-enter={isMain ? '' : undefined}
+        className={isMain ? `${buttonClass('primary')} ${mainButtonClass}` : `${buttonClass()} min-h-13`}
+      >
+        {practice ? 'Practise it' : 'Read the lesson'}
+      </Link>
+    </>
+  );
+  if (!design || !practice) {
+    return (
+      <>
+        {say}
+        <p className="mt-3 text-muted">The engine has no model of this design, so there is nothing to attack here.</p>
+        <Actions>{onward(true)}</Actions>
+      </>
+    );
+  }
+  const { actor, store, writes } = targetOf(practice.question);
+  return (
+    <RecommendedDesign
+      // Another recommendation starts afresh.
+      key={JSON.stringify([practice.question, design])}
+      recommended={design}
+      questionId={practice.question}
+      words={{ actor, store, writes }}
+      otherAction={onward(false)}
+      onward={onward(true)}
+    >
+      <p className="mt-1 text-sm text-muted">The example here is {practice.useCase}.</p>
+      {say}
+    </RecommendedDesign>
+  );
+}
+
+function Part({ title, children }: { title: string; children: ReactNode }): ReactNode {
+  return (
+    <Fold heading={<h2 className="font-[600]">{title}</h2>} note="" aria-label={title} className="fold mt-0! open:pb-4">
+      <div className="space-y-3">{children}</div>
+    </Fold>
+  );
+}
+
+function Text({ text }: { text: string }): ReactNode {
+  return (
+    <p className="font-serif text-lg/[1.6]">
+      <InlineCode text={text} />
+    </p>
   );
 }

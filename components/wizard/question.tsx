@@ -10,6 +10,8 @@ import type { QuestionPage } from '#lib/wizard/page.ts';
 import type { Answers, Tree, WizardChoice } from '#lib/wizard/tree.ts';
 import { GivenAnswers } from './given-answers.tsx';
 
+export const wizardTitle = 'Which lock should I use?';
+
 type Option = WizardChoice & { readonly key: string };
 
 function optionsOf({ question, pending }: QuestionPage): readonly Option[] {
@@ -47,11 +49,23 @@ export function WizardQuestion({ tree, answers, page }: { tree: Tree; answers: A
   const all = tree.candidates.filter(({ never }) => never !== true).length;
   return (
     <article className="page">
-      <PageHeader eyebrow={progress(page)} title={<InlineCode text={pending?.simpler.text ?? question.text} />}>
-        <p className="text-base sm:text-lg">
-          <InlineCode text={pending?.simpler.hint ?? question.why} />
-        </p>
-      </PageHeader>
+      {first && !pending ? (
+        <header className="mb-4">
+          <h1 className="font-serif text-[1.75rem]/tight font-[640] sm:text-[2.5rem]">{wizardTitle}</h1>
+          <p className="mt-1 text-muted">Keep one system in mind. You get a design, and its reasons.</p>
+          <p className="mt-5 text-sm text-muted">{progress(page)}</p>
+          <h2 className="font-serif text-[1.375rem] font-[620]">{question.text}</h2>
+          <p className="text-muted">
+            <InlineCode text={question.why} />
+          </p>
+        </header>
+      ) : (
+        <PageHeader eyebrow={progress(page)} title={<InlineCode text={pending?.simpler.text ?? question.text} />}>
+          <p className="text-base sm:text-lg">
+            <InlineCode text={pending?.simpler.hint ?? question.why} />
+          </p>
+        </PageHeader>
+      )}
       <ol aria-label="Answers" className="border-b border-line">
         {optionsOf(page).map((choice) => {
           const current = choice.id === chosen?.id;
@@ -104,12 +118,6 @@ export function WizardQuestion({ tree, answers, page }: { tree: Tree; answers: A
           </span>
         )}
       </p>
-      {first && !pending && (
-        <p className="mt-8 max-w-[42rem] text-muted">
-          Keep one system in mind as you answer. You will get a recommendation and a way to explain it in an interview.
-          You will also see why the other options fit less well.
-        </p>
-      )}
       {!first && (
         <section aria-labelledby="so-far" className="mt-10">
           <h2 id="so-far" className="font-[600]">

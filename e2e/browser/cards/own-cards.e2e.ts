@@ -103,7 +103,7 @@ test('a missed prediction, drill, claim, repair, answer and attack each become o
   await press(page, 'It holds');
   await makeCard();
   await page.goto('/demos/fix/fix-double-job');
-  await press(page, 'Search for a failure');
+  await press(page, 'Attack this design');
   await makeCard();
   await page.goto('/lessons/leases');
   await page.getByRole('radio', { name: 'B waits forever' }).check();

@@ -3,6 +3,9 @@
 
 import { expect, type Page } from '@playwright/test';
 import { repairPuzzles } from '#content/puzzles/index.ts';
+import { toQuery } from '#lib/demo/demo-url.ts';
+import { check, compile, replay } from '#lib/lock/index.ts';
+import { repaired as repairedWith } from '#lib/puzzles/repair.ts';
 import { bestRepair } from '#lib/puzzles/repair-judgement.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
@@ -24,18 +27,18 @@ for (const puzzle of repairPuzzles.filter(({ id }) => repaired.includes(id))) {
     await expect(page.getByText(`The cheapest repair costs ${best.cost.total}.`)).toBeVisible();
     for (const [at, { name, settings }] of puzzle.knobs.entries()) {
       const wanted = best.picks[at] ?? 0;
-      const radios = page.getByRole('group', { name }).getByRole('radio');
+      const radios = page.getByRole('group', { name, exact: true }).getByRole('radio');
       const label = settings[wanted]?.label ?? '';
       await radios.nth(puzzle.broken[at] ?? 0).focus();
       for (let from = puzzle.broken[at] ?? 0; from < wanted; from += 1) await page.keyboard.press('ArrowDown');
       for (let from = puzzle.broken[at] ?? 0; from > wanted; from -= 1) await page.keyboard.press('ArrowUp');
-      await expect(page.getByRole('group', { name }).getByRole('radio', { name: label, exact: true })).toBeChecked();
+      await expect(page.getByRole('group', { name, exact: true }).getByRole('radio', { name: label, exact: true })).toBeChecked();
     }
     await hydrated(page.getByRole('button', { name: 'Attack this design' }));
     await page.getByRole('button', { name: 'Attack this design' }).press('Enter');
-    await expect(page.getByText(/^Fixed, at a cost of/)).toBeVisible({ timeout: 40_000 });
-    await expect(page.getByText(`Fixed, at a cost of ${best.cost.total}. That is the cheapest repair.`)).toBeVisible();
-    await expect(page.getByRole('link', { name: /^Next: |^All puzzles/ })).toBeVisible();
+    await expect(page.getByRole('heading', { name: 'Solved' })).toBeFocused({ timeout: 40_000 });
+    await expect(page.getByText(`It costs ${best.cost.total}. That is the cheapest repair.`)).toBeVisible();
+    await expect(page.getByRole('link', { name: /^(Next puzzle|All puzzles)/ })).toBeVisible();
   });
 }
 
@@ -44,8 +47,21 @@ test('a failed repair shows how it breaks', async ({ page }) => {
   await page.goto('/demos/fix/fix-paused-holder');
   await hydrated(page.getByRole('button', { name: 'Attack this design' }));
   await page.getByRole('button', { name: 'Attack this design' }).click();
-  await expect(page.getByText(/increments were accepted, but/)).toBeVisible();
-  await page.getByRole('button', { name: 'Show how it breaks' }).click();
+  await expect(page.getByRole('figure')).toContainText(/frozen 60.ms.*increments were accepted, but/s);
+  await page.goto((await page.getByRole('link', { name: /^Full run/ }).getAttribute('href')) ?? '');
+  await expect(page.getByRole('note').filter({ hasText: /Broken: .*overwrote/ })).toBeVisible();
+});
+
+test('a link to a broken run opens, and leads to that run', async ({ page }) => {
+  const [puzzle] = repairPuzzles;
+  const made = repairedWith(puzzle, puzzle.broken, 'no-lost-update');
+  if (made.kind === 'refused') throw new Error(made.why);
+  const verdict = check(made.scenario, 'no-lost-update');
+  if (verdict.kind !== 'violated') throw new Error('the opening settings break');
+  const system = compile({ ...made.scenario, expect: { 'no-lost-update': 'holds' } });
+  const trace = replay(system, verdict.script);
+  await page.goto(`/demos/fix/${puzzle.id}${toQuery(system, trace, trace.steps.length)}`);
+  await page.getByRole('link', { name: 'Step through the run of this link' }).click();
   await expect(page.getByRole('note').filter({ hasText: /Broken: .*overwrote/ })).toBeVisible();
 });
 
@@ -65,8 +81,7 @@ test('turned knobs have an address; a repair from a link counts once its reader 
     await radio(page, at).click();
     await expect(radio(page, at)).toBeChecked();
   }
-  await page.getByRole('button', { name: 'Back', exact: true }).press('Enter');
-  await expect(page).toHaveURL(/\?release=delete-if-the-value-is-mine.*&at=\d+$/);
+  await expect(page).toHaveURL(/\?release=delete-if-the-value-is-mine&/);
   const address = page.url();
   await page.reload();
   for (const at of labels.keys()) await expect(radio(page, at)).toBeChecked();
@@ -76,7 +91,6 @@ test('turned knobs have an address; a repair from a link counts once its reader 
   other.on('request', (request) => request.method() === 'POST' && sent.push(request.url()));
   await other.goto(address);
   for (const at of labels.keys()) await expect(radio(other, at)).toBeChecked();
-  await expect(async () => expect(await tableOf(other)).toEqual(await tableOf(page))).toPass();
   const search = other.getByRole('button', { name: 'Attack this design' });
   await search.press('Enter');
   await expect(other.getByText('These settings came from a link')).toBeVisible({ timeout: 30_000 });
@@ -85,10 +99,10 @@ test('turned knobs have an address; a repair from a link counts once its reader 
   await radio(other, 0).click();
   const kept = other.waitForResponse((response) => response.url().includes('/api/me'));
   await search.press('Enter');
-  await expect(other.getByText(`Fixed, at a cost of ${best.cost.total}.`)).toBeVisible({ timeout: 30_000 });
+  await expect(other.getByText(`It costs ${best.cost.total}.`)).toBeVisible({ timeout: 30_000 });
   await expect(other.getByText('These settings came from a link')).toHaveCount(0);
   await kept;
-  await other.goto('/demos/fix');
-  await expect(other.getByText(`1 of ${repairPuzzles.length} won`)).toBeVisible();
+  await other.reload();
+  await expect(other.getByText(`Your best so far: ${best.cost.total}.`)).toBeVisible();
   await other.context().close();
 });

@@ -1,11 +1,16 @@
 // The wizard: one question per page, answers in the address, and an outcome with its reasons.
 
-import { expect, type Page } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { hydrated } from '../../support/scripts.ts';
 import { beginEveningWith } from '../../support/site/shown-evening.ts';
 import { test } from '../../support/test.ts';
 
 const answers = (page: Page) => page.getByRole('list', { name: 'Answers' });
+
+async function unfold(page: Page, name: string): Promise<Locator> {
+  await page.getByRole('heading', { name, exact: true }).click();
+  return page.getByRole('group', { name, exact: true });
+}
 
 /** Chooses an answer on each page until no question is left. */
 async function walk(page: Page) {
@@ -21,7 +26,10 @@ test('the wizard asks what is protected, challenges a cheap duplicate payment, a
   await beginEveningWith(page, { kind: 'wizard', id: '', title: 'Choose a lock', name: 'Wizard', href: '/wizard' });
   const heading = page.getByRole('heading', { level: 1 });
   await page.goto('/wizard');
-  await expect(heading).toHaveText('What are you protecting?');
+  await expect(page.getByRole('main').getByRole('heading')).toHaveText([
+    'Which lock should I use?',
+    'What are you protecting?',
+  ]);
   for (const [name, next] of [
     [/^A payment/, /What goes wrong/],
     [/^Nothing, a duplicate is cheap/, /really harmless/],
@@ -31,14 +39,32 @@ test('the wizard asks what is protected, challenges a cheap duplicate payment, a
     await answers(page).getByRole('link', { name }).click();
     await expect(heading).toHaveText(next);
   }
-  await expect(page.getByRole('region', { name: 'Why', exact: true })).toContainText('corrected by your next answer');
+  await expect(await unfold(page, 'Why')).toContainText('corrected by your next answer');
   await page.locator('[data-step-end]').getByRole('button').click();
   await expect(page).toHaveURL('/review');
 });
 
 test('advice that fits no practice question links to none', async ({ page }) => {
   await page.goto('/wizard?guarded=file&harm=nothing');
-  await expect(page.getByRole('list', { name: 'Next steps' }).getByRole('link')).toHaveText([/^Lesson/, /demo/]);
+  await expect(page.getByText('The engine has no model of this design')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Attack this design' })).toHaveCount(0);
+  await expect(page.locator('main a[href^="/practice"]')).toHaveCount(0);
+});
+
+test('the recommended design holds, and breaks without its check', async ({ page }) => {
+  await page.goto('/wizard?guarded=external&harm=wrong&key=yes');
+  const attack = page.getByRole('button', { name: 'Attack this design' });
+  const result = page.getByRole('region', { name: 'Result of the attack' });
+  await expect(page.getByRole('img', { name: /^Diagram/ })).toContainText('idempotency key');
+  await hydrated(attack);
+  await page.getByRole('radio', { name: 'Nothing' }).check();
+  await attack.click();
+  await expect(result).toContainText('the customer paid twice');
+  await page.getByRole('button', { name: 'Back to the recommended design' }).click();
+  await attack.click();
+  await expect(result).toContainText('Nothing broke');
+  await page.getByRole('link', { name: 'Practise it' }).click();
+  await expect(page.getByLabel('More: What does the store check?')).toHaveValue('idempotency-key');
 });
 
 test('an outcome gives one recommendation, an alternative, reasons, flips and ways on', async ({ page }) => {
@@ -48,11 +74,11 @@ test('an outcome gives one recommendation, an alternative, reasons, flips and wa
   for (const name of ['What would change the recommendation', 'Why not the others']) {
     await expect(main.getByRole('heading', { name })).toBeVisible();
   }
-  for (const place of ['lessons', 'demos', 'practice']) {
-    await expect(main.locator(`a[href^="/${place}/"]`).first()).toBeVisible();
+  for (const place of ['lessons/', 'demos/', 'demos/matrix', 'demos/experiment', 'practice/']) {
+    await expect(main.locator(`a[href^="/${place}"]`).first()).toBeVisible();
   }
   const outcome = await page.getByRole('heading', { level: 1 }).textContent();
-  await page.getByRole('region', { name: 'What would change the recommendation' }).getByRole('link').first().click();
+  await (await unfold(page, 'What would change the recommendation')).getByRole('link').first().click();
   await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(outcome ?? '');
 });
 
@@ -64,8 +90,7 @@ test('back and change keep the other answers', async ({ page }) => {
   await expect(answers(page)).toBeVisible();
   await page.goForward();
   await expect(page.getByRole('heading', { name: 'Why not the others' })).toBeVisible();
-  await page
-    .getByRole('main')
+  await (await unfold(page, 'Why'))
     .getByRole('link', { name: /change/i })
     .first()
     .click();
@@ -128,7 +153,7 @@ test('an old link shows what was assumed, and the learner can change it', async 
 
 test('three rejections are in view, and the rest are folded', async ({ page }) => {
   await page.goto('/wizard?guarded=external&harm=wrong&key=yes');
-  const rejected = page.getByRole('region', { name: 'Why not the others' });
+  const rejected = await unfold(page, 'Why not the others');
   await expect(rejected.getByRole('term')).toHaveText([/Redis/, /Redlock/, /ZooKeeper/]);
   await expect(rejected.getByRole('table')).toHaveCount(0);
   await rejected.getByText(/more options/).click();
