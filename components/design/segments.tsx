@@ -2,7 +2,11 @@
 import type { ReactNode } from 'react';
 import type { DesignChoice } from '#lib/practice/design/choices.ts';
 
-const segment = 'min-h-11 min-w-11 flex-1 cursor-pointer px-1 text-center text-sm leading-tight';
+const segment = 'min-h-11 flex-1 cursor-pointer text-center text-sm leading-tight';
+/** A small arrow under the text, where it takes no width. */
+const caret =
+  'after:pointer-events-none after:absolute after:bottom-1 after:left-1/2 after:-ml-1 after:border-4 ' +
+  'after:border-b-0 after:border-transparent after:border-t-current';
 const inset = 'outline-offset-[-4px]!';
 
 type Props<State> = { readonly choice: DesignChoice<State>; readonly onChoose: (state: State) => void };
@@ -23,7 +27,7 @@ export function Segments<State>({ choice, onChoose }: Props<State>): ReactNode {
         {common.map((option) => (
           <label
             key={option.value}
-            className={`${segment} relative grid place-items-center py-1 hover:bg-raised has-checked:bg-ink has-checked:font-medium has-checked:text-paper`}
+            className={`${segment} relative grid place-items-center px-2 py-1 hover:bg-raised has-checked:bg-ink has-checked:font-medium has-checked:text-paper`}
           >
             <input
               type="radio"
@@ -37,22 +41,26 @@ export function Segments<State>({ choice, onChoose }: Props<State>): ReactNode {
           </label>
         ))}
         {more.length > 0 && (
-          <select
-            name={name}
-            aria-label={`More: ${question}`}
-            value={isMoreChosen ? value : ''}
-            onChange={({ target }) => choose(target.value)}
-            className={`${segment} ${inset} w-0 appearance-none truncate rounded-none [text-align-last:center] ${isMoreChosen ? 'grow-2 bg-ink! font-medium text-paper! outline-paper!' : 'hover:bg-raised'}`}
+          <span
+            className={`${segment} ${caret} relative min-w-12 ${isMoreChosen ? 'grow-3 bg-ink font-medium text-paper' : 'hover:bg-raised'}`}
           >
-            <option value="" disabled={isMoreChosen}>
-              More
-            </option>
-            {more.map((option) => (
-              <option key={option.value} value={option.value}>
-                {option.label}
+            <select
+              name={name}
+              aria-label={`More: ${question}`}
+              value={isMoreChosen ? value : ''}
+              onChange={({ target }) => choose(target.value)}
+              className={`${inset} absolute size-full inset-0 cursor-pointer appearance-none truncate bg-transparent px-1 text-inherit outline-current! [text-align-last:center] *:bg-paper *:text-ink`}
+            >
+              <option value="" disabled={isMoreChosen}>
+                More
               </option>
-            ))}
-          </select>
+              {more.map((option) => (
+                <option key={option.value} value={option.value}>
+                  {option.label}
+                </option>
+              ))}
+            </select>
+          </span>
         )}
       </div>
     </fieldset>

@@ -7,7 +7,7 @@ import { SourceList } from '#components/sources/cite.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { Fold } from '#components/ui/fold.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
+import { Actions, MainLink } from '#components/ui/screen.tsx';
 import { targetOf } from '#content/attacks.ts';
 import { sourceByKey } from '#content/sources.ts';
 import { designOfAdvice } from '#content/wizard/designs.ts';
@@ -56,7 +56,7 @@ export function WizardOutcome({ tree, answers, outcome, flips, lessonTitle }: Pr
         </section>
       )}
       <Advice outcome={outcome} />
-      <div className="mt-4 grid grid-cols-1 gap-x-14 lg:grid-cols-[minmax(0,1fr)_20rem]">
+      <div className="mt-4 lg:mt-10 grid grid-cols-1 gap-x-14 lg:grid-cols-[minmax(0,1fr)_20rem]">
         <div>
           <Part title="Why">
             <Text text={candidate.because} />
@@ -112,18 +112,20 @@ function Advice({ outcome }: { outcome: Recommendation }): ReactNode {
     </section>
   );
   // During an evening, its next step takes the place of the link.
+  const href = practice ? practiceHref(practice, blanks) : `/lessons/${candidate.lesson}`;
+  const label = practice ? 'Practise it' : 'Read the lesson';
   const onward = (isMain: boolean): ReactNode => (
     <>
       <StepEnd kind="wizard" isMain={isMain} isInBar />
-      <Link
-        href={practice ? practiceHref(practice, blanks) : `/lessons/${candidate.lesson}`}
-        prefetch={false}
-        data-silent-tonight=""
-        data-enter={isMain ? '' : undefined}
-        className={isMain ? `${buttonClass('primary')} ${mainButtonClass}` : `${buttonClass()} min-h-13`}
-      >
-        {practice ? 'Practise it' : 'Read the lesson'}
-      </Link>
+      <span data-silent-tonight="" className="contents">
+        {isMain ? (
+          <MainLink href={href}>{label}</MainLink>
+        ) : (
+          <Link href={href} prefetch={false} className={`${buttonClass()} min-h-13`}>
+            {label}
+          </Link>
+        )}
+      </span>
     </>
   );
   if (!design || !practice) {

@@ -180,7 +180,7 @@ function BrokenRun({ live: { questionId, attemptId, interview, press, say }, rou
         {isRevealed && run ? <RunFigure run={run} /> : <StoryPicture story={broken.story} asks />}
       </div>
       {isAnswered && (
-        <p className="mt-2">
+        <p>
           <MissButton miss={{ kind: 'attack', id: threat, of: questionId }} />
         </p>
       )}

@@ -32,7 +32,9 @@ for (const puzzle of repairPuzzles.filter(({ id }) => repaired.includes(id))) {
       await radios.nth(puzzle.broken[at] ?? 0).focus();
       for (let from = puzzle.broken[at] ?? 0; from < wanted; from += 1) await page.keyboard.press('ArrowDown');
       for (let from = puzzle.broken[at] ?? 0; from > wanted; from -= 1) await page.keyboard.press('ArrowUp');
-      await expect(page.getByRole('group', { name, exact: true }).getByRole('radio', { name: label, exact: true })).toBeChecked();
+      await expect(
+        page.getByRole('group', { name, exact: true }).getByRole('radio', { name: label, exact: true }),
+      ).toBeChecked();
     }
     await hydrated(page.getByRole('button', { name: 'Attack this design' }));
     await page.getByRole('button', { name: 'Attack this design' }).press('Enter');
