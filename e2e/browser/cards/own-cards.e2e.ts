@@ -100,7 +100,7 @@ test('a missed prediction, drill, claim, repair, answer and attack each become o
     await expect(within.getByRole('button', { name: 'In today’s cards' })).toBeFocused();
   }
   await page.goto('/demos/break/open-seat');
-  await press(page, 'It holds');
+  await press(page, 'More');
   await makeCard();
   await page.goto('/demos/fix/fix-double-job');
   await press(page, 'Attack this design');
