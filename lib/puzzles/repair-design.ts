@@ -2,29 +2,23 @@
 // they cannot disagree with its verdict.
 import type { Diagram } from '#lib/diagram/diagram.ts';
 import { backends, type Choices } from '#lib/lock/index.ts';
-import { type Check, type Design, isLeased, locks } from '#lib/practice/attack/design.ts';
+import { type Design, isLeased, locks } from '#lib/practice/attack/design.ts';
 import type { DesignChoice } from '#lib/practice/design/choices.ts';
 import { type DiagramDetails, diagramOfDesign } from '#lib/practice/design/diagram.ts';
 import { sentenceOfDesign } from '#lib/practice/design/sentence.ts';
+import { locklessChecks } from '#lib/practice/template/design.ts';
 import { choicesWith, type Picks, type RepairPuzzle, repaired } from './repair.ts';
 import { finishes } from './repair-judgement.ts';
 import { slugOf } from './repair-url.ts';
 
 const words = { actor: 'client', store: 'the store', writes: 'writes' };
 
-/** In the engine, these checks are backends in the place of a lock. */
-const checks: Readonly<Record<string, Check>> = {
-  'conditional-update': 'conditional',
-  'unique-constraint': 'unique',
-  'idempotency-key': 'idempotency-key',
-};
-
 function designOf({ lock, ttl, renew, fence }: Choices): Design {
   return {
     lock: lock === 'redis-replica' ? 'redis' : (locks.find((id) => id === lock) ?? 'none'),
     leaseSeconds: ttl / 1000,
     renews: renew === 'auto' ? !!backends[lock]?.heartbeatsPerTtl : renew !== 'none',
-    check: checks[lock] ?? (fence === 'none' ? 'none' : 'token'),
+    check: locklessChecks[lock] ?? (fence === 'none' ? 'none' : 'token'),
     said: null,
   };
 }

@@ -51,7 +51,7 @@ test('a failed repair shows how it breaks', async ({ page }) => {
   await page.getByRole('button', { name: 'Attack this design' }).click();
   await expect(page.getByRole('figure')).toContainText(/frozen 60.ms.*increments were accepted, but/s);
   await page.goto((await page.getByRole('link', { name: /^Full run/ }).getAttribute('href')) ?? '');
-  await expect(page.getByRole('note').filter({ hasText: /Broken: .*overwrote/ })).toBeVisible();
+  await expect(page.getByRole('status').filter({ hasText: /Broken: .*overwrote/ })).toBeVisible();
 });
 
 test('a link to a broken run opens, and leads to that run', async ({ page }) => {
@@ -64,7 +64,7 @@ test('a link to a broken run opens, and leads to that run', async ({ page }) => 
   const trace = replay(system, verdict.script);
   await page.goto(`/demos/fix/${puzzle.id}${toQuery(system, trace, trace.steps.length)}`);
   await page.getByRole('link', { name: 'Step through the run of this link' }).click();
-  await expect(page.getByRole('note').filter({ hasText: /Broken: .*overwrote/ })).toBeVisible();
+  await expect(page.getByRole('status').filter({ hasText: /Broken: .*overwrote/ })).toBeVisible();
 });
 
 test('turned knobs have an address; a repair from a link counts once its reader turns a knob', async ({

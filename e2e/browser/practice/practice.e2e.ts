@@ -35,7 +35,7 @@ test('the paragraph follows what is typed, and the findings wait until it is sav
   await save(page);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Senior bar not met');
   await page.getByText('All findings').click();
-  await expect(findings.filter({ hasText: 'Holds a lock' })).toContainText('hold the row lock');
+  await expect(page.getByRole('region', { name: 'Fix first' })).toContainText(/hold the row lock.*Holds a lock/s);
   await expect(findings.filter({ hasText: 'A unique key as a safety net' })).toContainText(
     'unique constraint on flight',
   );
@@ -98,6 +98,7 @@ test('a saved attempt is shown beside a strong answer and is kept', async ({ pag
   await page.goto('/practice/booking/build');
   await fill(page);
   await save(page);
+  await page.getByText('All findings').click();
   await expect(page.getByText('it is fast').first()).toBeVisible();
   await expect(page.getByRole('region', { name: 'A strong answer' })).toBeVisible();
   await page.goto('/practice');

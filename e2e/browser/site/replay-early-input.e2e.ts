@@ -14,12 +14,12 @@ test('a search uses the knobs that were turned before the page was hydrated', as
   const cost = page.getByRole('region', { name: 'Cost' });
   const before = await cost.textContent();
   const chosen = page.getByRole('radio', { checked: false });
-  const first = await chosen.first().getAttribute('name');
-  await groups.getByRole('radio', { checked: false }).first().check();
+  const last = await chosen.last().getAttribute('name');
+  await groups.getByRole('radio', { checked: false }).last().click();
   expect(await cost.textContent()).toBe(before);
   wake();
   await expect.poll(() => cost.textContent()).not.toBe(before);
-  await expect(page.locator(`input[name="${first}"]:checked`)).toHaveCount(1);
+  await expect(page.locator(`input[name="${last}"]:checked`)).toHaveCount(1);
 });
 
 test('a lesson checks the answers that were chosen and typed before it was hydrated', async ({ page }) => {

@@ -5,8 +5,8 @@ import type { DesignWords } from '../design/diagram.ts';
 import { parseBlanks, type TypedAnswer } from './blanks-url.ts';
 import { type Blanks, type LockId, lockIds, lockKind, lockWords } from './template.ts';
 
-/** The blank for the lock also holds a check that needs no lock. */
-const checks: { readonly [lock in LockId]?: Check } = {
+/** The template and the engine both list these checks among their locks. */
+export const locklessChecks: Readonly<Record<string, Check>> = {
   'conditional-update': 'conditional',
   'unique-constraint': 'unique',
   'idempotency-key': 'idempotency-key',
@@ -14,7 +14,7 @@ const checks: { readonly [lock in LockId]?: Check } = {
 };
 
 /** The checks that can stand beside a lock. No blank holds them, so a saved answer has them only in its own words. */
-export const besideChecks: readonly Check[] = [...Object.values(checks), 'owner'];
+export const besideChecks: readonly Check[] = [...Object.values(locklessChecks), 'owner'];
 
 export type TemplateState = { readonly typed: TypedAnswer; readonly beside: Check };
 
@@ -25,7 +25,7 @@ export function designOfBlanks(blanks: Pick<Blanks, 'lock' | 'ttlSeconds' | 'hea
   const lock = locks.find((id) => id === blanks.lock) ?? 'none';
   const leaseSeconds = isLeased(lock) && ttlSeconds ? withinLeaseLimits(ttlSeconds) : null;
   const renews = isLeased(lock) && !!heartbeatSeconds;
-  const check = checks[blanks.lock ?? 'none'] ?? (isToken(fencing) ? 'token' : 'none');
+  const check = locklessChecks[blanks.lock ?? 'none'] ?? (isToken(fencing) ? 'token' : 'none');
   return {
     lock,
     leaseSeconds,
@@ -52,7 +52,7 @@ function fencingFor(lock: LockId, check: StoreCheck): string {
 }
 
 function stateWith({ typed }: TemplateState, lock: LockId, check: StoreCheck): TemplateState {
-  const alone = lockIds.find((id) => checks[id] === check) ?? 'none';
+  const alone = lockIds.find((id) => locklessChecks[id] === check) ?? 'none';
   // A lease's numbers mean nothing, or something else, without the lease.
   const dropsLease = lockKind(parseBlanks(typed).lock) === 'lease' && lockKind(lock) !== 'lease';
   return {
@@ -77,7 +77,7 @@ export function choicesOfTemplate(
   return [
     lockChoice(
       lock,
-      lockIds.filter((id) => !checks[id]),
+      lockIds.filter((id) => !locklessChecks[id]),
       (id) => lockWords[id].label,
       (id) => stateWith(state, id, check),
     ),
