@@ -63,11 +63,11 @@ export function VerdictHeading({
   );
 }
 
-export function NextButton({ live: { rubric, interview, press } }: { live: LiveInterview }) {
-  const followUp = interview.followUps.length === 0 ? 'First follow-up' : 'Next follow-up';
-  return (
-    <MainButton onClick={() => press({ kind: 'next' })}>
-      {nextGap(rubric, interview) ? followUp : interview.mock ? 'Next question' : 'Attack my design'}
-    </MainButton>
-  );
+export function nextLabel({ rubric, interview }: LiveInterview): string {
+  if (nextGap(rubric, interview)) return interview.followUps.length === 0 ? 'First follow-up' : 'Next follow-up';
+  return interview.mock ? 'Next question' : 'Attack my design';
+}
+
+export function NextButton({ live }: { live: LiveInterview }) {
+  return <MainButton onClick={() => live.press({ kind: 'next' })}>{nextLabel(live)}</MainButton>;
 }

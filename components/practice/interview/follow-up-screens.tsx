@@ -6,7 +6,7 @@ import { closes, isDoubtful, secondsToReply } from '#lib/practice/interview/gaps
 import type { Turn } from '#lib/practice/interview/interview.ts';
 import { type Gap, isAbove, isMistake, type Rubric } from '#lib/practice/rubric.ts';
 import { AnswerField } from './answer-field.tsx';
-import { NextButton } from './findings-screen.tsx';
+import { NextButton, nextLabel } from './findings-screen.tsx';
 import { HeardText } from './heard-text.tsx';
 import { Part } from './part.tsx';
 import { Quote } from './quote.tsx';
@@ -45,11 +45,10 @@ export function verdictOn(rubric: Rubric, reply: Turn | null, gap: Gap): string 
 }
 
 export function ReplyScreen({ live, gap }: Props) {
-  const { rubric, interview, press } = live;
+  const { rubric, interview } = live;
   const reply = interview.followUps.at(-1)?.reply ?? null;
   const isOpen = reply !== null && isDoubtful(rubric, reply, gap);
-  const pick = (id: string, option: number) => press({ kind: 'pick', id, option });
-  const next = <NextButton live={live} />;
+  const options = [gap.right, ...gap.wrong].map((text) => ({ text, why: '' }));
   const strong = (
     <Part title="A strong reply" className="mt-2 border-t border-ink pt-3">
       <p className="font-serif text-[1.1875rem]/[1.6]">
@@ -73,19 +72,21 @@ export function ReplyScreen({ live, gap }: Props) {
       {reply && <HeardText rubric={rubric} turn={reply} />}
       {reply && (isOpen || reply.picks) ? (
         <MainTest
-          gap={gap}
-          turn={reply}
-          onPick={pick}
-          lead="Which do you mean?"
-          onSkip={() => press({ kind: 'next' })}
-          next={next}
+          live={live}
+          id={gap.id}
+          ask="Which do you mean?"
+          options={options}
+          picked={reply.picks?.[gap.id]}
+          onward={nextLabel(live)}
         >
           {strong}
         </MainTest>
       ) : (
         <>
           {strong}
-          <Actions>{next}</Actions>
+          <Actions>
+            <NextButton live={live} />
+          </Actions>
         </>
       )}
     </>

@@ -181,9 +181,10 @@ test('the thing to fix first stays in place with the result of its test', async 
   const first = region(page, 'Fix first');
   await expect(first).toContainText(advice);
   await first.getByRole('button', { name: 'I said this' }).click();
-  await button(page, right).click();
+  const option = button(page, right.replaceAll('`', ''));
+  await option.click();
   await expect(first).toContainText(`Said: ${label}`);
-  await expect(button(page, right)).toBeFocused();
+  await expect(option).toBeFocused();
 });
 
 test('a guess is tested, and without a design the learner picks one', async ({ page }) => {
@@ -198,7 +199,7 @@ test('a guess is tested, and without a design the learner picks one', async ({ p
   await expectScreen(page, 'That may be it');
   const { wrong, reply } = rubricOf('leader').points.find(({ id }) => id === 'epoch-check');
   await expect(page.getByText(reply)).toHaveCount(0);
-  await button(page, wrong[0]).click();
+  await page.getByRole('radio', { name: wrong[0] }).check();
   await button(page, /^Check/).click();
   await expect(heading(page)).toHaveText('Still missing');
   for (const name of [/^Next follow-up/, /^Skip$/, /^Next follow-up/, /^Skip$/, /^Attack my design/])

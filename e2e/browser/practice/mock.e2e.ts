@@ -60,9 +60,9 @@ test('a mock reveals only what is asked, and a strong design without the facts i
   await expectUnderThumb(button(page, /^Check/));
   await button(page, /^Check/).click();
   await expect(page.getByText('Pick an answer first.')).toBeVisible();
-  await page.getByRole('group', { name: 'Which design fits now?' }).getByRole('button').first().click();
+  await page.getByRole('group', { name: 'Which design fits now?' }).getByRole('radio').first().check();
   await button(page, /^Check/).click();
-  await expect(page.getByText('Why the right one fits.')).toBeVisible();
+  await expect(page.getByText(/^(Right|Wrong), your answer/)).toBeVisible();
   await button(page, /^Attack my design/).click();
   await expect(button(page, /^Last question/)).toBeVisible();
   expect(requested.filter((url) => url.includes('/code-tools/'))).toEqual([]);

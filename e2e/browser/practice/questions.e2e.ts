@@ -52,8 +52,9 @@ for (const { id, title, asks } of allQuestions()) {
     await open('Own words');
     await expect(heading(page)).toHaveText(asks);
     await open('Mock');
-    await hydrated(page.getByLabel('Your question'));
-    await page.getByLabel('Your question').fill('What exactly goes wrong?');
+    const question = page.getByRole('textbox', { name: 'Your question' });
+    await hydrated(question);
+    await question.fill('What exactly goes wrong?');
     await page.getByRole('button', { name: /^Ask/ }).click();
     await expect(page.getByRole('list', { name: 'Your questions' })).toContainText(cases[id]!.facts.what);
   });

@@ -5,13 +5,10 @@ import type { Turn } from './interview.ts';
 
 export type NumberOption = { readonly value: number; readonly text: string };
 
-/** What a test needs of a point, a mistake or a mock's change. */
-export type Tested = Pick<Gap, 'id' | 'ask' | 'right' | 'wrong'>;
-
 export const rightOption = 0;
 
 /** In an order that is fixed for one attempt, and tells nothing. */
-export function optionsOf({ id, right, wrong }: Tested, attemptId: string): readonly NumberOption[] {
+export function optionsOf({ id, right, wrong }: Gap, attemptId: string): readonly NumberOption[] {
   const rankOf = ({ value }: NumberOption): number => hashOf(`${value}${id}${attemptId}`);
   return [right, ...wrong].map((text, value) => ({ value, text })).sort((one, two) => rankOf(one) - rankOf(two));
 }
