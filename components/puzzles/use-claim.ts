@@ -1,6 +1,6 @@
 'use client';
-// “It holds”: the learner claims that a puzzle cannot be broken, and a search of all schedules judges the claim. A wrong
-// claim only reveals that some schedule breaks it, not which.
+// “It holds”: the learner claims that a puzzle cannot be broken, and a search of all schedules judges the claim. A
+// wrong claim only reveals that some schedule breaks it, not which.
 import { useState } from 'react';
 import type { ClaimAnswer } from '#components/demo/player/search.worker.ts';
 import { useSearchWorker } from '#components/demo/player/search-client.ts';

@@ -1,6 +1,6 @@
 'use client';
-// The run of a puzzle: its reducer, the player, and the place that the address names. The page is static, so the address
-// is read in the browser.
+// The run of a puzzle: its reducer, the player, and the place that the address names. The page is static, so the
+// address is read in the browser.
 import { useEffectEvent, useLayoutEffect, useMemo, useReducer, useState } from 'react';
 import { type DemoAction, type DemoState, firstState, usePlayer } from '#components/demo/player/use-demo.ts';
 import { compile, type System, type Trace } from '#lib/lock/index.ts';

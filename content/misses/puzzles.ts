@@ -1,5 +1,5 @@
-// The card for each puzzle that a learner missed. A puzzle's story and hints speak of the player and of the puzzle before
-// it, so they would make no sense in a review.
+// The card for each puzzle that a learner missed. A puzzle's story and hints speak of the player and of the puzzle
+// before it, so they would make no sense in a review.
 
 /** Question and answer, by the id of the puzzle. */
 export const puzzleCards: Readonly<Record<string, readonly [string, string]>> = {

@@ -1,5 +1,5 @@
-// The first puzzles: a seat without a lock, a seat with one, and a holder that is frozen. They teach a newcomer that the
-// whole game is to choose what happens next.
+// The first puzzles: a seat without a lock, a seat with one, and a holder that is frozen. They teach a newcomer that
+// the whole game is to choose what happens next.
 
 import type { Program, Scenario } from '#lib/lock/index.ts';
 import { puzzleOf, puzzleOn } from '#lib/puzzles/puzzle.ts';

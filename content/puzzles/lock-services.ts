@@ -81,7 +81,7 @@ export const redlocks = [
     breaks: 'one-believer',
     hints: [
       'If a node forgets that it granted the lock to A, what does it tell B?',
-      'Let A lock redis1, B redis2, and A redis3. Crash redis3 and restart it, then let B lock it.',
+      'Let A lock redis1, B redis2, and A redis3. Crash redis3, restart it, and let the rest play out.',
     ],
     lesson: 'redlock',
   }),

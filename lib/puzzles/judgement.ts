@@ -1,5 +1,5 @@
-// Computes the answers for a puzzle with the engine. Par is the length of the shortest schedule that the search finds. A
-// break counts if it replays, and a claim that a puzzle holds is checked by a complete search.
+// Computes the answers for a puzzle with the engine. Par is the length of the shortest schedule that the search finds.
+// A break counts if it replays, and a claim that a puzzle holds is checked by a complete search.
 import { check, compile, replay, type Verdict } from '#lib/lock/index.ts';
 import { shortestWin } from './choices.ts';
 import type { BreakPuzzle } from './puzzle.ts';

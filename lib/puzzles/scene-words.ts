@@ -103,7 +103,7 @@ export function faultWordsOf(system: System, world: World, fault: Fault): { labe
   }
 }
 
-/** What the steps from index `from` on have done, in at most two sentences. A release is only told if nothing else is. */
+/** What the steps from index `from` on have done, in at most two sentences. Other acts go before a release. */
 export function outcomeOf(system: System, start: World, steps: readonly TraceStep[], from: number): string {
   const told = steps.flatMap((step, index) => {
     if (index < from) return [];

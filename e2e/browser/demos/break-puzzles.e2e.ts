@@ -11,6 +11,7 @@ import { moment, movesGroup } from '../../support/demo-page.ts';
 import { byKeyboard } from '../../support/hands.ts';
 import { choice, choices, listening, tableOf, winningLabels } from '../../support/puzzle-page.ts';
 import { collectErrors } from '../../support/scripts.ts';
+import { beginEveningWith } from '../../support/site/shown-evening.ts';
 import { test } from '../../support/test.ts';
 
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
@@ -67,7 +68,8 @@ test.describe('on a phone', () => {
   }
 
   test('every puzzle fits the screen at every turn, with a hint, and at its end', async ({ page }) => {
-    test.slow();
+    // About 300 turns.
+    test.setTimeout(300_000);
     for (const puzzle of breakPuzzles) {
       await open(page, puzzle.id);
       await button(page, 'Hint').tap();
@@ -89,6 +91,18 @@ test.describe('on a phone', () => {
         await choose(page, 'Start over');
       }
     }
+  });
+
+  test('as a step of an evening, it fits the screen and leads to the next step once it is solved', async ({ page }) => {
+    const [id, name] = ['paused-holder', 'The paused holder'];
+    await beginEveningWith(page, { kind: 'level', id, title: name, name, href: `/demos/break/${id}`, passages: [] });
+    await open(page, id);
+    await expect(page.getByRole('region', { name: 'Tonight' })).toContainText(name);
+    await expectOneScreen(page, 'at the start');
+    for (const label of pausedHolder) await choice(page, label).tap();
+    await expect(choices(page).getByRole('button', { name: 'Next: Learn 2 cards' })).toBeInViewport({ ratio: 1 });
+    await expect(nextPuzzle(page)).toBeHidden();
+    await expectOneScreen(page, 'solved');
   });
 
   test('“More” keeps the picture in sight above the single moves', async ({ page }) => {
