@@ -2,8 +2,8 @@
 import path from 'node:path';
 import { expect } from '@playwright/test';
 import { PrismaBetterSqlite3 } from '@prisma/adapter-better-sqlite3';
+import { durationText } from '#lib/cards/schedule/schedule.ts';
 import { forgetful, simulate } from '#lib/cards/stats/learner.fixture.ts';
-import { addDays, dateAt, dayName } from '#lib/day.ts';
 import { PrismaClient } from '#lib/node/store/generated/client.ts';
 import { storeReviews } from '#lib/node/store/reviews.fixture.ts';
 import { data } from '../../playwright.config.ts';
@@ -60,8 +60,7 @@ test('a learner reads their statistics on a phone, fits parameters, reviews with
   await allSent(page);
   await page.goto(`/review/cards/${cardId}`);
   const [, days] = /Easy\s+(\d+) day/.exec(await part('History').getByRole('row').nth(1).innerText())!;
-  const today = dateAt(Date.now(), 'UTC');
-  expect(promised).toContain(dayName(addDays(today, Number(days)), today));
+  expect(promised).toContain(`in ${durationText(Number(days) * 86_400_000)}`);
 
   await page.goto('/review/stats');
   await press('Go back to standard');

@@ -1,6 +1,7 @@
 // Study and drill: a newcomer reads a lesson, answers its quiz, keeps cards, and reviews them by keyboard alone.
 
 import { expect, type Page } from '@playwright/test';
+import { addDays, dayAt, dayName } from '#lib/day.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { allSent, gradeCard, reveal } from '../../support/keys.ts';
 import { openFolds } from '../../support/lesson-page.ts';
@@ -215,16 +216,18 @@ test.describe('review', () => {
     await page.goto('/review');
     await page.getByRole('button', { name: /Start with/ }).click();
     await expect(page.getByRole('button', { name: /Show answer/ })).toBeVisible();
-    const promised: string[] = [];
+    const promised: number[] = [];
     for (let card = 0; card < 8; card += 1) {
       await reveal(page);
       await expect(page.getByRole('button', { name: /^Again/ })).toContainText('in 1 min');
-      promised.push((await page.getByRole('button', { name: /^Easy/ }).textContent()) ?? '');
+      promised.push(Number(/in (\d+) days?$/.exec(await page.getByRole('button', { name: /^Easy/ }).innerText())?.[1]));
       await page.keyboard.press('4');
     }
     const next = page.getByText(/The next card is due/);
     const day = /due (?:on )?(.+)\.$/.exec((await next.textContent()) ?? '')?.[1] ?? 'no day';
-    expect(promised.some((label) => label.endsWith(day))).toBe(true);
+    const zone = await page.evaluate(() => Intl.DateTimeFormat().resolvedOptions().timeZone);
+    const today = dayAt(Date.now(), zone).date;
+    expect(day).toBe(dayName(addDays(today, Math.min(...promised)), today));
     await allSent(page);
     await page.reload();
     await expect(next).toContainText(day);

@@ -3,7 +3,8 @@ import type { Card } from '../card.ts';
 import { plainQuestion } from '../gaps.ts';
 import type { DeckCard } from './choice.ts';
 
-export const cardsPerPage = 25;
+/** A page fits five screens of a phone. */
+export const cardsPerPage = 20;
 const maxRow = 200;
 
 export type ListPage = { readonly start: number; readonly end: number; readonly number: number; readonly last: number };
