@@ -3,7 +3,7 @@ import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { moreClass } from '#components/story/story-figure.tsx';
 import { scenarioById } from '#content/scenarios/index.ts';
-import { sliders } from '#content/sliders.ts';
+import { sliders } from '#content/sliders/sliders.ts';
 import { storyOf, storyWithWrites } from '#lib/demo/story.ts';
 import { pose } from '#lib/quiz/prediction.ts';
 import { DemoStoryFigure } from './demo-story.tsx';

@@ -2,7 +2,7 @@
 // the build, with the file and line.
 import { z } from 'zod';
 import { lessonDiagrams } from '#content/diagrams/lessons.ts';
-import { sliders } from '#content/sliders.ts';
+import { sliders } from '#content/sliders/sliders.ts';
 import { type Card, cardKinds, depths } from '#lib/cards/card.ts';
 import { type Quiz, traceAsks } from '#lib/quiz/quiz.ts';
 import { faceOf } from './card-faces.ts';
@@ -10,7 +10,7 @@ import { lessonCardSides } from './diagrams/drawings.ts';
 
 const permanentId = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'an id is lower-case words joined by hyphens');
 const diagramId = z.string().refine((id) => Object.hasOwn(lessonDiagrams, id), 'content/diagrams/lessons.ts lacks it');
-const sliderId = z.string().refine((id) => Object.hasOwn(sliders, id), 'content/sliders.ts lacks it');
+const sliderId = z.string().refine((id) => Object.hasOwn(sliders, id), 'content/sliders/sliders.ts lacks it');
 const keys = z.string().transform((text) => text.split(/\s+/).filter(Boolean));
 
 /** A correction of substance: what the lesson says now, and what was wrong before. */

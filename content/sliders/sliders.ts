@@ -1,9 +1,10 @@
 // The runs in which a reader drags a length, by the id that `<Demo drag="…">` names. The engine plays every stop, and
 // the sentence under the picture is read from that run.
+
+import { plain, standard } from '#content/scenarios/programs/standard.ts';
 import type { Slider, SliderRun } from '#lib/demo/slider.ts';
 import { type Choices, FOREVER, type Ms, type Scenario, type StoryWords } from '#lib/lock/index.ts';
 import { shortDuration } from '#lib/units.ts';
-import { plain, standard } from './scenarios/programs/standard.ts';
 
 const second = 1000;
 const inWords = (length: Ms): string => shortDuration(Math.round(length / second));
