@@ -67,7 +67,14 @@ export function DemoView(props: DemoViewProps): ReactNode {
       <div className="top-4 min-w-0 lg:[@media(min-height:44rem)]:sticky">
         {above}
         <div ref={picture} data-picture="" tabIndex={-1} className="scroll-mt-4 outline-none">
-          <Figure system={system} state={state} inSeconds={isOfLesson} />
+          <RunPicture
+            system={system}
+            trace={trace}
+            cursor={cursor}
+            over={cursor === trace.steps.length && isOver(trace)}
+            label={`${scenario.title}: the run as a picture. The table under “As text” lists the same events.`}
+            inSeconds={isOfLesson}
+          />
         </div>
         {/* Both take their room, so that a turned knob does not move under the finger. */}
         {point !== null && (
@@ -128,14 +135,6 @@ export function DemoView(props: DemoViewProps): ReactNode {
       </div>
     </section>
   );
-}
-
-type FigureProps = { system: System; state: DemoState; inSeconds?: boolean };
-
-export function Figure({ system, state: { trace, cursor }, inSeconds = false }: FigureProps): ReactNode {
-  const label = `${system.scenario.title}: the run as a picture. The table under “As text” lists the same events.`;
-  const over = cursor === trace.steps.length && isOver(trace);
-  return <RunPicture system={system} trace={trace} cursor={cursor} over={over} label={label} inSeconds={inSeconds} />;
 }
 
 /**

@@ -157,7 +157,7 @@ test('a slow page is waited for, and a hanging network is not', async ({ page, n
   await expect(title(page)).toHaveText('You are offline', { timeout: 20_000 });
   network.restore();
   await page.evaluate(() => dispatchEvent(new Event('online')));
-  await expect(title(page)).toHaveText(/^Seat 14A/);
+  await expect(title(page)).toHaveText(/^Learn distributed locks/);
 });
 
 /** Resolves to the state in which the new worker ends. */
