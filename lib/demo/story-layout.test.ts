@@ -2,11 +2,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { breakPuzzleById, breakPuzzles } from '#content/puzzles/index.ts';
+import { reportOfRepair } from '#components/puzzles/repair-report.ts';
+import { breakPuzzleById, breakPuzzles, repairPuzzles } from '#content/puzzles/index.ts';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { compile, replay, run, type System, seeded, type Trace } from '#lib/lock/index.ts';
 import { rowsFor } from '#lib/node/course/matrix/answers.ts';
 import { verdictOn } from '#lib/puzzles/judgement.ts';
+import { judge } from '#lib/puzzles/repair-judgement.ts';
 import { layoutFaults } from '#lib/story/story.fixture.ts';
 import type { Story } from '#lib/story/story.ts';
 import { runs } from '#lib/testing/sweep.fixture.ts';
@@ -70,6 +72,11 @@ describe.each(breakPuzzles.map((puzzle) => [puzzle.id, puzzle] as const))('the p
       expect(traces.flatMap((trace) => faultsOf(system, trace, inSeconds))).toEqual([]);
     }
   });
+});
+
+test.each(repairPuzzles.map((puzzle) => [puzzle.id, puzzle] as const))('the break of %s fits', (_, puzzle) => {
+  const { run: broken } = reportOfRepair(puzzle, puzzle.broken, judge(puzzle, puzzle.broken), 0);
+  expect([...layoutFaults(broken.story), ...faultsAt(broken.href)]).toEqual([]);
 });
 
 describe.each(questions.map(({ id }) => id))('the matrix for %s', (property) => {
