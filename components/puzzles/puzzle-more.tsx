@@ -17,7 +17,7 @@ import { budgetWords } from '#lib/puzzles/fault-words.ts';
 import type { BreakPuzzle } from '#lib/puzzles/puzzle.ts';
 import { isBroken, puzzleQuery } from './puzzle-run.ts';
 import { Score } from './puzzle-score.tsx';
-import type { Claim } from './use-claim.ts';
+import type { HoldsClaim } from './use-claim.ts';
 import type { PuzzleRun } from './use-puzzle-run.ts';
 
 export type RelatedLesson = { readonly href: string; readonly title: string };
@@ -26,7 +26,7 @@ type Props = {
   readonly puzzle: BreakPuzzle;
   readonly run: PuzzleRun;
   readonly par: number | null;
-  readonly claim: Claim;
+  readonly claim: HoldsClaim;
   readonly lesson: RelatedLesson | null;
 };
 

@@ -8,7 +8,7 @@ import { save } from '#lib/browser/save.ts';
 import { count } from '#lib/lock/index.ts';
 import type { BreakPuzzle } from '#lib/puzzles/puzzle.ts';
 
-export type Claim = {
+export type HoldsClaim = {
   /** One button makes the claim and stops its search, so that it keeps the focus. */
   readonly button: { readonly children: string; readonly onClick: () => void };
   readonly isRight: boolean;
@@ -17,7 +17,7 @@ export type Claim = {
   readonly forget: () => void;
 };
 
-export function useClaim(puzzle: BreakPuzzle): Claim {
+export function useClaim(puzzle: BreakPuzzle): HoldsClaim {
   const [answer, setAnswer] = useState<ClaimAnswer | null>(null);
   const { busy, progress, failure, run, stop } = useSearchWorker();
 

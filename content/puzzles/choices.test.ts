@@ -65,12 +65,10 @@ describe.each(breakPuzzles)('$id', (puzzle) => {
   });
 });
 
-const [take, read, check, rest] = [
-  'A takes the lock',
-  'A reads the counter',
-  'A checks its lease',
-  'Let the rest play out',
-];
+const take = 'A takes the lock';
+const read = 'A reads the counter';
+const check = 'A checks its lease';
+const rest = 'Let the rest play out';
 const expire = 'A’s lock expires, B takes it';
 const failOver = 'Crash the primary';
 const majority = ['A locks redis1', 'B locks redis2', 'A locks redis3'];

@@ -94,7 +94,8 @@ test.describe('on a phone', () => {
   });
 
   test('as a step of an evening, it fits the screen and leads to the next step once it is solved', async ({ page }) => {
-    const [id, name] = ['paused-holder', 'The paused holder'];
+    const id = 'paused-holder';
+    const name = 'The paused holder';
     await beginEveningWith(page, { kind: 'level', id, title: name, name, href: `/demos/break/${id}`, passages: [] });
     await open(page, id);
     await expect(page.getByRole('region', { name: 'Tonight' })).toContainText(name);
