@@ -1,5 +1,5 @@
 // One choice of a design as a segmented control: radio buttons for the common options, and a select for the rest.
-import type { ReactNode } from 'react';
+import type { KeyboardEvent, ReactNode } from 'react';
 import type { DesignChoice } from '#lib/practice/design/choices.ts';
 
 const segment = 'min-h-11 flex-1 cursor-pointer text-center text-sm leading-tight';
@@ -8,6 +8,13 @@ const caret =
   'after:pointer-events-none after:absolute after:bottom-1 after:left-1/2 after:-ml-1 after:border-4 ' +
   'after:border-b-0 after:border-transparent after:border-t-current';
 const inset = 'outline-offset-[-4px]!';
+
+/** In a form, Enter would press its submit button, which is not the main one. */
+function pressMainButton(event: KeyboardEvent): void {
+  if (event.key !== 'Enter') return;
+  event.preventDefault();
+  if (!event.repeat) document.querySelector<HTMLElement>('[data-enter]')?.click();
+}
 
 type Props<State> = { readonly choice: DesignChoice<State>; readonly onChoose: (state: State) => void };
 
@@ -35,6 +42,7 @@ export function Segments<State>({ choice, onChoose }: Props<State>): ReactNode {
               value={option.value}
               checked={option.value === value}
               onChange={() => choose(option.value)}
+              onKeyDown={pressMainButton}
               className={`absolute inset-0 size-full cursor-pointer appearance-none bg-transparent checked:outline-paper! ${inset}`}
             />
             {option.label}

@@ -44,6 +44,7 @@ test('the paragraph follows what is typed, and the findings wait until it is sav
   await page.getByRole('button', { name: right }).click();
   await expect(page.locator('[data-saved=true]')).toBeVisible();
   await page.reload();
+  await page.getByText('All findings').click();
   await expect(page.getByText(`Said: ${label}`)).toBeVisible();
 });
 
@@ -63,7 +64,7 @@ test('a choice changes the diagram and the sentence, and the attack judges what 
   await option(page, 'Redis').check();
   await expect(diagram).toContainText('Redis lock');
   await expect(sentence(page)).toContainText(/a Redis lock.*TTL.*heartbeat/);
-  await attack.click();
+  await option(page, 'Redis').press('Enter');
   await expect(result).toContainText(/It breaks.*seat 14A was sold twice/s);
   await option(page, 'Still free').check();
   await expect(result).toHaveCount(0);
