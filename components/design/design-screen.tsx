@@ -12,14 +12,14 @@ import type { DesignChoice } from '#lib/practice/design/choices.ts';
 import { withUnits } from '#lib/units.ts';
 import { type AttackReport, ReportBody } from './attack-report.tsx';
 import { Segments } from './segments.tsx';
-import type { Attack } from './use-attack.ts';
+import type { AttackControl } from './use-attack.ts';
 
 type Props<State> = {
   readonly diagram: Diagram;
   readonly choices: readonly DesignChoice<State>[];
   readonly onChoose: (state: State) => void;
   readonly sentence: ReactNode;
-  readonly attack: Attack<AttackReport>;
+  readonly attack: AttackControl<AttackReport>;
   /** Why this design cannot be attacked. */
   readonly obstacle?: string | null;
   /** Something else that the learner must read now, such as a failed save. */
@@ -32,7 +32,7 @@ type Props<State> = {
   readonly children?: ReactNode;
 };
 
-const statusWords: Partial<Record<Attack<unknown>['status'], string>> = {
+const statusWords: Partial<Record<AttackControl<unknown>['status'], string>> = {
   searching: 'Attacking…',
   stopped: 'Attack stopped.',
   failed: 'The attack could not run. Check your connection, or reload the page.',

@@ -2,20 +2,20 @@
 // The state of an attack. A result belongs to one subject, so a changed design never shows an old verdict.
 import { useEffect, useEffectEvent, useState } from 'react';
 
-export type Attack<Result> = {
+export type AttackControl<Result> = {
   readonly status: 'idle' | 'searching' | 'stopped' | 'failed' | 'done';
   readonly result: Result | null;
   readonly start: () => void;
   readonly stop: () => void;
 };
-type Progress<Result> = Pick<Attack<Result>, 'status' | 'result'> & { readonly subject: string };
+type Progress<Result> = Pick<AttackControl<Result>, 'status' | 'result'> & { readonly subject: string };
 
 /** `subject` is the design as text. With `startsAtOnce`, every new subject is attacked without a press. */
 export function useAttack<Result>(
   subject: string,
   search: (signal: AbortSignal) => Promise<Result>,
   startsAtOnce = false,
-): Attack<Result> {
+): AttackControl<Result> {
   const first: Progress<Result> = { subject, status: startsAtOnce ? 'searching' : 'idle', result: null };
   const [progress, setProgress] = useState(first);
   if (progress.subject !== subject) setProgress(first);

@@ -2,9 +2,9 @@
 // Attacks a design for a practice question. The engine is fetched for the first attack.
 import type { Design } from '#lib/practice/attack/design.ts';
 import type { Attacked } from './run-attack.ts';
-import { type Attack, useAttack } from './use-attack.ts';
+import { type AttackControl, useAttack } from './use-attack.ts';
 
-export function useDesignAttack(questionId: string, design: Design, startsAtOnce = false): Attack<Attacked> {
+export function useDesignAttack(questionId: string, design: Design, startsAtOnce = false): AttackControl<Attacked> {
   const attacked = { ...design, said: null };
   return useAttack(
     JSON.stringify([questionId, attacked]),

@@ -38,7 +38,10 @@ function detailsOf({ lock, fence, recheck, release, options }: Choices, design: 
       (options.waitFor
         ? { lock: 'waits for its replica', sentence: 'Redis waits for its replica.' }
         : { lock: 'copied later', sentence: 'Redis copies the lock to its replica later.' }),
-    release === 'blind' && { lock: 'released by DEL', sentence: 'A release deletes the key, whoever owns it.' },
+    release === 'blind' && {
+      lock: 'released by DEL',
+      sentence: 'A release deletes the key without checking its owner.',
+    },
     recheck && { write: 'checks lease, then writes', sentence: 'A client checks its lease before it writes.' },
     isLeased(design.lock) &&
       retry !== null && { acquire: `retries after ${retry}`, sentence: `A waiting client retries after ${retry}.` },

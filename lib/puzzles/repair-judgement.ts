@@ -106,7 +106,9 @@ type Repair = { readonly picks: Picks; readonly cost: Cost };
 
 const bests = new Map<string, Repair | null>();
 
-/** The cheapest repair. It tries the settings from the cheapest on until one holds, once for each puzzle and process. */
+/**
+ * The cheapest repair. It tries the settings from the cheapest on until one holds, once for each puzzle and process.
+ */
 export function bestRepair(puzzle: RepairPuzzle): Repair | null {
   const known = bests.get(puzzle.id);
   if (known !== undefined) return known;

@@ -85,7 +85,7 @@ export function choicesOfTemplate(
       words,
       check,
       ['none', 'conditional', 'token', 'seal', ...offered],
-      (id) => (id === 'seal' ? 'token, written before reading (seal)' : checkNames[id]),
+      (id) => (id === 'seal' ? 'token, sealed before reading' : checkNames[id]),
       (id) => stateWith(state, lock, id),
     ),
   ];
