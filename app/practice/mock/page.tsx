@@ -4,8 +4,7 @@ import { randomUUID } from 'node:crypto';
 import type { Metadata } from 'next';
 import { redirect } from 'next/navigation';
 import { MockStart } from '#components/practice/mock/mock-start.tsx';
-import { questionById } from '#lib/node/course/practice/questions.ts';
-import { nextMock } from '#lib/node/server/practice/mocks.ts';
+import { allCases, nextMock } from '#lib/node/server/practice/mocks.ts';
 import { viewer } from '#lib/node/server/session/viewer.ts';
 import { learnerDay } from '#lib/node/server/session/zone.ts';
 import { isUnfinished, listAttemptsSince } from '#lib/node/store/attempts.ts';
@@ -19,7 +18,8 @@ export const metadata: Metadata = {
 };
 
 export default async function MockPage({ searchParams }: { searchParams: Promise<Query> }) {
-  const chosen = questionById(String((await searchParams).question))?.id;
+  const { question } = await searchParams;
+  const chosen = allCases.find(({ questionId }) => questionId === question)?.questionId;
   const who = await viewer();
   const today = who ? await listAttemptsSince(who.id, (await learnerDay(Date.now())).start) : [];
   const last = today.findLast(({ interview, questionId }) => interview?.mock && questionId === (chosen ?? questionId));
