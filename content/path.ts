@@ -34,7 +34,7 @@ export type PathPart = { readonly rank: Rank } & (
   | { readonly answer: string; readonly after: readonly string[] }
   /** An exercise in code. `after` names passages that it needs besides the one that it links to. */
   | { readonly exercise: string; readonly after: readonly string[] }
-  | { readonly play: 'level' | 'wizard' }
+  | { readonly play: 'puzzle' | 'wizard' }
 );
 
 const words = (text: string): readonly string[] => text.split(/\s+/).filter(Boolean);
@@ -74,7 +74,7 @@ export const path: readonly PathPart[] = [
     'what-goes-into-each-blank example-a-booking-without-a-lock',
     'answer-template-first-sentence',
   ),
-  { rank: 1, play: 'level' },
+  { rank: 1, play: 'puzzle' },
   read(1, 'need-a-lock', 'start-with-the-rule when-can-the-store-replace-the-lock'),
   read(3, 'need-a-lock', 'one-ride-offer-per-driver flash-sales when-redis-and-the-database-disagree'),
   answer(1, 'booking'),

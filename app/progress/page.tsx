@@ -73,7 +73,7 @@ export default async function ProgressPage() {
   );
   if (!settings && !hasStudied && deck.inDeck + judged.length + won.length + results.length === 0)
     return <NothingYet />;
-  const isWon = new Set(won.map(({ level: puzzle }) => puzzle));
+  const isWon = new Set(won.map(({ puzzle }) => puzzle));
   const isPassed = new Set(results.flatMap(({ exercise, isPassed }) => (isPassed ? exercise : [])));
   const waitingIn = (slug: string) => deck.cards.filter(({ card, front }) => front && card.lesson === slug).length;
   const surprises = firstOfEach(predictions)

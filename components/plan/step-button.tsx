@@ -12,7 +12,7 @@ const words = (step: ShownStep | undefined, kind: ShownStep['kind']): string =>
 
 export type StepButtonProps = {
   readonly kind: ShownStep['kind'];
-  /** The page's lesson, question, level or exercise; cards have none. */
+  /** The page's lesson, question, puzzle or exercise; cards have none. */
   readonly id?: string;
   /** The button is in the thumb's bar, and Enter presses it. */
   readonly isMain?: boolean;
@@ -38,7 +38,7 @@ export function StepButton({
     kind === 'cards' ? step?.kind !== 'cards' : ['answer', 'mock', 'exercise'].includes(kind) && own?.state === 'done';
   if (!evening || !(isOver || (step?.kind === kind && step.id === id))) return null;
   const next = isOver ? step : evening.steps.slice(at + 1).find(({ state }) => state === 'open');
-  // The server knows whether the level was solved. If it was not, the level comes again on another evening.
+  // The server knows whether the puzzle was solved. If it was not, the puzzle comes again on another evening.
   const go = () =>
     goOn(async () => (isOver ? (step?.href ?? null) : endCurrentStep(kind === 'level' ? 'moved' : 'done')));
   return (

@@ -25,7 +25,7 @@ const names: Readonly<Record<Operation['kind'], string>> = {
   break: 'Your win',
   claim: 'Your win',
   repair: 'Your repair',
-  'code-review': 'Your review',
+  'code-review': 'Your puzzle',
   'code-pass': 'Your pass',
   'code-draft': 'Your code',
 };

@@ -79,7 +79,7 @@ describe.each(repairPuzzles)('$id', (puzzle) => {
   });
 });
 
-test('the search confirms the lessons of the campaign: check tokens, and on reads too if there can be two pauses', () => {
+test('the search confirms the lessons of the puzzles: check tokens, and on reads too if there can be two pauses', () => {
   const settings = (id: string) => {
     const puzzle = repairPuzzles.find((one) => one.id === id);
     const best = puzzle && bestRepair(puzzle);

@@ -1,5 +1,5 @@
-// The puzzles of "Fix it": systems of the campaign, with the knobs that an engineer would try. Some knobs repair the
-// system, some only cost something, and some do nothing. The engine decides which.
+// The puzzles of "Fix it": systems that other puzzles break, with the knobs that an engineer would try. Some knobs
+// repair the system, some only cost something, and some do nothing. The engine decides which.
 import type { Knob, RepairPuzzle } from '#lib/puzzles/repair.ts';
 import { choicesOf } from '../failures.ts';
 

@@ -10,7 +10,7 @@ import { needs } from '../support/programs.ts';
 const sampled = [
   'app/wizard/',
   'components/demo/',
-  ...['attacks', 'exercises/', 'failures', 'levels/', 'scenarios/', 'wizard.'].map((name) => `content/${name}`),
+  ...['attacks', 'exercises/', 'failures', 'puzzles/', 'scenarios/', 'wizard.'].map((name) => `content/${name}`),
   ...['code/', 'lock/', 'practice/attack/', 'quiz/trace-question', 'testing/recipes'].map((name) => `lib/${name}`),
   ...['cli/', 'install/', 'server/moving/', 'settings/read', 'store/sqlite/'].map((name) => `lib/node/${name}`),
   ...['matrix/', 'practice/', 'whole-plan'].map((name) => `lib/node/course/${name}`),

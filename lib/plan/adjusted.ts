@@ -30,7 +30,7 @@ export function withoutSteps(progress: Progress, moved: readonly Step[]): Progre
     ...progress,
     questions,
     parts: progress.parts.filter(stays),
-    levels: has(moved, 'level') ? [] : progress.levels,
+    puzzles: has(moved, 'puzzle') ? [] : progress.puzzles,
     lastMock: has(moved, 'mock') ? progress.today.date : progress.lastMock,
   };
 }

@@ -40,11 +40,11 @@ function within(steps: readonly Step[], minutes: number): readonly Step[] {
   return kept;
 }
 
-/** `level` is played if time is left. `mayRepeat` is false when the parts that are asked often need every minute. */
+/** `puzzle` is played if time is left. `mayRepeat` is false when the parts that are asked often need every minute. */
 export function teach(
   occasion: Occasion,
   queue: readonly Task[],
-  { level, mayRepeat }: { readonly level: string | undefined; readonly mayRepeat: boolean },
+  { puzzle, mayRepeat }: { readonly puzzle: string | undefined; readonly mayRepeat: boolean },
 ): Filled {
   const { date, dueSeconds, hasMock, questions } = occasion;
   const minutes = occasion.minutes - minutesOf(mockOf(occasion));
@@ -63,7 +63,7 @@ export function teach(
   const isPathDone = taken.length === queue.length;
   const spare = [
     ...again.slice(weak.length, weak.length + maxAnswers + Number(isPathDone)).map(rehearsalOf),
-    ...(isPathDone && !onlyReads && level && !steps.some(({ kind }) => kind === 'level') ? [puzzleStep(level)] : []),
+    ...(isPathDone && !onlyReads && puzzle && !steps.some(({ kind }) => kind === 'puzzle') ? [puzzleStep(puzzle)] : []),
   ];
   return { reviewMinutes, steps: [...steps, ...within(spare, room - minutesOf(steps)), ...mockOf(occasion)], taken };
 }

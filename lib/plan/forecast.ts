@@ -8,7 +8,7 @@ import { addNewCards, type Load } from './review-load.ts';
 import type { Task } from './tasks.ts';
 import { type PlanSettings, type PracticeQuestion, type Progress, passageKey } from './types.ts';
 
-export type Outlook = Pick<Progress, 'today' | 'startedOn' | 'questions' | 'levels' | 'lastMock'> & {
+export type Outlook = Pick<Progress, 'today' | 'startedOn' | 'questions' | 'puzzles' | 'lastMock'> & {
   /** `interview` is null unless it lies ahead. */
   readonly settings: PlanSettings;
   readonly minutesTonight: number;
@@ -55,7 +55,7 @@ export function forecast(outlook: Outlook, tasks: readonly Task[], mayRepeat: bo
   const reviews = settings.interview === null ? 0 : reviewEvenings(startedOn, settings.interview);
   const read = new Set<string>();
   const isTaught = ({ needs }: PracticeQuestion): boolean => needs.every(({ id }) => read.has(id));
-  let { questions, lastMock, levels, fadedSeconds } = outlook;
+  let { questions, lastMock, puzzles, fadedSeconds } = outlook;
   let queue = tasks;
   const evenings = load.map((_, at): Filled => {
     const date = addDays(today.date, at);
@@ -63,7 +63,9 @@ export function forecast(outlook: Outlook, tasks: readonly Task[], mayRepeat: bo
     const facts = { date, minutes, dueSeconds: load[at]!, questions };
     const teaches = load.length - at > reviews || (at === 0 && teachesTonight);
     const occasion = { ...facts, hasMock: questions.some(isTaught) && isMockDue(outlook, facts, lastMock) };
-    const filled = teaches ? teach(occasion, queue, { level: levels[0], mayRepeat }) : rehearse(occasion, fadedSeconds);
+    const filled = teaches
+      ? teach(occasion, queue, { puzzle: puzzles[0], mayRepeat })
+      : rehearse(occasion, fadedSeconds);
     const { taken, steps, reviewMinutes } = filled;
     const learnt = taken.filter(({ kind }) => kind === 'card').length;
     const missed =
@@ -75,7 +77,7 @@ export function forecast(outlook: Outlook, tasks: readonly Task[], mayRepeat: bo
     fadedSeconds = teaches ? fadedSeconds + ((learnt + missed) * secondsFor(0.9)) / 2 : fadedSeconds / 2;
     for (const task of taken) if (task.kind === 'passage') read.add(passageKey(task.lesson, task.anchor));
     if (occasion.hasMock) lastMock = date;
-    if (steps.some(({ kind }) => kind === 'level')) levels = levels.slice(1);
+    if (steps.some(({ kind }) => kind === 'puzzle')) puzzles = puzzles.slice(1);
     if (taken.length > 0) queue = queue.filter((task) => !taken.includes(task));
     questions = afterAnswers(questions, steps, date);
     return filled;

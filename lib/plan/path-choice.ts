@@ -17,11 +17,11 @@ const firstUpTo = (parts: readonly PlanPart[], rank: number): readonly PlanPart[
 /** The most parts that fit, the most important first. `first` are new cards that come before the path. */
 export function choosePath(
   outlook: Outlook,
-  { parts, questions, levels }: Progress,
+  { parts, questions, puzzles }: Progress,
   first: readonly PlanCard[],
 ): PathChoice {
   const cards: PlanPart = { rank: ranks.kept, kind: 'reading', lesson: '', passages: [], cards: first };
-  const tasksFor = (chosen: readonly PlanPart[]): readonly Task[] => tasksOf([cards, ...chosen], questions, levels[0]);
+  const tasksFor = (chosen: readonly PlanPart[]): readonly Task[] => tasksOf([cards, ...chosen], questions, puzzles[0]);
   let inOrder = parts;
   if (outlook.settings.interview === null)
     return { evenings: forecast(outlook, tasksFor(parts), true).evenings, left: [] };

@@ -33,8 +33,8 @@ export const topicsOf = (steps: readonly Step[]): readonly string[] => [
 ];
 
 const plainWords = {
-  level: 'break a lock',
-  exercise: 'review a lock’s code',
+  puzzle: 'break a lock',
+  exercise: 'find the bug',
   wizard: 'the wizard',
   mock: 'a mock interview',
   sheet: 'the cheat sheet',
@@ -53,7 +53,7 @@ export function postOf({ date, steps }: Evening, names: Names, isDone = false): 
     isDone,
     cards: minutesOf(steps, 'cards'),
     lesson: minutesOf(steps, 'lesson', 'wizard', 'sheet'),
-    answer: minutesOf(steps, 'answer', 'level', 'exercise', 'mock'),
+    answer: minutesOf(steps, 'answer', 'puzzle', 'exercise', 'mock'),
     parts: steps.flatMap((step) => (step.kind === 'cards' ? [] : stepInWords(step, names))),
   };
 }

@@ -3,14 +3,15 @@
 import type { Step } from './types.ts';
 
 export type ShownStep = {
-  readonly kind: Step['kind'];
-  /** Id of the lesson, question, level or exercise; else empty. */
+  /** A puzzle is a `level` in the evenings that browsers have stored. */
+  readonly kind: Exclude<Step['kind'], 'puzzle'> | 'level';
+  /** Id of the lesson, question, puzzle or exercise; else empty. */
   readonly id: string;
   /** `Recall 14 cards`. */
   readonly title: string;
   /** A short label of a word or two. */
   readonly name: string;
-  /** The title of the lesson, question or level; empty for cards. */
+  /** The title of the lesson, question or puzzle; empty for cards. */
   readonly about: string;
   /** Why a question is asked again so soon. */
   readonly why?: string | undefined;

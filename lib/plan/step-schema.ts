@@ -17,6 +17,7 @@ export const stepSchema = z.union([
     weakness: z.enum(weaknesses).optional(),
     isRehearsal: flag,
   }),
+  // A puzzle.
   z.object({ ...common, kind: z.literal('level'), level: text }),
   z.object({ ...common, kind: z.literal('exercise'), exercise: text }),
   z.object({ ...common, kind: z.enum(['wizard', 'mock', 'sheet']) }),

@@ -18,13 +18,13 @@ const minutesToOpen = 0.3;
 /** A lesson is not begun for less than this, unless that is all of it. */
 const minReading = 2;
 
-export const puzzleStep = (level: string): Step => ({ kind: 'level', level, minutes: minutesForPuzzle });
+export const puzzleStep = (puzzle: string): Step => ({ kind: 'puzzle', puzzle, minutes: minutesForPuzzle });
 
 /** A passage or a card that several parts name is taken where it comes first. */
 export function tasksOf(
   parts: readonly PlanPart[],
   questions: readonly PracticeQuestion[],
-  level: string | undefined,
+  puzzle: string | undefined,
 ): readonly Task[] {
   const seen = new Set<string>();
   const isFirst = (key: string): boolean => !seen.has(key) && Boolean(seen.add(key));
@@ -36,7 +36,7 @@ export function tasksOf(
     }
     if (part.kind === 'exercise')
       return activity({ kind: 'exercise', exercise: part.exercise, minutes: minutesForExercise });
-    if (part.kind === 'level') return activity(level === undefined ? undefined : puzzleStep(level));
+    if (part.kind === 'puzzle') return activity(puzzle === undefined ? undefined : puzzleStep(puzzle));
     if (part.kind !== 'reading') return activity({ kind: 'wizard', minutes: minutesForWizard });
     const { lesson, passages, cards } = part;
     return [

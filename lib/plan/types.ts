@@ -46,7 +46,7 @@ export type PlanPart = { readonly rank: number } & (
   | { readonly kind: 'answer'; readonly question: string }
   /** `needs` has the keys of the unread passages that teach it. */
   | { readonly kind: 'exercise'; readonly exercise: string; readonly needs: readonly string[] }
-  | { readonly kind: 'level' | 'wizard' }
+  | { readonly kind: 'puzzle' | 'wizard' }
 );
 
 export type Strength = {
@@ -102,8 +102,8 @@ export type Progress = {
   /** What is left of the path, in order. */
   readonly parts: readonly PlanPart[];
   readonly questions: readonly PracticeQuestion[];
-  /** Ids of the levels of “Break it” that are not won yet. */
-  readonly levels: readonly string[];
+  /** Ids of the “Break it” puzzles that are not won yet. */
+  readonly puzzles: readonly string[];
   readonly cards: readonly PlanCard[];
   /** The date of the last mock interview. */
   readonly lastMock: string | null;
@@ -123,7 +123,7 @@ export type Step = { readonly minutes: number } & (
       /** The answer alone, without follow-ups. */
       readonly isRehearsal?: true | undefined;
     }
-  | { readonly kind: 'level'; readonly level: string }
+  | { readonly kind: 'puzzle'; readonly puzzle: string }
   | { readonly kind: 'exercise'; readonly exercise: string }
   | { readonly kind: 'wizard' | 'mock' | 'sheet' }
 );

@@ -15,7 +15,7 @@ export type Me = {
   /** Cards in the deck that are not set aside: all of the lesson asked for, and others that were added singly. */
   readonly kept: readonly string[];
   readonly answers: readonly { readonly quizId: string; readonly given: QuizResponse; readonly correct: boolean }[];
-  /** Levels of the campaign that were won, with the best result of each. */
+  /** The puzzles that were won, with the best result of each. Released pages read these names. */
   readonly levels: readonly { readonly level: string; readonly best: number }[];
   /** Exercises in code that were reviewed or passed. */
   readonly exercises: readonly ExerciseResult[];

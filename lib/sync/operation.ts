@@ -36,7 +36,7 @@ export type WorkInputs = {
   step: { date: string; at: number; outcome: 'done' | 'moved' };
   move: AddressedMove;
   ticks: { id: string; questionId: string; ticked: readonly number[] };
-  /** A level is won by a run that breaks it, by the right claim that none does, or by a repair. */
+  /** A puzzle is won by a run, by the right claim that it holds, or by a repair. Released pages call it `level`. */
   break: { level: string; script: readonly string[] };
   claim: { level: string };
   repair: { level: string; picks: readonly number[] };

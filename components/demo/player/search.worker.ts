@@ -1,4 +1,4 @@
-// Searches schedules away from the page, for demos, levels and attacks. A scenario and a level are plain data, so the
+// Searches schedules away from the page, for demos, puzzles and attacks. A scenario and a puzzle are plain data, so the
 // worker needs no registry. search-client.ts is the page's side.
 import { firstTrace } from '#lib/demo/trace-of.ts';
 import {
@@ -63,7 +63,7 @@ const jobs = {
     return { kind: verdict.kind, words: verdictWords(verdict, 'always') };
   },
   advice: adviceFor,
-  repair: (level: RepairPuzzle, picks: Picks) => judgeWith(searchAll, level, picks),
+  repair: (puzzle: RepairPuzzle, picks: Picks) => judgeWith(searchAll, puzzle, picks),
 };
 export type SearchJobs = typeof jobs;
 

@@ -25,7 +25,7 @@ const stageNames: Partial<Record<InterviewStage, string>> = {
   reply: 'Follow-up',
   change: 'Change',
   attack: 'Attack',
-  code: 'Code review',
+  code: 'Find the bug',
 };
 const quietLink = 'mt-4 inline-block py-3 text-sm text-muted underline underline-offset-4 hover:text-ink';
 

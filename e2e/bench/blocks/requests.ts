@@ -90,14 +90,14 @@ export const firstRequests: Requests = {
     (client, asked) =>
       client.save({ kind: 'prediction', input: { ...asked, id: randomUUID(), given: 'x', sureness: 1 } }, 'answered'),
   ),
-  'a claim on every level': each(breakPuzzles, (client, { id }) =>
+  'a claim on every puzzle': each(breakPuzzles, (client, { id }) =>
     client.save({ kind: 'claim', input: { level: id } }, 'answered'),
   ),
-  'repairs of every level': each(
-    repairPuzzles.flatMap((level) =>
-      allPicks(level)
+  'repairs of every puzzle': each(
+    repairPuzzles.flatMap((puzzle) =>
+      allPicks(puzzle)
         .filter((_, at) => at % 7 === 0)
-        .map((picks) => ({ level: level.id, picks })),
+        .map((picks) => ({ level: puzzle.id, picks })),
     ),
     (client, input) => client.save({ kind: 'repair', input }, 'answered'),
   ),

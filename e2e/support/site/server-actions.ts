@@ -6,7 +6,7 @@ import { root } from './own-site.ts';
 export type ServerAction = { readonly id: string; readonly name: string; readonly page: string };
 type Manifest = { readonly node: Record<string, { readonly exportedName: string; readonly workers: object }> };
 
-const parameters: Readonly<Record<string, string>> = { slug: 'fencing', id: 'booking', level: 'paused-holder' };
+const parameters: Readonly<Record<string, string>> = { slug: 'fencing', id: 'booking', puzzle: 'paused-holder' };
 
 function addressOf(worker: string): string {
   const route = worker.replace(/^app|\/page$/g, '').replace(/\[(\w+)\]/g, (_, name) => parameters[name] ?? 'x');

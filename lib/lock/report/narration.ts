@@ -1,5 +1,5 @@
 // Describes a run in words, with one row for each step: as text instead of the picture, for screen readers, and under
-// the timeline. It uses only moves and events, never the state of a node.
+// the picture. It uses only moves and events, never the state of a node.
 import { answerOf } from '../client/program-state.ts';
 import { takesTwoLocks } from '../client/two-locks.ts';
 import { optionsOf } from '../model/options.ts';

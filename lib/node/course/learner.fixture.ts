@@ -43,7 +43,7 @@ export type Lived = {
 };
 
 const hourMs = 3_600_000;
-const levels = Array.from({ length: 20 }, (_, at) => `level-${at}`);
+const puzzles = Array.from({ length: 20 }, (_, at) => `puzzle-${at}`);
 
 function study(
   deck: Map<string, Memory>,
@@ -77,7 +77,7 @@ export function live({ days, minutes, level, missed = [], seed = 1, start = 0 }:
   const deck = new Map<string, Memory>();
   const taught = new Set<string>();
   const said = new Map<string, LastAnswer>();
-  const played = new Set<'level' | 'wizard'>();
+  const played = new Set<'puzzle' | 'wizard'>();
   const exercised = new Set<string>();
   let lastMock: string | null = null;
 
@@ -88,7 +88,7 @@ export function live({ days, minutes, level, missed = [], seed = 1, start = 0 }:
       now,
       today: dayAt(now, 'UTC'),
       startedOn,
-      levels,
+      puzzles,
       lastMock,
       hasRead: taught.size > 0,
       begunToday: 0,
@@ -99,7 +99,7 @@ export function live({ days, minutes, level, missed = [], seed = 1, start = 0 }:
   function work(step: Step, now: number, today: Day): number {
     if (step.kind === 'cards') return study(deck, step.cards, now, today, chance);
     if (step.kind === 'lesson') for (const anchor of step.passages) taught.add(passageKey(step.slug, anchor));
-    if (step.kind === 'level' || step.kind === 'wizard') played.add(step.kind);
+    if (step.kind === 'puzzle' || step.kind === 'wizard') played.add(step.kind);
     if (step.kind === 'exercise') exercised.add(step.exercise);
     if (step.kind === 'mock') lastMock = today.date;
     if (step.kind === 'answer') {

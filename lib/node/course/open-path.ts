@@ -9,7 +9,7 @@ export type Studied = {
   readonly begun: ReadonlySet<string>;
   /** The last answer to each question. */
   readonly said: ReadonlyMap<string, LastAnswer>;
-  readonly played: ReadonlySet<'level' | 'wizard'>;
+  readonly played: ReadonlySet<'puzzle' | 'wizard'>;
   /** Ids of the exercises that were reviewed, passed or skipped for good. */
   readonly exercised: ReadonlySet<string>;
   /** Lessons and questions that the learner wants, whatever else the plan leaves out. */

@@ -133,7 +133,7 @@ describe.each(minutesOffered.flatMap((minutes) => depths.map((level) => ({ minut
 
     test('have the template by the second evening, a level by the third, and a mock in the middle and at the end', () => {
       expect(passagesIn(stepsOf({ evenings: lived.evenings.slice(0, 2) }))).toContain('answer-template#intro');
-      expect(kindsOn(0, 3)).toContain('level');
+      expect(kindsOn(0, 3)).toContain('puzzle');
       expect(
         [kindsOn(5, 8), kindsOn(11, 12), kindsOn(0, 12)].map((kinds) => kinds.filter((kind) => kind === 'mock').length),
       ).toEqual([1, 1, 2]);

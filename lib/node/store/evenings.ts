@@ -1,4 +1,5 @@
 // The table Evening: the steps of each evening that a learner has begun.
+import type { z } from 'zod';
 import { stepSchema } from '#lib/plan/step-schema.ts';
 import type { Step } from '#lib/plan/types.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
@@ -25,8 +26,23 @@ export type StoredEvening = {
 
 const stepsSchema = stepSchema.array();
 
+type WrittenStep = z.output<typeof stepSchema>;
+
+/** Every release writes a puzzle as a `level`. */
+function fromWritten(step: WrittenStep): StoredStep {
+  if (step.kind !== 'level') return step;
+  const { level: puzzle, ...rest } = step;
+  return { ...rest, kind: 'puzzle', puzzle };
+}
+
+function toWritten(step: StoredStep): StoredStep | WrittenStep {
+  if (step.kind !== 'puzzle') return step;
+  const { puzzle: level, ...rest } = step;
+  return { ...rest, kind: 'level', level };
+}
+
 function fromRow({ date, startedAt, steps }: Evening): StoredEvening {
-  return { date, startedAt: startedAt.getTime(), steps: stepsSchema.parse(JSON.parse(steps)) };
+  return { date, startedAt: startedAt.getTime(), steps: stepsSchema.parse(JSON.parse(steps)).map(fromWritten) };
 }
 
 export async function listEvenings(owner: Owner): Promise<readonly StoredEvening[]> {
@@ -48,7 +64,7 @@ export async function saveEvening(
   now: number,
 ): Promise<void> {
   const update = {
-    steps: JSON.stringify(steps),
+    steps: JSON.stringify(steps.map(toWritten)),
     endedAt: steps.every(({ outcome }) => outcome) ? new Date(now) : null,
   };
   const create = { userId, date, startedAt: new Date(now), ...update };

@@ -110,7 +110,7 @@ export function fixFirst(rubric: Rubric, interview: Interview, mock: Mock): Mock
       isMissed(mock.code) && {
         text: 'You misjudged the code. For each line, ask what happens if the client stops right there.',
         href: `/practice/code/${mock.code.exercise}`,
-        link: 'Open the exercise',
+        link: 'Open the puzzle',
       },
     ask('hinted', 'Ask without a hint'),
     first(openAmong(unlearnt)),

@@ -1,12 +1,12 @@
 // Everything that the palette can find. A paragraph is reduced to the set of its words, a third of its size.
 import { drills } from '#content/drills.ts';
-import { exercises } from '#content/exercises/index.ts';
 import { histories } from '#content/histories.ts';
-import { breakPuzzles, repairPuzzles } from '#content/puzzles/index.ts';
+import { allPuzzles } from '#content/puzzles/list.ts';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
 import { sources } from '#content/sources.ts';
 import type { FindEntry } from '#lib/find/entry.ts';
 import { wordsOf } from '#lib/find/words.ts';
+import { puzzleKindNames } from '#lib/puzzles/listed.ts';
 import { drillAddress, historyAddress } from '#lib/quiz/address.ts';
 import { traceAsks } from '#lib/quiz/trace-question.ts';
 import { allLessons, type Lesson } from '../lessons.ts';
@@ -19,7 +19,7 @@ const pages: readonly (readonly [href: string, title: string, text: string])[] =
   ['/use-cases', 'Six use cases', 'race weak answer strong answer incident'],
   ['/practice', 'Practise the answer', 'template interview practice speak aloud follow-up attack'],
   ['/practice/mock', 'Mock interview', 'mock rehearse clarify ask facts level report'],
-  ['/practice/code', 'Find the bug in this lock', 'code exercises review javascript typescript redis'],
+  ['/practice/puzzles', 'Puzzles', 'break it fix it find the bug repair code review javascript redis'],
   ['/practice/code/own', 'Check your own lock', 'code paste attack editor ioredis javascript typescript'],
   ['/review', 'Cards', 'review recall cards due today'],
   ['/review/deck', 'Your deck', 'all cards list set aside study ahead filter search'],
@@ -31,13 +31,11 @@ const pages: readonly (readonly [href: string, title: string, text: string])[] =
   ['/quiz/history', 'Judge a history', 'safe trace run step refused checker'],
   ['/demos', 'Demos', 'runs catalogue'],
   ['/demos/matrix', 'The matrix', 'lock fault fencing table'],
-  ['/demos/break', 'Break it', 'levels campaign'],
-  ['/demos/fix', 'Fix it', 'levels repair knobs'],
   ['/demos/experiment', 'Experiment', 'any lock any fault knobs'],
   ['/cheat-sheet', 'Cheat sheet', 'print one page numbers recall'],
   ['/quiz?kind=drills', 'Numeric drills', 'sums numbers arithmetic'],
   ['/sources', 'Sources', 'bibliography'],
-  ['/progress', 'Progress', 'calibration predictions levels'],
+  ['/progress', 'Progress', 'calibration predictions ready'],
   ['/manual', 'Manual', 'help install self-host backup restore proxy settings'],
   ['/account', 'Account', 'change password e-mail sign out delete'],
   ['/decisions', 'Software design notes', 'decisions how this site is built and why'],
@@ -111,10 +109,6 @@ function lessonEntries(lesson: Lesson): readonly FindEntry[] {
 }
 
 export function allEntries(): readonly FindEntry[] {
-  const levels = [
-    ...breakPuzzles.map((level) => ({ ...level, to: 'break' })),
-    ...repairPuzzles.map((level) => ({ ...level, to: 'fix' })),
-  ];
   return [
     ...allLessons().flatMap(lessonEntries),
     ...allUseCases().map(
@@ -136,22 +130,13 @@ export function allEntries(): readonly FindEntry[] {
         href: `/demos/${id}`,
       }),
     ),
-    ...levels.map(
-      ({ id, title, to }): FindEntry => ({
-        id: `level ${to} ${id}`,
-        kind: 'level',
+    ...allPuzzles.map(
+      ({ id, kind, title, href }): FindEntry => ({
+        id: `puzzle ${id}`,
+        kind: 'puzzle',
         title,
-        text: to === 'break' ? 'break it' : 'fix it',
-        href: `/demos/${to}/${id}`,
-      }),
-    ),
-    ...exercises.map(
-      ({ id, title }): FindEntry => ({
-        id: `exercise ${id}`,
-        kind: 'exercise',
-        title,
-        text: 'find the bug',
-        href: `/practice/code/${id}`,
+        text: puzzleKindNames[kind],
+        href,
       }),
     ),
     ...histories.map(

@@ -80,9 +80,9 @@ function ofPrediction(demo: string, question: string): Written | null {
 }
 
 function ofPuzzle(id: string): Written | null {
-  const level = breakPuzzleById(id) ?? repairPuzzleById(id);
-  const card = level && puzzleCards[id];
-  return level && card ? { front: [card[0]], back: [card[1]], lesson: level.lesson } : null;
+  const puzzle = breakPuzzleById(id) ?? repairPuzzleById(id);
+  const card = puzzle && puzzleCards[id];
+  return puzzle && card ? { front: [card[0]], back: [card[1]], lesson: puzzle.lesson } : null;
 }
 
 function ofFollowUp(questionId: string, id: string): Written | null {

@@ -91,8 +91,8 @@ async function loadEvening(owner: Owner, day: Day): Promise<EveningNow | null> {
         return answers.some((one) => one.questionId === step.question && isEnded(one));
       case 'mock':
         return said.some((one) => !answers.includes(one) && !isUnfinished(one));
-      case 'level':
-        return won.some((win) => win.level === step.level);
+      case 'puzzle':
+        return won.some((win) => win.puzzle === step.puzzle);
       case 'exercise':
         // After the review, the step stays open for the repair until the learner moves on.
         return results.some((one) => one.exercise === step.exercise && (one.isPassed || outcome !== undefined));

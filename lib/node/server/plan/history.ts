@@ -30,7 +30,7 @@ export async function finishedEvenings(
   // A step that the learner's work ended has no outcome, so the work of that day decides.
   const wasDone = (step: StoredStep, date: string): boolean => {
     const isThen = (time: number): boolean => dateAt(time, zone) === date;
-    if (step.kind === 'level') return won.some((win) => win.level === step.level);
+    if (step.kind === 'puzzle') return won.some((win) => win.puzzle === step.puzzle);
     if (step.kind === 'exercise')
       return (
         step.outcome === 'done' ||

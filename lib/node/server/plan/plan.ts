@@ -94,8 +94,8 @@ export async function loadProgress(userId: string, now: number, today: LocalDay,
     begun: new Set(entries.flatMap((entry) => (entry.aside || !isNew(entry) ? entry.card.id : []))),
     said: lastAnswers(scores, level, today.zone),
     played: new Set(
-      (['level', 'wizard'] as const).filter(
-        (kind) => settledOn(evenings, (step) => step.kind === kind) || (kind === 'level' && won.length > 0),
+      (['puzzle', 'wizard'] as const).filter(
+        (kind) => settledOn(evenings, (step) => step.kind === kind) || (kind === 'puzzle' && won.length > 0),
       ),
     ),
     exercised: new Set([...results.map(({ exercise }) => exercise), ...settledExercises(evenings)]),
@@ -114,7 +114,7 @@ export async function loadProgress(userId: string, now: number, today: LocalDay,
         .sort()
         .at(-1) ?? null,
     // The first puzzle is the race that the first lesson shows.
-    levels: breakPuzzles.slice(1).flatMap(({ id }) => (won.some(({ level }) => level === id) ? [] : id)),
+    puzzles: breakPuzzles.slice(1).flatMap(({ id }) => (won.some(({ puzzle }) => puzzle === id) ? [] : id)),
     cards: planCards(entries, learner, today, lessonsOfPath()),
   };
 }

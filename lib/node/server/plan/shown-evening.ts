@@ -9,6 +9,7 @@ import { questionById } from '#lib/node/course/practice/questions.ts';
 import { codeReviewMinutes, mockMinutes } from '#lib/plan/dates.ts';
 import type { ShownEvening, ShownStep } from '#lib/plan/shown.ts';
 import { intro, type Step, type Weakness } from '#lib/plan/types.ts';
+import { puzzleListHref } from '#lib/puzzles/listed.ts';
 import type { EveningNow, StepNow } from './evenings.ts';
 
 const whyAgain: Readonly<Record<Weakness, string>> = {
@@ -65,32 +66,32 @@ function wordsOf({ step, state, cardsLeft, isGood }: StepNow): Words {
         ...(step.isRehearsal && { isRehearsal: true }),
       };
     }
-    case 'level': {
-      const name = breakPuzzleById(step.level)?.title ?? 'a lock';
+    case 'puzzle': {
+      const name = breakPuzzleById(step.puzzle)?.title ?? 'a lock';
       return {
-        id: step.level,
+        id: step.puzzle,
         title: `${isDone ? 'Broke' : 'Break'} “${name}”`,
         name,
         about: '',
-        href: `/demos/break/${step.level}`,
+        href: `/demos/break/${step.puzzle}`,
       };
     }
     case 'exercise': {
       const exercise = exerciseById(step.exercise);
       return {
         id: step.exercise,
-        title: `${isDone ? 'Reviewed' : 'Review'} a lock’s code`,
-        name: 'Code review',
+        title: `${isDone ? 'Found' : 'Find'} the bug`,
+        name: 'Find the bug',
         about: exercise?.title ?? '',
-        href: exercise ? `/practice/code/${exercise.id}` : '/practice/code',
+        href: exercise ? `/practice/code/${exercise.id}` : puzzleListHref,
       };
     }
     case 'mock': {
       const name = 'Mock interview';
       const about =
         step.minutes < mockMinutes
-          ? `Ask, then design. A code review adds ${codeReviewMinutes} minutes if you want it.`
-          : 'Ask, design, then review code.';
+          ? `Ask, then design. Finding a bug adds ${codeReviewMinutes} minutes if you want it.`
+          : 'Ask, design, then find a bug in code.';
       return { id: '', title: name, name, about, href: '/practice/mock' };
     }
     case 'lesson':
@@ -105,7 +106,8 @@ export function shownEvening({ date, steps }: Pick<EveningNow, 'date' | 'steps'>
     const { step, state, done, from, until = null } = now;
     const words = wordsOf(now);
     const href = from ? `${words.href}#${from}` : words.href;
-    return { kind: step.kind, state, done, minutes: step.minutes, until, isLearnt: false, ...words, href };
+    const kind = step.kind === 'puzzle' ? 'level' : step.kind;
+    return { kind, state, done, minutes: step.minutes, until, isLearnt: false, ...words, href };
   });
   return { date, ends: day.end, steps: shown };
 }

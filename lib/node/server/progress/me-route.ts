@@ -21,7 +21,7 @@ export async function sendMe(request: PlainRequest): Promise<object> {
   const now = Date.now();
   if (!who) return { now, who: null, due: 0, read: [], changed: {}, kept: [], answers: [], levels: [], exercises: [] };
   const lesson = asked.data.lesson === undefined ? undefined : lessonBySlug(asked.data.lesson);
-  const [due, read, changed, kept, answers, levels, exercises, settings] = await Promise.all([
+  const [due, read, changed, kept, answers, won, exercises, settings] = await Promise.all([
     learnerDay(now).then((today) => dueCount(who.id, today)),
     readSlugs(who.id),
     changedLessons(who.id),
@@ -37,6 +37,7 @@ export async function sendMe(request: PlainRequest): Promise<object> {
     readSettings(who.id),
   ]);
   const name = who.name ?? who.email;
+  const levels = won.map(({ puzzle, best }) => ({ level: puzzle, best }));
   const own = { due, read, changed, kept, answers, levels, exercises, depth: settings?.level };
   // Read the clock last, because the browser compares it with its own when the response arrives.
   return { now: Date.now(), viewerId: who.id, who: { name, guest: who.guest }, ...own };

@@ -15,17 +15,17 @@ test('a better result replaces the number and keeps the date; a worse one change
   const user = await site.newUser();
   await storePuzzle(user, 'paused-holder', 35, 1000);
   await storePuzzle(user, 'paused-holder', 40, 2000);
-  expect(await listPuzzlesWon(user)).toEqual([{ level: 'paused-holder', best: 35 }]);
+  expect(await listPuzzlesWon(user)).toEqual([{ puzzle: 'paused-holder', best: 35 }]);
   await storePuzzle(user, 'paused-holder', 29, 3000);
-  expect(await listPuzzlesWon(user)).toEqual([{ level: 'paused-holder', best: 29 }]);
-  const rows = await site.db.levelResult.findMany({ where: { userId: user } });
+  expect(await listPuzzlesWon(user)).toEqual([{ puzzle: 'paused-holder', best: 29 }]);
+  const rows = await site.db.puzzleResult.findMany({ where: { userId: user } });
   expect(rows.map(({ at }) => at.getTime())).toEqual([1000]);
 });
 
 test('two wins of one puzzle at the same moment leave one row with the better of them', async () => {
   const user = await site.newUser();
   await Promise.all([31, 30, 33].map((best) => storePuzzle(user, 'open-seat', best, 1000)));
-  expect(await listPuzzlesWon(user)).toEqual([{ level: 'open-seat', best: 30 }]);
+  expect(await listPuzzlesWon(user)).toEqual([{ puzzle: 'open-seat', best: 30 }]);
 });
 
 test('puzzles are listed in the order in which they were won, without those of other learners', async () => {
@@ -34,8 +34,8 @@ test('puzzles are listed in the order in which they were won, without those of o
   await storePuzzle(ada, 'late-packet', 3, 2000);
   await storePuzzle(ada, 'open-seat', 2, 1000);
   await storePuzzle(bob, 'sealed', 0, 1000);
-  expect((await listPuzzlesWon(ada)).map(({ level }) => level)).toEqual(['open-seat', 'late-packet']);
-  expect((await listPuzzlesWon(bob)).map(({ level }) => level)).toEqual(['sealed']);
+  expect((await listPuzzlesWon(ada)).map(({ puzzle }) => puzzle)).toEqual(['open-seat', 'late-packet']);
+  expect((await listPuzzlesWon(bob)).map(({ puzzle }) => puzzle)).toEqual(['sealed']);
 });
 
 test('a guest who signs in keeps their wins: the better of two results stays', async () => {
@@ -47,11 +47,11 @@ test('a guest who signs in keeps their wins: the better of two results stays', a
   await storePuzzle(guest, 'open-seat', 13, 2000);
   await storePuzzle(guest, 'late-packet', 29, 3000);
   await mergeGuest(guest, account);
-  const won = [...(await listPuzzlesWon(account))].sort((a, b) => (a.level < b.level ? -1 : 1));
+  const won = [...(await listPuzzlesWon(account))].sort((a, b) => (a.puzzle < b.puzzle ? -1 : 1));
   expect(won).toEqual([
-    { level: 'late-packet', best: 29 },
-    { level: 'open-seat', best: 13 },
-    { level: 'sealed', best: 0 },
+    { puzzle: 'late-packet', best: 29 },
+    { puzzle: 'open-seat', best: 13 },
+    { puzzle: 'sealed', best: 0 },
   ]);
   expect(await listPuzzlesWon(guest)).toEqual([]);
 });
