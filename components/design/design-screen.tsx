@@ -28,7 +28,7 @@ type Props<State> = {
   readonly otherAction?: ReactNode;
   /** The main button once the design holds. */
   readonly onward?: ReactNode;
-  /** They follow the sentence. */
+  /** They follow the sentence and the buttons, so that the buttons cover no field on a wide screen. */
   readonly children?: ReactNode;
 };
 
@@ -75,7 +75,6 @@ export function DesignScreen<State>(props: Props<State>): ReactNode {
         >
           {typeof sentence === 'string' ? withUnits(sentence) : sentence}
         </section>
-        {children}
         <Actions>
           {onward && result?.verdict === 'holds' ? (
             onward
@@ -86,6 +85,7 @@ export function DesignScreen<State>(props: Props<State>): ReactNode {
             </>
           )}
         </Actions>
+        {children}
       </div>
     </div>
   );
