@@ -89,7 +89,7 @@ export function Session(props: SessionProps): ReactNode {
       </div>
       {page.added && (!current || state.done.length === 0) && (
         <p className="-mt-2 text-sm text-muted">
-          {page.cards.length - page.added} from your plan, and {page.added} that you missed or added today.
+          {page.cards.length - page.added} planned, and {page.added} missed or added today
         </p>
       )}
       {state.notice && (

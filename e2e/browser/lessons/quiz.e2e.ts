@@ -208,7 +208,8 @@ test('a history is judged as the engine judges it, and its link opens the run at
   await expect(page.getByText(`Broken: ${known.told}`)).toBeVisible();
   await page.waitForLoadState('networkidle');
   await expect(page.getByText('Not saved')).toBeHidden();
-  await page.getByRole('link', { name: 'Open this run at this step' }).click();
+  // The link may stand where Check was, and so quick a click would count as a double click.
+  await page.getByRole('link', { name: 'Open this run at this step' }).press('Enter');
   await expect(page).toHaveURL(new RegExp(`/demos/${asked.demo}`));
   await expect(page.getByText(known.told).first()).toBeVisible();
 });
