@@ -3,7 +3,6 @@
 // outcome. The fold also opens without script, for a search in the page, and in print.
 import Link from 'next/link';
 import { type ReactNode, useEffect, useId, useRef, useState } from 'react';
-import { SurenessChoice, surenessIn } from '#components/quiz/sureness-choice.tsx';
 import { useSave } from '#components/sync/use-save.ts';
 import { Button } from '#components/ui/button.tsx';
 import { Verdict } from '#components/ui/verdict.tsx';
@@ -11,6 +10,7 @@ import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
 import type { Sureness } from '#lib/quiz/calibration.ts';
 import type { Posed } from '#lib/quiz/prediction.ts';
+import { SurenessChoice, surenessIn } from './sureness-choice.tsx';
 
 /** `given` is null if the reader skipped the question. */
 type Answer = { readonly given: string | null };

@@ -4,6 +4,7 @@
 // round without verdicts: it asks what was not taught yet, so it explains nothing and makes no cards.
 import Link from 'next/link';
 import { type ReactNode, useEffect, useId, useLayoutEffect, useRef, useState } from 'react';
+import { SurenessChoice, surenessIn } from '#components/demo/sureness-choice.tsx';
 import { Button, buttonClass } from '#components/ui/button.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
@@ -32,7 +33,6 @@ import { QuestionFrame } from './question-frame.tsx';
 import { limitOf, RoundClock } from './round-clock.tsx';
 import { RoundEnd } from './round-end.tsx';
 import { saveAnswer } from './save-answer.ts';
-import { SurenessChoice, surenessIn } from './sureness-choice.tsx';
 
 const key = 'fencepost-round';
 

@@ -2,7 +2,11 @@ import type { Metadata } from 'next';
 import type { ReactNode } from 'react';
 import { StoredReview } from '#components/cards/review/stored-review.tsx';
 
-export const metadata: Metadata = { title: 'Cards', robots: { index: false } };
+export const metadata: Metadata = {
+  title: 'Cards',
+  description: 'Review your cards without a network.',
+  robots: { index: false },
+};
 
 /** The service worker shows this page for /review when the server does not answer. */
 export default function OfflineReviewPage(): ReactNode {
