@@ -4,7 +4,6 @@ import { StoredReview } from '#components/cards/review/stored-review.tsx';
 
 export const metadata: Metadata = {
   title: 'Cards',
-  description: 'Review your cards without a network.',
   robots: { index: false },
 };
 
@@ -12,6 +11,7 @@ export const metadata: Metadata = {
 export default function OfflineReviewPage(): ReactNode {
   return (
     <article className="page">
+      <noscript>Review your cards in a browser that runs JavaScript.</noscript>
       <StoredReview />
     </article>
   );
