@@ -2,22 +2,20 @@ import type { Metadata } from 'next';
 import Link from 'next/link';
 import { notFound } from 'next/navigation';
 import type { ReactNode } from 'react';
-import { textElements } from '#components/lessons/mdx/text-elements.tsx';
-import { PageHeader } from '#components/ui/page-header.tsx';
-import { allManualPages, type ManualPage } from '#lib/node/course/manual.ts';
-import { render } from '#lib/node/course/mdx/mdx.ts';
+import { type ManualPage, topicPages } from '#lib/node/course/manual.ts';
+import { ManualArticle } from '../manual-article.tsx';
 
 type Props = { params: Promise<{ slug: string }> };
 
 export const dynamicParams = false;
 
 export function generateStaticParams(): { slug: string }[] {
-  return allManualPages().map(({ slug }) => ({ slug }));
+  return topicPages().map(({ slug }) => ({ slug }));
 }
 
 async function pageAt({ params }: Props): Promise<ManualPage> {
   const { slug } = await params;
-  return allManualPages().find((page) => page.slug === slug) ?? notFound();
+  return topicPages().find((page) => page.slug === slug) ?? notFound();
 }
 
 export async function generateMetadata(props: Props): Promise<Metadata> {
@@ -25,21 +23,10 @@ export async function generateMetadata(props: Props): Promise<Metadata> {
 }
 
 export default async function ManualTopicPage(props: Props): Promise<ReactNode> {
-  const { title, body } = await pageAt(props);
-  const Body = await render(body);
-  return (
-    <article className="page">
-      <PageHeader
-        eyebrow={
-          <Link href="/manual" className="text-muted hover:text-ink">
-            Manual
-          </Link>
-        }
-        title={title}
-      />
-      <div className="prose">
-        <Body components={textElements} />
-      </div>
-    </article>
+  const back = (
+    <Link href="/manual" className="text-muted hover:text-ink">
+      Manual
+    </Link>
   );
+  return <ManualArticle page={await pageAt(props)} eyebrow={back} />;
 }

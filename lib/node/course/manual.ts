@@ -5,6 +5,7 @@ import path from 'node:path';
 export type ManualPage = { readonly slug: string; readonly title: string; readonly body: string };
 
 const folder = path.join(process.cwd(), 'content', 'manual');
+const first = 'index.md';
 
 /** On the site, a link to a page of the manual leads to its address, and one to another file is plain text. */
 function withSiteLinks(text: string): string {
@@ -13,12 +14,17 @@ function withSiteLinks(text: string): string {
   );
 }
 
-export function allManualPages(): readonly ManualPage[] {
+function readPage(name: string): ManualPage {
+  const [, title, body = ''] = /^# (.+)\r?\n([\s\S]*)/.exec(readFileSync(path.join(folder, name), 'utf8')) ?? [];
+  if (!title) throw new Error(`${name}: a page of the manual starts with its title`);
+  return { slug: path.basename(name, '.md'), title, body: withSiteLinks(body) };
+}
+
+/** It also leads to the pages for operators and authors. */
+export const learnersPage = (): ManualPage => readPage(first);
+
+export function topicPages(): readonly ManualPage[] {
   return readdirSync(folder)
-    .filter((name) => name.endsWith('.md'))
-    .map((name) => {
-      const [, title, body = ''] = /^# (.+)\r?\n([\s\S]*)/.exec(readFileSync(path.join(folder, name), 'utf8')) ?? [];
-      if (!title) throw new Error(`${name}: a page of the manual starts with its title`);
-      return { slug: path.basename(name, '.md'), title, body: withSiteLinks(body) };
-    });
+    .filter((name) => name.endsWith('.md') && name !== first)
+    .map(readPage);
 }
