@@ -26,10 +26,13 @@ export default {
   // Types are checked by npm test; checking them again would only make the first npm start slower.
   typescript: { ignoreBuildErrors: true },
   turbopack: { root: import.meta.dirname },
+  // Released addresses of pages that others have taken in.
   redirects: async () => [
     { source: '/map', destination: '/lessons', permanent: true },
     // The browser keeps the anchor, which names a drill.
     { source: '/drills', destination: '/quiz?kind=drills', permanent: true },
+    { source: '/demos/:list(break|fix)', destination: '/practice/puzzles', permanent: true },
+    { source: '/practice/code', destination: '/practice/puzzles', permanent: true },
   ],
   // Earlier releases rendered chosen cards there.
   rewrites: async () => [{ source: '/review/chosen', destination: '/review' }],
