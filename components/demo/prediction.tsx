@@ -8,8 +8,8 @@ import { Button } from '#components/ui/button.tsx';
 import { Verdict } from '#components/ui/verdict.tsx';
 import { save } from '#lib/browser/save.ts';
 import { newId } from '#lib/browser/storage/id.ts';
-import type { Sureness } from '#lib/quiz/calibration.ts';
 import type { Posed } from '#lib/quiz/prediction.ts';
+import type { Sureness } from '#lib/quiz/sureness.ts';
 import { SurenessChoice, surenessIn } from './sureness-choice.tsx';
 
 /** `given` is null if the reader skipped the question. */

@@ -1,7 +1,7 @@
 'use client';
 // Asks how sure the reader is before showing the verdict, because afterwards people remember having known.
 import type { ReactNode } from 'react';
-import { notStated, type Sureness, statedSurenesses, surenessWords } from '#lib/quiz/calibration.ts';
+import { notStated, type Sureness, statedSurenesses, surenessWords } from '#lib/quiz/sureness.ts';
 
 /** What a form with a `SurenessChoice` says. */
 export const surenessIn = (entries: FormData): Sureness =>

@@ -33,7 +33,7 @@ export function AppStatus(): ReactNode {
           Install app
         </button>
       )}
-      {isReady && <p className="text-sm text-muted">Ready offline</p>}
+      {isReady && <p>Ready offline</p>}
     </>
   );
 }

@@ -1,6 +1,7 @@
 // How often the learner was right, by how sure they were. Each prediction or quiz answer is a mark, oldest first: a
 // filled square was right, a crossed one was wrong.
-import { advice, type Calibrated, rowWords, surenessWords } from '#lib/quiz/calibration.ts';
+import { advice, type Calibrated, rowWords } from '#lib/quiz/calibration.ts';
+import { surenessWords } from '#lib/quiz/sureness.ts';
 
 export function Calibration({ rows }: { rows: readonly Calibrated[] }) {
   return (

@@ -7,7 +7,7 @@ import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Actions, mainButtonClass } from '#components/ui/screen.tsx';
 import { Verdict } from '#components/ui/verdict.tsx';
 import type { Depth } from '#lib/cards/card.ts';
-import { notStated, surenessThen, surenessWords } from '#lib/quiz/calibration.ts';
+import { surenessThen } from '#lib/quiz/calibration.ts';
 import { verdictWords } from '#lib/quiz/quiz.ts';
 import {
   byLesson,
@@ -20,6 +20,7 @@ import {
   type RoundState,
   rightWords,
 } from '#lib/quiz/round-state.ts';
+import { notStated, surenessWords } from '#lib/quiz/sureness.ts';
 
 type Props = {
   readonly questions: readonly RoundQuestion[];

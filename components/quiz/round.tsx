@@ -13,7 +13,6 @@ import { newId } from '#lib/browser/storage/id.ts';
 import { readText, writeText } from '#lib/browser/storage/local-store.ts';
 import type { Depth } from '#lib/cards/card.ts';
 import { drillAddress, historyAddress } from '#lib/quiz/address.ts';
-import { notStated } from '#lib/quiz/calibration.ts';
 import { dontKnow, isDontKnow } from '#lib/quiz/placement.ts';
 import { fitsQuestion, type QuizResponse, verdictWords } from '#lib/quiz/quiz.ts';
 import {
@@ -26,6 +25,7 @@ import {
   type RoundState,
   toStore,
 } from '#lib/quiz/round-state.ts';
+import { notStated } from '#lib/quiz/sureness.ts';
 import { AnswerFields } from './answer-fields.tsx';
 import { askForAnswer } from './ask-for-answer.ts';
 import { HistoryAnswer } from './history-answer.tsx';

@@ -8,11 +8,6 @@ import { Kbd } from '#components/ui/kbd.tsx';
 import { useMe } from '#lib/browser/me.ts';
 import { ThemeButton } from './theme.tsx';
 
-const menu =
-  'inset-auto top-12 right-[max(0.5rem,50%-35.5rem)] w-56 rounded-[3px] border border-muted bg-paper py-1 text-ink ' +
-  '*:flex *:min-h-11 *:w-full *:items-center *:justify-between *:px-4 *:-outline-offset-2 ' +
-  '[&>:is(a,button)]:text-ink [&>:is(a,button):hover]:bg-raised [&>a]:no-underline';
-
 export function SiteMenu({ find }: { find: () => void }): ReactNode {
   const me = useMe();
   const list = useRef<HTMLDivElement>(null);
@@ -23,14 +18,10 @@ export function SiteMenu({ find }: { find: () => void }): ReactNode {
   }
   return (
     <>
-      <button
-        type="button"
-        popoverTarget="site-menu"
-        className="-mr-2 ml-auto min-h-11 px-2 text-[0.9375rem] text-muted hover:text-ink"
-      >
+      <button type="button" popoverTarget="site-menu">
         Menu
       </button>
-      <div ref={list} id="site-menu" popover="auto" className={menu}>
+      <div ref={list} id="site-menu" popover="auto">
         <button type="button" onClick={closeAndFind} aria-haspopup="dialog" aria-keyshortcuts="Control+K Meta+K">
           Find <Kbd>ctrl k</Kbd>
         </button>

@@ -2,7 +2,8 @@
 // predictions say little.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { advice, calibrationOf, enough, firstOfEach, type Predicted, rowWords, type Sureness } from './calibration.ts';
+import { advice, calibrationOf, enough, firstOfEach, type Predicted, rowWords } from './calibration.ts';
+import type { Sureness } from './sureness.ts';
 
 const predictions = fc.array(
   fc.record({

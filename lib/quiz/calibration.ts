@@ -1,14 +1,7 @@
 // How well a learner's certainty matches their results: the share of right answers among guesses, fairly sure and
 // certain ones. Only the first prediction for each question counts, in a demo or a quiz, because afterwards the learner
 // knows the answer.
-
-/** 1 a guess, 2 fairly sure, 3 certain. */
-export const statedSurenesses = [1, 2, 3] as const;
-type Stated = (typeof statedSurenesses)[number];
-
-/** The learner was asked, and did not say. Such an answer is in no row of the calibration. */
-export const notStated = 0;
-export type Sureness = Stated | typeof notStated;
+import { type Stated, type Sureness, statedSurenesses } from './sureness.ts';
 
 export type Predicted = {
   /** The same for every prediction of one question about one demo. */
@@ -24,7 +17,6 @@ export type Calibrated = {
   readonly came: readonly boolean[];
 };
 
-export const surenessWords: Readonly<Record<Stated, string>> = { 1: 'A guess', 2: 'Fairly sure', 3: 'Certain' };
 /** The same, said afterwards. */
 export const surenessThen: Readonly<Record<Stated, string>> = {
   1: 'You guessed',

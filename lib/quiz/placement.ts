@@ -1,6 +1,7 @@
 // The rules of the placement test. Only the first answer to a question counts, so a second try changes nothing.
-import type { Sureness } from './calibration.ts';
+
 import type { QuizResponse } from './quiz.ts';
+import type { Sureness } from './sureness.ts';
 
 /** The answer “I don’t know”. It chooses no option, and is saved as wrong. */
 export const dontKnow: QuizResponse = [];

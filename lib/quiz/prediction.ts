@@ -2,8 +2,8 @@
 // Runs on the server and gives plain data.
 import { firstTrace } from '#lib/demo/trace-of.ts';
 import { compile, type Scenario } from '#lib/lock/index.ts';
-import type { Sureness } from './calibration.ts';
 import { factsOf, questions } from './prediction-questions.ts';
+import type { Sureness } from './sureness.ts';
 
 export type Posed = {
   readonly demo: string;

@@ -1,8 +1,9 @@
 // A round of mixed questions as a value: the answers, how sure the reader was, and the results. The page keeps it in
 // session storage, so that a reload continues the round, and checks it on the way back like any other input.
-import { type Calibrated, calibrationOf, notStated, type Sureness } from './calibration.ts';
+import { type Calibrated, calibrationOf } from './calibration.ts';
 import { fieldWords } from './drill.ts';
 import { fitsQuestion, isCorrect, type Quiz, type QuizResponse } from './quiz.ts';
+import { notStated, type Sureness } from './sureness.ts';
 import type { TraceQuestion } from './trace-question.ts';
 
 export type RoundQuestion = {

@@ -7,9 +7,9 @@ import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
 import type { ReviewAnswer } from '#lib/practice/code/result.ts';
 import type { Interview } from '#lib/practice/interview/interview.ts';
 import type { AddressedMove } from '#lib/practice/interview/moves.ts';
-import type { Sureness } from '#lib/quiz/calibration.ts';
 import type { Prediction } from '#lib/quiz/prediction.ts';
 import type { QuizResponse } from '#lib/quiz/quiz.ts';
+import type { Sureness } from '#lib/quiz/sureness.ts';
 
 type Stamp = {
   readonly id: string;

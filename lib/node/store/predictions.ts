@@ -1,5 +1,6 @@
 // The table Prediction: what a learner expected of a demo before it ran.
-import type { Predicted, Sureness } from '#lib/quiz/calibration.ts';
+import type { Predicted } from '#lib/quiz/calibration.ts';
+import type { Sureness } from '#lib/quiz/sureness.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
 import type { Prediction } from './generated/client.ts';
 import { inMs } from './sql.ts';

@@ -1,6 +1,7 @@
 // The table QuizAnswer: every answer to a quiz question.
-import type { Sureness } from '#lib/quiz/calibration.ts';
+
 import type { QuizResponse } from '#lib/quiz/quiz.ts';
+import type { Sureness } from '#lib/quiz/sureness.ts';
 import { connect, type Owner, type Transaction } from './database.ts';
 import { idList, inMs } from './sql.ts';
 

@@ -7,7 +7,7 @@ import { lessonAsking } from '#lib/node/course/lessons.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
 import { addPrediction } from '#lib/node/store/predictions.ts';
-import type { Sureness } from '#lib/quiz/calibration.ts';
+import type { Sureness } from '#lib/quiz/sureness.ts';
 import { bringCards } from '../cards/reviews.ts';
 
 export type NewPrediction = {

@@ -4,9 +4,9 @@ import { placement } from '#content/path.ts';
 import { judgeAnswer } from '#lib/node/course/quiz/bank.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { addQuizAnswer } from '#lib/node/store/quiz-answers.ts';
-import type { Sureness } from '#lib/quiz/calibration.ts';
 import { isDontKnow } from '#lib/quiz/placement.ts';
 import type { QuizResponse } from '#lib/quiz/quiz.ts';
+import type { Sureness } from '#lib/quiz/sureness.ts';
 
 type AnswerResult =
   | { readonly kind: 'saved'; readonly correct: boolean }
