@@ -293,8 +293,8 @@ export const targets: Readonly<Record<string, Target>> = {
   },
   'redis-lock': {
     actor: 'worker',
-    resource: 'Redis key',
-    store: 'Redis',
+    resource: 'report',
+    store: 'the report store',
     writes: 'renders',
     write: 'render',
     guarantee: 'Only the holder releases the lock, and a crash does not block it.',

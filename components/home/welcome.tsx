@@ -9,7 +9,7 @@ const journeys = [
   { href: '/lessons', name: 'Study lessons', about: 'Every failure in them really runs.' },
   { href: '/review', name: 'Drill cards', about: 'Each returns before you forget it.' },
   { href: '/wizard', name: 'Choose a lock', about: 'Often the answer is none.' },
-  { href: '/practice', name: 'Practise the answer', about: 'With a template, in your words, or in a mock.' },
+  { href: '/practice', name: 'Practise the answer', about: 'With a template, in a mock, or on puzzles.' },
 ] as const;
 
 export function Welcome(props: ComponentProps<typeof FirstMinute>): ReactNode {

@@ -5,6 +5,7 @@ import { type ReactNode, useEffect, useLayoutEffect, useMemo, useRef, useState }
 import { playerKeys } from '#components/demo/player/keyboard.ts';
 import { RunPicture } from '#components/demo/player/run-picture.tsx';
 import { Button } from '#components/ui/button.tsx';
+import { InlineCode } from '#components/ui/inline-code.tsx';
 import { pressOnce } from '#components/ui/press-once.ts';
 import { mainButtonClass } from '#components/ui/screen.tsx';
 import { save } from '#lib/browser/save.ts';
@@ -26,6 +27,8 @@ type Props = {
   readonly par: number | null;
   readonly place: PuzzlePlace;
   readonly lesson: RelatedLesson | null;
+  /** What to remember, once it is solved. */
+  readonly takeaway: string;
 };
 
 /** While “More” is open, the picture stays in sight above it, unless the screen is low. */
@@ -35,7 +38,11 @@ const clearOfPicture = 'max-lg:[&_:is(a,button,input,summary)]:scroll-mt-[22rem]
 /** A low phone scrolls the picture behind the choices. */
 const stickyChoices = 'max-sm:sticky max-sm:bottom-[var(--tabs-height,0px)]';
 
-export function PuzzlePlay({ puzzle, par, place, lesson }: Props): ReactNode {
+/** In other puzzles, messages in flight only distract from the choices. */
+const isAboutMessages = ({ scenario }: BreakPuzzle): boolean =>
+  scenario.faults.some(({ kind }) => kind === 'loss' || kind === 'delay');
+
+export function PuzzlePlay({ puzzle, par, place, lesson, takeaway }: Props): ReactNode {
   const run = usePuzzleRun(puzzle);
   const { system, state, send, fromLink, trouble } = run;
   const { trace, cursor, running, undo } = state;
@@ -153,6 +160,7 @@ export function PuzzlePlay({ puzzle, par, place, lesson }: Props): ReactNode {
     );
   }
 
+  const remark = isSolved ? takeaway : hint.words;
   const canUndo = undo.length > 0 || claim.isRight;
   return (
     <section
@@ -168,6 +176,7 @@ export function PuzzlePlay({ puzzle, par, place, lesson }: Props): ReactNode {
             trace={trace}
             cursor={cursor}
             over={choices.length === 0}
+            withMessages={isMoreOpen || isAboutMessages(puzzle)}
             label={`${puzzle.title}: a picture of the run. “As text”, under “More”, lists the same events.`}
           />
         </div>
@@ -179,8 +188,10 @@ export function PuzzlePlay({ puzzle, par, place, lesson }: Props): ReactNode {
             className="text-[0.9375rem]/5 max-lg:mt-auto sm:min-h-26 sm:text-base"
           >
             <p>{report()}</p>
-            {hint.words && !isSolved && (
-              <p className="mt-1 border-l-2 border-accent pl-2 text-muted max-sm:text-sm/[1.125rem]">{hint.words}</p>
+            {remark && (
+              <p className="mt-1 border-l-2 border-accent pl-2 text-muted max-sm:text-sm/[1.125rem]">
+                <InlineCode text={remark} />
+              </p>
             )}
           </div>
           <p className="-mx-2 flex justify-between *:px-2!">

@@ -19,7 +19,13 @@ export function reportOfRepair(puzzle: RepairPuzzle, picks: Picks, judged: Judge
   if (judged.kind === 'holds') {
     const total = costOf(puzzle, picks)?.total ?? best;
     const compared = total <= best ? 'That is the cheapest repair.' : `Another repair costs ${total - best} less.`;
-    return { verdict: 'holds', title: 'Solved', run: null, conclusion: `It costs ${total}. ${compared}`, notes };
+    return {
+      verdict: 'holds',
+      title: 'Solved',
+      run: null,
+      conclusion: `It costs ${total}, counting messages and milliseconds. ${compared}`,
+      notes,
+    };
   }
   const { promise: property, verdict } = judged;
   const asked = repaired(puzzle, picks, property);
@@ -47,5 +53,5 @@ export function reportOfRepair(puzzle: RepairPuzzle, picks: Picks, judged: Judge
     msPerSecond: 1000,
   });
   const run = { story, happened: verdict.words, href: addressOf({ choices, property, script: verdict.script }) };
-  return { verdict: 'broken', title: 'It breaks', run, conclusion, notes };
+  return { verdict: 'broken', title: 'It breaks', run, conclusion, notes: [] };
 }

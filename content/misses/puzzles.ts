@@ -13,7 +13,7 @@ export const puzzleCards: Readonly<Record<string, readonly [string, string]>> = 
   ],
   'paused-holder': [
     'Two clients each add 1 to a number under a 30 ms lease. Where does a 60 ms pause lose an update?',
-    'Between the read and the write. The lease expires, the other client writes, and the paused one overwrites that.',
+    'A pause between the read and the write. The lease expires, the other client writes, and the paused one overwrites that.',
   ],
   'careful-holder': [
     'A holder checks its lease just before it writes. How can a pause still lose an update?',
@@ -29,7 +29,7 @@ export const puzzleCards: Readonly<Record<string, readonly [string, string]>> = 
   ],
   'fast-clock': [
     'A holder needs 20 ms of its 30 ms lease. Which fault of the server’s clock gives two holders?',
-    'It runs fast. The server expires the lease while the holder’s clock still shows time left.',
+    'The server’s clock runs fast, so it expires the lease while the holder’s clock still shows time left.',
   ],
   'dead-holder': [
     'A lock has a 30 ms lease and promises a wait of at most 22 ms. How does one crash break that promise?',
@@ -37,7 +37,7 @@ export const puzzleCards: Readonly<Record<string, readonly [string, string]>> = 
   ],
   'bare-delete': [
     'Clients release a lock with `DEL`. How does a pause make one delete another’s lock?',
-    'Its lease expires during the pause. Its `DEL` arrives after the next grant.',
+    'The holder’s lease expires during the pause. Its `DEL` arrives after the next grant.',
   ],
   'own-value-only': [
     'The server deletes a lock only if the holder’s unique value matches. Can a late release delete another client’s lock?',
@@ -65,7 +65,7 @@ export const puzzleCards: Readonly<Record<string, readonly [string, string]>> = 
   ],
   'consistent-record': [
     'etcd never records two holders. How can two clients still believe that they hold the lock?',
-    'One pauses and stops renewing. Its lease expires, and it does not notice.',
+    'One client pauses and stops renewing. Its lease expires, and it does not notice.',
   ],
   'clock-jump': [
     'A holds Redlock on two of three nodes. How does one clock jump let B hold it too?',

@@ -1,6 +1,7 @@
 // What the story of a run says at its cursor.
 import { expect, test } from 'vitest';
 import { scenarioById, scenarios } from '#content/scenarios/index.ts';
+import { pauseNoFence } from '#content/scenarios/leases/pause-no-fence.ts';
 import { type Choices, compile, type System } from '#lib/lock/index.ts';
 import { shortName } from '#lib/story/in-flight.ts';
 import { layoutFaults } from '#lib/story/story.fixture.ts';
@@ -112,4 +113,16 @@ test('a long run shows its latest steps', () => {
       .join(),
   ).toContain(`writes ${stateOf(stories.at(-1)).slice(7)}`);
   expect(stories.flatMap(layoutFaults)).toEqual([]);
+});
+
+test('a check of the lease is drawn from its step on, and messages can be left out', () => {
+  const system = compile(pauseNoFence);
+  const trace = firstTrace(system);
+  const cursor = trace.steps.findIndex(({ move }) => move.label === 'A: still mine?');
+  const texts = (cursor) => storyAt(system, { trace, cursor }, { isOver: false }).labels.map(({ text }) => text);
+  expect(texts(cursor)).not.toContain('checks: time left');
+  expect(texts(cursor + 1)).toContain('checks: time left');
+  const flights = (withMessages) =>
+    storyAt(system, { trace, cursor: 1 }, { isOver: false, withMessages }).cursor.flights;
+  expect([flights(true).length, flights(false).length]).toEqual([1, 0]);
 });

@@ -1,11 +1,13 @@
 // The story of a demo's run. Most demos count in milliseconds, so that a search can try each of them; their stories
 // tell a millisecond as a second.
 import {
+  answerOf,
   chronicle,
   compile,
   FOREVER,
   type Lease,
   outcomeWords,
+  programState,
   type Scenario,
   type System,
   type Trace,
@@ -14,7 +16,7 @@ import {
 import { type CrowdPicture, crowdOf, maxLaneClients } from '#lib/story/crowd.ts';
 import { layOut } from '#lib/story/layout.ts';
 import { lockPlanOf } from '#lib/story/lock-plan.ts';
-import type { StoryRun } from '#lib/story/run.ts';
+import { moment, type Stepping, type StoryRun } from '#lib/story/run.ts';
 import type { Story } from '#lib/story/story.ts';
 import { firstTrace, isFirstRun, type RunPosition } from './trace-of.ts';
 
@@ -79,10 +81,23 @@ function leasesOf(system: System, trace: Trace): readonly Lease[] {
 }
 
 /** `isOver`: no step follows the cursor. `inSeconds` tells the run with the times and tokens of its lesson. */
-type Telling = { readonly isOver: boolean; readonly inSeconds?: boolean };
+type Telling = { readonly isOver: boolean; readonly inSeconds?: boolean; readonly withMessages?: boolean };
+
+/** A check that fails shows as the client's giving up. */
+function passedChecks({ scenario }: System, { start, steps }: Trace): Stepping['checks'] {
+  return steps.flatMap(({ move, at, world }, step) => {
+    const before = steps[step - 1]?.world ?? start;
+    const taken = move.kind === 'take' ? before.pending.find(({ id }) => id === move.id) : undefined;
+    if (taken?.input.kind !== 'line') return [];
+    const who = taken.to;
+    const isCheck = scenario.clients[who]?.lines[programState(before, who).line ?? -1]?.run.op === 'stillMine';
+    return isCheck && answerOf(before, world, who) === 'yes' ? { who, at: moment(at.$at, step) } : [];
+  });
+}
 
 /** Of a run up to its cursor. */
-export function storyAt(system: System, { trace, cursor }: RunPosition, { isOver, inSeconds }: Telling): Story {
+export function storyAt(system: System, { trace, cursor }: RunPosition, telling: Telling): Story {
+  const { isOver, inSeconds, withMessages = true } = telling;
   const { scenario } = system;
   const violations = trace.violations.filter(({ step }) => step < cursor);
   const broken = violations.map(({ property }) => property);
@@ -97,6 +112,8 @@ export function storyAt(system: System, { trace, cursor }: RunPosition, { isOver
     stepping: {
       plan,
       isOver,
+      withMessages,
+      checks: passedChecks(system, run.trace),
       withTokens: 'rising-tokens' in scenario.expect,
       outcomeWords: (outcome) => outcomeWords(scenario, outcome),
     },

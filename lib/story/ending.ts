@@ -77,9 +77,12 @@ const twoBelievers: Broken = ({ run, attempts }, step) => {
 
 const stuck: Broken = ({ run, holds }, step) => {
   const { beliefs, crashes, endings, messages } = run.events;
-  const waiting = run.clients.filter(
-    (who) => !beliefs.some((one) => one.who === who && one.fromStep < step) && !crashes.some((one) => one.who === who),
-  );
+  // A belief may be drawn from its grant on, but the wait ends only with the reply.
+  const answered = run.trace.steps
+    .slice(0, step)
+    .flatMap(({ events }) => events)
+    .flatMap((event) => (event.kind === 'answered' && event.op === 'acquire' && event.result.ok ? event.who : []));
+  const waiting = run.clients.filter((who) => !answered.includes(who) && !crashes.some((one) => one.who === who));
   const who = waiting.at(-1);
   const lane = holds.at(-1)?.lane;
   const at = justAfter(momentOf(run, step));
@@ -90,8 +93,8 @@ const stuck: Broken = ({ run, holds }, step) => {
   const wait = { about: 'waiting', lane: who, blockedAt: momentOf(run, step) } as const;
   if (served) {
     const asked = messages.find(({ from }) => from === who)?.sentAt ?? 0;
-    const label = `blocked for ${duration(run, roughly(run, served.from - asked))}`;
-    return { ...wait, at: moment(served.from, served.fromStep), label };
+    const end = Math.max(moment(served.from, served.fromStep), wait.blockedAt);
+    return { ...wait, at: end, label: `blocked for ${duration(run, roughly(run, Math.floor(end) - asked))}` };
   }
   return { ...wait, at: gaveUp ? moment(gaveUp.at, gaveUp.step) : at, label: 'still blocked' };
 };

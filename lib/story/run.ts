@@ -27,6 +27,9 @@ export type Stepping = {
   readonly isOver: boolean;
   /** The run is about the order of tokens, so it shows them from its start. */
   readonly withTokens: boolean;
+  /** The moments at which a client looked at its lease, and found time left. */
+  readonly checks: readonly { readonly who: NodeId; readonly at: Moment }[];
+  readonly withMessages: boolean;
   outcomeWords(outcome: OpOutcome): string;
 };
 export type LockPlan = {

@@ -53,6 +53,9 @@ export function steppedPlotOf(whole: StoryRun, stepping: Stepping): Plot {
     ...attempts.map(({ why: _why, step: _step, ...attempt }) => attempt),
     ...turnedAway(run, holds),
     ...givingUp(run, stepping),
+    ...stepping.checks.map(({ who, at }): Happening => {
+      return { kind: 'note', lane: who, at, who, label: 'checks: time left', says: `${who} checks its lease.` };
+    }),
     ...(move && (outcome.isBroken || move.label?.endsWith('release')) ? [move] : []),
   ].filter(({ at }) => at <= now);
 
@@ -77,8 +80,8 @@ export function steppedPlotOf(whole: StoryRun, stepping: Stepping): Plot {
       at: now,
       isCut: from > -1,
       isCluster: plan.isCluster,
-      flights: flightsOf(run, plan),
-      words: flightWords(run),
+      flights: stepping.withMessages ? flightsOf(run, plan) : [],
+      words: stepping.withMessages ? flightWords(run) : [],
     },
   };
 }

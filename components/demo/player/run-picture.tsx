@@ -15,14 +15,17 @@ type Props = {
   readonly label: string;
   /** Tells the run with the times and tokens of its lesson: a millisecond as a second. */
   readonly inSeconds?: boolean;
+  /** Draws and names the messages in flight. */
+  readonly withMessages?: boolean;
 };
 
-export function RunPicture({ system, trace, cursor, over, label, inSeconds = false }: Props): ReactNode {
+export function RunPicture(props: Props): ReactNode {
+  const { system, trace, cursor, over, label, inSeconds = false, withMessages = true } = props;
   const { scenario } = system;
   const crowd = useMemo(() => (isCrowd(scenario) ? crowdOf(trace, scenario) : null), [trace, scenario]);
   const story = useMemo(
-    () => (crowd ? null : storyAt(system, { trace, cursor }, { isOver: over, inSeconds })),
-    [crowd, system, trace, cursor, over, inSeconds],
+    () => (crowd ? null : storyAt(system, { trace, cursor }, { isOver: over, inSeconds, withMessages })),
+    [crowd, system, trace, cursor, over, inSeconds, withMessages],
   );
   if (story) return <StoryPicture story={story} label={label} />;
   return crowd && <Crowd picture={crowd} cursor={cursor} label={label} />;

@@ -88,6 +88,7 @@ export function BlankFields({ typed, isLease, beside, notesLabel, onType }: Prop
         {text('check', `${check}${typed.cost === 'waste' && beside === 'none' ? ' (optional)' : ''}`, maxReason)}
         {text('reason', 'I’d use this because', maxReason)}
         {isLease && lease}
+        {text('notes', notesLabel, maxNotes)}
       </div>
       <details>
         <summary className="cursor-pointer py-3 text-sm text-accent">More blanks</summary>
@@ -95,7 +96,6 @@ export function BlankFields({ typed, isLease, beside, notesLabel, onType }: Prop
           {field('useCase', 'Use case', <input {...bound('useCase')} maxLength={maxUseCase} autoComplete="off" />)}
           {select('fencing', 'Fencing', fencingWords)}
           {!isLease && lease}
-          {text('notes', notesLabel, maxNotes)}
         </div>
       </details>
     </>

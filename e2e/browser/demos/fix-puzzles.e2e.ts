@@ -39,7 +39,9 @@ for (const puzzle of repairPuzzles.filter(({ id }) => repaired.includes(id))) {
     await hydrated(page.getByRole('button', { name: 'Attack this design' }));
     await page.getByRole('button', { name: 'Attack this design' }).press('Enter');
     await expect(page.getByRole('heading', { name: 'Solved' })).toBeFocused({ timeout: 40_000 });
-    await expect(page.getByText(`It costs ${best.cost.total}. That is the cheapest repair.`)).toBeVisible();
+    await expect(
+      page.getByText(`It costs ${best.cost.total}, counting messages and milliseconds. That is the cheapest repair.`),
+    ).toBeVisible();
     await expect(page.getByRole('link', { name: /^(Next puzzle|All puzzles)/ })).toBeVisible();
   });
 }
@@ -101,7 +103,7 @@ test('turned knobs have an address; a repair from a link counts once its reader 
   await radio(other, 0).click();
   const kept = other.waitForResponse((response) => response.url().includes('/api/me'));
   await search.press('Enter');
-  await expect(other.getByText(`It costs ${best.cost.total}.`)).toBeVisible({ timeout: 30_000 });
+  await expect(other.getByText(`It costs ${best.cost.total},`)).toBeVisible({ timeout: 30_000 });
   await expect(other.getByText('These settings came from a link')).toHaveCount(0);
   await kept;
   await other.reload();

@@ -164,3 +164,10 @@ describe('a lock is attacked as its real library behaves', () => {
     expect(attacked('leader', { ...design, check: 'token' }).kind).toBe('holds');
   });
 });
+
+test('the replayed win of an owner check draws the release that it speaks of', () => {
+  const { defence } = attacked('redis-lock', { lock: 'redis', check: 'owner' });
+  expect(defence.story.labels.map(({ text }) => text)).toEqual(
+    expect.arrayContaining(['A tries to release', 'B keeps its lock']),
+  );
+});

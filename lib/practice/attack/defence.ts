@@ -14,7 +14,7 @@ import type { AttackModel } from './model.ts';
 import type { Defence } from './result.ts';
 import { storyOfAttack } from './story.ts';
 import { threats } from './threats.ts';
-import { type AttackFinding, defendedIn, refusalIn } from './wording.ts';
+import { type AttackFinding, defendedIn, meetsOtherHolder, refusalIn } from './wording.ts';
 
 const maxChances = 24;
 const maxSteps = 300;
@@ -30,7 +30,7 @@ function strikingAt(chance: number): Scheduler {
   };
 }
 
-/** Best is a fault between A’s read and its write, which is then refused. */
+/** Best is a release that meets the next holder's lock, or a write that is refused after a fault behind its read. */
 function interestOf(story: Chronicle): number {
   const [fault] = [...story.pauses, ...story.crashes];
   if (!fault) return 0;
@@ -38,7 +38,13 @@ function interestOf(story: Chronicle): number {
   const hasRead = ofA.some(({ what, step }) => what === 'read' && step < fault.step);
   const hasWritten = ofA.some(({ what, step }) => what === 'write' && step < fault.step);
   const isOvertaken = story.accesses.find(({ what }) => what === 'write')?.who === 'B';
-  return 1 + 4 * Number(refusalIn(story) !== null) + 2 * Number(hasRead && !hasWritten) + Number(isOvertaken);
+  return (
+    1 +
+    8 * Number(meetsOtherHolder(story)) +
+    4 * Number(refusalIn(story) !== null) +
+    2 * Number(hasRead && !hasWritten) +
+    Number(isOvertaken)
+  );
 }
 
 export function defenceOf(model: AttackModel): Defence | null {

@@ -99,13 +99,24 @@ export function refusalIn({ accesses, failures }: Chronicle): Access | Chronicle
   );
 }
 
+/** A release came while another client had the lock. */
+export function meetsOtherHolder({ failures, leases }: Chronicle): boolean {
+  return failures.some(
+    ({ op, who, step }) =>
+      op === 'release' &&
+      leases.some((one) => one.who !== who && one.fromStep < step && step <= (one.untilStep ?? step)),
+  );
+}
+
 export const checksTokens = ({ fence }: Choices): boolean => fence === 'writes' || fence === 'reads-and-writes';
 
 /** Why a run with a fault did no harm. */
 export function defendedIn({ target: { store, write, writes }, design, choices, story }: AttackFinding): string {
   const refusal = refusalIn(story);
-  if (refusal && 'op' in refusal)
-    return `${refusal.who}’s release changed nothing: the key has ${other(refusal.who)}’s value now.`;
+  if (refusal && 'op' in refusal) {
+    const why = meetsOtherHolder(story) ? `has ${other(refusal.who)}’s value now` : 'had expired';
+    return `${refusal.who}’s release changed nothing: the key ${why}.`;
+  }
   if (refusal) {
     const late = `${refusal.who}’s late ${write}`;
     if (checksTokens(choices))

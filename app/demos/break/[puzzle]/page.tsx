@@ -3,6 +3,7 @@ import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { PuzzleFrame } from '#components/puzzles/puzzle-frame.tsx';
 import { PuzzlePlay } from '#components/puzzles/puzzle-play.tsx';
+import { puzzleCards } from '#content/misses/puzzles.ts';
 import { breakPuzzleById, breakPuzzles } from '#content/puzzles/index.ts';
 import { puzzlePlaceOf } from '#content/puzzles/list.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
@@ -33,6 +34,7 @@ export default async function PuzzlePage({ params }: Props) {
         puzzle={puzzle}
         par={parOf(puzzle)}
         place={place}
+        takeaway={puzzleCards[puzzle.id]?.[1].replace(/^No\. /, '') ?? ''}
         lesson={lesson ? { href: `/lessons/${lesson.slug}`, title: lesson.title } : null}
       />
     </PuzzleFrame>

@@ -1,0 +1,12 @@
+import { expect, test } from 'vitest';
+import { repairPuzzleById } from '#content/puzzles/index.ts';
+import { judge } from '#lib/puzzles/repair-judgement.ts';
+import { reportOfRepair } from './repair-report.ts';
+
+test('a client that gets the lock too late is drawn as blocked, for longer than the limit', () => {
+  const puzzle = repairPuzzleById('fix-dead-holder')!;
+  const picks = [1, 0, 0];
+  const { run } = reportOfRepair(puzzle, picks, judge(puzzle, picks), 0);
+  expect(run?.happened).toMatch(/^After 34 ms/);
+  expect(run?.story.labels.find(({ isEnding }) => isEnding)?.text).toMatch(/^blocked for 35\sms$/);
+});
