@@ -70,7 +70,7 @@ export const targets: Readonly<Record<string, Target>> = {
   cron: {
     actor: 'instance',
     resource: '02:00 job',
-    store: 'the mail gateway',
+    store: 'the table of runs',
     writes: 'runs',
     write: 'run',
     guarantee: 'The job of 02:00 starts once.',

@@ -7,7 +7,7 @@ import { questionById } from '#lib/node/course/practice/questions.ts';
 import { storeAttempt } from '#lib/node/server/practice/attempts.ts';
 import { action } from '#lib/node/server/session/action.ts';
 import { maxNotes, maxReason, maxUseCase, parseBlanks, parseSeconds } from '#lib/practice/template/blanks-url.ts';
-import { withStoreCheck } from '#lib/practice/template/design.ts';
+import { besideChecks, withStoreCheck } from '#lib/practice/template/design.ts';
 import { type Blanks, blankNames, costIds, fencingIds, lockIds, outageIds } from '#lib/practice/template/template.ts';
 
 // Every message is a whole sentence for the learner. Input that our forms cannot send gets one message for all cases.
@@ -39,6 +39,7 @@ const answer = z
       heartbeat: duration('The heartbeat', 0),
       fencing: z.union([z.enum(fencingIds), blank], odd).default(''),
       outage: z.union([z.enum(outageIds), blank], odd).default(''),
+      beside: z.enum(['none', ...besideChecks], odd).default('none'),
       notes: textField('Your notes', maxNotes),
       seconds: z.coerce.number().int().min(0).max(86_400).catch(0),
     },
@@ -51,8 +52,8 @@ const answer = z
 
 const runSave = action(
   answer,
-  (viewer, { id, questionId, seconds, ...rest }) =>
-    storeAttempt(viewer.id, { id, questionId, seconds, blanks: parseBlanks(rest) }, Date.now()),
+  (viewer, { id, questionId, seconds, beside, ...rest }) =>
+    storeAttempt(viewer.id, { id, questionId, seconds, beside, blanks: parseBlanks(rest) }, Date.now()),
   ({ questionId }) => (questionById(questionId) ? null : ({ kind: 'no-such-question' } as const)),
 );
 
@@ -66,7 +67,7 @@ async function save(input: unknown) {
 const fields = ['id', 'questionId', ...blankNames, 'seconds'] as const;
 type AnswerFields = Readonly<Record<(typeof fields)[number], string>>;
 
-export async function saveAttempt(input: AnswerFields) {
+export async function saveAttempt(input: AnswerFields & { readonly beside?: string }) {
   return save(input);
 }
 

@@ -7,13 +7,13 @@ import { wizard } from '#content/wizard.ts';
 import { lessonBySlug } from '#lib/node/course/lessons.ts';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';
 import { faultsIn } from '#lib/node/course/practice/judge-template.fixture.ts';
-import { judgeTemplate } from '#lib/node/course/practice/judge-template.ts';
+import { heardCheckOf, judgeTemplate } from '#lib/node/course/practice/judge-template.ts';
 import { allQuestions } from '#lib/node/course/practice/questions.ts';
 import { attacked } from '#lib/practice/attack/attack.fixture.ts';
-import type { Check } from '#lib/practice/attack/design.ts';
+import { type Check, describeDesign } from '#lib/practice/attack/design.ts';
 import { subjectOf } from '#lib/practice/interview/interview.ts';
 import { parseBlanks, serialiseBlanks } from '#lib/practice/template/blanks-url.ts';
-import { designOfBlanks } from '#lib/practice/template/design.ts';
+import { designOfBlanks, withCheckBeside } from '#lib/practice/template/design.ts';
 import { designOfTemplate } from '#lib/practice/template/heard-design.ts';
 import { assemble, gap, type LockId, lockKind, lockWords } from '#lib/practice/template/template.ts';
 import { practiceHref } from '#lib/wizard/address.ts';
@@ -154,10 +154,21 @@ describe('at every outcome of the wizard', () => {
     }
   });
 
+  it('the template opens with the check that the wizard shows', () => {
+    const differing = new Set<string>();
+    const shown = new Map(ends.map((end) => [JSON.stringify([end.question.id, end.sent, end.design]), end]));
+    for (const { candidate, question, sent, design } of shown.values()) {
+      const opened = withCheckBeside(designOfBlanks(sent), heardCheckOf(question, sent));
+      if (design && design.check !== 'none' && opened.check !== design.check)
+        differing.add(`${candidate.id} on ${question.id}: ${describeDesign(design)}, but ${describeDesign(opened)}`);
+    }
+    expect([...differing]).toEqual([]);
+  });
+
   it('advice that the engine cannot model is not attacked as something else', () => {
     const unattacked = new Set(ends.filter(({ design }) => !design).map(({ candidate }) => candidate.id));
     expect([...unattacked].sort().join(' ')).toBe(
-      'cut-off escrow exclusion-constraint home-region lock-object proxy reservation sharded-counter versioned-entry',
+      'cut-off escrow exclusion-constraint home-region job-claim lock-object proxy reservation sharded-counter versioned-entry',
     );
   });
 

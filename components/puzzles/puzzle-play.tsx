@@ -71,6 +71,12 @@ export function PuzzlePlay({ puzzle, par, place, lesson, takeaway }: Props): Rea
     if (hasPlayed && document.activeElement === document.body) group.current?.focus({ preventScroll: true });
   });
 
+  // On a low phone the choices would cover the picture, so the story scrolls out of their way.
+  const board = useRef<HTMLElement>(null);
+  useEffect(() => {
+    if ((cursor > 0 || hint.words) && !isMoreOpen) board.current?.scrollIntoView({ block: 'nearest' });
+  }, [cursor, hint.words, isMoreOpen]);
+
   const more = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (isMoreOpen) more.current?.querySelector('button')?.scrollIntoView({ block: 'nearest' });
@@ -164,6 +170,7 @@ export function PuzzlePlay({ puzzle, par, place, lesson, takeaway }: Props): Rea
   const canUndo = undo.length > 0 || claim.isRight;
   return (
     <section
+      ref={board}
       aria-label={puzzle.title}
       onKeyDown={playerKeys(state, play)}
       className={`flex min-w-0 grow flex-col ${isMoreOpen ? clearOfPicture : ''}`}

@@ -103,7 +103,7 @@ export function StoryPicture({ story, until = 1, asks = false, label }: Props): 
         ))}
       </div>
       <Legend story={story} />
-      {cursor && <InFlight words={cursor.words} />}
+      {cursor?.words && <InFlight words={cursor.words} />}
     </div>
   );
 }

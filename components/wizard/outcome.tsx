@@ -139,18 +139,20 @@ function Advice({ outcome }: { outcome: Recommendation }): ReactNode {
   }
   const { actor, store, writes } = targetOf(practice.question);
   return (
-    <RecommendedDesign
-      // Another recommendation starts afresh.
-      key={JSON.stringify([practice.question, design])}
-      recommended={design}
-      questionId={practice.question}
-      words={{ actor, store, writes }}
-      otherAction={onward(false)}
-      onward={onward(true)}
-    >
-      <p className="mt-1 text-sm text-muted">The example here is {practice.useCase}.</p>
-      {say}
-    </RecommendedDesign>
+    <>
+      <p className="mb-2 text-sm text-muted">Shown on an example: {practice.useCase}.</p>
+      <RecommendedDesign
+        // Another recommendation starts afresh.
+        key={JSON.stringify([practice.question, design])}
+        recommended={design}
+        questionId={practice.question}
+        words={{ actor, store, writes }}
+        otherAction={onward(false)}
+        onward={onward(true)}
+      >
+        {say}
+      </RecommendedDesign>
+    </>
   );
 }
 

@@ -20,14 +20,16 @@ const recheck: Knob = {
   ],
 };
 const renew: Knob = {
-  name: 'Renewal',
+  name: 'Heartbeat',
+  slug: 'renewal',
   settings: [
     { label: 'Never', change: { renew: 'none' } },
     { label: 'Every third of the lease', slug: 'after-each-third-of-the-lease', change: { renew: 'third' } },
   ],
 };
 const lease = (...lengths: readonly number[]): Knob => ({
-  name: 'Lease',
+  name: 'TTL',
+  slug: 'lease',
   settings: lengths.map((ttl) => ({ label: `${ttl} ms`, change: { ttl } })),
 });
 const poll = (...lengths: readonly number[]): Knob => ({

@@ -22,7 +22,7 @@ const attackable: Readonly<Record<string, Partial<Design>>> = {
   spanner: {},
   'advisory-lock on cron': { check: 'unique' },
   'advisory-lock on file': { check: 'conditional' },
-  'queue on flash-sale': { check: 'conditional' },
+  'queue on flash-sale': {},
   'queue on cron': { check: 'unique' },
   'queue on leader': {},
   'single-flight': { lock: 'single-flight' },
@@ -37,9 +37,11 @@ const attackable: Readonly<Record<string, Partial<Design>>> = {
   'job-claim': {},
 };
 
-export function designOfAdvice({ candidate, practice, blanks }: Recommendation): Design | null {
+export function designOfAdvice({ candidate, practice, blanks, path }: Recommendation): Design | null {
   const added = practice && (attackable[`${candidate.id} on ${practice.question}`] ?? attackable[candidate.id]);
-  if (!added) return null;
+  // What protects a device that checks nothing is that its old holder is stopped, which the engine cannot model.
+  const checksNothing = path.some(({ question, choice }) => question.id === 'epoch' && choice.id === 'no');
+  if (!added || checksNothing) return null;
   const { lock, fencing, ttl = '', heartbeat = '' } = blanks;
   return { ...designOfBlanks(parseBlanks({ lock, fencing, ttl: `${ttl}`, heartbeat: `${heartbeat}` })), ...added };
 }

@@ -109,7 +109,10 @@ function actOptions(system: System, world: World, ways: readonly (WayToAct | nul
     if (way.act.who === clients[index]) return { label, ...way };
     const quick = ways[clients.indexOf(way.act.who)];
     const lateMs = quick ? timeOf(way) - timeOf(quick) : 0;
-    return lateMs >= minLateMs ? { label: `${label}, ${lateMs} ms later`, ...way } : [];
+    // Without a lock, nothing expires.
+    return lateMs >= minLateMs && system.scenario.backend !== 'none'
+      ? { label: `${label}, ${lateMs} ms later`, ...way }
+      : [];
   });
 }
 

@@ -84,7 +84,7 @@ type PlotCursor = {
   readonly isCut: boolean;
   readonly isCluster: boolean;
   readonly flights: readonly Flight[];
-  readonly words: readonly string[];
+  readonly words: readonly string[] | null;
 };
 
 export type Plot = {

@@ -81,7 +81,7 @@ export function steppedPlotOf(whole: StoryRun, stepping: Stepping): Plot {
       isCut: from > -1,
       isCluster: plan.isCluster,
       flights: stepping.withMessages ? flightsOf(run, plan) : [],
-      words: stepping.withMessages ? flightWords(run) : [],
+      words: stepping.withMessages ? flightWords(run) : null,
     },
   };
 }

@@ -57,7 +57,7 @@ export type StoryCursor = {
   readonly isCut: boolean;
   readonly flights: readonly StoryFlight[];
   /** The messages in flight. */
-  readonly words: readonly string[];
+  readonly words: readonly string[] | null;
 };
 
 export type Story = {

@@ -43,6 +43,8 @@ export default async function LessonPage({ params }: Props) {
   const lessons = allLessons();
   const { onPath, number, of, before, next } = pathPlaceOf(lesson.slug);
   const place = onPath ? `Lesson ${number} of ${of}` : 'In depth';
+  // On the path, the order says it.
+  const buildsOn = onPath ? [] : lessons.filter(({ slug }) => lesson.needs.includes(slug));
   const backing = (card: Card) => backingOf(card, lessons, lesson.slug);
   const parts = { ...lesson, backing };
   const Body = await render(lesson.body);
@@ -67,6 +69,16 @@ export default async function LessonPage({ params }: Props) {
         <span className="sr-only">The interviewer asks: </span>
         <i className="text-xl">{`“${lesson.question}”`}</i>
       </p>
+      {buildsOn.length > 0 && (
+        <p data-whole-lesson="" className="-mt-3 mb-6 flex flex-wrap gap-x-3 text-sm/6 text-muted">
+          Builds on
+          {buildsOn.map(({ slug, title }) => (
+            <AimedLink key={slug} href={`/lessons/${slug}`} className="text-muted">
+              {title}
+            </AimedLink>
+          ))}
+        </p>
+      )}
       <div className="prose outline-none" data-lesson-text="" tabIndex={-1}>
         <Body components={registry(parts)} />
         <MoreExercises lesson={parts} />

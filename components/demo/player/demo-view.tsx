@@ -76,6 +76,11 @@ export function DemoView(props: DemoViewProps): ReactNode {
             inSeconds={isOfLesson}
           />
         </div>
+        {isOfLesson && isToyTime(scenario) && !isCrowd(scenario) && (
+          <p className="text-xs text-muted">
+            A second in the picture is 1 ms in the steps{scenario.words?.earlierGrants && ', where tokens start at 1'}.
+          </p>
+        )}
         {/* Both take their room, so that a turned knob does not move under the finger. */}
         {point !== null && (
           <div className="mt-2 grid *:[grid-area:1/1]">
@@ -100,11 +105,6 @@ export function DemoView(props: DemoViewProps): ReactNode {
           </Controls>
         </div>
         {point === null && <div className="mt-2">{summary}</div>}
-        {isOfLesson && isToyTime(scenario) && !isCrowd(scenario) && (
-          <p className="mt-2 text-sm text-muted">
-            A second in the picture is 1 ms in the steps{scenario.words?.earlierGrants && ', where tokens start at 1'}.
-          </p>
-        )}
       </div>
       <div className="min-w-0">
         <Panel title="Choose what happens next">

@@ -11,7 +11,7 @@ import { mainButtonClass } from '#components/ui/screen.tsx';
 import { useRetry } from '#components/ui/use-retry.ts';
 import { useDraft } from '#lib/browser/drafts.ts';
 import { newId } from '#lib/browser/storage/id.ts';
-import type { Check } from '#lib/practice/attack/design.ts';
+import { type Check, checkNames } from '#lib/practice/attack/design.ts';
 import { aboutSeconds, clock } from '#lib/practice/clock.ts';
 import { obstacleOf } from '#lib/practice/design/choices.ts';
 import { type DesignWords, diagramOfDesign } from '#lib/practice/design/diagram.ts';
@@ -33,7 +33,12 @@ const unanswered =
   'Not saved yet: the server did not answer. Your draft is still in this browser, and this page keeps trying.';
 
 type SaveAnswer = (
-  input: TypedAnswer & { readonly id: string; readonly questionId: string; readonly seconds: string },
+  input: TypedAnswer & {
+    readonly id: string;
+    readonly questionId: string;
+    readonly seconds: string;
+    readonly beside: Check;
+  },
 ) => Promise<
   | { readonly kind: 'saved'; readonly id: string; readonly questionId: string }
   | { readonly kind: 'bad-input'; readonly message: string }
@@ -97,6 +102,8 @@ export function Editor(props: EditorProps): ReactNode {
     },
   );
   const { typed } = draft.value;
+  const design = designOfState(draft.value);
+  const beside = design.check === draft.value.beside ? design.check : 'none';
   const [newAttemptId, setNewAttemptId] = useState(serverId);
   const id = draft.value.id ?? newAttemptId;
 
@@ -124,10 +131,15 @@ export function Editor(props: EditorProps): ReactNode {
   const submit = async (event: FormEvent) => {
     event.preventDefault();
     if (saving) return;
+    // The grader would not know of the check, and would call the lock alone wrong.
+    if (beside !== 'none' && `${typed.check}${typed.reason}${typed.notes}`.trim() === '') {
+      setMessage(`First say how your ${checkNames[beside]} works. Only your words are graded.`);
+      return;
+    }
     setSaving(true);
     setMessage(null);
     try {
-      const result = await save({ ...typed, id, questionId: question.id, seconds: String(watch.seconds) });
+      const result = await save({ ...typed, id, beside, questionId: question.id, seconds: String(watch.seconds) });
       if (result.kind === 'saved') {
         draft.drop();
         router.push(`/practice/${result.questionId}/${result.id}`);
@@ -151,7 +163,6 @@ export function Editor(props: EditorProps): ReactNode {
   useRetry(message === unanswered, () => form.current?.requestSubmit());
 
   const blanks = parseBlanks({ ...typed, lock: typed.lock || 'none' });
-  const design = designOfState(draft.value);
   const attack = useDesignAttack(question.id, design);
   const shown = message ?? (posted ? `Not saved. ${posted.message}` : null);
   const saveButton = (isMain: boolean): ReactNode => (
@@ -198,7 +209,7 @@ export function Editor(props: EditorProps): ReactNode {
         <BlankFields
           typed={typed}
           isLease={lockKind(blanks.lock) === 'lease'}
-          beside={design.check === draft.value.beside ? design.check : 'none'}
+          beside={beside}
           notesLabel={question.notesLabel}
           onType={onType}
         />

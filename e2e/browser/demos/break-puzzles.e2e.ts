@@ -93,6 +93,21 @@ test.describe('on a phone', () => {
     }
   });
 
+  test('on a low phone, the choices never cover the store', async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    for (const puzzle of breakPuzzles.filter(({ id }) => ['paused-holder', 'failover', 'clock-jump'].includes(id))) {
+      await open(page, puzzle.id);
+      for (const label of winningLabels(puzzle)!) {
+        await choose(page, label);
+        const gap = async () => {
+          const [store, below] = [await page.locator('[data-store]').boundingBox(), await report(page).boundingBox()];
+          return below!.y - store!.y - store!.height;
+        };
+        await expect.poll(gap, `${puzzle.id}: ${label}`).toBeGreaterThanOrEqual(0);
+      }
+    }
+  });
+
   test('as a step of an evening, it fits the screen and leads to the next step once it is solved', async ({ page }) => {
     const id = 'paused-holder';
     const name = 'The paused holder';

@@ -154,3 +154,16 @@ test('the wizard’s address fills the template, and bad values are ignored', as
   expect(response?.status()).toBe(200);
   await expect(option(page, 'No lock')).toBeChecked();
 });
+
+test('a check beside a lock needs the learner’s words, and stays in the saved attempt’s attack', async ({ page }) => {
+  await page.goto('/practice/booking/build');
+  await hydrated(option(page, 'Redis'));
+  await option(page, 'Redis').check();
+  await option(page, 'Still free').check();
+  await page.getByRole('button', { name: 'Save attempt' }).click();
+  await expect(page.getByText('First say how your conditional write works.')).toBeVisible();
+  await page.getByLabel('How does your conditional write work?').fill('the database sorts it out');
+  await save(page);
+  await page.goto(`${page.url()}/attack`);
+  await expect(page.getByText(/^Chosen: Redis lock.*conditional write/)).toBeVisible();
+});

@@ -32,7 +32,7 @@ export const frontMatterSchema = z.strictObject({
   title: z.string().min(1).max(80),
   question: z.string().min(1).max(200),
   promise: z.string().min(1).max(240),
-  /** Slugs of earlier lessons that this one builds on, for the concept map. */
+  /** Slugs of earlier lessons that this one builds on. A lesson off the path links to them. */
   needs: z.array(permanentId).default([]),
   /** Corrections of substance, newest last. Readers of the lesson are told; wording and additions are left out. */
   revised: z.array(revisionSchema).refine(inOrder, 'the newest revision stands last').default([]),

@@ -77,14 +77,14 @@ const lengths: readonly number[] = [1, 5, 10, 15, 30, 60, 300, 600, 1800, 3600];
 function numberChoices(design: Design): DesignChoice<Design>[] {
   const { leaseSeconds, renews, renewSeconds, quorum } = design;
   const lease = choiceOf<Design['leaseSeconds'], Design>(
-    { name: 'ttl', question: 'Lease', common: { 10: '10 s', 30: '30 s' } },
+    { name: 'ttl', question: 'TTL', common: { 10: '10 s', 30: '30 s' } },
     leaseSeconds,
     [null, ...lengths, 'forever'],
     (length) => (length === null ? 'not said' : leaseName(length)),
     (length) => ({ ...design, leaseSeconds: length }),
   );
   const renewal = choiceOf<boolean | number, Design>(
-    { name: 'heartbeat', question: 'Renewal', common: { false: 'No', true: 'Yes' } },
+    { name: 'heartbeat', question: 'Heartbeat', common: { false: 'No', true: 'Yes' } },
     renews && (renewSeconds ?? true),
     [false, true, ...lengths],
     (every) => `every ${shortDuration(Number(every))}`,

@@ -13,7 +13,7 @@ export const locklessChecks: Readonly<Record<string, Check>> = {
   'atomic-counter': 'atomic',
 };
 
-/** The checks that can stand beside a lock. No blank holds them, so a saved answer has them only in its own words. */
+/** The checks that can stand beside a lock. No blank holds them: the attack gets them, and the grader the words. */
 export const besideChecks: readonly Check[] = [...Object.values(locklessChecks), 'owner'];
 
 export type TemplateState = { readonly typed: TypedAnswer; readonly beside: Check };
@@ -36,10 +36,11 @@ export function designOfBlanks(blanks: Pick<Blanks, 'lock' | 'ttlSeconds' | 'hea
   };
 }
 
-export function designOfState({ typed, beside }: TemplateState): Design {
-  const design = designOfBlanks(parseBlanks(typed));
-  return design.lock !== 'none' && design.check === 'none' ? { ...design, check: beside } : design;
-}
+export const withCheckBeside = (design: Design, check: Check): Design =>
+  design.lock !== 'none' && design.check === 'none' ? { ...design, check } : design;
+
+export const designOfState = ({ typed, beside }: TemplateState): Design =>
+  withCheckBeside(designOfBlanks(parseBlanks(typed)), beside);
 
 /** “Seal” is a token that a new holder writes before it reads. */
 type StoreCheck = Check | 'seal';

@@ -1,10 +1,14 @@
 // Attempts in a real SQLite file: each id is saved once, and no learner reads another's answers.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { targetOf } from '#content/attacks.ts';
+import { questionById } from '#lib/node/course/practice/questions.ts';
 import { findAttempt, listAttempts } from '#lib/node/store/attempts.ts';
+import { subjectOf } from '#lib/practice/interview/interview.ts';
 import { assemble, type Blanks, emptyBlanks } from '#lib/practice/template/template.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { resultsByQuestion, storeAttempt, storeTicks } from './attempts.ts';
+import { interviewOf } from './open-attempt.ts';
 
 let site: Site;
 beforeAll(async () => {
@@ -127,4 +131,23 @@ test('the result counts attempts and takes the best and the latest', async () =>
     leader: { attempts: 1, best: null, last: new Date(500), help: 'template', isWeak: true },
   });
   expect((await listAttempts(user, 'booking')).map((one) => one.id)).toEqual([second.id, first.id]);
+});
+
+async function firstRound(given: Partial<Blanks>, beside = 'none') {
+  const user = await newUser();
+  const saved = { ...answer({ blanks: { ...blanks, ...given } }), beside };
+  await storeAttempt(user, saved, 1000);
+  const subject = subjectOf(questionById('booking'), targetOf('booking'));
+  return interviewOf(subject, await findAttempt(user, 'booking', saved.id), 'senior').rounds[0];
+}
+
+test('a saved answer is attacked with the check that was chosen beside its lock', async () => {
+  expect(await firstRound({ fencing: 'not-needed' }, 'conditional')).toMatchObject({
+    source: 'chosen',
+    design: { lock: 'redis', check: 'conditional' },
+  });
+});
+
+test('a token without a lock is not attacked, since the attack would supply the lock', async () => {
+  expect(await firstRound({ lock: 'none', fencing: 'writes' })).toMatchObject({ source: 'unread' });
 });

@@ -6,6 +6,7 @@ import { questionById } from '#lib/node/course/practice/questions.ts';
 import { addAttempt, findAttempt, type ListedScore, listScores, updateAttempt } from '#lib/node/store/attempts.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { findDepth } from '#lib/node/store/plans.ts';
+import type { Check } from '#lib/practice/attack/design.ts';
 import type { Tried } from '#lib/practice/interview/help.ts';
 import { subjectOf } from '#lib/practice/interview/interview.ts';
 import { countedPoints, scoreOf } from '#lib/practice/interview/score.ts';
@@ -29,12 +30,12 @@ export type QuestionResult = Tried & { readonly best: number | null };
 /** Saves a filled template, and makes cards of its missed points. The client makes the `id`, so a repeat is safe. */
 export async function storeAttempt(
   userId: string,
-  input: { id: string; questionId: string; blanks: Blanks; seconds: number },
+  input: { id: string; questionId: string; blanks: Blanks; seconds: number; beside?: Check },
   now: number,
 ): Promise<SaveResult> {
   const question = questionById(input.questionId);
   if (!question) return { kind: 'no-such-question' };
-  const { id, blanks, seconds } = input;
+  const { id, blanks, seconds, beside = 'none' } = input;
   const answer = judgeTemplate(question, blanks);
   const score = scoreOf(question, answer);
   const attempt = {
@@ -50,10 +51,10 @@ export async function storeAttempt(
   const missed = question.points.filter((_, at) => !score.ticked.includes(at)).map(({ id }) => id);
   const untaught = (await untaughtPoints(userId)).get(question.id) ?? [];
   const subject = subjectOf(question, targetOf(question.id));
-  // Only an interview has a place for the untaught points.
+  // Only an interview has a place for the untaught points, and for a check beside the lock.
   const interview =
-    untaught.length > 0
-      ? { ...interviewOf(subject, { ...attempt, isSpoken: false }, await findDepth(userId)), untaught }
+    untaught.length > 0 || beside !== 'none'
+      ? { ...interviewOf(subject, { ...attempt, isSpoken: false }, await findDepth(userId), beside), untaught }
       : null;
   const forgotten = missed.filter((point) => !untaught.includes(point));
   return transact(userId, async (tx) => {

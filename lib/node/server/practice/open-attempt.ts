@@ -4,7 +4,8 @@ import { hearAnswer } from '#lib/node/course/practice/grader.ts';
 import { judgeTemplate } from '#lib/node/course/practice/judge-template.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
 import type { Attempt } from '#lib/node/store/attempts.ts';
-import { emptyDesign } from '#lib/practice/attack/design.ts';
+import { type Check, emptyDesign } from '#lib/practice/attack/design.ts';
+import { obstacleOf } from '#lib/practice/design/choices.ts';
 import { type Interview, type Subject, saidIn, type Turn } from '#lib/practice/interview/interview.ts';
 import { isScored } from '#lib/practice/interview/score.ts';
 import type { Level } from '#lib/practice/rubric.ts';
@@ -40,8 +41,11 @@ function templateAnswer({ rubric }: Subject, attempt: Attempt): Turn {
   return { ...judged, corrections: { ...corrections, ...Object.fromEntries(changed) } };
 }
 
-/** `level` is for an attempt that has none stored. An answer in the template stays at the attack. */
-export function interviewOf(subject: Subject, attempt: Attempt, level: Level): Interview {
+/**
+ * `level` is for an attempt that has none stored. An answer in the template stays at the attack; `beside` is the
+ * check that was chosen beside its lock.
+ */
+export function interviewOf(subject: Subject, attempt: Attempt, level: Level, beside?: Check): Interview {
   const { interview, questionId, blanks } = attempt;
   if (attempt.isSpoken && interview) {
     const followUps = interview.followUps.map(({ gap, reply }) => ({
@@ -57,9 +61,10 @@ export function interviewOf(subject: Subject, attempt: Attempt, level: Level): I
   }
   const answer = templateAnswer(subject, attempt);
   if (interview) return { ...interview, level: interview.level ?? level, answer };
-  const design = designOfTemplate(subject, blanks, answer);
+  const design = designOfTemplate(subject, blanks, answer, beside);
+  const isWhole = design !== null && obstacleOf(design) === null;
   const rounds = [
-    { source: design ? 'chosen' : 'unread', design: design ?? emptyDesign, text: '', threat: null },
+    { source: isWhole ? 'chosen' : 'unread', design: design ?? emptyDesign, text: '', threat: null },
   ] as const;
   return { version: 0, stage: 'attack', level, answer, followUps: [], rounds, cards: [] };
 }
