@@ -44,8 +44,18 @@ export function CopyLink({
     if (first !== trace || place !== cursor || knobs !== turned) touched.current = true;
     setCopied('nothing');
     if (running || !touched.current) return;
-    const wait = setTimeout(() => show(latest.current()), 250);
-    return () => clearTimeout(wait);
+    function stop(): void {
+      clearTimeout(wait);
+      document.removeEventListener('click', update, true);
+    }
+    function update(): void {
+      stop();
+      show(latest.current());
+    }
+    const wait = setTimeout(update, 250);
+    // A click may open another page, and a later change of the address would cancel that.
+    document.addEventListener('click', update, true);
+    return stop;
   }, [trace, cursor, running, turned]);
 
   const copy = async (what: 'link' | 'text') => {

@@ -62,7 +62,7 @@ function Take({
     <button
       type="button"
       onClick={() => take(move, at)}
-      aria-label={late ? `${moveWords(move)}, as late as ${at} ms` : undefined}
+      aria-label={late ? `or ${at} ms: ${moveWords(move)}` : undefined}
       className={`flex min-h-9 items-center gap-2 px-1.5 py-1 text-left text-accent hover:bg-accent-soft pointer-coarse:min-h-11 ${late ? 'shrink-0' : 'min-w-0 grow'}`}
     >
       {children}{' '}

@@ -5,7 +5,10 @@ import type { Heading } from '#lib/node/course/mdx/mdx.ts';
 export function Contents({ headings }: { headings: readonly Heading[] }): ReactNode {
   const sections = headings.filter(({ depth }) => depth === 2);
   return (
-    <nav aria-label="Contents" className="absolute inset-y-12 left-[1.125rem] w-56 max-[70rem]:hidden print:hidden">
+    <nav
+      aria-label="Contents"
+      className="absolute inset-y-12 left-[1.125rem] w-56 [overflow-anchor:none] max-[70rem]:hidden print:hidden"
+    >
       <ol className="sticky top-16 border-l border-line text-sm">
         {sections.map(({ anchor, text }) => (
           <li key={anchor}>

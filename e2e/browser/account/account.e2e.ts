@@ -45,7 +45,7 @@ test('signing out leaves nothing of the learner behind', async ({ page }) => {
   await expect(page.getByLabel('Your answer')).toHaveValue('nobody else should read this');
   await page.goto('/account');
   await page.getByRole('button', { name: 'Sign out' }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toContainText(/seat 14A/i);
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(/^Learn distributed locks/);
   await page.goto('/lessons/leases');
   await expect(page.getByRole('button', { name: 'Mark as read' })).toBeVisible();
   await page.goto('/practice/cron');
@@ -92,7 +92,7 @@ test('a forged session counts as signed out', async ({ context, page, baseURL })
   await page.goto('/account');
   await expect(page).toHaveURL(/sign-in/);
   await page.goto('/');
-  await expect(page.getByRole('heading', { level: 1 })).toContainText(/seat 14A/i);
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(/^Learn distributed locks/);
 });
 
 test('a new password and e-mail are set by keyboard, and the other device is signed out', async ({ page, browser }) => {

@@ -109,7 +109,7 @@ test('a guest whose cookie is lost is found again, by an open page and by a new 
   await expect.poll(() => savedNote(page)).toBe('typed without a cookie');
   await context.clearCookies();
   await page.goto('/');
-  await expect(page.getByRole('heading', { level: 1 })).not.toContainText(/seat 14A/i);
+  await expect(page.getByRole('heading', { level: 1 })).not.toContainText(/^Learn distributed locks/);
   expect((await me(page)).read).toEqual(['leases']);
   await expect(notice(page)).toBeHidden();
 });

@@ -42,7 +42,9 @@ async function doStep(browser: WebKit, path: string): Promise<void> {
     const moves = ['Show answer', 'I do not know', 'Good'].map(button);
     await pressUntil(browser, moves.join(' | '), "//*[self::h1 or self::h2][. = 'Done for now.']");
   } else if (path.startsWith('/lessons/')) {
-    await pressUntil(browser, "(//nav[@aria-label = 'This lesson']//button)[last()]", '//*[@data-part-end]');
+    // A question is skipped by a link that comes before the main button.
+    const onward = "//button[@data-skip] | (//nav[@aria-label = 'This lesson']//button)[last()]";
+    await pressUntil(browser, onward, '//*[@data-part-end]');
   }
   await browser.press(stepEnd);
 }

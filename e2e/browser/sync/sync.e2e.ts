@@ -1,6 +1,6 @@
 // Grades that are given without a network, on two devices, or by a wrong clock.
 import { expect } from '@playwright/test';
-import { dateAt, dayName } from '#lib/day.ts';
+import { dateAt, daysBetween } from '#lib/day.ts';
 import { address } from '../../playwright.config.ts';
 import { freshEmail, signIn, signUp } from '../../support/account-forms.ts';
 import { allSent, gradeCard, reveal } from '../../support/keys.ts';
@@ -92,7 +92,7 @@ test('with a wrong clock no card vanishes, and the day on the button is the day 
     const { due } = await withDatabase((db) =>
       db.cardState.findFirstOrThrow({ where: { userId }, orderBy: { lastReview: 'desc' } }),
     );
-    expect(shown).toBe(dayName(dateAt(due.getTime(), 'UTC'), dateAt(Date.now(), 'UTC')));
+    expect(shown).toBe(`in ${daysBetween(dateAt(Date.now(), 'UTC'), dateAt(due.getTime(), 'UTC'))} days`);
   }
   await page.context().clearCookies();
   await page.evaluate(() => localStorage.removeItem('fencepost-user'));

@@ -119,7 +119,8 @@ export async function doTonight(page: Page, press: Hand): Promise<readonly strin
     const stepEnd = page.locator('[data-step-end]').getByRole('button');
     // After a skimmed lesson, a tap would come so soon after the last one that it counted as a double tap.
     await (isSkimmed ? stepEnd.dispatchEvent('click') : press(page, stepEnd));
-    await page.waitForURL((url) => url.href !== before);
+    // A puzzle also writes its run into its address.
+    await page.waitForURL((url) => url.href !== before && !(path.startsWith('/demos/') && url.pathname === path));
   }
   return paths;
 }

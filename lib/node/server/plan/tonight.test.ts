@@ -185,7 +185,7 @@ describe('an evening', () => {
       if (step.kind === 'answer') await storeAttempt(user, attempt, now + 40_000);
     }
     const { evening: over } = await loadTonight(user, now + 50_000, today);
-    expect(over.steps.filter(({ kind, state }) => kind !== 'puzzle' && state !== 'done')).toEqual([]);
+    expect(over.steps.filter(({ kind, state }) => kind !== 'level' && state !== 'done')).toEqual([]);
   });
 
   test('ends a step once: repeating that, even with another outcome, changes nothing', async () => {

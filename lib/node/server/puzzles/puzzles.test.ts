@@ -18,7 +18,7 @@ test('a better result replaces the number and keeps the date; a worse one change
   expect(await listPuzzlesWon(user)).toEqual([{ puzzle: 'paused-holder', best: 35 }]);
   await storePuzzle(user, 'paused-holder', 29, 3000);
   expect(await listPuzzlesWon(user)).toEqual([{ puzzle: 'paused-holder', best: 29 }]);
-  const rows = await site.db.puzzleResult.findMany({ where: { userId: user } });
+  const rows = await site.db.levelResult.findMany({ where: { userId: user } });
   expect(rows.map(({ at }) => at.getTime())).toEqual([1000]);
 });
 
