@@ -78,7 +78,9 @@ export function StoryPicture({ story, until = 1, asks = false, label }: Props): 
           {faults.map((fault, at) => (
             <FaultShape key={at} {...fault} />
           ))}
-          {hasMark && <EndingShape x={ending.x} y={ending.y} verdict={verdict} />}
+          {hasMark && (
+            <EndingShape x={ending.x} y={ending.y - (ending.isAtStore ? markAboveStore : 0)} verdict={verdict} />
+          )}
         </svg>
         {lanes.map((lane) =>
           lane.kind === 'store' ? (
@@ -107,6 +109,9 @@ export function StoryPicture({ story, until = 1, asks = false, label }: Props): 
     </div>
   );
 }
+
+/** The store would cover the lower half of a mark on its edge. */
+const markAboveStore = 10;
 
 const text = 'absolute -translate-y-1/2';
 const isBelief = ({ kind }: Bar): boolean => kind === 'believed';

@@ -5,6 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
+import { allLessons } from '#lib/node/course/lessons.ts';
 import { slowUnless } from '#lib/testing/sweep.fixture.ts';
 import { freshEmail, signUp } from '../support/account-forms.ts';
 import { allSent, gradeCard } from '../support/keys.ts';
@@ -121,4 +122,15 @@ for (const [at, [name, start, takesLargeFiles]] of proxies.entries()) {
 test('a request from another site is still refused', async () => {
   expect((await grade(`http://127.0.0.1:${site.port}`, { origin: 'https://other.example' })).status).toBe(403);
   expect((await grade(`http://127.0.0.1:${site.port}`, { origin: `https://${host}:${port}` })).status).toBe(200);
+});
+
+test('the headers of every lesson, and of its data for the router, fit the 4 kB that nginx allows', async () => {
+  for (const { slug } of allLessons()) {
+    for (const headers of [{}, { RSC: '1' }] as Record<string, string>[]) {
+      const response = await fetch(`http://127.0.0.1:${site.port}/lessons/${slug}`, { headers });
+      await response.body?.cancel();
+      expect(response.status).toBe(200);
+      expect([...response.headers].join('\r\n').length, slug).toBeLessThan(3_900);
+    }
+  }
 });

@@ -117,7 +117,7 @@ test('a learner on a phone follows a plan of twelve evenings, misses some, and e
   await page.goBack();
   await byThumb(page, page.getByRole('link', { name: 'How ready am I?' }));
   await expect(title(page)).toHaveText(/^You can answer 1 of \d questions$/);
-  await expect(page.getByRole('listitem').filter({ hasText: 'Find the bug' })).toContainText('0 of 10 passed');
+  await expect(page.getByText(/Find the bug: 0 of 10/)).toBeVisible();
 
   await comeBack(page, at(13, 8));
   await expect(title(page)).toHaveText(/^This morning/);
