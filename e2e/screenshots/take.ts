@@ -1,0 +1,61 @@
+// `npm run screenshots`: takes the README's three pictures of a phone, on a new site with an empty database.
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import path from 'node:path';
+import { chromium, expect, type Page } from '@playwright/test';
+import { buildSite, prepareCommand } from '#lib/node/install/prepare.mjs';
+import { hydrated } from '../support/scripts.ts';
+import { root, startSite } from '../support/site/own-site.ts';
+
+const pictures = path.join(root, 'content', 'pictures');
+
+const answer =
+  'Two buyers can both see the seat as free, so I take a Redis lock on the seat with a TTL of 30 seconds. ' +
+  'Only the holder sells it.';
+
+async function capture(page: Page, name: string): Promise<void> {
+  await page.evaluate(() => document.fonts.ready);
+  await page.screenshot({ path: path.join(pictures, `${name}.png`) });
+}
+
+async function walk(page: Page): Promise<void> {
+  const press = (name: RegExp): Promise<void> => page.getByRole('button', { name }).click();
+  await page.goto('/plan');
+  await press(/^Plan my evenings/);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(/^Tonight/);
+  await capture(page, 'evening');
+
+  // A learner without a plan is judged on all points, also on those that tonight would not teach yet.
+  await page.context().clearCookies();
+  await page.evaluate(() => localStorage.clear());
+  await page.goto('/practice/booking');
+  await hydrated(page.getByRole('textbox'));
+  await page.getByRole('textbox').fill(answer);
+  await press(/^Done/);
+  await expect(page.getByRole('region', { name: 'Fix first' })).toBeVisible();
+  await capture(page, 'judged-answer');
+
+  const onward = page.getByRole('main').getByRole('button', { name: /^(First follow-up|Next follow-up|Skip$)/ });
+  const attack = page.getByRole('button', { name: /^Attack my design/ });
+  await expect(async () => {
+    if (await onward.isVisible()) await onward.dispatchEvent('click');
+    await expect(attack).toBeVisible({ timeout: 100 });
+  }).toPass({ timeout: 30_000 });
+  await attack.click();
+  await expect(page.locator('[data-story]')).toBeVisible({ timeout: 30_000 });
+  await capture(page, 'attack');
+}
+
+await prepareCommand();
+await buildSite();
+mkdirSync(pictures, { recursive: true });
+const browser = await chromium.launch(process.env.CHROMIUM_PATH ? { executablePath: process.env.CHROMIUM_PATH } : {});
+const data = mkdtempSync(path.join(tmpdir(), 'fencepost-'));
+const site = await startSite(path.join(data, 'site.db'));
+try {
+  const phone = { viewport: { width: 390, height: 844 }, deviceScaleFactor: 2, isMobile: true, hasTouch: true };
+  await walk(await browser.newPage({ ...phone, baseURL: site.address, reducedMotion: 'reduce' }));
+} finally {
+  await Promise.all([browser.close(), site.stop()]);
+  rmSync(data, { recursive: true });
+}
