@@ -108,6 +108,8 @@ export function EveningBar() {
 
   // While the next page loads, the link back to the step would be wrong.
   const isAway = step !== undefined && !busy && !isAt(here, step);
+  // A phone has no room for a title, and the page has it too.
+  const hasLongName = step?.kind === 'lesson' || step?.kind === 'level';
   const words = isOffline
     ? offlineWords
     : busy
@@ -134,7 +136,9 @@ export function EveningBar() {
                   Back to {step.kind === 'cards' ? 'your cards' : step.name}
                 </Link>
               ) : (
-                <span className="truncate font-[560]">{stage ?? step?.name ?? 'Done'}</span>
+                <span className={`truncate font-[560] ${hasLongName ? 'max-sm:sr-only' : ''}`}>
+                  {stage ?? step?.name ?? 'Done'}
+                </span>
               )}{' '}
               <span className={`shrink-0 text-muted tabular-nums ${isAway ? 'max-sm:hidden' : ''}`}>{words}</span>
             </p>

@@ -35,7 +35,9 @@ export function TemplatePage({ question, query }: { question: CourseQuestion; qu
         save={saveAttempt}
         post={postAttempt}
       />
-      <HelpLinks questionId={question.id} current="template" />
+      <div className="mt-6">
+        <HelpLinks questionId={question.id} current="template" />
+      </div>
     </article>
   );
 }
