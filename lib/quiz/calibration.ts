@@ -1,7 +1,7 @@
 // How well a learner's certainty matches their results: the share of right answers among guesses, fairly sure and
 // certain ones. Only the first prediction for each question counts, in a demo or a quiz, because afterwards the learner
 // knows the answer.
-import { type Stated, type Sureness, statedSurenesses } from './sureness.ts';
+import { type StatedSureness, type Sureness, statedSurenesses } from './sureness.ts';
 
 export type Predicted = {
   /** The same for every prediction of one question about one demo. */
@@ -12,13 +12,13 @@ export type Predicted = {
 };
 
 export type Calibrated = {
-  readonly sureness: Stated;
+  readonly sureness: StatedSureness;
   /** Whether each counted prediction came true, oldest first. */
   readonly came: readonly boolean[];
 };
 
 /** The same, said afterwards. */
-export const surenessThen: Readonly<Record<Stated, string>> = {
+export const surenessThen: Readonly<Record<StatedSureness, string>> = {
   1: 'You guessed',
   2: 'You were fairly sure',
   3: 'You were certain',

@@ -1,7 +1,7 @@
+// A lesson's sections, in the left margin of a wide screen.
 import type { ReactNode } from 'react';
 import type { Heading } from '#lib/node/course/mdx/mdx.ts';
 
-/** A lesson's sections, in the left margin of a wide screen. */
 export function Contents({ headings }: { headings: readonly Heading[] }): ReactNode {
   const sections = headings.filter(({ depth }) => depth === 2);
   return (

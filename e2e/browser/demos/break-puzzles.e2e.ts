@@ -100,7 +100,8 @@ test.describe('on a phone', () => {
       for (const label of winningLabels(puzzle)!) {
         await choose(page, label);
         const gap = async () => {
-          const [store, below] = [await page.locator('[data-store]').boundingBox(), await report(page).boundingBox()];
+          const store = await page.locator('[data-store]').boundingBox();
+          const below = await report(page).boundingBox();
           return below!.y - store!.y - store!.height;
         };
         await expect.poll(gap, `${puzzle.id}: ${label}`).toBeGreaterThanOrEqual(0);

@@ -101,7 +101,7 @@ export function front(next: RequestListener, dev: boolean): RequestListener {
     beforeHead(response, () => {
       if (response.statusCode === 500) response.statusCode = statusOfFailure(request, context, startedAt);
       if (asked === null) response.statusCode = 400;
-      // The router's data runs no script, and the hashes of a long lesson would not fit into nginx's buffer for headers.
+      // The router's data runs no script, and a long lesson's hashes would overflow nginx's buffer for headers.
       const isData = `${response.getHeader('Content-Type')}`.startsWith('text/x-component');
       const mayBePage = !isData && (!pathname.startsWith('/_next/static/') || response.statusCode >= 400);
       // Any address may answer with the page for “not found”, which also has the scripts of the layout.
