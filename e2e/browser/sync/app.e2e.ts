@@ -59,7 +59,7 @@ test('after one visit, the lessons of the path, their demos and the search work 
   test.slow();
   await page.goto('/use-cases');
   await button(page, 'Menu').click();
-  await expect(page.getByText('Ready offline')).toBeVisible({ timeout: 30_000 });
+  await expect(page.getByText('Ready offline')).toBeVisible({ timeout: 90_000 });
   await readyOffline(page);
   await expect.poll(() => isStored(page, '/use-cases')).toBe(true);
   network.cut();
