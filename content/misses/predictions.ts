@@ -26,6 +26,7 @@ export const situations: Readonly<Record<string, string>> = {
   'leader-epoch': `${pausedLeader} The store checks the leader’s epoch.`,
   'long-ttl': 'B keeps asking for a Redis lock with a TTL of five minutes. The work takes five seconds.',
   'mutex-thread': 'Threads A and B share a plain mutex in one process.',
+  'no-expiry': 'B keeps asking for a Redis lock that was taken with a plain `SETNX`.',
   'pause-fence-seal': `${paused} The store checks tokens on reads and writes.`,
   'pause-fence-writes': `${paused} The store checks tokens on writes.`,
   'pause-no-fence': `A has read the value. ${paused} ${unchecked}`,

@@ -40,7 +40,7 @@ const misses: readonly Miss[] = [
     ),
 ];
 
-test('every level, drill, prediction, attack and kind of question has a card, and equal questions have equal answers', () => {
+test('every puzzle, drill, prediction, attack and kind of question has a card, and equal questions have equal answers', () => {
   const answers = new Map<string, string>();
   for (const miss of misses) {
     const text = missText(miss)!;
