@@ -1,13 +1,11 @@
 // The story of a demo's run. Most demos count in milliseconds, so that a search can try each of them; their stories
 // tell a millisecond as a second.
 import {
-  answerOf,
   chronicle,
   compile,
   FOREVER,
   type Lease,
   outcomeWords,
-  programState,
   type Scenario,
   type System,
   type Trace,
@@ -18,6 +16,7 @@ import { layOut } from '#lib/story/layout.ts';
 import { lockPlanOf } from '#lib/story/lock-plan.ts';
 import { moment, type Stepping, type StoryRun } from '#lib/story/run.ts';
 import type { Story } from '#lib/story/story.ts';
+import { actOf, worldBefore } from './acts.ts';
 import { firstTrace, isFirstRun, type RunPosition } from './trace-of.ts';
 
 export type DemoStory = { readonly id: string; readonly title: string; readonly isBroken: boolean } & (
@@ -84,14 +83,10 @@ function leasesOf(system: System, trace: Trace): readonly Lease[] {
 type Telling = { readonly isOver: boolean; readonly inSeconds?: boolean; readonly withMessages?: boolean };
 
 /** A check that fails shows as the client's giving up. */
-function passedChecks({ scenario }: System, { start, steps }: Trace): Stepping['checks'] {
-  return steps.flatMap(({ move, at, world }, step) => {
-    const before = steps[step - 1]?.world ?? start;
-    const taken = move.kind === 'take' ? before.pending.find(({ id }) => id === move.id) : undefined;
-    if (taken?.input.kind !== 'line') return [];
-    const who = taken.to;
-    const isCheck = scenario.clients[who]?.lines[programState(before, who).line ?? -1]?.run.op === 'stillMine';
-    return isCheck && answerOf(before, world, who) === 'yes' ? { who, at: moment(at.$at, step) } : [];
+function passedChecks(system: System, { start, steps }: Trace): Stepping['checks'] {
+  return steps.flatMap((step, index) => {
+    const act = actOf(system, worldBefore(start, steps, index), step);
+    return act?.kind === 'check' && act.isStillHolder ? { who: act.who, at: moment(step.at.$at, index) } : [];
   });
 }
 

@@ -1,6 +1,8 @@
 // The two to four choices of a break puzzle. A choice stands for several moves of the engine: a client goes on to its
 // next act while the others wait as long as they can, or a fault strikes. The choices come from the rules alone, in a
 // fixed order, so they cannot give the solution away.
+
+import { type Act, actOf, senderOf, takenBy, worldBefore } from '#lib/demo/acts.ts';
 import {
   apply,
   fingerprint,
@@ -16,7 +18,6 @@ import {
   traceOf,
   type World,
 } from '#lib/lock/index.ts';
-import { type Act, actOf, senderOf, takenBy, worldBefore } from './acts.ts';
 import { actLabel, faultWordsOf } from './scene-words.ts';
 
 type Steps = readonly TraceStep[];

@@ -1,6 +1,7 @@
 // The words of the scene: what a choice is called, and what has just happened. A choice never tells how it turns out.
+
+import { type Act, actOf, currentOp, senderOf, worldBefore } from '#lib/demo/acts.ts';
 import type { Fault, NodeId, Pending, System, TraceStep, World } from '#lib/lock/index.ts';
-import { type Act, actOf, currentOp, senderOf, worldBefore } from './acts.ts';
 
 const serverNames: { readonly [id: NodeId]: string } = { redis: 'Redis', zookeeper: 'ZooKeeper', postgres: 'Postgres' };
 const nameOf = (node: NodeId): string => serverNames[node] ?? node;
