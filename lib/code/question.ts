@@ -68,8 +68,29 @@ export type CheckOutcome =
       readonly warnings: readonly CodeFault[];
     };
 
-export type Attack = {
+/** A lock as people have it at work. */
+export type LockFiles = {
   readonly source: string;
+  /** The files that it imports, by their path from its folder. */
+  readonly imported?: { readonly [path: string]: string };
+  /** The function or method to call, if not the one that is found first. */
+  readonly entry?: string;
+};
+
+/** How a lock was understood. */
+export type LockReading = {
+  /** Such as “JobMutex.acquire and release”. */
+  readonly entry: string;
+  /** Other values for `LockFiles.entry`. */
+  readonly otherEntries: readonly string[];
+  readonly client: string;
+  /** The imports that got a harmless stand-in. */
+  readonly standIns: readonly string[];
+  /** Lines count on through the imported files. Each begins at its `firstLine`. */
+  readonly files: readonly { readonly path: string; readonly firstLine: number }[];
+};
+
+export type Attack = LockFiles & {
   /** In order; the attack ends at the first that is violated. Without goals, all usual ones are tried. */
   readonly goals?: readonly Goal[];
 };

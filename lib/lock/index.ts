@@ -14,15 +14,19 @@ export { answerOf, programState } from './client/program-state.ts';
 export { codeMemory } from './code/client.ts';
 export {
   type Code,
+  type CodeAction,
+  type CodeClock,
   CodeError,
   type CodeHistory,
   type CodeRequest,
+  type CodeTimer,
   type CodeTurn,
   codeError,
   type Histories,
   historiesOf,
   lineOf,
   type Played,
+  TIMED_OUT,
 } from './code/history.ts';
 export { ALL_PROPERTIES, type CodeSettings, codeSystem } from './code/system.ts';
 export { check, countStates } from './experiment/check.ts';

@@ -1,8 +1,7 @@
 // What QuickJS throws, as one line with its place.
 import { type CodeError, codeError } from '#lib/lock/index.ts';
+import type { Thrown } from '../guest/host.ts';
 import { maxMegabytes } from './limits.ts';
-
-export type Thrown = { readonly name?: string; readonly words?: string; readonly line: number | null };
 
 const limits: { readonly [message: string]: string } = {
   interrupted: 'This loop never ends, or never waits for Redis or a timer.',

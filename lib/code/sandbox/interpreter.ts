@@ -8,15 +8,24 @@ import {
   Scope,
 } from 'quickjs-emscripten-core';
 import { type Code, type CodeError, type CodeTurn, codeError, type NodeId, type Played } from '#lib/lock/index.ts';
+import type { Thrown } from '../guest/host.ts';
 import { compile, keepsState } from './compile.ts';
-import { explained, type Thrown } from './errors.ts';
+import { explained } from './errors.ts';
 import { fileName, guest } from './guest.ts';
 import { maxChecksPerTurn, maxJobsPerTurn, maxMegabytes, maxReportLength, maxStackBytes } from './limits.ts';
 
 export type Interpreter = QuickJSWASMModule;
 
-/** `work` grows with the time that the code has taken, but is the same on every machine. */
-export type Sandbox = { codeWith(ttl: number): Code; work(): number; close(): void };
+export type Sandbox = {
+  /** All of the learner's code. Line numbers count in it. */
+  readonly text: string;
+  /** The code has a function to release the lock, and it is called after the work. */
+  readonly hasRelease: boolean;
+  codeWith(ttl: number): Code;
+  /** Grows with the time that the code has taken, but is the same on every machine. */
+  work(): number;
+  close(): void;
+};
 
 const pagesPerMegabyte = 16;
 
@@ -94,7 +103,7 @@ export function openSandbox(interpreter: Interpreter, source: string): Sandbox {
       keepsState: keepsState(source),
       play: (id, turns) => play(id, ttl, turns),
     });
-    return { codeWith, work: () => work, close };
+    return { text: source, hasRelease: false, codeWith, work: () => work, close };
   } catch (error) {
     close();
     throw error;

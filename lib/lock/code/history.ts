@@ -9,6 +9,9 @@ export type CallAnswer = 'call' | { readonly number: number; readonly value: Red
 export type CodeClock = { readonly wall: number; readonly monotonic: number };
 export type CodeTurn = { readonly answer: CallAnswer; readonly clock: CodeClock | null };
 
+/** The error of a command whose request or reply is lost. */
+export const TIMED_OUT = 'Command timed out';
+
 type Numbered = { readonly number: number; readonly line: number | null };
 export type CodeRequest = Numbered & {
   readonly do: 'redis';
@@ -16,7 +19,7 @@ export type CodeRequest = Numbered & {
   readonly isTransaction: boolean;
 };
 export type CodeTimer = Numbered & { readonly do: 'timer'; readonly ms: number };
-export type Action =
+export type CodeAction =
   | CodeRequest
   | CodeTimer
   | { readonly do: 'cancel'; readonly number: number }
@@ -24,7 +27,7 @@ export type Action =
   /** `value` is null for any other value, and for an error that the code throws on purpose, at `line`. */
   | { readonly do: 'return'; readonly value: boolean | null; readonly line: number | null };
 
-export type Played = { readonly actions: readonly Action[]; readonly readsClock: boolean };
+export type Played = { readonly actions: readonly CodeAction[]; readonly readsClock: boolean };
 
 /** The engine has no interpreter, so it gets one. */
 export type Code = {

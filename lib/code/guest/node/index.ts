@@ -1,6 +1,8 @@
-// The part of guest.ts that stands in for Node: timers, clocks, random values and a few modules.
+// Stands in for Node: timers, clocks, random values and a few modules.
 
-export const globals = `
+/** A function from `Host` to `GuestNode`. It sets the globals. */
+export const nodeText = `(host) => {
+const { ask, failOnBug, lineOf, random, read } = host;
 function setTimer(callback, ms, args, repeats) {
   const line = lineOf(new Error());
   const timer = { ref: () => timer, unref: () => timer };
@@ -14,22 +16,11 @@ function setTimer(callback, ms, args, repeats) {
   return timer;
 }
 function clearTimer(timer) {
-  if (now.waiting.delete(timer?.number)) actions.push({ do: 'cancel', number: timer.number });
+  host.cancel(timer?.number);
 }
 const sleep = (ms, value) => new Promise((resolve) => setTimer(resolve, ms, [value], false));
-function read(clock) {
-  readsClock = true;
-  return clocks?.[clock] ?? 0;
-}
-/** The same in each run, and different for each client. */
-function random() {
-  now.seed = (now.seed + 0x9e3779b9) | 0;
-  let mixed = Math.imul(now.seed ^ (now.seed >>> 16), 0x21f0aaad);
-  mixed = Math.imul(mixed ^ (mixed >>> 15), 0x735a2d97);
-  return ((mixed ^ (mixed >>> 15)) >>> 0) / 2 ** 32;
-}
 /** Short, so that a run stays readable. */
-const randomId = () => now.id + '-' + random().toString(16).slice(2, 6);
+const randomId = () => host.who() + '-' + random().toString(16).slice(2, 6);
 function randomBytes() {
   const id = randomId();
   return { toString: () => id };
@@ -40,15 +31,10 @@ const modules = {
   crypto,
   uuid: { v4: randomId },
   nanoid: { nanoid: randomId },
-  ioredis: Object.assign(Redis, { Redis }),
-  os: { hostname: () => now.id },
+  os: { hostname: () => host.who() },
   perf_hooks: { performance },
   'timers/promises': { setTimeout: sleep },
 };
-function require(name) {
-  const known = String(name).replace(/^node:/, '');
-  return Object.hasOwn(modules, known) ? modules[known] : fail('“' + name + '” cannot be imported. Put the lock into one file.');
-}
 class AbortController {
   #listeners = [];
   signal = {
@@ -82,7 +68,7 @@ Object.assign(globalThis, {
   clearImmediate: clearTimer,
   queueMicrotask: (callback) => void Promise.resolve().then(callback),
   console: new Proxy({}, { get: () => () => {} }),
-  process: { env: {}, get pid() { return now.id.charCodeAt(0); } },
+  process: { env: {}, get pid() { return host.who().charCodeAt(0); } },
   AbortController,
   crypto,
   performance,
@@ -91,4 +77,5 @@ Object.assign(globalThis, {
 Object.freeze(globalThis);
 Object.preventExtensions(Object.prototype);
 Object.preventExtensions(Array.prototype);
-`;
+return { sleep, modules: Object.fromEntries(Object.entries(modules).map(([name, one]) => [name, () => one])) };
+}`;

@@ -1,6 +1,9 @@
-// The part of guest.ts that stands in for ioredis: it turns calls into Redis commands, and replies into their results.
+// Stands in for ioredis: it turns calls into Redis commands, and replies into their results.
 
-export const redisClient = `
+/** A function from `Host` and `GuestNode` to `GuestClients`. */
+export const clientsText = `(host) => {
+const { ask, fail, lineOf } = host;
+const now = host.perProcess(() => ({ scripts: new Map(), commands: new Map() }));
 const words = (args) => args.flat().flatMap((arg) => (arg === null || arg === undefined ? '' : String(arg)));
 function callOf(name, args) {
   const command = String(name).toUpperCase();
@@ -10,7 +13,7 @@ function callOf(name, args) {
     fail("ioredis takes options as arguments: set(key, id, 'PX', ttl, 'NX').");
   }
   const rest = words(isFields ? [args[0], ...Object.entries(last)] : args);
-  if (command === 'EVALSHA' && now.scripts.has(rest[0])) return ['EVAL', now.scripts.get(rest[0]), ...rest.slice(1)];
+  if (command === 'EVALSHA' && now().scripts.has(rest[0])) return ['EVAL', now().scripts.get(rest[0]), ...rest.slice(1)];
   return [command, ...rest];
 }
 function decode([command], reply, line) {
@@ -42,8 +45,8 @@ function request(calls, isTransaction, read) {
 }
 function send(call) {
   if (call[0] !== 'SCRIPT' || !/^load$/i.test(call[1])) return request([call], false, (reply, line) => decode(call, reply, line));
-  const sha = String(now.scripts.size).padStart(40, '0');
-  now.scripts.set(sha, call[2]);
+  const sha = String(now().scripts.size).padStart(40, '0');
+  now().scripts.set(sha, call[2]);
   return request([['PING']], false, () => sha);
 }
 /** Any other name is a command, which goes to run. */
@@ -52,7 +55,7 @@ const withCommands = (own, run) =>
     get(_, name) {
       if (name in own || typeof name !== 'string' || name === 'then' || name === 'toJSON') return own[name];
       return (...args) => {
-        const script = now.commands.get(name);
+        const script = now().commands.get(name);
         if (script) return run(callOf('eval', [script.lua, ...(script.numberOfKeys === undefined ? [] : [script.numberOfKeys]), ...args]));
         if (name === 'call') return run(callOf(args[0], args.slice(1)));
         if (!/^[a-z]+$/.test(name)) fail('ioredis has no “' + name + '”. Its commands are in lower case, such as setnx.');
@@ -77,7 +80,7 @@ const redis = withCommands(
     status: 'ready',
     multi: (calls) => batch(true, calls),
     pipeline: (calls) => batch(false, calls),
-    defineCommand: (name, script) => void now.commands.set(name, script),
+    defineCommand: (name, script) => void now().commands.set(name, script),
     duplicate: () => fail('A client has one connection here, so duplicate() is not supported.'),
     on: () => redis,
   },
@@ -86,4 +89,5 @@ const redis = withCommands(
 function Redis() {
   return redis;
 }
-`;
+return { modulesFor: () => ({ ioredis: () => Object.assign(Redis, { Redis }) }), connected: Redis };
+}`;

@@ -1,0 +1,126 @@
+// Calls the learner's code inside QuickJS, one turn at a time. Nothing that the code does has an effect: each command
+// and timer is written down as an action (lib/lock/code/history.ts) and answered in a later turn.
+import type { CodeAction, CodeClock, CodeTurn, RedisReply } from '#lib/lock/index.ts';
+import type { GuestLoader, Host, Thrown } from './host.ts';
+
+export type GuestSettings = { readonly fileName: string; readonly timedOut: string };
+export type GuestParts = { readonly load: GuestLoader; readonly contextOf: (id: string, ttl: number) => object };
+export type GuestCalls = { give(text: string): void; take(): string };
+
+type Process = {
+  readonly id: string;
+  seed: number;
+  count: number;
+  readonly waiting: Map<number, (reply: RedisReply) => void>;
+  readonly locals: Map<unknown, unknown>;
+  withLock?: ReturnType<GuestLoader>;
+};
+type Message = CodeTurn & { readonly id: string; readonly ttl: number; readonly isFirst: boolean };
+type Failure = { readonly name?: string; readonly message?: string; readonly stack?: string; readonly line?: number };
+
+export function guestCalls({ fileName, timedOut }: GuestSettings, partsOf: (host: Host) => GuestParts): GuestCalls {
+  const { parse, stringify } = JSON;
+  const place = new RegExp(`${fileName}:(\\d+)`);
+  const bugs = ['TypeError', 'ReferenceError', 'RangeError', 'SyntaxError', 'InternalError', 'ReplyError'];
+  const processes = new Map<string, Process>();
+  let now: Process;
+  let clocks: CodeClock | null = null;
+  let actions: CodeAction[] = [];
+  let readsClock = false;
+  let fault: Thrown | undefined;
+
+  function lineOf(error: unknown): number | null {
+    const { line, stack } = (error ?? {}) as Failure;
+    const found = place.exec(String(stack));
+    return typeof line === 'number' ? line : found ? Number(found[1]) : null;
+  }
+  function fail(words: string): never {
+    const error = new Error(words);
+    fault ??= { words, line: lineOf(error) };
+    throw error;
+  }
+  function failOnBug(error: unknown): void {
+    const { name, message } = (error ?? {}) as Failure;
+    if (error === null || bugs.includes(name ?? '')) fault ??= { name, words: message, line: lineOf(error) };
+  }
+  function ask(action: object, onAnswer: (reply: RedisReply) => void): number {
+    now.count += 1;
+    if (now.waiting.size >= 50) fail('The code starts more than 50 commands or timers at once.');
+    now.waiting.set(now.count, onAnswer);
+    actions.push({ ...action, number: now.count } as CodeAction);
+    return now.count;
+  }
+  const { load, contextOf } = partsOf({
+    ask,
+    fail,
+    failOnBug,
+    lineOf,
+    cancel(number) {
+      if (now.waiting.delete(number)) actions.push({ do: 'cancel', number });
+    },
+    isLost: (reply) => typeof reply === 'object' && reply !== null && 'error' in reply && reply.error === timedOut,
+    read(clock) {
+      readsClock = true;
+      return clocks?.[clock] ?? 0;
+    },
+    random() {
+      now.seed = (now.seed + 0x9e3779b9) | 0;
+      let mixed = Math.imul(now.seed ^ (now.seed >>> 16), 0x21f0aaad);
+      mixed = Math.imul(mixed ^ (mixed >>> 15), 0x735a2d97);
+      return ((mixed ^ (mixed >>> 15)) >>> 0) / 2 ** 32;
+    },
+    who: () => now.id,
+    perProcess:
+      <T>(make: () => T) =>
+      (): T => {
+        if (!now.locals.has(make)) now.locals.set(make, make());
+        return now.locals.get(make) as T;
+      },
+  });
+
+  function work(given?: unknown): Promise<void> {
+    const isNumber = ['number', 'string', 'bigint'].includes(typeof given) && Number.isFinite(Number(given));
+    const action = { do: 'work', token: isNumber ? Number(given) : 0, line: lineOf(new Error()) };
+    return new Promise((resolve, reject) => {
+      ask(action, (failure) => (failure ? reject(new Error(String(failure))) : resolve()));
+    });
+  }
+  function call(ttl: number): void {
+    const end = (value: unknown, line: number | null = null): void => {
+      actions.push({ do: 'return', value: typeof value === 'boolean' ? value : null, line });
+    };
+    const { withLock, id } = now;
+    new Promise((resolve) => resolve(withLock?.(contextOf(id, ttl), work))).then(end, (error) => {
+      failOnBug(error);
+      end(null, lineOf(error));
+    });
+  }
+  function play({ id, ttl, isFirst, answer }: Message): void {
+    if (isFirst)
+      processes.set(id, { id, seed: id.charCodeAt(0) * 7919, count: 0, waiting: new Map(), locals: new Map() });
+    now = processes.get(id) as Process;
+    if (isFirst) now.withLock = load();
+    if (answer === 'call') call(ttl);
+    else {
+      const onAnswer = now.waiting.get(answer.number);
+      now.waiting.delete(answer.number);
+      onAnswer?.(answer.value);
+    }
+  }
+  return {
+    give(text) {
+      const message = parse(text) as Message;
+      clocks = message.clock;
+      actions = [];
+      readsClock = false;
+      fault = undefined;
+      try {
+        play(message);
+      } catch (error) {
+        const { name, message: words = String(error) } = (error ?? {}) as Failure;
+        fault ??= { name, words, line: lineOf(error) };
+      }
+    },
+    take: () => stringify({ actions, readsClock, fault }),
+  };
+}
