@@ -1,5 +1,6 @@
 // Attacks a lock that is given as code: with the goals of an exercise, or with the usual faults and guarantees.
 import { CodeError, lineOf } from '#lib/lock/index.ts';
+import { openLock } from '../entry/open-lock.ts';
 import type { Attack, AttackProgress, CheckOutcome, CodeFault, CodeFinding, Goal } from '../question.ts';
 import { boundsOf } from '../report/bounds.ts';
 import { brokenRunOf } from '../report/broken-run.ts';
@@ -12,9 +13,9 @@ import { endlessTimer, misconductOf } from './misconduct.ts';
 /** An exercise has its verdict within seconds. */
 const exerciseBudget = { stages: usualStages(90_000, 250_000), maxEffort: 330_000 };
 
-export function* attack(interpreter: Interpreter, { source, goals }: Attack): Generator<AttackProgress, CheckOutcome> {
+export function* attack(interpreter: Interpreter, { goals, ...files }: Attack): Generator<AttackProgress, CheckOutcome> {
   try {
-    const sandbox = openSandbox(interpreter, source);
+    const sandbox = goals ? openSandbox(interpreter, files.source) : openLock(interpreter, files).sandbox;
     try {
       if (goals) return yield* attackGoals(programOf(sandbox, realTtl), goals);
       const program = programWithOwnTtl(sandbox, realTtl);

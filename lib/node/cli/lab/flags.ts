@@ -25,6 +25,8 @@ export type Flags = {
   readonly script: readonly string[] | null;
   /** The file of a lock that is given as code. */
   readonly program: string | null;
+  /** The function or method of that file to call. */
+  readonly entry: string | undefined;
   /** Arguments without a flag, such as the name of a scenario. */
   readonly named: readonly string[];
   /** Whether there is a setting of the experiment. Then no scenario of the list is used. */
@@ -44,14 +46,18 @@ const flagOptions = {
   ...Object.fromEntries(settings.map((flag) => [flag, textList])),
   property: textList,
   program: textList,
+  entry: textList,
   seed: textList,
   script: textList,
   json: { type: 'boolean' },
+  strict: { type: 'boolean' },
   help: { type: 'boolean' },
 } as const;
 
 export const flagNames: readonly string[] = Object.keys(flagOptions);
 const optionNames: readonly string[] = optionTexts().map(({ name }) => name);
+
+const programOnly = ['entry', 'strict'];
 
 /**
  * The flags of each command besides `--json` and `--help`. Any other flag is refused, since it would have no effect.
@@ -59,7 +65,7 @@ const optionNames: readonly string[] = optionTexts().map(({ name }) => name);
 const commands: { readonly [command: string]: readonly string[] } = {
   list: [],
   matrix: [],
-  check: [...experiment, ...search, 'property', 'program'],
+  check: [...experiment, ...search, 'property', 'program', ...programOnly],
   run: [...experiment, 'property', 'seed', 'script'],
 };
 
@@ -83,6 +89,7 @@ export function readFlags(words: readonly string[], command = 'check'): Flags {
     seed: seedOf(texts.seed?.[0]),
     script: script === undefined ? null : scriptOf(script),
     program: texts.program?.[0] ?? null,
+    entry: texts.entry?.[0],
     named,
     adHoc: experiment.some((flag) => given.has(flag)),
     given,
@@ -104,7 +111,7 @@ function parsed(words: readonly string[], command: string): Parsed {
       const { name, value } = token;
       last = name;
       if (!flagNames.includes(name)) throw new Mistake(unknownFlag(token.rawName, value, command));
-      if (name === 'json' || name === 'help') {
+      if (['json', 'strict', 'help'].includes(name)) {
         if (value !== undefined) throw new Mistake(`--${name} takes no value`);
         switches.push(name);
       } else if (value === undefined || value.startsWith('--'))

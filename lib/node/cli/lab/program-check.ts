@@ -1,11 +1,11 @@
 // `lab check --program FILE` and `fencepost check FILE`: attacks a lock that is given as code.
 import { readFileSync, statSync } from 'node:fs';
 import { createContext, Script } from 'node:vm';
+import { openLock } from '#lib/code/entry/open-lock.ts';
 import { maxSourceLength } from '#lib/code/question.ts';
-import { openSandbox } from '#lib/code/sandbox/interpreter.ts';
 import { examine } from '#lib/code/search/examine.ts';
 import { survey } from '#lib/code/search/goals.ts';
-import { type CodeProgram, programOf, programWithOwnTtl } from '#lib/code/search/program.ts';
+import { type CodeProgram, programOf, programWithOwnTtl, realTtl } from '#lib/code/search/program.ts';
 import { scaleFor } from '#lib/code/search/scale.ts';
 import { CodeError, codeError, count, lineOf } from '#lib/lock/index.ts';
 import { decoded, encodingOf } from '#lib/node/reading/encoding.ts';
@@ -22,8 +22,8 @@ export async function checkProgram(file: string, flags: Flags, print: Print, tel
   const source = sourceOf(file);
   const interpreter = await nodeInterpreter();
   try {
-    const sandbox = openSandbox(interpreter, source);
-    const { ttl } = flags.choices;
+    const { sandbox, takesContext } = inTime(() => openLock(interpreter, { source, entry: flags.entry }));
+    const ttl = flags.given.has('ttl') || (takesContext && !isSurvey(flags)) ? flags.choices.ttl : realTtl;
     const program = inTime(() => (flags.given.has('ttl') ? programOf : programWithOwnTtl)(sandbox, ttl));
     const lines = answer(file, program, flags, teller);
     teller.done();

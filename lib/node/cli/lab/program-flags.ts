@@ -34,7 +34,7 @@ export const isSurvey = ({ given }: Flags): boolean => !['property', ...searchFl
 export function refuseForProgram({ given, named, choices, properties }: Flags): void {
   if (named.length > 0) throw new Mistake(`check one program at a time; remove '${named[0]}'`);
   const isKnown = (flag: string): boolean =>
-    [...programFlags, 'program', 'json'].includes(flag) || (flag === 'lock' && choices.lock === 'redis');
+    [...programFlags, 'program', 'entry', 'json'].includes(flag) || (flag === 'lock' && choices.lock === 'redis');
   const idle = [...given].find((flag) => !isKnown(flag));
   if (idle) throw new Mistake(`the program's own code decides that, so --${idle} would change nothing`);
   const property = properties.find((id) => !(guarantees as readonly string[]).includes(id));
