@@ -33,7 +33,21 @@ export type GuestModules = { readonly [name: string]: () => unknown };
 /** `node-redis-3` is the package `redis` before version 4, with callbacks. */
 export type ClientKind = 'ioredis' | 'node-redis' | 'node-redis-3' | 'upstash';
 
+export type GuestListener = (...args: never[]) => unknown;
+export type GuestEmitter = {
+  on(name: string | symbol, listener: GuestListener): GuestEmitter;
+  once(name: string | symbol, listener: GuestListener): GuestEmitter;
+  off(name: string | symbol, listener: GuestListener): GuestEmitter;
+  emit(name: string | symbol, ...args: unknown[]): boolean;
+  listenerCount(name: string | symbol): number;
+};
+export type GuestEmitterClass = new () => GuestEmitter;
+export type GuestHash = { update(data: string | Uint8Array): GuestHash; digest(encoding: 'hex'): string };
+
 export type GuestNode = {
+  /** An emitter keeps its listeners in its property `_events`. */
+  readonly EventEmitter: GuestEmitterClass;
+  readonly createHash: (algorithm: string) => GuestHash;
   readonly modules: GuestModules;
   readonly sleep: (ms: number) => Promise<unknown>;
 };

@@ -1,4 +1,8 @@
 // Stands in for Node: timers, clocks, random values and a few modules.
+import { guestBuffers } from './buffer.ts';
+import { guestDigests } from './digests.ts';
+import { guestEvents } from './events.ts';
+import { guestHash } from './hash.ts';
 
 /** A function from `Host` to `GuestNode`. It sets the globals. */
 export const nodeText = `(host) => {
@@ -25,13 +29,18 @@ function randomBytes() {
   const id = randomId();
   return { toString: () => id };
 }
-const crypto = { randomUUID: randomId, randomBytes };
+const lazy = (make, made) => () => (made ??= make());
+const buffers = lazy(() => (${guestBuffers})(host));
+const createHash = (${guestHash})(host, buffers, lazy(${guestDigests}));
+const EventEmitter = (${guestEvents})();
+const crypto = { randomUUID: randomId, randomBytes, createHash };
 const performance = { now: () => read('monotonic') };
 const modules = {
   crypto,
   uuid: { v4: randomId },
   nanoid: { nanoid: randomId },
-  os: { hostname: () => host.who() },
+  events: Object.assign(EventEmitter, { EventEmitter }),
+  os: { hostname: () => 'app' },
   perf_hooks: { performance },
   'timers/promises': { setTimeout: sleep },
 };
@@ -68,7 +77,7 @@ Object.assign(globalThis, {
   clearImmediate: clearTimer,
   queueMicrotask: (callback) => void Promise.resolve().then(callback),
   console: new Proxy({}, { get: () => () => {} }),
-  process: { env: {}, get pid() { return host.who().charCodeAt(0); } },
+  process: { env: {}, pid: 1 },
   AbortController,
   crypto,
   performance,
@@ -77,5 +86,5 @@ Object.assign(globalThis, {
 Object.freeze(globalThis);
 Object.preventExtensions(Object.prototype);
 Object.preventExtensions(Array.prototype);
-return { sleep, modules: Object.fromEntries(Object.entries(modules).map(([name, one]) => [name, () => one])) };
+return { sleep, createHash, EventEmitter, modules: Object.fromEntries(Object.entries(modules).map(([name, one]) => [name, () => one])) };
 }`;

@@ -1,0 +1,44 @@
+// Stands in for `createHash`.
+import type { GuestNode, Host } from '../host.ts';
+import type { GuestBuffers } from './buffer.ts';
+import type { GuestDigests } from './digests.ts';
+
+export function guestHash(
+  host: Host,
+  buffers: () => GuestBuffers,
+  digests: () => GuestDigests,
+): GuestNode['createHash'] {
+  /** A file hashes its scripts each time that it is loaded. No run can tell that another has filled this. */
+  const known = new Map<string, string>();
+  function hexOf(algorithm: string, parts: readonly (readonly string[])[]): string {
+    const key = JSON.stringify([algorithm, parts]);
+    const found = known.get(key);
+    if (found) return found;
+    const { Buffer } = buffers();
+    const digest = digests()[algorithm] ?? host.fail(`The hash “${algorithm}” is not supported here.`);
+    const bytes = Buffer.from(parts.flatMap(([text, encoding]) => [...Buffer.from(text, encoding)]));
+    const hex = Buffer.from(digest(bytes)).toString('hex');
+    if (known.size >= 50) known.clear();
+    known.set(key, hex);
+    return hex;
+  }
+  return (name) => {
+    const parts: string[][] = [];
+    let length = 0;
+    const hash = {
+      update(data: string | Uint8Array, encoding = 'utf8') {
+        length += data.length;
+        if (length > 32_000) host.fail('The code encodes or hashes a value of more than 32 kB.');
+        parts.push(typeof data === 'string' ? [data, encoding] : [buffers().Buffer.from(data).toString('hex'), 'hex']);
+        return hash;
+      },
+      digest(encoding?: string) {
+        const hex = hexOf(name.toLowerCase().replace('-', ''), parts);
+        if (encoding === 'hex') return hex;
+        const bytes = buffers().Buffer.from(hex, 'hex');
+        return encoding ? bytes.toString(encoding) : bytes;
+      },
+    };
+    return hash as ReturnType<GuestNode['createHash']>;
+  };
+}
