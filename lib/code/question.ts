@@ -31,6 +31,25 @@ export type Goal = { readonly trouble: Trouble; readonly guarantee: Guarantee };
 /** `line` counts from 1. It is null for what has no place, such as a missing export. */
 export type CodeFault = { readonly line: number | null; readonly words: string };
 
+/** The mistakes that have a usual repair, and `other` for the rest. */
+export type BugCause =
+  | `${'blind' | 'checked' | 'early' | 'failed' | 'skipped'}-release`
+  | `${'same' | 'shared'}-owner`
+  | `${'no' | 'late' | 'refused' | 'short' | 'removed'}-expiry`
+  | `${'blind' | 'late' | 'endless'}-renewal`
+  | `${'late' | 'clock' | 'forgotten'}-token`
+  | `ignored-${'reply' | 'error'}`
+  | 'no-lock'
+  | 'look-then-set'
+  | 'not-awaited'
+  | 'takeover'
+  | 'clocks'
+  | 'wrong-unit'
+  | 'other';
+
+/** What a single run shows to be wrong. With a `cause`, it counts as a bug. */
+export type CodeFlaw = CodeFault & { readonly cause?: BugCause };
+
 /** Where a client is in the code. `line` is null between two calls. `hue` is its colour in the story. */
 export type Cursor = {
   readonly who: string;
@@ -65,7 +84,7 @@ export type CheckOutcome =
       /** The sentences that say what "holds" rests on. */
       readonly bounds: readonly string[];
       /** What is wrong although it breaks no guarantee. In an exercise, the first of these rejects the code. */
-      readonly warnings: readonly CodeFault[];
+      readonly warnings: readonly CodeFlaw[];
     };
 
 /** A lock as people have it at work. */
