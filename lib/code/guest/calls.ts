@@ -40,7 +40,9 @@ export function guestCalls({ fileName, timedOut }: GuestSettings, partsOf: (host
     throw error;
   }
   function failOnBug(error: unknown): void {
-    const { name, message } = (error ?? {}) as Failure;
+    const { name: own, message, isReply } = (error ?? {}) as Failure & { readonly isReply?: boolean };
+    // Each client has its own name for an error of Redis.
+    const name = isReply ? 'ReplyError' : own;
     if (error === null || bugs.includes(name ?? '')) fault ??= { name, words: message, line: lineOf(error) };
   }
   function ask(action: object, onAnswer: (reply: RedisReply) => void): number {

@@ -25,7 +25,7 @@ const missing: { readonly [library: string]: string } = {
   string: 'dump gfind',
   table: 'foreach foreachi maxn setn',
   math: 'acos asin atan atan2 cos cosh deg frexp ldexp mod rad random randomseed sin sinh tan tanh',
-  redis: 'REDIS_VERSION REDIS_VERSION_NUM acl_check_cmd breakpoint debug set_repl setresp sha1hex',
+  redis: 'REDIS_VERSION REDIS_VERSION_NUM acl_check_cmd breakpoint debug set_repl setresp',
   cjson: 'decode_invalid_numbers encode_invalid_numbers encode_number_precision encode_sparse_array new',
 };
 

@@ -2,14 +2,16 @@
 // reference".
 import type { State } from 'fengari';
 import type { RedisValue } from '#lib/lock/index.ts';
+import { guestDigests } from '../guest/node/digests.ts';
 import { allocate, end, refuse, spend } from './limits.ts';
 import { numberText, truncated } from './numbers.ts';
-import { type Functions, lua, pushText, setField, textField } from './stack.ts';
+import { bytesOf, type Functions, lua, pushText, setField, textField } from './stack.ts';
 
 type Call = (words: readonly string[]) => RedisValue;
 
 const stepsPerCommand = 200;
 const maxDepth = 50;
+const { sha1 } = guestDigests();
 
 export function redisFunctions(call: Call): Functions {
   const send = (L: State): RedisValue => {
@@ -42,6 +44,11 @@ export function redisFunctions(call: Call): Functions {
     status_reply: replyWith((ok) => ({ ok })),
     // The first of several words is the code of the error.
     error_reply: replyWith((text) => ({ error: text.replace(/^-?/, text.includes(' ') ? '' : 'ERR ') })),
+    sha1hex(L) {
+      const bytes = bytesOf(lua.lua_isstring(L, 1) ? lua.lua_tojsstring(L, 1) : '');
+      spend(L, stepsPerCommand + Math.ceil(bytes.length / 4));
+      return pushText(L, Array.from(sha1?.(bytes) ?? [], (byte) => byte.toString(16).padStart(2, '0')).join(''));
+    },
     log: () => 0,
     // Scripts for Redis before version 5 call this before they use TIME.
     replicate_commands(L) {

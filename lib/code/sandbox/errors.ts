@@ -1,5 +1,6 @@
 // What QuickJS throws, as one line with its place.
 import { type CodeError, codeError } from '#lib/lock/index.ts';
+import { clientHint } from '../guest/clients/hints.ts';
 import type { Thrown } from '../guest/host.ts';
 import { maxMegabytes } from './limits.ts';
 
@@ -17,6 +18,14 @@ export function explained(source: string, { name, words = 'out of memory', line 
   if (name === 'SyntaxError' && /[‘’“”]/.test(source.split(/\r\n?|\n/)[(line ?? 0) - 1] ?? '')) {
     return codeError('SyntaxError: this line has curly quotes. Code needs straight ones.', line);
   }
+  const hint = clientHint(
+    { name, words, line },
+    source
+      .split(/\r\n?|\n/)
+      .slice((line ?? 1) - 1)
+      .join('\n'),
+  );
+  if (hint) return codeError(hint, line);
   const said = words.split('\n', 1)[0]?.slice(0, 200);
   return codeError(name === 'ReplyError' ? `Redis answers: ${said}` : name ? `${name}: ${said}` : `${said}`, line);
 }

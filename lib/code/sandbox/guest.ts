@@ -15,7 +15,7 @@ export const guest = `(file) => {
   'use strict';
   return (${guestCalls})(${JSON.stringify(settings)}, (host) => {
     const node = (${nodeText})(host);
-    const clients = (${clientsText})(host, node);
+    const clients = (${clientsText})(host, node, String(file));
     const redis = host.perProcess(() => clients.connected('ioredis'));
     return {
       load: (${guestLoader})(host, file, { ...node.modules, ...clients.modulesFor('ioredis') }),

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { describe, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { CodeError, lineOf } from '#lib/lock/index.ts';
 import { nodeInterpreter } from '../interpreter.fixture.ts';
 import { openSandbox } from './interpreter.ts';
@@ -34,29 +34,9 @@ function faultOf(source, answers) {
   return null;
 }
 
-describe('the client answers as ioredis does', () => {
-  const show = (call) =>
-    lock(`redis.get(JSON.stringify(await ${call}, (_, v) => (v instanceof Error ? v.message : v)));`);
-  test.each([
-    ['redis.multi().incr(key).get(key).exec()', [1, { error: 'ERR no' }], '[[null,1],["ERR no",null]]'],
-    ['redis.multi([["incr", key]]).exec()', null, 'null'],
-    ['redis.pipeline().incr(key).exec()', 1, '[[null,1]]'],
-    ['redis.hgetall(key)', ['a', '1'], '{"a":"1"}'],
-    ['redis.incr(key).catch((error) => error.name)', { error: 'ERR no' }, '"ReplyError"'],
-  ])('%s', (call, reply, seen) => {
-    expect(sent(show(call), [reply])).toEqual([`GET ${seen}`]);
-  });
-
-  test.each([
-    ['redis.set(key, id, ["PX", ttl], "NX");', [], 'SET lock A PX 30 NX'],
-    ['redis.call("pexpire", key, ttl);', [], 'PEXPIRE lock 30'],
-    ['redis.hset(key, { a: 1 });', [], 'HSET lock a 1'],
-    ['redis.defineCommand("unlock", { numberOfKeys: 1, lua: "S" }); redis.unlock(key, id);', [], 'EVAL S 1 lock A'],
-    ['redis.evalsha(await redis.script("LOAD", "S"), 1, key);', ['PONG'], 'EVAL S 1 lock'],
-    ['redis.get([Date.now(), +new Date(), ctx.now(), performance.now()].join());', [], 'GET 5000,5000,5000,7'],
-  ])('%s', (body, answers, command) => {
-    expect(sent(lock(body), answers)).toEqual([command]);
-  });
+test('every way to read a clock gets the time of the turn', () => {
+  const source = lock('redis.get([Date.now(), +new Date(), ctx.now(), performance.now()].join());');
+  expect(sent(source)).toEqual(['GET 5000,5000,5000,7']);
 });
 
 test.each([
@@ -95,7 +75,6 @@ test('only code that looks at a clock is said to', () => {
 test.each([
   ['foo(;', /^3: SyntaxError: Unexpected “;”/],
   ['redis.get(‘lock’);', /^3: SyntaxError: this line has curly quotes/],
-  ['redis.set(key, id, { NX: true });', /^3: ioredis takes options as arguments/],
   ['let a; let a;', /^3: SyntaxError/],
   ['while (true) {}', /^3: This loop never ends/],
   ['for (;;) try { while (true); } catch {}', /^3: This loop never ends/],
@@ -106,8 +85,7 @@ test.each([
   ['require("node:fs");', /^3: “node:fs” cannot be imported/],
   ['globalThis.held = true;', /^3: TypeError/],
   ['Object.prototype.toJSON = () => 1;', /^3: TypeError/],
-  ['await redis.setNX(key, id);', /^3: ioredis has no “setNX”/],
-  ['try { redis.duplicate(); } catch {}', /^3: A client has one connection/],
+  ['await redis.setNX(key, id);', /^3: The client has no “setNX”/],
   [`/* ${'x'.repeat(20_000)} */`, /^null: The code is longer than 20,000 characters/],
 ])('bad code gets one line with its place: %#', (body, line) => {
   expect(faultOf(lock(body))).toMatch(line);
@@ -115,6 +93,9 @@ test.each([
 
 test('an error of Redis names the line of its command, and an error of the code’s own ends only the call', () => {
   expect(faultOf(lock('await redis.incr(key);'), [{ error: 'ERR no' }])).toBe('3: Redis answers: ERR no');
+  expect(faultOf(lock('await redis.set(key, id, { NX: true });'), [{ error: 'ERR syntax error' }])).toMatch(
+    /^3: ioredis takes options as arguments/,
+  );
   expect(play(lock('throw new Error("busy");')).actions).toEqual([{ do: 'return', value: null, line: 3 }]);
 });
 

@@ -74,6 +74,9 @@ const COMMANDS = new Map<string, Definition>(
     watch: [-2, (_, keys, connection) => thenOk(connection.watch(keys))],
     unwatch: [1, (_, __, connection) => thenOk(connection.unwatch())],
     eval: [-3, evaluate],
+    // A cache of scripts would multiply the states. So a client sends the text of any script that it has loaded.
+    evalsha: [-3, () => ({ error: 'NOSCRIPT No matching script. Please use EVAL.' })],
+    script: [-2, script],
   }),
 );
 
@@ -105,7 +108,7 @@ function evaluate(step: KeyspaceStep, [source, count, ...rest]: Args, connection
   if (keys < 0) throw new Refusal("ERR Number of keys can't be negative");
   const result = connection.runScript(source, rest.slice(0, keys), rest.slice(keys), (words) => {
     if (!hasRightArity(words)) return { error: 'ERR Wrong number of args calling Redis command from script' };
-    const isForbidden = ['watch', 'unwatch', 'eval'].includes(nameOf(words));
+    const isForbidden = ['watch', 'unwatch', 'eval', 'evalsha', 'script'].includes(nameOf(words));
     return isForbidden
       ? { error: 'ERR This Redis command is not allowed from script' }
       : runCommand(step, words, connection);
@@ -113,6 +116,15 @@ function evaluate(step: KeyspaceStep, [source, count, ...rest]: Args, connection
   if (typeof result === 'object' && result !== null && 'unsupported' in result)
     throw new Unsupported(result.unsupported);
   return result;
+}
+
+function script(step: KeyspaceStep, [what, ...rest]: Args, connection: RedisConnection): RedisValue {
+  const name = what.toUpperCase();
+  if (name === 'EXISTS') return rest.map(() => 0);
+  if (name === 'FLUSH') return OK;
+  if (name !== 'LOAD') throw new Unsupported(`This Redis does not support the command SCRIPT ${name.slice(0, 40)}.`);
+  if (rest.length !== 1) throw new Refusal(wrongArity('script|load'));
+  return evaluate(step, ['return redis.sha1hex(ARGV[1])', '0', rest[0]], connection);
 }
 
 function negated(integer: bigint): bigint {

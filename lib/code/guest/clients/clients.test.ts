@@ -1,0 +1,58 @@
+// What e2e/conformance/clients cannot compare with a real package: timeouts, refusals, and versions that are not there.
+import { describe, expect, test } from 'vitest';
+import { TIMED_OUT } from '#lib/lock/index.ts';
+import { simulatedRedis } from '../../lua/redis.fixture.ts';
+import { runSnippet } from './snippet.fixture.ts';
+
+function run(body) {
+  const redis = simulatedRedis();
+  return runSnippet(`const { redis, key, id, ttl } = ctx; ${body}`, ({ calls, isTransaction }) =>
+    redis.send('A', calls, isTransaction),
+  );
+}
+const nodeRedis = 'const client = await require("redis").createClient().connect();';
+const upstash = 'const client = require("@upstash/redis").Redis.fromEnv();';
+
+describe('ctx.redis answers as ioredis does', () => {
+  const notANumber = 'ReplyError: ERR value is not an integer or out of range';
+  test.each([
+    ['redis.multi().set(key, id).incr(key).exec()', [[null, 'OK'], [notANumber]]],
+    ['redis.watch(key), redis.set(key, 1), redis.multi([["incr", key]]).exec()', null],
+    ['redis.pipeline().incr(key).exec()', [[null, 1]]],
+    ['redis.hset(key, { a: 1 }), redis.hgetall(key)', { a: '1' }],
+    ['redis.set(key, id), redis.incr(key)', { thrown: notANumber }],
+  ])('%s', async (calls, result) => {
+    expect((await run(`return ${calls};`)).result).toEqual(result);
+  });
+
+  test.each([
+    ['redis.set(key, id, ["PX", ttl], "NX");', 'SET lock A PX 30 NX'],
+    ['redis.call("pexpire", key, ttl);', 'PEXPIRE lock 30'],
+    ['redis.defineCommand("unlock", { numberOfKeys: 1, lua: "" }); redis.unlock(key, id);', 'EVAL  1 lock A'],
+    ['redis.evalsha(await redis.script("LOAD", "return 1"), 1, key);', 'EVAL return 1 1 lock'],
+  ])('%s', async (body, command) => {
+    expect((await run(body)).sent.at(-1)).toBe(command);
+  });
+});
+
+describe('a command that times out fails with a plain error', () => {
+  const error = `Error: ${TIMED_OUT}`;
+  test.each([
+    ['return ctx.redis.get("k")', { thrown: error }],
+    ['return ctx.redis.multi().get("k").exec()', { thrown: error }],
+    ['return ctx.redis.pipeline().get("k").exec()', [[error]]],
+    [`${nodeRedis} return client.get("k").catch((error) => error instanceof require("redis").ErrorReply)`, false],
+    [`${nodeRedis} return client.multi().get("k").exec()`, { thrown: error }],
+    [`${upstash} return client.get("k")`, { thrown: error }],
+    [`${upstash} return client.pipeline().get("k").exec({ keepErrors: true })`, { thrown: error }],
+  ])('%s', async (body, result) => {
+    expect((await runSnippet(body, () => ({ error: TIMED_OUT }))).result).toEqual(result);
+  });
+});
+
+test.each([
+  ['await redis.watch(key); await redis.duplicate().multi().del(key).exec();', /sends EXEC while another/],
+  ['for (const port of [1, 2]) await new (require("ioredis"))({ port }).get(key);', /several Redis servers/],
+])('the check ends if one connection cannot stand for two: %s', async (body, words) => {
+  await expect(run(body)).rejects.toThrow(words);
+});

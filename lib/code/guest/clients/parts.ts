@@ -1,0 +1,13 @@
+// What the stand-in for a client's package gets, and what it gives.
+import type { Host } from '../host.ts';
+import type { ClientHelpers } from './helpers.ts';
+import type { ClientWire } from './wire.ts';
+
+export type ClientParts = { readonly host: Host; readonly wire: ClientWire; readonly helpers: ClientHelpers };
+
+export type ClientPackage = {
+  /** What a process gets when it imports the package. */
+  exports(): object;
+  /** A client that the application has made and connected elsewhere. */
+  connected(): unknown;
+};
