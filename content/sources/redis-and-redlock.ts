@@ -181,6 +181,14 @@ export const redisAndRedlock: readonly Source[] = [
     goodFor: 'The watchdog (30 s, renewed every 10 s), RFencedLock, and when RedLock was deprecated.',
   },
   {
+    key: 'redisson-7272',
+    title: 'Issue 7272, a watchdog that outlives its holder',
+    author: 'redisson/redisson',
+    year: 2026,
+    url: 'https://github.com/redisson/redisson/issues/7272',
+    goodFor: 'An interrupted acquisition that still starts the watchdog, so the lock never expires.',
+  },
+  {
     key: 'redisson-docs',
     title: 'Locks and synchronizers',
     author: 'Redisson docs',

@@ -157,7 +157,8 @@ function asLinked(setting: DemoSetting, query: DemoQuery): DemoSetting {
   if (query.moves === undefined || fits(setting)) return setting;
   const asked = knobsOfSetting(setting);
   const silent: Choices = asked.renew === 'auto' ? { ...asked, renew: 'none' } : asked;
-  return [silent, asReleased(asked)].map((choices) => withKnobs(setting, choices)).find(fits) ?? setting;
+  const waiting: Choices = { ...asked, options: { ...asked.options, lateGrant: 'wait' } };
+  return [silent, waiting, asReleased(asked)].map((choices) => withKnobs(setting, choices)).find(fits) ?? setting;
 }
 
 function withKnobs(setting: DemoSetting, choices: Choices): DemoSetting {

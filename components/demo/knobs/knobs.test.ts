@@ -201,6 +201,7 @@ describe('every state of every demo is an address', () => {
     'experiment?lock=queue&network=1-1&faults=pause:1,crash:1&property=no-lost-update&moves=1.2n.4.3n.1~1.6n&sum=0ji0udw1&at=14',
     'experiment?lock=sql&patience=5&network=1-1&faults=loss:1&property=nobody-stuck&moves=1.1.12n&sum=0y1h2eg1&at=14',
     'experiment?lock=redis-replica&network=1-1&faults=failover:1&options=replicas:2,waitFor:1&property=one-believer&moves=1.2n.1.1.4n.1.3n.1&sum=086s1nb1&at=14',
+    'experiment?lock=redis-replica&renew=third&patience=0&network=1-1&faults=delay:1&property=nobody-stuck&moves=1n.1.20n&sum=1rposce1&at=5',
     'charge-under-a-lock?ttl=none&lock=idempotency-key&moves=6n&sum=0gxpv5h1',
   ])('a link with moves of an earlier release shows its run: %s', (address) => {
     const [id = '', text = ''] = address.split('?');

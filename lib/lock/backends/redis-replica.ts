@@ -17,6 +17,7 @@ import {
   type Recipe,
   type RecipeContext,
 } from '../client/conversation.ts';
+import { withLateGrants } from '../client/late-grant.ts';
 import { deadline, FOREVER, instantOf, isOver, later } from '../model/time.ts';
 import { counterOf, type RedisAnswer, type Reply, requests } from '../servers/redis-commands.ts';
 import { replicatedRedis } from '../servers/redis-replication.ts';
@@ -204,7 +205,7 @@ function isLockOp(op: RecipeContext['op']): op is LockOp {
 export const redisReplica: Backend = {
   id: 'redis-replica',
   title: 'Redis with a replica that takes over',
-  knobs: ['release', 'durable', 'elapsedCheck', 'replicas', 'replication', 'waitFor', 'waitTimeout'],
+  knobs: ['release', 'durable', 'elapsedCheck', 'replicas', 'replication', 'waitFor', 'waitTimeout', 'lateGrant'],
   defaults: { durable: false, timeout: 20, onTimeout: 'ask-whose' },
   tokens: () => 'rising',
   ownCounter: () => 'an INCR',
@@ -232,5 +233,8 @@ export const redisReplica: Backend = {
       }),
     );
   },
-  client: (options) => conversation(recipe(options), options),
+  client(options) {
+    const serverTime = options.waitFor > 0 ? options.waitTimeout : 0;
+    return withLateGrants(conversation(recipe(options), options), options, serverTime);
+  },
 };

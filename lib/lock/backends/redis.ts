@@ -10,6 +10,7 @@
 // With a minimum holding time, an early release only shortens the lease, as in ShedLock.
 // Left out: replicas (see redis-replica.ts) and connection pools.
 import { conversation, IN_DOUBT, LOST, type Next, type Recipe } from '../client/conversation.ts';
+import { withLateGrants } from '../client/late-grant.ts';
 import { deadline, instantOf, isOver, later } from '../model/time.ts';
 import { redisServer } from '../servers/redis.ts';
 import { counterOf, type RedisAnswer, requests } from '../servers/redis-commands.ts';
@@ -100,7 +101,7 @@ function recipe({ release, onTimeout, elapsedCheck }: BackendOptions): Recipe<Ow
 export const redis: Backend = {
   id: 'redis',
   title: 'Redis, one server',
-  knobs: ['release', 'elapsedCheck', 'durable', 'delayedRestart'],
+  knobs: ['release', 'elapsedCheck', 'durable', 'delayedRestart', 'lateGrant'],
   defaults: { durable: false, elapsedCheck: false },
   tokens: () => 'rising',
   ownCounter: () => 'an INCR',
@@ -109,5 +110,5 @@ export const redis: Backend = {
   mayLastForever: true,
   removals: ['evict', 'break'],
   servers: (options) => ({ [REDIS]: redisServer({ server: REDIS }, options) }),
-  client: (options) => conversation(recipe(options), options),
+  client: (options) => withLateGrants(conversation(recipe(options), options), options),
 };

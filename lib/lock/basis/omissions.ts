@@ -72,6 +72,16 @@ const OMISSIONS: readonly Omission[] = [
       },
   },
   {
+    beside: 'violated',
+    note: ({ property, options, renews }) =>
+      property === 'nobody-stuck' &&
+      renews &&
+      options.lateGrant === 'renew' && {
+        text: 'A caller stops waiting for a late answer, and the grant still starts the watchdog, as reported for Redisson. The cure is to release that grant.',
+        change: { options: { lateGrant: 'release' } },
+      },
+  },
+  {
     locks: ['dynamodb'],
     beside: 'violated',
     note: ({ property, renews, has }) =>
@@ -285,6 +295,7 @@ const OMISSIONS: readonly Omission[] = [
     note: ({ has, options, backend }) =>
       has('delay') &&
       options.timeout >= FOREVER &&
+      options.lateGrant === 'wait' &&
       backend.home === undefined && {
         text: 'Clients wait for a late answer. Real ones time out and ask again, and the late request still arrives.',
         change: { options: { timeout: 6, onTimeout: 'ask-again' } },

@@ -40,7 +40,7 @@ export const IN_DOUBT = { ok: false, why: 'timeout', definite: false } as const;
 const TAGS = 8;
 
 const ANSWER = 'no answer';
-const AGAIN = 'ask again';
+export const AGAIN = 'ask again';
 const PATIENCE = 'patience is over';
 const RENEW = 'renew';
 const ALARM = 'alarm';

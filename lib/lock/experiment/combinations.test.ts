@@ -14,6 +14,7 @@ import { plainSearch } from '../search/plain-search.fixture.ts';
 import type { Backend, BackendOptions, FaultChoice, FaultKind, PropertyId, Scenario } from '../types/index.ts';
 import { check } from './check.ts';
 import { type Choices, experiment, USUAL } from './experiment.ts';
+import { renewsEvery } from './heartbeats.ts';
 import { compile } from './system.ts';
 
 const SEED = 7;
@@ -40,6 +41,7 @@ const settings: fc.Arbitrary<Choices> = fc
           session: fc.constantFrom('per-acquisition', 'per-client'),
           guaranteedDelete: fc.boolean(),
           reconnect: fc.constantFrom('adopt-node', 'check-owner'),
+          lateGrant: fc.constantFrom('renew', 'release'),
           holders: fc.constant(1),
         },
         { requiredKeys: [] },
@@ -84,7 +86,7 @@ test('without a fault no lock has two believers, and only opposite orders get st
   fc.assert(
     fc.property(settings, fc.integer(), (choices, seed) => {
       // A first lease that is not renewed may end while its client waits for the second lock (two-locks.test.ts).
-      fc.pre(!(choices.twoLocks && choices.renew === 'none' && choices.ttl < FOREVER));
+      fc.pre(!(choices.twoLocks && renewsEvery(choices) === null && choices.ttl < FOREVER));
       const scenario = accepted({ ...choices, faults: [] }, 'nobody-stuck');
       const lively = choices.twoLocks === 'opposite-order' ? {} : scenario.expect;
       const system = compile({ ...scenario, expect: { ...lively, 'one-believer': 'holds', 'one-holder': 'holds' } });

@@ -7,6 +7,7 @@ import type {
   Backend,
   BackendOptions,
   FaultChoice,
+  FaultKind,
   Ms,
   NodeId,
   ProgramOutline,
@@ -38,7 +39,7 @@ export function withDefaults(
     options: {
       ...usualSession(choices, backend),
       ...usualPolling(choices, backend),
-      ...(property === 'nobody-stuck' ? usualPool(choices) : {}),
+      ...(property === 'nobody-stuck' ? { ...usualPool(choices), ...usualLateGrant(choices, backend) } : {}),
       ...(waits ? usualWait(choices) : {}),
       ...choices.options,
     },
@@ -63,6 +64,15 @@ function usualPool(choices: Choices): Partial<BackendOptions> {
   const { rowLock, whenLocked = 'wait', session } = choices.options;
   const queues = rowLock === 'advisory-session' && whenLocked === 'wait' && session !== 'shared';
   return queues && mayGiveUp(choices) ? { pool: true } : {};
+}
+
+/** After one of these faults, an answer may come late. TCP sends a lost packet again. */
+const DELAYING: readonly FaultKind[] = ['delay', 'pause', 'loss', 'partition'];
+
+/** Redisson starts its watchdog when the grant arrives. That matters only if the caller may have left by then. */
+function usualLateGrant(choices: Choices, backend: Backend): Partial<BackendOptions> {
+  const mayLeave = choices.patience < FOREVER && choices.faults.some(({ kind }) => DELAYING.includes(kind));
+  return mayLeave && backend.knobs.includes('lateGrant') && renewsEvery(choices) !== null ? { lateGrant: 'renew' } : {};
 }
 
 /** client-go has one period for the leader and for the other candidates, which add a jitter of up to 1.2 periods. */

@@ -26,6 +26,7 @@ const HELP: { readonly [name in Name]: string } = {
   holders: 'How many clients may have a permit',
   idleTimeout: 'When a silent session or consumer is ended',
   key: 'Which requests have the same idempotency key',
+  lateGrant: 'A caller waits for a late grant, or leaves, and its library renews or releases it',
   lockDelay: 'How long a lock stays blocked after its session was lost',
   pool: 'A client that stops waiting returns its connection to a pool',
   recheckOwnKey: 'A waiter checks that its own key still exists',

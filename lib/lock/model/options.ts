@@ -10,6 +10,7 @@ const OPTIONS: { readonly [name in Exclude<keyof BackendOptions, 'network'>]: Op
   retry: { kind: 'window', usual: [10, 10] },
   timeout: { kind: 'length', usual: FOREVER },
   onTimeout: { kind: ['give-up', 'ask-again', 'ask-whose'], usual: 'give-up' },
+  lateGrant: { kind: ['wait', 'renew', 'release'], usual: 'wait' },
   holders: { kind: 'some', usual: 1 },
   key: { kind: ['per-client', 'shared', 'per-try'], usual: 'per-client' },
   replicas: { kind: 'some', usual: 1 },

@@ -37,7 +37,7 @@ const paused: LockEvent = { kind: 'paused', who: 'A', from: { $at: 5 }, until: {
 const at = (ms: number): World => ({ ...world, now: { $at: ms } });
 
 test('the registry and the folder are equal', () => {
-  const helpers = ['index.ts', 'latecomer.ts'];
+  const helpers = ['index.ts', 'latecomer.ts', 'watchdog.ts'];
   const files = readdirSync(import.meta.dirname).filter(
     (name) => !name.endsWith('.test.ts') && !helpers.includes(name),
   );

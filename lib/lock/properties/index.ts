@@ -13,6 +13,7 @@ import { atMostHolders, oneHolder } from './one-holder.ts';
 import { onlyOwnerReleases } from './only-owner-releases.ts';
 import { risingTokens } from './rising-tokens.ts';
 import { somebodyFinishes } from './somebody-finishes.ts';
+import { withWatchdog } from './watchdog.ts';
 
 const registry = [
   oneBeliever,
@@ -45,10 +46,11 @@ export function observersOf({ within, latecomer, faults }: Scenario, options: Ba
   const { holders } = options;
   const believers = holders > 1 ? atMostBelievers(holders) : oneBeliever;
   const waiting = nobodyStuck(within ?? 0);
+  const stuck = (latecomer ? withLatecomer(waiting, options, latecomer === 'impatient') : waiting) as Property;
   const fitted = [
     faults.some(({ kind }) => kind === 'evict' || kind === 'break') ? withRemovals(believers) : believers,
     holders > 1 ? atMostHolders(holders) : oneHolder,
-    latecomer ? withLatecomer(waiting, options, latecomer === 'impatient') : waiting,
+    options.lateGrant === 'wait' ? stuck : withWatchdog(stuck, within ?? 0),
   ] as readonly Property[];
   return registry
     .filter(({ id }) => within !== undefined || id !== waiting.id)

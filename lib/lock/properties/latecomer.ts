@@ -90,7 +90,7 @@ function placeOf({ server, key, who }: Entry): string {
   return `${server} ${key} ${who}`;
 }
 
-function usersAfter(users: readonly NodeId[], event: LockEvent): readonly NodeId[] {
+export function usersAfter(users: readonly NodeId[], event: LockEvent): readonly NodeId[] {
   if (event.kind === 'asked') return users.includes(event.who) ? users : [...users, event.who];
   const isDone =
     event.kind === 'finished' ||

@@ -14,6 +14,11 @@ export type BackendOptions = {
    * What the client does after a timeout: give up, ask again, or ask again and check whether it already holds the lock.
    */
   readonly onTimeout: 'give-up' | 'ask-again' | 'ask-whose';
+  /**
+   * The caller's patience is over and an answer is overdue. The caller waits for it; or it leaves, and the library
+   * renews a grant that still arrives (a mistake) or releases it.
+   */
+  readonly lateGrant: 'wait' | 'renew' | 'release';
   /** How many clients may hold the lock at the same time. */
   readonly holders: number;
   /** A request's idempotency key: one for each client, one for all clients, or (a mistake) a new one for a retry. */

@@ -29,6 +29,10 @@ export const commandExamples: { readonly [command: string]: readonly (readonly [
       'A late grant stays in a pool; cure: --option pool=false',
       '--lock sql --option rowLock=advisory-session --patience 5 --property nobody-stuck',
     ],
+    [
+      'A watchdog outlives its caller; cure: --option lateGrant=release',
+      '--lock redis --network 1-1 --renew third --patience 0 --fault delay:1 --property nobody-stuck',
+    ],
     ['A host that loses power', '--lock sql --option crashOf=host --fault crash:1 --property nobody-stuck'],
     [
       'A lock table without expiry, as in Liquibase',
