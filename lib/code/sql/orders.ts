@@ -1,6 +1,6 @@
 // Reads a record. `program` is 0 for the listing as given, and 1 for its first repair.
 import type { SqlSession } from './exercise.ts';
-import type { RecordedMove, SqlEvent, SqlRecord, SqlTable, SqlVerdict } from './record.ts';
+import type { SqlEvent, SqlRecord, SqlTable, SqlVerdict } from './record.ts';
 
 /** `woken` is the other session's waiting statement, if this step lets it finish. */
 export type SqlStep = { readonly sent: SqlEvent; readonly woken: SqlEvent | null };
@@ -19,19 +19,19 @@ export type SqlRun = {
 export function playOrder(record: SqlRecord, program: number, order: readonly SqlSession[]): SqlRun {
   const { events, states } = record;
   const steps: SqlStep[] = [];
-  let state = states[record.starts[program]];
+  let state = states[record.starts[program]!]!;
   for (const session of order) {
-    const move = state.moves.find(([event]) => events[event].session === session);
+    const move = state.moves.find(([event]) => events[event]!.session === session);
     if (!move) break;
     const [event, next, woken] = move;
-    steps.push({ sent: events[event], woken: woken === undefined ? null : events[woken] });
-    state = states[next];
+    steps.push({ sent: events[event]!, woken: woken === undefined ? null : events[woken]! });
+    state = states[next]!;
   }
   return {
     steps,
-    tables: record.tables[state.tables],
-    next: state.moves.map(([event]) => events[event]),
-    verdict: state.verdict === undefined ? null : record.verdicts[state.verdict],
+    tables: record.tables[state.tables]!,
+    next: state.moves.map(([event]) => events[event]!),
+    verdict: state.verdict === undefined ? null : record.verdicts[state.verdict]!,
   };
 }
 
@@ -40,11 +40,11 @@ export type SqlOrder = { readonly order: readonly SqlSession[]; readonly holds: 
 /** Every complete order. A program has a few hundred at most. */
 export function ordersOf(record: SqlRecord, program: number): readonly SqlOrder[] {
   const from = (at: number, order: readonly SqlSession[]): readonly SqlOrder[] => {
-    const { moves, verdict } = record.states[at];
-    if (verdict !== undefined) return [{ order, holds: record.verdicts[verdict].holds }];
-    return moves.flatMap(([event, next]: RecordedMove) => from(next, [...order, record.events[event].session]));
+    const { moves, verdict } = record.states[at]!;
+    if (verdict !== undefined) return [{ order, holds: record.verdicts[verdict]!.holds }];
+    return moves.flatMap(([event, next]) => from(next, [...order, record.events[event]!.session]));
   };
-  return from(record.starts[program], []);
+  return from(record.starts[program]!, []);
 }
 
 export function countOrders(record: SqlRecord, program: number): { readonly all: number; readonly breaking: number } {
