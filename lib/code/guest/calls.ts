@@ -28,6 +28,7 @@ export function guestCalls({ fileName, timedOut }: GuestSettings, partsOf: (host
   let actions: CodeAction[] = [];
   let readsClock = false;
   let fault: Thrown | undefined;
+  let onTurn: (() => void) | undefined;
 
   function lineOf(error: unknown): number | null {
     const { line, stack } = (error ?? {}) as Failure;
@@ -57,6 +58,9 @@ export function guestCalls({ fileName, timedOut }: GuestSettings, partsOf: (host
     fail,
     failOnBug,
     lineOf,
+    onTurn(callback) {
+      onTurn = callback;
+    },
     cancel(number) {
       if (now.waiting.delete(number)) actions.push({ do: 'cancel', number });
     },
@@ -101,6 +105,7 @@ export function guestCalls({ fileName, timedOut }: GuestSettings, partsOf: (host
     if (isFirst)
       processes.set(id, { id, seed: id.charCodeAt(0) * 7919, count: 0, waiting: new Map(), locals: new Map() });
     now = processes.get(id) as Process;
+    onTurn?.();
     if (isFirst) now.withLock = load();
     if (answer === 'call') call(ttl);
     else {

@@ -25,7 +25,12 @@ export type Host = {
   who(): string;
   /** All runs share the stand-ins. This returns a getter for state that each process has for itself. */
   perProcess<T>(make: () => T): () => T;
+  /** Sets the one function that is called at the start of each turn. */
+  onTurn(callback: () => void): void;
 };
+
+/** The interpreter calls back when no callback of a promise is left. It takes the same function each time. */
+export type AfterJobs = (callback: () => void) => void;
 
 /** By name, without `node:`. A module is made when a process first imports it. */
 export type GuestModules = { readonly [name: string]: () => unknown };
@@ -48,6 +53,9 @@ export type GuestNode = {
   /** An emitter keeps its listeners in its property `_events`. */
   readonly EventEmitter: GuestEmitterClass;
   readonly createHash: (algorithm: string) => GuestHash;
+  readonly nextTick: (callback: () => void) => void;
+  /** Freezes an object that all runs use, and all that it leads to. An heir can still override its methods. */
+  readonly shared: <T>(value: T) => T;
   readonly modules: GuestModules;
   readonly sleep: (ms: number) => Promise<unknown>;
 };

@@ -83,7 +83,6 @@ test.each([
   ['const again = () => again() + 1; again();', /^3: This function calls itself/],
   ['await fetch("/");', /^3: ReferenceError: 'fetch' is not defined/],
   ['require("node:fs");', /^3: “node:fs” cannot be imported/],
-  ['globalThis.held = true;', /^3: TypeError/],
   ['Object.prototype.toJSON = () => 1;', /^3: TypeError/],
   ['await redis.setNX(key, id);', /^3: The client has no “setNX”/],
   [`/* ${'x'.repeat(20_000)} */`, /^null: The code is longer than 20,000 characters/],

@@ -12,7 +12,14 @@ import type { Thrown } from '../guest/host.ts';
 import { compile, keepsState } from './compile.ts';
 import { explained } from './errors.ts';
 import { fileName, guest } from './guest.ts';
-import { maxChecksPerTurn, maxJobsPerTurn, maxMegabytes, maxReportLength, maxStackBytes } from './limits.ts';
+import {
+  maxChecksPerTurn,
+  maxJobsPerTurn,
+  maxMegabytes,
+  maxMsPerTurn,
+  maxReportLength,
+  maxStackBytes,
+} from './limits.ts';
 
 export type Interpreter = QuickJSWASMModule;
 
@@ -30,10 +37,10 @@ export type Sandbox = {
 const pagesPerMegabyte = 16;
 
 export function loadInterpreter(wasm: ArrayBuffer | Uint8Array): Promise<Interpreter> {
-  const wasmMemory = new WebAssembly.Memory({
-    initial: 16 * pagesPerMegabyte,
-    maximum: maxMegabytes * pagesPerMegabyte,
-  });
+  // The memory must not grow. If it does during a promise's callback, the binding aborts when the sandbox is closed:
+  // https://github.com/justjake/quickjs-emscripten/issues/240
+  const pages = maxMegabytes * pagesPerMegabyte;
+  const wasmMemory = new WebAssembly.Memory({ initial: pages, maximum: pages });
   return newQuickJSWASMModuleFromVariant(newVariant(variant, { wasmBinary: new Uint8Array(wasm).buffer, wasmMemory }));
 }
 
@@ -44,10 +51,13 @@ export function openSandbox(interpreter: Interpreter, source: string): Sandbox {
   const runtime = scope.manage(interpreter.newRuntime({ maxStackSizeBytes: maxStackBytes }));
   const context = scope.manage(runtime.newContext());
   let checks = 0;
+  let deadline = 0;
   let work = 0;
   runtime.setInterruptHandler(() => {
     work += 20;
     checks += 1;
+    if (checks === 1) deadline = performance.now() + maxMsPerTurn;
+    else if (performance.now() > deadline) checks += maxChecksPerTurn;
     return checks > maxChecksPerTurn;
   });
 
@@ -63,6 +73,27 @@ export function openSandbox(interpreter: Interpreter, source: string): Sandbox {
   };
   const close = (): void => scope.dispose();
 
+  let runTicks: QuickJSHandle | undefined;
+  let hasTicks = false;
+  const afterJobs = context.newFunction('afterJobs', (callback) => {
+    runTicks ??= scope.manage(callback.dup());
+    hasTicks = true;
+  });
+  afterJobs.consume((handle) => context.setProp(context.global, 'afterJobs', handle));
+  /** The callbacks of promises, then those of `process.nextTick`, until neither are left. */
+  const runJobs = (): void => {
+    for (let left = maxJobsPerTurn; left > 0; left -= 1) {
+      const jobs = runtime.executePendingJobs(left);
+      if (jobs.error) throw errorOf(jobs.error);
+      left -= jobs.value;
+      if (left <= 0) break;
+      if (!hasTicks || !runTicks) return;
+      hasTicks = false;
+      resultOf(context.callFunction(runTicks, context.undefined)).dispose();
+    }
+    throw explained(source, { words: 'interrupted', line: null });
+  };
+
   try {
     const file = scope.manage(resultOf(context.evalCode(script, fileName)));
     const setUp = scope.manage(resultOf(context.evalCode(guest, 'fencepost')));
@@ -77,9 +108,7 @@ export function openSandbox(interpreter: Interpreter, source: string): Sandbox {
       work = work + 1;
       const text = context.newString(JSON.stringify(message));
       resultOf(text.consume((handle) => context.callFunction(give, context.undefined, handle))).dispose();
-      const jobs = runtime.executePendingJobs(maxJobsPerTurn);
-      if (jobs.error) throw errorOf(jobs.error);
-      if (runtime.hasPendingJob()) throw explained(source, { words: 'interrupted', line: null });
+      runJobs();
     };
     const report = (): Played => {
       const wasInterrupted = checks > maxChecksPerTurn;

@@ -47,7 +47,8 @@ export function guestDigests(): GuestDigests {
     sha256: digest(primes.slice(0, 8).map(Math.sqrt).map(fraction), false, ([a, b, c, d, e, f, g, h], w) => {
       for (let i = 0; i < 64; i += 1) {
         if (i >= 16) {
-          const [x, y] = [at(w, i - 15), at(w, i - 2)];
+          const x = at(w, i - 15);
+          const y = at(w, i - 2);
           const spread = (left(x, 25) ^ left(x, 14) ^ (x >>> 3)) + (left(y, 15) ^ left(y, 13) ^ (y >>> 10));
           w[i] = (at(w, i - 16) + at(w, i - 7) + spread) | 0;
         }

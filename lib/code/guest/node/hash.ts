@@ -33,7 +33,7 @@ export function guestHash(
         return hash;
       },
       digest(encoding?: string) {
-        const hex = hexOf(name.toLowerCase().replace('-', ''), parts);
+        const hex = hexOf(name.toLowerCase().replace('sha-', 'sha'), parts);
         if (encoding === 'hex') return hex;
         const bytes = buffers().Buffer.from(hex, 'hex');
         return encoding ? bytes.toString(encoding) : bytes;

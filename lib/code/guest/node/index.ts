@@ -1,90 +1,165 @@
-// Stands in for Node: timers, clocks, random values and a few modules.
+// Stands in for Node: its globals, some of its modules, and small packages that locks use. A part is made when it is
+// first needed, once for all runs.
+import type { AfterJobs, GuestModules, GuestNode, Host } from '../host.ts';
+import { guestAssert } from './assert.ts';
+import { guestBluebird } from './bluebird.ts';
 import { guestBuffers } from './buffer.ts';
 import { guestDigests } from './digests.ts';
 import { guestEvents } from './events.ts';
 import { guestHash } from './hash.ts';
+import { guestIsolation } from './isolation.ts';
+import { guestUtil } from './node-util.ts';
+import { guestPackages } from './packages.ts';
+import { guestPaths } from './paths.ts';
+import { guestProcess } from './process.ts';
+import { guestRandom } from './random.ts';
+import { guestSignals } from './signals.ts';
+import { guestTimers } from './timers.ts';
+import { guestWaits } from './waiting.ts';
 
-/** A function from `Host` to `GuestNode`. It sets the globals. */
-export const nodeText = `(host) => {
-const { ask, failOnBug, lineOf, random, read } = host;
-function setTimer(callback, ms, args, repeats) {
-  const line = lineOf(new Error());
-  const timer = { ref: () => timer, unref: () => timer };
-  const arm = () => {
-    timer.number = ask({ do: 'timer', ms: ms >= 1 && ms < 2 ** 31 ? Number(ms) : Number(repeats), line }, () => {
-      if (repeats) arm();
-      Promise.resolve(callback(...args)).catch(failOnBug);
-    });
-  };
-  arm();
-  return timer;
-}
-function clearTimer(timer) {
-  host.cancel(timer?.number);
-}
-const sleep = (ms, value) => new Promise((resolve) => setTimer(resolve, ms, [value], false));
-/** Short, so that a run stays readable. */
-const randomId = () => host.who() + '-' + random().toString(16).slice(2, 6);
-function randomBytes() {
-  const id = randomId();
-  return { toString: () => id };
-}
-const lazy = (make, made) => () => (made ??= make());
-const buffers = lazy(() => (${guestBuffers})(host));
-const createHash = (${guestHash})(host, buffers, lazy(${guestDigests}));
-const EventEmitter = (${guestEvents})();
-const crypto = { randomUUID: randomId, randomBytes, createHash };
-const performance = { now: () => read('monotonic') };
-const modules = {
-  crypto,
-  uuid: { v4: randomId },
-  nanoid: { nanoid: randomId },
-  events: Object.assign(EventEmitter, { EventEmitter }),
-  os: { hostname: () => 'app' },
-  perf_hooks: { performance },
-  'timers/promises': { setTimeout: sleep },
+const allParts = {
+  guestAssert,
+  guestBluebird,
+  guestBuffers,
+  guestDigests,
+  guestEvents,
+  guestHash,
+  guestIsolation,
+  guestPackages,
+  guestPaths,
+  guestProcess,
+  guestRandom,
+  guestSignals,
+  guestTimers,
+  guestUtil,
+  guestWaits,
 };
-class AbortController {
-  #listeners = [];
-  signal = {
-    aborted: false,
-    addEventListener: (_, listener) => void this.#listeners.push(listener),
-    removeEventListener: (_, listener) => void (this.#listeners = this.#listeners.filter((one) => one !== listener)),
-    throwIfAborted() {
-      if (this.aborted) throw this.reason;
-    },
-  };
-  abort(reason = new Error('aborted')) {
-    if (this.signal.aborted) return;
-    Object.assign(this.signal, { aborted: true, reason });
-    for (const listener of this.#listeners) listener();
+
+function guestNode(parts: typeof allParts, host: Host, afterJobs: AfterJobs): GuestNode {
+  Reflect.deleteProperty(globalThis, 'afterJobs');
+  for (const name of ['dispose', 'asyncDispose']) Reflect.set(Symbol, name, Symbol(`Symbol.${name}`));
+  const { shared, moduleOf, install } = parts.guestIsolation(host);
+  function lazy<T>(make: () => T): () => T {
+    let made: T | undefined;
+    return () => (made ??= make());
   }
+  /** A setting that code may change, to no effect. */
+  const setting = (value: number): PropertyDescriptor => ({ get: () => value, set() {} });
+
+  const timers = parts.guestTimers(host, afterJobs);
+  const waits = parts.guestWaits(timers);
+  const emitterClass = parts.guestEvents();
+  const buffers = lazy(() => shared(parts.guestBuffers(host)));
+  const createHash = parts.guestHash(host, buffers, lazy(parts.guestDigests));
+  const signals = lazy(() => shared(parts.guestSignals(timers)));
+  const paths = lazy(parts.guestPaths);
+  const util = lazy(() => parts.guestUtil(timers));
+  const random = lazy(() => parts.guestRandom(host, timers, buffers));
+  const packages = lazy(() => parts.guestPackages(host));
+  const machine = lazy(() => parts.guestProcess(host, timers, emitterClass));
+  const assert = lazy(() => parts.guestAssert(util()));
+  const webCrypto = lazy(() => moduleOf('crypto', random().web));
+  const performance = lazy(() => moduleOf('performance', machine().performance));
+  const addressClass = lazy(() => shared(paths().URL));
+  const process = host.perProcess(() =>
+    Object.assign(Object.create(shared(machine().common)), { env: machine().newEnvironment(), argv: ['node', '/app'] }),
+  );
+  const logs = 'assert debug dir error group groupEnd info log table time timeEnd trace warn'.split(' ');
+  const silent = lazy(() =>
+    shared(Object.fromEntries([...logs.map((name) => [name, () => {}]), ['constructor', Object]])),
+  );
+
+  const makers: { readonly [name: string]: () => object } = {
+    assert: () => {
+      moduleOf('assert', assert().strict);
+      return assert();
+    },
+    buffer: () => ({ Buffer: buffers().Buffer }),
+    crypto: () => ({ ...random().crypto, createHash, webcrypto: webCrypto() }),
+    os: () => machine().os,
+    path: () => paths().path,
+    perf_hooks: () => ({ performance: performance() }),
+    timers: () => ({ ...timers.members, promises: waits.promises }),
+    'timers/promises': () => ({ ...waits.promises }),
+    url: () => ({ URL: addressClass() }),
+    util: () => ({ ...util(), TextEncoder: buffers().TextEncoder, TextDecoder: buffers().TextDecoder }),
+    '@paralleldrive/cuid2': () => random().cuid2,
+    bluebird: () => parts.guestBluebird(timers, util()),
+    cuid: () => random().cuid,
+    debug: () => packages().debug,
+    delay: () => waits.delay,
+    lodash: () => packages().lodash,
+    ms: () => packages().ms,
+    nanoid: () => random().nanoid,
+    ulid: () => random().ulid,
+    uuid: () => random().uuid,
+  };
+  const made = Object.fromEntries(
+    Object.entries(makers).map(([name, make]) => [name, lazy(() => moduleOf(name, make()))]),
+  );
+  const member = (module: string, name: string) => () => Reflect.get(made[module]?.() ?? {}, name);
+  const modules: GuestModules = {
+    ...made,
+    events: () => emitterClass,
+    process,
+    'assert/strict': member('assert', 'strict'),
+    'uuid/v1': member('uuid', 'v1'),
+    'uuid/v4': member('uuid', 'v4'),
+    'node-uuid': () => made.uuid?.(),
+    'lodash-es': () => made.lodash?.(),
+  };
+
+  const promisified = Symbol.for('nodejs.util.promisify.custom');
+  Reflect.set(timers.members.setTimeout, promisified, waits.promises.setTimeout);
+  Reflect.set(timers.members.setImmediate, promisified, waits.promises.setImmediate);
+  Math.random = host.random;
+  Object.defineProperty(Error, 'stackTraceLimit', setting(10));
+  Reflect.set(Error, 'captureStackTrace', (error: Error) => {
+    Object.defineProperty(error, 'stack', { value: new Error().stack, writable: true, configurable: true });
+  });
+  const now = (): number => host.read('wall');
+  Date.now = now;
+  const date = new Proxy(Date, {
+    construct: (real, args, made) => Reflect.construct(real, args.length > 0 ? args : [now()], made),
+    apply: (real) => String(new real(now())),
+  });
+  Date.prototype.constructor = date;
+  const gettersOf = <T>(part: () => T, names: readonly (keyof T)[]): object =>
+    Object.fromEntries(names.map((name) => [name, () => part()[name]]));
+  install(
+    {
+      ...timers.members,
+      Date: date,
+      queueMicrotask: (callback: () => void) => void Promise.resolve().then(callback).catch(host.failOnBug),
+      structuredClone: (value: unknown) => packages().structuredClone(value),
+    },
+    {
+      ...gettersOf(buffers, ['Buffer', 'TextEncoder', 'TextDecoder']),
+      ...gettersOf(signals, ['AbortController', 'AbortSignal', 'DOMException', 'Event', 'EventTarget']),
+      console: host.perProcess(() => Object.create(silent())),
+      crypto: webCrypto,
+      performance,
+      process,
+      URL: addressClass,
+    },
+  );
+  Object.defineProperty(emitterClass, 'defaultMaxListeners', setting(10));
+  moduleOf(
+    'events',
+    Object.assign(emitterClass, { EventEmitter: emitterClass, once: waits.once, setMaxListeners() {} }),
+  );
+  shared(timers);
+  return {
+    modules,
+    shared,
+    createHash,
+    nextTick: timers.nextTick,
+    EventEmitter: emitterClass,
+    sleep: shared(waits.promises).setTimeout,
+  };
 }
-const RealDate = Date;
-Math.random = random;
-Object.assign(globalThis, {
-  Date: class extends RealDate {
-    constructor(...args) {
-      super(...(args.length > 0 ? args : [read('wall')]));
-    }
-    static now = () => read('wall');
-  },
-  setTimeout: (callback, ms, ...args) => setTimer(callback, ms, args, false),
-  setInterval: (callback, ms, ...args) => setTimer(callback, ms, args, true),
-  setImmediate: (callback, ...args) => setTimer(callback, 0, args, false),
-  clearTimeout: clearTimer,
-  clearInterval: clearTimer,
-  clearImmediate: clearTimer,
-  queueMicrotask: (callback) => void Promise.resolve().then(callback),
-  console: new Proxy({}, { get: () => () => {} }),
-  process: { env: {}, pid: 1 },
-  AbortController,
-  crypto,
-  performance,
-});
-// All runs share these objects, so none may leave anything in them.
-Object.freeze(globalThis);
-Object.preventExtensions(Object.prototype);
-Object.preventExtensions(Array.prototype);
-return { sleep, createHash, EventEmitter, modules: Object.fromEntries(Object.entries(modules).map(([name, one]) => [name, () => one])) };
-}`;
+
+const partsText = Object.entries(allParts).map(([name, part]) => `${name}: ${part}`);
+
+/** A function from `Host` to `GuestNode`. It sets the globals. The interpreter has put `afterJobs` among them. */
+export const nodeText = `(host) => (${guestNode})({ ${partsText} }, host, afterJobs)`;
