@@ -2,15 +2,17 @@
 
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { exercises } from '#content/exercises/index.ts';
 import { cases } from '#content/mock-cases.ts';
+import { allExercises, exerciseById } from '#content/puzzles/exercises.ts';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { openSite, type Site } from '#lib/node/server/fresh-site.fixture.ts';
 import { storeAttempt } from '#lib/node/server/practice/attempts.ts';
+import { nextMockCode } from '#lib/node/server/practice/mock-code.ts';
 import { allCases, caseByKey, nextMock } from '#lib/node/server/practice/mocks.ts';
 import { viewerOrGuest } from '#lib/node/server/session/viewer.ts';
 import { saversFor } from '#lib/node/server/sync/work.ts';
 import { findMock, findMockBefore, listScores } from '#lib/node/store/attempts.ts';
+import { exerciseKindOf } from '#lib/practice/code/kinds.ts';
 import { emptyBlanks } from '#lib/practice/template/template.ts';
 import { saveAnswer } from './interview-actions.ts';
 import { askInterviewer, saveMockDesign } from './mock-actions.ts';
@@ -117,8 +119,8 @@ async function mockAtAttack() {
 }
 
 test('a mock ends with an exercise that is not passed, and keeps its first review and the attack’s result', async () => {
-  const open = exercises.findLast(({ review }) => review).id;
-  for (const { id } of exercises)
+  const open = allExercises.at(-1).id;
+  for (const { id } of allExercises)
     if (id !== open) await saversFor(randomUUID(), Date.now(), false)['code-pass']({ exercise: id });
   const { read, press } = await mockAtAttack();
   expect(await press({ kind: 'pass-code' })).toBe('bad-input');
@@ -129,6 +131,17 @@ test('a mock ends with an exercise that is not passed, and keeps its first revie
   await press({ kind: 'finish' });
   const code = { exercise: open, outcome: 'missed', isPassed: true };
   expect(await read()).toMatchObject({ stage: 'end', mock: { hasHeld: true, code } });
+});
+
+test.each([
+  ['sql', ['booking', 'transfer', 'hotel-stay', 'flash-sale', 'payments', 'cron']],
+  ['redis', ['redis-lock', 'long-job', 'leader', 'file', 'cache-stampede', 'rate-limit']],
+])('a mock ends with a review of %s code after %j', async (kind, questions) => {
+  const user = (await viewerOrGuest()).id;
+  for (const question of questions) {
+    const code = await nextMockCode(user, question, Date.now());
+    expect(exerciseKindOf(exerciseById(code.exercise)), question).toBe(kind);
+  }
 });
 
 test('a design that was left broken stays so after the exercise is skipped', async () => {

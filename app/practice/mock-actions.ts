@@ -50,7 +50,7 @@ const design = z
 const runDesign = action(
   design,
   async (viewer, { hidden, inquiries, ...answer }) => {
-    const code = await nextMockCode(viewer.id, Date.now());
+    const code = await nextMockCode(viewer.id, hidden.questionId, Date.now());
     const mock = { ...mockOf(hidden, inquiries, answer), ...(code && { code }) };
     const id = await startInterview(viewer.id, { ...answer, mock }, Date.now());
     return { kind: 'saved', href: `/practice/mock/${id}` } as const;

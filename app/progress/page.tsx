@@ -11,7 +11,7 @@ import { Fixes } from '#components/progress/fixes.tsx';
 import { type Surprise, Surprises } from '#components/progress/surprises.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
-import { exercises } from '#content/exercises/index.ts';
+import { allExercises } from '#content/puzzles/exercises.ts';
 import { breakPuzzles, repairPuzzles } from '#content/puzzles/index.ts';
 import { scenarioById } from '#content/scenarios/index.ts';
 import { defaultDepth, depthNames } from '#lib/cards/depth.ts';
@@ -137,7 +137,7 @@ export default async function ProgressPage() {
       )}
       <p className="mt-10">
         <Link href="/practice/puzzles">Puzzles</Link> solved. Break it: {solved(breakPuzzles, isWon)}. Fix it:{' '}
-        {solved(repairPuzzles, isWon)}. Find the bug: {solved(exercises, isPassed)}.
+        {solved(repairPuzzles, isWon)}. Find the bug: {solved(allExercises, isPassed)}.
       </p>
     </article>
   );

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Goal } from '#lib/code/question.ts';
 import { oneOfEach, slowUnless } from '#lib/testing/sweep.fixture.ts';
-import { exerciseById, exercises, starterSource } from './index.ts';
+import { exercises, starterSource } from './index.ts';
 import { usualLock } from './pieces.ts';
 import { linesOf, programOf } from './program.ts';
 import { hasBug, verdictOf, violationOf } from './verdict.fixture.ts';
@@ -25,8 +25,6 @@ const uselessPrograms = {
 };
 
 test('there are ten, of which two are right and the last is empty', () => {
-  expect(exercises.map(({ id }) => exerciseById(id))).toEqual(exercises);
-  expect(exerciseById('constructor')).toBeUndefined();
   expect(exercises.map(({ review }) => (review ? review.lines.length > 0 : null))).toEqual([
     true,
     true,

@@ -1,4 +1,4 @@
-// The exercises of "Find the bug in this lock", in the order in which the learner meets them.
+// The exercises on a Redis lock, in the order in which the learner meets them.
 import type { Exercise } from '#lib/code/exercise.ts';
 import { cacheRebuild } from './cache-rebuild.ts';
 import { emailDigest } from './email-digest.ts';
@@ -25,8 +25,6 @@ export const exercises: readonly Exercise[] = [
   videoEncoder,
   fromScratch,
 ];
-
-export const exerciseById = (id: string): Exercise | undefined => exercises.find((exercise) => exercise.id === id);
 
 /** What the page for the learner's own lock opens with. */
 export const starterSource: string = programOf({

@@ -1,7 +1,7 @@
 // The one list of puzzles: break it, fix it and find the bug. It never searches: the server renders a lesson again when
 // a new reader saves something, and a search would delay all other requests.
 import type { ListedPuzzle, PuzzlePlace } from '#lib/puzzles/listed.ts';
-import { exerciseById } from '../exercises/index.ts';
+import { exerciseById } from './exercises.ts';
 import { breakPuzzleById, repairPuzzleById } from './index.ts';
 import { puzzleOrder } from './order.ts';
 

@@ -8,11 +8,16 @@ export const puzzleGroups: readonly { readonly title: string; readonly ids: read
       'paused-holder',
       'careful-holder',
       'locked-seat',
+      'wallet-payment',
       'ticket-sale',
       'dead-holder',
       'fix-dead-holder',
       'invoice-run',
     ],
+  },
+  {
+    title: 'In the database',
+    ids: ['flash-sale', 'concert-seat', 'export-queue', 'meeting-room', 'wallet-transfer', 'on-call'],
   },
   {
     title: 'Late writes and late releases',

@@ -5,7 +5,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { compile, moves, natural, propertyById, replay, run } from '#lib/lock/index.ts';
 import { puzzlesOfLesson } from '#lib/node/course/lesson-puzzles.ts';
 import { movesToBreak, parOf, verdictOn } from '#lib/puzzles/judgement.ts';
-import { exercises } from '../exercises/index.ts';
+import { allExercises, exerciseById } from './exercises.ts';
 import { breakPuzzles, repairPuzzles } from './index.ts';
 import { allPuzzles, puzzlePlaceOf } from './list.ts';
 
@@ -26,7 +26,9 @@ test('every puzzle belongs to an existing lesson, and is listed at its end', () 
 
 test('the list has every puzzle once, a fix after the break that it repairs, and each leads to the next', () => {
   const ids = allPuzzles.map(({ id }) => id);
-  expect(ids.toSorted()).toEqual([...breakPuzzles, ...repairPuzzles, ...exercises].map(({ id }) => id).sort());
+  expect(ids.toSorted()).toEqual([...breakPuzzles, ...repairPuzzles, ...allExercises].map(({ id }) => id).sort());
+  expect(allExercises.map(({ id }) => exerciseById(id))).toEqual(allExercises);
+  expect(exerciseById('constructor')).toBeUndefined();
   for (const { id } of repairPuzzles) expect(ids.indexOf(id), id).toBeGreaterThan(ids.indexOf(id.replace('fix-', '')));
   expect(ids.map((id) => puzzlePlaceOf(id).nextHref)).toEqual([...allPuzzles.slice(1).map(({ href }) => href), null]);
 });

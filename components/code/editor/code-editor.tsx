@@ -1,5 +1,6 @@
 // A field for code. It is a plain textarea until CodeMirror arrives, which takes over its text, caret and focus.
 import { type ReactNode, useEffect, useEffectEvent, useLayoutEffect, useRef, useState } from 'react';
+import { changedLines, changedSpan } from '../listing/changes.ts';
 import type { Editor, Marks } from './codemirror.ts';
 import { useCodeMirror } from './use-codemirror.ts';
 
@@ -17,19 +18,9 @@ type Props = {
 const label = 'Code';
 
 function marksOf(source: string, original: string | undefined, faultLine: number | null): Marks {
-  const known = new Set(['', ...(original ?? source).split('\n').map((line) => line.trim())]);
   const marks = new Map<number, 'changed' | 'fault'>();
-  for (const [at, line] of source.split('\n').entries()) if (!known.has(line.trim())) marks.set(at + 1, 'changed');
+  for (const line of changedLines(source, original ?? source)) marks.set(line, 'changed');
   return faultLine === null ? marks : marks.set(faultLine, 'fault');
-}
-
-/** The first and the last line that differ, from 1. Unlike the marks, it finds lines that were moved or deleted. */
-function changedSpan(source: string, original: string): readonly [number, number] {
-  const now = source.split('\n');
-  const was = original.split('\n');
-  const first = now.findIndex((line, at) => line !== was[at]) + 1;
-  const last = now.findLastIndex((line, at) => line !== was[at + was.length - now.length]) + 1;
-  return [first, Math.max(first, last)];
 }
 
 export function CodeEditor({ source, onChange, original, isPicked, faultLine }: Props): ReactNode {

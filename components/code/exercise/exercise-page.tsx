@@ -3,8 +3,9 @@
 import type { ReactNode } from 'react';
 import { StepEnd } from '#components/plan/step-end.tsx';
 import { NextPuzzleButton, PuzzleFrame } from '#components/puzzles/puzzle-frame.tsx';
+import type { ShownExercise } from '#lib/node/course/code/shown-exercise.ts';
 import type { PuzzlePlace } from '#lib/puzzles/listed.ts';
-import { ExercisePlay, type ShownExercise } from './exercise-play.tsx';
+import { ExercisePlay } from './exercise-play.tsx';
 
 export function ExercisePage({ exercise, place }: { exercise: ShownExercise; place: PuzzlePlace }): ReactNode {
   const onward = (isPassed: boolean): ReactNode =>

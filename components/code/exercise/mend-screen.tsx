@@ -28,7 +28,7 @@ export function MendScreen({ exercise, source, attack, isOpening, onAttack, onRu
     attack.stop();
     source.load(text);
   }
-  const choice = <RepairChoice exercise={exercise} source={source} onLoad={load} />;
+  const choice = <RepairChoice exercise={exercise} chosen={source.text} typed={source} onChoose={load} />;
   const demand = (shown: string): ReactNode => (
     <p className={`mt-2 max-w-[46rem] text-muted max-sm:text-sm ${shown}`}>
       <InlineCode text={task} />

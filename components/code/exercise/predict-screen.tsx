@@ -13,17 +13,19 @@ import type { Lines } from '../listing/tokens.ts';
 import { isContradictory, reviewVerdictOf } from './review-verdict.ts';
 
 type Props = {
-  readonly exercise: Exercise & { readonly lines: Lines };
+  readonly exercise: Pick<Exercise, 'id' | 'lesson'> & { readonly lines: Lines };
   readonly review: CodeReview;
   readonly line: number | null;
   /** The option that was checked. */
   readonly checked: number | undefined;
+  readonly nextLabel: string;
   readonly onBack: () => void;
   readonly onCheck: (option: number) => void;
   readonly onNext: () => void;
 };
 
-export function PredictScreen({ exercise, review, line, checked, onBack, onCheck, onNext }: Props): ReactNode {
+export function PredictScreen(props: Props): ReactNode {
+  const { exercise, review, line, checked, nextLabel, onBack, onCheck, onNext } = props;
   const [chosen, setChosen] = useState<number>();
   const option = checked ?? chosen;
   const isChecked = checked !== undefined;
@@ -79,7 +81,7 @@ export function PredictScreen({ exercise, review, line, checked, onBack, onCheck
           onClick={(event) => isChecked && event.detail > 1 && event.preventDefault()}
           className={`${mainButtonClass} min-w-40`}
         >
-          {isChecked ? 'See the attack' : option === undefined ? 'Pick an answer' : 'Check'}
+          {isChecked ? nextLabel : option === undefined ? 'Pick an answer' : 'Check'}
         </Button>
         {!isChecked && (
           <Button variant="plain" onClick={onBack}>

@@ -1,11 +1,17 @@
-// Whole programs that load into the editor, so that an exercise can be finished without typing.
+// Whole programs to choose from, so that an exercise can be finished without typing.
 import { Fragment, type ReactNode } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import type { Exercise } from '#lib/code/exercise.ts';
 import { shownOrder } from '#lib/quiz/quiz.ts';
 import type { EditorText } from '../editor/use-source.ts';
 
-type Props = { readonly exercise: Exercise; readonly source: EditorText; readonly onLoad: (text: string) => void };
+type Props = {
+  readonly exercise: Pick<Exercise, 'id' | 'repairs' | 'source'>;
+  readonly chosen: string;
+  /** What the learner has typed, where there is an editor. */
+  readonly typed?: Pick<EditorText, 'own' | 'edit'>;
+  readonly onChoose: (text: string) => void;
+};
 
 /** Below a desktop's width they are tiles in two columns, which leaves room for the code. */
 const choiceClass =
@@ -13,14 +19,15 @@ const choiceClass =
   'max-lg:rounded-[3px] max-lg:border max-lg:py-1 max-lg:text-sm/[1.125rem] max-lg:has-checked:border-accent max-lg:has-checked:bg-accent-soft ' +
   'max-lg:has-checked:shadow-[inset_3px_0_var(--accent)] max-lg:has-focus-visible:outline-2 max-lg:forced-colors:has-checked:outline-2';
 
-export function RepairChoice({ exercise: { id, repairs, source: given }, source, onLoad }: Props): ReactNode {
+export function RepairChoice({ exercise: { id, repairs, source: given }, chosen, typed, onChoose }: Props): ReactNode {
+  const { own = null, edit = null } = typed ?? {};
   const choice = (label: string, text: string): ReactNode => (
     <label className={choiceClass}>
       <input
         type="radio"
         name="repair"
-        checked={text === source.text}
-        onChange={() => onLoad(text)}
+        checked={text === chosen}
+        onChange={() => onChoose(text)}
         className="shrink-0 accent-accent max-lg:absolute max-lg:inset-0 max-lg:size-full max-lg:opacity-0 lg:size-4"
       />
       <span>
@@ -38,8 +45,8 @@ export function RepairChoice({ exercise: { id, repairs, source: given }, source,
       ))}
       {/* One place for all three, so that the editor does not move at the first key. */}
       <div className="flex max-lg:gap-1">
-        {source.own === null ? choice('No change', given) : choice('Your own code', source.own)}
-        {source.edit !== null && choice('Your edit', source.edit)}
+        {own === null ? choice('No change', given) : choice('Your own code', own)}
+        {edit !== null && choice('Your edit', edit)}
       </div>
     </fieldset>
   );

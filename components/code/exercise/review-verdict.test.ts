@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { exerciseById } from '#content/exercises/index.ts';
+import { exerciseById } from '#content/puzzles/exercises.ts';
 import { reviewVerdictOf } from './review-verdict.ts';
 
 const bug = 0;

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { exercises } from '#content/exercises/index.ts';
+import { sqlExercises } from '#content/exercises/sql/index.ts';
 import { opening, stageAt } from './use-stage.ts';
 
 test.each([
@@ -8,6 +9,14 @@ test.each([
   ['#predict-999', opening],
   ['#attack', { name: 'mend' }],
   ['#main', opening],
+  ['#orders-1', opening],
 ])('the address %s opens %j', (hash, stage) => {
   expect(stageAt(hash, exercises[0]!)).toEqual(stage);
+});
+
+test('the address of an SQL exercise names a program only if it has that one', () => {
+  const [exercise] = sqlExercises;
+  const last = exercise.repairs.length;
+  expect(stageAt(`#orders-${last}`, exercise)).toMatchObject({ name: 'result', program: last });
+  expect(stageAt(`#orders-${last + 1}`, exercise)).toEqual(opening);
 });

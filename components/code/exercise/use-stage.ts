@@ -1,28 +1,33 @@
 // The screen that an exercise is on. On its own page the address names it, so that Back and a reload find it again.
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { Exercise } from '#lib/code/exercise.ts';
+import { type AnyExercise, exerciseKindOf } from '#lib/practice/code/kinds.ts';
 
 export type ExerciseStage =
   | { readonly name: 'pick'; readonly line: number | null }
   /** It has an `option` once the prediction is checked. */
   | { readonly name: 'predict'; readonly line: number | null; readonly option?: number }
   | { readonly name: 'mend' }
-  | { readonly name: 'result'; readonly source: string };
+  /** `program` is that of an SQL exercise whose orders were all tried: 0 as given, and 1 for the first repair. */
+  | { readonly name: 'result'; readonly source: string; readonly program?: number };
 
 export const opening: ExerciseStage = { name: 'pick', line: null };
 
 function hashOf(stage: ExerciseStage, given: string): string {
   if (stage.name === 'pick') return '';
   if (stage.name === 'mend') return '#mend';
+  if (stage.name === 'result' && stage.program !== undefined) return `#orders-${stage.program}`;
   if (stage.name === 'result') return stage.source === given ? '#run' : '#attack';
   return `#predict-${stage.line ?? 0}${stage.option === undefined ? '' : `-${stage.option}`}`;
 }
 
 /** The address does not hold the learner's code, so an attack on it opens the editor. */
-export function stageAt(hash: string, { source, review }: Pick<Exercise, 'source' | 'review'>): ExerciseStage {
+export function stageAt(hash: string, exercise: AnyExercise): ExerciseStage {
+  const { source, review, repairs } = exercise;
   if (!review) return opening;
   if (hash === '#mend' || hash === '#attack') return { name: 'mend' };
   if (hash === '#run') return { name: 'result', source };
+  const program = Number(hash.match(/^#orders-(\d)$/)?.[1]);
+  if (exerciseKindOf(exercise) === 'sql' && program <= repairs.length) return { name: 'result', source, program };
   const [, number, option] = hash.match(/^#predict-(\d+)(?:-(\d))?$/) ?? [];
   if (!number || Number(number) > source.trimEnd().split('\n').length) return opening;
   const isChecked = option !== undefined && Number(option) < review.options.length;
@@ -30,7 +35,7 @@ export function stageAt(hash: string, { source, review }: Pick<Exercise, 'source
 }
 
 export function useStage(
-  exercise: Exercise,
+  exercise: AnyExercise,
   first: ExerciseStage,
   usesAddress: boolean,
 ): readonly [ExerciseStage, (next: ExerciseStage) => void] {

@@ -3,9 +3,10 @@ import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { ClientShape, ClientSign, ink, soft } from '#components/story/shapes.tsx';
 import type { Cursor, Frame } from '#lib/code/question.ts';
 import { type LineMark, Listing, listingClass } from '../listing/listing.tsx';
+import { ScrollBox, scrollToLines } from '../listing/scroll-box.tsx';
 import type { Lines } from '../listing/tokens.ts';
 
-type Props = { readonly lines: Lines; readonly frame: Frame | undefined };
+type Props = { readonly lines: Lines; readonly frame: Pick<Frame, 'words' | 'cursors'> | undefined };
 
 function placeOf({ state, line }: Cursor): string {
   if (line === null) return state === 'running' ? 'idle' : state;
@@ -31,23 +32,6 @@ function markOf(here: readonly Cursor[]): LineMark | null {
   };
 }
 
-/** About a line, so that a marked line is not at the edge of the box. */
-const marginPx = 24;
-
-/** Shows the lines of all clients if they fit, and otherwise the first one. */
-function scrollToLines(box: HTMLElement, lines: readonly number[]): void {
-  const rows = lines.flatMap((line) => box.querySelector<HTMLElement>(`[data-line="${line}"]`) ?? []);
-  const spanOf = (some: readonly HTMLElement[]): readonly [number, number] => [
-    Math.min(...some.map((row) => row.offsetTop)),
-    Math.max(...some.map((row) => row.offsetTop + row.offsetHeight)),
-  ];
-  if (rows.length === 0) return;
-  const all = spanOf(rows);
-  const [top, bottom] = all[1] - all[0] <= box.clientHeight ? all : spanOf(rows.slice(0, 1));
-  if (top - marginPx < box.scrollTop || bottom + marginPx > box.scrollTop + box.clientHeight)
-    box.scrollTop = (top + bottom - box.clientHeight) / 2;
-}
-
 export function RunningCode({ lines, frame }: Props): ReactNode {
   const cursors = frame?.cursors ?? [];
   const box = useRef<HTMLElement>(null);
@@ -66,15 +50,13 @@ export function RunningCode({ lines, frame }: Props): ReactNode {
           </li>
         ))}
       </ul>
-      <section
+      <ScrollBox
         ref={box}
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: a scroll container must be reachable by keyboard
-        tabIndex={0}
         aria-label="Code"
-        className={`${listingClass} relative grow overflow-y-auto border-y border-line py-1 -outline-offset-2 max-lg:h-0 sm:max-lg:min-h-72 lg:max-h-[max(20rem,100svh-17rem)]`}
+        className={`${listingClass} grow border-y border-line py-1 max-lg:h-0 sm:max-lg:min-h-72 lg:max-h-[max(20rem,100svh-17rem)]`}
       >
         <Listing lines={lines} markOf={(line) => markOf(cursors.filter((cursor) => cursor.line === line))} />
-      </section>
+      </ScrollBox>
     </div>
   );
 }

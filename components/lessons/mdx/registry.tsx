@@ -14,6 +14,7 @@ import { FirstTry, type TryWay } from './first-try.tsx';
 import { SectionHead, Subheading } from './headings.tsx';
 import { Aside, DontSay, SayThis, SimpleLine, TakenApart } from './lines.tsx';
 import { OnScreens, type ScreenSpan } from './on-screens.tsx';
+import { Orders } from './orders.tsx';
 import { textElements } from './text-elements.tsx';
 
 type LessonParts = Exercises & {
@@ -63,6 +64,7 @@ export function registry(parts: LessonParts): Record<string, ComponentType<never
     Claim,
     Demo: (props: DemoProps) => <Demo {...props} lesson={parts.slug} nth={nthOf(props.id, props.predict)} />,
     Diagram: ({ id }: { id: string }) => <Figure figure={lessonFigure(id)} />,
+    Orders,
     Cite: ({ of }: { of: string }) => <Cite {...lookUp(of)} />,
     CiteNotes: ({ of }: { of: string }) => <CiteNotes cited={of.split(' ').map(lookUp)} />,
     Card: ({ id }: { id: string }) => {

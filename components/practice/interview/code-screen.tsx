@@ -2,9 +2,9 @@
 // The exercise at the end of a mock. Its screens are fetched when the mock gets here.
 import dynamic from 'next/dynamic';
 import type { ReactNode } from 'react';
-import type { ShownExercise } from '#components/code/exercise/exercise-play.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { MainButton } from '#components/ui/screen.tsx';
+import type { ShownExercise } from '#lib/node/course/code/shown-exercise.ts';
 import type { ReviewAnswer } from '#lib/practice/code/result.ts';
 import { reviewOutcomeOf } from '#lib/practice/mock/code-review.ts';
 import type { LiveInterview } from './use-interview.ts';

@@ -1,11 +1,11 @@
 'use client';
 // Shows the screen for the stage that a saved interview has reached.
 import { type ReactNode, useEffect, useState } from 'react';
-import type { ShownExercise } from '#components/code/exercise/exercise-play.tsx';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
 import { Actions, MainButton, MainLink } from '#components/ui/screen.tsx';
 import { showProgress, showStage, useEvening } from '#lib/browser/evening.ts';
+import type { ShownExercise } from '#lib/node/course/code/shown-exercise.ts';
 import { currentStep } from '#lib/plan/shown.ts';
 import type { AttackResult } from '#lib/practice/attack/result.ts';
 import { type InterviewStage, progressOf } from '#lib/practice/interview/interview.ts';

@@ -118,7 +118,7 @@ test('a learner on a phone follows a plan of twelve evenings, misses some, and e
   await page.goBack();
   await byThumb(page, page.getByRole('link', { name: 'How ready am I?' }));
   await expect(page.getByRole('heading', { name: 'You can answer 1 of 10 questions' })).toBeVisible();
-  await expect(page.getByText(/Find the bug: 0 of 10/)).toBeVisible();
+  await expect(page.getByText(/Find the bug: 0 of 17/)).toBeVisible();
 
   await comeBack(page, at(13, 8));
   await expect(title(page)).toHaveText(/^This morning/);

@@ -1,7 +1,7 @@
 // Reviews the code of an exercise, on its own page or at the end of a mock.
 import { expect, type Locator, type Page } from '@playwright/test';
-import { exercises } from '#content/exercises/index.ts';
-import type { Exercise } from '#lib/code/exercise.ts';
+import { allExercises } from '#content/puzzles/exercises.ts';
+import type { AnyExercise } from '#lib/practice/code/kinds.ts';
 import { byThumb, type Hand } from '../hands.ts';
 import { hydrated } from '../scripts.ts';
 
@@ -10,18 +10,18 @@ const pick = (page: Page, press: Hand, radio: Locator): Promise<void> =>
   press === byThumb ? byThumb(page, radio) : radio.press(' ');
 
 /** Predicts what breaks, after the right line or after “Nothing is wrong”. Ends when the attack shows. */
-export async function reviewCode(page: Page, press: Hand, findsLine: boolean): Promise<Exercise> {
+export async function reviewCode(page: Page, press: Hand, findsLine: boolean): Promise<AnyExercise> {
   const button = (name: RegExp): Locator => page.getByRole('button', { name });
   await hydrated(button(/^Nothing is wrong/));
   const title = await page.getByRole('heading', { level: 1 }).innerText();
-  const exercise = exercises.find((one) => one.title === title)!;
+  const exercise = allExercises.find((one) => one.title === title)!;
   const { lines, options } = exercise.review!;
   const line = findsLine ? lines[0] : undefined;
   if (line) await pick(page, press, page.locator(`input[name=line][value="${line}"]`));
   await press(page, button(line ? /^Line \d+ is wrong/ : /^Nothing is wrong/));
   await pick(page, press, page.getByRole('radio', { name: options.find(({ isRight }) => isRight)!.text }));
   await press(page, button(/^Check/));
-  await press(page, button(/^See the attack/));
+  await press(page, button(/^(See the attack|Pick the order)/));
   await expect(page.getByRole('heading', { level: 1 })).not.toHaveText(/^(What breaks|The attack)/, {
     timeout: 30_000,
   });

@@ -34,6 +34,7 @@ import {
   type LessonClaim,
   noAttributes,
   optionSchema,
+  ordersSchema,
   quizFault,
   quizSchema,
   waySchema,
@@ -153,6 +154,7 @@ function read(name: string, text: string): Lesson {
     elements(tree, element).map((node) => checked(schema, attributes(node), where(node)));
   const demos = every('Demo', demoSchema);
   every('Depth', depthSchema);
+  every('Orders', ordersSchema);
   checkChapterElements(tree, where);
   return {
     ...front,

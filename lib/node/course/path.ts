@@ -1,6 +1,7 @@
 // The path of content/path.ts with the course's minutes and levels, and the lessons for a reader without a plan.
-import { exerciseById } from '#content/exercises/index.ts';
+
 import { chapters, essentialChapters, extras, mainLessons, mostAsked, type PathExtra } from '#content/path.ts';
+import { exerciseById } from '#content/puzzles/exercises.ts';
 import {
   type AtDepth,
   type Extra,

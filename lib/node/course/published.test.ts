@@ -4,8 +4,8 @@
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { exercises } from '#content/exercises/index.ts';
 import { histories } from '#content/histories.ts';
+import { allExercises } from '#content/puzzles/exercises.ts';
 import { breakPuzzles, repairPuzzles } from '#content/puzzles/index.ts';
 import { retiredPredictions } from '#content/retired-predictions.ts';
 import { scenarios } from '#content/scenarios/index.ts';
@@ -49,7 +49,7 @@ const inCourse = inOrder([
   ...histories.map(({ id }) => `question ${id}`),
   ...allQuestions().map(({ id }) => `practice ${id}`),
   ...readdirSync('content/rubrics').flatMap((name) => idsOfRubric(name.replace('.yaml', ''))),
-  ...exercises.map(({ id }) => `exercise ${id}`),
+  ...allExercises.map(({ id }) => `exercise ${id}`),
   ...scenarios.map(({ id }) => `demo ${id}`),
   ...[...breakPuzzles, ...repairPuzzles].map(({ id }) => `level ${id}`),
 ]);

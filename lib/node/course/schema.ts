@@ -1,7 +1,9 @@
 // What a lesson file may contain. A misspelt field, a card that is too long or an option without an explanation stops
 // the build, with the file and line.
+
 import { z } from 'zod';
 import { lessonDiagrams } from '#content/diagrams/lessons.ts';
+import { sqlExerciseById } from '#content/exercises/sql/index.ts';
 import { sliders } from '#content/sliders/sliders.ts';
 import { type Card, cardKinds, depths } from '#lib/cards/card.ts';
 import { type Quiz, traceAsks } from '#lib/quiz/quiz.ts';
@@ -152,6 +154,11 @@ export const demoSchema = z.strictObject({
 });
 
 export const diagramSchema = z.strictObject({ id: diagramId });
+
+export const ordersSchema = z.strictObject({
+  id: z.string().refine((id) => sqlExerciseById(id) !== undefined, 'no SQL exercise has this id'),
+  ask: z.string().min(1).max(200),
+});
 
 export const waySchema = z.strictObject({ says: z.string().min(1).max(90), holds: z.literal(true).optional() });
 

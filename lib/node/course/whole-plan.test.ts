@@ -2,8 +2,8 @@
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { exerciseById } from '#content/exercises/index.ts';
 import { chapters, essentialChapters, mainLessons, mostAsked } from '#content/path.ts';
+import { exerciseById } from '#content/puzzles/exercises.ts';
 import { depths } from '#lib/cards/card.ts';
 import { isBeyond } from '#lib/cards/depth.ts';
 import { isDue, isNew } from '#lib/cards/schedule/queue.ts';

@@ -1,7 +1,15 @@
 // The exercise at the end of a mock: which one it is, and how its review went.
 import type { CodeReview } from '#lib/code/exercise.ts';
+import type { ExerciseKind } from '../code/kinds.ts';
 import { type ExerciseResult, isRightLine, isRightReview, type ReviewAnswer } from '../code/result.ts';
 import type { MockCode, ReviewOutcome } from '../interview/mock.ts';
+import { type LockId, lockWords } from '../template/template.ts';
+
+/** SQL if the database decides in the case's model answer. A lease and a counter in Redis get a Redis lock. */
+export function kindFitting(lock: LockId): ExerciseKind {
+  const { kind } = lockWords[lock];
+  return kind === 'transaction' || (kind === 'own-check' && lock !== 'atomic-counter') ? 'sql' : 'redis';
+}
 
 export type CodeCandidate = Pick<ExerciseResult, 'exercise' | 'isPassed'> & {
   readonly isReviewed: boolean;

@@ -2,7 +2,7 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { ExercisePage } from '#components/code/exercise/exercise-page.tsx';
-import { exerciseById, exercises } from '#content/exercises/index.ts';
+import { allExercises, exerciseById } from '#content/puzzles/exercises.ts';
 import { puzzlePlaceOf } from '#content/puzzles/list.ts';
 import { shownExercise } from '#lib/node/course/code/shown-exercise.ts';
 
@@ -11,7 +11,7 @@ type Props = { params: Promise<{ id: string }> };
 export const dynamicParams = false;
 
 export function generateStaticParams() {
-  return exercises.map(({ id }) => ({ id }));
+  return allExercises.map(({ id }) => ({ id }));
 }
 
 export async function generateMetadata({ params }: Props): Promise<Metadata> {

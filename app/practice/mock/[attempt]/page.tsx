@@ -3,7 +3,7 @@
 import type { Metadata } from 'next';
 import { notFound } from 'next/navigation';
 import { SpokenInterview } from '#components/practice/interview/interview.tsx';
-import { exerciseById } from '#content/exercises/index.ts';
+import { exerciseById } from '#content/puzzles/exercises.ts';
 import { shownExercise } from '#lib/node/course/code/shown-exercise.ts';
 import { answerFigure } from '#lib/node/course/diagrams/drawings.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';

@@ -21,7 +21,7 @@ const pages: readonly (readonly [href: string, title: string, text: string])[] =
   ['/use-cases', 'Six use cases', 'race weak answer strong answer incident'],
   ['/practice', 'Practise the answer', 'template interview practice speak aloud follow-up attack'],
   ['/practice/mock', 'Mock interview', 'mock rehearse clarify ask facts level report'],
-  ['/practice/puzzles', 'Puzzles', 'break it fix it find the bug repair code review javascript redis'],
+  ['/practice/puzzles', 'Puzzles', 'break it fix it find the bug repair code review javascript redis sql postgresql'],
   ['/practice/code/own', 'Check your own lock', 'code paste attack editor ioredis javascript typescript'],
   ['/review', 'Cards', 'review recall cards due today'],
   ['/review/deck', 'Your deck', 'all cards list set aside study ahead filter search'],

@@ -13,6 +13,10 @@ describe('the minutes of a text', () => {
     expect(minutes('<Diagram id="x" />')).toEqual(minutes('<Demo id="x" />'));
   });
 
+  test('count an order of statements with its task, 40 words of its own and 35 seconds', () => {
+    expect(minutes(`<Orders id="x" ask="${words(10)}" />`)[0]).toBeCloseTo(0.25 + 35 / 60);
+  });
+
   test('count a question with its options, the reason of the right one and the time to answer', () => {
     const option = (mark: string): string => `<Option ${mark} why="${words(50)}">${words(25)}</Option>`;
     const quiz = `<Quiz core question="${words(100)}">\n${option('correct')}\n${option('')}\n</Quiz>`;

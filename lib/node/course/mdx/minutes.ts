@@ -20,9 +20,9 @@ const readPerMinute = 200;
 const typedPerMinute = 30;
 const wordsOfFirstTry = 15;
 /** The words that a component adds to the author's: labels, instructions, or a prediction's question and options. */
-const added = { picture: 20, prediction: 35, firstTry: 10 };
-/** On top of reading: choosing an option or grading a card, and following a picture's arrows. */
-const seconds = { decision: 8, picture: 15 };
+const added = { picture: 20, prediction: 35, firstTry: 10, orders: 40 };
+/** On top of reading: choosing an option or grading a card, following a picture's arrows, and ordering statements. */
+const seconds = { decision: 8, picture: 15, orders: 35 };
 
 type Effort = { readonly words: number; readonly seconds: number };
 
@@ -41,7 +41,7 @@ const firstTry: Effort = { words: added.firstTry, seconds: (60 * wordsOfFirstTry
 function effortOf(node: MdxNode): Effort {
   const inside = (node.children ?? []).map(effortOf);
   if (!node.type.startsWith('mdx')) return sumOf([{ words: wordsIn(node.value ?? ''), seconds: 0 }, ...inside]);
-  const { q, a, question, why, predict } = attributes(node);
+  const { q, a, question, why, predict, ask } = attributes(node);
   switch (node.name) {
     case 'Card':
       return decision(q, a);
@@ -59,6 +59,8 @@ function effortOf(node: MdxNode): Effort {
     case 'Demo':
     case 'Diagram':
       return sumOf([picture, ...(predict ? [prediction] : []), ...inside]);
+    case 'Orders':
+      return { words: added.orders + wordsIn(String(ask)), seconds: seconds.orders };
     default:
       return sumOf(inside);
   }

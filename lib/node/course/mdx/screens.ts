@@ -29,6 +29,7 @@ export type LessonScreen = {
 const linesPerScreen = 27;
 const lettersPerLine = 36;
 const linesPerPicture = 15;
+const linesPerOrders = 20;
 
 const decisions: readonly ScreenDecision[] = ['sentence', 'way', 'prediction', 'card', 'question'];
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) => total + one, 0);
@@ -39,6 +40,7 @@ function linesIn(node: MdxNode): number {
   const inside = sum((node.children ?? []).map(linesIn));
   if (node.type === 'code') return (node.value ?? '').split('\n').length * 0.75 + 2.5;
   if (node.name === 'Demo' || node.name === 'Diagram') return linesPerPicture + inside;
+  if (node.name === 'Orders') return linesPerOrders;
   if (node.type === 'text' || node.type === 'inlineCode') return (node.value ?? '').length / lettersPerLine;
   return inside + (['paragraph', 'heading', 'tableRow'].includes(node.type) ? 1.1 : 0);
 }
@@ -49,7 +51,7 @@ function kindsOf(block: MdxNode): readonly BlockKind[] {
   if (node.name === 'CoreEnd' || node.name === 'Break') return [];
   if (node.name === 'Try') return ['sentence', 'way'];
   if (node.name === 'Card') return ['card'];
-  if (node.name === 'Quiz') return ['question'];
+  if (node.name === 'Quiz' || node.name === 'Orders') return ['question'];
   if (node.name === 'Demo') return [attributes(node).predict ? 'prediction' : 'exhibit'];
   if (node.name === 'TakenApart') return ['reply'];
   if (node.name === 'Diagram' || ['code', 'table', 'list'].includes(node.type)) return ['exhibit'];

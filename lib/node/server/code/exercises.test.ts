@@ -1,7 +1,7 @@
 // Reviews, passes and drafts as the outbox sends them, on a real database.
 import { randomUUID } from 'node:crypto';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
-import { exercises } from '#content/exercises/index.ts';
+import { allExercises } from '#content/puzzles/exercises.ts';
 import { maxSourceLength } from '#lib/code/question.ts';
 import { findCodeDraft, listExerciseResults } from '#lib/node/store/exercise-work.ts';
 import { mergeGuest } from '../account/merge-guest.ts';
@@ -24,7 +24,7 @@ const userId = async (): Promise<string> => (await viewerOrGuest()).id;
 const cards = async () =>
   (await site.db.cardState.findMany({ where: { userId: await userId() } })).map(({ cardId }) => cardId);
 
-const reviewed = exercises.filter(({ review }) => review);
+const reviewed = allExercises.filter(({ review }) => review);
 const buggy = reviewed.find(({ review }) => review.lines.length > 0);
 const sound = reviewed.find(({ review }) => review.lines.length === 0);
 const rightReview = ({ id, review: { lines, options } }) => ({
@@ -63,7 +63,7 @@ test('a miss that is sent twice brings its card once', async () => {
 
 test.each([
   ['code-review', { exercise: 'constructor', line: 1, option: 0 }, 'no-such-exercise'],
-  ['code-review', { exercise: exercises.find(({ review }) => !review).id, line: 1, option: 0 }, 'no-such-exercise'],
+  ['code-review', { exercise: allExercises.find(({ review }) => !review).id, line: 1, option: 0 }, 'no-such-exercise'],
   ['code-review', { exercise: buggy.id, line: 1, option: 19 }, 'no-such-exercise'],
   ['code-review', { exercise: buggy.id, line: 0, option: 0 }, 'bad-input'],
   ['code-pass', { exercise: 'own' }, 'no-such-exercise'],

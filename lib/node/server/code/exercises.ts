@@ -2,7 +2,7 @@
 // code, so it takes the page's word for a pass.
 import 'server-only';
 import { z } from 'zod';
-import { exerciseById } from '#content/exercises/index.ts';
+import { exerciseById } from '#content/puzzles/exercises.ts';
 import { maxSourceLength } from '#lib/code/question.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { saveCodeDraft, saveFirstPass, saveFirstReview } from '#lib/node/store/exercise-work.ts';

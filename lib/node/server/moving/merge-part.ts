@@ -1,6 +1,6 @@
 // Merges one part of a data file, without the rows about things that the course no longer has.
 import 'server-only';
-import { exerciseById } from '#content/exercises/index.ts';
+import { exerciseById } from '#content/puzzles/exercises.ts';
 import { breakPuzzleById, repairPuzzleById } from '#content/puzzles/index.ts';
 import { isOwnId } from '#lib/cards/card.ts';
 import { leaveOut } from '#lib/cards/import.ts';

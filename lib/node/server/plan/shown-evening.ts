@@ -1,6 +1,6 @@
 // The texts and links of an evening's steps.
 import 'server-only';
-import { exerciseById } from '#content/exercises/index.ts';
+import { exerciseById } from '#content/puzzles/exercises.ts';
 import { breakPuzzleById } from '#content/puzzles/index.ts';
 import { cardsOf } from '#lib/cards/card.ts';
 import type { Day } from '#lib/day.ts';

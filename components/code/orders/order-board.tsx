@@ -1,0 +1,88 @@
+// Two sessions on one database: what they have sent, the rows, and a button for the next statement of each.
+// It fills the height of its parent, so that the buttons stay in place and the rows stay right above them.
+import { type ReactNode, useEffect, useRef } from 'react';
+import { type SqlExercise, type SqlSession, sqlSessions } from '#lib/code/sql/exercise.ts';
+import type { SqlRun } from '#lib/code/sql/orders.ts';
+import type { SqlEvent } from '#lib/code/sql/record.ts';
+import { RowTable } from './row-table.tsx';
+import { SessionSign } from './session-sign.tsx';
+import { StatementLog, sqlClass } from './statement-log.tsx';
+import type { LiveOrder } from './use-order.ts';
+
+export const lastEventOf = ({ steps }: SqlRun, session: SqlSession): SqlEvent | undefined =>
+  steps.flatMap(({ sent, woken }) => (woken ? [sent, woken] : [sent])).findLast((one) => one.session === session);
+
+const hatched = 'bg-[repeating-linear-gradient(135deg,transparent_0_6px,var(--line)_6px_7px)]';
+
+function SessionButton({ order: { run, send }, session }: { order: LiveOrder; session: SqlSession }): ReactNode {
+  const next = run.next.find((one) => one.session === session);
+  const last = lastEventOf(run, session);
+  const isWaiting = last?.kind === 'waits';
+  const ending = last?.answer === 'error' ? 'has failed' : `returned “${last?.answer}”`;
+  const look = next ? 'border-accent bg-accent-soft hover:border-ink active:bg-raised' : 'cursor-default! border-line';
+  return (
+    <button
+      type="button"
+      data-session={session}
+      // It stays a button, so that it keeps the focus.
+      aria-disabled={!next}
+      onClick={() => send(session)}
+      className={`flex min-w-0 touch-manipulation flex-col overflow-hidden rounded-[3px] border px-2 py-1 text-left ${look} ${isWaiting ? hatched : ''}`}
+    >
+      <span className="flex items-center gap-1.5 text-sm font-medium">
+        <SessionSign session={session} /> {next ? 'sends' : isWaiting ? last.result : ending}
+      </span>{' '}
+      {next && <code className={`line-clamp-3 ${sqlClass}`}>{next.sql}</code>}
+    </button>
+  );
+}
+
+export function OrderBoard({ order, calls }: { order: LiveOrder; calls: SqlExercise['calls'] }): ReactNode {
+  const { steps, tables, verdict } = order.run;
+  const foot = useRef<HTMLDivElement>(null);
+  const isOver = verdict !== null;
+  const wasOver = useRef(isOver);
+  // The verdict and the buttons replace each other, so the focus must not be left on what has gone.
+  useEffect(() => {
+    if (wasOver.current !== isOver && (isOver || document.activeElement === document.body))
+      foot.current?.querySelector<HTMLElement>('[data-order], [aria-disabled=false]')?.focus({ preventScroll: true });
+    wasOver.current = isOver;
+  }, [isOver]);
+  return (
+    <div className="flex min-w-0 grow flex-col font-sans">
+      <StatementLog steps={steps}>
+        {sqlSessions.map((session) => (
+          <p key={session} className="mt-1.5 flex items-center gap-1.5 text-[0.8125rem]/[1.125rem] text-muted">
+            <SessionSign session={session} /> runs <code className={sqlClass}>{calls[session]}</code>
+          </p>
+        ))}
+        {steps.length === 0 && (
+          <p className="mt-1.5 text-[0.8125rem]/[1.125rem] text-muted">
+            Press A or B to send its next statement to PostgreSQL, which has default settings.
+          </p>
+        )}
+      </StatementLog>
+      <div className="grid gap-1 border-t border-ink">
+        {tables.map((table, at) => (
+          <RowTable key={table.name} table={table} before={order.before[at]} />
+        ))}
+      </div>
+      <div ref={foot} className="mt-2 grid min-h-22 grid-cols-2 gap-2 sm:min-h-24">
+        {verdict ? (
+          <p
+            tabIndex={-1}
+            data-order={verdict.holds ? 'holds' : 'breaks'}
+            className={`col-span-2 self-start border-l-[3px] pl-3 text-[0.9375rem]/snug outline-none ${verdict.holds ? 'border-line' : 'border-broken'}`}
+          >
+            <b className={`font-semibold ${verdict.holds ? '' : 'text-broken'}`}>
+              {verdict.holds ? 'Nothing broke in this order.' : 'This order breaks it.'}
+            </b>{' '}
+            {verdict.sentence} {verdict.holds && order.show && 'Another order breaks it. Try again, or see it.'}
+          </p>
+        ) : (
+          sqlSessions.map((session) => <SessionButton key={session} order={order} session={session} />)
+        )}
+      </div>
+    </div>
+  );
+}
