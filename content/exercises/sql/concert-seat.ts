@@ -31,9 +31,9 @@ export const concertSeat: SqlExercise = {
   review: {
     lines: wrongLinesOf(source, 'UPDATE seats', sell, issue, tickets),
     options: [
-      { text: 'Both UPDATEs change the seat’s row', isRight: false },
+      { text: 'Both UPDATEs change the row, so both fans get a ticket', isRight: false },
       { text: 'The second UPDATE fails with an error', isRight: false },
-      { text: 'Two fans get a ticket for one seat', isRight: true },
+      { text: 'One UPDATE changes nothing, but its fan gets a ticket', isRight: true },
       { text: 'Nothing breaks', isRight: false },
     ],
     why: 'The second UPDATE changes no row, which is not an error. The code ignores the row count and issues a ticket.',

@@ -31,9 +31,9 @@ export const meetingRoom: SqlExercise = {
   review: {
     lines: wrongLinesOf(source, 'FOR UPDATE', search, bookings),
     options: [
-      { text: 'The two INSERTs deadlock', isRight: false },
-      { text: 'Both get the room at 10', isRight: true },
-      { text: 'Both are told that the room is taken', isRight: false },
+      { text: 'Both lock the free hour, and the INSERTs deadlock', isRight: false },
+      { text: 'Neither SELECT waits, so both insert', isRight: true },
+      { text: 'The second SELECT waits, but misses the new booking', isRight: false },
       { text: 'Nothing breaks', isRight: false },
     ],
     why: 'PostgreSQL locks only the rows that the SELECT finds. A free hour has none, so both sessions go on and insert.',

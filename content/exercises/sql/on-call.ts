@@ -26,11 +26,11 @@ export const onCall: SqlExercise = {
       coalesce(string_agg(name, ' and ') || ' is still on call.', 'Both doctors left, so no doctor is on call.') AS sentence
     FROM doctors WHERE on_call`,
   review: {
-    lines: wrongLinesOf(source, 'REPEATABLE READ', snapshot, read),
+    lines: wrongLinesOf(source, 'REPEATABLE READ', snapshot, read, 'onCall.length'),
     options: [
       { text: 'The two calls abort each other again and again', isRight: false },
       { text: 'One UPDATE overwrites the other', isRight: false },
-      { text: 'Both doctors leave', isRight: true },
+      { text: 'Both count two doctors, and both leave', isRight: true },
       { text: 'Nothing breaks', isRight: false },
     ],
     why: 'Each snapshot shows two doctors on call. The UPDATEs change different rows, so both commit. This is write skew.',

@@ -45,7 +45,7 @@ export const walletPayment: SqlExercise = {
     {
       label: 'Wrap it in BEGIN and COMMIT',
       isRight: false,
-      why: 'By default, a transaction does not make reads take turns. The second UPDATE waits, and then writes its old result.',
+      why: 'A plain SELECT locks nothing, even in a transaction. Both payments can still read €100.',
       source: paying(begin, read, checkInTransaction, write, commit),
     },
     {

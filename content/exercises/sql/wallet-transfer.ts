@@ -63,9 +63,9 @@ export const walletTransfer: SqlExercise = {
       source: locking('name IN (:from, :to)\n ORDER BY name'),
     },
     {
-      label: 'Start again after an abort',
+      label: 'Retry after a deadlock',
       isRight: true,
-      why: 'It works, but each deadlock stalls both transfers, for up to a second by default. A fixed order avoids that.',
+      why: 'It works, but PostgreSQL by default waits a second before it looks for a deadlock. A fixed order avoids that wait.',
       source: retryingListingOf('40P01', head, [begin, ...move]),
     },
   ],

@@ -53,10 +53,12 @@ export async function startSessions(database: ExerciseDatabase, exercise: SqlExe
 
   /** Null if the statement waits for a lock. */
   async function replyOrWait(session: SqlSession, reply: Promise<Reply>): Promise<Reply | null> {
-    for (;;) {
-      const first = await Promise.race([reply, database.isBlocked(session)]);
-      if (first !== false) return first === true ? null : first;
-    }
+    let isAnswered = false;
+    const answered = reply.finally(() => {
+      isAnswered = true;
+    });
+    while (!isAnswered) if (await database.isBlocked(session)) return null;
+    return answered;
   }
 
   async function eventOf(session: SqlSession, reply: Reply | null): Promise<SqlEvent> {
