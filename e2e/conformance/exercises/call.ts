@@ -1,7 +1,7 @@
 // Runs a listing as it is shown, and stops it before each statement until the test answers.
 import vm from 'node:vm';
 import pg from 'pg';
-import type { SqlEvent, SqlValue } from '#lib/code/sql/record.ts';
+import type { RecordedValue, SqlEvent } from '#lib/code/sql/record.ts';
 
 export type Statement = Pick<SqlEvent, 'lines' | 'sql'> & { readonly query: pg.QueryConfig };
 
@@ -10,10 +10,10 @@ export type CallState =
   | { readonly statement: Statement; readonly resume: (reply: pg.QueryResult | pg.DatabaseError) => Promise<CallState> }
   | { readonly answer: string };
 
-export const literalOf = (value: SqlValue): string =>
+export const literalOf = (value: RecordedValue): string =>
   typeof value === 'string' ? `'${value}'` : String(value ?? 'NULL');
 
-function statementOf(parts: readonly string[], values: SqlValue[], line: number): Statement {
+function statementOf(parts: readonly string[], values: RecordedValue[], line: number): Statement {
   const filled = (valueAt: (at: number) => string): string =>
     parts.reduce((text, part, at) => text + valueAt(at - 1) + part);
   const shown = filled((at) => literalOf(values[at] ?? null));
@@ -32,7 +32,7 @@ export function startCall(source: string, call: string): Promise<CallState> {
       stop = resolve;
       crash = reject;
     });
-  const sql = (parts: readonly string[], ...values: SqlValue[]) => {
+  const sql = (parts: readonly string[], ...values: RecordedValue[]) => {
     const line = Number(/listing:(\d+)/.exec(new Error().stack ?? '')?.[1]);
     return new Promise((resolve, reject) => {
       const resume = (reply: pg.QueryResult | pg.DatabaseError) => {

@@ -2,12 +2,12 @@
 // change that session's snapshot and its conflicts.
 import type pg from 'pg';
 import { type SqlExercise, type SqlSession, sqlSessions } from '#lib/code/sql/exercise.ts';
-import type { SqlRow, SqlTable, SqlValue, SqlVerdict } from '#lib/code/sql/record.ts';
+import type { RecordedRow, RecordedValue, SqlTable, SqlVerdict } from '#lib/code/sql/record.ts';
 import { connectPostgres } from '../servers/postgres.ts';
 
 export type ExerciseDatabase = Awaited<ReturnType<typeof openDatabase>>;
 
-type Row = Readonly<Record<string, SqlValue>>;
+type Row = Readonly<Record<string, RecordedValue>>;
 type Write = { readonly by: SqlSession; readonly xid: string; readonly table: string; readonly row: Row };
 
 /** pgrowlocks shows who holds each row. No query shows uncommitted rows, so a trigger reports them. */
@@ -77,7 +77,7 @@ export async function openDatabase(port: number) {
         tables.map(({ name }) => readRows(name)).join(' UNION ALL '),
       );
       return tables.map(({ name, columns }) => {
-        const rows = new Map<string, SqlRow>();
+        const rows = new Map<string, RecordedRow>();
         for (const { row, pids } of stored.rows.filter(({ table }) => table === name)) {
           const committed = Object.values(row);
           const lockedBy = sqlSessions.filter((session) => pids?.includes(connections[session].pid));

@@ -3,13 +3,13 @@
 import pg from 'pg';
 import { type SqlExercise, type SqlSession, sqlSessions } from '#lib/code/sql/exercise.ts';
 import type { SqlStep } from '#lib/code/sql/orders.ts';
-import type { SqlEvent, SqlValue } from '#lib/code/sql/record.ts';
+import type { RecordedValue, SqlEvent } from '#lib/code/sql/record.ts';
 import { type CallState, literalOf, startCall } from './call.ts';
 import type { ExerciseDatabase } from './database.ts';
 
 export type RealSessions = Awaited<ReturnType<typeof startSessions>>;
 
-type Reply = pg.QueryResult<Record<string, SqlValue>> | pg.DatabaseError;
+type Reply = pg.QueryResult<Record<string, RecordedValue>> | pg.DatabaseError;
 
 const otherOf = (session: SqlSession): SqlSession => (session === 'A' ? 'B' : 'A');
 

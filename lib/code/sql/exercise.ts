@@ -1,4 +1,4 @@
-// An exercise about a database: two sessions run the same function, and the learner picks the order of their statements.
+// An exercise about a database: two sessions run one function, and the learner picks the order of their statements.
 import type { CodeReview, Exercise, Repair } from '../exercise.ts';
 
 export type SqlSession = 'A' | 'B';

@@ -1,17 +1,21 @@
 // What a real PostgreSQL did in every order of an exercise's statements. e2e/conformance/exercises writes the records.
 import type { SqlSession } from './exercise.ts';
 
-export type SqlValue = string | number | boolean | null;
+export type RecordedValue = string | number | boolean | null;
 
-export type SqlRow = {
+export type RecordedRow = {
   /** Null for a row whose insert is not committed yet. */
-  readonly committed: readonly SqlValue[] | null;
+  readonly committed: readonly RecordedValue[] | null;
   /** What a session has written and not committed. The other session cannot see it. */
-  readonly pending: { readonly by: SqlSession; readonly values: readonly SqlValue[] } | null;
+  readonly pending: { readonly by: SqlSession; readonly values: readonly RecordedValue[] } | null;
   readonly lockedBy: readonly SqlSession[];
 };
 
-export type SqlTable = { readonly name: string; readonly columns: readonly string[]; readonly rows: readonly SqlRow[] };
+export type SqlTable = {
+  readonly name: string;
+  readonly columns: readonly string[];
+  readonly rows: readonly RecordedRow[];
+};
 
 /** A statement, and what became of it. */
 export type SqlEvent = {
