@@ -71,7 +71,18 @@ export function openSandbox(interpreter: Interpreter, source: string): Sandbox {
     if (result.error) throw errorOf(result.error);
     return result.value;
   };
-  const close = (): void => scope.dispose();
+  let isBroken = false;
+  const close = (): void => (isBroken ? undefined : scope.dispose());
+  /** Some built-ins overflow our own stack before they reach QuickJS's limit. Closing it would then abort. */
+  const guarded = <T>(run: () => T): T => {
+    try {
+      return run();
+    } catch (error) {
+      if (!(error instanceof Error && /^(RangeError|InternalError)$/.test(error.name))) throw error;
+      isBroken = true;
+      throw codeError('The code or one of its values is nested too deeply.', null);
+    }
+  };
 
   let runTicks: QuickJSHandle | undefined;
   let hasTicks = false;
@@ -95,7 +106,7 @@ export function openSandbox(interpreter: Interpreter, source: string): Sandbox {
   };
 
   try {
-    const file = scope.manage(resultOf(context.evalCode(script, fileName)));
+    const file = scope.manage(resultOf(guarded(() => context.evalCode(script, fileName))));
     const setUp = scope.manage(resultOf(context.evalCode(guest, 'fencepost')));
     const host = scope.manage(resultOf(context.callFunction(setUp, context.undefined, file)));
     const [give, take] = ['give', 'take'].map((name) => scope.manage(context.getProp(host, name))) as [
@@ -130,7 +141,7 @@ export function openSandbox(interpreter: Interpreter, source: string): Sandbox {
     };
     const codeWith = (ttl: number): Code => ({
       keepsState: keepsState(source),
-      play: (id, turns) => play(id, ttl, turns),
+      play: (id, turns) => guarded(() => play(id, ttl, turns)),
     });
     return { text: source, hasRelease: false, codeWith, work: () => work, close };
   } catch (error) {

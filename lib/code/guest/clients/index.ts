@@ -14,7 +14,7 @@ import { guestWire } from './wire.ts';
 export const clientsText = `(host, node, text = '') => {
   const parts = { host, wire: (${guestWire})(host, node), helpers: (${guestClientHelpers})(host, node) };
   const names = (client) => (${JSON.stringify(commandNames)})[client].split(/\\s+/);
-  return (${guestClients})({
+  return (${guestClients})(node, {
     ioredis: () => (${guestIoredis})(parts, names('ioredis')),
     'node-redis': () => {
       const commands = (${guestNodeRedisCommands})(parts, (${expectsBooleans})(text));

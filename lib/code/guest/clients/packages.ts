@@ -1,11 +1,15 @@
 // The packages of the Redis clients inside QuickJS, by name. Each stand-in is built once, when code first needs it.
-import type { ClientKind, GuestClients } from '../host.ts';
+import type { ClientKind, GuestClients, GuestNode } from '../host.ts';
 import type { ClientPackage } from './parts.ts';
 
-export function guestClients(makers: { readonly [kind in ClientKind]: () => ClientPackage }): GuestClients {
+export function guestClients(
+  node: GuestNode,
+  makers: { readonly [kind in ClientKind]: () => ClientPackage },
+): GuestClients {
   const made = new Map<ClientKind, ClientPackage>();
   function packageOf(kind: ClientKind): ClientPackage {
-    if (!made.has(kind)) made.set(kind, makers[kind]());
+    // All runs use the same classes, so none may change them.
+    if (!made.has(kind)) node.shared(made.set(kind, makers[kind]()).get(kind)?.exports());
     return made.get(kind) as ClientPackage;
   }
   const exportsOf = (kind: ClientKind) => (): object => packageOf(kind).exports();

@@ -3,7 +3,11 @@ import type { Host } from '../host.ts';
 
 export type GuestBuffer = Uint8Array & { toString(encoding?: string): string };
 export type GuestBuffers = {
-  readonly Buffer: { from(value: unknown, encoding?: string): GuestBuffer; alloc(size: number): GuestBuffer };
+  readonly Buffer: {
+    from(value: unknown, encoding?: string): GuestBuffer;
+    alloc(size: number): GuestBuffer;
+    concat(parts: readonly Uint8Array[]): GuestBuffer;
+  };
   readonly TextEncoder: unknown;
   readonly TextDecoder: unknown;
 };
@@ -59,7 +63,7 @@ export function guestBuffers(host: Host): GuestBuffers {
   };
   /** Without this limit, a long value would be reported as a loop that never ends. */
   function encodingFor({ length }: ArrayLike<unknown>, name = 'utf8'): Encoding {
-    if (length > 32_000) host.fail('The code encodes or hashes a value of more than 32 kB.');
+    if (length > 32_000) host.fail('The code encodes a value of more than 32 kB.');
     return encodings[name.toLowerCase().replace('-', '')] ?? host.fail(`The encoding “${name}” is not supported here.`);
   }
 

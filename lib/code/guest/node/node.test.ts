@@ -84,7 +84,7 @@ describe('no run leaves anything for another', () => {
         for (const key of Reflect.ownKeys(value)) { try { walk(value[key], path + '.' + String(key)); } catch {} }
       };
       walk(globalThis, 'global'); walk(ctx.sleep, 'sleep');
-      for (const name of '${modules} timers/promises'.split(' ')) walk(require(name), name);
+      for (const name of '${modules} timers/promises ioredis'.split(' ')) walk(require(name), name);
       const made = [setTimeout(log, 1), require('timers/promises').setInterval(), async () => {}, 'a'.matchAll(/a/g), [].values().map(log)];
       for (const one of made) walk(Object.getPrototypeOf(one), 'made');
       log(visited.size > 800);`;

@@ -26,9 +26,9 @@ export function guestProcess(host: Host, { nextTick }: GuestTimers, emitterClass
     const [, kind] = /^(?!.*(?:CLUSTER|SENTINEL))\w*?(?:REDIS|VALKEY|KV)_(\w+)$/.exec(String(name)) ?? [];
     if (!kind) return undefined;
     if (/(URL|URI|DSN|CONNECTION_STRING)$/.test(kind))
-      return /REST/.test(kind) ? 'https://redis.invalid' : 'redis://redis.invalid:6379';
+      return /REST/.test(kind) ? 'https://localhost' : 'redis://localhost:6379';
     return /HOST$/.test(kind)
-      ? 'redis.invalid'
+      ? 'localhost'
       : /PORT$/.test(kind)
         ? '6379'
         : /REST.*TOKEN$/.test(kind)

@@ -33,7 +33,7 @@ export function guestRandom(host: Host, timers: GuestTimers, buffers: () => Gues
     return `${start}-${textOf('89ab', 1)}${two.slice(0, 3)}-${two.slice(4)}${word()}`;
   }
   function fill<T extends ArrayBufferView>(view: T): T {
-    if (view.byteLength > 32_000) host.fail('The code asks for more than 32 kB of random bytes.');
+    if (view.byteLength > 16_000) host.fail('The code asks for more than 16 kB of random bytes.');
     const bytes = new Uint8Array(view.buffer, view.byteOffset, view.byteLength);
     for (let at = 0; at < bytes.length; at += 1) bytes[at] = below(256);
     if (bytes.length >= 8 && view instanceof Uint8Array) bytes[0] = initial() * 16 + below(16);

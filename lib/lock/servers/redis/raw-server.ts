@@ -5,6 +5,7 @@ import type { Actor, Command, Instant, LocalClock, NodeId, Reaction } from '../.
 import { hasRightArity, nameOf, type RedisConnection, runCommand } from './commands.ts';
 import { EMPTY, entriesOf, type Keyspace, type KeyspaceStep, newStep, read } from './keyspace.ts';
 import { type RedisReply, type RedisValue, type RunScript, replyOf, Unsupported } from './replies.ts';
+import { withShortIds } from './short-ids.ts';
 
 export type RawRedisSettings = {
   readonly server: NodeId;
@@ -64,7 +65,7 @@ export function rawRedisServer({ server, lockKey, msPerTick, epoch, runScript }:
     noticeChanges();
     const reply = act(step, connection, watches.get(client) ?? []);
     noticeChanges();
-    const answer: Command = { do: 'send', to: client, name: shortened(wordsOf(reply)), body: { reply } };
+    const answer: Command = { do: 'send', to: client, name: shortened(withShortIds(wordsOf(reply))), body: { reply } };
     const state = { keys: sorted(Object.entries(step.keys)), watches: sorted([...watches]), started };
     return { state, commands: [...step.notes, answer] };
   };
