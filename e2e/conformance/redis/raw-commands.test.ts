@@ -10,6 +10,7 @@ import { scriptArgs, scriptReplies, withoutScriptName } from '#lib/code/lua/scri
 import type { RedisReply } from '#lib/lock/index.ts';
 import { needs } from '../../support/programs.ts';
 import { connectRedis, type RedisServer, startRedis } from '../servers/redis.ts';
+import { askRaw, callRaw } from './raw-real.ts';
 import { type RawStep, rawScripts, type Word } from './raw-script.ts';
 import { millisecondsOf } from './redis-real.ts';
 
@@ -48,7 +49,7 @@ describe('the Redis for ordinary code and the real one', needs('redis'), () => {
         isTransaction && Array.isArray(reply)
           ? reply.map((one, at) => rounded(calls[at]!, one))
           : rounded(calls[0] ?? [], reply);
-      const real = await askReal(connections[client], calls, isTransaction);
+      const real = await askRaw(connections[client], calls, isTransaction);
       expect(comparable(simulated.send(client, calls, isTransaction)), JSON.stringify(calls)).toEqual(comparable(real));
       seen.add(`${isTransaction ? 'EXEC' : calls[0]![0]!.toUpperCase()}: ${kindOf(real)}`);
       return real;
@@ -61,7 +62,9 @@ describe('the Redis for ordinary code and the real one', needs('redis'), () => {
       ];
       for (const words of calls) simulated.send(client, [words]);
       simulated.now += SHORT_MS;
-      const replies = await Promise.all([...calls, ['EXISTS', key]].map((words) => call(connections[client], words)));
+      const replies = await Promise.all(
+        [...calls, ['EXISTS', key]].map((words) => callRaw(connections[client], words)),
+      );
       while (await connections[client].exists(key));
       // On a slow machine, the key may have expired before WATCH.
       if (replies[2] === 0) await compare(client, [['UNWATCH']]);
@@ -80,11 +83,26 @@ describe('the Redis for ordinary code and the real one', needs('redis'), () => {
 
   test('give the same replies to random commands, transactions and scripts of two clients', async () => {
     await fc.assert(fc.asyncProperty(rawScripts, play), { numRuns: 200 });
+    // Chance rarely asks for the length of a hash that exists.
+    await play([
+      { client: 'A', act: 'say', calls: [['HSET', 'lock', 'A', '1']], isTransaction: false },
+      { client: 'B', act: 'say', calls: [['HLEN', 'lock']], isTransaction: false },
+    ]);
     expect(WANTED.filter((what) => !seen.has(what))).toEqual([]);
   });
 
+  test('give the same replies about scripts that they do not know, and to a first subscription', async () => {
+    await connections.A.script('FLUSH');
+    const hash = 'f'.repeat(40);
+    const lines = [`EVALSHA ${hash} 0`, `SCRIPT EXISTS ${hash}`, 'SCRIPT LOAD --é', 'SCRIPT LOAD', 'SCRIPT FLUSH'];
+    for (const line of [...lines, 'SUBSCRIBE a b', 'UNSUBSCRIBE', 'PSUBSCRIBE a*', 'PUNSUBSCRIBE a*']) {
+      const words = line.split(' ');
+      expect(simulatedRedis().send('A', [words]), line).toEqual(await callRaw(connections.A, words));
+    }
+  });
+
   test('write TIME in the same way', async () => {
-    const real = await call(connections.A, ['TIME']);
+    const real = await callRaw(connections.A, ['TIME']);
     const [seconds, micros] = real as [string, string];
     const simulated = simulatedRedis({ epoch: millisecondsOf([null, real]) }).send('A', [['TIME']]);
     expect(simulated).toEqual([seconds, String(Number(micros) - (Number(micros) % 1000))]);
@@ -92,21 +110,9 @@ describe('the Redis for ordinary code and the real one', needs('redis'), () => {
 
   test.each(scriptReplies)('the real one gives the reply that the unit test expects: %s', async (script, reply) => {
     await connections.A.flushall();
-    expect(withoutScriptName(await call(connections.A, ['EVAL', script, '0', ...scriptArgs]))).toEqual(reply);
+    expect(withoutScriptName(await callRaw(connections.A, ['EVAL', script, '0', ...scriptArgs]))).toEqual(reply);
   });
 });
-
-async function askReal(connection: Redis, calls: readonly Words[], isTransaction: boolean): Promise<RedisReply> {
-  const all = isTransaction ? [['MULTI'], ...calls, ['EXEC']] : calls;
-  return (await Promise.all(all.map((words) => call(connection, words)))).at(-1)!;
-}
-
-/** With a name in capitals, ioredis leaves the reply as it is: HGETALL stays an array. */
-async function call(connection: Redis, [name, ...args]: Words): Promise<RedisReply> {
-  const plain = (value: unknown): RedisReply =>
-    value instanceof Error ? { error: value.message } : Array.isArray(value) ? value.map(plain) : (value as RedisReply);
-  return plain(await connection.call(name!.toUpperCase(), ...args).catch((error) => error));
-}
 
 function rounded(words: Words, reply: RedisReply): RedisReply {
   if (Array.isArray(reply)) return reply.map((part) => rounded(words, part));
@@ -125,8 +131,8 @@ function kindOf(reply: RedisReply): string {
 /** A comparison in which these never happened would prove little. */
 const WANTED = Object.entries({
   'SET GETSET GET GETDEL GETEX HGET': 'string null WRONGTYPE',
-  'SET SETEX PSETEX GETEX HMSET PING': 'string ERR',
-  'SETNX DEL UNLINK EXISTS PERSIST HSET HSETNX HEXISTS HDEL HLEN': '0 1',
+  'SET SETEX PSETEX GETEX MSET HMSET PING': 'string ERR',
+  'SETNX MSETNX DEL UNLINK EXISTS PERSIST HSET HSETNX HEXISTS HDEL HLEN': '0 1',
   'EXPIRE PEXPIRE EXPIREAT PEXPIREAT': '0 1 ERR',
   'TTL PTTL': '-2 -1 n',
   'INCR INCRBY HINCRBY': '1 ERR WRONGTYPE',

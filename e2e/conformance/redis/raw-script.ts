@@ -47,6 +47,7 @@ const plain = fc.oneof(
   ...['EXPIRE', 'PEXPIRE', 'EXPIREAT', 'PEXPIREAT'].map((name, at) =>
     call(name, key, lifetime(units[at]!), some(mostly(one('NX XX GT gt LT lt'), one('KEEPTTL')), 2)),
   ),
+  call('MSET MSETNX MSETNX', key, value, some(mostly(call(key, value), key), 1)),
   call('INCRBY DECRBY', key, by),
   { weight: 2, arbitrary: call('HSET HSETNX HMSET', hash, field, value, mostly(fc.constant([]), some(field, 2))) },
   { weight: 2, arbitrary: call('HGET HEXISTS HDEL HMGET', hash, field, mostly(fc.constant([]), some(field, 1))) },

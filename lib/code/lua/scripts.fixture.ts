@@ -18,6 +18,7 @@ const unknown = (name: string) =>
   failure(`ERR user_script:1: Script attempted to access nonexistent global variable '${name}'`);
 
 export const scriptReplies: readonly (readonly [script: string, reply: RedisReply])[] = [
+  ["return {redis.sha1hex(''), #redis.sha1hex(ARGV[3])}", ['da39a3ee5e6b4b0d3255bfef95601890afd80709', 40]],
   ['return tonumber(ARGV[1]) + ARGV[2]', 1_700_000_030_123],
   ["return {tonumber('1700000000') * 1000, 100000 * 100000, 0x10000 * 0x10000}", [1.7e12, 1e10, 2 ** 32]],
   ['return {math.floor(1700000000.5) * math.ceil(999.5), math.max(1, ARGV[2]), math.min(2, 3)}', [1.7e12, 30_000, 2]],

@@ -56,3 +56,31 @@ test.each([
 ])('the check ends if one connection cannot stand for two: %s', async (body, words) => {
   await expect(run(body)).rejects.toThrow(words);
 });
+
+describe('node-redis gives the booleans of version 4 only to code that is written for them', () => {
+  test.each([
+    ['return (await client.setNX(key, id)) === true', true],
+    ['const isNew = await client.setNX(key, id); return isNew !== false && (await client.expire(key, 9))', true],
+    [
+      'await client.set(key, id); return (await client.pExpire(key, 9)) === true && (await client.del(key)) === 1',
+      true,
+    ],
+    ['return (await client.setNX(key, id)) === 1 && ctx.isOff !== true', true],
+    ['const added = await client.SETNX(key, id); return ctx.isOff !== true && added === 1', true],
+    ['return client.setNX(key, id)', 1],
+  ])('%s', async (body, result) => {
+    expect((await run(`${nodeRedis} ${body};`)).result).toBe(result);
+  });
+
+  test('and runs its scripts and isolated connections', async () => {
+    const { result } = await run(`const { createClient, defineScript } = require('redis');
+      const first = defineScript({ NUMBER_OF_KEYS: 1, SCRIPT: 'return ARGV[1]', transformArguments: (...all) => all });
+      return createClient({ scripts: { first } }).executeIsolated((client) => client.first(key, id));`);
+    expect(result).toBe('A');
+  });
+});
+
+test('a client from elsewhere has what the code adds to its class', async () => {
+  const body = 'const Redis = require("ioredis"); const had = "mine" in Redis.prototype; Redis.prototype.mine = 1;';
+  expect((await run(`${body} return [had, redis.mine];`)).result).toEqual([false, 1]);
+});

@@ -1,5 +1,5 @@
 // Puts together the text of the stand-ins for the Redis clients.
-import { guestClientHelpers } from './helpers.ts';
+import { guestConventions } from './conventions.ts';
 import { guestIoredis } from './ioredis.ts';
 import { commandNames } from './names.ts';
 import { guestNodeRedis } from './node-redis.ts';
@@ -12,7 +12,7 @@ import { guestWire } from './wire.ts';
 
 /** A function from `Host`, `GuestNode` and the text of the learner's code to `GuestClients`. */
 export const clientsText = `(host, node, text = '') => {
-  const parts = { host, wire: (${guestWire})(host, node), helpers: (${guestClientHelpers})(host, node) };
+  const parts = { host, wire: (${guestWire})(host, node), conventions: (${guestConventions})(host, node) };
   const names = (client) => (${JSON.stringify(commandNames)})[client].split(/\\s+/);
   return (${guestClients})(node, {
     ioredis: () => (${guestIoredis})(parts, names('ioredis')),

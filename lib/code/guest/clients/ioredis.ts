@@ -1,43 +1,47 @@
 // Stands in for ioredis inside QuickJS. e2e/conformance/clients compares it with the real package.
-import type { ClientCallback, ClientOptions } from './helpers.ts';
+import type { ClientCallback, ClientOptions } from './conventions.ts';
 import type { ClientPackage, ClientParts } from './parts.ts';
-import type { ClientLink, CommandWords } from './wire.ts';
+import type { CommandWords } from './wire.ts';
 
 type Script = { readonly lua: string; readonly numberOfKeys?: number };
 type Command = {
+  /** As the code has spelled it. Only a name in lower case gets its arguments and its reply converted. */
+  readonly name: unknown;
   readonly call: CommandWords;
   readonly asBuffer: boolean;
   readonly callback: ClientCallback | undefined;
 };
 
-export function guestIoredis({ wire, helpers }: ClientParts, names: readonly string[]): ClientPackage {
-  const { define, orThrow, takeCallback, withCallback } = helpers;
+export function guestIoredis({ host, wire, conventions }: ClientParts, names: readonly string[]): ClientPackage {
+  const { define, orThrow, takeCallback, withCallback } = conventions;
   class ReplyError extends Error {}
   ReplyError.prototype.name = 'ReplyError';
 
   function commandOf({ options }: Redis, method: string, args: unknown[], script?: Script): Command {
     const callback = takeCallback(args);
     const asBuffer = method.endsWith('Buffer');
-    const name = script ? 'eval' : /^(call|send_command)/.test(method) ? args.shift() : method.replace('Buffer', '');
+    const own = asBuffer ? method.slice(0, -'Buffer'.length) : method;
+    const name = script ? 'eval' : own === 'call' || own === 'send_command' ? args.shift() : own;
     let flat = args.flat();
     if (script) flat.unshift(script.lua, ...(typeof script.numberOfKeys === 'number' ? [script.numberOfKeys] : []));
     const at = name === 'hset' || name === 'hmset' ? 1 : name === 'mset' || name === 'msetnx' ? 0 : -1;
     const fields = flat[at];
-    if (flat.length === at + 1 && fields instanceof Object) flat = [...flat.slice(0, at), ...helpers.pairsOf(fields)];
+    if (flat.length === at + 1 && fields instanceof Object)
+      flat = [...flat.slice(0, at), ...conventions.pairsOf(fields)];
     const call = [String(name).toUpperCase(), ...flat.map((arg) => String(arg ?? ''))];
-    return { call: helpers.prefixed(options.keyPrefix, call), asBuffer, callback };
+    return { name, call: conventions.prefixed(options.keyPrefix, call), asBuffer, callback };
   }
-  function decode({ call, asBuffer }: Command, reply: unknown): unknown {
+  function decode({ name, asBuffer }: Command, reply: unknown): unknown {
     const withBuffers = (part: unknown): unknown =>
       Array.isArray(part) ? part.map(withBuffers) : typeof part === 'string' ? Buffer.from(part) : part;
     const result = asBuffer ? withBuffers(reply) : reply;
-    return call[0] === 'HGETALL' && Array.isArray(result) ? helpers.objectOf(result) : result;
+    return name === 'hgetall' && Array.isArray(result) ? conventions.objectOf(result) : result;
   }
   const pairOf = (result: unknown): unknown[] => (result instanceof Error ? [result] : [null, result]);
 
   function whileOpen(redis: Redis, send: () => Promise<unknown>): Promise<unknown> {
-    if (redis.state === 'new') redis.$open();
-    return redis.state === 'closed' ? Promise.resolve(new Error('Connection is closed.')) : send();
+    if (redis.$state === 'new') redis.$become('open');
+    return redis.$state === 'closed' ? Promise.resolve(new Error('Connection is closed.')) : send();
   }
   function run(redis: Redis, command: Command): Promise<unknown> {
     const sent = whileOpen(redis, () => wire.send(redis.$link, command.call));
@@ -85,23 +89,22 @@ export function guestIoredis({ wire, helpers }: ClientParts, names: readonly str
     }
   }
 
-  class Redis extends helpers.SocketClient {
+  class Redis extends conventions.SocketClient {
     declare options: ClientOptions;
-    declare $link: ClientLink;
     declare $scripts: Map<string, Script>;
     constructor(...args: unknown[]) {
       super();
       this.options = Object.assign({ keyPrefix: '' }, ...args.filter((arg) => typeof arg === 'object'));
-      this.$link = { address: helpers.addressOf(args), errorOf: (message) => new ReplyError(message) };
+      this.$link = { address: conventions.addressOf(args), errorOf: (message) => new ReplyError(message) };
       this.$scripts = new Map();
       for (const [name, script] of Object.entries(this.options.scripts ?? {})) this.defineCommand(name, script);
-      if (!this.options.lazyConnect) this.$open();
+      if (!this.options.lazyConnect) this.$become('open');
     }
     static createClient(...args: unknown[]): Redis {
-      return new Redis(...args);
+      return new (ownClass())(...args);
     }
     get status(): string {
-      return { new: 'wait', open: 'ready', closed: 'end' }[this.state];
+      return { new: 'wait', open: 'ready', closed: 'end' }[this.$state];
     }
     defineCommand(name: string, script: Script): void {
       this.$scripts.set(name, script);
@@ -124,49 +127,44 @@ export function guestIoredis({ wire, helpers }: ClientParts, names: readonly str
       );
     }
     duplicate(options?: object): Redis {
-      const copy = new Redis({ ...this.options, ...options });
+      const copy = new (ownClass())({ ...this.options, ...options });
       if (!options || !('db' in options)) copy.$link.address = this.$link.address;
       return copy;
     }
     connect(callback?: ClientCallback): Promise<unknown> {
       // A client from elsewhere may have been made with `lazyConnect`.
-      const isTwice = this.state === 'open' && this.$link.address !== null;
-      if (this.state !== 'open') this.$open();
+      const isTwice = this.$state === 'open' && this.$link.address !== null;
+      if (this.$state !== 'open') this.$become('open');
       const result = isTwice ? new Error('Redis is already connecting/connected') : undefined;
       return withCallback(Promise.resolve(result).then(orThrow), callback);
     }
     quit(callback?: ClientCallback): Promise<unknown> {
       const done = whileOpen(this, () => Promise.resolve('OK'));
-      this.$close();
+      this.$become('closed');
       return withCallback(done.then(orThrow), callback);
     }
     disconnect(): void {
-      this.$close();
+      this.$become('closed');
     }
   }
   const methods = [...names, 'call'].flatMap((name) => [name, `${name}Buffer`]).concat('send_command');
   define(Redis.prototype, methods, (redis, name, args) => run(redis, commandOf(redis, name, args)));
   define(Pipeline.prototype, methods, (pipeline, name, args) => pipeline.$add(name, args));
 
-  /** All its keys are on one node. */
-  class Cluster extends Redis {
-    declare isCluster: boolean;
-    constructor(_nodes: unknown, options: ClientOptions = {}) {
-      super({ ...(options.redisOptions as object), ...options });
-      this.isCluster = true;
+  /** Code may add to the class, and other processes must not see that. */
+  const ownClass = host.perProcess((): typeof Redis => class extends Redis {});
+  function exports(): object {
+    const own = ownClass();
+    /** All its keys are on one node. */
+    class Cluster extends own {
+      constructor(_nodes: unknown, options: ClientOptions = {}) {
+        super({ ...(options.redisOptions as object), ...options });
+        Object.assign(this, { isCluster: true, nodes: () => [this] });
+      }
     }
-    nodes(): Redis[] {
-      return [this];
-    }
+    // An assignment would fail on the `default` that the class inherits from EventEmitter.
+    const members = { default: own, Redis: own, Cluster, ReplyError, print() {} };
+    return Object.defineProperties(own, Object.getOwnPropertyDescriptors(members));
   }
-  Object.assign(Redis, { default: Redis, Redis, Cluster, Pipeline, ReplyError, print() {} });
-
-  return {
-    exports: () => Redis,
-    connected() {
-      const redis = new Redis();
-      redis.$link.address = null;
-      return redis;
-    },
-  };
+  return { exports, connected: () => conventions.fromElsewhere(new (ownClass())()) };
 }

@@ -1,13 +1,13 @@
 // Stands in for node-redis before version 4 inside QuickJS: a command takes a callback, and returns no promise.
 // Source: the README of redis 3.1. That version is not installed, so no test compares the two.
-import type { ClientCallback, ClientOptions } from './helpers.ts';
+import type { ClientCallback, ClientOptions } from './conventions.ts';
 import type { ClientPackage, ClientParts } from './parts.ts';
-import type { ClientLink, CommandWords } from './wire.ts';
+import type { CommandWords } from './wire.ts';
 
 type Command = { readonly call: CommandWords | Error; readonly callback: ClientCallback | undefined };
 
-export function guestNodeRedis3({ host, wire, helpers }: ClientParts, names: readonly string[]): ClientPackage {
-  const { define, orThrow, takeCallback, withCallback } = helpers;
+export function guestNodeRedis3({ host, wire, conventions }: ClientParts, names: readonly string[]): ClientPackage {
+  const { define, orThrow, takeCallback, withCallback } = conventions;
   class ReplyError extends Error {}
   ReplyError.prototype.name = 'ReplyError';
   const errorOf = (message: string): Error => Object.assign(new ReplyError(message), { code: message.split(' ')[0] });
@@ -19,20 +19,20 @@ export function guestNodeRedis3({ host, wire, helpers }: ClientParts, names: rea
     if (flat.at(-1) === undefined) flat.pop();
     const callback = takeCallback(flat);
     const [key, fields] = flat;
-    if (name === 'HMSET' && fields instanceof Object) flat = [key, ...helpers.pairsOf(fields)];
+    if (name === 'HMSET' && fields instanceof Object) flat = [key, ...conventions.pairsOf(fields)];
     const isInvalid = (arg: unknown): boolean =>
       arg === undefined || (typeof arg === 'object' && !(arg instanceof Date) && !(arg instanceof Uint8Array));
     const call = flat.some(isInvalid)
       ? new Error(`node_redis: The ${name} command contains a invalid argument type.`)
-      : helpers.prefixed(options.prefix, [name, ...flat.map(String)]);
+      : conventions.prefixed(options.prefix, [name, ...flat.map(String)]);
     return { call, callback };
   }
   function decode({ call }: Command, reply: unknown): unknown {
     if (call instanceof Error || call[0] !== 'HGETALL' || !Array.isArray(reply)) return reply;
-    return reply.length > 0 ? helpers.objectOf(reply) : null;
+    return reply.length > 0 ? conventions.objectOf(reply) : null;
   }
   function run(client: RedisClient, command: Command): Promise<unknown> {
-    const call = client.state === 'closed' ? new Error('The connection is already closed.') : command.call;
+    const call = client.$state === 'closed' ? new Error('The connection is already closed.') : command.call;
     const sent = call instanceof Error ? Promise.resolve(call) : wire.send(client.$link, call);
     return withCallback(
       sent.then((reply) => decode(command, orThrow(reply))),
@@ -62,23 +62,22 @@ export function guestNodeRedis3({ host, wire, helpers }: ClientParts, names: rea
     }
   }
 
-  class RedisClient extends helpers.SocketClient {
+  class RedisClient extends conventions.SocketClient {
     declare options: ClientOptions;
-    declare $link: ClientLink;
     constructor(...args: unknown[]) {
       super();
       this.options = Object.assign({}, ...args.filter((arg) => typeof arg === 'object'));
-      this.$link = { address: helpers.addressOf(args), errorOf };
-      this.$open();
+      this.$link = { address: conventions.addressOf(args), errorOf };
+      this.$become('open');
     }
     get connected(): boolean {
-      return this.state === 'open';
+      return this.$state === 'open';
     }
     get ready(): boolean {
       return this.connected;
     }
     duplicate(): RedisClient {
-      const copy = new RedisClient(this.options);
+      const copy = createClient(this.options);
       copy.$link.address = this.$link.address;
       return copy;
     }
@@ -104,7 +103,7 @@ export function guestNodeRedis3({ host, wire, helpers }: ClientParts, names: rea
     (client, name, [given]) => new Multi(client, /multi/i.test(name), given as []),
   );
   define(prototype, spelled('quit', 'end'), (client, _, args) => {
-    client.$close();
+    client.$become('closed');
     withCallback(Promise.resolve('OK'), takeCallback(args));
   });
   define(Multi.prototype, spelled(...names), (multi, name, args) => {
@@ -115,13 +114,11 @@ export function guestNodeRedis3({ host, wire, helpers }: ClientParts, names: rea
     Boolean(withCallback(multi.execAsync(), takeCallback(args))),
   );
 
-  const createClient = (...args: unknown[]): RedisClient => new RedisClient(...args);
+  /** Code may add to the class, and other processes must not see that. */
+  const ownClass = host.perProcess((): typeof RedisClient => class extends RedisClient {});
+  const createClient = (...args: unknown[]): RedisClient => new (ownClass())(...args);
   return {
-    exports: () => ({ createClient, RedisClient, Multi, ReplyError, print() {} }),
-    connected() {
-      const client = createClient();
-      client.$link.address = null;
-      return client;
-    },
+    exports: () => ({ createClient, RedisClient: ownClass(), Multi: class extends Multi {}, ReplyError, print() {} }),
+    connected: () => conventions.fromElsewhere(createClient()),
   };
 }

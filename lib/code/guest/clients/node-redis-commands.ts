@@ -1,5 +1,5 @@
 // How node-redis, from version 4 on, turns the arguments of a method into a command, and the reply into a result.
-import type { ClientOptions } from './helpers.ts';
+import type { ClientOptions } from './conventions.ts';
 import type { ClientParts } from './parts.ts';
 
 export type NodeRedisCommands = {
@@ -10,38 +10,31 @@ export type NodeRedisCommands = {
 };
 
 /** With `hasBooleans`, the commands that answer 1 or 0 give true or false, as in version 4. */
-export function guestNodeRedisCommands({ helpers }: ClientParts, hasBooleans: boolean): NodeRedisCommands {
+export function guestNodeRedisCommands({ conventions }: ClientParts, hasBooleans: boolean): NodeRedisCommands {
   type Options = ClientOptions | undefined;
   const text = (value: unknown): string => (value as number).toString();
   const textIfNumber = (value: unknown): unknown => (typeof value === 'number' ? text(value) : value);
   const time = (value: unknown, unit: number): string =>
     text(value instanceof Date ? Math.floor(+value / unit) : value);
-  const score = (value: unknown): string =>
-    text(value)
-      .replace(/^Infinity/, '+inf')
-      .replace('Infinity', 'inf');
   const flags = (options: Options, ...names: string[]): string[] => names.filter((one) => options?.[one]).slice(0, 1);
 
-  /** One letter for each argument. The method ignores any further ones. */
+  /** One letter for each argument. A method ignores any further ones. */
   const kinds: { readonly [letter: string]: (arg: unknown) => unknown[] } = {
     s: (string) => [string],
     n: (number) => [text(number)],
-    f: (float) => [score(float)],
     l: (list) => [list].flat(),
     o: (optional) => (optional ? [optional] : []),
     S: (seconds) => [time(seconds, 1000)],
     M: (ms) => [time(ms, 1)],
   };
   const signatures = Object.entries({
-    s: 'get getDel incr decr persist ttl pTTL type hGetAll hLen hKeys hVals keys echo scriptLoad sCard sMembers zCard lLen lPop rPop',
-    ss: 'setNX getSet hGet hExists publish sIsMember zScore zRank',
+    s: 'get getDel incr decr persist ttl pTTL type hGetAll hLen echo scriptLoad',
+    ss: 'setNX getSet hGet hExists publish',
     sss: 'hSetNX',
     l: 'del unlink exists mGet watch scriptExists',
-    sl: 'hDel hmGet sAdd sRem zRem lPush rPush',
-    sn: 'incrBy decrBy lIndex',
-    sns: 'setEx pSetEx lRem',
-    snn: 'lRange zRemRangeByRank',
-    sff: 'zCount zRemRangeByScore',
+    sl: 'hDel hmGet',
+    sn: 'incrBy decrBy',
+    sns: 'setEx pSetEx',
     sno: 'expire pExpire',
     sSo: 'expireAt',
     sMo: 'pExpireAt',
@@ -72,7 +65,7 @@ export function guestNodeRedisCommands({ helpers }: ClientParts, hasBooleans: bo
     return [script, text(all.length), ...all, ...(rest ?? [])];
   }
   const fields = (given: unknown): unknown[] =>
-    Array.isArray(given) ? given.flat() : helpers.pairsOf(given as object);
+    Array.isArray(given) ? given.flat() : conventions.pairsOf(given as object);
   const withOptions = (args: readonly unknown[], read: (options: ClientOptions) => unknown[]): unknown[] => [
     args[0],
     ...(args[1] ? read(args[1] as ClientOptions) : []),
@@ -103,9 +96,8 @@ export function guestNodeRedisCommands({ helpers }: ClientParts, hasBooleans: bo
     nameOf,
     wordsOf: (method, args) => [...nameOf(method), ...(special.get(method)?.(args) ?? args.flat().map(String))],
     resultOf(method, reply) {
-      if (method === 'hGetAll') return helpers.objectOf(reply);
-      if (method === 'zScore' && reply !== null) return Number(String(reply).replace('inf', 'Infinity'));
-      const isYesOrNo = /^(setNX|hSetNX|mSetNX|p?expire(At)?|persist|hExists|sIsMember|scriptExists)$/i.test(method);
+      if (method === 'hGetAll') return conventions.objectOf(reply);
+      const isYesOrNo = /^(setNX|hSetNX|mSetNX|p?expire(At)?|persist|hExists|scriptExists)$/i.test(method);
       if (!isYesOrNo || !hasBooleans) return reply;
       return Array.isArray(reply) ? reply.map(Boolean) : Boolean(reply);
     },

@@ -1,6 +1,6 @@
 // Stands in for node-redis 4 to 6 (the package `redis`) inside QuickJS. e2e/conformance/clients compares it with the
 // installed version.
-import type { ClientOptions } from './helpers.ts';
+import type { ClientOptions } from './conventions.ts';
 import type { NodeRedisCommands } from './node-redis-commands.ts';
 import type { ClientPackage, ClientParts } from './parts.ts';
 import type { ClientLink, CommandWords } from './wire.ts';
@@ -16,11 +16,11 @@ type Script = {
 type Command = { readonly words: readonly unknown[]; readonly prefix?: unknown; read(reply: unknown): unknown };
 
 export function guestNodeRedis(
-  { wire, helpers }: ClientParts,
+  { host, wire, conventions }: ClientParts,
   names: readonly string[],
   { nameOf, wordsOf, resultOf }: NodeRedisCommands,
 ): ClientPackage {
-  const { define, orThrow } = helpers;
+  const { define, orThrow } = conventions;
   class ErrorReply extends Error {}
   class SimpleError extends ErrorReply {}
   class MultiErrorReply extends ErrorReply {}
@@ -52,11 +52,11 @@ export function guestNodeRedis(
         return at === 0 ? String(word).toUpperCase() : String(word);
       throw new TypeError(`"arguments[${at}]" must be of type "string | Buffer", got ${typeof word} instead.`);
     });
-    return helpers.prefixed(prefix, call);
+    return conventions.prefixed(prefix, call);
   }
   /** A client that has never connected works, since the application may connect it in another file. */
-  function linkOf({ state, $link }: RedisClient): ClientLink {
-    if (state === 'closed') throw new ClientClosedError('The client is closed');
+  function linkOf({ $state, $link }: RedisClient): ClientLink {
+    if ($state === 'closed') throw new ClientClosedError('The client is closed');
     return $link;
   }
   async function run(client: RedisClient, make: () => Command): Promise<unknown> {
@@ -99,23 +99,22 @@ export function guestNodeRedis(
   const runMethod = (client: RedisClient, name: string, args: unknown[]): Promise<unknown> =>
     run(client, () => commandOf(client, name, args));
 
-  class RedisClient extends helpers.SocketClient {
+  class RedisClient extends conventions.SocketClient {
     declare options: ClientOptions;
-    declare $link: ClientLink;
     constructor(options?: ClientOptions) {
       super();
       this.options = options ?? {};
-      this.$link = { address: helpers.addressOf([options]), errorOf: (message) => new SimpleError(message) };
+      this.$link = { address: conventions.addressOf([options]), errorOf: (message) => new SimpleError(message) };
       define<RedisClient>(this, Object.keys(this.options.scripts ?? {}), runMethod);
     }
     get isOpen(): boolean {
-      return this.state === 'open';
+      return this.$state === 'open';
     }
     get isReady(): boolean {
       return this.isOpen;
     }
     async connect(): Promise<this> {
-      if (!this.isOpen) this.$open();
+      if (!this.isOpen) this.$become('open');
       // The application may have left it to this file to connect its client.
       else if (this.$link.address !== null) throw new Error('Socket already opened');
       return this;
@@ -142,7 +141,7 @@ export function guestNodeRedis(
   define(Multi.prototype, ['EXEC', 'execTyped'], (multi) => multi.exec());
   define(prototype, ['MULTI'], (client) => client.multi());
   define(prototype, ['quit', 'QUIT', 'disconnect', 'close', 'destroy'], (client, name) => {
-    client.$close();
+    client.$become('closed');
     return Promise.resolve(/quit/i.test(name) ? 'OK' : undefined);
   });
   const subscribing = ['subscribe', 'unsubscribe', 'pSubscribe', 'pUnsubscribe', 'sSubscribe', 'sUnsubscribe'];
@@ -150,16 +149,12 @@ export function guestNodeRedis(
     run(client, () => ({ words: [name, ...[channels ?? []].flat()], read() {} })),
   );
 
-  const createClient = (options?: ClientOptions): RedisClient => new RedisClient(options);
+  const createClient = (options?: ClientOptions): RedisClient =>
+    options?.legacyMode ? host.fail('The legacyMode of node-redis is not supported.') : new RedisClient(options);
   const defineScript = (script: Script): object => ({ ...script, SHA1: wire.sha1(script.SCRIPT) });
   const errors = { ErrorReply, SimpleError, MultiErrorReply, WatchError, ClientClosedError };
   return {
     exports: () => ({ createClient, createCluster: createClient, defineScript, ...errors }),
-    connected() {
-      const client = createClient();
-      client.$link.address = null;
-      client.$open();
-      return client;
-    },
+    connected: () => conventions.fromElsewhere(createClient()),
   };
 }

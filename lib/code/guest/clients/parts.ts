@@ -1,9 +1,9 @@
 // What the stand-in for a client's package gets, and what it gives.
 import type { Host } from '../host.ts';
-import type { ClientHelpers } from './helpers.ts';
+import type { ClientConventions } from './conventions.ts';
 import type { ClientWire } from './wire.ts';
 
-export type ClientParts = { readonly host: Host; readonly wire: ClientWire; readonly helpers: ClientHelpers };
+export type ClientParts = { readonly host: Host; readonly wire: ClientWire; readonly conventions: ClientConventions };
 
 export type ClientPackage = {
   /** What a process gets when it imports the package. */

@@ -1,13 +1,13 @@
 // Stands in for @upstash/redis and @vercel/kv inside QuickJS. They write values as JSON and parse every reply.
 // e2e/conformance/clients compares it with the real package.
-import type { ClientOptions } from './helpers.ts';
+import type { ClientOptions } from './conventions.ts';
 import type { ClientPackage, ClientParts } from './parts.ts';
 import type { ClientLink, CommandWords } from './wire.ts';
 
 type Command = { readonly method: string; readonly call: CommandWords };
 
-export function guestUpstash({ wire, helpers }: ClientParts, names: readonly string[]): ClientPackage {
-  const { define, orThrow, pairsOf } = helpers;
+export function guestUpstash({ wire, conventions }: ClientParts, names: readonly string[]): ClientPackage {
+  const { define, orThrow, pairsOf } = conventions;
   class UpstashError extends Error {}
   UpstashError.prototype.name = 'UpstashError';
 
@@ -56,7 +56,9 @@ export function guestUpstash({ wire, helpers }: ClientParts, names: readonly str
     const values = reply as unknown[];
     if (values.every((value) => value === null)) return null;
     const pairs = method === 'hmget' ? values.flatMap((value, at) => [call[at + 2], value]) : values;
-    return helpers.objectOf(pairs.map((word, at) => (at % 2 ? parsed(word) : word)));
+    const staysText = (word: unknown): boolean =>
+      method === 'hgetall' && !Number.isNaN(Number(word)) && !Number.isSafeInteger(Number(word));
+    return conventions.objectOf(pairs.map((word, at) => (at % 2 && !staysText(word) ? parsed(word) : word)));
   }
   /** A timeout keeps its own words. */
   function checked(reply: unknown, start: string): unknown {
@@ -87,7 +89,9 @@ export function guestUpstash({ wire, helpers }: ClientParts, names: readonly str
       return commands.map((command, at) => {
         const reply = replies[at];
         if (options?.keepErrors)
-          return reply instanceof Error ? { error: reply.message } : { result: decode(redis, command, reply) };
+          return reply instanceof Error
+            ? { error: reply.message, result: undefined }
+            : { error: undefined, result: decode(redis, command, reply) };
         return decode(redis, command, checked(reply, `Command ${at + 1} [ ${command.call[0]?.toLowerCase()} ]`));
       });
     }
@@ -102,7 +106,7 @@ export function guestUpstash({ wire, helpers }: ClientParts, names: readonly str
     declare $link: ClientLink;
     constructor(options?: ClientOptions) {
       this.$options = options ?? {};
-      const address = options?.url ? helpers.addressOf([options]) : null;
+      const address = options?.url ? conventions.addressOf([options]) : null;
       this.$link = { address, errorOf: (message) => new UpstashError(message) };
     }
     static fromEnv(options?: ClientOptions): Redis {

@@ -3,9 +3,10 @@
 
 /** The code compares something with true or false, and no result of these commands with a number. */
 export function expectsBooleans(text: string): boolean {
-  const call = String.raw`\.(?:[hm]?setNX|p?expire(?:At)?|persist|hExists|sIsMember)\([^;\n]*`;
-  const isNumber = String.raw`\s*[!=]==\s*[01]\b`;
-  const results = [...text.matchAll(new RegExp(String.raw`(\w+)\s*=[^=;\n]*${call}`, 'gi'))].map(([, name]) => name);
-  const compared = new RegExp(`(?:${[String.raw`${call}\)`, ...results].join(String.raw`|\b`)})${isNumber}`, 'i');
-  return /[!=]==\s*(true|false)\b|\b(true|false)\s*[!=]==/.test(text) && !compared.test(text);
+  if (!/[!=]== ?(true|false)\b|\b(true|false) ?[!=]==/.test(text)) return false;
+  const method = /\.(?:[hm]?setNX|p?expire(?:At)?|persist|hExists)/.source;
+  const args = /\((?:[^()]|\((?:[^()]|\([^()]*\))*\))*\)/.source;
+  const assigned = new RegExp(`\\b(\\w{1,60}) ?=[^=;\\n]{0,200}${method}\\(`, 'gi');
+  const results = [`${method}${args}\\)?`, ...new Set([...text.matchAll(assigned)].map(([, name]) => `\\b${name}`))];
+  return !new RegExp(`(${results.slice(0, 50).join('|')}) ?[!=]== ?[01]\\b`, 'i').test(text);
 }

@@ -86,7 +86,7 @@ export function guestWire(host: Host, node: GuestNode): ClientWire {
     else if (name === 'MULTI') link.queued = [];
     else if (name === 'SELECT') link.address &&= link.address.replace(/\d*$/, first);
     // These change nothing that the engine knows of, so they take no step of the search.
-    else if (!/^(AUTH|CLIENT SET)/i.test(`${name} ${first}`)) return request(link, [call], false);
+    else if (name !== 'AUTH' && !(name === 'CLIENT' && /^SET/i.test(first))) return request(link, [call], false);
     return Promise.resolve(queued ? 'QUEUED' : 'OK');
   }
 

@@ -14,7 +14,7 @@ import {
   Unsupported,
   wrongArity,
 } from './replies.ts';
-import { del, delex, get, getdel, getex, increment, mget, set } from './strings.ts';
+import { del, delex, get, getdel, getex, increment, mget, mset, set } from './strings.ts';
 
 /** What a command can reach besides the keys. */
 export type RedisConnection = {
@@ -40,6 +40,8 @@ const COMMANDS = new Map<string, Definition>(
     getset: [3, (step, [key, value]) => set(step, key, value, ['GET'])],
     get: [2, (step, [key]) => get(step, key)],
     mget: [-2, mget],
+    mset: [-3, (step, pairs) => thenOk(mset(step, 'mset', pairs))],
+    msetnx: [-3, (step, pairs) => Number(mset(step, 'msetnx', pairs))],
     getdel: [2, (step, [key]) => getdel(step, key)],
     getex: [-2, (step, [key, ...options]) => getex(step, key, options)],
     del: [-2, del],
@@ -67,7 +69,11 @@ const COMMANDS = new Map<string, Definition>(
     hincrby: [4, (step, [key, field, by]) => hincrby(step, key, field, by)],
     hdel: [-3, (step, [key, ...fields]) => hdel(step, key, fields)],
     hlen: [2, (step, [key]) => fieldsOf(step, key).size],
-    // No client can subscribe.
+    // No message reaches a client. It gets the number of channels, as if they were its only ones.
+    subscribe: [-2, (_, channels) => new Set(channels).size],
+    psubscribe: [-2, (_, patterns) => new Set(patterns).size],
+    unsubscribe: [-1, () => 0],
+    punsubscribe: [-1, () => 0],
     publish: [3, () => 0],
     ping: [-1, (_, args) => (args.length > 1 ? { error: wrongArity('ping') } : (args[0] ?? { ok: 'PONG' }))],
     time: [1, ({ time }) => [String(Math.floor(dateOf(time) / 1000)), String((dateOf(time) % 1000) * 1000)]],
@@ -108,7 +114,7 @@ function evaluate(step: KeyspaceStep, [source, count, ...rest]: Args, connection
   if (keys < 0) throw new Refusal("ERR Number of keys can't be negative");
   const result = connection.runScript(source, rest.slice(0, keys), rest.slice(keys), (words) => {
     if (!hasRightArity(words)) return { error: 'ERR Wrong number of args calling Redis command from script' };
-    const isForbidden = ['watch', 'unwatch', 'eval', 'evalsha', 'script'].includes(nameOf(words));
+    const isForbidden = /^((un)?watch|eval(sha)?|script|p?(un)?subscribe)$/.test(nameOf(words));
     return isForbidden
       ? { error: 'ERR This Redis command is not allowed from script' }
       : runCommand(step, words, connection);

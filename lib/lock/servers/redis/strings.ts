@@ -1,7 +1,17 @@
 // The commands for keys that hold a string. `SET … IFEQ` and DELEX are those of Redis 8.4.
 import { isUnit, msUntil, persist, type Unit, writeFor } from './expiry.ts';
 import { hasExpiry, type KeyspaceStep, NO_EXPIRY, read, remove, write } from './keyspace.ts';
-import { integerOf, OK, type RedisValue, Refusal, SYNTAX, sumOf, Unsupported, WRONG_TYPE } from './replies.ts';
+import {
+  integerOf,
+  OK,
+  type RedisValue,
+  Refusal,
+  SYNTAX,
+  sumOf,
+  Unsupported,
+  WRONG_TYPE,
+  wrongArity,
+} from './replies.ts';
 
 export function get(step: KeyspaceStep, key: string): string | null {
   const value = read(step, key)?.value ?? null;
@@ -33,6 +43,14 @@ export function set(
   if (ms === null) write(step, key, value, lifetime === 'KEEPTTL' ? undefined : NO_EXPIRY, takesOver);
   else writeFor(step, key, value, ms, takesOver);
   return returnsOld ? before : OK;
+}
+
+/** Says whether it has set the keys. MSETNX sets none if one exists. */
+export function mset(step: KeyspaceStep, command: 'mset' | 'msetnx', pairs: readonly string[]): boolean {
+  if (pairs.length % 2 === 1) throw new Refusal(wrongArity(command));
+  if (command === 'msetnx' && pairs.some((key, at) => at % 2 === 0 && read(step, key))) return false;
+  for (let at = 0; at < pairs.length; at += 2) set(step, pairs[at]!, pairs[at + 1]!, []);
+  return true;
 }
 
 export function getex(step: KeyspaceStep, key: string, words: readonly string[]): RedisValue {

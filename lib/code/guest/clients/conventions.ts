@@ -1,22 +1,23 @@
-// Small things that the stand-ins for several clients need inside QuickJS.
+// What the Redis clients have in common, inside QuickJS: events, callbacks, key prefixes and addresses.
 import type { GuestEmitter, GuestNode, Host } from '../host.ts';
-import type { CommandWords } from './wire.ts';
+import type { ClientLink, CommandWords } from './wire.ts';
 
 export type ClientOptions = { readonly [name: string]: unknown };
 export type ClientCallback = (...args: unknown[]) => unknown;
 
-/** The base class of a client with a socket. Connecting takes no time. */
+/** The base class of a client with a socket. Connecting takes no time. A `$` marks names that the real one lacks. */
 export type SocketClient = GuestEmitter & {
-  state: 'new' | 'open' | 'closed';
-  /** Their names cannot meet those of a subclass in the learner's code. */
-  $open(): void;
-  $close(): void;
+  $link: ClientLink;
+  $state: 'new' | 'open' | 'closed';
+  $become(state: 'open' | 'closed'): void;
 };
 
-export type ClientHelpers = {
+export type ClientConventions = {
   readonly SocketClient: new () => SocketClient;
   /** Gives the class a method for each name. */
   define<T>(prototype: T, names: readonly string[], run: (self: T, name: string, args: unknown[]) => unknown): void;
+  /** Makes it a client that the application has connected, to a server that the code does not name. */
+  fromElsewhere(client: SocketClient): SocketClient;
   orThrow(result: unknown): unknown;
   objectOf(pairs: unknown): { [field: string]: unknown };
   /** The keys and values of an object or a Map, in turn. */
@@ -29,30 +30,28 @@ export type ClientHelpers = {
   addressOf(args: readonly unknown[]): string;
 };
 
-export function guestClientHelpers(host: Host, node: GuestNode): ClientHelpers {
+export function guestConventions(host: Host, node: GuestNode): ClientConventions {
   const later = (act: () => unknown): void => void Promise.resolve().then(act).catch(host.failOnBug);
 
   class Client extends node.EventEmitter {
-    declare state: SocketClient['state'];
-    declare $announces: boolean;
+    declare $state: SocketClient['$state'];
+    declare $link: ClientLink;
+    declare $announced: string[];
     constructor() {
       super();
-      this.state = 'new';
-      // A real client takes a while to connect, so a listener that comes a little later still hears of it.
-      this.on('newListener', (event: string) => /^(connect|ready)$/.test(event) && this.$announce());
+      this.$state = 'new';
+      // A real client takes a while to connect or close, so a listener that comes a little later still hears of it.
+      this.on('newListener', (event: string) => /^(connect|ready|end)$/.test(event) && this.$announce(event));
     }
-    $announce(): void {
-      if (this.state !== 'open' || this.$announces) return;
-      this.$announces = true;
-      later(() => ['connect', 'ready'].map((event) => this.emit(event)));
+    $announce(event: string): void {
+      if (this.$state !== (event === 'end' ? 'closed' : 'open') || this.$announced.includes(event)) return;
+      this.$announced.push(event);
+      later(() => this.emit(event));
     }
-    $open(): void {
-      Object.assign(this, { state: 'open', $announces: false });
-      if (this.listenerCount('connect') + this.listenerCount('ready') > 0) this.$announce();
-    }
-    $close(): void {
-      this.state = 'closed';
-      later(() => this.emit('end'));
+    $become(state: SocketClient['$state']): void {
+      this.$state = state;
+      this.$announced = [];
+      for (const event of ['connect', 'ready', 'end']) if (this.listenerCount(event) > 0) this.$announce(event);
     }
   }
 
@@ -64,6 +63,7 @@ export function guestClientHelpers(host: Host, node: GuestNode): ClientHelpers {
   }
 
   function addressOf(args: readonly unknown[]): string {
+    if (args.length === 0) return 'localhost:6379/0';
     const { url, socket, ...rest } = Object.assign({}, ...args.filter((arg) => typeof arg === 'object'));
     const given = { ...rest, ...socket };
     const text = String(url ?? args.find((arg) => typeof arg === 'string') ?? '');
@@ -82,6 +82,11 @@ export function guestClientHelpers(host: Host, node: GuestNode): ClientHelpers {
         }
         (prototype as { [name: string]: unknown })[name] = method;
       }
+    },
+    fromElsewhere(client) {
+      client.$link.address = null;
+      if (client.$state === 'new') client.$become('open');
+      return client;
     },
     orThrow(result) {
       if (result instanceof Error) throw result;
