@@ -79,8 +79,3 @@ describe('node-redis gives the booleans of version 4 only to code that is writte
     expect(result).toBe('A');
   });
 });
-
-test('a client from elsewhere has what the code adds to its class', async () => {
-  const body = 'const Redis = require("ioredis"); const had = "mine" in Redis.prototype; Redis.prototype.mine = 1;';
-  expect((await run(`${body} return [had, redis.mine];`)).result).toEqual([false, 1]);
-});

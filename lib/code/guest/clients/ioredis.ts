@@ -12,7 +12,7 @@ type Command = {
   readonly callback: ClientCallback | undefined;
 };
 
-export function guestIoredis({ host, wire, conventions }: ClientParts, names: readonly string[]): ClientPackage {
+export function guestIoredis({ wire, conventions }: ClientParts, names: readonly string[]): ClientPackage {
   const { define, orThrow, takeCallback, withCallback } = conventions;
   class ReplyError extends Error {}
   ReplyError.prototype.name = 'ReplyError';
@@ -101,7 +101,7 @@ export function guestIoredis({ host, wire, conventions }: ClientParts, names: re
       if (!this.options.lazyConnect) this.$become('open');
     }
     static createClient(...args: unknown[]): Redis {
-      return new (ownClass())(...args);
+      return new Redis(...args);
     }
     get status(): string {
       return { new: 'wait', open: 'ready', closed: 'end' }[this.$state];
@@ -127,7 +127,7 @@ export function guestIoredis({ host, wire, conventions }: ClientParts, names: re
       );
     }
     duplicate(options?: object): Redis {
-      const copy = new (ownClass())({ ...this.options, ...options });
+      const copy = new Redis({ ...this.options, ...options });
       if (!options || !('db' in options)) copy.$link.address = this.$link.address;
       return copy;
     }
@@ -151,20 +151,16 @@ export function guestIoredis({ host, wire, conventions }: ClientParts, names: re
   define(Redis.prototype, methods, (redis, name, args) => run(redis, commandOf(redis, name, args)));
   define(Pipeline.prototype, methods, (pipeline, name, args) => pipeline.$add(name, args));
 
-  /** Code may add to the class, and other processes must not see that. */
-  const ownClass = host.perProcess((): typeof Redis => class extends Redis {});
-  function exports(): object {
-    const own = ownClass();
-    /** All its keys are on one node. */
-    class Cluster extends own {
-      constructor(_nodes: unknown, options: ClientOptions = {}) {
-        super({ ...(options.redisOptions as object), ...options });
-        Object.assign(this, { isCluster: true, nodes: () => [this] });
-      }
+  /** All its keys are on one node. */
+  class Cluster extends Redis {
+    constructor(_nodes: unknown, options: ClientOptions = {}) {
+      super({ ...(options.redisOptions as object), ...options });
+      Object.assign(this, { isCluster: true, nodes: () => [this] });
     }
-    // An assignment would fail on the `default` that the class inherits from EventEmitter.
-    const members = { default: own, Redis: own, Cluster, ReplyError, print() {} };
-    return Object.defineProperties(own, Object.getOwnPropertyDescriptors(members));
   }
-  return { exports, connected: () => conventions.fromElsewhere(new (ownClass())()) };
+  // An assignment would fail on the `default` that the class inherits from EventEmitter.
+  const members = { default: Redis, Redis, Cluster, Pipeline, ReplyError, print() {} };
+  Object.defineProperties(Redis, Object.getOwnPropertyDescriptors(members));
+
+  return { exports: () => Redis, connected: () => conventions.fromElsewhere(new Redis()) };
 }

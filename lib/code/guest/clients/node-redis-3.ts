@@ -114,11 +114,9 @@ export function guestNodeRedis3({ host, wire, conventions }: ClientParts, names:
     Boolean(withCallback(multi.execAsync(), takeCallback(args))),
   );
 
-  /** Code may add to the class, and other processes must not see that. */
-  const ownClass = host.perProcess((): typeof RedisClient => class extends RedisClient {});
-  const createClient = (...args: unknown[]): RedisClient => new (ownClass())(...args);
+  const createClient = (...args: unknown[]): RedisClient => new RedisClient(...args);
   return {
-    exports: () => ({ createClient, RedisClient: ownClass(), Multi: class extends Multi {}, ReplyError, print() {} }),
+    exports: () => ({ createClient, RedisClient, Multi, ReplyError, print() {} }),
     connected: () => conventions.fromElsewhere(createClient()),
   };
 }
