@@ -5,7 +5,7 @@ import { createRequire } from 'node:module';
 import type { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { commandNames } from '#lib/code/guest/clients/names.ts';
-import { runSnippet, shown } from '#lib/code/guest/clients/snippet.fixture.ts';
+import { openSnippet, playSnippet, shown } from '#lib/code/guest/clients/snippet.fixture.ts';
 import { needs } from '../../support/programs.ts';
 import { askRaw } from '../redis/raw-real.ts';
 import { connectRedis, type RedisServer, startRedis } from '../servers/redis.ts';
@@ -47,16 +47,26 @@ describe('the stand-in and the real client', needs('redis'), () => {
   }
 
   describe.each(Object.entries(clientSnippets))('%s', (_, { setUp, snippets }) => {
-    test.each(snippets)('%s', async (snippet) => {
+    let sandbox: ReturnType<typeof openSnippet>;
+    let inNode: (require: unknown, ctx: object) => Promise<string>;
+    // Opening a sandbox takes longer than a snippet. So one has them all, and `ctx.ttl` chooses.
+    beforeAll(() => {
       const body = `const port = ${server.port}, url = '${bridge.url}', closers = []; ${prelude} ${setUp}
-        try { const client = await open(); return await (${snippet}); } finally { for (const close of closers) close(); }`;
-      const inNode = new Function('require', `return (${shown})((async () => { ${body} })())`);
-      const real = await observed(async () => JSON.parse(await inNode(require)).result);
+        const snippet = [${snippets.map((one) => `(client) => (${one})`)}][ctx.ttl];
+        try { return await snippet(await open()); } finally { for (const close of closers) close(); }`;
+      sandbox = openSnippet(body);
+      inNode = new Function('require', 'ctx', `return (${shown})((async () => { ${body} })())`) as typeof inNode;
+    });
+    afterAll(() => sandbox?.close());
+
+    test.each(snippets.map((snippet, at) => [snippet, at] as const))('%s', async (_, ttl) => {
+      const real = await observed(async () => JSON.parse(await inNode(require, { ttl })).result);
       const standIn = await observed(async () => {
-        const ran = await runSnippet(body, ({ calls, isTransaction }) => askRaw(connection, calls, isTransaction));
-        return ran.result;
+        const code = sandbox.codeWith(ttl);
+        return (await playSnippet(code, ({ calls, isTransaction }) => askRaw(connection, calls, isTransaction))).result;
       });
       expect(standIn).toEqual(real);
+      expect(JSON.stringify(real)).not.toContain('ReferenceError');
     });
   });
 

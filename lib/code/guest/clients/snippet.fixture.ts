@@ -1,7 +1,7 @@
 // Runs a few lines of code in the sandbox, and answers their commands with a function of the test.
-import type { CodeRequest, CodeTurn, RedisReply } from '#lib/lock/index.ts';
+import type { Code, CodeRequest, CodeTurn, RedisReply } from '#lib/lock/index.ts';
 import { nodeInterpreter } from '../../interpreter.fixture.ts';
-import { openSandbox } from '../../sandbox/interpreter.ts';
+import { openSandbox, type Sandbox } from '../../sandbox/interpreter.ts';
 
 const interpreter = await nodeInterpreter();
 
@@ -9,27 +9,33 @@ const interpreter = await nodeInterpreter();
 export const shown = `(promise) => promise.catch((thrown) => ({ thrown })).then((result) => JSON.stringify({ result },
   (_, one) => (one instanceof Error ? one.name + ': ' + one.message : one === undefined ? 'undefined' : one)))`;
 
+type Answer = (request: CodeRequest) => RedisReply | Promise<RedisReply>;
+
 /** `body` is the body of an async function, which has `ctx` and `require`. */
-export async function runSnippet(body: string, answer: (request: CodeRequest) => RedisReply | Promise<RedisReply>) {
-  const source = `export async function withLock(ctx) { ctx.redis.echo(await (${shown})((async () => { ${body} })())); }`;
-  const sandbox = openSandbox(interpreter, source);
-  const code = sandbox.codeWith(30);
+export const openSnippet = (body: string): Sandbox =>
+  openSandbox(
+    interpreter,
+    `export async function withLock(ctx) { ctx.redis.echo(await (${shown})((async () => { ${body} })())); }`,
+  );
+
+export function runSnippet(body: string, answer: Answer): ReturnType<typeof playSnippet> {
+  const sandbox = openSnippet(body);
+  return playSnippet(sandbox.codeWith(30), answer).finally(sandbox.close);
+}
+
+export async function playSnippet(code: Code, answer: Answer) {
   const clock = { wall: 5000, monotonic: 7 };
   const turns: CodeTurn[] = [{ answer: 'call', clock }];
   const requests: CodeRequest[] = [];
   const sent: string[] = [];
-  try {
-    for (;;) {
-      requests.push(...code.play('A', turns).actions.filter((action) => action.do === 'redis'));
-      const request = requests.shift();
-      if (!request) throw new Error('The snippet waits forever.');
-      const [name, text = ''] = request.calls[0] ?? [];
-      if (name === 'ECHO') return { sent, result: JSON.parse(text).result };
-      const calls = request.calls.map((call) => call.join(' '));
-      sent.push(...(request.isTransaction ? ['MULTI', ...calls, 'EXEC'] : calls));
-      turns.push({ answer: { number: request.number, value: await answer(request) }, clock });
-    }
-  } finally {
-    sandbox.close();
+  for (;;) {
+    requests.push(...code.play('A', turns).actions.filter((action) => action.do === 'redis'));
+    const request = requests.shift();
+    if (!request) throw new Error('The snippet waits forever.');
+    const [name, text = ''] = request.calls[0] ?? [];
+    if (name === 'ECHO') return { sent, result: JSON.parse(text).result };
+    const calls = request.calls.map((call) => call.join(' '));
+    sent.push(...(request.isTransaction ? ['MULTI', ...calls, 'EXEC'] : calls));
+    turns.push({ answer: { number: request.number, value: await answer(request) }, clock });
   }
 }
