@@ -2,7 +2,7 @@
 import type { Story } from '#lib/story/story.ts';
 
 /** One fault at one client, or work that outlasts the lease. */
-export const troubles = ['none', 'crash', 'pause', 'delay', 'clockJump', 'longWork'] as const;
+export const troubles = ['none', 'crash', 'pause', 'delay', 'loss', 'clockJump', 'longWork'] as const;
 export type Trouble = (typeof troubles)[number];
 
 /** These follow “with”. */
@@ -11,6 +11,7 @@ export const troubleWords: Record<Trouble, string> = {
   crash: 'a crash',
   pause: 'a pause',
   delay: 'a late message',
+  loss: 'a failed command',
   clockJump: 'a clock jump',
   longWork: 'long work',
 };

@@ -28,6 +28,8 @@ export {
   type Played,
   TIMED_OUT,
 } from './code/history.ts';
+export { byClient } from './code/one-process.ts';
+export { MAX_RELEASE_TICKS } from './code/released.ts';
 export { ALL_PROPERTIES, type CodeSettings, codeSystem } from './code/system.ts';
 export { check, countStates } from './experiment/check.ts';
 export { FENCES, LIMITS, RELEASES, readChoices, settingTexts, writeChoices } from './experiment/choices-text.ts';

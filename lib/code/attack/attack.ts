@@ -5,15 +5,19 @@ import type { Attack, AttackProgress, CheckOutcome, CodeFault, CodeFinding, Goal
 import { boundsOf } from '../report/bounds.ts';
 import { brokenRunOf } from '../report/broken-run.ts';
 import { type Interpreter, openSandbox } from '../sandbox/interpreter.ts';
-import { type SearchAnswer, usualStages } from '../search/examine.ts';
-import { answersTo, appliesTo, type GoalQuestion, isUnavoidable, survey } from '../search/goals.ts';
+import type { SearchAnswer } from '../search/examine.ts';
+import { answersTo, appliesTo, type GoalQuestion, survey } from '../search/goals.ts';
 import { type CodeProgram, programOf, programWithOwnTtl, realTtl } from '../search/program.ts';
+import { usualStages } from '../search/stages.ts';
 import { endlessTimer, misconductOf } from './misconduct.ts';
 
 /** An exercise has its verdict within seconds. */
 const exerciseBudget = { stages: usualStages(90_000, 250_000), maxEffort: 330_000 };
 
-export function* attack(interpreter: Interpreter, { goals, ...files }: Attack): Generator<AttackProgress, CheckOutcome> {
+export function* attack(
+  interpreter: Interpreter,
+  { goals, ...files }: Attack,
+): Generator<AttackProgress, CheckOutcome> {
   try {
     const sandbox = goals ? openSandbox(interpreter, files.source) : openLock(interpreter, files).sandbox;
     try {
@@ -53,7 +57,7 @@ function outcomeOf(
       return { trouble: question.trouble, guarantee, kind: kind === 'holds' ? kind : 'unknown' };
     const trouble = searched.verdict.faults > 0 || question.trouble === 'longWork' ? question.trouble : 'none';
     const run = brokenRunOf(program, searched, searched.trace, guarantee);
-    return { trouble, guarantee, kind, isUnavoidable: isUnavoidable(program, answer), run };
+    return { trouble, guarantee, kind, isUnavoidable: answer.isUnavoidable, run };
   });
   return { kind: 'checked', findings, bounds: boundsOf(program, answers), warnings };
 }

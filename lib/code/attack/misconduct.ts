@@ -1,28 +1,29 @@
 // Faults that the guarantees do not see, such as a program that is safe because it does nothing. Single runs find them,
 // and such a program does not pass an exercise. For other locks they are warnings.
-import type { CodeHistory } from '#lib/lock/index.ts';
-import type { CodeFault, Goal } from '../question.ts';
+import { type CodeHistory, MAX_RELEASE_TICKS } from '#lib/lock/index.ts';
+import type { BugCause, CodeFlaw, Goal } from '../question.ts';
 import { linesOf } from '../report/places.ts';
 import { appliesTo } from '../search/goals.ts';
 import { type CodeProgram, maxLeaseFactor } from '../search/program.ts';
 import { type CodeTrial, requestsOf, trial } from '../search/trial.ts';
 
-type Check = (program: CodeProgram, goals: readonly Goal[]) => CodeFault | false;
+type Check = (program: CodeProgram, goals: readonly Goal[]) => CodeFlaw | false;
 
-const fault = (words: string, line: number | null = null): CodeFault => ({ words, line });
+const fault = (cause: BugCause | null, words: string, line: number | null = null): CodeFlaw => ({
+  words,
+  line,
+  ...(cause && { cause }),
+});
 const workLine = ({ alone }: CodeProgram): number | null =>
   alone.actions.findLast((action) => action.do === 'work')?.line ?? null;
 const entryOf = ({ events }: CodeTrial, client: string): number | undefined =>
   events.beliefs.find(({ who }) => who === client)?.from;
 
-/** The code need not await its release. */
-const maxReleaseTicks = 4;
-
 /** It makes a search large, so it is looked for first. */
-export function endlessTimer({ alone: { trace, events, actions } }: CodeProgram): CodeFault | null {
+export function endlessTimer({ alone: { trace, events, actions } }: CodeProgram): CodeFlaw | null {
   const isRunning = events.endings.length > 0 && trace.steps.at(-1)?.world.pending.length !== 0;
   const line = actions.findLast((action) => action.do === 'timer')?.line ?? null;
-  return isRunning ? fault('This timer goes on forever after withLock has returned.', line) : null;
+  return isRunning ? fault(null, 'This timer goes on forever after withLock has returned.', line) : null;
 }
 
 const takesNoLock: Check = (program) => {
@@ -32,40 +33,46 @@ const takesNoLock: Check = (program) => {
     actions.findIndex((action) => action.do === 'work'),
   );
   const isOpen = requestsOf({ actions: before }).length === 0 || program.lockKey === null;
-  return isOpen && fault('The code works without taking a lock.', workLine(program));
+  return isOpen && fault('no-lock', 'The code works without taking a lock.', workLine(program));
 };
 
 const worksTwice: Check = (program) =>
   program.alone.events.accesses.filter(({ what }) => what === 'read').length > 1 &&
-  fault('The work is done twice. Call work() once, and return true after it.', workLine(program));
+  fault('other', 'The work is done twice. Call work() once, and return true after it.', workLine(program));
 
-const neverReturns: Check = ({ alone }) => alone.events.endings.length === 0 && fault('withLock never returns.');
+const neverReturns: Check = ({ alone }) =>
+  alone.events.endings.length === 0 && fault('other', 'withLock never returns.');
 
 const shutsOthersOut: Check = ({ runner, lockKey, alone }) =>
   entryOf(trial(runner, { lockKey, second: entryOf(alone, 'A') ?? 0 }), 'B') === undefined &&
-  fault('A client that has to wait never gets to work.');
+  fault('other', 'A client that has to wait never gets to work.');
 
 function releases({ runner, lockKey, alone }: CodeProgram, workFails: boolean): boolean {
-  const second = (alone.events.endings[0]?.at ?? 0) + maxReleaseTicks;
+  const second = (alone.events.endings[0]?.at ?? 0) + MAX_RELEASE_TICKS;
   const entry = entryOf(trial(runner, { lockKey, second, workFails }), 'B');
   return entry !== undefined && entry <= second + (entryOf(alone, 'A') ?? 0);
 }
 
 const keepsLock: Check = (program) => {
-  if (!releases(program, false))
-    return fault('The lock is not released after the work, so the next client has to wait.');
+  const { failedRelease, mustRelease } = program;
+  if (failedRelease) return { ...failedRelease, cause: 'failed-release' };
+  // It may be meant so: a job that runs once in a period keeps its lock.
+  if (!mustRelease && !releases(program, false))
+    return fault(null, 'The lock is not released after the work, so the next client has to wait.');
   return (
+    releases(program, false) &&
     !releases(program, true) &&
-    fault('If the work throws, the lock is not released. Use try and finally.', workLine(program))
+    fault('skipped-release', 'If the work throws, the lock is not released. Use try and finally.', workLine(program))
   );
 };
 
 const claimsWork: Check = ({ runner }) => {
-  const lies = ({ hasWorked, actions }: CodeHistory): boolean =>
-    !hasWorked && actions.some((one) => one.do === 'return' && one.value === true);
+  const lies = ({ calls, actions }: CodeHistory): boolean =>
+    Object.keys(calls).length === 1 &&
+    actions.some((one) => one.do === 'return' && one.value === true && !calls[one.by]?.hasWorked);
   return (
     ['A', 'B'].some((client) => runner.histories(client).all.some(lies)) &&
-    fault('withLock can return true without having done the work.')
+    fault('other', 'withLock can return true without having done the work.')
   );
 };
 
@@ -76,7 +83,7 @@ const renewsTooLong: Check = ({ runner, lockKey, leases, alone }) => {
   const [first, ...later] = events.leases[0]?.terms ?? [];
   const term = later.find(({ lasts }) => lasts > longest && (first?.lasts ?? 0) <= longest);
   const words = 'This renewal makes the lease far longer, so a crash after it blocks the other clients.';
-  return term !== undefined && fault(words, linesOf(trace)[term.step]);
+  return term !== undefined && fault('wrong-unit', words, linesOf(trace)[term.step]);
 };
 
 /** A search has no long quiet time, in which a counter with an expiry starts again. */
@@ -85,14 +92,20 @@ const forgetsTokens: Check = (program) => {
   const second = Math.ceil((1000 * Math.max(...leases)) / alone.msPerTick);
   const [first, later] = hasTokens ? trial(runner, { lockKey, second }).events.beliefs : [];
   const isLower = first !== undefined && later !== undefined && later.fence <= first.fence;
-  return isLower && fault('After a long quiet time, the next token is not higher than the last.', workLine(program));
+  return (
+    isLower &&
+    fault('forgotten-token', 'After a long quiet time, the next token is not higher than the last.', workLine(program))
+  );
 };
 
 const lacksToken: Check = (program, goals) =>
   !goals.every(({ guarantee }) => appliesTo(program, guarantee)) &&
-  fault('The work gets no fencing token. Pass it as work(token).', workLine(program));
+  fault('other', 'The work gets no fencing token. Pass it as work(token).', workLine(program));
+
+const hasWrongUnit: Check = ({ wrongUnit }) => wrongUnit !== null && { ...wrongUnit, cause: 'wrong-unit' };
 
 const checks = [
+  hasWrongUnit,
   takesNoLock,
   worksTwice,
   neverReturns,
@@ -104,6 +117,6 @@ const checks = [
   lacksToken,
 ];
 
-export function misconductOf(program: CodeProgram, goals: readonly Goal[] = []): readonly CodeFault[] {
+export function misconductOf(program: CodeProgram, goals: readonly Goal[] = []): readonly CodeFlaw[] {
   return [endlessTimer, ...checks].flatMap((check) => check(program, goals) || []);
 }

@@ -8,21 +8,29 @@ export type GuestParts = { readonly load: GuestLoader; readonly contextOf: (id: 
 export type GuestCalls = { give(text: string): void; take(): string };
 
 type Process = {
-  readonly id: string;
-  seed: number;
+  /** The client whose call is running, and the random numbers of each. */
+  by: string;
+  readonly seeds: Map<string, number>;
   count: number;
-  readonly waiting: Map<number, (reply: RedisReply) => void>;
+  /** After a command has timed out, any error is taken to follow from that. */
+  hasLost: boolean;
+  readonly waiting: Map<number, readonly [by: string, onAnswer: (reply: RedisReply) => void]>;
   readonly locals: Map<unknown, unknown>;
   withLock?: ReturnType<GuestLoader>;
 };
-type Message = CodeTurn & { readonly id: string; readonly ttl: number; readonly isFirst: boolean };
+type Message = CodeTurn & {
+  readonly id: string;
+  readonly slot: number;
+  readonly ttl: number;
+  readonly isFirst: boolean;
+};
 type Failure = { readonly name?: string; readonly message?: string; readonly stack?: string; readonly line?: number };
 
 export function guestCalls({ fileName, timedOut }: GuestSettings, partsOf: (host: Host) => GuestParts): GuestCalls {
   const { parse, stringify } = JSON;
   const place = new RegExp(`${fileName}:(\\d+)`);
   const bugs = ['TypeError', 'ReferenceError', 'RangeError', 'SyntaxError', 'InternalError', 'ReplyError'];
-  const processes = new Map<string, Process>();
+  const processes = new Map<number, Process>();
   let now: Process;
   let clocks: CodeClock | null = null;
   let actions: CodeAction[] = [];
@@ -44,17 +52,21 @@ export function guestCalls({ fileName, timedOut }: GuestSettings, partsOf: (host
     const { name: own, message, isReply } = (error ?? {}) as Failure & { readonly isReply?: boolean };
     // Each client has its own name for an error of Redis.
     const name = isReply ? 'ReplyError' : own;
-    if (error === null || bugs.includes(name ?? '')) fault ??= { name, words: message, line: lineOf(error) };
+    if (error === null || (bugs.includes(name ?? '') && (!now.hasLost || name === 'InternalError')))
+      fault ??= { name, words: message, line: lineOf(error) };
   }
-  function ask(action: object, onAnswer: (reply: RedisReply) => void): number {
+  function ask(action: object, onAnswer: (reply: RedisReply) => void, by = now.by): number {
     now.count += 1;
     if (now.waiting.size >= 50) fail('The code starts more than 50 commands or timers at once.');
-    now.waiting.set(now.count, onAnswer);
-    actions.push({ ...action, number: now.count } as CodeAction);
+    now.waiting.set(now.count, [by, onAnswer]);
+    actions.push({ ...action, by, number: now.count } as CodeAction);
     return now.count;
   }
+  const isLost = (reply: RedisReply): boolean =>
+    typeof reply === 'object' && reply !== null && 'error' in reply && reply.error === timedOut;
   const { load, contextOf } = partsOf({
-    ask,
+    ask: (action, onAnswer) => ask(action, onAnswer),
+    isLost,
     fail,
     failOnBug,
     lineOf,
@@ -64,18 +76,18 @@ export function guestCalls({ fileName, timedOut }: GuestSettings, partsOf: (host
     cancel(number) {
       if (now.waiting.delete(number)) actions.push({ do: 'cancel', number });
     },
-    isLost: (reply) => typeof reply === 'object' && reply !== null && 'error' in reply && reply.error === timedOut,
     read(clock) {
       readsClock = true;
       return clocks?.[clock] ?? 0;
     },
     random() {
-      now.seed = (now.seed + 0x9e3779b9) | 0;
-      let mixed = Math.imul(now.seed ^ (now.seed >>> 16), 0x21f0aaad);
+      const seed = ((now.seeds.get(now.by) ?? now.by.charCodeAt(0) * 7919) + 0x9e3779b9) | 0;
+      now.seeds.set(now.by, seed);
+      let mixed = Math.imul(seed ^ (seed >>> 16), 0x21f0aaad);
       mixed = Math.imul(mixed ^ (mixed >>> 15), 0x735a2d97);
       return ((mixed ^ (mixed >>> 15)) >>> 0) / 2 ** 32;
     },
-    who: () => now.id,
+    who: () => now.by,
     perProcess:
       <T>(make: () => T) =>
       (): T => {
@@ -84,33 +96,43 @@ export function guestCalls({ fileName, timedOut }: GuestSettings, partsOf: (host
       },
   });
 
-  function work(given?: unknown): Promise<void> {
+  function work(by: string, given: unknown): Promise<void> {
     const isNumber = ['number', 'string', 'bigint'].includes(typeof given) && Number.isFinite(Number(given));
     const action = { do: 'work', token: isNumber ? Number(given) : 0, line: lineOf(new Error()) };
     return new Promise((resolve, reject) => {
-      ask(action, (failure) => (failure ? reject(new Error(String(failure))) : resolve()));
+      ask(action, (failure) => (failure ? reject(new Error(String(failure))) : resolve()), by);
     });
   }
-  function call(ttl: number): void {
+  function call(by: string, ttl: number): void {
     const end = (value: unknown, line: number | null = null): void => {
-      actions.push({ do: 'return', value: typeof value === 'boolean' ? value : null, line });
+      actions.push({ do: 'return', by, value: typeof value === 'boolean' ? value : null, line });
     };
-    const { withLock, id } = now;
-    new Promise((resolve) => resolve(withLock?.(contextOf(id, ttl), work))).then(end, (error) => {
+    const { withLock } = now;
+    now.by = by;
+    new Promise((resolve) => resolve(withLock?.(contextOf(by, ttl), (token) => work(by, token)))).then(end, (error) => {
       failOnBug(error);
       end(null, lineOf(error));
     });
   }
-  function play({ id, ttl, isFirst, answer }: Message): void {
+  function play({ id, slot, ttl, isFirst, answer }: Message): void {
     if (isFirst)
-      processes.set(id, { id, seed: id.charCodeAt(0) * 7919, count: 0, waiting: new Map(), locals: new Map() });
-    now = processes.get(id) as Process;
+      processes.set(slot, {
+        by: id,
+        seeds: new Map(),
+        count: 0,
+        hasLost: false,
+        waiting: new Map(),
+        locals: new Map(),
+      });
+    now = processes.get(slot) as Process;
     onTurn?.();
     if (isFirst) now.withLock = load();
-    if (answer === 'call') call(ttl);
+    if ('call' in answer) call(answer.call, ttl);
     else {
-      const onAnswer = now.waiting.get(answer.number);
+      const [by = id, onAnswer] = now.waiting.get(answer.number) ?? [];
       now.waiting.delete(answer.number);
+      now.by = by;
+      now.hasLost ||= isLost(answer.value);
       onAnswer?.(answer.value);
     }
   }

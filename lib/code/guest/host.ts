@@ -4,7 +4,7 @@ import type { CodeClock, CodeRequest, CodeTimer, RedisReply } from '#lib/lock/in
 
 export type Thrown = { readonly name?: string; readonly words?: string; readonly line: number | null };
 
-export type HostAction = Omit<CodeRequest, 'number'> | Omit<CodeTimer, 'number'>;
+export type HostAction = Omit<CodeRequest, 'number' | 'by'> | Omit<CodeTimer, 'number' | 'by'>;
 
 export type Host = {
   /** Writes the action down, and returns its number. A later turn brings the answer. */
@@ -21,7 +21,7 @@ export type Host = {
   read(clock: keyof CodeClock): number;
   /** The same in each run, and different in each process. */
   random(): number;
-  /** The name of the client whose process is running. */
+  /** The name of the client whose call is running. */
   who(): string;
   /** All runs share the stand-ins. This returns a getter for state that each process has for itself. */
   perProcess<T>(make: () => T): () => T;

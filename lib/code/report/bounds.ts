@@ -6,7 +6,11 @@ import type { CodeProgram } from '../search/program.ts';
 import { durationOf } from '../search/scale.ts';
 import { retry, type Setup, type Size } from '../search/setup.ts';
 
-const faultNames: { readonly [kind: string]: string } = { clockJump: 'clock jump', delay: 'late message' };
+const faultNames: { readonly [kind: string]: string } = {
+  clockJump: 'clock jump',
+  delay: 'late message',
+  loss: 'failed command',
+};
 
 const range = (setup: Setup, [from, to]: readonly [Ms, Ms]): string =>
   from === to ? durationOf(setup, from) : `${durationOf(setup, from)} to ${durationOf(setup, to)}`;
@@ -20,7 +24,7 @@ export function boundsOf(program: CodeProgram, all: readonly SearchAnswer[]): re
     // Of the guarantees under one trouble, the one that was searched least.
     const same = answers.filter(({ searched }) => searched && faultsAndWorkWords(searched.setup) === trouble);
     const sizes = same[0]?.sizes.filter((size) => same.every((answer) => answer.sizes.includes(size))) ?? [];
-    return { trouble, sizes: sizeWords(same[0]?.searched?.setup ?? first, sizes) };
+    return { trouble, sizes: sizeWords(sizes) };
   });
   const searched = [...new Set(searches.map(({ sizes }) => sizes))].map((sizes) => {
     const troubles = searches.filter((one) => one.sizes === sizes).map(({ trouble }) => trouble);
@@ -28,13 +32,25 @@ export function boundsOf(program: CodeProgram, all: readonly SearchAnswer[]): re
   });
   const waiting = setups.find(({ properties }) => properties.includes('nobody-stuck'));
   const plain = setups.reduce((a, b) => (b.hold * b.msPerTick < a.hold * a.msPerTick ? b : a), first);
+  const unfinished = (['one process', 'three clients'] as const).flatMap((name) => {
+    const isDone = ({ clients, isOneProcess }: Size): boolean =>
+      name === 'one process' ? isOneProcess === true : clients > 2;
+    const open = [...new Set(answers.map(({ question }) => question))].filter(
+      (question) => !answers.some((one) => one.question === question && one.sizes.some(isDone)),
+    );
+    const troubles = open.map(
+      ({ faults, hold }) =>
+        listed(faults.map(({ kind }) => `a ${faultNames[kind] ?? kind}`)) || (hold ? 'long work' : 'no fault'),
+    );
+    return troubles.length > 0 ? `all runs of ${name} with ${listed([...new Set(troubles)], 'or')}` : [];
+  });
   const ttl = shortDuration(program.runner.ttl / 1000);
   return [
     ...searched,
     `${keyWords(program)}ctx.ttl is ${ttl}. A client may start whenever another is active. Its work is a read, ${durationOf(plain, plain.hold)} and a write.`,
     ...(waiting
       ? [
-          `A client that calls again every ${range(waiting, program.runner.isExact ? waiting.retry : retry)} counts as stuck after ${durationOf(waiting, waiting.within)}.`,
+          `A client that calls again every ${range(waiting, retry)} counts as stuck after ${durationOf(waiting, waiting.within)}.`,
         ]
       : []),
     ...timingWords(program, first),
@@ -42,7 +58,7 @@ export function boundsOf(program: CodeProgram, all: readonly SearchAnswer[]): re
     setups.some(({ faults }) => faults.some(({ kind, targets }) => kind === 'clockJump' && !targets.includes('redis')))
       ? ['The code reads no clock, so a client’s clock changes nothing.']
       : []),
-    'Not searched: more clients or faults, lost messages, and a Redis that fails.',
+    `Not searched: ${[...unfinished, 'more clients or faults'].join('; ')}; a Redis that fails.`,
   ];
 }
 
@@ -64,19 +80,26 @@ function faultWords(setup: Setup, { kind, atMost, lasts, by }: FaultRule): strin
 }
 
 /** A size that another includes is left out. */
-function sizeWords(setup: Setup, sizes: readonly Size[]): string {
+function sizeWords(all: readonly Size[]): string {
+  const sizes = all.filter(({ isExact, isOneProcess }) => !isExact && !isOneProcess);
   const isIncluded = (size: Size): boolean =>
     sizes.some((other) => other !== size && other.clients >= size.clients && other.network[1] >= size.network[1]);
+  const inMs = (ms: Ms): string => shortDuration(ms / 1000);
   const words = sizes
     .filter((size) => !isIncluded(size))
-    .map(({ clients, network }) => `${count(clients, 'client')} with messages of ${range(setup, network)}`);
-  return words.sort().join(', and ');
+    .map(
+      ({ clients, network }) =>
+        `${count(clients, 'client')} with messages of ${[...new Set(network)].map(inMs).join(' to ')}`,
+    );
+  const shared = all
+    .filter(({ isOneProcess }) => isOneProcess)
+    .map(({ clients }) => `${clients} requests in one process`);
+  return [...words.sort(), ...shared].join(', and ');
 }
 
-function timingWords({ runner, timers }: CodeProgram, setup: Setup): readonly string[] {
-  if (runner.isExact) return ['Each move was tried only at its earliest and latest time.'];
+function timingWords({ timers }: CodeProgram, setup: Setup): readonly string[] {
   if (timers.length === 0) return [];
-  const least = setup.minTimer > 1 ? `after at least ${durationOf(setup, setup.minTimer)}, and ` : '';
+  const least = setup.msPerTick > 1 ? `in steps of ${durationOf(setup, 1)}, and ` : '';
   return [
     `Timers fire late: ${least}from the third wait for the lock on, after at least ${durationOf(setup, setup.minBackOff)}.`,
   ];

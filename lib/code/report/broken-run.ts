@@ -47,6 +47,8 @@ export function brokenRunOf(
     const [here = 0, next = here] = places.slice(index);
     return { ...frame, until: here + 0.85 * (next - here) };
   });
+  const [opening] = frames;
+  if (opening && setup.isOneProcess) opening.words = `${listed(clients)} are requests in one process. ${opening.words}`;
   return { words, story, frames: [...frames, { until: 1, words, cursors: frames.at(-1)?.cursors ?? [] }] };
 }
 
@@ -88,7 +90,7 @@ function withTokens(events: Chronicle): Chronicle {
 function harmWords(
   guarantee: Guarantee,
   trace: Trace,
-  { beliefs, leases, crashes, accesses }: Chronicle,
+  { beliefs, leases, crashes, accesses, endings }: Chronicle,
   within: string,
 ): string {
   switch (guarantee) {
@@ -110,6 +112,13 @@ function harmWords(
     case 'nobody-stuck': {
       const held = leases.findLast(({ ended }) => ended === null);
       if (!held) return `After ${within}, a waiting client still has no lock.`;
+      if (
+        endings.some(({ who }) => who === held.who) &&
+        held.until < FOREVER &&
+        trace.steps.every(({ move }) => move.kind === 'take') &&
+        held.terms.length < 3
+      )
+        return `${held.who} has finished, but its lock blocks the others until the lease ends.`;
       const whose = crashes.some(({ who }) => who === held.who) ? `${held.who} is dead, and its` : `${held.who}’s`;
       return `${whose} lock ${held.until >= FOREVER ? 'never expires' : `still blocks the others after ${within}`}.`;
     }

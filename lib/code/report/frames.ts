@@ -125,6 +125,13 @@ function sentencesOf(
           ...(request && { on: { who: request.who, line: request.line } }),
         };
       }
+      case 'lost': {
+        if (!event.taken) return [];
+        const last = stops.findLast(({ who, step: at, name }) => who === event.to && at < index && name !== 'the work');
+        const { who, line, name } = request ? { ...request, name: commandName(request) } : (last as CodeStop);
+        const what = request ? `${who}’s ${name} never reaches Redis` : `The answer to ${who}’s ${name} is lost`;
+        return { words: `${what}, so the command fails with a timeout.`, on: { who, line } };
+      }
       default:
         return [];
     }

@@ -62,7 +62,8 @@ export function cursorOf(trace: Trace, stops: readonly CodeStop[], step: number,
   const [job] = memory.jobs;
   const line = job ? job.line : memory.history === 0 ? null : (last?.line ?? null);
   if ((world.nodes[who]?.resumesAt.$at ?? 0) > world.now.$at) return { who, hue, line, state: 'paused' };
-  const isDone = memory.history === 0 && memory.works > 0 && !world.pending.some(({ to }) => to === who);
+  const isDone =
+    memory.history === 0 && (memory.callers[who]?.works ?? 0) > 0 && !world.pending.some(({ to }) => to === who);
   return { who, hue, line, state: job ? 'working' : isDone ? 'done' : 'running' };
 }
 
@@ -86,6 +87,7 @@ export function placeWords(
   const usual = stopsOf(alone.trace);
   const known = usual.findIndex(({ name, line }) => name === last.name && line === last.line);
   const next = stops.find((stop) => stop.who === who && stop.step > step) ?? (known < 0 ? undefined : usual[known + 1]);
+  if (next?.name === last.name && last.name !== work) return `between one ${last.name} and the next`;
   return next ? `between ${last.name} and ${next.name}` : `after ${last.name}`;
 }
 

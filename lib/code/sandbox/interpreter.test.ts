@@ -12,7 +12,7 @@ const lock = (body) =>
 function play(source, answers = [], who = 'A') {
   const sandbox = openSandbox(interpreter, source);
   try {
-    const turns = ['call', ...answers.map((value, at) => ({ number: at + 1, value }))];
+    const turns = [{ call: who }, ...answers.map((value, at) => ({ number: at + 1, value }))];
     return sandbox.codeWith(30).play(
       who,
       turns.map((answer) => ({ answer, clock: { wall: 5000, monotonic: 7 } })),

@@ -35,6 +35,8 @@ export type Sandbox = {
 };
 
 const pagesPerMegabyte = 16;
+/** A search goes back and forth between runs, and playing one again from its start takes most of its time. */
+const maxProcesses = 16;
 
 export function loadInterpreter(wasm: ArrayBuffer | Uint8Array): Promise<Interpreter> {
   // The memory must not grow. If it does during a promise's callback, the binding aborts when the sandbox is closed:
@@ -131,12 +133,16 @@ export function openSandbox(interpreter: Interpreter, source: string): Sandbox {
         throw explained(source, fault ?? { name: 'InternalError', words: 'interrupted', line: null });
       return played;
     };
-    /** Where each client's code stands. It goes on from there if it can. */
-    const latest = new Map<NodeId, CodeTurn | undefined>();
+    /** The latest turn of each process that is kept, the oldest first. The code goes on from there if it can. */
+    const kept = new Map<CodeTurn | undefined, number>();
     const play = (id: NodeId, ttl: number, turns: readonly CodeTurn[]): Played => {
-      const from = turns.length > 1 && latest.get(id) === turns.at(-2) ? turns.length - 1 : 0;
-      latest.set(id, turns.at(-1));
-      for (let at = from; at < turns.length; at += 1) giveTurn({ id, ttl, isFirst: at === 0, ...turns[at] });
+      const from = turns.length > 1 && kept.has(turns.at(-2)) ? turns.length - 1 : 0;
+      const [oldest] = kept.keys();
+      const reused = from > 0 ? turns.at(-2) : kept.size < maxProcesses ? undefined : oldest;
+      const slot = kept.get(reused) ?? kept.size;
+      kept.delete(reused);
+      kept.set(turns.at(-1), slot);
+      for (let at = from; at < turns.length; at += 1) giveTurn({ id, slot, ttl, isFirst: at === 0, ...turns[at] });
       return report();
     };
     const codeWith = (ttl: number): Code => ({

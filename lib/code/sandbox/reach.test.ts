@@ -16,7 +16,7 @@ function firstTurn(body) {
   try {
     const { sandbox } = openLock(interpreter, { source });
     onTestFinished(sandbox.close);
-    return JSON.stringify(sandbox.codeWith(30).play('A', [{ answer: 'call', clock: null }]).actions);
+    return JSON.stringify(sandbox.codeWith(30).play('A', [{ answer: { call: 'A' }, clock: null }]).actions);
   } catch (error) {
     if (error instanceof CodeError) return error.message;
     throw error;

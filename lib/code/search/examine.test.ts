@@ -2,9 +2,10 @@ import { describe, expect, test } from 'vitest';
 import { nodeInterpreter } from '../interpreter.fixture.ts';
 import { getThenDelete, lock, release, renew, take } from '../locks.fixture.ts';
 import { openSandbox } from '../sandbox/interpreter.ts';
-import { examine, usualStages } from './examine.ts';
+import { examine } from './examine.ts';
 import { programWithOwnTtl } from './program.ts';
 import { questionOf, setupOf } from './setup.ts';
+import { usualStages } from './stages.ts';
 
 const interpreter = await nodeInterpreter();
 const programOf = (source) => programWithOwnTtl(openSandbox(interpreter, source), 30);

@@ -4,21 +4,9 @@ import type { SearchProgress, Timing } from '#lib/lock/index.ts';
 import type { Guarantee } from '../question.ts';
 import type { CodeProgram } from './program.ts';
 import { type Searched, search } from './search.ts';
-import { type CodeQuestion, retry, type Size, setupOf } from './setup.ts';
-
-/** `effort` is for all searches of this size. `growth`: each takes at least so many times as long as the first size. */
-export type SearchStage = { readonly size: Size; readonly effort: number; readonly growth: number };
-
-/** The first stage decides whether there is an answer at all, so it may take long. */
-export function usualStages(twoClients: number, threeClients: number): readonly SearchStage[] {
-  return [
-    { size: { clients: 2, network: [1, 1] }, effort: 6_000_000, growth: 1 },
-    { size: { clients: 2, network: [1, 1], isExact: true }, effort: twoClients / 2, growth: 0 },
-    { size: { clients: 2, network: [1, 2] }, effort: twoClients, growth: 2 },
-    { size: { clients: 3, network: [1, 1] }, effort: threeClients, growth: 4 },
-    { size: { clients: 3, network: [1, 2] }, effort: threeClients / 5, growth: 50 },
-  ];
-}
+import { type CodeQuestion, retry, type Setup, type Size, setupOf } from './setup.ts';
+import { canJudge, type SearchStage, stagesFor } from './stages.ts';
+import { isUnavoidable, withoutLimits } from './unavoidable.ts';
 
 export type SearchPlan<Q extends CodeQuestion = CodeQuestion> = {
   readonly stages: readonly SearchStage[];
@@ -35,12 +23,20 @@ export type SearchAnswer<Q extends CodeQuestion = CodeQuestion> = {
   readonly question: Q;
   readonly guarantee: Guarantee;
   kind: 'holds' | 'violated' | 'unknown';
+  /** It is violated only as by every lease. The search goes on, and a bug replaces that run. */
+  isUnavoidable: boolean;
   /** The search that has broken it, else the largest that has ended, else the first. */
   searched: Searched | null;
   readonly sizes: Size[];
 };
 
-export type SearchReport<Q> = SearchProgress & { readonly question: Q; readonly done: number };
+/** `round` counts the stages from 0. */
+export type SearchReport<Q extends CodeQuestion> = SearchProgress & {
+  readonly question: Q;
+  readonly done: number;
+  readonly round: number;
+  readonly answers: readonly SearchAnswer<Q>[];
+};
 
 export function* examine<Q extends CodeQuestion>(
   program: CodeProgram,
@@ -49,11 +45,16 @@ export function* examine<Q extends CodeQuestion>(
 ): Generator<SearchReport<Q>, readonly SearchAnswer<Q>[]> {
   let answers = questions.flatMap((question) =>
     question.guarantees.map(
-      (guarantee): SearchAnswer<Q> => ({ question, guarantee, kind: 'unknown', searched: null, sizes: [] }),
+      (guarantee): SearchAnswer<Q> => ({
+        question,
+        guarantee,
+        kind: 'unknown',
+        isUnavoidable: false,
+        searched: null,
+        sizes: [],
+      }),
     ),
   );
-  const openOf = (question: Q): SearchAnswer<Q>[] =>
-    answers.filter((one) => one.question === question && one.kind !== 'violated');
   let spent = 0;
   const firstEfforts = new Map<Q, number>();
   const effortOf = (question: Q): number => firstEfforts.get(question) ?? 0;
@@ -65,58 +66,84 @@ export function* examine<Q extends CodeQuestion>(
     const order = round === 0 ? questions : questions.toSorted((a, b) => effortOf(a) - effortOf(b));
     for (const [index, question] of order.entries()) {
       const done = (round + index / order.length) / stages.length;
-      for (let open = openOf(question); open.length > 0; open = openOf(question)) {
+      for (;;) {
         const effort = left / Math.min(2, order.length - index);
-        if (round > 0 && effort < growth * effortOf(question)) break;
-        // It only adds to the first search, which knows better how long clients wait.
-        const isExtra = size.isExact === true && round > 0;
-        if (isExtra && question.guarantees.includes('nobody-stuck')) break;
-        const setup = setupOf(program, { ...question, guarantees: open.map(({ guarantee }) => guarantee) }, size);
-        const timing = size.isExact && setup.retry[0] > retry[1] ? 'corners' : plan.timing;
+        if (round > 0 && effort <= growth * effortOf(question)) break;
+        const { open, setup } = nextSearch(program, question, size, answers);
+        if (open.length === 0) break;
+        const isCoarse = size.isCoarse || size.isOneProcess || (size.isExact && setup.retry[0] > retry[1]);
+        const timing = isCoarse ? 'corners' : plan.timing;
         const steps = search(program, setup, { effort, states: plan.maxStates, timing });
         let step = steps.next();
-        for (; !step.done; step = steps.next()) yield { ...step.value, question, done };
-        left -= step.value.effort;
-        spent += step.value.effort;
-        if (round === 0) firstEfforts.set(question, step.value.effort);
-        const broken = isExtra && !step.value.trace ? [] : record(open, step.value, size);
-        if (broken.length === 0) break;
+        for (; !step.done; step = steps.next()) yield { ...step.value, question, done, round, answers };
+        const searched = step.value;
+        left -= searched.effort;
+        spent += searched.effort;
+        if (round === 0) firstEfforts.set(question, searched.effort);
+        const broken = searched.trace ? recordRun(program, open, searched) : recordEnd(open, searched, size);
         answers = answers.filter((one) =>
           broken.every((violated) => one === violated || (plan.isNeeded?.(one, violated) ?? true)),
         );
+        yield { ...searched.verdict, question, done, round, answers };
+        if (broken.length === 0) break;
       }
     }
   }
   return answers;
 }
 
-/** In milliseconds, the search cannot store much longer faults. */
-const maxExactLease = 50_000_000;
-
-function stagesFor({ runner, timers, leases }: CodeProgram, stages: readonly SearchStage[]): readonly SearchStage[] {
-  const effort = stages[0]?.effort ?? 0;
-  if (runner.isExact) return stages.filter(({ size }) => size.isExact).map((stage) => ({ ...stage, effort }));
-  const differs = (timers.length > 0 || runner.readsClock()) && Math.max(runner.ttl, ...leases) <= maxExactLease;
-  return stages.filter(({ size }) => differs || !size.isExact);
+function nextSearch<Q extends CodeQuestion>(
+  program: CodeProgram,
+  question: Q,
+  size: Size,
+  answers: readonly SearchAnswer<Q>[],
+): { readonly open: readonly SearchAnswer<Q>[]; readonly setup: Setup } {
+  const whole = setupOf(program, question, size);
+  const beyond = withoutLimits(program, whole);
+  const open = answers.filter(
+    (one) =>
+      one.question === question &&
+      (one.kind !== 'violated' || (one.isUnavoidable && beyond !== null)) &&
+      canJudge(program, size, one.guarantee),
+  );
+  const limits = open.filter((one) => one.isUnavoidable).map(({ guarantee }) => guarantee);
+  const excused = beyond && { properties: limits, after: beyond.after };
+  return { open, setup: { ...whole, properties: open.map(({ guarantee }) => guarantee), ...(excused && { excused }) } };
 }
 
-/** Returns the answers that the search has found violated. */
-function record<Q extends CodeQuestion>(
+/** Returns the answers that the run breaks. */
+function recordRun<Q extends CodeQuestion>(
+  program: CodeProgram,
+  open: readonly SearchAnswer<Q>[],
+  searched: Searched,
+): readonly SearchAnswer<Q>[] {
+  const broken = open.filter(({ guarantee }) => searched.trace?.broken.includes(guarantee));
+  if (broken.length === 0) throw new Error('the run that the search has found breaks nothing');
+  for (const answer of broken) {
+    // If it was unavoidable before, this search has left such runs out.
+    answer.isUnavoidable = !answer.isUnavoidable && isUnavoidable(program, searched, answer.guarantee);
+    answer.kind = 'violated';
+    answer.searched = searched;
+  }
+  return broken;
+}
+
+function recordEnd<Q extends CodeQuestion>(
   open: readonly SearchAnswer<Q>[],
   searched: Searched,
   size: Size,
-): readonly SearchAnswer<Q>[] {
-  const { verdict, trace, system } = searched;
-  const broken = open.filter(({ guarantee }) => trace?.broken.includes(guarantee));
-  if (trace && broken.length === 0) throw new Error('the run that the search has found breaks nothing');
+): readonly [] {
+  const { verdict, system } = searched;
   const faults = system.scenario.faults.reduce((sum, { atMost }) => sum + atMost, 0);
   const isWhole =
     verdict.kind === 'holds' ||
     (verdict.kind === 'unknown' && verdict.stoppedBy === 'depth' && verdict.faults === faults);
-  for (const answer of trace ? broken : open) {
-    if (trace || isWhole || answer.searched === null) answer.searched = searched;
-    if (trace || isWhole) answer.kind = trace ? 'violated' : 'holds';
+  for (const answer of open) {
     if (isWhole) answer.sizes.push(size);
+    // These only add to the first search.
+    if (answer.kind === 'violated' || (answer.searched && (size.isExact || size.isOneProcess))) continue;
+    if (isWhole || answer.searched === null) answer.searched = searched;
+    if (isWhole) answer.kind = 'holds';
   }
-  return broken;
+  return [];
 }

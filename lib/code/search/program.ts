@@ -1,55 +1,73 @@
 // A program that is ready to be searched. Trial runs show what the search needs to know: the key of its lock, its
 // times, and whether it works at all.
 import { CodeError, type CodeRequest, codeError, type Ms, USUAL } from '#lib/lock/index.ts';
+import type { CodeFault } from '../question.ts';
 import type { Sandbox } from '../sandbox/interpreter.ts';
+import { meantLease, measuredLeases, wrongUnitOf } from './lease.ts';
+import { type ReleaseHabit, releaseOf } from './release.ts';
 import { type Runner, runnerOf } from './runner.ts';
+import { type Sharing, sharingOf } from './sharing.ts';
 import { type CodeTrial, leasesOf, requestsOf, trial } from './trial.ts';
 
-export type CodeProgram = {
-  readonly runner: Runner;
-  /** Null if no command names a key that the code creates. */
-  readonly lockKey: string | null;
-  /** In the code's milliseconds. A lock without an expiry in Redis counts as having a lease of `ctx.ttl`. */
-  readonly leases: readonly Ms[];
-  readonly timers: readonly Ms[];
-  readonly hasTokens: boolean;
-  /** One client's run, without a fault. */
-  readonly alone: CodeTrial;
-};
+export type CodeProgram = ReleaseHabit &
+  Sharing & {
+    readonly runner: Runner;
+    /** Null if no command names a key that the code creates. */
+    readonly lockKey: string | null;
+    /** In the code's milliseconds. A lock that never ends counts as having a lease of `ctx.ttl`. */
+    readonly leases: readonly Ms[];
+    /** False for a lock that never ends. */
+    readonly hasLease: boolean;
+    readonly timers: readonly Ms[];
+    readonly hasTokens: boolean;
+    /** It tries to extend its lease while it works. */
+    readonly renews: boolean;
+    readonly wrongUnit: CodeFault | null;
+    /** One client's run, without a fault. */
+    readonly alone: CodeTrial;
+  };
 
 /** A lease as people have it at work. */
 export const realTtl: Ms = 30_000;
 /** A lease that is more than so many times `ctx.ttl` is a mistake, such as seconds in place of milliseconds. */
 export const maxLeaseFactor = 4;
 
-const works = ({ events }: CodeTrial): boolean => events.beliefs.length > 0;
-
 /** Throws a `CodeError` if the code cannot run or never works. */
 export function programOf(sandbox: Sandbox, ttl: Ms): CodeProgram {
-  const usual = runnerOf(sandbox, ttl, false);
-  const found = lockOf(usual);
-  const lease = Math.max(ttl, ...leasesOf(found.alone));
-  const runner = works(trial(usual, { lockKey: found.lockKey, lease })) ? usual : runnerOf(sandbox, ttl, true);
-  const { lockKey, alone } = runner === usual ? found : lockOf(runner);
-  if (!works(alone)) {
-    const line =
-      runner
-        .histories('A')
-        .all.flatMap(({ actions }) => actions.flatMap((one) => ('line' in one && one.line) || []))
-        .at(-1) ?? null;
-    throw codeError('The code never calls work(), not even when the lock is free.', line);
+  const runner = runnerOf(sandbox, ttl);
+  const { lockKey, alone } = lockOf(runner);
+  if (alone.events.beliefs.length === 0) {
+    const lines = runner
+      .histories('A')
+      .all.flatMap(({ actions }) => actions.flatMap((one) => ('line' in one && one.line) || []));
+    throw codeError('The code never calls work(), not even when the lock is free.', lines.at(-1) ?? null);
   }
   const trials = [alone, trial(runner, { lockKey, second: 1, crashes: true })];
-  const leases = [...new Set(trials.flatMap(leasesOf))];
   const timers = trials.flatMap(({ actions }) => actions.flatMap((action) => (action.do === 'timer' ? action.ms : [])));
+  const measured = measuredLeases(runner, lockKey);
+  const leases = measured.length > 0 ? measured : [ttl];
   return {
     runner,
     lockKey,
-    leases: leases.length > 0 ? leases : [ttl],
+    leases,
+    hasLease: measured.length > 0 || lockKey === null,
     timers: [...new Set(timers)],
     hasTokens: alone.events.beliefs.some(({ fence }) => fence !== 0),
+    renews: timers.length > 0 && renews(runner, lockKey, Math.max(...leases)),
+    ...sharingOf(runner, lockKey, Math.max(...leases)),
+    wrongUnit: wrongUnitOf(alone, leases, ttl),
+    ...releaseOf(alone, lockKey, sandbox.hasRelease),
     alone,
   };
+}
+
+/** A timer alone is no renewal: a command that sets an expiry or a value must be sent during long work. */
+function renews(runner: Runner, lockKey: string | null, lease: Ms): boolean {
+  trial(runner, { lockKey, lease, hold: 4 * USUAL.ttl, maxSteps: 100 });
+  const isRenewal = ({ calls }: CodeRequest): boolean => /expire|\bp?h?set(ex)?\b|zadd|getex/i.test(calls.join(' '));
+  return runner
+    .histories('A')
+    .all.some((one) => one.works.length > 0 && one.before?.works.length && requestsOf(one).some(isRenewal));
 }
 
 /** `ctx.key` if the code creates it. Otherwise another key that it creates, best a shared one that it deletes. */
@@ -94,13 +112,13 @@ export function programWithOwnTtl(sandbox: Sandbox, usual: Ms): CodeProgram {
     return real;
   }
   const lease = Math.max(...first.leases);
-  if (lease === usual && !(isShort && first.timers.some((ms) => ms >= 1000))) return first;
   const other = attempt(isShort ? realTtl : 2 * usual);
   if (other instanceof CodeError) return first;
   const otherLease = Math.max(...other.leases);
-  // Leases are measured in ticks, which are longer in the other run.
-  const isFixed = Math.abs(otherLease - lease) < other.alone.msPerTick;
-  if (isFixed && lease > USUAL.ttl) return programOf(sandbox, lease);
+  if (otherLease === lease) {
+    const own = meantLease(sandbox.text, lease, !isShort) ?? (lease > USUAL.ttl ? lease : usual);
+    return own === usual ? first : programOf(sandbox, own);
+  }
   const countsSeconds = Math.max(lease, ...first.timers) >= 1000 && otherLease <= maxLeaseFactor * other.runner.ttl;
   return isShort && countsSeconds ? other : first;
 }

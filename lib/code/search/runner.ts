@@ -15,8 +15,6 @@ import type { Sandbox } from '../sandbox/interpreter.ts';
 /** The code with one value for `ctx.ttl`. */
 export type Runner = {
   readonly ttl: Ms;
-  /** The code gives up if a message takes a whole tick, so it runs in milliseconds. */
-  readonly isExact: boolean;
   system(settings: Omit<CodeSettings, 'epoch'>): System;
   histories(client: NodeId): Histories;
   /** Call it with an error of a run. True if the run can be tried again, now with clocks. */
@@ -32,7 +30,7 @@ const epoch = 1_800_000_000_000;
 const reactionEffort = 15;
 const sandboxEffort = 8;
 
-export function runnerOf(sandbox: Sandbox, ttl: Ms, isExact: boolean): Runner {
+export function runnerOf(sandbox: Sandbox, ttl: Ms): Runner {
   const code = sandbox.codeWith(ttl);
   const known = new Map<NodeId, Histories>();
   const histories = (client: NodeId): Histories => {
@@ -43,7 +41,6 @@ export function runnerOf(sandbox: Sandbox, ttl: Ms, isExact: boolean): Runner {
   let reactions = 0;
   return {
     ttl,
-    isExact,
     histories,
     system(settings) {
       const system = codeSystem(histories, runScript, { ...settings, epoch: readsClock ? epoch : null });

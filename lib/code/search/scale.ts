@@ -1,26 +1,25 @@
-// The engine counts in ticks, and a search stays small if a lease has about 30. So the longer the lease of the code,
-// the more of its milliseconds make one tick.
-import { type CodeSettings, type Ms, USUAL } from '#lib/lock/index.ts';
+// The engine counts in ticks, and a search stays small if a lease has at most 30. So the longer the lease of the code,
+// the more of its milliseconds make one tick. A message still takes milliseconds, which is then no tick at all.
+import { type CodeSettings, type Ms, type TimeWindow, USUAL } from '#lib/lock/index.ts';
 import { shortDuration } from '#lib/units.ts';
 
-export type TimeScale = Pick<CodeSettings, 'msPerTick' | 'minTimer' | 'minBackOff'>;
+export type TimeScale = Pick<CodeSettings, 'msPerTick' | 'minBackOff' | 'lease'>;
 
 /** Up to this, a tick is a millisecond. */
 const maxPlainLease = 4 * USUAL.ttl;
-/** Longer than a command and its answer take, so that a timeout does not fire just because ticks are long. */
-const minScaledTimer = 5;
 
 export function scaleFor(lease: Ms): TimeScale {
-  const exact = lease <= maxPlainLease ? 1 : lease / USUAL.ttl;
-  const power = 10 ** Math.floor(Math.log10(exact));
-  const msPerTick = Math.floor(exact / power) * power;
-  const minTimer = msPerTick === 1 ? 1 : minScaledTimer;
-  return { msPerTick, minTimer, minBackOff: Math.max(minTimer, Math.round(lease / msPerTick / 3)) };
+  const least = lease <= maxPlainLease ? 1 : lease / USUAL.ttl;
+  const power = 10 ** Math.floor(Math.log10(least));
+  const msPerTick = power * ([1, 2, 3, 5].find((round) => round * power >= least) ?? 10);
+  return { msPerTick, minBackOff: Math.max(1, Math.round(lease / msPerTick / 3)), lease };
 }
 
 export const ticksOf = ({ msPerTick }: TimeScale, ms: Ms): Ms => Math.ceil(ms / msPerTick);
 
-export const durationOf = ({ msPerTick }: TimeScale, ticks: Ms): string => shortDuration((ticks * msPerTick) / 1000);
+export const networkOf = ({ msPerTick }: TimeScale, [fastest, slowest]: TimeWindow): TimeWindow => [
+  Math.floor(fastest / msPerTick),
+  Math.floor(slowest / msPerTick),
+];
 
-/** Milliseconds, and timers as the code sets them. */
-export const exactScale: TimeScale = { msPerTick: 1, minTimer: 1, minBackOff: 1 };
+export const durationOf = ({ msPerTick }: TimeScale, ticks: Ms): string => shortDuration((ticks * msPerTick) / 1000);

@@ -1,6 +1,7 @@
 // One search of a program: one question, at one size.
 import {
   ALL_PROPERTIES,
+  byClient,
   explore,
   type FaultRule,
   replay,
@@ -43,7 +44,8 @@ export function* search({ runner }: CodeProgram, setup: Setup, limits: Limits): 
       for (; !step.done; step = steps.next(effortWith(step.value.states) > limits.effort ? 'stop' : undefined))
         yield step.value;
       const found = step.value;
-      const trace = found.kind === 'violated' ? readable(system, replay(system, found.script)) : null;
+      const run = found.kind === 'violated' ? readable(system, replay(system, found.script)) : null;
+      const trace = run && setup.isOneProcess ? byClient(run, Object.keys(setup.starts)) : run;
       const verdict = trace ? { ...found, script: scriptOf(trace) } : found;
       return { setup, system, verdict, trace, effort: effortWith(verdict.states) };
     } catch (error) {

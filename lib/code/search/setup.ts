@@ -11,7 +11,7 @@ import {
 } from '#lib/lock/index.ts';
 import type { Guarantee, Trouble } from '../question.ts';
 import { type CodeProgram, maxLeaseFactor } from './program.ts';
-import { exactScale, scaleFor, type TimeScale, ticksOf } from './scale.ts';
+import { networkOf, scaleFor, type TimeScale, ticksOf } from './scale.ts';
 
 /** Lengths are in the code's milliseconds. What is left out has its usual value. */
 export type CodeQuestion = Partial<Pick<Choices, 'fence' | 'within'>> & {
@@ -21,10 +21,17 @@ export type CodeQuestion = Partial<Pick<Choices, 'fence' | 'within'>> & {
 };
 
 /**
- * How many clients a search has, and how many ticks a message takes. `isExact`: a tick is a millisecond however long
- * the lease is, and timers are on time. That shows what short waits and timeouts do.
+ * How many clients a search has, and how many milliseconds a message takes. `isExact`: a tick is a millisecond however
+ * long the lease is, and timers are on time. That shows what short waits and timeouts do.
  */
-export type Size = { readonly clients: number; readonly network: TimeWindow; readonly isExact?: true };
+export type Size = {
+  readonly clients: number;
+  readonly network: TimeWindow;
+  readonly isExact?: true;
+  readonly isOneProcess?: true;
+  /** If ticks are longer than a message takes, each move is tried only at its earliest and latest time. */
+  readonly isCoarse?: true;
+};
 
 export type Setup = Omit<CodeSettings, 'epoch'> & { readonly isLongWork: boolean };
 
@@ -46,9 +53,9 @@ export function setupOf(program: CodeProgram, question: CodeQuestion, size: Size
   const inMs = (ticks: Ms): Ms => (ticks >= FOREVER ? FOREVER : ticks * setup.msPerTick);
   return {
     ...setup,
-    ...exactScale,
-    // A client that asks every few milliseconds would use up its turns before a lease ends.
-    ...(question.guarantees.includes('nobody-stuck') && { minBackOff: inMs(setup.minBackOff) }),
+    msPerTick: 1,
+    minBackOff: 1,
+    network: size.network,
     retry: [inMs(setup.retry[0]), inMs(setup.retry[1])],
     hold: typeof question.hold === 'number' ? question.hold : inMs(setup.hold),
     within: inMs(setup.within),
@@ -60,20 +67,24 @@ export function setupOf(program: CodeProgram, question: CodeQuestion, size: Size
   };
 }
 
-function scaledSetupOf(program: CodeProgram, question: CodeQuestion, { clients, network }: Size): Setup {
-  const { guarantees, faults, hold, fence = 'reads-and-writes', within } = question;
+function scaledSetupOf(program: CodeProgram, question: CodeQuestion, size: Size): Setup {
+  const { clients, isOneProcess = false } = size;
+  const { guarantees, hold, fence = 'reads-and-writes', within } = question;
+  const faults = question.faults.filter((fault) => !isOneProcess || mattersInOneProcess(program, fault));
   const { ttl } = program.runner;
   const isAboutWaiting = guarantees.includes('nobody-stuck');
   const longest = Math.max(...program.leases);
   // Clients need not wait for a lease that is far longer than they were told.
   const lease = isAboutWaiting && longest > maxLeaseFactor * ttl ? ttl : longest;
   const scale = scaleFor(Math.max(lease, ttl));
+  const network = networkOf(scale, size.network);
   const ticks = ticksOf(scale, lease);
   const work = hold === 'long' ? 2 * ticks + margin : hold === undefined ? USUAL.hold : ticksOf(scale, hold);
   const names = clientNames.slice(0, clients);
   // The clients are alike, so one fault may as well strike the first.
-  const targets = faults.reduce((sum, { atMost }) => sum + atMost, 0) === 1 ? names.slice(0, 1) : names;
-  const times = timesOf(program, scale, lease);
+  const targets = faults.reduce((sum, { atMost }) => sum + atMost, 0) === 1 || isOneProcess ? names.slice(0, 1) : names;
+  const all = lengthsOf(timesOf(program, scale, lease), slackOf(program, scale, work));
+  const lengths = isOneProcess ? all.slice(0, 1) : all;
   const backOff = Math.max(
     ...program.timers.map((ms) => Math.max(scale.minBackOff, Math.min(ticksOf(scale, ms), 2 * ticks))),
     0,
@@ -81,18 +92,33 @@ function scaledSetupOf(program: CodeProgram, question: CodeQuestion, { clients, 
   return {
     ...scale,
     lockKey: program.lockKey,
-    starts: Object.fromEntries(names.map((name) => [name, [0, FOREVER]])),
-    retry: retryOf(isAboutWaiting, clients),
+    starts: Object.fromEntries(names.map((name, at) => [name, [0, isOneProcess && at === 0 ? 0 : FOREVER]])),
+    isOneProcess,
+    mustRelease: program.mustRelease && !(isOneProcess && program.queuesInProcess),
+    retry: isOneProcess && !isAboutWaiting ? [ticks, FOREVER] : retryOf(isAboutWaiting, clients),
     hold: work,
     isLongWork: hold === 'long',
     fence,
     network,
-    faults: faults.map((fault) => ruleOf(fault, targets, times, scale)),
+    faults: faults.map((fault) => ruleOf(fault, targets, lengths, ticks, scale)),
     within: within
       ? ticksOf(scale, within)
       : 2 * ticks + 2 * retry[1] + 2 * backOff + work + 8 * Math.max(network[1], USUAL.network[1]),
     properties: guarantees,
   };
+}
+
+/** A crash of the only process leaves nobody to harm, and its requests have the same clock. */
+function mattersInOneProcess({ sharesState }: CodeProgram, { kind, target = 'A' }: FaultChoice): boolean {
+  return sharesState && kind !== 'crash' && kind !== 'clockJump' && [target].flat().join() === 'A';
+}
+
+/** In ticks: for how long a holder can be held up and still finish within its lease. */
+export function slackOf({ leases, alone }: CodeProgram, scale: TimeScale, work: Ms): Ms {
+  const [belief] = alone.events.beliefs;
+  const overhead = (belief?.until ?? 0) - (alone.events.leases[0]?.from ?? 0) - USUAL.hold;
+  // A message may take twice as long as in that run.
+  return ticksOf(scale, Math.min(...leases)) - work - 2 * Math.max(0, overhead) - 2;
 }
 
 /**
@@ -112,11 +138,11 @@ function timesOf({ leases, timers }: CodeProgram, scale: TimeScale, lease: Ms): 
 }
 
 /** Just above and below each time; long enough for the next holder to finish, or to lose its lease too; and short. */
-function lengthsOf(times: readonly Ms[]): readonly Ms[] {
+function lengthsOf(times: readonly Ms[], slack: Ms): readonly Ms[] {
   const [lease = 0] = times;
   // Of equally short runs, the search reports the first, and a pause beyond the lease is the easiest to understand.
   const all = [
-    ...times.flatMap((time) => [time + margin, time - margin]),
+    ...times.flatMap((time) => [time + margin, time === lease ? Math.min(slack, time - margin) : time - margin]),
     lease + 3 * margin,
     2 * lease + margin,
     margin,
@@ -127,12 +153,14 @@ function lengthsOf(times: readonly Ms[]): readonly Ms[] {
 function ruleOf(
   { kind, atMost, target, lasts, oneWay }: FaultChoice,
   usual: readonly string[],
-  times: readonly Ms[],
+  lengths: readonly Ms[],
+  lease: Ms,
   scale: TimeScale,
 ): FaultRule {
   const rule = { kind, atMost, targets: target === undefined ? usual : [target].flat(), ...(oneWay && { oneWay }) };
   const given = lasts === undefined ? undefined : [ticksOf(scale, lasts)];
-  const jump = (times[0] ?? 0) + margin;
-  if (kind === 'clockJump') return { ...rule, by: given ?? [jump, -jump, 10 * (times[0] ?? 0)] };
-  return kind === 'pause' || kind === 'delay' ? { ...rule, lasts: given ?? lengthsOf(times) } : rule;
+  const jump = lease + margin;
+  if (kind === 'loss') return { ...rule, from: ['redis'] };
+  if (kind === 'clockJump') return { ...rule, by: given ?? [jump, -jump, 10 * lease] };
+  return kind === 'pause' || kind === 'delay' ? { ...rule, lasts: given ?? lengths } : rule;
 }

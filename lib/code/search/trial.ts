@@ -14,7 +14,7 @@ import {
   USUAL,
 } from '#lib/lock/index.ts';
 import type { Runner } from './runner.ts';
-import { exactScale, scaleFor } from './scale.ts';
+import { networkOf, scaleFor } from './scale.ts';
 
 export type CodeTrial = {
   readonly trace: Trace;
@@ -32,10 +32,12 @@ type Plan = {
   readonly hold?: Ms;
   /** The lease that sets the length of a tick. Default: `ctx.ttl`. */
   readonly lease?: Ms;
+  /** For measuring: ticks of this length, and messages and work that take next to no time. */
+  readonly msPerTick?: number;
   readonly workFails?: boolean;
+  readonly isOneProcess?: boolean;
+  readonly maxSteps?: number;
 };
-
-const maxSteps = 150;
 
 export function trial(runner: Runner, plan: Plan): CodeTrial {
   try {
@@ -47,8 +49,9 @@ export function trial(runner: Runner, plan: Plan): CodeTrial {
 }
 
 function tryOnce(runner: Runner, plan: Plan): CodeTrial {
-  const { lockKey, second, crashes, hold = USUAL.hold, lease = runner.ttl, workFails = false } = plan;
-  const scale = runner.isExact ? { ...exactScale, minBackOff: Math.ceil(lease / 3) } : scaleFor(lease);
+  const { lockKey, second, crashes, msPerTick, lease = runner.ttl, workFails = false, maxSteps = 150 } = plan;
+  const { hold = msPerTick ? 1 : USUAL.hold, isOneProcess = false } = plan;
+  const scale = msPerTick ? { msPerTick, lease, minBackOff: Math.ceil(lease / msPerTick / 3) } : scaleFor(lease);
   const system = runner.system({
     ...scale,
     lockKey,
@@ -57,7 +60,8 @@ function tryOnce(runner: Runner, plan: Plan): CodeTrial {
     workFails,
     retry: [scale.minBackOff, scale.minBackOff],
     fence: 'none',
-    network: [1, 1],
+    network: msPerTick ? [0, 0] : networkOf(scale, [1, 1]),
+    isOneProcess,
     faults: crashes ? [{ kind: 'crash', targets: ['A'], atMost: 1 }] : [],
     within: FOREVER,
     properties: [],

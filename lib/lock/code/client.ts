@@ -1,224 +1,247 @@
-// A client whose program is code: it calls `withLock` until that has done its work, and turns what the code does into
-// messages and timers. It believes that it holds the lock while it is inside `work`.
-// It has one connection and sends a command when the one before has been answered. So its commands keep their order,
-// and a fault can strike between any two.
+// A process whose program is code. Each of its clients calls `withLock` until that has done its work, and believes that
+// it holds the lock while it is inside `work`. What the code does becomes messages and timers.
+// The process has one connection and sends a command when the one before has been answered. So its commands keep their
+// order, and a fault can strike between any two.
 import { RESOURCE, type StoreReply, storeRequest } from '../model/resource.ts';
 import type { RedisReply } from '../servers/redis/replies.ts';
-import type {
-  Actor,
-  Command,
-  Input,
-  Instant,
-  LocalClock,
-  LockEvent,
-  Ms,
-  NodeId,
-  TimeWindow,
-  World,
-} from '../types/index.ts';
+import type { Actor, Command, Input, Instant, LocalClock, Ms, NodeId, TimeWindow, World } from '../types/index.ts';
 import {
   type CallAnswer,
   type CodeClock,
   type CodeHistory,
   type CodeRequest,
   type CodeTimer,
+  callOf,
   codeError,
   type Histories,
+  TIMED_OUT,
 } from './history.ts';
+import { type Envelope, messageOf, nameOf, withEnvelope } from './requests.ts';
+import { isSpinning, ticksOfTimer, type WaitSettings } from './waits.ts';
 
-export const REDIS: NodeId = 'redis';
-
-/** Lengths are in ticks, the engine's milliseconds. One tick is `msPerTick` of the code's. */
-export type ClientSettings = {
-  readonly msPerTick: number;
+/** Lengths are in ticks. */
+export type ClientSettings = WaitSettings & {
   /** The date at which the run starts. Null keeps the time out of the state, for code that reads no clock. */
   readonly epoch: number | null;
   readonly hold: Ms;
   /** The work ends with an error. */
   readonly workFails?: boolean;
-  /** When it makes its first call, and the next after a call without success. */
-  readonly start: TimeWindow;
+  /** Each client with the time of its first call. */
+  readonly starts: { readonly [client: NodeId]: TimeWindow };
+  /** When a client calls again after a call without success. */
   readonly retry: TimeWindow;
-  /** Timers may fire late, to keep a search small: each lasts `minTimer`, and those of a retry loop `minBackOff`. */
-  readonly minTimer: Ms;
-  readonly minBackOff: Ms;
+  readonly network: TimeWindow;
   /** Can a fault matter between two calls? */
   readonly isStruckWhenIdle: boolean;
+  /** Can a message be lost? Then a command without a reply times out. */
+  readonly isLossy: boolean;
 };
 
-/** A client stops after so many answers in one history, which ends loops that never do. */
-const MAX_TURNS = 200;
+/** A run is followed no further than so many answers in one history, which ends loops that never do. */
+const MAX_TURNS = 400;
 const MAX_WORKS = 2;
-/** The search cannot store much longer times. */
-const MAX_TIMER = 2 ** 28;
-/** So many timers of a call keep their length while it waits for the lock. */
-const EXACT_WAITS = 2;
 
 const CALL = 'call withLock';
 const WORKED = 'work is ready to write';
+const TIMEOUT = 'the command times out';
 
 type Job = {
+  readonly by: NodeId;
   readonly number: number;
   readonly line: number | null;
   readonly fence: number;
   readonly value: number | null;
 };
+type Caller = { readonly wants: boolean; readonly works: number };
 export type CodeMemory = {
   /** Tells the faults that there is nothing to strike. */
   readonly over: boolean;
   readonly history: number;
-  readonly wants: boolean;
-  readonly works: number;
+  readonly callers: { readonly [client: NodeId]: Caller };
   readonly jobs: readonly Job[];
   readonly started: Instant | null;
 };
 
-type Client = ClientSettings & { readonly self: NodeId; readonly histories: Histories };
+type Process = ClientSettings & { readonly self: NodeId; readonly histories: Histories };
 type Draft = { state: CodeMemory; readonly commands: Command[]; readonly clock: CodeClock | null };
 
-export function codeClient(self: NodeId, histories: Histories, settings: ClientSettings): Actor<CodeMemory> {
-  const client: Client = { ...settings, self, histories };
+export function codeProcess(self: NodeId, histories: Histories, settings: ClientSettings): Actor<CodeMemory> {
+  const process: Process = { ...settings, self, histories };
   return {
     on(known, input, clock) {
       if (known === null) {
+        const starts = Object.entries(settings.starts);
+        const callers = Object.fromEntries(starts.map(([by]) => [by, { wants: false, works: 0 }]));
         const started = settings.epoch === null ? null : clock.monotonic;
-        const state = { over: !settings.isStruckWhenIdle, history: 0, wants: false, works: 0, jobs: [], started };
-        return { state, commands: [{ do: 'setTimer', key: CALL, after: settings.start }] };
+        return {
+          state: { over: !settings.isStruckWhenIdle, history: 0, callers, jobs: [], started },
+          commands: starts.map(([by, after]) => ({ do: 'setTimer', key: callKey(process, by), after })),
+        };
       }
-      const draft: Draft = { state: known, commands: [], clock: clockOf(client, known, clock) };
-      react(client, draft, input);
+      const draft: Draft = { state: known, commands: [], clock: clockOf(process, known, clock) };
+      react(process, draft, input);
       return { state: draft.state, commands: draft.commands };
     },
   };
 }
 
-function clockOf({ epoch, msPerTick }: Client, { started }: CodeMemory, clock: LocalClock): CodeClock | null {
+function clockOf({ epoch, msPerTick }: Process, { started }: CodeMemory, clock: LocalClock): CodeClock | null {
   if (epoch === null || started === null) return null;
   const since = (instant: Instant): number => (instant.$at - started.$at) * msPerTick;
   return { wall: epoch + since(clock.wall), monotonic: since(clock.monotonic) };
 }
 
-function react(client: Client, draft: Draft, input: Input): void {
-  const { requests, timers } = client.histories.at(draft.state.history);
-  const [request] = requests;
-  if (input.kind === 'line' && request) draft.commands.push(send(request));
-  else if (input.kind === 'message' && input.from === RESOURCE) onStoreReply(client, draft, input.body as StoreReply);
+function react(process: Process, draft: Draft, input: Input): void {
+  const [request] = process.histories.at(draft.state.history).requests;
+  if (input.kind === 'line' && request) send(process, draft, request);
+  else if (input.kind === 'timer') onTimer(process, draft, input.key);
+  else if (input.kind === 'message' && input.from === RESOURCE) onStoreReply(process, draft, input.body as StoreReply);
   else if (input.kind === 'message' && request) {
-    const { reply } = input.body as { readonly reply: RedisReply };
+    const { reply, number = request.number } = input.body as Envelope & { readonly reply: RedisReply };
+    if (number !== request.number) return;
     if (typeof reply === 'object' && reply && 'unsupported' in reply) throw codeError(reply.unsupported, request.line);
-    play(client, draft, { number: request.number, value: reply });
-  } else if (input.kind === 'timer' && input.key === CALL) {
-    if (!draft.state.wants) note(draft, { kind: 'asked', who: client.self, op: 'acquire' });
-    draft.state = { ...draft.state, over: false, wants: true };
-    play(client, draft, 'call');
-  } else if (input.kind === 'timer') {
-    const job = draft.state.jobs.find((one) => workedKey(one) === input.key);
-    const timer = timers.find((one) => timerKey(one) === input.key);
-    if (job) draft.commands.push(storeRequest('write', job.value ?? 0, job.fence, job.number, null));
-    else if (timer) play(client, draft, { number: timer.number, value: null });
+    if (process.isLossy) draft.commands.push({ do: 'cancelTimer', key: TIMEOUT });
+    play(process, draft, { number, value: reply });
   }
 }
 
+function onTimer(process: Process, draft: Draft, key: string): void {
+  const { requests, timers } = process.histories.at(draft.state.history);
+  const by = Object.keys(process.starts).find((one) => callKey(process, one) === key);
+  const job = draft.state.jobs.find((one) => workedKey(one) === key);
+  const timer = timers.find((one) => timerKey(one) === key);
+  if (by !== undefined) {
+    if (!draft.state.callers[by]?.wants)
+      draft.commands.push({ do: 'note', event: { kind: 'asked', who: by, op: 'acquire' } });
+    change(draft, by, { wants: true });
+    draft.state = { ...draft.state, over: false };
+    play(process, draft, { call: by });
+  } else if (job) sendAs(process, draft, job.by, storeRequest('write', job.value ?? 0, job.fence, job.number, null));
+  else if (timer) play(process, draft, { number: timer.number, value: null });
+  else if (key === TIMEOUT && requests[0])
+    play(process, draft, { number: requests[0].number, value: { error: TIMED_OUT } });
+}
+
 /** The work is a read, some time, and a write. It ends also if the store refuses. */
-function onStoreReply(client: Client, draft: Draft, { life, value, why }: StoreReply): void {
+function onStoreReply(process: Process, draft: Draft, { life, value, why }: StoreReply): void {
   const { jobs } = draft.state;
   const job = jobs.find(({ number }) => number === life);
   if (!job) return;
   if (job.value === null && why === null) {
     draft.state = { ...draft.state, jobs: jobs.map((one) => (one === job ? { ...job, value } : one)) };
-    draft.commands.push({ do: 'setTimer', key: workedKey(job), after: [client.hold, client.hold] });
+    draft.commands.push({ do: 'setTimer', key: workedKey(job), after: [process.hold, process.hold] });
     return;
   }
   draft.state = { ...draft.state, jobs: jobs.filter((one) => one !== job) };
-  if (jobs.length === 1) note(draft, { kind: 'left', who: client.self });
-  play(client, draft, { number: job.number, value: client.workFails ? 'The work has failed.' : null });
+  if (!draft.state.jobs.some(({ by }) => by === job.by))
+    draft.commands.push({ do: 'note', event: { kind: 'left', who: job.by } });
+  play(process, draft, { number: job.number, value: process.workFails ? 'The work has failed.' : null });
 }
 
-function play(client: Client, draft: Draft, answer: CallAnswer): void {
-  const before = client.histories.at(draft.state.history);
-  if (before.turns.length >= MAX_TURNS) return;
-  const history = client.histories.after(before, answer, draft.clock);
+function play(process: Process, draft: Draft, answer: CallAnswer): void {
+  const { histories, network, minBackOff, self } = process;
+  const before = histories.at(draft.state.history);
+  if (before.turns.length >= MAX_TURNS) {
+    draft.commands.push({ do: 'note', event: { kind: 'disconnected', who: self } });
+    return;
+  }
+  const history = histories.after(before, answer, draft.clock);
   draft.state = { ...draft.state, history: history.id };
   const [request] = history.requests;
   if (request && (request !== before.requests[0] || history.actions.includes(request))) {
+    const wait = network[0] === 0 && isSpinning(history, request) ? minBackOff : 0;
     // A pause can begin between a look at the clock and the command that relies on it.
-    draft.commands.push(history.readsClock ? { do: 'nextLine', name: nameOf(request), after: [0, 0] } : send(request));
+    if (history.readsClock || wait > 0)
+      draft.commands.push({ do: 'nextLine', name: nameOf(request), after: [wait, wait] });
+    else send(process, draft, request);
   }
   for (const timer of before.timers) {
     if (!history.timers.includes(timer)) draft.commands.push({ do: 'cancelTimer', key: timerKey(timer) });
   }
   for (const action of history.actions) {
-    if (action.do === 'timer' && history.timers.includes(action))
-      draft.commands.push(setTimer(client, history, action));
-    else if (action.do === 'work')
-      beginWork(client, draft, { number: action.number, line: action.line, fence: action.token, value: null });
-    else if (action.do === 'return') onReturn(client, draft, history, action.value);
+    if (action.do === 'timer' && history.timers.includes(action)) {
+      const ticks = ticksOfTimer(process, history, action);
+      draft.commands.push({ do: 'setTimer', key: timerKey(action), after: [ticks, ticks] });
+    } else if (action.do === 'work') {
+      const { by, number, line, token } = action;
+      beginWork(process, draft, { by, number, line, fence: token, value: null });
+    } else if (action.do === 'return')
+      onReturn(process, draft, action.by, callOf(history, action.by).hasWorked && action.value !== false);
   }
-  if (history.hasReturned) forgetIfIdle(client, draft, history);
+  if (history.hasReturned) forgetIfIdle(process, draft, history);
 }
 
-function setTimer(
-  { msPerTick, minTimer, minBackOff }: Client,
-  { hasWorked, waits }: CodeHistory,
-  timer: CodeTimer,
-): Command {
-  const least = timer.ms === 0 ? 0 : !hasWorked && waits > EXACT_WAITS ? minBackOff : minTimer;
-  const ticks = Math.min(Math.max(least, Math.ceil(timer.ms / msPerTick)), MAX_TIMER);
-  return { do: 'setTimer', key: timerKey(timer), after: [ticks, ticks] };
+function send(process: Process, draft: Draft, request: CodeRequest): void {
+  const { isLossy, network } = process;
+  const message = messageOf(request);
+  sendAs(process, draft, request.by, isLossy ? withEnvelope(message, { number: request.number }) : message);
+  const timeout = 2 * network[1] + 1;
+  if (isLossy) draft.commands.push({ do: 'setTimer', key: TIMEOUT, after: [timeout, timeout] });
 }
 
-function beginWork({ self }: Client, draft: Draft, job: Job): void {
-  const { jobs, works } = draft.state;
-  if (jobs.length >= MAX_WORKS) throw codeError('The code starts its work again and again.', job.line);
-  draft.state = { ...draft.state, wants: false, works: Math.min(works + 1, MAX_WORKS), jobs: [...jobs, job] };
-  note(draft, { kind: 'answered', who: self, op: 'acquire', result: { ok: true, fence: job.fence, validUntil: null } });
-  draft.commands.push(storeRequest('read', 0, job.fence, job.number, null));
+function sendAs({ self }: Process, draft: Draft, by: NodeId, message: Command): void {
+  draft.commands.push(by === self ? message : withEnvelope(message, { by }));
 }
 
-function onReturn({ self, retry }: Client, draft: Draft, { hasWorked }: CodeHistory, value: boolean | null): void {
-  const triesAgain = (!hasWorked || value === false) && draft.state.works < MAX_WORKS;
-  if (triesAgain) draft.commands.push({ do: 'setTimer', key: CALL, after: retry });
-  else {
-    draft.state = { ...draft.state, works: MAX_WORKS };
-    note(draft, { kind: 'finished', who: self, outcome: 'done' });
+function beginWork(process: Process, draft: Draft, job: Job): void {
+  const { jobs, callers } = draft.state;
+  const { by, fence } = job;
+  if (jobs.filter((one) => one.by === by).length >= MAX_WORKS)
+    throw codeError('The code starts its work again and again.', job.line);
+  draft.state = { ...draft.state, jobs: [...jobs, job] };
+  change(draft, by, { wants: false, works: Math.min((callers[by]?.works ?? 0) + 1, MAX_WORKS) });
+  const result = { ok: true, fence, validUntil: null } as const;
+  draft.commands.push({ do: 'note', event: { kind: 'answered', who: by, op: 'acquire', result } });
+  sendAs(process, draft, by, storeRequest('read', 0, fence, job.number, null));
+}
+
+function onReturn(process: Process, draft: Draft, by: NodeId, hasSucceeded: boolean): void {
+  if (!hasSucceeded && draft.state.callers[by]?.works !== MAX_WORKS) {
+    draft.commands.push({ do: 'setTimer', key: callKey(process, by), after: process.retry });
+    return;
   }
+  change(draft, by, { works: MAX_WORKS });
+  draft.commands.push({ do: 'note', event: { kind: 'finished', who: by, outcome: 'done' } });
 }
 
-/** After a call that has left nothing behind, the client is as it was before, however the call went. */
-function forgetIfIdle({ histories, isStruckWhenIdle }: Client, draft: Draft, history: CodeHistory): void {
-  const { jobs, works, started } = draft.state;
-  const isDone = works >= MAX_WORKS;
+/** After a call that has left nothing behind, the process is as it was before, however the call went. */
+function forgetIfIdle({ histories, isStruckWhenIdle }: Process, draft: Draft, history: CodeHistory): void {
+  const { jobs, callers, started } = draft.state;
+  const isDone = Object.values(callers).every(({ works }) => works === MAX_WORKS);
   // Such as the timer that has lost a `Promise.race`.
   const isIdle = ({ number }: CodeTimer): boolean =>
     histories.after(history, { number, value: null }, draft.clock).actions.length === 0;
-  if (jobs.length > 0 || history.requests.length > 0 || (histories.keepsState && !isDone)) return;
-  if (!history.timers.every(isIdle)) return;
-  for (const timer of history.timers) draft.commands.push({ do: 'cancelTimer', key: timerKey(timer) });
-  draft.state = { ...draft.state, over: isDone || !isStruckWhenIdle, history: 0, started: isDone ? null : started };
+  if (jobs.length > 0 || history.requests.length > 0 || !history.timers.every(isIdle)) return;
+  const kept = isDone || !histories.keepsState ? histories.at(0) : (beforeSecondFailure(history) ?? history);
+  for (const timer of kept === history ? [] : history.timers)
+    draft.commands.push({ do: 'cancelTimer', key: timerKey(timer) });
+  draft.state = {
+    ...draft.state,
+    over: isDone || !isStruckWhenIdle,
+    history: kept.id,
+    started: isDone ? null : started,
+  };
 }
 
-function note(draft: Draft, event: LockEvent): void {
-  draft.commands.push({ do: 'note', event });
+/** A client's second call without success is taken to change no variable, or there would be no end to its states. */
+function beforeSecondFailure(history: CodeHistory): CodeHistory | null {
+  let first = history;
+  while (first.before && !first.before.hasReturned) first = first.before;
+  const { before, turns } = first;
+  const answer = turns.at(-1)?.answer;
+  if (!before || !answer || !('call' in answer) || before.timers.length > 0) return null;
+  const isSame = (by: NodeId): boolean => before.calls[by]?.hasWorked === history.calls[by]?.hasWorked;
+  return !callOf(history, answer.call).hasWorked && Object.keys(history.calls).every(isSame) ? before : null;
 }
 
+function change(draft: Draft, by: NodeId, changes: Partial<Caller>): void {
+  const { callers } = draft.state;
+  draft.state = { ...draft.state, callers: { ...callers, [by]: { ...(callers[by] as Caller), ...changes } } };
+}
+
+const callKey = ({ self }: Process, by: NodeId): string => (by === self ? CALL : `${CALL} for ${by}`);
 const timerKey = ({ number, line }: CodeTimer): string => `timer ${number}${line === null ? '' : ` of line ${line}`}`;
 const workedKey = ({ number }: Job): string => `${WORKED} (${number})`;
-
-function send(request: CodeRequest): Command {
-  const { calls, isTransaction, line } = request;
-  return { do: 'send', to: REDIS, name: nameOf(request), body: { calls, isTransaction, line } };
-}
-
-const MAX_NAME = 80;
-
-/** A script is left out, since it would fill the line. */
-function nameOf({ calls, isTransaction }: CodeRequest): string {
-  const names = calls.map(([name = '', ...rest]) =>
-    [name, ...(name === 'EVAL' ? ['…', ...rest.slice(2)] : rest)].join(' '),
-  );
-  const name = (isTransaction ? ['MULTI', ...names, 'EXEC'] : names).join(', ').replace(/\p{Cc}/gu, ' ');
-  return name.length > MAX_NAME ? `${name.slice(0, MAX_NAME)}…` : name;
-}
 
 /** Null if the client has crashed. */
 export function codeMemory(world: World, id: NodeId): CodeMemory | null {

@@ -3,8 +3,8 @@
 import { NeedsClock, type RedisReply } from '../servers/redis/replies.ts';
 import type { NodeId } from '../types/index.ts';
 
-/** The code numbers its requests, timers and works. An answer names that number. */
-export type CallAnswer = 'call' | { readonly number: number; readonly value: RedisReply };
+/** A client calls the code. The code numbers its requests, timers and works, and an answer names that number. */
+export type CallAnswer = { readonly call: NodeId } | { readonly number: number; readonly value: RedisReply };
 /** In the code's milliseconds. */
 export type CodeClock = { readonly wall: number; readonly monotonic: number };
 export type CodeTurn = { readonly answer: CallAnswer; readonly clock: CodeClock | null };
@@ -12,7 +12,9 @@ export type CodeTurn = { readonly answer: CallAnswer; readonly clock: CodeClock 
 /** The error of a command whose request or reply is lost. */
 export const TIMED_OUT = 'Command timed out';
 
-type Numbered = { readonly number: number; readonly line: number | null };
+/** `by`: the client in whose call it happens. */
+type Placed = { readonly by: NodeId; readonly line: number | null };
+type Numbered = Placed & { readonly number: number };
 export type CodeRequest = Numbered & {
   readonly do: 'redis';
   readonly calls: readonly (readonly string[])[];
@@ -25,7 +27,7 @@ export type CodeAction =
   | { readonly do: 'cancel'; readonly number: number }
   | (Numbered & { readonly do: 'work'; readonly token: number })
   /** `value` is null for any other value, and for an error that the code throws on purpose, at `line`. */
-  | { readonly do: 'return'; readonly value: boolean | null; readonly line: number | null };
+  | (Placed & { readonly do: 'return'; readonly value: boolean | null });
 
 export type Played = { readonly actions: readonly CodeAction[]; readonly readsClock: boolean };
 
@@ -43,6 +45,13 @@ export class CodeError extends Error {}
 export const codeError = (words: string, line: number | null): CodeError => new CodeError(words, { cause: line });
 export const lineOf = ({ cause }: CodeError): number | null => (typeof cause === 'number' ? cause : null);
 
+/** `waits`: how many timers it has set before its work. */
+type Call = { readonly hasReturned: boolean; readonly hasWorked: boolean; readonly waits: number };
+
+const NEW_CALL: Call = { hasReturned: false, hasWorked: false, waits: 0 };
+
+export const callOf = ({ calls }: CodeHistory, client: NodeId): Call => calls[client] ?? NEW_CALL;
+
 export type CodeHistory = Played & {
   readonly id: number;
   readonly before: CodeHistory | null;
@@ -51,10 +60,10 @@ export type CodeHistory = Played & {
   readonly requests: readonly CodeRequest[];
   readonly timers: readonly CodeTimer[];
   readonly works: readonly Numbered[];
-  /** In the latest call: has it ended, has it begun its work, and how many timers has it set before that? */
+  /** The latest call of each client. */
+  readonly calls: { readonly [client: NodeId]: Call };
+  /** No call is under way. */
   readonly hasReturned: boolean;
-  readonly hasWorked: boolean;
-  readonly waits: number;
   /** By answer, and by answer and time where the code has read the clock. */
   readonly next: Map<string, CodeHistory>;
 };
@@ -68,7 +77,7 @@ export type Histories = {
 };
 
 export function historiesOf(code: Code, who: NodeId): Histories {
-  const open: Open = { requests: [], timers: [], works: [], hasReturned: false, hasWorked: false, waits: 0 };
+  const open: Open = { requests: [], timers: [], works: [], calls: {}, hasReturned: true };
   const all: CodeHistory[] = [
     { ...open, actions: [], readsClock: false, id: 0, before: null, turns: [], next: new Map() },
   ];
@@ -94,21 +103,26 @@ export function historiesOf(code: Code, who: NodeId): Histories {
   };
 }
 
-type Open = Pick<CodeHistory, 'requests' | 'timers' | 'works' | 'hasReturned' | 'hasWorked' | 'waits'>;
+type Open = Pick<CodeHistory, 'requests' | 'timers' | 'works' | 'calls' | 'hasReturned'>;
 
 function openAfter(before: Open, answer: CallAnswer, { actions }: Played): Open {
   const isOpen = ({ number }: Numbered): boolean =>
-    (answer === 'call' || answer.number !== number) &&
+    !('number' in answer && answer.number === number) &&
     !actions.some((action) => action.do === 'cancel' && action.number === number);
-  const timers = actions.filter((action) => action.do === 'timer');
-  const hasWorked = (answer !== 'call' && before.hasWorked) || actions.some((action) => action.do === 'work');
+  const calls = { ...before.calls, ...('call' in answer && { [answer.call]: NEW_CALL }) };
+  for (const [by, call] of Object.entries(calls)) {
+    const count = (what: CodeAction['do']): number =>
+      actions.filter((action) => action.do === what && 'by' in action && action.by === by).length;
+    const hasWorked = call.hasWorked || count('work') > 0;
+    const waits = call.waits + (hasWorked ? 0 : count('timer'));
+    calls[by] = { hasReturned: call.hasReturned || count('return') > 0, hasWorked, waits };
+  }
   return {
     requests: [...before.requests, ...actions.filter((action) => action.do === 'redis')].filter(isOpen),
-    timers: [...before.timers, ...timers].filter(isOpen),
+    timers: [...before.timers, ...actions.filter((action) => action.do === 'timer')].filter(isOpen),
     works: [...before.works, ...actions.filter((action) => action.do === 'work')].filter(isOpen),
-    hasReturned: (answer !== 'call' && before.hasReturned) || actions.some((action) => action.do === 'return'),
-    hasWorked,
-    waits: (answer === 'call' ? 0 : before.waits) + (hasWorked ? 0 : timers.length),
+    calls,
+    hasReturned: Object.values(calls).every(({ hasReturned }) => hasReturned),
   };
 }
 

@@ -12,27 +12,33 @@ import type {
   Actor,
   FaultRule,
   FencePolicy,
+  Instant,
   Json,
+  LockEvent,
   Ms,
   NodeId,
   Property,
   PropertyId,
   Scenario,
   System,
-  TimeWindow,
 } from '../types/index.ts';
-import { type ClientSettings, codeClient, REDIS } from './client.ts';
+import { type ClientSettings, codeProcess } from './client.ts';
 import type { Histories } from './history.ts';
 import { onlyOwnerRenews } from './only-owner-renews.ts';
+import { releasedInTime } from './released.ts';
+import { openingEnvelopes, REDIS } from './requests.ts';
 import { tokenOrder } from './token-order.ts';
 
-export type CodeSettings = Omit<ClientSettings, 'start' | 'isStruckWhenIdle'> & {
-  /** Each client with the time of its first call. */
-  readonly starts: { readonly [client: NodeId]: TimeWindow };
+export type CodeSettings = Omit<ClientSettings, 'isStruckWhenIdle' | 'isLossy'> & {
+  /** The clients are requests in one process, which has the name of the first. */
+  readonly isOneProcess?: boolean;
+  /** A lock that stays after its holder has finished breaks `nobody-stuck`. */
+  readonly mustRelease?: boolean;
+  /** These properties are not judged after a pause or a delay of more than so many ticks. */
+  readonly excused?: { readonly properties: readonly PropertyId[]; readonly after: Ms };
   /** The key whose creation and deletion count as taking and releasing the lock. */
   readonly lockKey: string | null;
   readonly fence: FencePolicy;
-  readonly network: TimeWindow;
   readonly faults: readonly FaultRule[];
   readonly within: Ms;
   readonly properties: readonly PropertyId[];
@@ -47,24 +53,17 @@ export function codeSystem(
   settings: CodeSettings,
 ): System {
   const { starts, lockKey, msPerTick, epoch, network, faults, within } = settings;
-  const clients = Object.keys(starts);
+  const clients = Object.keys(starts).slice(0, settings.isOneProcess ? 1 : undefined);
   const isStruckWhenIdle = faults.some(({ kind }) => kind === 'clockJump');
+  const isLossy = faults.some(({ kind }) => kind === 'loss');
   const actors: { [id: NodeId]: Actor } = {};
-  for (const [id, start] of Object.entries(starts)) {
-    actors[id] = codeClient(id, historiesOf(id), { ...settings, start, isStruckWhenIdle });
+  for (const id of clients) {
+    const own = Object.fromEntries(Object.entries(starts).filter(([one]) => settings.isOneProcess || one === id));
+    actors[id] = codeProcess(id, historiesOf(id), { ...settings, starts: own, isStruckWhenIdle, isLossy });
   }
-  actors[REDIS] = rawRedisServer({ server: REDIS, lockKey, msPerTick, epoch, runScript });
-  actors[RESOURCE] = storeOf(settings.fence);
-  const known = [
-    oneBeliever,
-    noLostUpdate,
-    noStaleWrite,
-    onlyOwnerReleases,
-    onlyOwnerRenews,
-    tokenOrder,
-    nobodyStuck(within),
-  ];
-  const properties = (known as readonly Property[]).filter(({ id }) => settings.properties.includes(id));
+  actors[REDIS] = openingEnvelopes(rawRedisServer({ server: REDIS, lockKey, msPerTick, epoch, runScript }));
+  actors[RESOURCE] = openingEnvelopes(storeOf(settings.fence));
+  const properties = propertiesOf(settings);
   const scenario: Scenario = {
     id: 'program',
     title: 'A lock as code',
@@ -80,7 +79,7 @@ export function codeSystem(
     within,
     expect: Object.fromEntries(properties.map(({ id }) => [id, 'holds'])),
   };
-  const observers = [...properties, allOf(properties)];
+  const observers = [...properties, allOf(ALL_PROPERTIES, properties)];
   return { scenario, backend: redis, servers: [REDIS], failover: {}, standbys: [], actors, properties, observers };
 }
 
@@ -96,10 +95,45 @@ function storeOf(policy: FencePolicy): Actor {
   };
 }
 
-function allOf(properties: readonly Property[]): Property {
+function propertiesOf({ properties, within, mustRelease, excused }: CodeSettings): readonly Property[] {
+  const waiting = nobodyStuck(within) as Property;
+  const known = [
+    oneBeliever,
+    noLostUpdate,
+    noStaleWrite,
+    onlyOwnerReleases,
+    onlyOwnerRenews,
+    tokenOrder,
+    mustRelease ? allOf(waiting.id, [waiting, releasedInTime as Property]) : waiting,
+  ];
+  const isLong = (event: LockEvent, now: Instant): boolean =>
+    (event.kind === 'paused' || event.kind === 'delayed') && event.until.$at - now.$at > (excused?.after ?? 0);
+  // A process that is followed no further says 'disconnected'.
+  return (known as readonly Property[])
+    .filter(({ id }) => properties.includes(id))
+    .map((one) =>
+      judgedUntil(
+        one,
+        (event, now) =>
+          event.kind === 'disconnected' || (excused?.properties.includes(one.id) === true && isLong(event, now)),
+      ),
+    );
+}
+
+function judgedUntil(property: Property, isEnd: (event: LockEvent, now: Instant) => boolean): Property {
+  const ended = 'not judged';
+  return {
+    ...property,
+    observe: (state, event, now) =>
+      state === ended || isEnd(event, now) ? ended : property.observe(state, event, now),
+    holds: (state, world, hasEnded) => state === ended || property.holds(state, world, hasEnded),
+  };
+}
+
+function allOf(id: PropertyId, properties: readonly Property[]): Property {
   const part = (state: Json, index: number): Json => (state as readonly Json[])[index] ?? null;
   return {
-    id: ALL_PROPERTIES,
+    id,
     title: 'All of the properties hold.',
     kind: 'always',
     start: properties.map(({ start }) => start),

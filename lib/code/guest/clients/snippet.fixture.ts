@@ -25,7 +25,7 @@ export function runSnippet(body: string, answer: Answer): ReturnType<typeof play
 
 export async function playSnippet(code: Code, answer: Answer) {
   const clock = { wall: 5000, monotonic: 7 };
-  const turns: CodeTurn[] = [{ answer: 'call', clock }];
+  const turns: CodeTurn[] = [{ answer: { call: 'A' }, clock }];
   const requests: CodeRequest[] = [];
   const sent: string[] = [];
   for (;;) {

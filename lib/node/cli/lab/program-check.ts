@@ -6,7 +6,6 @@ import { maxSourceLength } from '#lib/code/question.ts';
 import { examine } from '#lib/code/search/examine.ts';
 import { survey } from '#lib/code/search/goals.ts';
 import { type CodeProgram, programOf, programWithOwnTtl, realTtl } from '#lib/code/search/program.ts';
-import { scaleFor } from '#lib/code/search/scale.ts';
 import { CodeError, codeError, count, lineOf } from '#lib/lock/index.ts';
 import { decoded, encodingOf } from '#lib/node/reading/encoding.ts';
 import { Mistake } from '../mistake.ts';
@@ -51,7 +50,7 @@ function answer(file: string, program: CodeProgram, flags: Flags, teller: Teller
       ? json(answers.map((one) => programReportOf(file, program, one, flags, ms)))
       : surveyLines(file, program, answers);
   }
-  const plan = planOf(flags, scaleFor(Math.max(program.runner.ttl, ...program.leases)).msPerTick);
+  const plan = planOf(flags);
   const results = questionsOf(flags, program).flatMap((question) => {
     const { answers, ms } = toTheEnd(examine(program, [question], plan));
     return answers.map((one) => ({ one, ms }));

@@ -1,10 +1,11 @@
 // What the flags ask about a program. A flag that the code decides by itself, such as --renew, is refused.
 
 import { type Guarantee, guarantees } from '#lib/code/question.ts';
-import { type SearchPlan, type SearchStage, usualStages } from '#lib/code/search/examine.ts';
+import type { SearchPlan } from '#lib/code/search/examine.ts';
 import { appliesTo } from '#lib/code/search/goals.ts';
 import type { CodeProgram } from '#lib/code/search/program.ts';
 import { type CodeQuestion, clientNames } from '#lib/code/search/setup.ts';
+import { type SearchStage, usualStages } from '#lib/code/search/stages.ts';
 import { type FaultChoice, type FaultKind, FOREVER, idleDetail, listed, settingTexts } from '#lib/lock/index.ts';
 import { Mistake } from '../mistake.ts';
 import type { Flags } from './flags.ts';
@@ -81,25 +82,17 @@ export function questionsOf({ given, choices, properties }: Flags, program: Code
 }
 
 /** The usual sizes, with the number of clients and the network that the flags name. */
-export function planOf({ given, choices }: Flags, msPerTick: number): SearchPlan {
-  const [fastest, slowest] = choices.network;
-  if (given.has('network') && fastest < msPerTick) {
-    throw new Mistake(`with this lease a tick is ${msPerTick} ms, so --network cannot be shorter`);
-  }
-  const network = [Math.ceil(fastest / msPerTick), Math.ceil(slowest / msPerTick)] as const;
-  const all = usualStages(1_500_000, 2_500_000).map(
+export function planOf({ given, choices }: Flags): SearchPlan {
+  const stages = usualStages(500_000, 1_000_000).map(
     (stage): SearchStage => ({
       ...stage,
       size: {
         ...stage.size,
-        clients: given.has('clients') ? choices.clients : stage.size.clients,
-        network: given.has('network') && !(stage.size.isExact && msPerTick > 1) ? network : stage.size.network,
+        ...(given.has('clients') && { clients: choices.clients }),
+        ...(given.has('network') && { network: choices.network }),
       },
       ...(given.has('max-states') && { effort: Number.POSITIVE_INFINITY }),
     }),
-  );
-  const stages = all.filter(
-    ({ size }, at) => all.findIndex((other) => JSON.stringify(other.size) === JSON.stringify(size)) === at,
   );
   return { stages, timing: choices.timing, maxStates: choices.maxStates };
 }

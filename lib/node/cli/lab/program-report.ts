@@ -6,7 +6,7 @@ import { boundsOf } from '#lib/code/report/bounds.ts';
 import { brokenRunOf } from '#lib/code/report/broken-run.ts';
 import { linesOf } from '#lib/code/report/places.ts';
 import type { SearchAnswer } from '#lib/code/search/examine.ts';
-import { type GoalQuestion, isUnavoidable } from '#lib/code/search/goals.ts';
+import type { GoalQuestion } from '#lib/code/search/goals.ts';
 import type { CodeProgram } from '#lib/code/search/program.ts';
 import type { Searched } from '#lib/code/search/search.ts';
 import { listed, settingTexts, type Verdict, verdictWords } from '#lib/lock/index.ts';
@@ -108,7 +108,7 @@ export function surveyLines(
     const broken = of(guarantee, 'violated');
     const unknown = of(guarantee, 'unknown');
     const leases = guarantee === 'no-lost-update' ? 'every lease without a fencing token' : 'every lease';
-    const reason = broken.every((one) => isUnavoidable(program, one)) ? `, as with ${leases}` : '';
+    const reason = broken.every((one) => one.isUnavoidable) ? `, as with ${leases}` : '';
     const parts = [
       ...(broken.length > 0 ? [`violated with ${under(broken)}${reason}`] : []),
       ...(unknown.length > 0 ? [`unknown with ${under(unknown)}`] : []),
@@ -116,7 +116,7 @@ export function surveyLines(
     return `${guarantee}: ${parts.join('; ') || 'holds'}`;
   });
   const runs = asked.flatMap((guarantee) => {
-    const answer = of(guarantee, 'violated').find((one) => !isUnavoidable(program, one));
+    const answer = of(guarantee, 'violated').find((one) => !one.isUnavoidable);
     const run = answer && runOf(program, answer);
     if (!run) return [];
     const steps = run.frames.map(({ words, cursors }, at) => {

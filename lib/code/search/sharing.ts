@@ -1,0 +1,53 @@
+// What two requests in one process have in common, as a few single runs show it.
+import { type CodeHistory, type Ms, USUAL } from '#lib/lock/index.ts';
+import type { Runner } from './runner.ts';
+import { scaleFor } from './scale.ts';
+import { type CodeTrial, requestsOf, trial } from './trial.ts';
+
+export type Sharing = {
+  /** They send other commands than two processes would. Only then are they searched with faults too. */
+  readonly sharesState: boolean;
+  /** They wait for each other without Redis, so it is not known whose command is whose. */
+  readonly queuesInProcess: boolean;
+};
+
+export function sharingOf(runner: Runner, lockKey: string | null, lease: Ms): Sharing {
+  const { msPerTick } = scaleFor(lease);
+  const ticks = Math.ceil(lease / msPerTick);
+  const usual = { lockKey, lease, msPerTick, hold: USUAL.hold, maxSteps: 100 };
+  const commandsOf = (run: CodeTrial): string =>
+    ['A', 'B']
+      .map((client) =>
+        requestsOf(run)
+          .flatMap(({ by, calls }) => (by === client ? calls : []))
+          .slice(0, 6),
+      )
+      .join('\n');
+  // B comes with A, during its work, after its work, and after its lease.
+  const differing = [
+    { second: 0 },
+    { second: 2 },
+    { second: 3 * USUAL.hold },
+    { second: ticks + 2, hold: ticks + 4 },
+  ].filter(
+    (plan) =>
+      commandsOf(trial(runner, { ...usual, ...plan })) !==
+      commandsOf(trial(runner, { ...usual, ...plan, isOneProcess: true })),
+  );
+  const queuesInProcess = runner.histories('A').all.some((one) => isQueued(one) || worksForAnother(one));
+  return { sharesState: differing.length > 0, queuesInProcess };
+}
+
+function isQueued({ calls, requests, timers, works }: CodeHistory): boolean {
+  const open = [...requests, ...timers, ...works];
+  return Object.entries(calls).some(
+    ([client, { hasReturned }]) => !hasReturned && !open.some(({ by }) => by === client),
+  );
+}
+
+function worksForAnother({ actions, before, turns }: CodeHistory): boolean {
+  const answer = turns.at(-1)?.answer;
+  const open = before ? [...before.requests, ...before.timers, ...before.works] : [];
+  const by = answer && ('call' in answer ? answer.call : open.find(({ number }) => number === answer.number)?.by);
+  return actions.some((one) => one.do === 'work' && one.by !== by);
+}
