@@ -10,7 +10,7 @@ import { SqlMendScreen } from './sql-mend-screen.tsx';
 import { type PlayProps, useExercise } from './use-exercise.ts';
 
 const labels = {
-  setting: 'Two calls run at once, each on its own connection to PostgreSQL. `sql` sends values as parameters.',
+  setting: 'Two calls run at once, on two connections to a default PostgreSQL. `sql` sends values as parameters.',
   skip: 'Go to the changes',
   next: 'Pick the order',
 };
@@ -55,13 +55,14 @@ export function SqlPlay(props: PlayProps<ShownSqlExercise>): ReactNode {
       );
     }
     const isBroken = judged !== undefined;
+    const ask = breaking > 0 ? 'Pick an order that breaks it' : 'Pick the order';
     return (
       <OrderScreen
         key={judged}
         exercise={exercise}
         program={program}
         lines={lines}
-        title={isBroken ? `${breaking} of ${all} orders ${breaking === 1 ? 'breaks' : 'break'} it` : 'Pick the order'}
+        title={isBroken ? `${breaking} of ${all} orders ${breaking === 1 ? 'breaks' : 'break'} it` : ask}
         text={isBroken ? why : task}
         opensBroken={isBroken}
         leave={breaking > 0 ? { label: 'Mend it', onClick: live.mend } : { label: 'Try all orders', onClick: tryAll }}

@@ -57,9 +57,7 @@ export function OrderBoard({ order, calls }: { order: LiveOrder; calls: SqlExerc
           </p>
         ))}
         {steps.length === 0 && (
-          <p className="mt-1.5 text-[0.8125rem]/[1.125rem] text-muted">
-            Press A or B to send its next statement to PostgreSQL, which has default settings.
-          </p>
+          <p className="mt-1.5 text-[0.8125rem]/[1.125rem] text-muted">Press A or B to send its next statement.</p>
         )}
       </StatementLog>
       <div className="grid gap-1 border-t border-ink">

@@ -31,7 +31,9 @@ function cursorsOf(run: SqlRun): readonly Cursor[] {
   return sqlSessions.map((who) => {
     const last = lastEventOf(run, who);
     const at = last?.kind === 'waits' ? last : run.next.find(({ session }) => session === who);
-    return { who, hue: hueOf(who), line: at?.lines[0] ?? null, state: at ? 'running' : 'done' };
+    // A statement of several lines has its first words in the second.
+    const line = at ? Math.min(at.lines[0] + 1, at.lines[1]) : null;
+    return { who, hue: hueOf(who), line, state: at ? 'running' : 'done' };
   });
 }
 

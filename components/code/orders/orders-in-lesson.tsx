@@ -24,18 +24,18 @@ export function OrdersInLesson({ id, title, calls, ask, record }: Props): ReactN
   );
   return (
     <section aria-label={title} data-orders={id} className="font-sans">
-      <div className="flex h-[clamp(24rem,100svh-16.5rem,32rem)] flex-col print:h-auto print:*:not-first:hidden">
+      <div className="flex h-[clamp(24rem,100svh-17.5rem,30rem)] flex-col print:h-auto print:*:not-first:hidden">
         <p className="mb-1.5 text-[0.9375rem]/snug font-[560]">
           <InlineCode text={ask} />
         </p>
         <OrderBoard order={order} calls={calls} />
       </div>
-      <div className="flex flex-wrap items-center gap-x-5 print:hidden">
+      <div className="flex flex-wrap items-center gap-x-4 print:hidden">
         {link('Undo', order.undo, steps.length === 0)}
         {link('Start again', order.restart, steps.length === 0)}
         {!isInBar && link('Show me one', () => show?.(), !show)}
         <Link href={`/practice/code/${id}`} prefetch={false} data-whole-lesson="" className="py-2.5 text-sm sm:ml-auto">
-          Open the whole puzzle<span className="sr-only">: {title}</span>
+          Whole puzzle<span className="sr-only">: {title}</span>
         </Link>
       </div>
     </section>

@@ -14,18 +14,21 @@ function Entry({ event, isWoken = false }: { event: SqlEvent; isWoken?: boolean 
   return (
     <p
       data-statement={kind}
-      className={`mt-1.5 border-l-2 pl-2 text-[0.8125rem]/[1.125rem] sm:text-sm/5 ${session === 'A' ? 'mr-[8%] sm:mr-[22%]' : 'ml-[8%] sm:ml-[22%]'}`}
+      className={`mt-1.5 flex items-start gap-2 border-l-2 pl-2 text-[0.8125rem]/[1.125rem] sm:text-sm/5 ${session === 'A' ? 'mr-[8%] sm:mr-[22%]' : 'ml-[8%] sm:ml-[22%]'}`}
       style={{ borderColor: ink(hueOf(session)) }}
     >
-      <span className="float-left mr-2">
-        <SessionSign session={session} />{' '}
+      <SessionSign session={session} />{' '}
+      <span className="min-w-0">
+        {isWoken ? <span className="text-muted">stops waiting</span> : <code className={sqlClass}>{sql}</code>}{' '}
+        <b className="inline-block font-semibold">
+          <span aria-hidden="true">→ </span>
+          {kind === 'fails' && 'ERROR: '}
+          {result}
+          {answer !== null && answer !== 'error' && (
+            <span className="font-normal text-muted">, returns “{answer}”</span>
+          )}
+        </b>
       </span>
-      {isWoken ? <span className="text-muted">stops waiting</span> : <code className={sqlClass}>{sql}</code>}{' '}
-      <b className={`inline-block font-semibold ${kind === 'fails' ? 'text-wrong' : ''}`}>
-        <span aria-hidden="true">→ </span>
-        {result}
-        {answer !== null && answer !== 'error' && <span className="font-normal text-muted">, returns “{answer}”</span>}
-      </b>
     </p>
   );
 }

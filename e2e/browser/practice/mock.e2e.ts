@@ -85,13 +85,17 @@ test('a mock reveals only what is asked, and a strong design without the facts i
   await button(page, /^Back to my design/).click();
   await replyToProbes(page, (_, reply) => reply.click());
   await expect(button(page, /^Last question/)).toBeVisible();
-  expect(requested.filter((url) => url.includes('/code-tools/'))).toEqual([]);
   await button(page, /^Last question/).click();
   await expect(page.getByText('Which line is wrong')).toBeVisible();
   await expect(heading(page)).toBeFocused();
   await page.reload();
   await expectScreen(page, /^The /);
+  // The database decides a booking, so the code is SQL, which needs no interpreter.
   await reviewCode(page, (_, target) => target.click(), false);
+  await expect(page.locator('[data-session=A]')).toBeInViewport({ ratio: 1 });
+  await page.locator('[data-session=A]').click();
+  await expect(page.getByRole('log', { name: 'Statements' })).toContainText('SELECT');
+  expect(requested.filter((url) => url.includes('/code-tools/'))).toEqual([]);
   await expect(page.locator('[data-saved=true]')).toBeVisible();
   await page.reload();
   await button(page, /^Show my result/).click();
