@@ -83,18 +83,24 @@ function faultWords(setup: Setup, { kind, atMost, lasts, by }: FaultRule): strin
 function sizeWords(all: readonly Size[]): string {
   const sizes = all.filter(({ isExact, isOneProcess }) => !isExact && !isOneProcess);
   const isIncluded = (size: Size): boolean =>
-    sizes.some((other) => other !== size && other.clients >= size.clients && other.network[1] >= size.network[1]);
-  const inMs = (ms: Ms): string => shortDuration(ms / 1000);
-  const words = sizes
-    .filter((size) => !isIncluded(size))
-    .map(
-      ({ clients, network }) =>
-        `${count(clients, 'client')} with messages of ${[...new Set(network)].map(inMs).join(' to ')}`,
+    sizes.some(
+      (other) =>
+        other !== size && other.clients >= size.clients && other.network[1] >= size.network[1] && !other.isCoarse,
     );
+  const nameOf = ({ clients, network, isCoarse }: Size): string => {
+    const times = [...new Set(network)].map((ms) => shortDuration(ms / 1000)).join(' to ');
+    return `${count(clients, 'client')} with messages of ${times}${isCoarse ? ' and each move as early or as late as it can be' : ''}`;
+  };
   const shared = all
     .filter(({ isOneProcess }) => isOneProcess)
     .map(({ clients }) => `${clients} requests in one process`);
-  return [...words.sort(), ...shared].join(', and ');
+  return [
+    ...shared,
+    ...sizes
+      .filter((size) => !isIncluded(size))
+      .map(nameOf)
+      .sort(),
+  ].join(', and ');
 }
 
 function timingWords({ timers }: CodeProgram, setup: Setup): readonly string[] {

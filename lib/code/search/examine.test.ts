@@ -1,26 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { nodeInterpreter } from '../interpreter.fixture.ts';
 import { getThenDelete, lock, release, renew, take } from '../locks.fixture.ts';
-import { openSandbox } from '../sandbox/interpreter.ts';
 import { examine } from './examine.ts';
-import { programWithOwnTtl } from './program.ts';
+import { answerOf, programOf, verdictsOf } from './search.fixture.ts';
 import { questionOf, setupOf } from './setup.ts';
 import { usualStages } from './stages.ts';
-
-const interpreter = await nodeInterpreter();
-const programOf = (source) => programWithOwnTtl(openSandbox(interpreter, source), 30);
-
-function answerOf(program, question, threeClients = 0, twoClients = 30_000) {
-  const steps = examine(program, [question], {
-    stages: usualStages(twoClients, threeClients),
-    maxStates: 1e6,
-    timing: 'every-ms',
-  });
-  for (;;) {
-    const step = steps.next();
-    if (step.done) return step.value[0];
-  }
-}
 
 const blind = 'await redis.del(key);';
 const heartbeat = (call) => `${take} const timer = setInterval(() => ${call}, ttl / 3);`;
@@ -128,13 +111,7 @@ test.each([
     'nobody-stuck-none',
   ],
 ])('%s', (_, source, claims) => {
-  const program = programOf(source);
-  const found = claims.split(' ').map((claim) => {
-    const [, guarantee, trouble] = /^(.+)[+-](\w+)$/.exec(claim);
-    const { kind } = answerOf(program, questionOf(trouble, [guarantee]));
-    return `${guarantee}${{ holds: '+', violated: '-', unknown: '?' }[kind]}${trouble}`;
-  });
-  expect(found.join(' ')).toBe(claims);
+  expect(verdictsOf(programOf(source), claims).replaceAll('~', '-')).toBe(claims);
 });
 
 test('a pause of the wrong length misses what the usual lengths find', () => {
@@ -193,7 +170,7 @@ test('a search that is cut short is unknown', () => {
     maxStates: 500,
     timing: 'every-ms',
   });
-  expect(steps.next().value).toMatchObject([{ kind: 'unknown', sizes: [] }]);
+  expect([...steps].at(-1).answers).toMatchObject([{ kind: 'unknown', sizes: [] }]);
 });
 
 describe('a program of unknown origin', () => {

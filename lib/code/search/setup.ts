@@ -140,9 +140,10 @@ function timesOf({ leases, timers }: CodeProgram, scale: TimeScale, lease: Ms): 
 /** Just above and below each time; long enough for the next holder to finish, or to lose its lease too; and short. */
 function lengthsOf(times: readonly Ms[], slack: Ms): readonly Ms[] {
   const [lease = 0] = times;
+  const isNear = slack >= lease - 2 * margin && slack < lease;
   // Of equally short runs, the search reports the first, and a pause beyond the lease is the easiest to understand.
   const all = [
-    ...times.flatMap((time) => [time + margin, time === lease ? Math.min(slack, time - margin) : time - margin]),
+    ...times.flatMap((time) => [time + margin, time === lease && isNear ? slack : time - margin]),
     lease + 3 * margin,
     2 * lease + margin,
     margin,

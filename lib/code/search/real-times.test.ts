@@ -1,0 +1,126 @@
+// Locks with the times and the processes that they have at work: no false “holds”, and no false alarm.
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { lock, release, renew, take } from '../locks.fixture.ts';
+import { meantLease } from './lease.ts';
+import { realTtl } from './program.ts';
+import { answerOf, programOf, verdictsOf } from './search.fixture.ts';
+
+const check = (_, source, claims) => expect(verdictsOf(programOf(source, realTtl), claims)).toBe(claims);
+const owned = (owner) => ({ before: take.replace('id', owner), after: release.replace('id)', `${owner})`) });
+const renewedAfter = (ms, call = renew) =>
+  lock({
+    before: `${take} const timer = setInterval(() => ${call}.catch(() => {}), ${ms});`,
+    after: `clearInterval(timer); ${release}`,
+  });
+
+describe('no false “holds”', () => {
+  test.each([
+    ['a host name as the owner', lock(owned('require("os").hostname()')), 'only-owner-releases-pause'],
+    [
+      'an owner that is made once for the process',
+      lock({ head: 'const me = crypto.randomUUID();\n', ...owned('me') }),
+      'one-believer+none only-owner-releases-pause only-owner-releases-longWork',
+    ],
+    [
+      'an owner that the next request overwrites',
+      lock({ head: 'let me;\n', ...owned('me'), before: `me = crypto.randomUUID(); ${owned('me').before}` }),
+      'one-believer+none nobody-stuck-none',
+    ],
+    [
+      'an error that counts as a grant',
+      lock({ before: `try { ${take} } catch {}` }),
+      'one-believer+none one-believer-loss',
+    ],
+    [
+      'a DEL after an error',
+      lock({ before: `try { ${take} } catch { await redis.del(key); return false; }` }),
+      'only-owner-releases+pause only-owner-releases-loss',
+    ],
+    [
+      'an expiry in a second command',
+      lock({ before: 'if (!(await redis.setnx(key, id))) return false; await redis.pexpire(key, ttl);' }),
+      'nobody-stuck+none nobody-stuck-loss',
+    ],
+    ['a release of another key', lock({ after: 'await redis.del("lock:" + key);' }), 'nobody-stuck-none'],
+    ['a release with another value', lock({ after: release.replace('id)', 'id + 1)') }), 'nobody-stuck-none'],
+    [
+      'seconds given as milliseconds',
+      lock({ head: 'const LOCK_SECONDS = 300;\n', before: take.replace('ttl', 'LOCK_SECONDS') }),
+      'one-believer-none',
+    ],
+    ['milliseconds given as seconds', lock({ before: take.replace("'PX', ttl", "'EX', 60000") }), 'nobody-stuck-crash'],
+    ['a renewal at the end of the lease', renewedAfter('ttl'), 'one-believer-longWork'],
+    ['a renewal that Redis refuses', renewedAfter(9000, 'redis.pexpire(key, "soon")'), 'one-believer-longWork'],
+    [
+      'a waiter that goes ahead behind the limit of a lease',
+      lock({ before: `if (!(await redis.set(key, id, 'PX', ttl, 'NX'))) await ctx.sleep(15_000);` }),
+      'one-believer+none one-believer-pause',
+    ],
+  ])('%s', check);
+});
+
+describe('no false alarm', () => {
+  const takeOver = `if (!(await redis.eval("local at = tonumber(redis.call('get', KEYS[1]) or 0) if at + 8000 > tonumber(ARGV[1]) then return 0 end redis.call('set', KEYS[1], ARGV[1]) return 1", 1, key, now))) return false;`;
+  test.each([
+    [
+      'the usual lock',
+      lock(),
+      'one-believer+loss nobody-stuck+loss one-believer~pause no-lost-update~delay one-believer~longWork',
+    ],
+    [
+      'a sleep before the SET',
+      lock({ before: `await ctx.sleep(5); ${take}` }),
+      'one-believer~pause one-believer~longWork',
+    ],
+    ['a timer that only warns', renewedAfter(9000, 'redis.get(key)'), 'one-believer~longWork'],
+    ['a renewal just in time', renewedAfter('ttl - 100'), 'one-believer+longWork one-believer~pause'],
+    ['a renewal every 100 ms', renewedAfter(100), 'one-believer+longWork'],
+    [
+      'the time of the grant in the value',
+      lock({ ...owned('now'), before: `const now = Date.now(); ${takeOver}` }),
+      'nobody-stuck+crash one-believer~pause one-believer~longWork',
+    ],
+    [
+      'a loop without a timer',
+      lock({ before: `while (!(await redis.set(key, id, 'PX', ttl, 'NX')));` }),
+      'nobody-stuck+crash',
+    ],
+    ['a lock that is left to expire', lock({ after: '' }), 'nobody-stuck+none'],
+    ['a release by a shorter expiry', lock({ after: 'await redis.pexpire(key, 9000);' }), 'nobody-stuck+none'],
+    ['a lease of a day', lock({ before: take.replace("'PX', ttl", "'EX', 86400") }), 'nobody-stuck+crash'],
+    [
+      'one owner for a process whose requests take turns',
+      `const me = crypto.randomUUID();\nlet last = Promise.resolve();\n${lock(owned('me')).replace('export async function withLock', 'async function inner')}
+      export const withLock = (ctx, work) => (last = last.catch(() => {}).then(() => inner(ctx, work)));`,
+      'one-believer+none only-owner-releases+longWork nobody-stuck+none',
+    ],
+  ])('%s', check);
+
+  test('a lease of a minute that is renewed after 55 s outlasts long work', () => {
+    const program = programOf(renewedAfter(55_000).replaceAll(/ttl(?=\)|, 'NX)/g, '60000'));
+    expect(program.leases).toEqual([60_000]);
+    expect(answerOf(program, { guarantees: ['one-believer'], faults: [], hold: 130_000 }).kind).toBe('holds');
+  });
+});
+
+test.each([
+  ['const TTL_MS = 3 * 1000;', 3_000_000, 3000],
+  ['ttlMs = Number(env.TTL) || 90_000', 90_000_000, 90_000],
+  ['const TTL_MS = 30_000; const LOCK_RETRY_MS = 30;', 30_000, null],
+  ['const TTL_SECONDS = 30000;', 30_000_000, null],
+  ['{ leaseSeconds: 600 }', 600, 600_000],
+  ['', 36_000_000, null],
+  ['', 3_000_000, null],
+  ['', 500, null],
+  ['', 30, 30_000],
+])('with “%s”, a lease of %i ms was meant as %s', (text, lease, meant) => {
+  expect(meantLease(text, lease, true)).toBe(meant);
+});
+
+test('no text makes a usual lease a mistake, unless it names that number', () => {
+  const text = fc.string({
+    unit: fc.constantFrom('TTL_MS', 'lockSeconds', ' = ', ': ', '7', '_', ' * ', '||', ';', '\n'),
+  });
+  fc.assert(fc.property(text, (one) => meantLease(one, 30_000, true) === null));
+});
