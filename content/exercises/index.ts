@@ -29,5 +29,5 @@ export const exercises: readonly Exercise[] = [
 /** What the page for the learner's own lock opens with. */
 export const starterSource: string = programOf({
   ...usualLock,
-  above: ['// Replace this lock with your own.\n// ctx.redis is an ioredis client.', ...usualLock.above],
+  above: ['// Replace all of this with your own file,\n// with its imports, classes and types.', ...usualLock.above],
 });

@@ -9,7 +9,8 @@ export const usage = `usage: npm run bench -- [--runs N] [--question ID]… [--e
 With --page, how a demo's page answers in Chromium while a knob is turned and while a search runs. With --recall, how much
 simulated learners recall on the morning of an interview, following the real plan (N learners, 20 unless told). With
 --grader, how well and how fast the grader judges inputs that it has not learnt from. With --exercises, the time to the
-verdict on each exercise in code. With --review, the server's processor time
+verdict on each exercise in code, and to the first and the last verdict on ordinary locks at a terminal.
+With --review, the server's processor time
 for /review with 50,000 reviews in the log, and the longest time for which each kind of request blocks the others.
 With --request, only the blocks of the requests that have NAME in their name. With --load, what a grade, /review and an
 evening cost on SQLite and on PostgreSQL at 1 and at 20 connections, the evenings that a process serves in an hour, and the start

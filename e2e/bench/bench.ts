@@ -49,8 +49,9 @@ if (what === 'grader') {
 }
 if (what === 'exercises') {
   const rows = await (await import('./exercises.ts')).benchOfExercises();
-  if (json) console.log(JSON.stringify({ rows }, null, 2));
-  else console.table(rows);
+  const locks = await (await import('./own-locks.ts')).benchOfOwnLocks(runs);
+  if (json) console.log(JSON.stringify({ rows, locks }, null, 2));
+  else for (const table of [rows, locks]) console.table(table);
   process.exit(0);
 }
 const measured = chosen.engines.map((engine) => ({ engine, missing: engine.missing() }));

@@ -51,6 +51,14 @@ export type BugCause =
 /** What a single run shows to be wrong. With a `cause`, it counts as a bug. */
 export type CodeFlaw = CodeFault & { readonly cause?: BugCause };
 
+/** The mistake behind a run. `who` makes it, and `whose` holds the lock. */
+export type Blame = {
+  readonly cause: BugCause;
+  readonly line: number | null;
+  readonly who?: string;
+  readonly whose?: string;
+};
+
 /** Where a client is in the code. `line` is null between two calls. `hue` is its colour in the story. */
 export type Cursor = {
   readonly who: string;
@@ -73,20 +81,34 @@ export type CodeFinding = Goal &
   (
     | { readonly kind: 'holds' | 'unknown' }
     /** `isUnavoidable`: every lease, or every one without a token, breaks this guarantee here, so it is no bug. */
-    | { readonly kind: 'violated'; readonly isUnavoidable: boolean; readonly run: BrokenRun }
+    | { readonly kind: 'violated'; readonly isUnavoidable: boolean; readonly run: BrokenRun; readonly blame: Blame }
   );
+export type ViolatedFinding = Extract<CodeFinding, { kind: 'violated' }>;
 
-export type CheckOutcome =
-  /** The code cannot run, or it never takes the lock or never works. */
-  | ({ readonly kind: 'rejected' } & CodeFault)
-  | {
-      readonly kind: 'checked';
-      readonly findings: readonly CodeFinding[];
-      /** The sentences that say what "holds" rests on. */
-      readonly bounds: readonly string[];
-      /** What is wrong although it breaks no guarantee. In an exercise, the first of these rejects the code. */
-      readonly warnings: readonly CodeFlaw[];
-    };
+/** The code cannot run, or it never takes the lock or never works. */
+export type Rejected = CodeFault & {
+  readonly kind: 'rejected';
+  /** All that keeps it from running, if more is known than the first. */
+  readonly obstacles?: readonly CodeFault[];
+  /** Code to add to the file. */
+  readonly wrapper?: string | null;
+  readonly files?: LockReading['files'];
+  readonly reading?: LockReading;
+};
+
+export type Checked = {
+  readonly kind: 'checked';
+  readonly findings: readonly CodeFinding[];
+  /** The sentences that say what "holds" rests on. */
+  readonly bounds: readonly string[];
+  /** What is wrong although it breaks no guarantee. In an exercise, the first of these rejects the code. */
+  readonly warnings: readonly CodeFlaw[];
+  readonly reading?: LockReading;
+  /** The search goes on, so what holds may still break. */
+  readonly isPartial?: boolean;
+};
+
+export type CheckOutcome = Rejected | Checked;
 
 /** A lock as people have it at work. */
 export type LockFiles = {
@@ -115,7 +137,12 @@ export type Attack = LockFiles & {
   readonly goals?: readonly Goal[];
 };
 
-/** `done` is a share from 0 to 1. */
-export type AttackProgress = { readonly done: number; readonly states: number; readonly trouble: Trouble };
+/** `done` is a share from 0 to 1. `found` comes with each new verdict, and has all of them so far. */
+export type AttackProgress = {
+  readonly done: number;
+  readonly states: number;
+  readonly trouble: Trouble;
+  readonly found?: Checked;
+};
 
 export { maxSourceLength } from './sandbox/limits.ts';

@@ -13,7 +13,7 @@ async function answer(request: WorkerRequest): Promise<void> {
   let reportedAt = Number.NEGATIVE_INFINITY;
   for (let step = search.next(); ; step = search.next()) {
     if (step.done) return send({ kind: 'done', outcome: step.value });
-    if (performance.now() - reportedAt < reportEveryMs) continue;
+    if (!step.value.found && performance.now() - reportedAt < reportEveryMs) continue;
     reportedAt = performance.now();
     send({ kind: 'progress', progress: step.value });
   }

@@ -1,9 +1,8 @@
 // What held in an attack, and the bounds that this rests on.
 import type { ReactNode } from 'react';
 import { InlineCode } from '#components/ui/inline-code.tsx';
-import type { Goal } from '#lib/code/question.ts';
-import { byGuarantee, type Checked } from './findings.ts';
-import { guaranteeWords, troublesText } from './words.ts';
+import type { Checked, Goal } from '#lib/code/question.ts';
+import { byGuarantee, guaranteeWords, troublesText } from '#lib/code/verdict/guarantee-words.ts';
 
 export function GuaranteeList({ goals }: { goals: readonly Goal[] }): ReactNode {
   return (
@@ -11,7 +10,7 @@ export function GuaranteeList({ goals }: { goals: readonly Goal[] }): ReactNode 
       {byGuarantee(goals).map(([guarantee, own]) => (
         <li key={guarantee} className="border-b border-line py-2">
           <span className="block font-medium">{guaranteeWords[guarantee].held}</span>
-          <span className="text-sm text-muted">with {troublesText(own.map(({ trouble }) => trouble))}</span>
+          <span className="text-sm text-muted">with {troublesText(own)}</span>
         </li>
       ))}
     </ul>

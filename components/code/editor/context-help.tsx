@@ -1,9 +1,9 @@
-// What a program is given, and what it must return.
+// The help beside the editor: what an exercise's program is given, and which files of your own run as they are.
 import type { ReactNode } from 'react';
 import { Fold } from '#components/ui/fold.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 
-const lines = [
+const aboutContext = [
   '`ctx.redis`: your ioredis connection',
   '`ctx.key`, `ctx.id`: the lock’s key, your id',
   '`ctx.ttl`: the lease, 30000 ms',
@@ -12,9 +12,17 @@ const lines = [
   'Return `false` if the lock is taken.',
 ];
 
-export function ContextHelp(): ReactNode {
+const aboutFiles = [
+  'Methods or functions that acquire and release',
+  'A function that takes the work as a callback, or returns its release',
+  'The client can be ioredis, node-redis or Upstash.',
+  'Other imports, such as a logger, get a stand-in.',
+  'For a lock in several files, run `fencepost check FILE` at a terminal.',
+];
+
+function Help({ title, lines }: { title: string; lines: readonly string[] }): ReactNode {
   return (
-    <Fold heading={<span className="font-medium">What is in ctx?</span>} note="" style={{ marginTop: 0 }}>
+    <Fold heading={<span className="font-medium">{title}</span>} note="" style={{ marginTop: 0 }}>
       <ul className="space-y-1 pb-3 text-sm">
         {lines.map((line) => (
           <li key={line}>
@@ -25,3 +33,12 @@ export function ContextHelp(): ReactNode {
     </Fold>
   );
 }
+
+export const ContextHelp = (): ReactNode => <Help title="What is in ctx?" lines={aboutContext} />;
+
+export const OwnLockHelp = (): ReactNode => (
+  <>
+    <Help title="What can I paste?" lines={aboutFiles} />
+    <ContextHelp />
+  </>
+);

@@ -1,94 +1,108 @@
-// What an attack without goals has found: bugs first, then flaws and what stayed open, then what breaks every lease.
+// The verdict on the learner's own lock: the bugs with their runs and repairs, and then, apart, all that is no bug.
 import type { ReactNode } from 'react';
+import { Anchor } from '#components/ui/anchor.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { Fold } from '#components/ui/fold.tsx';
-import { Actions, Heading, MainButton } from '#components/ui/screen.tsx';
-import { troubleWords } from '#lib/code/question.ts';
-import { Bounds, GuaranteeList } from '../attack/bounds.tsx';
-import { byGuarantee, type Checked, type ViolatedFinding, violationsOf } from '../attack/findings.ts';
-import { guaranteeWords } from '../attack/words.ts';
+import { InlineCode } from '#components/ui/inline-code.tsx';
+import { Heading } from '#components/ui/screen.tsx';
+import type { Checked, ViolatedFinding } from '#lib/code/question.ts';
+import { limitWords } from '#lib/code/verdict/causes.ts';
+import { byGuarantee, goalLines, guaranteeWords } from '#lib/code/verdict/guarantee-words.ts';
+import { asSentence, verdictOf, verdictTitles, type WordedBug } from '#lib/code/verdict/verdict.ts';
+import { Bounds } from '../attack/bounds.tsx';
+import { type OnEntry, Part, Reading, Sentences } from './parts.tsx';
 
 type OnRun = (violation: ViolatedFinding) => void;
-type Props = { readonly outcome: Checked; readonly onRun: OnRun; readonly onEdit: () => void };
+type Props = {
+  readonly outcome: Checked;
+  readonly isSearching: boolean;
+  readonly onRun: OnRun;
+  readonly onEntry: OnEntry;
+};
 
-export function FindingsScreen({ outcome, onRun, onEdit }: Props): ReactNode {
-  const bugs = violationsOf(outcome).filter(({ isUnavoidable }) => !isUnavoidable);
-  const limits = violationsOf(outcome).filter(({ isUnavoidable }) => isUnavoidable);
-  const open = outcome.findings.filter(({ kind }) => kind === 'unknown');
-  const { warnings } = outcome;
-  const mild = warnings.length > 0 ? 'Your lock has a flaw' : open.length > 0 ? 'No verdict' : 'No bug found';
+export function FindingsScreen({ outcome, isSearching, onRun, onEntry }: Props): ReactNode {
+  const { kind, headline, bugs, remarks, undecided, limits, held } = verdictOf(outcome);
   return (
-    <div className="flex max-w-[46rem] grow flex-col">
-      <Heading isLong>{bugs.length > 0 ? 'Your lock breaks' : mild}</Heading>
-      {bugs.length > 0 && (
-        <Part title="Bugs" note="Open a run to see how.">
-          <Violations violations={bugs} onRun={onRun} />
-        </Part>
-      )}
-      {warnings.length > 0 && (
-        <Part title="Flaws" note="An interviewer would point these out.">
-          <ul>
-            {warnings.map(({ line, words }) => (
-              <li key={words} className="border-b border-line py-2 last:border-0">
-                {line !== null && <span className="font-medium">Line {line}: </span>}
-                {words}
-              </li>
-            ))}
-          </ul>
-        </Part>
-      )}
-      {open.length > 0 && (
-        <Part title="Not decided" note="The search reached its limit, so these may break.">
-          <GuaranteeList goals={open} />
-        </Part>
-      )}
+    <>
+      <div aria-live="polite">
+        <Heading isLong>{isSearching && kind !== 'bug' ? 'Searching…' : headline}</Heading>
+      </div>
+      {bugs.map((bug) => (
+        <Bug key={bug.id} bug={bug} isAlone={bugs.length === 1} onRun={onRun} />
+      ))}
+      <Sentences title={verdictTitles.remarks} lines={remarks} />
+      <Sentences title={verdictTitles.undecided} lines={undecided} />
+      {bugs.length === 0 && <Sentences title={verdictTitles.held} lines={held} />}
       {limits.length > 0 && (
-        <Part
-          title="Limits of any lease"
-          note="Every lock that expires allows these. Only a fencing token protects the data."
-        >
-          <Violations violations={limits} onRun={onRun} />
+        <Part title={verdictTitles.limits}>
+          <p className="pt-2">
+            {limitWords.note} <LessonLink lesson={limitWords.lesson} about="fencing tokens" />
+          </p>
+          {byGuarantee(limits).map(([guarantee, own]) => (
+            <p key={guarantee} className="flex items-center justify-between gap-x-4 text-sm">
+              {goalLines(own, 'broken')}
+              <Button variant="plain" size="small" className="shrink-0 px-0!" onClick={() => own[0] && onRun(own[0])}>
+                See a run<span className="sr-only">: {guaranteeWords[guarantee].broken}</span>
+              </Button>
+            </p>
+          ))}
         </Part>
       )}
-      <Fold heading={<h2>What held, and within which bounds</h2>} note="">
-        <GuaranteeList goals={outcome.findings.filter(({ kind }) => kind === 'holds')} />
+      {outcome.reading && <Reading reading={outcome.reading} onEntry={onEntry} />}
+      <Fold heading={<h2>{verdictTitles.bounds}</h2>} note="">
+        {bugs.length > 0 && <Sentences title={verdictTitles.held} lines={held} />}
         <Bounds outcome={outcome} />
       </Fold>
-      <Actions>
-        <MainButton onClick={onEdit}>Edit the code</MainButton>
-      </Actions>
-    </div>
+    </>
   );
 }
 
-function Part({ title, note, children }: { title: string; note: string; children: ReactNode }): ReactNode {
+function LessonLink({ lesson, about }: { lesson: string; about: string }): ReactNode {
   return (
-    <section aria-label={title} className="mt-5">
-      <h2 className="font-semibold">{title}</h2>
-      <p className="border-b border-ink pb-1 text-sm text-muted">{note}</p>
-      {children}
+    <Anchor href={`/lessons/${lesson}`} className="whitespace-nowrap text-accent underline underline-offset-4">
+      Read the lesson<span className="sr-only">: {about}</span>
+    </Anchor>
+  );
+}
+
+/** The headline is the title of a bug that `isAlone`. */
+function Bug({ bug, isAlone, onRun }: { bug: WordedBug; isAlone: boolean; onRun: OnRun }): ReactNode {
+  const { title, happens, steps, details, effects, repair, lesson, findings } = bug;
+  const [first] = findings;
+  return (
+    <section aria-label={asSentence(title)} className="mt-4">
+      {!isAlone && <h2 className="mb-2 border-b border-ink pb-1 font-semibold text-broken">{asSentence(title)}</h2>}
+      {first && (
+        <ol aria-label="The run" className="grid grid-cols-[auto_1fr] gap-x-3 gap-y-0.5 text-[0.9375rem]">
+          {steps.map(({ place, words }, at) => (
+            <li key={at} className="col-span-2 grid grid-cols-subgrid items-baseline last:font-medium last:text-broken">
+              <span className="text-sm text-muted tabular-nums">{place}</span>
+              <span className="min-w-0 wrap-anywhere">
+                <InlineCode text={words} />
+              </span>
+            </li>
+          ))}
+        </ol>
+      )}
+      {details.map((words) => (
+        <p key={words} className="mt-2 wrap-anywhere">
+          <InlineCode text={words} />
+        </p>
+      ))}
+      <p className="mt-3 border-l-[3px] border-ink pl-3">
+        <span className="font-semibold">{verdictTitles.repair}:</span> <InlineCode text={repair} />{' '}
+        <LessonLink lesson={lesson} about={happens} />
+      </p>
+      {first && (
+        <>
+          <p className="mt-3 text-sm text-muted">
+            {verdictTitles.effects}: {effects.join(' ')}
+          </p>
+          <Button className="mt-3" onClick={() => onRun(first)}>
+            Step through the run<span className="sr-only">: {happens}</span>
+          </Button>
+        </>
+      )}
     </section>
-  );
-}
-
-function Violations({ violations, onRun }: { violations: readonly ViolatedFinding[]; onRun: OnRun }): ReactNode {
-  return (
-    <ul>
-      {byGuarantee(violations).map(([guarantee, own]) => {
-        const { broken } = guaranteeWords[guarantee];
-        return (
-          <li key={guarantee} className="border-b border-line pt-2 last:border-0">
-            <p className={`font-medium ${own[0]?.isUnavoidable ? '' : 'text-broken'}`}>{broken}</p>
-            <p className="flex flex-wrap gap-x-4">
-              {own.map((one, at) => (
-                <Button key={at} variant="plain" size="small" className="px-0!" onClick={() => onRun(one)}>
-                  <span className="sr-only">{broken} </span>with {troubleWords[one.trouble]}
-                </Button>
-              ))}
-            </p>
-          </li>
-        );
-      })}
-    </ul>
   );
 }

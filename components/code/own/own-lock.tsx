@@ -4,52 +4,109 @@ import { type ReactNode, useMemo, useState } from 'react';
 import { Anchor } from '#components/ui/anchor.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { EnterClicksMainButton } from '#components/ui/enter-clicks-main-button.tsx';
-import { Heading, Screen } from '#components/ui/screen.tsx';
+import { Actions, Heading, MainButton, Screen } from '#components/ui/screen.tsx';
+import type { Checked, CheckOutcome, ViolatedFinding } from '#lib/code/question.ts';
 import { ownLockId } from '#lib/practice/code/result.ts';
-import type { ViolatedFinding } from '../attack/findings.ts';
-import { useCodeAttack } from '../attack/use-code-attack.ts';
-import { ContextHelp } from '../editor/context-help.tsx';
+import { AttackBar } from '../attack/attack-bar.tsx';
+import { type AttackState, useCodeAttack } from '../attack/use-code-attack.ts';
+import { OwnLockHelp } from '../editor/context-help.tsx';
 import { useCodeMirror } from '../editor/use-codemirror.ts';
 import { useSource } from '../editor/use-source.ts';
 import { Workbench } from '../editor/workbench.tsx';
 import { plainLines } from '../listing/tokens.ts';
 import { RunScreen } from '../run/run-screen.tsx';
 import { FindingsScreen } from './findings-screen.tsx';
+import { needsScreen, ObstaclesScreen } from './obstacles-screen.tsx';
 
-type Stage = { readonly name: 'edit' | 'findings' } | { readonly name: 'run'; readonly violation: ViolatedFinding };
+/** The editor stays until there is something to show. `meanwhile` is shown instead, if the attack has begun here. */
+type Stage =
+  | { readonly name: 'edit' }
+  | { readonly name: 'findings'; readonly meanwhile?: Checked }
+  | { readonly name: 'run'; readonly violation: ViolatedFinding };
 
 const opening: Stage = { name: 'edit' };
+const nothingYet: Checked = { kind: 'checked', findings: [], bounds: [], warnings: [], isPartial: true };
+
+function outcomeIn(state: AttackState | null, meanwhile?: Checked): CheckOutcome | undefined {
+  if (state?.kind === 'running' || state?.kind === 'stopped') return state.found ?? meanwhile;
+  return state?.kind === 'checked' || (state?.kind === 'rejected' && needsScreen(state)) ? state : undefined;
+}
 
 export function OwnLock({ starter }: { starter: string }): ReactNode {
   const [stage, setStage] = useState(opening);
+  const [chosen, setChosen] = useState<string>();
   const source = useSource(ownLockId, [starter]);
   const attack = useCodeAttack();
   const state = attack.stateOf(source.text);
+  const outcome = outcomeIn(state, stage.name === 'findings' ? stage.meanwhile : undefined);
+  const shown = outcome ? stage.name : 'edit';
   const colouredLines = useCodeMirror()?.colouredLines ?? plainLines;
-  const isRun = stage.name === 'run';
+  const isRun = shown === 'run';
   const lines = useMemo(() => (isRun ? colouredLines(source.text.trimEnd()) : []), [isRun, colouredLines, source.text]);
   const showFindings = (): void => setStage({ name: 'findings' });
+  const edit = (): void => setStage({ name: 'edit' });
+
+  /** A chosen entry point stays while the learner mends the code, but not for code that lacks it or cannot run. */
+  function start(entry = chosen?.match(/[\w$]+/g)?.every((name) => source.text.includes(name)) ? chosen : undefined) {
+    setChosen(entry);
+    setStage({ name: 'findings', meanwhile: shown === 'edit' ? undefined : nothingYet });
+    attack.start(source.text, ({ kind }) => kind === 'rejected' && setChosen(undefined), entry);
+  }
+
+  function bar(): ReactNode {
+    const wrapper = outcome?.kind === 'rejected' && outcome.wrapper;
+    const editButton = (
+      <Button variant="plain" onClick={edit}>
+        Edit the code
+      </Button>
+    );
+    if (state?.kind === 'running' || state?.kind === 'stopped')
+      return (
+        <AttackBar state={state} onStart={() => start()} onStop={attack.stop}>
+          {editButton}
+        </AttackBar>
+      );
+    function addWrapper(): void {
+      source.type(`${source.text.trimEnd()}\n\n${wrapper}`);
+      edit();
+    }
+    return (
+      <Actions>
+        <MainButton onClick={wrapper ? addWrapper : edit}>{wrapper ? 'Add the wrapper' : 'Edit the code'}</MainButton>
+        {wrapper && editButton}
+      </Actions>
+    );
+  }
 
   function screen(): ReactNode {
-    if (state?.kind === 'checked' && stage.name === 'run')
+    if (outcome && stage.name === 'run')
       return (
         <RunScreen violation={stage.violation} lines={lines} leave={{ label: 'Findings', onClick: showFindings }} />
       );
-    if (state?.kind === 'checked' && stage.name === 'findings') {
+    if (outcome && stage.name === 'findings') {
       const onRun = (violation: ViolatedFinding): void => setStage({ name: 'run', violation });
-      return <FindingsScreen outcome={state} onRun={onRun} onEdit={() => setStage({ name: 'edit' })} />;
+      return (
+        <div className="flex max-w-[46rem] grow flex-col">
+          {outcome.kind === 'rejected' ? (
+            <ObstaclesScreen rejected={outcome} onEntry={start} />
+          ) : (
+            <FindingsScreen outcome={outcome} isSearching={state?.kind === 'running'} onRun={onRun} onEntry={start} />
+          )}
+          {bar()}
+        </div>
+      );
     }
-    const onAttack = (): void => attack.start(source.text, ({ kind }) => kind === 'checked' && showFindings());
     return (
       <>
         <Heading isLong isOpening={stage === opening}>
           Check your own lock
         </Heading>
         <p className="mt-2 text-muted max-sm:text-sm">
-          JavaScript or TypeScript. It runs in your browser, and your draft is saved with your progress.
+          Paste your Redis lock’s file as it is, in JavaScript or TypeScript. It runs in your browser, and your draft is
+          saved with your progress.
         </p>
-        <Workbench source={source} attack={attack} onAttack={onAttack} aside={<ContextHelp />}>
-          {state?.kind === 'checked' && (
+        <Workbench source={source} attack={attack} onAttack={() => start()} aside={<OwnLockHelp />}>
+          {outcome && (
             <Button variant="plain" onClick={showFindings}>
               See the findings
             </Button>
@@ -62,7 +119,7 @@ export function OwnLock({ starter }: { starter: string }): ReactNode {
   return (
     <article className="page page-wide">
       <EnterClicksMainButton />
-      <Screen key={stage.name}>
+      <Screen key={shown}>
         <p className="-mt-3 mb-1 text-sm">
           <Anchor href="/practice/puzzles" className="text-muted hover:text-ink">
             Puzzles

@@ -5,9 +5,8 @@ import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Heading } from '#components/ui/screen.tsx';
 import { isShortcut, keyOf } from '#components/ui/shortcut.ts';
-import type { BrokenRun } from '#lib/code/question.ts';
-import type { ViolatedFinding } from '../attack/findings.ts';
-import { guaranteeWords } from '../attack/words.ts';
+import type { BrokenRun, ViolatedFinding } from '#lib/code/question.ts';
+import { guaranteeWords } from '#lib/code/verdict/guarantee-words.ts';
 import type { Lines } from '../listing/tokens.ts';
 import { RunningCode } from './running-code.tsx';
 

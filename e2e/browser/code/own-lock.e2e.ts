@@ -29,28 +29,67 @@ test('a syntax error, an endless loop and an unsupported command each get one li
   }
 });
 
-test('an attack can be stopped, and the next one lists bugs before the limits of a lease', async ({ page }) => {
-  await page.goto(own);
-  await write(page, exercises.find(({ source }) => source.includes('redis.del(key)'))!.source);
-  await button(page, 'Attack').click();
-  await expect(page.getByRole('progressbar')).toBeVisible();
-  await expect(status(page)).toHaveText('Attacking…');
-  const ended = page.workers()[0]!.waitForEvent('close');
-  await button(page, 'Stop').click();
-  await ended;
-  await expect(status(page)).toHaveText(/^Stopped/);
+const mutex = `import type Redis from 'ioredis';
 
+export class Mutex {
+  constructor(private readonly redis: Redis) {}
+  async acquire(key: string) {
+    return (await this.redis.set(key, 'taken', 'PX', 20_000, 'NX')) === 'OK';
+  }
+  async release(key: string) {
+    await this.redis.del(key);
+  }
+}`;
+
+test('a file is checked as it is: the bug comes first, with its run, its repair and its lesson', async ({ page }) => {
+  await page.goto(own);
+  await write(page, mutex);
   await button(page, 'Attack').click();
-  await expect(heading(page)).toHaveText('Your lock breaks', { timeout: 40_000 });
-  await expect(page.getByRole('main').locator('section h2')).toHaveText(['Bugs', 'Limits of any lease']);
+  await expect(heading(page)).toHaveText('1 bug, line 9: A deletes B’s lock', { timeout: 40_000 });
+  await expect(page.getByRole('progressbar')).toBeHidden({ timeout: 40_000 });
+  await expect(page.getByRole('list', { name: 'The run' })).toContainText('A runs DEL');
+  await expect(page.getByRole('link', { name: /^Read the lesson/ }).first()).toHaveAttribute(
+    'href',
+    '/lessons/redis#release-and-extend',
+  );
+  await expect(page.getByRole('region', { name: 'What no lease can prevent' })).toContainText('This is no bug');
+  await expect(page.getByRole('region', { name: 'How the code was run' })).toContainText('Mutex.acquire');
   expect(await objectionsInBothThemes(page, { targets: true })).toEqual([]);
-  await page.getByRole('region', { name: 'Bugs' }).getByRole('button').first().click();
+  await button(page, 'Step through the run').click();
   await expect(page.locator('[data-story]')).toBeVisible();
   await button(page, 'Findings').click();
   await button(page, 'Edit the code').click();
   await expect(button(page, 'See the findings')).toBeVisible();
   await editor(page).press('x');
   await expect(button(page, 'See the findings')).toBeHidden();
+});
+
+test('verdicts show during the search, a stopped one has no verdict, and another entry can be chosen', async ({
+  page,
+}) => {
+  await page.goto(own);
+  // A lock that renews itself takes a while to search.
+  const slow = exercises.find(({ id }) => id === 'from-scratch')!.repairs.find(({ isRight }) => isRight)!.source;
+  await write(page, `${mutex}\n${slow}`);
+  await button(page, 'Attack').click();
+  await expect(page.getByRole('region', { name: 'What held' })).toContainText('One client works at a time');
+  await expect(heading(page)).toHaveText('Searching…');
+  const ended = page.workers()[0]!.waitForEvent('close');
+  await button(page, 'Stop').click();
+  await ended;
+  await expect(heading(page)).toHaveText('No verdict: the search has not ended');
+  await page.getByLabel('Entry point').selectOption({ index: 1 });
+  await expect(heading(page)).toHaveText(/^1 bug, line 9: /, { timeout: 40_000 });
+});
+
+test('code without an entry point gets a wrapper, which a button adds to the draft', async ({ page }) => {
+  await page.goto(own);
+  await write(page, 'export const answer = 42;');
+  await button(page, 'Attack').click();
+  await expect(heading(page)).toHaveText(/^No verdict: /);
+  expect(await objectionsInBothThemes(page, { targets: true })).toEqual([]);
+  await button(page, 'Add the wrapper').click();
+  await expect(editor(page)).toContainText(/answer = 42;.*withLock/);
 });
 
 for (const file of ['worker.js', 'quickjs.wasm']) {

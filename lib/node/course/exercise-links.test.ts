@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { allExercises } from '#content/puzzles/exercises.ts';
+import { causeWords, limitWords } from '#lib/code/verdict/causes.ts';
 import { cardById } from './cards.ts';
 import { lessonBySlug } from './lessons.ts';
 
@@ -7,4 +8,14 @@ test.each(allExercises)('the exercise $id names a passage and a card that exist'
   const [slug = '', anchor] = lesson.split('#');
   expect(lessonBySlug(slug)?.headings.map((heading) => heading.anchor)).toContain(anchor);
   if (review) expect(cardById(review.card)?.id).toBe(review.card);
+});
+
+test('each repair of a lock names a passage that exists', () => {
+  for (const { lesson } of [...Object.values(causeWords), limitWords]) {
+    const [slug = '', anchor] = lesson.split('#');
+    expect(
+      lessonBySlug(slug)?.headings.map((heading) => heading.anchor),
+      lesson,
+    ).toContain(anchor);
+  }
 });

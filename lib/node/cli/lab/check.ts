@@ -15,7 +15,7 @@ import { Mistake } from '#lib/node/cli/mistake.ts';
 import { flagNotesOf, propertiesOf, scenarioOf } from './asked.ts';
 import { basisOf, type LabQuestion } from './basis.ts';
 import { counterexampleLines, timesOf } from './counterexample.ts';
-import type { Flags, Print } from './flags.ts';
+import { type Flags, type Print, programOnly } from './flags.ts';
 import type { Teller } from './progress.ts';
 import { nobodyFinishes, onEndsOfNetwork, searchOf } from './search.ts';
 import { commandOf, commandOn } from './settings/command.ts';
@@ -35,6 +35,8 @@ function hasUnaskedHeartbeats({ scenario, property, choices }: LabQuestion): boo
 }
 
 export function checkCommand(flags: Flags, print: Print, teller: Teller): void {
+  const idle = programOnly.find((flag) => flags.given.has(flag));
+  if (idle) throw new Mistake(`--${idle} needs --program`);
   const [name] = flags.named;
   const choices = name === undefined ? flags.choices : null;
   // A mistake in any of the questions is reported before the first search.

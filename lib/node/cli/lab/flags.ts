@@ -57,7 +57,7 @@ const flagOptions = {
 export const flagNames: readonly string[] = Object.keys(flagOptions);
 const optionNames: readonly string[] = optionTexts().map(({ name }) => name);
 
-const programOnly = ['entry', 'strict'];
+export const programOnly = ['entry', 'strict'];
 
 /**
  * The flags of each command besides `--json` and `--help`. Any other flag is refused, since it would have no effect.

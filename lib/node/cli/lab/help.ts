@@ -110,8 +110,8 @@ ${lab} check --program FILE [--property P] [--fault KIND:1]
 Searches every schedule for a run that breaks a guarantee. The answer is "violated" with that run, "holds" with what
 it rests on, or "unknown" with the limit that was reached. Times are in simulated milliseconds.
 
-  --program      A Redis lock in JavaScript or TypeScript that exports withLock(ctx, work); see content/manual/code.md.
-                 Without --property and --fault, the usual ones are tried.
+  --program      A Redis lock in JavaScript or TypeScript. It has its own flags, such as --strict and --entry:
+                 ${lab} check --program FILE --help
 ${property}
 ${settings()}
 ${jsonFlag}

@@ -10,7 +10,7 @@ import { runCommand } from './run.ts';
 import { noSuch } from './suggest.ts';
 
 const commands: {
-  readonly [name: string]: (flags: ReturnType<typeof readFlags>, print: Print, teller: Teller) => void | Promise<void>;
+  readonly [name: string]: (flags: ReturnType<typeof readFlags>, print: Print, teller: Teller) => unknown;
 } = {
   list,
   run: runCommand,
@@ -22,17 +22,25 @@ const commands: {
   matrix,
 };
 
-export async function lab(words: readonly string[], print: Print, teller: Teller = silent): Promise<void> {
+/** Returns the exit code. */
+export async function lab(words: readonly string[], print: Print, teller: Teller = silent): Promise<number> {
   const [name = 'help', ...rest] = words;
   const asksForHelp = (word: string) => word === '--help' || word === '-h';
   if (name === 'help' || asksForHelp(name) || rest.some(asksForHelp)) {
-    print(helpFor([name, ...rest].find((word) => Object.hasOwn(commands, word))));
-    return;
+    const about = [name, ...rest].find((word) => Object.hasOwn(commands, word));
+    const isAboutProgram = about === 'check' && rest.some((word) => /^--program(=|$)/.test(word));
+    print(
+      isAboutProgram
+        ? (await import('./program-flags.ts')).programHelp('npm run lab -- check --program')
+        : helpFor(about),
+    );
+    return 0;
   }
   const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
   if (!command) throw new Mistake(noSuch('command', name, Object.keys(commands)));
   try {
-    await command(readFlags(rest, name), print, teller);
+    const code = await command(readFlags(rest, name), print, teller);
+    return typeof code === 'number' ? code : 0;
   } finally {
     teller.done();
   }

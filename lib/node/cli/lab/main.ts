@@ -7,7 +7,7 @@ import { teller } from './progress.ts';
 await runCommand(async () => {
   const words = process.argv.slice(2);
   refuseFlagsForNpm(process.env, words);
-  await lab(
+  process.exitCode = await lab(
     words,
     console.log,
     teller(process.stderr, () => performance.now()),

@@ -5,6 +5,7 @@ import { afterAll, expect, test } from 'vitest';
 import { getThenDelete, lock, take } from '#lib/code/locks.fixture.ts';
 import { Mistake } from '../mistake.ts';
 import { lab } from './index.ts';
+import { teller } from './progress.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'fencepost-program-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -39,13 +40,14 @@ test('the answer has every field of a built-in lock’s, the lines, and a comman
 test('the text has the verdict first, and a time and a line for each command', async () => {
   const lines = await check(getThenDelete, release);
   expect(lines[0]).toBe('only-owner-releases: violated');
-  expect(lines.at(-1)).toMatch(/^ +\d+ ms {2}deliver A→redis: DEL lock {2}\(line 8\)$/);
+  expect(lines).toContainEqual(expect.stringMatching(/^ +\d+ ms {2}deliver A→redis: DEL lock {2}\(line 8\)$/));
+  expect(lines).toContain('1 bug, line 8: A deletes B’s lock');
 });
 
 test('flags change the search, and the bounds say so', async () => {
   const small = '--clients 2 --network 1-1 --property one-believer';
   expect((await json(lock(), `${small} --fault pause:1=7`)).basis[0]).toBe(
-    'Searched 2 clients with messages of 1 ms: 1 pause of 7 ms.',
+    'Searched 2 clients with messages of 1 ms, and 2 requests in one process: 1 pause of 7 ms.',
   );
   for (const flags of ['--hold 40', '--ttl 8', '--fault clockJump:1@redis']) {
     expect((await json(lock(), `${small} ${flags}`)).kind).toBe('violated');
@@ -53,24 +55,76 @@ test('flags change the search, and the bounds say so', async () => {
   expect(await json(lock(), `${release} --max-states 100`)).toMatchObject({ kind: 'unknown', stoppedBy: 'states' });
 });
 
-test('without a question, each guarantee gets a line, and each bug its run', async () => {
-  const lines = await check(
-    lock({ before: 'if (!(await redis.setnx(key, id))) return false;', after: '' }).replace(
-      'return true',
-      'await redis.del(key), await redis.del(key); return true',
-    ),
+async function told(content, flags = '') {
+  const all = [];
+  const words = ['check', '--program', saved(content), ...flags.split(' ').filter(Boolean)];
+  const news = teller({ write: (text) => all.push(`stderr: ${text}`) }, () => 0);
+  const code = await lab(words, (line) => all.push(line), news);
+  return { code, all, lines: all.filter((line) => !line.startsWith('stderr: ')) };
+}
+
+const small = '--clients 2 --network 1-1';
+
+test('without --property, the answer comes first: the bug, its run and its repair, and then what is no bug', async () => {
+  const { code, all, lines } = await told(getThenDelete, `${small} --fault pause:1`);
+  expect(all).toContain('stderr: Holds so far, with a pause: a waiting client gets the lock\n');
+  expect([code, lines[0]]).toEqual([0, '1 bug, line 8: A deletes B’s lock']);
+  expect(lines.join('\n')).toMatch(
+    /line 8 +A runs DEL.+Repair: .+Lua.+\/lessons\/redis#release-and-extend.+What no lease can prevent.+Called `withLock`.+Not searched/s,
   );
-  expect(lines.slice(0, 6)).toEqual([
-    'one-believer: violated with no fault',
-    'no-lost-update: violated with no fault',
-    'only-owner-releases: violated with no fault',
-    'only-owner-renews: holds',
-    'nobody-stuck: violated with a crash',
-    expect.stringMatching(/lock-\d+\.js:5: If the work throws, the lock is not released/),
+});
+
+test('a bug that is found later is “1 more bug”', async () => {
+  const source = lock({ before: 'if (await redis.get(key)) return false;\nawait redis.set(key, id);' });
+  const { lines } = await told(source, `${small} --fault crash:1`);
+  expect(lines.filter((line) => /^\d/.test(line))).toEqual([
+    expect.stringMatching(/^1 bug, line 4: \w overwrites \w’s lock$/),
+    '1 more bug, line 4: the lock never expires',
   ]);
-  expect(lines).toContainEqual(
-    expect.stringMatching(/^ {2}line 9 +\w runs DEL and gets 1\. That deletes \w’s lock\.$/),
-  );
+});
+
+test.each([
+  [1, getThenDelete, release, 'only-owner-releases: violated'],
+  [1, getThenDelete, `${release} --json`, /^{/],
+  [0, lock(), '--fault pause:1', /^No bug found$/],
+  [0, lock(), '--fault pause:1 --property one-believer', 'one-believer: violated'],
+  [3, lock(), '--fault pause:1 --max-states 10', 'No verdict: the search reached its limit'],
+])('--strict exits with %i: %#', async (expected, source, flags, opening) => {
+  const { code, lines } = await told(source, `${small} ${flags} --strict`);
+  expect(lines[0]).toMatch(opening);
+  expect(code).toBe(expected);
+});
+
+test('a flaw is a bug also under --property and in JSON', async () => {
+  const source = lock({ before: take.replace('PX', 'EX') });
+  const flags = `${small} --ttl 30000 --property one-believer --strict`;
+  const { code, lines } = await told(source, flags);
+  expect([code, lines[0]]).toEqual([1, 'one-believer: holds']);
+  expect(lines).toContain('1 bug, line 3: the lease is in the wrong unit');
+  expect(await json(source, flags)).toMatchObject({
+    isBug: false,
+    flaws: [{ isBug: true, line: 3, lesson: 'redis#acquire' }],
+  });
+});
+
+test('a command from a survey asks the same question again', async () => {
+  const reports = await json(lock({ before: 'if (!(await redis.setnx(key, id))) return false;' }), '');
+  const report = reports.find(({ isBug }) => isBug);
+  const again = JSON.parse((await printed([...report.command.split(' ').slice(4), '--json'])).join(''));
+  expect(again).toMatchObject({
+    kind: 'violated',
+    words: report.words,
+    times: report.times,
+    line: 3,
+    cause: 'no-expiry',
+  });
+});
+
+test('a program has its own help, and its own flags need a program', async () => {
+  const [help] = await printed(['check', '--program', 'lock.ts', '--help']);
+  expect(help).toMatch(/^ {2}--strict .+^ {2}--entry /ms);
+  expect(help).not.toContain('--renew');
+  await expect(printed(['check', '--lock', 'redis', '--strict'])).rejects.toThrow('--strict needs --program');
 });
 
 test.each([
@@ -83,7 +137,8 @@ test.each([
 test.each([
   [lock(), '--renew third', /--renew would change nothing/],
   [lock(), '--lock etcd', /--lock would change nothing/],
-  [lock(), '--fault loss:1', /not with loss/],
+  [lock(), '--fault duplicate:1', /not with duplicate/],
+  [lock(), '--fault loss:1@redis', /not 'redis'/],
   [lock(), '--fault crash:1@redis', /not 'redis'/],
   [lock(), '--fault crash:1=5', /has no length/],
   [lock(), '--property one-holder', /one-holder/],
@@ -93,7 +148,7 @@ test.each([
   [lock({ work: 'await work(;' }), '', /lock-\d+\.js:5: SyntaxError/],
   [lock({ before: `${take} await redis.lpush(key, id);` }), '', /lock-\d+\.js:3: .*LPUSH/],
   [' '.repeat(90_000), '', /longer than 20,000 characters/],
-])('a mistake gets one line: %#', async (source, flags, words) => {
+])('a mistake is explained: %#', async (source, flags, words) => {
   const error = await check(source, flags).catch((thrown) => thrown);
   expect(error).toBeInstanceOf(Mistake);
   expect(error.message).toMatch(words);

@@ -1,63 +1,124 @@
 // `lab check --program FILE` and `fencepost check FILE`: attacks a lock that is given as code.
-import { readFileSync, statSync } from 'node:fs';
+import path from 'node:path';
 import { createContext, Script } from 'node:vm';
-import { openLock } from '#lib/code/entry/open-lock.ts';
-import { maxSourceLength } from '#lib/code/question.ts';
-import { examine } from '#lib/code/search/examine.ts';
+import { type Concluded, outcomeOf, rejectionOf, type SearchStep, withOutcomes } from '#lib/code/attack/outcome.ts';
+import { type OpenedLock, openLock } from '#lib/code/entry/open-lock.ts';
+import type { Checked, LockReading } from '#lib/code/question.ts';
+import { examine, type SearchAnswer } from '#lib/code/search/examine.ts';
 import { survey } from '#lib/code/search/goals.ts';
 import { type CodeProgram, programOf, programWithOwnTtl, realTtl } from '#lib/code/search/program.ts';
-import { CodeError, codeError, count, lineOf } from '#lib/lock/index.ts';
-import { decoded, encodingOf } from '#lib/node/reading/encoding.ts';
+import { asideLines, bugLines, closingLines, heldLines, rejectionLines } from '#lib/code/verdict/plain-text.ts';
+import { type LockVerdict, verdictOf } from '#lib/code/verdict/verdict.ts';
+import { CodeError, codeError } from '#lib/lock/index.ts';
 import { Mistake } from '../mistake.ts';
-import { typedPath } from '../typed-path.ts';
 import type { Flags, Print } from './flags.ts';
 import { nodeInterpreter } from './interpreter.ts';
+import { lockFilesOf } from './program-files.ts';
 import { isSurvey, planOf, questionsOf, refuseForProgram } from './program-flags.ts';
-import { answerLines, programReportOf, surveyLines } from './program-report.ts';
+import { answerLines, programReportOf } from './program-report.ts';
 import type { Teller } from './progress.ts';
 
-export async function checkProgram(file: string, flags: Flags, print: Print, teller: Teller): Promise<void> {
+const strictCodes: Record<LockVerdict['kind'], number> = { 'no-bug': 0, bug: 1, undecided: 3 };
+
+/** Returns the exit code. */
+export async function checkProgram(file: string, flags: Flags, print: Print, teller: Teller): Promise<number> {
   refuseForProgram(flags);
-  const source = sourceOf(file);
+  const files = { ...lockFilesOf(file), entry: flags.entry };
   const interpreter = await nodeInterpreter();
+  let lock: OpenedLock | undefined;
   try {
-    const { sandbox, takesContext } = inTime(() => openLock(interpreter, { source, entry: flags.entry }));
-    const ttl = flags.given.has('ttl') || (takesContext && !isSurvey(flags)) ? flags.choices.ttl : realTtl;
-    const program = inTime(() => (flags.given.has('ttl') ? programOf : programWithOwnTtl)(sandbox, ttl));
-    const lines = answer(file, program, flags, teller);
-    teller.done();
-    for (const line of lines) print(line);
+    lock = inTime(() => openLock(interpreter, files));
+    const { sandbox, reading, takesContext } = lock;
+    const hasTtl = flags.given.has('ttl');
+    const ttl = hasTtl || (takesContext && !isSurvey(flags)) ? flags.choices.ttl : realTtl;
+    const program = inTime(() => (hasTtl ? programOf : programWithOwnTtl)(sandbox, ttl));
+    const { kind } = verdictOf(answer({ file, program, reading, flags, print, teller }));
+    return flags.given.has('strict') ? strictCodes[kind] : 0;
   } catch (error) {
     if (!(error instanceof CodeError)) throw error;
-    const line = lineOf(error);
-    throw new Mistake(`${file}${line === null ? '' : `:${line}`}: ${error.message}`);
+    const pathOf = (imported: string | null): string => (imported ? path.join(path.dirname(file), imported) : file);
+    throw new Mistake(rejectionLines(rejectionOf(error, lock?.reading), pathOf).join('\n'));
+  } finally {
+    teller.done();
   }
 }
 
-function answer(file: string, program: CodeProgram, flags: Flags, teller: Teller): readonly string[] {
-  const toTheEnd = <T>(steps: Generator<{ readonly states: number }, T>): { answers: T; ms: number } => {
-    const began = performance.now();
-    for (;;) {
-      const step = inTime(() => steps.next());
-      if (step.done) return { answers: step.value, ms: Math.round(performance.now() - began) };
-      teller.tell(`${file}: ${count(step.value.states, 'state')}`);
-    }
+type Asking = {
+  readonly file: string;
+  readonly program: CodeProgram;
+  readonly reading: LockReading;
+  readonly flags: Flags;
+  readonly print: Print;
+  readonly teller: Teller;
+};
+type Timed = { readonly answer: SearchAnswer; readonly ms: number };
+
+/** A survey is one search. Otherwise each guarantee has its own. */
+function answer({ file, program, reading, flags, print, teller }: Asking): Checked {
+  const isByProperty = flags.properties.length > 0;
+  const say = (lines: readonly string[]): void => {
+    teller.done();
+    for (const line of flags.json ? [] : lines) print(line);
   };
-  const json = (value: unknown): readonly string[] => [JSON.stringify(value, null, 2)];
-  if (isSurvey(flags)) {
-    const { answers, ms } = toTheEnd(survey(program));
-    return flags.json
-      ? json(answers.map((one) => programReportOf(file, program, one, flags, ms)))
-      : surveyLines(file, program, answers);
+  const toldBugs = new Set<string>();
+  function sayNewBugs(outcome: Checked): void {
+    const bugs = verdictOf(outcome).bugs.filter(({ id }) => !toldBugs.has(id));
+    const isMore = toldBugs.size > 0;
+    if (bugs.length > 0) say([...(isMore || isByProperty ? [''] : []), ...bugLines(bugs, isMore)]);
+    for (const { id } of bugs) toldBugs.add(id);
   }
-  const plan = planOf(flags);
-  const results = questionsOf(flags, program).flatMap((question) => {
-    const { answers, ms } = toTheEnd(examine(program, [question], plan));
-    return answers.map((one) => ({ one, ms }));
+  const toldHeld = new Set<string>();
+  function announceHeld({ findings }: Checked): void {
+    const keyOf = ({ trouble, guarantee }: Checked['findings'][number]): string => `${trouble} ${guarantee}`;
+    const held = findings.filter((one) => one.kind === 'holds' && !toldHeld.has(keyOf(one)));
+    for (const line of heldLines(held)) teller.announce(line);
+    for (const one of held) toldHeld.add(keyOf(one));
+  }
+
+  const results: Timed[] = [];
+  const ended: Checked[] = [];
+  const withEarlier = (latest: Checked): Checked => ({
+    ...latest,
+    findings: [...ended, latest].flatMap(({ findings }) => findings),
   });
-  if (!flags.json) return results.flatMap(({ one, ms }) => answerLines(program, one, ms));
-  const reports = results.map(({ one, ms }) => programReportOf(file, program, one, flags, ms));
-  return json(reports.length === 1 ? reports[0] : reports);
+  for (const search of searchesOf(program, flags)) {
+    const began = performance.now();
+    const { answers, outcome } = toTheEnd(withOutcomes(program, reading, search), ({ found, round }) => {
+      if (!found) return;
+      announceHeld(found);
+      if (round > 0 && !isByProperty) sayNewBugs(withEarlier(found));
+    });
+    const ms = Math.round(performance.now() - began);
+    results.push(...answers.map((one) => ({ answer: one, ms })));
+    if (isByProperty) say(answers.flatMap((one) => answerLines(program, one, ms)));
+    else sayNewBugs(withEarlier(outcome));
+    ended.push(outcome);
+  }
+
+  const answers = results.map((one) => one.answer);
+  const outcome = { ...outcomeOf(program, answers), warnings: ended.at(-1)?.warnings ?? [], reading };
+  sayNewBugs(outcome);
+  if (isByProperty) say(asideLines(outcome));
+  else say([...(toldBugs.size > 0 ? [] : [verdictOf(outcome).headline]), ...closingLines(outcome)]);
+  if (flags.json) {
+    const reports = results.map((one) => programReportOf({ file, program, flags, outcome }, one.answer, one.ms));
+    print(JSON.stringify(reports.length === 1 && !isSurvey(flags) ? reports[0] : reports, null, 2));
+  }
+  return outcome;
+}
+
+function searchesOf(program: CodeProgram, flags: Flags): readonly Generator<SearchStep, readonly SearchAnswer[]>[] {
+  if (isSurvey(flags)) return [survey(program)];
+  const plan = planOf(flags);
+  return questionsOf(flags, program).map((question) => examine(program, [question], plan));
+}
+
+function toTheEnd<Step>(steps: Generator<Step, Concluded>, onStep: (step: Step) => void): Concluded {
+  for (;;) {
+    const step = inTime(() => steps.next());
+    if (step.done) return step.value;
+    onStep(step.value);
+  }
 }
 
 const maxSecondsPerStep = 20;
@@ -71,24 +132,5 @@ function inTime<T>(step: () => T): T {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error;
     throw codeError(`The code has computed for ${maxSecondsPerStep} seconds without an end.`, null);
-  }
-}
-
-/** A character takes at most four bytes. */
-const maxBytes = 4 * maxSourceLength;
-
-function sourceOf(file: string): string {
-  const whole = typedPath(file);
-  try {
-    const stats = statSync(whole);
-    if (!stats.isFile()) throw new Mistake(`${file} is not a file`);
-    if (stats.size > maxBytes) throw new Mistake(`${file} is longer than ${count(maxSourceLength, 'character')}`);
-    const bytes = readFileSync(whole);
-    return decoded(bytes, encodingOf(bytes));
-  } catch (error) {
-    if (error instanceof Mistake) throw error;
-    throw new Mistake(
-      (error as NodeJS.ErrnoException).code === 'ENOENT' ? `there is no file ${file}` : `${file} cannot be read`,
-    );
   }
 }

@@ -14,20 +14,31 @@ import { noSuch } from './suggest.ts';
 const searchFlags = (['faults', 'clients', 'hold', 'fence', 'network', 'within', 'timing', 'maxStates'] as const).map(
   (name) => settingTexts[name].flag,
 );
-const programFlags: readonly string[] = ['property', 'ttl', ...searchFlags];
-const programFaults: readonly FaultKind[] = ['pause', 'crash', 'delay', 'clockJump'];
+const ownFlags: readonly string[] = ['strict', 'entry', 'property', 'ttl', ...searchFlags, 'json'];
+const programFaults: readonly FaultKind[] = ['pause', 'crash', 'delay', 'clockJump', 'loss'];
 
 const aboutFlag: Readonly<Record<string, string>> = {
   ...Object.fromEntries(Object.values(settingTexts).map(({ flag, help }) => [flag, help])),
   property: `The guarantees to check: ${guarantees.join(', ')}.`,
   fault: `What may go wrong, as KIND:COUNT, such as pause:1. The kinds are ${listed(programFaults, 'and')}.`,
+  ttl: 'The lease that the code is given, if it takes one, in milliseconds.',
+  entry: 'The function or method to call, if not the one that is found first. The answer names the others.',
+  strict: 'Exit with 1 on a bug, and with 3 if the search ends without a verdict.',
   json: 'Print JSON.',
 };
 
-/** A line for each flag that a program takes. */
-export const programFlagsHelp = [...programFlags, 'json']
-  .map((flag) => `  ${`--${flag}`.padEnd(14)} ${aboutFlag[flag]}`)
-  .join('\n');
+export const programUsage = (command: string): string =>
+  `usage: ${command} FILE [--strict] [--entry NAME] [--property P] [--fault KIND:1] [--json]`;
+
+export const programHelp = (command: string): string => `${programUsage(command)}
+
+Attacks a Redis lock in JavaScript or TypeScript, as it is, and shows each bug with its line, a run and the usual repair.
+Without --property and --fault, the usual ones are tried. Times are in simulated milliseconds.
+
+${ownFlags.map((flag) => `  ${`--${flag}`.padEnd(14)} ${aboutFlag[flag]}`).join('\n')}
+
+Without --strict, every verdict exits with 0. A wrong flag, or code that cannot run, exits with 2.
+Manual: /manual/code on the site`;
 
 /** Without a question, all usual faults and guarantees are tried. */
 export const isSurvey = ({ given }: Flags): boolean => !['property', ...searchFlags].some((flag) => given.has(flag));
@@ -35,7 +46,7 @@ export const isSurvey = ({ given }: Flags): boolean => !['property', ...searchFl
 export function refuseForProgram({ given, named, choices, properties }: Flags): void {
   if (named.length > 0) throw new Mistake(`check one program at a time; remove '${named[0]}'`);
   const isKnown = (flag: string): boolean =>
-    [...programFlags, 'program', 'entry', 'json'].includes(flag) || (flag === 'lock' && choices.lock === 'redis');
+    [...ownFlags, 'program'].includes(flag) || (flag === 'lock' && choices.lock === 'redis');
   const idle = [...given].find((flag) => !isKnown(flag));
   if (idle) throw new Mistake(`the program's own code decides that, so --${idle} would change nothing`);
   const property = properties.find((id) => !(guarantees as readonly string[]).includes(id));
@@ -56,7 +67,7 @@ function refuseFault(fault: FaultChoice, clients: readonly string[]): void {
     throw new Mistake(`a program is checked with ${listed(programFaults, 'or')}, not with ${kind}`);
   const idle = idleDetail(fault);
   if (idle) throw new Mistake(idle);
-  const nodes = kind === 'crash' ? clients : [...clients, 'redis'];
+  const nodes = kind === 'crash' || kind === 'loss' ? clients : [...clients, 'redis'];
   const unknown = [target].flat().find((node) => !nodes.includes(node));
   if (unknown) throw new Mistake(`${kind} can strike ${listed(nodes, 'or')}, not '${unknown}'`);
 }

@@ -1,25 +1,26 @@
-// The answers about a program, as text and as JSON.
-
-import { misconductOf } from '#lib/code/attack/misconduct.ts';
-import { type BrokenRun, troubleWords } from '#lib/code/question.ts';
+// The answer on one guarantee of a program, as text and as JSON.
+import { findingOf } from '#lib/code/attack/outcome.ts';
+import type { BrokenRun, Checked } from '#lib/code/question.ts';
 import { boundsOf } from '#lib/code/report/bounds.ts';
-import { brokenRunOf } from '#lib/code/report/broken-run.ts';
 import { linesOf } from '#lib/code/report/places.ts';
 import type { SearchAnswer } from '#lib/code/search/examine.ts';
-import type { GoalQuestion } from '#lib/code/search/goals.ts';
 import type { CodeProgram } from '#lib/code/search/program.ts';
 import type { Searched } from '#lib/code/search/search.ts';
-import { listed, settingTexts, type Verdict, verdictWords } from '#lib/lock/index.ts';
+import { causeWords } from '#lib/code/verdict/causes.ts';
+import { sourceOf, verdictOf } from '#lib/code/verdict/verdict.ts';
+import { settingTexts, type Verdict, verdictWords } from '#lib/lock/index.ts';
 import { reportOf } from './check.ts';
 import { counterexampleLines, timesOf } from './counterexample.ts';
 import type { Flags } from './flags.ts';
+import { isSurvey } from './program-flags.ts';
 import { flagsFor } from './settings/command.ts';
 
-function runOf(program: CodeProgram, { searched, guarantee, kind }: SearchAnswer): BrokenRun | null {
-  return kind === 'violated' && searched?.trace ? brokenRunOf(program, searched, searched.trace, guarantee) : null;
+function runOf(program: CodeProgram, answer: SearchAnswer): BrokenRun | null {
+  const finding = findingOf(program, answer);
+  return finding.kind === 'violated' ? finding.run : null;
 }
 
-function verdictOf(answer: SearchAnswer, run: BrokenRun | null): Verdict {
+function searchVerdictOf(answer: SearchAnswer, run: BrokenRun | null): Verdict {
   const { verdict } = answer.searched as Searched;
   if (verdict.kind === 'violated') {
     return {
@@ -51,7 +52,7 @@ export function answerLines(program: CodeProgram, answer: SearchAnswer, ms: numb
   const trace = run && answer.searched?.trace;
   const lines = trace ? linesOf(trace) : [];
   const told = [
-    `${inCodeTime(answer, verdictWords(verdictOf(answer, run), 'always'))} ${ms} ms.`,
+    `${inCodeTime(answer, verdictWords(searchVerdictOf(answer, run), 'always'))} ${ms} ms.`,
     ...(run ? [run.words] : []),
     ...basisOf(program, answer),
   ];
@@ -66,65 +67,64 @@ export function answerLines(program: CodeProgram, answer: SearchAnswer, ms: numb
   ];
 }
 
+type Asked = { readonly file: string; readonly program: CodeProgram; readonly flags: Flags; readonly outcome: Checked };
+
+const quoted = (word: string): string => (/^[\w.,/-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`);
+
+/** What the whole verdict says about this answer, and about the program. */
+function verdictFields({ program, outcome }: Asked, answer: SearchAnswer) {
+  const { reading, warnings } = outcome;
+  const { headline, bugs } = verdictOf(outcome);
+  const finding = findingOf(program, answer);
+  const bug = bugs.find(({ findings }) => findings.some((one) => one === finding));
+  const placeOf = (line: number | null = null) => (line === null ? { file: null, line } : sourceOf(line, reading));
+  return {
+    isBug: bug !== undefined,
+    cause: bug?.cause ?? null,
+    ...placeOf(bug?.line),
+    repair: bug?.repair ?? null,
+    lesson: bug?.lesson ?? null,
+    headline,
+    flaws: warnings.map(({ line, words, cause = null }) => ({
+      words,
+      isBug: cause !== null,
+      cause,
+      ...placeOf(line),
+      repair: cause && causeWords[cause].repair,
+      lesson: cause && causeWords[cause].lesson,
+    })),
+    ...reading,
+  };
+}
+
 /** The fields of every answer of `lab check`, and then those that only a program has. */
-export function programReportOf(file: string, program: CodeProgram, answer: SearchAnswer, flags: Flags, ms: number) {
+export function programReportOf(asked: Asked, answer: SearchAnswer, ms: number) {
+  const { file, program, flags } = asked;
   const { system, setup, trace } = answer.searched as Searched;
   const run = runOf(program, answer);
   const { faults, hold } = answer.question;
   const named = Object.entries(settingTexts).filter(([, { flag }]) => flags.given.has(flag));
   const given = Object.fromEntries(named.map(([name]) => [name, flags.choices[name as 'ttl']]));
-  const settings = flagsFor({ ...given, faults, ...(hold === 'long' && { hold: setup.hold * setup.msPerTick }) });
-  const quoted = /^[\w./-]+$/.test(file) ? file : `'${file.replaceAll("'", `'\\''`)}'`;
+  const settings = flagsFor({
+    ...given,
+    // A single question has another usual ttl than a survey.
+    ...(isSurvey(flags) && { ttl: program.runner.ttl }),
+    faults,
+    ...(hold === 'long' && { hold: setup.hold * setup.msPerTick }),
+  });
+  const entry = flags.entry && `--entry ${quoted(flags.entry)}`;
   return {
-    ...reportOf({ ...system.scenario, faults: setup.faults }, answer.guarantee, verdictOf(answer, run), ms),
+    ...reportOf({ ...system.scenario, faults: setup.faults }, answer.guarantee, searchVerdictOf(answer, run), ms),
     times: run && trace && timesOf(trace).map((ticks) => ticks * setup.msPerTick),
     note: null,
     basis: basisOf(program, answer),
-    command: ['npm run lab -- check --program', quoted, settings, '--property', answer.guarantee]
+    command: ['npm run lab -- check --program', quoted(file), entry, settings, '--property', answer.guarantee]
       .filter(Boolean)
       .join(' '),
     choices: null,
     program: file,
     lines: run && trace && linesOf(trace),
     steps: run?.frames.map(({ words }) => words) ?? null,
+    ...verdictFields(asked, answer),
   };
-}
-
-/** A line for each guarantee, and then the first run that breaks it. */
-export function surveyLines(
-  file: string,
-  program: CodeProgram,
-  answers: readonly SearchAnswer<GoalQuestion>[],
-): readonly string[] {
-  const asked = [...new Set(answers.map(({ guarantee }) => guarantee))];
-  const of = (guarantee: string, kind: SearchAnswer['kind']): readonly SearchAnswer<GoalQuestion>[] =>
-    answers.filter((one) => one.guarantee === guarantee && one.kind === kind);
-  const under = (some: readonly SearchAnswer<GoalQuestion>[]): string =>
-    listed(
-      some.map(({ question }) => troubleWords[question.trouble]),
-      'or',
-    );
-  const verdicts = asked.map((guarantee) => {
-    const broken = of(guarantee, 'violated');
-    const unknown = of(guarantee, 'unknown');
-    const leases = guarantee === 'no-lost-update' ? 'every lease without a fencing token' : 'every lease';
-    const reason = broken.every((one) => one.isUnavoidable) ? `, as with ${leases}` : '';
-    const parts = [
-      ...(broken.length > 0 ? [`violated with ${under(broken)}${reason}`] : []),
-      ...(unknown.length > 0 ? [`unknown with ${under(unknown)}`] : []),
-    ];
-    return `${guarantee}: ${parts.join('; ') || 'holds'}`;
-  });
-  const runs = asked.flatMap((guarantee) => {
-    const answer = of(guarantee, 'violated').find((one) => !one.isUnavoidable);
-    const run = answer && runOf(program, answer);
-    if (!run) return [];
-    const steps = run.frames.map(({ words, cursors }, at) => {
-      const line = at < run.frames.length - 1 && cursors.find(({ who }) => words.match(/\b[A-D]\b/)?.[0] === who)?.line;
-      return `  ${(line ? `line ${line}` : '').padEnd(9)} ${words}`;
-    });
-    return ['', `${file}: ${guarantee}, with ${troubleWords[answer.question.trouble]}`, ...steps];
-  });
-  const warnings = misconductOf(program).map(({ line, words }) => `${file}${line ? `:${line}` : ''}: ${words}`);
-  return [...verdicts, ...warnings, ...runs, '', ...boundsOf(program, answers)];
 }

@@ -5,11 +5,13 @@ import type { SearchProgress } from '#lib/lock/index.ts';
 
 export type Teller = {
   tell(line: string): void;
+  /** For news: it is never held back. */
+  announce(line: string): void;
   /** Leaves no half-written line behind. */
   done(): void;
 };
 
-type Screen = { readonly isTTY?: boolean | undefined; write(text: string): unknown };
+type Screen = { readonly isTTY?: boolean | undefined; readonly columns?: number; write(text: string): unknown };
 
 const screenEvery = 200;
 const logEvery = 2000;
@@ -18,12 +20,16 @@ export function teller(to: Screen, now: () => number): Teller {
   const every = to.isTTY ? screenEvery : logEvery;
   let last = now();
   let shown = false;
+  function announce(line: string): void {
+    last = now();
+    shown = true;
+    // A line that wraps cannot be replaced.
+    to.write(to.isTTY ? `\r\u001b[K${line.slice(0, (to.columns || 80) - 1)}` : `${line}\n`);
+  }
   return {
+    announce,
     tell(line) {
-      if (now() - last < every) return;
-      last = now();
-      shown = true;
-      to.write(to.isTTY ? `\r\u001b[K${line}` : `${line}\n`);
+      if (now() - last >= every) announce(line);
     },
     done() {
       if (shown && to.isTTY) to.write('\r\u001b[K');

@@ -1,0 +1,162 @@
+// Finds the mistake behind a run that breaks a guarantee, and the line to mend. The first wrong move is to blame, since
+// the later ones mostly follow from it.
+import { type Belief, type Chronicle, chronicle, FOREVER, type NodeId, type Trace } from '#lib/lock/index.ts';
+import type { Blame, BugCause, Guarantee } from '../question.ts';
+import { linesOf, stopsOf } from '../report/places.ts';
+import type { CodeProgram } from '../search/program.ts';
+import type { Searched } from '../search/search.ts';
+import { type Deed, deedsOf, holderAt } from './deeds.ts';
+
+type Evidence = {
+  readonly program: CodeProgram;
+  readonly trace: Trace;
+  readonly events: Chronicle;
+  readonly deeds: readonly Deed[];
+  /** The commands of one client without a fault. */
+  readonly usual: readonly Deed[];
+  readonly grantLine: number | null;
+  readonly owner: BugCause;
+};
+type Misstep = Blame & { readonly step: number };
+
+const isScript = ({ name }: Deed): boolean => /^(EVAL|DELEX|DELIFEQ)/.test(name);
+const isRead = ({ name }: Deed): boolean => /^[HM]?GET(ALL)?$/.test(name);
+const hasFailed = ({ reply }: Deed): boolean => typeof reply === 'object' && reply !== null && 'error' in reply;
+const hasHeld = ({ leases }: Chronicle, who: NodeId, step: number): boolean =>
+  leases.some((lease) => lease.who === who && lease.fromStep < step);
+const workLine = ({ alone }: CodeProgram): number | null =>
+  alone.actions.find((action) => action.do === 'work')?.line ?? null;
+
+export function blameOf(program: CodeProgram, { system, setup }: Searched, trace: Trace, guarantee: Guarantee): Blame {
+  const { alone, lockKey } = program;
+  const events = chronicle(trace, system);
+  const usual = deedsOf(alone.trace, alone.events, lockKey);
+  const deeds = deedsOf(trace, events, lockKey);
+  const grantLine = usual.find(({ effect }) => effect === 'takes')?.line ?? null;
+  const owner = setup.isOneProcess ? 'shared-owner' : 'same-owner';
+  const evidence: Evidence = { program, trace, events, deeds, usual, grantLine, owner };
+  const missteps = [
+    ...deeds.flatMap((deed) => wrongCommand(evidence, deed) ?? []),
+    ...events.beliefs.flatMap((belief) => wrongStart(evidence, belief) ?? []),
+  ].sort((a, b) => a.step - b.step);
+  // A release that checks nothing is wrong by itself, whatever has led to it in this run.
+  const blind = program.hasLease && missteps.find(({ cause }) => cause === 'blind-release');
+  // A holder that is held up or dead may rightly lose its lock to a waiter.
+  const isStruck = (who?: NodeId): boolean => [...events.crashes, ...events.pauses].some((one) => one.who === who);
+  const first = missteps.find(({ cause, whose }) => cause !== 'takeover' || !isStruck(whose));
+  const found =
+    (guarantee === 'only-owner-releases' && blind) ||
+    (guarantee === 'nobody-stuck' ? (stuckLock(evidence, first) ?? first) : first) ||
+    (program.hasTokens && guarantee !== 'one-believer' && wrongToken(evidence)) ||
+    missteps[0] ||
+    lostLease(evidence);
+  const { cause, line, who, whose }: Blame = found ?? {
+    cause: 'other',
+    line: linesOf(trace).findLast(Boolean) ?? null,
+  };
+  return { cause, line, who, whose };
+}
+
+function wrongCommand(evidence: Evidence, deed: Deed): Misstep | null {
+  const { program, events, grantLine, owner } = evidence;
+  const { step, who, victim, effect, line, calls } = deed;
+  const blame = (cause: BugCause, at = line): Misstep => ({ cause, line: at, who, whose: victim, step });
+  const isWorking = events.beliefs.some(
+    (one) => one.who === who && one.fromStep < step && (one.untilStep ?? FOREVER) > step,
+  );
+  if (effect === 'releases' && isWorking) return blame('early-release', workLine(program) ?? line);
+  if (!victim) return null;
+  const setsAnyway = calls.some(
+    ([name = '', key, ...rest]) =>
+      /^P?SET(EX)?$/.test(name) && key === program.lockKey && !rest.some((word) => /^(NX|IFEQ)$/i.test(word)),
+  );
+  if (!effect && !deed.changesValue && !(setsAnyway && deed.reply === 'OK')) return null;
+  if (isScript(deed) && deed.hasValue) return blame(owner, grantLine);
+  const takeover = events.clocks.some((one) => one.who !== 'redis') ? 'clocks' : 'takeover';
+  if (effect === 'takes over') return blame(takeover);
+  const look = evidence.deeds.findLast((one) => one.who === who && one.step < step && isRead(one));
+  const isFormerHolder = hasHeld(events, who, step);
+  if (effect !== 'deletes') {
+    if (isFormerHolder) return blame('blind-renewal');
+    if (look?.victim && look.reply !== null) return deed.changesValue ? blame(takeover) : blame(owner, grantLine);
+    return blame(setsAnyway || deed.changesValue ? 'look-then-set' : 'refused-expiry');
+  }
+  if (!evidence.usual.some((one) => one.effect === 'releases' && one.line === line)) {
+    if (!isFormerHolder) return blame(takeover);
+  }
+  if (isScript(deed) || !look) return blame('blind-release');
+  if (!look.victim) return blame(look.reply === null ? 'blind-release' : 'checked-release');
+  return hasWritten(evidence, look) ? blame(owner, grantLine) : blame('blind-release');
+}
+
+/** The client has sent the value that it reads here. */
+const hasWritten = ({ deeds }: Evidence, { who, reply }: Deed): boolean =>
+  deeds.some((one) => one.who === who && one.calls.flat().includes(String(reply)));
+
+/** A client starts its work, and Redis has never given it the lock. */
+function wrongStart(evidence: Evidence, { who, fromStep: step }: Belief): Misstep | null {
+  const { trace, events, deeds, grantLine, owner } = evidence;
+  if (hasHeld(events, who, step)) return null;
+  const whose = holderAt(events, trace, step);
+  const blame = (cause: BugCause, line: number | null): Misstep => ({ cause, line, who, whose, step });
+  if (evidence.program.lockKey === null) return blame('no-lock', workLine(evidence.program));
+  const sent = stopsOf(trace).filter((stop) => stop.who === who && stop.step <= step && stop.name !== 'the work');
+  const lossStep = trace.steps.findIndex(({ move }) => move.kind === 'fault' && move.fault.kind === 'loss');
+  const lost = lossStep <= step && sent.findLast((stop) => stop.step < lossStep);
+  const own = deeds.filter((deed) => deed.who === who && deed.step < step);
+  const failed = lost || own.findLast(hasFailed);
+  if (failed) return blame('ignored-error', failed.line);
+  if (sent.length > own.length) return blame('not-awaited', sent.at(-1)?.line ?? null);
+  const last = own.at(-1);
+  if (!last) return owner === 'shared-owner' ? blame(owner, grantLine) : blame('no-lock', workLine(evidence.program));
+  const isMistaken = isRead(last) ? hasWritten(evidence, last) : isScript(last) && last.hasValue && !!last.reply;
+  return blame(isMistaken ? owner : 'ignored-reply', grantLine);
+}
+
+/** The timer that the code sets once it has the lock. */
+function renewalLine({ alone: { actions } }: CodeProgram): number | null {
+  const first = actions.findIndex((action) => action.do === 'redis');
+  return actions.slice(first).find((action) => action.do === 'timer')?.line ?? null;
+}
+
+function stuckLock({ program, events, deeds, usual, grantLine }: Evidence, first?: Misstep): Blame | null {
+  const { wrongUnit, failedRelease, alone } = program;
+  if (failedRelease && events.crashes.length === 0) return { cause: 'failed-release', line: failedRelease.line };
+  const held = events.leases.findLast(({ ended }) => ended === null);
+  const [granted, ...later] = held?.terms ?? [];
+  const isEndless = held !== undefined && held.until >= FOREVER;
+  const expiresLater = (alone.events.leases[0]?.terms.length ?? 0) > 1;
+  const who = held?.who;
+  if (isEndless && expiresLater && later.length === 0) return { cause: 'late-expiry', line: grantLine, who };
+  if (wrongUnit) return { cause: 'wrong-unit', line: wrongUnit.line };
+  if (!held || !granted || first) return null;
+  const line = deeds.find(({ step }) => step === later.at(-1)?.step)?.line ?? grantLine;
+  if (isEndless) return { cause: granted.until < FOREVER ? 'removed-expiry' : 'no-expiry', line, who };
+  if (events.clocks.length > 0) return null;
+  if (events.crashes.some((crash) => crash.who === who)) return { cause: 'other', line };
+  const left = events.beliefs.find((belief) => belief.who === who)?.untilStep ?? FOREVER;
+  if (later.some(({ step }) => step > left))
+    return { cause: 'endless-renewal', line: renewalLine(program) ?? line, who };
+  return usual.some(({ effect }) => effect === 'releases') ? null : { cause: 'failed-release', line: null };
+}
+
+function wrongToken({ program, events, usual }: Evidence): Blame | null {
+  const fences = events.leases.flatMap(({ who }) => events.beliefs.find((one) => one.who === who)?.fence ?? []);
+  if (fences.every((fence, at) => at === 0 || fence > (fences[at - 1] ?? 0))) return null;
+  const [{ fence, fromStep }] = program.alone.events.beliefs as [Belief];
+  const source = usual.findLast(
+    ({ step, reply, name }) => step < fromStep && name !== 'SETNX' && [reply].flat().map(Number).includes(fence),
+  );
+  if (!source) return { cause: 'clock-token', line: workLine(program) };
+  return { cause: source.effect === 'takes' ? 'forgotten-token' : 'late-token', line: source.line };
+}
+
+/** No client has made a wrong move, but a lease has ended while its holder worked. */
+function lostLease({ program, events, deeds, grantLine }: Evidence): Blame | null {
+  const who = events.leases.find(({ ended }) => ended === 'expired')?.who;
+  if (events.clocks.length > 0) return { cause: 'clocks', line: grantLine, whose: who ?? events.leases[0]?.who };
+  if (!who) return null;
+  if (program.wrongUnit) return { cause: 'wrong-unit', line: program.wrongUnit.line };
+  if (!program.renews) return { cause: 'short-expiry', line: grantLine, who };
+  return { cause: 'late-renewal', line: deeds.find(hasFailed)?.line ?? renewalLine(program), who };
+}

@@ -1,0 +1,81 @@
+// Turns the answers of searches into an outcome, at their end and while they run.
+import { type CodeError, lineOf, type Trace } from '#lib/lock/index.ts';
+import { CannotRun } from '../entry/obstacles.ts';
+import { type Checked, type CodeFinding, type LockReading, type Rejected, troubles } from '../question.ts';
+import { boundsOf } from '../report/bounds.ts';
+import { brokenRunOf } from '../report/broken-run.ts';
+import type { SearchAnswer } from '../search/examine.ts';
+import type { CodeProgram } from '../search/program.ts';
+import { blameOf } from './blame.ts';
+import { misconductOf } from './misconduct.ts';
+
+/** A run takes a while to tell, and is asked for with each new verdict. */
+const told = new WeakMap<SearchAnswer, { readonly trace: Trace; readonly finding: CodeFinding }>();
+
+export function findingOf(program: CodeProgram, answer: SearchAnswer): CodeFinding {
+  const { question, guarantee, kind, searched, isUnavoidable } = answer;
+  const withoutFault = question.hold === 'long' ? 'longWork' : 'none';
+  const asked = troubles.find((one) => question.faults.some((fault) => fault.kind === one)) ?? withoutFault;
+  if (kind !== 'violated' || !searched?.trace)
+    return { trouble: asked, guarantee, kind: kind === 'holds' ? kind : 'unknown' };
+  const { trace } = searched;
+  const known = told.get(answer);
+  if (known?.trace === trace) return known.finding;
+  const [struck] = trace.steps.flatMap(({ move }) => (move.kind === 'fault' ? move.fault.kind : []));
+  const finding: CodeFinding = {
+    trouble: troubles.find((one) => one === struck) ?? withoutFault,
+    guarantee,
+    kind,
+    isUnavoidable,
+    run: brokenRunOf(program, searched, trace, guarantee),
+    blame: blameOf(program, searched, trace, guarantee),
+  };
+  told.set(answer, { trace, finding });
+  return finding;
+}
+
+export function outcomeOf(program: CodeProgram, answers: readonly SearchAnswer[]): Checked {
+  const findings = answers.map((answer) => findingOf(program, answer));
+  return { kind: 'checked', findings, bounds: boundsOf(program, answers), warnings: [] };
+}
+
+export type SearchStep = { readonly answers: readonly SearchAnswer[]; readonly round: number };
+export type Concluded = { readonly answers: readonly SearchAnswer[]; readonly outcome: Checked };
+
+/** Adds `found` to each step that has a new verdict or begins a round. The flaws join after the first round. */
+export function* withOutcomes<Step extends SearchStep>(
+  program: CodeProgram,
+  reading: LockReading,
+  steps: Generator<Step, readonly SearchAnswer[]>,
+): Generator<Step & { readonly found?: Checked }, Concluded> {
+  let before = '';
+  let warnings: Checked['warnings'] | undefined;
+  let step = steps.next();
+  for (; !step.done; step = steps.next()) {
+    const known = step.value.answers.filter(({ kind }) => kind !== 'unknown');
+    const now = `${step.value.round} ${known.map(({ kind, isUnavoidable }) => [kind, isUnavoidable])}`;
+    if (step.value.round > 0) warnings ??= misconductOf(program);
+    const found = now !== before && {
+      ...outcomeOf(program, known),
+      warnings: warnings ?? [],
+      reading,
+      isPartial: true,
+    };
+    yield found ? { ...step.value, found } : step.value;
+    before = now;
+  }
+  const answers = step.value;
+  return { answers, outcome: { ...outcomeOf(program, answers), warnings: misconductOf(program), reading } };
+}
+
+export function rejectionOf(error: CodeError, reading?: LockReading): Rejected {
+  const rejected = {
+    kind: 'rejected',
+    line: lineOf(error),
+    words: error.message,
+    ...(reading && { reading }),
+  } as const;
+  if (!(error instanceof CannotRun)) return rejected;
+  const { obstacles, wrapper, files } = error;
+  return { ...rejected, obstacles, wrapper, files: reading?.files ?? files };
+}

@@ -1,0 +1,70 @@
+// Turns findings and flaws into bugs. One mistake is one bug, however many guarantees it breaks under however many
+// faults.
+import type { Blame, BugCause, Checked, ViolatedFinding } from '../question.ts';
+import { causeWords } from './causes.ts';
+import { guaranteeWords } from './guarantee-words.ts';
+
+export type LockBug = {
+  /** The same for one mistake, also when a search has found more of its effects. */
+  readonly id: string;
+  readonly cause: BugCause;
+  readonly line: number | null;
+  /** Such as “A deletes B’s lock”. */
+  readonly happens: string;
+  readonly repair: string;
+  readonly lesson: string;
+  /** The first has the run to show. Empty if only a flaw shows the bug. */
+  readonly findings: readonly ViolatedFinding[];
+  /** The words of the flaws that show it. */
+  readonly details: readonly string[];
+};
+
+/** One repair mends both. */
+const sameAs: Partial<Record<BugCause, BugCause>> = {
+  'checked-release': 'blind-release',
+  'shared-owner': 'same-owner',
+  'late-expiry': 'no-expiry',
+  'clock-token': 'late-token',
+};
+
+const asClause = (sentence: string): string =>
+  sentence.replace(/\.( .*)?$/, '').replace(/^[A-Z](?=[a-z]| [a-z])/, (first) => first.toLowerCase());
+
+function bugOf({ cause, line, who = 'A', whose = 'B' }: Blame, otherwise: string): LockBug {
+  const { happens, repair, lesson } = causeWords[cause];
+  const words = happens.replace('WHOSE', whose).replace('WHO', who) || asClause(otherwise);
+  return { id: sameAs[cause] ?? cause, cause, line, happens: words, repair, lesson, findings: [], details: [] };
+}
+
+/** In the order of their lines. */
+export function bugsOf({ findings, warnings }: Pick<Checked, 'findings' | 'warnings'>): readonly LockBug[] {
+  const ofRuns = findings
+    .filter((one) => one.kind === 'violated')
+    .filter(({ isUnavoidable }) => !isUnavoidable)
+    .map((one) => ({ ...bugOf(one.blame, guaranteeWords[one.guarantee].broken), findings: [one] }));
+  const ofFlaws = warnings.flatMap(({ cause, line, words }) => {
+    const bug = cause && { ...bugOf({ cause, line }, words), details: [words] };
+    return cause === 'other' && bug ? { ...bug, id: words } : (bug ?? []);
+  });
+  const explained = [...ofRuns.filter(({ cause }) => cause !== 'other'), ...ofFlaws];
+  // A run without a known cause is taken to be an effect of a bug that has the same guarantee or fault.
+  const unexplained = ofRuns
+    .filter(({ cause }) => cause === 'other')
+    .map((bug) => ({ ...bug, id: explained.find((known) => overlap(known, bug))?.id ?? bug.id }));
+  const bugs = new Map<string, LockBug>();
+  for (const bug of [...explained, ...unexplained]) {
+    const known = bugs.get(bug.id);
+    bugs.set(bug.id, known ? joined(known, bug) : bug);
+  }
+  return [...bugs.values()].sort((a, b) => (a.line ?? Number.MAX_VALUE) - (b.line ?? Number.MAX_VALUE));
+}
+
+const overlap = (one: LockBug, other: LockBug): boolean =>
+  one.findings.some((a) => other.findings.some((b) => a.guarantee === b.guarantee || a.trouble === b.trouble));
+
+const joined = (first: LockBug, later: LockBug): LockBug => ({
+  ...first,
+  line: first.line ?? later.line,
+  findings: [...first.findings, ...later.findings],
+  details: [...first.details, ...later.details],
+});

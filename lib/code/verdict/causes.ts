@@ -1,0 +1,162 @@
+// Each cause of a bug in words: what happens, the usual repair, and the passage that teaches it.
+import type { BugCause } from '../question.ts';
+
+/** In `happens`, WHO is the client that makes the mistake, and WHOSE the holder. `lesson` is `slug#anchor`. */
+type CauseWords = { readonly happens: string; readonly repair: string; readonly lesson: string };
+
+const acquire = 'redis#acquire';
+const release = 'redis#release-and-extend';
+const renewal = 'redis#when-the-work-takes-longer-than-the-lease';
+const wholeClient = 'redis-client#a-whole-lock-client';
+const token = 'redis-client#a-fencing-token-from-redis';
+const deadlines = 'redis-client#deadlines-and-getset';
+
+export const causeWords: Record<BugCause, CauseWords> = {
+  'blind-release': {
+    happens: 'WHO deletes WHOSE’s lock',
+    repair:
+      'Store a new random value with each acquire. Release with a Lua script that deletes the key only if it still has that value.',
+    lesson: release,
+  },
+  'checked-release': {
+    happens: 'WHO deletes WHOSE’s lock',
+    repair: 'The lock can change hands between `GET` and `DEL`. Compare and delete in one Lua script.',
+    lesson: release,
+  },
+  'early-release': {
+    happens: 'WHO releases the lock while it still works',
+    repair: 'Await the work before you release. Inside `try`, write `return await`, or `finally` runs too early.',
+    lesson: wholeClient,
+  },
+  'failed-release': {
+    happens: 'the lock is not released',
+    repair:
+      'Check the release’s key, value and arguments: each client library passes them to a script in its own way. Log a release that fails or deletes nothing.',
+    lesson: release,
+  },
+  'skipped-release': {
+    happens: 'the lock is not released if the work throws',
+    repair: 'Put the work inside `try`, and the release inside `finally`.',
+    lesson: release,
+  },
+  'same-owner': {
+    happens: 'WHO mistakes WHOSE’s lock for its own',
+    repair:
+      'Both clients have the same owner value. A constant, a time, a process id or a host name can repeat, so call `randomUUID()` for each acquire.',
+    lesson: acquire,
+  },
+  'shared-owner': {
+    happens: 'WHO mistakes WHOSE’s lock for its own',
+    repair:
+      'Two requests in one process share the owner value. Call `randomUUID()` for each acquire, and keep the value with that call, not in the module or a shared object.',
+    lesson: acquire,
+  },
+  'no-expiry': {
+    happens: 'the lock never expires',
+    repair: 'Give the lock an expiry in the command that takes it: `SET key value NX PX 30000`.',
+    lesson: acquire,
+  },
+  'late-expiry': {
+    happens: 'the lock can be left without an expiry',
+    repair: 'The expiry is a second command, which may never run. Use one: `SET key value NX PX 30000`.',
+    lesson: acquire,
+  },
+  'refused-expiry': {
+    happens: 'WHO is refused, but resets WHOSE’s expiry',
+    repair: 'Set the expiry only if you get the lock. One command does both: `SET key value NX PX 30000`.',
+    lesson: 'redis-client#what-a-refused-client-must-not-do',
+  },
+  'short-expiry': {
+    happens: 'WHO’s lease ends while it works',
+    repair: 'Make the lease longer than the work, or renew it every third of its length.',
+    lesson: renewal,
+  },
+  'removed-expiry': {
+    happens: 'WHO removes the lock’s expiry',
+    repair: 'A plain `SET` drops the expiry. Renew with a Lua script that checks the owner and calls `PEXPIRE`.',
+    lesson: 'redis-client#extending-the-lock',
+  },
+  'blind-renewal': {
+    happens: 'WHO renews WHOSE’s lock',
+    repair: 'Check the owner and call `PEXPIRE` in one Lua script. If it returns 0, you have lost the lock.',
+    lesson: 'redis-client#extending-the-lock',
+  },
+  'late-renewal': {
+    happens: 'WHO’s lease ends before it is renewed',
+    repair: 'Renew every third of the lease, check the reply, and try again after an error.',
+    lesson: renewal,
+  },
+  'endless-renewal': {
+    happens: 'WHO renews the lock after its work has ended',
+    repair: 'Stop the renewals in `finally`, before the release, since the release can fail.',
+    lesson: wholeClient,
+  },
+  'late-token': {
+    happens: 'a former holder can get the higher token',
+    repair: 'Draw the token with `INCR` in the same Lua script that takes the lock.',
+    lesson: token,
+  },
+  'clock-token': {
+    happens: 'the token does not rise with each grant',
+    repair: 'Take the token from a counter, not from a clock: call `INCR` in the Lua script that takes the lock.',
+    lesson: token,
+  },
+  'forgotten-token': {
+    happens: 'the tokens start again',
+    repair: 'Never delete the token’s counter or give it an expiry.',
+    lesson: token,
+  },
+  'ignored-reply': {
+    happens: 'WHO works although WHOSE has the lock',
+    repair: 'Work only if Redis has granted the lock. `SET … NX` answers `OK` or null, and `SETNX` answers 1 or 0.',
+    lesson: acquire,
+  },
+  'ignored-error': {
+    happens: 'WHO treats an error as a grant',
+    repair:
+      'After an error you do not know who has the lock, so try again or give up. Go on without it only if doing the work twice is harmless.',
+    lesson: 'scale#what-if-the-lock-service-is-down',
+  },
+  'no-lock': {
+    happens: 'the code works without taking a lock',
+    repair: 'Take the lock before the work, with `SET key value NX PX 30000`.',
+    lesson: acquire,
+  },
+  'look-then-set': {
+    happens: 'WHO overwrites WHOSE’s lock',
+    repair:
+      'A read cannot keep the key free until you write it. Send `SET key value NX PX 30000`, and let its reply decide.',
+    lesson: acquire,
+  },
+  'not-awaited': {
+    happens: 'WHO works before Redis has answered',
+    repair: 'Await the command that takes the lock, and check its reply. A promise always counts as true.',
+    lesson: acquire,
+  },
+  takeover: {
+    happens: 'WHO takes WHOSE’s lock away',
+    repair: 'Do not clear an old lock yourself. Take it with `SET key value NX PX 30000`, and let Redis expire it.',
+    lesson: deadlines,
+  },
+  clocks: {
+    happens: 'a clock jump ends WHOSE’s lease at the wrong time',
+    repair:
+      'Do not compare one host’s clock with another’s. Let Redis expire the key with `PX`, and time your own waits with `performance.now()`.',
+    lesson: deadlines,
+  },
+  'wrong-unit': {
+    happens: 'the lease is in the wrong unit',
+    repair: '`EX`, `EXPIRE` and `SETEX` count seconds. `PX`, `PEXPIRE` and `PSETEX` count milliseconds.',
+    lesson: acquire,
+  },
+  other: {
+    happens: '',
+    repair: 'This is none of the usual mistakes, so there is no usual repair. Compare your code with a whole client.',
+    lesson: wholeClient,
+  },
+};
+
+export const limitWords = {
+  note: 'This is no bug: a holder that is slow or held up can outlast any lease. Only a fencing token protects the data.',
+  lesson: 'fencing#a-paused-holder-wakes-up',
+};

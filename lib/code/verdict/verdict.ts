@@ -1,0 +1,106 @@
+// The verdict on a lock in words. The page and the terminal only arrange them.
+import type { BrokenRun, Checked, CodeFault, LockReading, Rejected, ViolatedFinding } from '../question.ts';
+import { bugsOf, type LockBug } from './bugs.ts';
+import { goalLines } from './guarantee-words.ts';
+
+export type WordedBug = LockBug & {
+  /** Such as “line 37: A deletes B’s lock”. */
+  readonly title: string;
+  readonly steps: readonly { readonly place: string; readonly words: string }[];
+  /** Each guarantee that it breaks, with the faults. */
+  readonly effects: readonly string[];
+};
+
+export type LockVerdict = {
+  readonly kind: 'bug' | 'no-bug' | 'undecided';
+  readonly headline: string;
+  readonly bugs: readonly WordedBug[];
+  /** Flaws that are no bugs. */
+  readonly remarks: readonly string[];
+  readonly undecided: readonly string[];
+  readonly limits: readonly ViolatedFinding[];
+  readonly held: readonly string[];
+};
+
+export const verdictTitles = {
+  effects: 'What breaks',
+  repair: 'Repair',
+  remarks: 'Also worth mending',
+  undecided: 'Not decided, so these may break',
+  limits: 'What no lease can prevent',
+  reading: 'How the code was run',
+  held: 'What held',
+  bounds: 'What was searched',
+  wrapper: 'Add a wrapper like this to the file, and make it call your lock',
+} as const;
+
+/** `file` is null for the main file. */
+export function sourceOf(
+  line: number,
+  reading?: Pick<LockReading, 'files'>,
+): { readonly file: string | null; readonly line: number } {
+  const file = reading?.files.findLast(({ firstLine }) => firstLine <= line);
+  return file ? { file: file.path, line: line - file.firstLine + 1 } : { file: null, line };
+}
+
+function placeOf(counted: number | null | undefined, reading?: LockReading): string {
+  if (!counted) return '';
+  const { file, line } = sourceOf(counted, reading);
+  return file === null ? `line ${line}` : `${file}:${line}`;
+}
+
+export const placed = ({ line, words }: CodeFault, reading?: LockReading): string =>
+  line === null ? words : `${placeOf(line, reading)}: ${words}`;
+
+/** A path keeps its case. */
+export const asSentence = (words: string): string => words.replace(/^[a-z](?=[a-z]* )/, (first) => first.toUpperCase());
+
+/** `isMore`: other bugs have been announced before. */
+export function bugsHeadline(bugs: readonly WordedBug[], isMore = false): string {
+  const number = `${bugs.length} ${isMore ? 'more ' : ''}${bugs.length === 1 ? 'bug' : 'bugs'}`;
+  return `${number}${bugs[0]?.line === null ? ':' : ','} ${bugs.map(({ title }) => title).join('; ')}`;
+}
+
+function stepsOf({ frames }: BrokenRun, reading?: LockReading): WordedBug['steps'] {
+  return frames.map(({ words, cursors }, at) => {
+    const subject = cursors.find(({ who }) => words.match(/\b[A-D]\b/)?.[0] === who);
+    return { place: at < frames.length - 1 ? placeOf(subject?.line, reading) : '', words };
+  });
+}
+
+export function verdictOf(outcome: Checked): LockVerdict {
+  const { findings, warnings, reading, isPartial } = outcome;
+  const bugs = bugsOf(outcome).map((bug) => ({
+    ...bug,
+    title: placed({ line: bug.line, words: bug.happens }, reading),
+    steps: bug.findings[0] ? stepsOf(bug.findings[0].run, reading) : [],
+    effects: goalLines(bug.findings, 'broken'),
+  }));
+  const ofKind = (kind: string): readonly string[] =>
+    goalLines(
+      findings.filter((one) => one.kind === kind),
+      'held',
+    );
+  const undecided = ofKind('unknown');
+  const reason = isPartial ? 'the search has not ended' : undecided.length > 0 && 'the search reached its limit';
+  return {
+    kind: bugs.length > 0 ? 'bug' : reason ? 'undecided' : 'no-bug',
+    headline: bugs.length > 0 ? bugsHeadline(bugs) : reason ? `No verdict: ${reason}` : 'No bug found',
+    bugs,
+    remarks: warnings.filter(({ cause }) => !cause).map((flaw) => asSentence(placed(flaw, reading))),
+    undecided,
+    limits: findings.filter((one) => one.kind === 'violated').filter(({ isUnavoidable }) => isUnavoidable),
+    held: ofKind('holds'),
+  };
+}
+
+export const rejectedHeadline = 'No verdict: the code cannot be checked as it is';
+
+export const obstaclesOf = (rejected: Rejected): readonly CodeFault[] => rejected.obstacles ?? [rejected];
+
+export function readingLines({ entry, client, standIns }: LockReading): readonly string[] {
+  return [
+    `Called \`${entry}\`, with ${client} as the client.`,
+    ...(standIns.length > 0 ? [`These imports got a stand-in that does nothing: ${standIns.join(', ')}.`] : []),
+  ];
+}
