@@ -145,4 +145,4 @@ export type AttackProgress = {
   readonly found?: Checked;
 };
 
-export { maxSourceLength } from './sandbox/limits.ts';
+export { maxSourceLength, maxTotalLength } from './sandbox/limits.ts';

@@ -87,6 +87,7 @@ export { explore } from './search/explore.ts';
 export { fingerprint, traceHash } from './search/fingerprint.ts';
 export type * as etcd from './servers/etcd.ts';
 export * as postgres from './servers/postgres-statements.ts';
+export { isRedisCommand } from './servers/redis/commands.ts';
 export { type RawRedisRequest, rawRedisServer } from './servers/redis/raw-server.ts';
 export { NeedsClock, type RedisReply, type RedisValue, type RunScript } from './servers/redis/replies.ts';
 export type * as redis from './servers/redis-commands.ts';

@@ -1,6 +1,17 @@
 // Opens a lock as people have it at work, and says how it is called.
 import type { LockFiles, LockReading } from '../question.ts';
 import { type Interpreter, openSandbox, type Sandbox } from '../sandbox/interpreter.ts';
+import { chosenFit, type LockChoice } from './choice.ts';
+import { changesState } from './files/assembly.ts';
+import { clientKindsOf, clientNames } from './files/client-kind.ts';
+import { type LockProject, moduleAt, projectFrom, projectWithout } from './files/project.ts';
+import { isPlainProgram, ownWrapperIn } from './fitting/context.ts';
+import { dependenciesOf } from './fitting/dependence.ts';
+import { isUsable } from './fitting/fit.ts';
+import { lookAtFile } from './fitting/holders.ts';
+import { closeSandbox, runOf, sandboxWith, type Workshop, type WrapperRun } from './fitting/workshop.ts';
+import { CannotRun } from './obstacles.ts';
+import { reasonsOf, refusalOf } from './reasons.ts';
 
 export type OpenedLock = {
   readonly sandbox: Sandbox;
@@ -9,8 +20,84 @@ export type OpenedLock = {
   readonly takesContext: boolean;
 };
 
+const maxRuns = 120;
+const makesClient = /\b(createClient|new \w*Redis\w*|Redis\.fromEnv)\(/;
+
 /** Throws a `CodeError` if the code cannot run. */
-export function openLock(interpreter: Interpreter, { source }: LockFiles): OpenedLock {
-  const reading: LockReading = { entry: 'withLock', otherEntries: [], client: 'ioredis', standIns: [], files: [] };
-  return { sandbox: openSandbox(interpreter, source), reading, takesContext: true };
+export function openLock(interpreter: Interpreter, files: LockFiles): OpenedLock {
+  const whole = projectFrom(files);
+  const kinds = clientKindsOf(whole);
+  // An application connects its client at its start, which does not run here. A stand-in leads to a connected one.
+  const bare = projectWithout(whole, ({ code }) => makesClient.test(code));
+  const projects = bare.modules.length < whole.modules.length ? [whole, bare] : [whole];
+  const budget = { runs: maxRuns };
+  let refusal: CannotRun | undefined;
+  for (const [project, kind] of projects.flatMap((one) => kinds.map((of) => [one, of] as const))) {
+    budget.runs = Math.max(budget.runs, kind === kinds[0] ? maxRuns / 4 : 0);
+    if (budget.runs <= 0) continue;
+    const result = attempt({ interpreter, project, kind, budget, sandbox: null }, files);
+    if (!(result instanceof CannotRun)) return result;
+    refusal ??= result;
+  }
+  throw refusal;
+}
+
+function attempt(workshop: Workshop, files: LockFiles): OpenedLock | CannotRun {
+  const { project } = workshop;
+  try {
+    const file = lookAtFile(workshop);
+    if (file.works) return openedOwn(workshop, file, files) ?? opened(workshop, chosenFit(workshop, file, files.entry));
+    const { thrown } = file.notes.values.A ?? {};
+    const fault = file.fault ?? {
+      line: file.notes.thrownAt,
+      words: String(thrown?.value ?? 'The file never finishes loading.'),
+    };
+    if (project.modules.length === 1) return refusalOf(project, [fault], null);
+    closeSandbox(workshop);
+    return attempt({ ...workshop, project: withoutCulprit(project, fault.line, workshop.budget.runs) }, files);
+  } finally {
+    closeSandbox(workshop);
+  }
+}
+
+/** An imported file that cannot load becomes a stand-in. If it is not known which one fails, all do. */
+function withoutCulprit(project: LockProject, line: number | null, runs: number): LockProject {
+  const culprit = line && runs > 0 ? moduleAt(project, line) : project.main;
+  return projectWithout(project, (one) => culprit === project.main || one === culprit);
+}
+
+/** Null if the file has no wrapper of its own. */
+function openedOwn(workshop: Workshop, file: WrapperRun, { source, entry }: LockFiles): OpenedLock | CannotRun | null {
+  const { interpreter, project } = workshop;
+  const own = ownWrapperIn(project, file);
+  if (!own || (entry && entry !== own.name)) return null;
+  if (own.takesIoredis && isPlainProgram(project, file, own)) {
+    const reading = { entry: own.name, otherEntries: [], client: clientNames.ioredis, standIns: [], files: [] };
+    return { sandbox: openSandbox(interpreter, source), reading, takesContext: true };
+  }
+  if (own.takesIoredis && workshop.kind !== 'ioredis') {
+    closeSandbox(workshop);
+    return attempt({ ...workshop, kind: 'ioredis' }, { source, entry });
+  }
+  const fit = { wrapper: own.callee, words: own.name, hasRelease: false, run: runOf(workshop, own.callee) };
+  const isInStandIn = file.notes.standIns.length > 0 || fit.run.notes.standIns.length > 0;
+  const faults = isUsable(fit) ? dependenciesOf(workshop, fit) : isInStandIn ? reasonsOf(fit.run, own.name, null) : [];
+  const result = opened(workshop, faults.length > 0 ? refusalOf(project, faults, null) : { fit, otherEntries: [] });
+  return result instanceof CannotRun ? result : { ...result, takesContext: own.name !== 'fencepost' };
+}
+
+function opened(workshop: Workshop, choice: LockChoice | CannotRun): OpenedLock | CannotRun {
+  if (choice instanceof CannotRun) return choice;
+  const { project, kind } = workshop;
+  const { fit, otherEntries } = choice;
+  const { branches, standIns } = fit.run.notes;
+  const sandbox = sandboxWith(workshop, fit.wrapper, { flipped: null, harmless: Object.keys(branches) });
+  // From here on, the caller closes it.
+  workshop.sandbox = null;
+  const keepsState = project.modules.some(changesState);
+  return {
+    sandbox: { ...sandbox, hasRelease: fit.hasRelease, codeWith: (ttl) => ({ ...sandbox.codeWith(ttl), keepsState }) },
+    reading: { entry: fit.words, otherEntries, client: clientNames[kind], standIns, files: project.files },
+    takesContext: false,
+  };
 }

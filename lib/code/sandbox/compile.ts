@@ -5,14 +5,22 @@ import { explained } from './errors.ts';
 import { maxSourceLength } from './limits.ts';
 
 export function compile(source: string): string {
+  // The block lets the code declare names such as `module` itself.
+  return `(function (exports, require, module) {'use strict'; {${transpiled(plainText(source))}\n}})`;
+}
+
+/** Without a byte-order mark, a `#!` line and carriage returns. */
+export function plainText(source: string): string {
   if (source.length > maxSourceLength) {
     throw codeError(`The code is longer than ${maxSourceLength.toLocaleString('en-US')} characters.`, null);
   }
-  const text = source.replace(/^\uFEFF?(#!.*)?/, '').replace(/\r\n?/g, '\n');
+  return source.replace(/^\uFEFF?(#!.*)?/, '').replace(/\r\n?/g, '\n');
+}
+
+/** To CommonJS. With `movesFields`, the fields of a class are set after its constructor's parameters. */
+export function transpiled(text: string, movesFields = false): string {
   try {
-    const { code } = transform(text, { transforms: ['typescript', 'imports'], disableESTransforms: true });
-    // The block lets the code declare names such as `module` itself.
-    return `(function (exports, require, module) {'use strict'; {${code}\n}})`;
+    return transform(text, { transforms: ['typescript', 'imports'], disableESTransforms: !movesFields }).code;
   } catch (error) {
     const { message, loc, pos } = error as Error & { readonly loc?: { readonly line: number }; readonly pos?: number };
     const token = pos === undefined ? undefined : /^(\w{1,30}|\S)/u.exec(text.slice(pos))?.[0];

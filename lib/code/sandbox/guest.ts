@@ -2,6 +2,7 @@
 import { TIMED_OUT } from '#lib/lock/index.ts';
 import { type GuestSettings, guestCalls } from '../guest/calls.ts';
 import { clientsText } from '../guest/clients/index.ts';
+import type { ClientKind } from '../guest/host.ts';
 import { guestLoader } from '../guest/load.ts';
 import { nodeText } from '../guest/node/index.ts';
 
@@ -10,16 +11,28 @@ export const fileName = 'lock.js';
 
 const settings: GuestSettings = { fileName, timedOut: TIMED_OUT };
 
-/** A function from the learner's file, also as a function, to `GuestCalls`. */
-export const guest = `(file) => {
+/** For a program in one file that exports `withLock`. */
+const plainLoading = `(host, file) => ({ host, loaderOf: ({ modules }) => (${guestLoader})(host, file, modules) })`;
+
+/**
+ * A function from the learner's code, also as functions, to `GuestCalls`. `loading` is a function from the host and
+ * that code to the host for the stand-ins, the maker of a `GuestLoader`, and what answers `Sandbox.exchange`.
+ */
+export const guestOf = (kind: ClientKind = 'ioredis', loading = plainLoading): string => `((loading) => (file) => {
   'use strict';
-  return (${guestCalls})(${JSON.stringify(settings)}, (host) => {
+  let exchange;
+  const calls = (${guestCalls})(${JSON.stringify(settings)}, (given) => {
+    const { host, loaderOf, ...rest } = loading(given, file);
+    exchange = rest.exchange;
     const node = (${nodeText})(host);
     const clients = (${clientsText})(host, node, String(file));
-    const redis = host.perProcess(() => clients.connected('ioredis'));
+    const redis = host.perProcess(() => clients.connected('${kind}'));
+    const modules = { ...node.modules, ...clients.modulesFor('${kind}') };
     return {
-      load: (${guestLoader})(host, file, { ...node.modules, ...clients.modulesFor('ioredis') }),
+      load: loaderOf({ modules, client: redis, sleep: node.sleep }),
       contextOf: (id, ttl) => ({ redis: redis(), key: 'lock', id, ttl, now: Date.now, sleep: node.sleep }),
     };
   });
-}`;
+  const { stringify } = JSON;
+  return { ...calls, exchange: (value) => stringify(exchange(value)) };
+})(${loading})`;

@@ -11,7 +11,7 @@ import { type Code, type CodeError, type CodeTurn, codeError, type NodeId, type 
 import type { Thrown } from '../guest/host.ts';
 import { compile, keepsState } from './compile.ts';
 import { explained } from './errors.ts';
-import { fileName, guest } from './guest.ts';
+import { fileName, guestOf } from './guest.ts';
 import {
   maxChecksPerTurn,
   maxJobsPerTurn,
@@ -31,8 +31,15 @@ export type Sandbox = {
   codeWith(ttl: number): Code;
   /** Grows with the time that the code has taken, but is the same on every machine. */
   work(): number;
+  /** Gives the value of this expression to the loader of an `Assembly`, and returns its answer. */
+  exchange(expression: string): unknown;
   close(): void;
 };
+
+/** Code that is ready to run. `script` has the same lines as `text`, and `guest` comes from `guestOf`. */
+export type Assembly = { readonly text: string; readonly script: string; readonly guest: string };
+
+const assemblyOf = (text: string): Assembly => ({ text, script: compile(text), guest: guestOf() });
 
 const pagesPerMegabyte = 16;
 /** A search goes back and forth between runs, and playing one again from its start takes most of its time. */
@@ -47,8 +54,8 @@ export function loadInterpreter(wasm: ArrayBuffer | Uint8Array): Promise<Interpr
 }
 
 /** Throws a `CodeError`, now or when the code runs. */
-export function openSandbox(interpreter: Interpreter, source: string): Sandbox {
-  const script = compile(source);
+export function openSandbox(interpreter: Interpreter, code: string | Assembly): Sandbox {
+  const { text: source, script, guest } = typeof code === 'string' ? assemblyOf(code) : code;
   const scope = new Scope();
   const runtime = scope.manage(interpreter.newRuntime({ maxStackSizeBytes: maxStackBytes }));
   const context = scope.manage(runtime.newContext());
@@ -149,7 +156,14 @@ export function openSandbox(interpreter: Interpreter, source: string): Sandbox {
       keepsState: keepsState(source),
       play: (id, turns) => guarded(() => play(id, ttl, turns)),
     });
-    return { text: source, hasRelease: false, codeWith, work: () => work, close };
+    const exchanging = scope.manage(context.getProp(host, 'exchange'));
+    const exchange = (expression: string): unknown => {
+      checks = 0;
+      const given = resultOf(context.evalCode(expression, 'fencepost'));
+      const answer = given.consume((value) => context.callFunction(exchanging, context.undefined, value));
+      return JSON.parse(resultOf(answer).consume(context.getString));
+    };
+    return { text: source, hasRelease: false, codeWith, work: () => work, exchange, close };
   } catch (error) {
     close();
     throw error;

@@ -1,7 +1,8 @@
 // The limits for the learner's code.
 
-/** In characters. */
-export const maxSourceLength = 20_000;
+/** In characters: one file, and a file with all that it imports. */
+export const maxSourceLength = 64_000;
+export const maxTotalLength = 200_000;
 /** QuickJS's own limit does not count all that it allocates, so the memory itself cannot grow further. */
 export const maxMegabytes = 32;
 export const maxStackBytes = 128 * 1024;

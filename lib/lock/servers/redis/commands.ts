@@ -141,3 +141,6 @@ function negated(integer: bigint): bigint {
 function thenOk(_done: unknown): RedisValue {
   return OK;
 }
+
+/** `name` is in lower case. */
+export const isRedisCommand = (name: string): boolean => COMMANDS.has(name);

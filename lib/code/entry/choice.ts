@@ -1,0 +1,67 @@
+// Chooses the entry of a lock: the likeliest one that passes its trial, or the one that was asked for.
+import type { CodeFault } from '../question.ts';
+import { dependenciesOf } from './fitting/dependence.ts';
+import { entriesOf, type LockEntry } from './fitting/entries.ts';
+import { fitOf, isUsable, type LockFit } from './fitting/fit.ts';
+import { holdersOf } from './fitting/holders.ts';
+import { functionOf, type Workshop, type WrapperRun } from './fitting/workshop.ts';
+import { CannotRun } from './obstacles.ts';
+import { reasonsOf, refusalOf } from './reasons.ts';
+
+export type LockChoice = { readonly fit: LockFit; readonly otherEntries: readonly string[] };
+
+const maxEntries = 5;
+/** Entries below this are private helpers. */
+const minShownRank = 41;
+
+export function chosenFit(workshop: Workshop, file: WrapperRun, wanted: string | undefined): LockChoice | CannotRun {
+  const { holders, failures } = holdersOf(workshop, file);
+  const entries = entriesOf(holders);
+  const likely = entries.filter(({ rank }) => rank >= 0);
+  const chosen = wanted ? entriesNamed(entries, wanted) : likely;
+  if (wanted && chosen.length === 0) {
+    const names = (likely.length > 0 ? likely : entries).map(({ name }) => name).join(', ');
+    const words = `The file has no entry “${wanted}”.${names && ` Choose one of: ${names}.`}`;
+    return new CannotRun([{ line: null, words }], null);
+  }
+  const faults: CodeFault[] = [];
+  let first: LockFit | undefined;
+  for (const entry of chosen.slice(0, maxEntries)) {
+    if (first && workshop.budget.runs <= 0) break;
+    const fit = fitOf(workshop, entry);
+    const against = faultsOf(workshop, entry, fit);
+    const others = likely.filter(({ name, rank }) => name !== entry.name && rank >= minShownRank);
+    if (against.length === 0) return { fit, otherEntries: others.map(({ name }) => name) };
+    if (!first || entry.rank >= minShownRank) faults.push(...against);
+    first ??= fit;
+  }
+  faults.push(...failures.slice(0, 1).flatMap((run) => reasonsOf(run, 'The constructor', null)));
+  const none = { line: null, words: 'No function was found that takes a lock.' };
+  return refusalOf(workshop.project, faults.length > 0 ? faults : [none], first?.wrapper ?? blankWrapper(entries));
+}
+
+function faultsOf(workshop: Workshop, { name, take }: LockEntry, fit: LockFit): readonly CodeFault[] {
+  if (isUsable(fit)) return dependenciesOf(workshop, fit);
+  return fit.doubt ? [fit.doubt] : reasonsOf(fit.run, name, take.line);
+}
+
+/** `name`, `Class.method`, `Class` or `acquire,release`. */
+function entriesNamed(entries: readonly LockEntry[], wanted: string): readonly LockEntry[] {
+  const [take, release] = wanted.split(',').map((part) => part.trim());
+  const named = entries.filter(
+    (one) => one.name === take || one.take.name === take || (one.holder.label === take && one.rank >= 0),
+  );
+  if (!release) return named;
+  return named.flatMap((entry) => {
+    const releases = entry.holder.functions.filter(({ name }) => name === release.split('.').at(-1));
+    return releases.length > 0 ? { ...entry, releases, wrapsWork: false } : [];
+  });
+}
+
+function blankWrapper(entries: readonly LockEntry[]): string {
+  const [take = 'acquire', release = 'release'] = entries
+    .filter(({ holder }) => holder.preparations.length === 0)
+    .map((one) => one.take.callee);
+  const ending = ['try {', '  await work();', '} finally {', `  await ${release}(ctx.key, held);`, '}'];
+  return functionOf([`const held = await ${take}(ctx.key);`, 'if (!held) return false;', ...ending]);
+}

@@ -1,0 +1,59 @@
+// Joins the files of a lock and the stand-ins into the code that a sandbox runs.
+import type { ClientKind } from '../../guest/host.ts';
+import { loadingText } from '../../guest/imports/index.ts';
+import type { ModulePlan } from '../../guest/imports/parts.ts';
+import { keepsState } from '../../sandbox/compile.ts';
+import { guestOf } from '../../sandbox/guest.ts';
+import type { Assembly } from '../../sandbox/interpreter.ts';
+import type { CodeModule } from './module.ts';
+import { type LockProject, resolved } from './project.ts';
+import { nodesIn, textOf } from './syntax.ts';
+
+const commandCall = /([\w$]+)(?:\(\))?[)!?]*\.(?:setnx|eval|evalsha|defineCommand|set(?=\([^;]*\bnx\b))\(/gi;
+const definition = /\bdefineCommand\(\s*['"`](\w+)/g;
+
+export function assemblyFor(project: LockProject, kind: ClientKind): Assembly {
+  const { modules, text, script } = project;
+  const namesAt = (pattern: RegExp): readonly string[] =>
+    modules.flatMap(({ code }) => [...code.matchAll(pattern)].map(([, name = '']) => name));
+  const settings = { clientNames: namesAt(commandCall), definedCommands: namesAt(definition) };
+  const plans = modules.map((module) => planOf(modules, module));
+  const guest = guestOf(kind, loadingText(plans, settings));
+  return { text, script, guest };
+}
+
+function planOf(modules: readonly CodeModule[], module: CodeModule): ModulePlan {
+  const importsOf = (one: CodeModule): readonly CodeModule[] =>
+    one.requires.flatMap((path) => resolved(modules, one, path) ?? []);
+  const awaits = (start: CodeModule): boolean => {
+    const reached = new Set([start]);
+    for (const one of reached) for (const other of importsOf(one)) reached.add(other);
+    return [...reached].some((one) => one.awaits);
+  };
+  const imports = module.imports.map(({ path, name }) => {
+    const file = resolved(modules, module, path);
+    return [path, file ? modules.indexOf(file) : name];
+  });
+  const waitsFor = awaits(module)
+    ? importsOf(module)
+        .filter(awaits)
+        .map((one) => modules.indexOf(one))
+    : null;
+  // A wrapper may need a class that the main file imports only as a type.
+  const others = module.path ? [] : modules.map(({ path }, at) => [`./${path}`, at]);
+  return { imports: Object.fromEntries([...others, ...imports]), freeNames: module.freeNames, waitsFor };
+}
+
+/** A service lives as long as its process, so one call may leave something in it for the next. */
+export function changesState(module: CodeModule): boolean {
+  const constructors = nodesIn(module.top, /^MethodDeclaration$/, /^Block$/)
+    .map((node) => textOf(module, node))
+    .filter((text) => /^(\w+\s+)?constructor\b/.test(text));
+  const rest = constructors.reduce((text, one) => text.replace(one, ''), module.text);
+  const changes = /\b(this|self|that)\.[#\w.]+(\[[^\]]*\])?\s*(\+\+|--|([-+]|\?\?|\|\|)?=[^=])|\.(push|add|delete)\(/;
+  return (
+    keepsState(module.code) ||
+    changes.test(rest) ||
+    /\bnew (Weak)?(Map|Set)\b|\breturn\s+(\{|async|function)[\s\S]*\blet\s/.test(module.code)
+  );
+}

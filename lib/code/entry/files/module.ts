@@ -1,0 +1,105 @@
+// Turns one file, as people have it at work, into a function. Every line stays in its place.
+import { plainText, transpiled } from '../../sandbox/compile.ts';
+import { demosOf } from './demos.ts';
+import { type FileImport, importsOf } from './imports.ts';
+import {
+  blanked,
+  edited,
+  functionNodes,
+  nodesIn,
+  type ParsedText,
+  parsed,
+  type TextEdit,
+  textOf,
+  withoutComments,
+} from './syntax.ts';
+import { watched } from './watch.ts';
+
+export type CodeModule = ParsedText & {
+  /** From the main file's folder. It is empty for the main file. */
+  readonly path: string;
+  /** The text without its comments. */
+  readonly code: string;
+  /** A `GuestModuleFile`. */
+  readonly script: string;
+  readonly imports: readonly FileImport[];
+  /** What it imports when it runs, so no types. */
+  readonly requires: readonly string[];
+  /** Names such as `redis` that it uses and never declares. */
+  readonly freeNames: readonly string[];
+  /** It has an `await` outside all functions. */
+  readonly awaits: boolean;
+  /** It needs more than an exercise's program does, such as decorators. */
+  readonly isEdited: boolean;
+};
+
+/** Only these are taken for granted in a snippet. Any other unknown name is a mistake. */
+const usualNames = /^(.*(redis|client|logger).*|kv|log|config|sleep|delay|wait|uuid(v4)?|v4|nanoid|randomUUID)$/i;
+const definitions = /^(Variable|Type)Definition$/;
+
+export function moduleOf(path: string, source: string): CodeModule {
+  const text = plainText(source);
+  if (/\.(json|lua)$/.test(path)) return dataModuleOf(path, text);
+  const file = parsed(text);
+  const code = withoutComments(file);
+  const demos = demosOf(file);
+  const edits = [...nodesIn(file.top, /^Decorator$/).map((node) => blanked(file, node)), ...metaEdits(file)];
+  const dropped = demos.map((node) => ({ ...blanked(file, node), text: blanked(file, node).text.replace(' ', ';') }));
+  const readsThis = nodesIn(file.top, /^PropertyDeclaration$/).some(
+    (field) => nodesIn(field, /^this$/, functionNodes).length > 0,
+  );
+  const movesFields = readsThis && /\bconstructor\s*\([\s\S]*?\b(private|public|protected|readonly)\s/.test(code);
+  const compiled = transpiled(edited(text, [...dropped, ...edits]), movesFields);
+  const awaits = nodesIn(file.top, /^await$/, new RegExp(`${functionNodes.source}|^Property$`)).some(
+    ({ from }) => !demos.some((demo) => demo.from <= from && from < demo.to),
+  );
+
+  const namesOf = (names: RegExp, skips?: RegExp): readonly string[] => [
+    ...new Set(nodesIn(file.top, names, skips).map((node) => textOf(file, node))),
+  ];
+  const declared = new Set([...namesOf(definitions), ...importedNames(code)]);
+  const undeclared = namesOf(/^VariableName$/, /^(Decorator|ImportDeclaration)$/).filter((name) => !declared.has(name));
+  // Outside strict mode, an assignment declares a variable.
+  const assigned = /^\s*(import|export)\b|['"]use strict['"]/m.test(code)
+    ? []
+    : undeclared.filter(
+        (name) => /^(?!exports$)\w+$/.test(name) && new RegExp(`^\\s*${name}\\s*=[^=]`, 'm').test(code),
+      );
+  const freeNames = undeclared.filter((name) => usualNames.test(name) && !assigned.includes(name));
+  const locals = namesOf(/^VariableDefinition$/, /^(Block|ClassBody|ParamList|ImportDeclaration|TypeAnnotation)$/);
+  const getters = locals.map((name) => `get ${name}() { return ${name}; }`);
+  const start = [
+    `(${awaits ? 'async ' : ''}function (exports, require, module, $watch, $free) {'use strict';`,
+    `var { ${freeNames.join(', ')} } = $free;`,
+    `var ${['__filename', '__dirname']
+      .map((name) => `${name} = '/app'`)
+      .concat(assigned)
+      .join(', ')};`,
+    `{ $watch.share({ ${getters.join(', ')} });`,
+  ];
+  return {
+    ...file,
+    path,
+    code,
+    script: `${start.join(' ')}${watched(compiled)}\n}})`,
+    imports: importsOf(file),
+    requires: [...new Set([...compiled.matchAll(/\brequire\s*\(\s*['"]([^'"\n]+)['"]/g)].map(([, name = '']) => name))],
+    freeNames,
+    awaits,
+    isEdited: awaits || movesFields || edits.length > 0,
+  };
+}
+
+/** Also where the parser fails, as on `import redis = require(…)`. */
+const importedNames = (code: string): readonly string[] =>
+  [...code.matchAll(/^\s*import\s+([^'"=;]*)/gm)].flatMap(([, names = '']) => names.match(/[\w$]+/g) ?? []);
+
+const metaEdits = (file: ParsedText): readonly TextEdit[] =>
+  nodesIn(file.top, /^ImportMeta$/).map(({ from, to }) => ({ from, to, text: "({ url: 'file:///app', env: {} })" }));
+
+function dataModuleOf(path: string, text: string): CodeModule {
+  const value = path.endsWith('.json') ? `JSON.parse(${JSON.stringify(text)})` : JSON.stringify(text);
+  const script = `(function (exports, require, module) { module.exports = ${value};${text.replace(/[^\n]/g, '')}\n})`;
+  const rest = { imports: [], requires: [], freeNames: [], awaits: false, isEdited: true };
+  return { text, top: parsed('').top, path, code: '', script, ...rest };
+}

@@ -1,0 +1,66 @@
+// The files of a lock as one text, the main file first, so that a line number is enough to name a place.
+import { CodeError, codeError } from '#lib/lock/index.ts';
+import type { LockFiles, LockReading } from '../../question.ts';
+import { maxTotalLength } from '../../sandbox/limits.ts';
+import { pathsFor } from './imports.ts';
+import { type CodeModule, moduleOf } from './module.ts';
+import { lineAt } from './syntax.ts';
+
+export type LockProject = {
+  readonly main: CodeModule;
+  /** The main file, then those that it imports. */
+  readonly modules: readonly CodeModule[];
+  readonly text: string;
+  /** A list of their functions, with the same lines as `text`. */
+  readonly script: string;
+  readonly files: LockReading['files'];
+};
+
+/** Settings that one of these has checked come from its stand-in, so the whole file gets one, under its own name. */
+const validators = /^(zod|joi|yup|envalid|convict|env-var|@t3-oss\/env.*)$/;
+
+/** Throws a `CodeError` if the main file is no code. An imported file that is none is left out. */
+export function projectFrom({ source, imported = {} }: LockFiles): LockProject {
+  const main = moduleOf('', source);
+  if (Object.values(imported).reduce((sum, { length }) => sum + length, source.length) > maxTotalLength) {
+    throw codeError(`The files are longer than ${maxTotalLength.toLocaleString('en-US')} characters in all.`, null);
+  }
+  const others = Object.entries(imported).flatMap(([path, text]) => {
+    try {
+      const module = moduleOf(path, text);
+      return module.requires.some((name) => validators.test(name)) && /\benv\b/.test(module.code) ? [] : module;
+    } catch (error) {
+      if (error instanceof CodeError) return [];
+      throw error;
+    }
+  });
+  return projectOf(main, others);
+}
+
+/** Without the files that only the dropped ones import. */
+export function projectWithout({ main, modules }: LockProject, isDropped: (one: CodeModule) => boolean): LockProject {
+  const others = modules.filter((one) => one !== main && !isDropped(one));
+  return projectOf(main, others);
+}
+
+function projectOf(main: CodeModule, others: readonly CodeModule[]): LockProject {
+  const reached = new Set([main]);
+  for (const one of reached) {
+    for (const path of one.imports) reached.add(resolved(others, one, path.path) ?? main);
+  }
+  const modules = [...reached];
+  const textOf = (some: readonly CodeModule[]): string => some.map(({ text }) => `${text}\n`).join('');
+  const files = modules.slice(1).map(({ path }, at) => {
+    const before = textOf(modules.slice(0, at + 1));
+    return { path, firstLine: lineAt(before, before.length) };
+  });
+  const script = `[${modules.map((one) => one.script).join(', ')}]`;
+  return { main, modules, text: textOf(modules).slice(0, -1), script, files };
+}
+
+export function resolved(modules: readonly CodeModule[], from: CodeModule, path: string): CodeModule | undefined {
+  return pathsFor(from.path, path).flatMap((one) => modules.find((module) => module.path === one) ?? [])[0];
+}
+
+export const moduleAt = ({ modules, files }: LockProject, line: number): CodeModule =>
+  modules[files.filter(({ firstLine }) => firstLine <= line).length] as CodeModule;

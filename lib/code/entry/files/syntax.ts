@@ -1,0 +1,72 @@
+// Syntax trees of JavaScript and TypeScript, and edits that keep every line in its place.
+import { parser } from '@lezer/javascript';
+
+export type Syntax = ReturnType<typeof parser.parse>['topNode'];
+export type ParsedText = { readonly text: string; readonly top: Syntax };
+export type TextEdit = { readonly from: number; readonly to: number; readonly text: string };
+
+const typed = parser.configure({ dialect: 'ts' });
+const blank = (text: string): string => text.replace(/[^\n]/g, ' ');
+
+export function parsed(text: string): ParsedText {
+  // The parser takes `async <T>(…) =>` for a call.
+  const plain = text.replace(/(?<=\basync\s{0,3})<[^()]{1,200}?>(?=\s*\()/g, blank);
+  return { text, top: typed.parse(plain).topNode };
+}
+
+/** For compiled code, in which `a < b > (c)` is no call. */
+export const parsedScript = (text: string): ParsedText => ({ text, top: parser.parse(text).topNode });
+
+export const textOf = ({ text }: ParsedText, node: Syntax | null | undefined): string =>
+  node ? text.slice(node.from, node.to) : '';
+
+export function childrenOf(node: Syntax | null | undefined): readonly Syntax[] {
+  const children: Syntax[] = [];
+  for (let child = node?.firstChild; child; child = child.nextSibling) {
+    if (!child.name.endsWith('Comment')) children.push(child);
+  }
+  return children;
+}
+
+/** In the order of the text. It does not look inside the nodes that `skips` matches. */
+export function nodesIn(root: Syntax, names: RegExp, skips?: RegExp): readonly Syntax[] {
+  const found: Syntax[] = [];
+  root.cursor().iterate(({ name, node }) => {
+    if (names.test(name)) found.push(node);
+    return !skips?.test(name);
+  });
+  return found;
+}
+
+export const functionNodes = /^(Function(Declaration|Expression)|ArrowFunction|MethodDeclaration|ClassBody)$/;
+
+export const blanked = (file: ParsedText, node: Syntax): TextEdit => ({
+  from: node.from,
+  to: node.to,
+  text: blank(textOf(file, node)),
+});
+
+/** Edits at the same place keep their order. One that begins inside an earlier one is left out. */
+export function edited(text: string, edits: readonly TextEdit[]): string {
+  let result = '';
+  let done = 0;
+  for (const edit of edits.toSorted((a, b) => a.from - b.from)) {
+    if (edit.from < done) continue;
+    result += text.slice(done, edit.from) + edit.text;
+    done = edit.to;
+  }
+  return result + text.slice(done);
+}
+
+/** Counts from 1. */
+export const lineAt = (text: string, offset: number): number => text.slice(0, offset).split('\n').length;
+
+/** `tryAcquireLock` gives “try acquire lock”. */
+export const wordsOf = (name: string): string =>
+  (name.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+|\d+/g) ?? []).join(' ').toLowerCase();
+
+export const withoutComments = (file: ParsedText): string =>
+  edited(
+    file.text,
+    nodesIn(file.top, /Comment$/).map((node) => blanked(file, node)),
+  );

@@ -1,0 +1,62 @@
+// Adds calls to compiled code, so that the sandbox sees a stand-in that decides a branch, and errors that the code
+// catches. `$watch` is in guest/imports/watch.ts.
+import { childrenOf, edited, nodesIn, parsedScript, type Syntax, type TextEdit, textOf } from './syntax.ts';
+
+const values = /^(VariableName|MemberExpression|CallExpression|AwaitExpression)$/;
+const places = /^((If|While|Do)Statement|ForSpec|(Conditional|Unary|Binary|Call)Expression|CatchClause)$/;
+
+const inserted = (at: number, text: string): TextEdit => ({ from: at, to: at, text: ` ${text}` });
+
+export function watched(script: string): string {
+  const file = parsedScript(script);
+  // An edit by a wrong tree could change what the code does.
+  if (nodesIn(file.top, /^⚠$/).length > 0) return script;
+  const calls: { readonly node: Syntax; readonly name: string }[] = [];
+  const edits: TextEdit[] = [];
+  const tested = new Set<number>();
+  const wrap = (node: Syntax, name: string): void => void calls.push({ node, name });
+  const isLogic = (node: Syntax): boolean => node.name === 'BinaryExpression' && node.getChild('LogicOp') !== null;
+  const test = (node: Syntax | undefined): void => {
+    if (!node) return;
+    const [first, second, third] = childrenOf(node);
+    if (node.name === 'ParenthesizedExpression') test(second);
+    else if (values.test(node.name)) wrap(node, 'test');
+    else if (isLogic(node) && textOf(file, second) !== '??') {
+      tested.add(second?.from ?? 0);
+      test(first);
+      test(third);
+    }
+  };
+  for (const node of nodesIn(file.top, places)) {
+    const children = childrenOf(node);
+    const [first, second] = children;
+    const sign = textOf(file, node.name === 'BinaryExpression' ? second : first);
+    if (node.name.endsWith('Statement')) test(children.find(({ name }) => name === 'ParenthesizedExpression'));
+    else if (node.name === 'ForSpec') test(children[children.findLastIndex(({ name }) => name === ';') - 1]);
+    else if (node.name === 'ConditionalExpression') test(first);
+    else if (node.name === 'UnaryExpression') test(sign === '!' ? second : undefined);
+    else if (node.name === 'CatchClause') {
+      const start = (children.at(-1)?.from ?? 0) + 1;
+      const name = textOf(file, node.getChild('VariableDefinition'));
+      if (name) edits.push(inserted(start, `$watch.caught(${name});`));
+      else if (second?.name === 'Block')
+        edits.push({ from: start - 1, to: start, text: '($error) {$watch.caught($error);' });
+    } else if (node.name === 'CallExpression') {
+      // Sucrase's own form of `??`.
+      const left = /^_(asyncN|n)ullishCoalesce$/.test(sign) && childrenOf(second)[1];
+      if (left) wrap(left, 'given');
+    } else if (first && second && /^([!=]==?|[<>]=?)$/.test(sign)) {
+      wrap(node, 'compare');
+      edits.push({ from: second.from, to: second.to, text: `, '${sign}',` });
+    } else if (first && isLogic(node) && !tested.has(second?.from ?? 0)) {
+      if (sign === '&&') test(first);
+      else if (values.test(first.name)) wrap(first, 'given');
+    }
+  }
+  const outerFirst = calls.toSorted((a, b) => b.node.to - a.node.to);
+  return edited(script, [
+    ...calls.map(({ node }) => inserted(node.to, ')')),
+    ...outerFirst.map(({ node, name }) => inserted(node.from, `$watch.${name}(`)),
+    ...edits,
+  ]);
+}

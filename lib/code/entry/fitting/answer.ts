@@ -1,0 +1,95 @@
+// Reads how an acquire says “you have the lock”, from what it returns when the lock is free and when it is taken.
+// What is in Redis plays no part: code that says so without having the lock has a bug, which the search must see.
+import type { ValueShape } from '../../guest/imports/parts.ts';
+import { wordsOf } from '../files/syntax.ts';
+
+export type AcquireAnswers = {
+  readonly free: ValueShape;
+  /** Undefined if it throws or goes on waiting. */
+  readonly taken: ValueShape | undefined;
+  /** It has tried more than once, so `taken` may be a success too. */
+  readonly hasWaited: boolean;
+};
+
+const successNames =
+  /^(is |was |has |did )?(lock )?(acquired|success|successful|succeeded|ok|locked|obtained|granted|got|held|claimed|owner|leader)( lock)?$/;
+const isTruthy = ({ kind, value }: ValueShape): boolean => (kind === 'plain' ? Boolean(value) : kind !== 'undefined');
+const isWord = ({ value }: ValueShape): boolean => typeof value === 'string' && /^[a-z_ ]+$/i.test(value);
+export const memberText = (name: string): string =>
+  /^\d+$/.test(name)
+    ? `[${name}]`
+    : name.startsWith('[')
+      ? name
+      : /^[\w$]+$/.test(name)
+        ? `.${name}`
+        : `[${JSON.stringify(name)}]`;
+
+/** A condition on `name` that is true if the lock was not got. `false` if it never returns then; null if unclear. */
+export function failureTest(name: string, answers: AcquireAnswers): string | null {
+  const { free, taken, hasWaited } = answers;
+  const isSame = taken !== undefined && taken.kind === free.kind && taken.value === free.value;
+  if (free.kind === 'undefined' || free.value === null) {
+    if (isSame && !hasWaited) return null;
+    return `${name} !== ${free.kind === 'undefined' ? 'undefined' : 'null'}`;
+  }
+  if (!isTruthy(free) || free.kind === 'error' || free.kind === 'stand-in') return null;
+  if (free.kind === 'object' && (!taken || !isTruthy(taken) || taken.kind === 'object'))
+    return memberTest(name, answers);
+  if (!taken || !isTruthy(taken) || isSame) return `!${name}`;
+  if (taken.kind === 'error') return `!${name} || ${name} instanceof Error`;
+  if (free.value === true || isWord(free)) return `${name} !== ${JSON.stringify(free.value)}`;
+  if (typeof free.value === 'number' && Number(taken.value) < 0) return `!(${name} > 0)`;
+  const type = free.kind === 'plain' ? typeof free.value : free.kind;
+  if (taken.kind !== free.kind || typeof taken.value !== typeof free.value)
+    return `!${name} || typeof ${name} !== '${type}'`;
+  return isWord(taken) ? `!${name} || ${name} === ${JSON.stringify(taken.value)}` : `!${name}`;
+}
+
+function memberTest(name: string, { free, taken, hasWaited }: AcquireAnswers): string | null {
+  const members = Object.entries(free.members ?? {});
+  const at = (member: string): string => `${name}?.${memberText(member).replace(/^\./, '')}`;
+  const flags = members.filter(([member, { value }]) => value === true && successNames.test(wordsOf(member)));
+  const other = (member: string): ValueShape => taken?.members?.[member] ?? { kind: 'undefined' };
+  const isStatus = (member: string, own: ValueShape): boolean =>
+    /^(status|state|result|kind|type|outcome|code)$/.test(member) && isWord(own);
+  const statuses = members.filter(([member, own]) => isStatus(member, own));
+  const tests = [
+    ...flags.map(([member]) => `!${at(member)}`),
+    ...statuses.map(([member, { value }]) => `${at(member)} !== ${JSON.stringify(value)}`),
+  ];
+  if (taken?.kind !== 'object') return tests.join(' || ') || `!${name}`;
+  const isTold = [...flags, ...statuses].some(([member, { value }]) => other(member).value !== value);
+  if (flags.length > 0 && hasWaited && !isTold) return tests.join(' || ');
+  if (isTold) return tests.join(' || ');
+  const lost = members.filter(([member, own]) => isTruthy(own) && !isTruthy(other(member)));
+  const [missing] = lost.toSorted(([, a], [, b]) => Number(b.value === true) - Number(a.value === true));
+  if (missing) return `!${at(missing[0])}`;
+  const gained = Object.entries(taken.members ?? {}).find(
+    ([member, own]) =>
+      isTruthy(own) &&
+      !isTruthy(free.members?.[member] ?? { kind: 'undefined' }) &&
+      (!hasWaited || own.kind === 'error' || /err|fail|busy/i.test(member)),
+  );
+  if (gained) return `!${name} || ${at(gained[0])}`;
+  // Such as `isHeld()`, or a code that differs: the answer is there, but its meaning would be a guess.
+  const isHidden = members.some(([member, own]) =>
+    own.kind === 'function'
+      ? /^(is|has|was)[A-Z]|^(acquired|locked|held)$/.test(member)
+      : /^(code|status|0)$/.test(member) && own.value !== other(member).value,
+  );
+  return isHidden && !hasWaited ? null : tests.join(' || ') || `!${name}`;
+}
+
+/** The way from `name` to a token, if the code calls it a fencing token. */
+export function fenceIn(name: string, shape: ValueShape | undefined, body: string): string {
+  const isNumber = ({ value }: ValueShape): boolean => typeof value !== 'boolean' && Number(value) > 0;
+  const members = Object.entries(shape?.members ?? {}).filter(([, one]) => isNumber(one));
+  const isSaid = /fenc(e|ing)/i.test(body);
+  const [member] =
+    members.find(([one]) => /fenc/i.test(one)) ?? members.find(([one]) => isSaid && one === 'token') ?? [];
+  return member
+    ? name + memberText(member)
+    : shape && isNumber(shape) && isSaid && /incr/i.test(body) && /fenc\w*\s*[;)\n]|fencing.?token/i.test(body)
+      ? name
+      : '';
+}

@@ -1,0 +1,31 @@
+// Finds out whether a verdict would depend on a stand-in, or on a gap in the sandbox. Then there must be none.
+import type { CodeFault } from '../../question.ts';
+import type { LockFit } from './fit.ts';
+import { runOf, type Workshop } from './workshop.ts';
+
+const maxBranches = 12;
+
+const dependsOn = (label: string, how: string, line: number | null = null): CodeFault => ({
+  line,
+  words: `The verdict depends on “${label}”, which is not in the file: ${how}.`,
+});
+
+export function dependenciesOf(
+  workshop: Workshop,
+  { wrapper, run }: Pick<LockFit, 'wrapper' | 'run'>,
+): readonly CodeFault[] {
+  const { branches, called, errors, duration, wrapper: service } = run.notes;
+  const faults = Object.entries(branches).flatMap(([label, line], at) => {
+    const other = at < maxBranches ? runOf(workshop, wrapper, label) : null;
+    // A setting that turns the whole lock off does not make it another lock.
+    const isOff = other?.works === false && other.taking.length === 0;
+    return isOff || other?.summary === run.summary ? [] : dependsOn(label, 'it decides this branch', line);
+  });
+  if (duration && run.leases.length === 0) faults.push(dependsOn(duration, 'it may be the lease'));
+  if (run.releases) return faults;
+  const [call] = Object.entries(called);
+  if (call) faults.push(dependsOn(call[0], 'it may be what releases the lock', call[1]));
+  if (service) faults.push(dependsOn(service, 'its commands may differ from a client’s, and the release fails'));
+  const gaps = errors.filter(({ words }) => /^ReferenceError|not a function/.test(words));
+  return [...faults, ...gaps.map(({ words, line }) => ({ line, words: `The code catches this error: ${words}` }))];
+}

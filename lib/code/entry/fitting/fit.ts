@@ -1,0 +1,173 @@
+// Writes the wrapper for one entry, and proves on trial that it calls the code as its author would.
+import type { ValueShape } from '../../guest/imports/parts.ts';
+import type { CodeFault } from '../../question.ts';
+import { wordsOf } from '../files/syntax.ts';
+import { type AcquireAnswers, failureTest, fenceIn } from './answer.ts';
+import { type ArgumentChoices, argumentsFor } from './arguments.ts';
+import { type LockEntry, sharedNames } from './entries.ts';
+import { releaseCallsOf } from './release.ts';
+import { preparedLines, settled, takesLock } from './settle.ts';
+import { functionOf, runOf, type Workshop, type WrapperRun } from './workshop.ts';
+
+export type LockFit = {
+  readonly wrapper: string;
+  /** Such as “JobMutex.acquire and release”. */
+  readonly words: string;
+  readonly run: WrapperRun;
+  readonly hasRelease: boolean;
+  /** Why this wrapper cannot be trusted although it runs. */
+  readonly doubt?: CodeFault;
+};
+
+export const isUsable = ({ run, doubt }: LockFit): boolean => takesLock(run) && !doubt;
+const deletes = /\b(del|unlink|delex|getdel|delete|release|unlock)\w*['"`]?\s*[(,]/i;
+
+/** The first that is usable and releases; or else the first that is usable; or else the first. */
+export function fitOf(workshop: Workshop, entry: LockEntry): LockFit {
+  const { callback, wrapsWork } = entry;
+  const forms: (() => LockFit)[] = [];
+  if (callback) forms.push(() => aroundWork(workshop, entry, false));
+  if (callback && wrapsWork && /=>|function/.test(entry.take.body.slice(20)))
+    forms.push(() => aroundWork(workshop, entry, true));
+  if (!wrapsWork || /^(cb|callback|fn)$/.test(callback?.name ?? '')) {
+    const results = callback ? resultForms.slice(callback.isOptional ? 0 : 1) : resultForms.slice(0, 1);
+    forms.push(...results.map((form) => () => pair(workshop, entry, form)));
+  }
+  const fits: LockFit[] = [];
+  for (const form of forms) {
+    const fit = checked(entry, form());
+    if (isUsable(fit) && fit.run.releases) return fit;
+    fits.push(fit);
+    if (workshop.budget.runs <= 0) break;
+  }
+  // A callback that gets an answer must not be taken for the work.
+  const ordered = wrapsWork || !callback ? fits : [...fits.slice(1), ...fits.slice(0, 1)];
+  return ordered.find(isUsable) ?? fits.find(({ doubt }) => doubt) ?? (fits[0] as LockFit);
+}
+
+const callOf = ({ take, callback }: LockEntry, choices: ArgumentChoices, given: string | undefined): string =>
+  `${take.callee}(${argumentsFor(take.parameters, choices, (one) => (one === callback ? given : undefined))})`;
+
+function answersOf({ notes, rival }: WrapperRun, name: string): AcquireAnswers {
+  const { A, B } = notes.values;
+  return { free: A?.[name] ?? { kind: 'undefined' }, taken: B?.[name], hasWaited: rival.hasWaited };
+}
+
+/** With `isLater`, the function returns another one, which does the locking. */
+function aroundWork(workshop: Workshop, entry: LockEntry, isLater: boolean): LockFit {
+  const linesOf = (choices: ArgumentChoices, task: string): readonly string[] => [
+    isLater ? `await (await ${callOf(entry, choices, task)})();` : `await ${callOf(entry, choices, task)};`,
+  ];
+  const { choices, run } = settled(workshop, entry, (one) => linesOf(one, "(got) => (ctx.note('got', got), work())"));
+  const answers = answersOf(run, 'got');
+  const differs =
+    run.rival.gotIn &&
+    (answers.taken?.kind !== answers.free.kind ||
+      answers.free.kind === 'object' ||
+      !answers.taken.value !== !answers.free.value);
+  // Some call their callback also without the lock, and say so.
+  const failure = differs ? failureTest('lock', answers) : null;
+  const fence = fenceIn('lock', answers.free, entry.take.body);
+  const task = failure
+    ? `async (lock) => { if (!(${failure})) await work(${fence}); }`
+    : fence
+      ? `(lock) => work(${fence})`
+      : '() => work()';
+  const wrapper = functionOf([...preparedLines(entry, choices), ...linesOf(choices, task)]);
+  const fit = {
+    wrapper,
+    words: entry.name,
+    run: failure ? runOf(workshop, wrapper) : run,
+    hasRelease: deletes.test(workshop.project.main.code),
+  };
+  const isAnswer =
+    !run.releases && !entry.wrapsWork && (entry.releases.length > 0 || answers.free.kind !== 'undefined');
+  return (differs && !failure) || isAnswer ? doubted(entry, fit, 'it is not clear what its callback is for') : fit;
+}
+
+/** How the result of an acquire arrives: returned, after an error in a callback, or as all that a callback gets. */
+const resultForms: readonly ((callWith: (callback?: string) => string) => string)[] = [
+  (callWith) => callWith(),
+  (callWith) =>
+    `new Promise((resolve, reject) => ${callWith('(error, value) => (error ? reject(error) : resolve(value))')})`,
+  (callWith) => `new Promise((resolve) => ${callWith('resolve')})`,
+];
+
+function pair(workshop: Workshop, entry: LockEntry, form: (typeof resultForms)[number], least = 0): LockFit {
+  const { project } = workshop;
+  const { holder, take } = entry;
+  const variable =
+    ['lock', 'taken', 'result'].find(
+      (name) =>
+        !new RegExp(`\\b${name}\\b`).test(
+          [
+            take.callee,
+            ...entry.releases.map((one) => one.callee),
+            ...holder.preparations.map((one) => `${one.variable} ${one.callee}`),
+          ]
+            .join(' ')
+            .replace(/\.\w+/g, ''),
+        ),
+    ) ?? 'got';
+  const takeOf = (choices: ArgumentChoices): string =>
+    `const ${variable} = await ${form((callback) => callOf(entry, choices, callback))};`;
+  const noted = [`ctx.note('got', ${variable});`, `ctx.note('holder', ${holder.path || 'null'});`, 'await work();'];
+  const { choices, run } = settled(workshop, entry, (one) => [takeOf(one), ...noted], least);
+  const answers = answersOf(run, 'got');
+  const failure = failureTest(variable, answers) ?? flagTest(holder.path, answers.free, answersOf(run, 'holder'));
+  const work = `await work(${fenceIn(variable, answers.free, take.body)});`;
+  const start = [
+    ...preparedLines(entry, choices),
+    takeOf(choices),
+    `if (${takesLock(run) && failure ? failure : `!${variable}`}) return false;`,
+  ];
+  const wrapperWith = (release?: string): string =>
+    functionOf([...start, ...(release ? ['try {', `  ${work}`, '} finally {', `  await ${release};`, '}'] : [work])]);
+  const calls = releaseCallsOf(project, entry, choices, { variable, shape: answers.free });
+  const fitWith = (call: (typeof calls)[number] | undefined, own: WrapperRun): LockFit => ({
+    wrapper: wrapperWith(call?.text),
+    words: call ? `${entry.name} and ${call.name}` : entry.name,
+    run: own,
+    hasRelease: call !== undefined,
+  });
+  if (!takesLock(run)) return fitWith(calls[0], run);
+  if (run.releases) return doubted(entry, fitWith(calls[0], run), 'it has released the lock when it returns');
+  if (!failure) return doubted(entry, fitWith(calls[0], run), 'it is not clear how it says that the lock is taken');
+  const fits: LockFit[] = [];
+  for (const call of calls.slice(0, 6)) {
+    const fit = fitWith(call, runOf(workshop, wrapperWith(call.text)));
+    if (fit.run.releases && takesLock(fit.run)) return fit;
+    fits.push(fit);
+  }
+  // The caller may have to choose the owner, to name it again in the release.
+  if (choices.level === 0 && takeOf({ ...choices, level: 1 }) !== takeOf(choices))
+    return pair(workshop, entry, form, 1);
+  const [first] = fits;
+  if (!first) {
+    const fit = fitWith(undefined, runOf(workshop, wrapperWith()));
+    return deletes.test(project.main.code) ? doubted(entry, fit, 'no function was found that releases its lock') : fit;
+  }
+  const isGarbled = first.run.leaving.flat().some((word) => /^$|undefined|\[object /.test(word));
+  const isSure = calls[0]?.isSure && !isGarbled && (first.run.leaving.length > 0 || first.run.fault);
+  return isSure ? first : doubted(entry, first, `it is not clear what ${calls[0]?.name} needs to release the lock`);
+}
+
+/** An acquire that returns nothing may set a property, such as `acquired`. */
+function flagTest(path: string, result: ValueShape, { free, taken }: AcquireAnswers): string | null {
+  const isFlag = ([name, { value }]: [string, ValueShape]): boolean =>
+    /acquired|locked|held|has_?lock|leader/i.test(name) && value === true && taken?.members?.[name]?.value !== true;
+  const [name] = Object.entries(free.members ?? {}).find(isFlag) ?? [];
+  return name && result.kind === 'undefined' ? `!${path}.${name}` : null;
+}
+
+const doubted = ({ name, take }: LockEntry, fit: LockFit, why: string): LockFit =>
+  takesLock(fit.run) ? { ...fit, doubt: { line: take.line, words: `${name} takes a lock, but ${why}.` } } : fit;
+
+/** Two holders at once are a bug only if both have asked for the same, exclusive lock. */
+function checked(entry: LockEntry, fit: LockFit): LockFit {
+  const { rival, lockKey } = fit.run;
+  if (!rival.gotIn || fit.doubt) return fit;
+  if (sharedNames.test(wordsOf(entry.name))) return doubted(entry, fit, 'several clients may hold it at once');
+  const isOwnKey = /\bctx\.id\b/.test(fit.wrapper) && !rival.calls.flat().includes(lockKey ?? '');
+  return isOwnKey ? doubted(entry, fit, 'it is not clear which argument names the lock') : fit;
+}

@@ -1,0 +1,117 @@
+// Writes the calls that may release a lock, the likeliest first. Release gets what acquire has returned.
+import type { ValueShape } from '../../guest/imports/parts.ts';
+import type { LockProject } from '../files/project.ts';
+import { wordsOf } from '../files/syntax.ts';
+import { memberText } from './answer.ts';
+import { type ArgumentChoices, argumentFor, argumentsFor, flattened, isOwnerName, purposeOf } from './arguments.ts';
+import { type LockEntry, releaseNames, releasesFor } from './entries.ts';
+import { lockFunctionOf } from './preparations.ts';
+import type { LockParameter } from './roles.ts';
+
+/** `isSure`: nothing about it was guessed, so if it does not release, that is the code's bug. */
+export type ReleaseCall = { readonly name: string; readonly text: string; readonly isSure: boolean };
+/** What acquire has returned, and the variable that holds it. */
+export type AcquireResult = { readonly variable: string; readonly shape: ValueShape };
+
+export function releaseCallsOf(
+  project: LockProject,
+  entry: LockEntry,
+  choices: ArgumentChoices,
+  result: AcquireResult,
+): readonly ReleaseCall[] {
+  const { variable, shape } = result;
+  const methods = Object.entries(shape.members ?? {})
+    .filter(([, { kind }]) => kind === 'function')
+    .map(([name, member]) =>
+      lockFunctionOf(project, /^\d/.test(name) ? 'release' : name, variable + memberText(name), member),
+    );
+  const own = shape.kind === 'function' ? [lockFunctionOf(project, 'release', variable, shape)] : [];
+  const named = releasesFor({ ...entry.take, name: 'acquire' }, methods);
+  return [...own, ...named.slice(0, 1), ...entry.releases.slice(0, 2)].flatMap((release) => {
+    const isReturned = !entry.releases.includes(release);
+    const name = own.includes(release)
+      ? 'the function that it returns'
+      : isReturned
+        ? `${release.name} of its result`
+        : release.name;
+    const open = flattened(release.parameters).filter(({ role, isOptional }) =>
+      role === 'text' ? !(isReturned && isOptional) : role === 'options' && !isOptional,
+    );
+    let sets: readonly ReadonlyMap<LockParameter, string | undefined>[] = [new Map()];
+    for (const parameter of open) {
+      const texts = textsFor(parameter, entry, choices, result, open.length === 1);
+      sets = sets.flatMap((set) => texts.map((text) => new Map(set).set(parameter, text)));
+    }
+    const texts = sets.map(
+      (set) =>
+        `${release.callee}(${argumentsFor(release.parameters, { ...choices, level: 0 }, (one) => set.get(one) ?? sameAs(one, entry, choices))})`,
+    );
+    const isSure = own.includes(release) || (releaseNames.test(wordsOf(release.name)) && release.line !== null);
+    return [...new Set(texts)].slice(0, 4).map((text, at) => ({ name, text, isSure: isSure && at === 0 }));
+  });
+}
+
+function sameAs({ name, role }: LockParameter, { take }: LockEntry, choices: ArgumentChoices): string | undefined {
+  const same = flattened(take.parameters).find((one) => one.name === name && one.role === role);
+  return same && role !== 'options' && role !== 'callback' ? argumentFor(same, choices) : undefined;
+}
+
+/** Undefined stands for the usual argument. */
+function textsFor(
+  parameter: LockParameter,
+  entry: LockEntry,
+  choices: ArgumentChoices,
+  { variable, shape }: AcquireResult,
+  isOnly: boolean,
+): readonly (string | undefined)[] {
+  const { name, role, type } = parameter;
+  const isObject = shape.kind === 'object';
+  const isHandle =
+    isObject &&
+    !/^(string|number)/.test(type) &&
+    (/(lock|handle|lease|result|ticket|info)$/i.test(name) || (isOnly && role === 'options'));
+  const fields = Object.entries(shape.members ?? {}).flatMap(([field, one]) => [
+    { field, one, text: variable + memberText(field) },
+    ...Object.entries(one.kind === 'object' ? (one.members ?? {}) : {}).map(([inner, deep]) => ({
+      field: inner,
+      one: deep,
+      text: variable + memberText(field) + memberText(inner),
+    })),
+  ]);
+  const named = fields.filter(({ field }) => field.toLowerCase() === name.toLowerCase()).map(({ text }) => text);
+  if (role === 'options') {
+    const inner = fields.filter(({ one }) => one.kind === 'object').map(({ text }) => text);
+    const fits = parameter.members.every((one) => one.isOptional || shape.members?.[one.name]);
+    return isHandle && fits
+      ? [variable, undefined]
+      : [...named, undefined, ...inner.slice(0, 1), ...(isObject ? [variable] : [])];
+  }
+  const values = [{ field: name, one: shape, text: variable }, ...fields].filter(({ one }) =>
+    typeof one.value === 'string'
+      ? one.value !== 'OK'
+      : (typeof one.value === 'number' && one.value !== 1) || (one.value === 1 && /incr/i.test(entry.take.body)),
+  );
+  const isKeyText = ({ one }: (typeof values)[number]): boolean =>
+    /(^|[^a-z])lock$|^lock([^a-z]|$)/i.test(String(one.value));
+  const tokens = values
+    .toSorted(
+      (a, b) =>
+        Number(isKeyText(a)) - Number(isKeyText(b)) ||
+        Number(isOwnerName(b.field)) - Number(isOwnerName(a.field)) ||
+        Number(typeof b.one.value === 'string') - Number(typeof a.one.value === 'string'),
+    )
+    .slice(0, 2)
+    .map(({ text }) => text);
+  const same = sameAs(parameter, entry, choices);
+  const taken = flattened(entry.take.parameters).filter((one) => one.role === 'text' && argumentFor(one, choices));
+  const owner = taken.some((one) => purposeOf(one, choices) === 'owner') ? ['ctx.id'] : [];
+  const keys = values.filter(isKeyText).map(({ text }) => text);
+  if (isHandle) return [...named, variable, ...tokens];
+  if (same) return [same, ...named, ...keys];
+  const isKey =
+    /(key|name|resource)$/i.test(name) || (!isOwnerName(name) && !/^(lock_?)?id$/i.test(name) && tokens.length === 0);
+  const texts = isKey
+    ? [...named, 'ctx.key', ...keys, ...tokens]
+    : [...named, ...tokens, ...owner, ...(isOwnerName(name) ? [] : ['ctx.key'])];
+  return parameter.hasDefault && isKey ? [undefined, ...texts] : texts.length > 0 ? texts : [undefined];
+}

@@ -1,0 +1,93 @@
+// Finds arguments with which an entry takes its lock: which text is the key, which the owner, and the lease's unit.
+import { realTtl } from '../../search/program.ts';
+import {
+  type ArgumentChoices,
+  firstChoices,
+  flattened,
+  isOwnerName,
+  markOf,
+  purposeOf,
+  type TextUse,
+} from './arguments.ts';
+import type { LockEntry } from './entries.ts';
+import { linesFor } from './preparations.ts';
+import type { LockParameter } from './roles.ts';
+import { functionOf, runOf, type Workshop, type WrapperRun } from './workshop.ts';
+
+export type SettledCall = { readonly choices: ArgumentChoices; readonly run: WrapperRun };
+/** The lines that take the lock and work, with these choices. */
+export type TrialLines = (choices: ArgumentChoices) => readonly string[];
+
+const maxTries = 6;
+export const takesLock = ({ works, lockKey }: WrapperRun): boolean => works && lockKey !== null;
+const textsIn = (parameters: readonly LockParameter[]): readonly LockParameter[] =>
+  flattened(parameters).filter(({ role }) => role === 'text');
+
+export function preparedLines({ holder, take }: LockEntry, choices: ArgumentChoices): readonly string[] {
+  const takesKey = textsIn(take.parameters).some(
+    (one) =>
+      purposeOf(one, choices) === 'key' &&
+      (!one.isOptional ||
+        !holder.preparations.some(({ parameters }) => textsIn(parameters).some((text) => !text.isOptional))),
+  );
+  return linesFor(holder.preparations, choices, takesKey);
+}
+
+/** If no arguments work, it is the first run, which tells why. */
+export function settled(workshop: Workshop, entry: LockEntry, linesOf: TrialLines, least = 0): SettledCall {
+  const runs = new Map<string, WrapperRun>();
+  const call = (choices: ArgumentChoices): SettledCall => {
+    const wrapper = functionOf([...preparedLines(entry, choices), ...linesOf(choices)]);
+    const run = runs.get(wrapper) ?? runOf(workshop, wrapper);
+    runs.set(wrapper, run);
+    return { choices, run };
+  };
+  const texts = textsIn([
+    ...entry.holder.preparations.flatMap(({ parameters }) => parameters),
+    ...entry.take.parameters,
+  ]);
+  const marks = texts.some(({ name }) => !/(key|name|resource)s?$/i.test(name)) || texts.length > 1;
+  const start = { ...firstChoices, level: least, marks };
+  // A parameter without a type or a known name may be the lease.
+  const unknown = texts
+    .slice(1)
+    .findLast(({ name, type }) => !type && !isOwnerName(name) && !/(key|id|name)s?$/i.test(name));
+  const changes: readonly Partial<ArgumentChoices>[] = [
+    {},
+    { level: 1 },
+    { level: 2 },
+    { setsUp: false },
+    { wrapsClient: true, level: 1 },
+    { unit: 's' },
+    { uses: new Map(unknown ? [[unknown.name, 'lease']] : []) },
+  ];
+  let found: SettledCall | undefined;
+  for (const change of changes) {
+    if (found || (runs.size > 0 && workshop.budget.runs <= 0) || runs.size >= maxTries) break;
+    const tried = call({ ...start, ...change });
+    if (takesLock(tried.run)) found = tried;
+  }
+  if (!found) return { ...call(start), choices: { ...start, marks: false } };
+  if (found.run.leases.length === 0) {
+    const withLease = call({ ...found.choices, level: 2 });
+    if (withLease.run.leases.length > 0) found = withLease;
+  }
+  const inMs = call({ ...found.choices, marks: false, uses: usesIn(found, texts) });
+  const errorOf = ({ run }: SettledCall): number => Math.abs(Math.log((run.leases[0] ?? realTtl) / realTtl));
+  if (errorOf(inMs) < 3) return inMs;
+  const inSeconds = call({ ...inMs.choices, unit: 's' });
+  return takesLock(inSeconds.run) && errorOf(inSeconds) < errorOf(inMs) ? inSeconds : inMs;
+}
+
+/** A text that is part of the lock's key must be the same for all clients. One that is only stored names the owner. */
+function usesIn({ choices, run }: SettledCall, texts: readonly LockParameter[]): ReadonlyMap<string, TextUse> {
+  const has = (text: string | null, name: string): boolean => text?.toLowerCase().includes(markOf(name)) === true;
+  const isKnown = texts.some(({ name }) => has(run.lockKey, name));
+  const uses = texts.flatMap(({ name }): (readonly [string, TextUse])[] => {
+    if (has(run.lockKey, name)) return [[name, 'key']];
+    const isStored = run.taking.some(([, , ...values]) => has(values.join(), name));
+    // A key may be a hash of its name.
+    return isStored && (isKnown || !/(key|name|resource)$/i.test(name)) ? [[name, 'owner']] : [];
+  });
+  return new Map([...uses, ...choices.uses]);
+}

@@ -1,0 +1,145 @@
+// Runs a wrapper around a lock on trial, and reports what the code did and what it told its caller.
+import { type CodeAction, CodeError, type CodeRequest, lineOf, type Ms } from '#lib/lock/index.ts';
+import type { ClientKind } from '../../guest/host.ts';
+import { noNotes, wrapperText } from '../../guest/imports/index.ts';
+import type { BranchSettings, GuestNotes } from '../../guest/imports/parts.ts';
+import type { CodeFault } from '../../question.ts';
+import { type Interpreter, openSandbox, type Sandbox } from '../../sandbox/interpreter.ts';
+import { realTtl } from '../../search/program.ts';
+import { runnerOf } from '../../search/runner.ts';
+import { leasesOf, requestsOf, trial } from '../../search/trial.ts';
+import { assemblyFor } from '../files/assembly.ts';
+import type { LockProject } from '../files/project.ts';
+
+export type Workshop = {
+  readonly interpreter: Interpreter;
+  readonly project: LockProject;
+  readonly kind: ClientKind;
+  /** Shared by all attempts at one lock, so that a file without one is refused soon. */
+  readonly budget: { runs: number };
+  /** Opening one takes longer than a trial, so the trials share it. */
+  sandbox: Sandbox | null;
+};
+
+type Calls = CodeRequest['calls'];
+
+type Observed = {
+  readonly fault: CodeFault | null;
+  /** It has called the work, and before it has returned. */
+  readonly works: boolean;
+  /** A key that it has created before its work. */
+  readonly lockKey: string | null;
+  readonly leases: readonly Ms[];
+  readonly releases: boolean;
+  /** What a client that is alone asks of Redis before its work, and from then on. */
+  readonly taking: Calls;
+  readonly leaving: Calls;
+  /** A second client, which starts while the first works. */
+  readonly rival: { readonly calls: Calls; readonly hasWaited: boolean; readonly gotIn: boolean };
+  /** All that the two clients have done, and one whose work fails. */
+  readonly summary: string;
+};
+export type WrapperRun = Observed & { readonly notes: GuestNotes };
+
+const idle: Observed = {
+  fault: null,
+  works: false,
+  lockKey: null,
+  leases: [],
+  releases: false,
+  taking: [],
+  leaving: [],
+  rival: { calls: [], hasWaited: false, gotIn: false },
+  summary: '',
+};
+
+export const functionOf = (lines: readonly string[]): string =>
+  `async function fencepost(ctx, work) {\n${lines.map((line) => `  ${line}\n`).join('')}}`;
+
+/** Keeps the error that ends a call. A call that has not worked never returns, so that it is not made again. */
+const noting = (wrapper: string): string => `((inner) => async (ctx, work) => {
+  let hasWorked = false;
+  try {
+    await inner(ctx, (token) => ((hasWorked = true), work(token)));
+  } catch (error) {
+    ctx.note('thrown', error);
+  }
+  if (!hasWorked) await new Promise(() => {});
+})(${wrapper})`;
+
+/** The workshop's sandbox, which now calls this wrapper. */
+export function sandboxWith(workshop: Workshop, wrapper: string, branches: BranchSettings): Sandbox {
+  workshop.sandbox ??= openSandbox(workshop.interpreter, assemblyFor(workshop.project, workshop.kind));
+  workshop.sandbox.exchange(wrapperText(wrapper, branches));
+  return workshop.sandbox;
+}
+
+export function closeSandbox(workshop: Workshop): void {
+  workshop.sandbox?.close();
+  workshop.sandbox = null;
+}
+
+/** The stand-in `flipped` decides its branches the other way. */
+export function runOf(workshop: Workshop, wrapper: string, flipped: string | null = null): WrapperRun {
+  workshop.budget.runs -= 1;
+  try {
+    const sandbox = sandboxWith(workshop, noting(wrapper), { flipped, harmless: null });
+    return { ...observed(sandbox), notes: sandbox.exchange('({})') as GuestNotes };
+  } catch (error) {
+    if (!(error instanceof CodeError)) throw error;
+    // Code that has hit a limit leaves memory and callbacks behind, and another try would take as long.
+    if (!/^(\w*Error:|The verdict|Redis answers|This Redis)/.test(error.message)) {
+      closeSandbox(workshop);
+      workshop.budget.runs -= 15;
+    }
+    return { ...idle, notes: noNotes, fault: { line: lineOf(error), words: error.message } };
+  }
+}
+
+/** Timers keep their length, and messages take no time. */
+const timing = { msPerTick: 10, lease: 30, maxSteps: 200 };
+const callsOf = (actions: readonly CodeAction[]): Calls => requestsOf({ actions }).flatMap(({ calls }) => calls);
+const keysOf = ([name = '', ...rest]: readonly string[]): readonly string[] =>
+  name.startsWith('EVAL') ? rest.slice(2) : rest.slice(0, 1);
+
+function beforeWork(actions: readonly CodeAction[]): readonly CodeAction[] {
+  const end = actions.findIndex((action) => action.do === 'work');
+  return end < 0 ? actions : actions.slice(0, end);
+}
+
+function observed(sandbox: Sandbox): Observed {
+  const runner = runnerOf(sandbox, realTtl);
+  const actionsOf = (client: string): readonly CodeAction[] =>
+    runner.histories(client).all.flatMap((one) => one.actions);
+  const { events } = trial(runner, { ...timing, lockKey: null, hold: 1 });
+  const actions = actionsOf('A');
+  const before = beforeWork(actions);
+  const [belief] = events.beliefs;
+  const taking = callsOf(before);
+  const own = { ...idle, taking, leaving: callsOf(actions.slice(before.length)) };
+  if (!belief) return own;
+  const works = actions.some((action) => action.do === 'return');
+  const created = [...new Set(taking.flatMap(keysOf))]
+    .slice(0, 8)
+    .map((lockKey) => ({ lockKey, alone: trial(runner, { ...timing, lockKey, hold: 1 }) }))
+    .filter(({ alone }) => alone.events.leases.length > 0);
+  const released = created.find(({ alone }) => alone.events.leases.some(({ ended }) => ended === 'released'));
+  const found = released ?? created.find(({ alone }) => leasesOf(alone).length > 0) ?? created[0];
+  if (!found) return { ...own, works };
+  const { lockKey, alone } = found;
+  const both = trial(runner, { ...timing, lockKey, second: belief.from + 1, hold: belief.from + 10 });
+  const failed = trial(runner, { ...timing, lockKey, hold: 1, workFails: true });
+  const rival = beforeWork(actionsOf('B'));
+  const [holder, other] = both.events.beliefs;
+  const sent = callsOf(rival).map((call) => [call[0], ...keysOf(call).slice(0, 1)].join());
+  const hasWaited = sent.length > taking.length && sent.some((call, at) => sent.indexOf(call, at + 1) > 0);
+  return {
+    ...own,
+    works,
+    lockKey,
+    leases: leasesOf(alone),
+    releases: released !== undefined,
+    rival: { calls: callsOf(rival), hasWaited, gotIn: other !== undefined && other.from < (holder?.until ?? 0) },
+    summary: JSON.stringify([both.actions, failed.actions], (key, value) => (key === 'line' ? 0 : value)),
+  };
+}

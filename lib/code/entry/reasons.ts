@@ -1,0 +1,65 @@
+// Says why a trial run has failed, and finds in the text what the sandbox cannot do.
+import { isRedisCommand } from '#lib/lock/index.ts';
+import { commandNames } from '../guest/clients/names.ts';
+import type { CodeFault } from '../question.ts';
+import type { LockProject } from './files/project.ts';
+import { lineAt } from './files/syntax.ts';
+import type { WrapperRun } from './fitting/workshop.ts';
+import { CannotRun } from './obstacles.ts';
+
+/** `name` is the function that was called, and `line` its line. */
+export function reasonsOf(
+  { fault, notes, works, taking }: WrapperRun,
+  name: string,
+  line: number | null,
+): readonly CodeFault[] {
+  if (fault) return [fault];
+  const { thrown } = notes.values.A ?? {};
+  const errors = notes.errors.map((error) => ({
+    line: error.line,
+    words: error.isReply ? error.words : `The code catches this error: ${error.words}`,
+  }));
+  const isSaid = notes.errors.some(({ words }) => String(thrown?.value).endsWith(words.replace(/^[^:]*: /, '')));
+  const unknown = Object.entries({ ...notes.branches, ...notes.called })
+    .slice(0, 3)
+    .map(([label, at]) => ({ line: at, words: `It uses “${label}”, which is not in the file.` }));
+  const why =
+    thrown?.value && !isSaid
+      ? `throws “${thrown.value}”`
+      : works
+        ? taking.length > 0
+          ? 'creates no key in Redis'
+          : 'sends no command to Redis'
+        : 'does not get the lock';
+  const own = { line: notes.thrownAt ?? line, words: `${name} ${why}${works ? '' : ', although the lock is free'}.` };
+  return [...errors, own, ...unknown];
+}
+
+const handled = /^(watch|unwatch|discard|script|evalsha|subscribe|unsubscribe|select|auth|client|info)$/;
+const commands = new Set(commandNames.ioredis.split(/\s+/));
+
+function unsupportedIn({ main }: LockProject): readonly CodeFault[] {
+  const calls = main.code.matchAll(
+    /\b(?:\w*(?:redis|client)|kv|multi|pipeline)[!?]?\.(?:p?call\(\s*\\?['"](\w+)|(\w+)\()/gi,
+  );
+  return [...calls].flatMap((match) => {
+    const name = (match[1] ?? match[2] ?? '').toLowerCase();
+    const isMissing = commands.has(name) && !handled.test(name) && !isRedisCommand(name);
+    return isMissing
+      ? {
+          line: lineAt(main.code, match.index),
+          words: `This Redis does not support the command ${name.toUpperCase()}.`,
+        }
+      : [];
+  });
+}
+
+const maxObstacles = 8;
+
+/** The wrapper needs no export, so it can be appended to any kind of module. */
+export function refusalOf(project: LockProject, faults: readonly CodeFault[], wrapper: string | null): CannotRun {
+  const all = [...faults, ...unsupportedIn(project)];
+  const distinct = all.filter(({ words }, at) => all.findIndex((one) => one.words === words) === at);
+  const hint = '// Fill in how your code takes its lock. ctx has redis, key, id and ttl (in ms).';
+  return new CannotRun(distinct.slice(0, maxObstacles), wrapper && `${hint}\n${wrapper}\n`, project.files);
+}
