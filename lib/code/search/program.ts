@@ -88,7 +88,7 @@ function lockOf(runner: Runner): Pick<CodeProgram, 'lockKey' | 'alone'> {
 }
 
 function keysOf({ calls }: CodeRequest): readonly string[] {
-  return calls.flatMap(([name, ...rest]) => (name === 'EVAL' ? rest.slice(2) : rest.slice(0, 1)));
+  return calls.flatMap(([name, ...rest]) => (name?.startsWith('EVAL') ? rest.slice(2) : rest.slice(0, 1)));
 }
 
 /**

@@ -16,6 +16,7 @@ import {
   type Histories,
   TIMED_OUT,
 } from './history.ts';
+import { refuseWaitForMessage } from './messages.ts';
 import { type Envelope, messageOf, nameOf, withEnvelope } from './requests.ts';
 import { isSpinning, ticksOfTimer, type WaitSettings } from './waits.ts';
 
@@ -31,6 +32,8 @@ export type ClientSettings = WaitSettings & {
   /** When a client calls again after a call without success. */
   readonly retry: TimeWindow;
   readonly network: TimeWindow;
+  /** A client that waits for longer is stuck. */
+  readonly within: Ms;
   /** Can a fault matter between two calls? */
   readonly isStruckWhenIdle: boolean;
   /** Can a message be lost? Then a command without a reply times out. */
@@ -146,6 +149,7 @@ function play(process: Process, draft: Draft, answer: CallAnswer): void {
     return;
   }
   const history = histories.after(before, answer, draft.clock);
+  refuseWaitForMessage(history, (process.within * process.msPerTick) / 2);
   draft.state = { ...draft.state, history: history.id };
   const [request] = history.requests;
   if (request && (request !== before.requests[0] || history.actions.includes(request))) {

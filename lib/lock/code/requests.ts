@@ -35,9 +35,10 @@ const MAX_NAME = 80;
 
 /** A script is left out, since it would fill the line. */
 export function nameOf({ calls, isTransaction }: CodeRequest): string {
-  const names = calls.map(([name = '', ...rest]) =>
-    [name, ...(name === 'EVAL' ? ['…', ...rest.slice(2)] : rest)].join(' '),
-  );
+  const names = calls.map(([name = '', ...rest]) => {
+    if (name === 'SCRIPT') return `${name} ${rest[0]} …`;
+    return [name, ...(name.startsWith('EVAL') ? ['…', ...rest.slice(2)] : rest)].join(' ');
+  });
   const name = (isTransaction ? ['MULTI', ...names, 'EXEC'] : names).join(', ').replace(/\p{Cc}/gu, ' ');
   return name.length > MAX_NAME ? `${name.slice(0, MAX_NAME)}…` : name;
 }

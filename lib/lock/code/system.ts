@@ -40,7 +40,6 @@ export type CodeSettings = Omit<ClientSettings, 'isStruckWhenIdle' | 'isLossy'> 
   readonly lockKey: string | null;
   readonly fence: FencePolicy;
   readonly faults: readonly FaultRule[];
-  readonly within: Ms;
   readonly properties: readonly PropertyId[];
 };
 

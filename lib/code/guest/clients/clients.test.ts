@@ -1,13 +1,17 @@
 // What e2e/conformance/clients cannot compare with a real package: timeouts, refusals, and versions that are not there.
 import { describe, expect, test } from 'vitest';
 import { TIMED_OUT } from '#lib/lock/index.ts';
+import { lock, release } from '../../locks.fixture.ts';
 import { simulatedRedis } from '../../lua/redis.fixture.ts';
+import { programOf, verdictsOf } from '../../search/search.fixture.ts';
 import { runSnippet } from './snippet.fixture.ts';
 
-function run(body) {
+function run(body, kind) {
   const redis = simulatedRedis();
-  return runSnippet(`const { redis, key, id, ttl } = ctx; ${body}`, ({ calls, isTransaction }) =>
-    redis.send('A', calls, isTransaction),
+  return runSnippet(
+    `const { redis, key, id, ttl } = ctx; ${body}`,
+    ({ calls, isTransaction }) => redis.send('A', calls, isTransaction),
+    kind,
   );
 }
 const nodeRedis = 'const client = await require("redis").createClient().connect();';
@@ -77,5 +81,65 @@ describe('node-redis gives the booleans of version 4 only to code that is writte
       const first = defineScript({ NUMBER_OF_KEYS: 1, SCRIPT: 'return ARGV[1]', transformArguments: (...all) => all });
       return createClient({ scripts: { first } }).executeIsolated((client) => client.first(key, id));`);
     expect(result).toBe('A');
+  });
+});
+
+test('node-redis 3 answers through callbacks, also when they are turned into promises', async () => {
+  const { result } = await run(
+    `const library = require('redis');
+    require('bluebird').promisifyAll(library.RedisClient.prototype);
+    const client = library.createClient(6379, 'redis', { prefix: 'p:' });
+    const called = (start) => new Promise((resolve) => start((...args) => resolve(args)));
+    const set = require('util').promisify(client.set).bind(client);
+    return [
+      await set(key, id, 'PX', ttl, 'NX'),
+      await client.setAsync([key, id, 'NX']),
+      await client.get(key),
+      await called((done) => client.GET(key, done)),
+      await called((done) => client.set(key, id, { NX: true }, done)),
+      await called((done) => client.eval('return KEYS[1]', 1, key, done)),
+      await called((done) => client.hgetall('none', done)),
+      await called((done) => client.multi().hmset('h', { a: 1 }).hgetall('h').incr(key).exec(done)),
+    ];`,
+    'node-redis-3',
+  );
+  expect(result).toEqual([
+    'OK',
+    null,
+    true,
+    [null, 'A'],
+    ['Error: node_redis: The SET command contains a invalid argument type.'],
+    [null, 'p:lock'],
+    [null, null],
+    [null, ['OK', { a: '1' }, 'ReplyError: ERR value is not an integer or out of range']],
+  ]);
+});
+
+test('an error of Redis that nothing catches ends the check, whatever the client calls it', () => {
+  const source = lock({ before: `${nodeRedis} await client.evalSha('f00');` });
+  expect(() => programOf(source)).toThrow(/^Redis answers: NOSCRIPT/);
+});
+
+describe('a waiter that subscribes', () => {
+  const waitingFor = (wake) =>
+    lock({
+      before: `const listener = redis.duplicate(); await listener.subscribe('free');
+        while (!(await redis.set(key, id, 'PX', ttl, 'NX')))
+          await new Promise((wake) => { listener.once('message', wake); ${wake} });`,
+      after: `${release} await redis.publish('free', key);`,
+    });
+
+  test('is checked if it also polls', () => {
+    const claims = 'nobody-stuck+crash one-believer+none';
+    expect(verdictsOf(programOf(waitingFor('setTimeout(wake, ttl / 3);')), claims)).toBe(claims);
+  });
+
+  test.each(['', 'setTimeout(wake, ttl * 100);'])('gets no verdict if it relies on the message: %s', (wake) => {
+    expect(() => verdictsOf(programOf(waitingFor(wake)), 'nobody-stuck+none')).toThrow(/waits for a published message/);
+  });
+
+  test('gets none if it blocks on a list', () => {
+    const source = waitingFor("redis.duplicate().blpop('free', 0).then(wake);");
+    expect(() => programOf(source)).toThrow('This Redis does not support the command BLPOP.');
   });
 });

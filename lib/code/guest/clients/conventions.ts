@@ -100,7 +100,10 @@ export function guestConventions(host: Host, node: GuestNode): ClientConventions
       if (callback) promise.then((result) => callback(null, result), callback).catch(host.failOnBug);
       return promise;
     },
-    prefixed: (prefix, call) => (prefix ? call.map((word, at) => (isKey(call, at) ? `${prefix}${word}` : word)) : call),
+    prefixed: (prefix, call) =>
+      typeof prefix === 'string' && prefix !== ''
+        ? call.map((word, at) => (isKey(call, at) ? `${prefix}${word}` : word))
+        : call,
     addressOf,
   };
 }

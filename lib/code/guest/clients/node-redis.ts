@@ -150,7 +150,9 @@ export function guestNodeRedis(
   );
 
   const createClient = (options?: ClientOptions): RedisClient =>
-    options?.legacyMode ? host.fail('The legacyMode of node-redis is not supported.') : new RedisClient(options);
+    options?.legacyMode === true
+      ? host.fail('The legacyMode of node-redis is not supported.')
+      : new RedisClient(options);
   const defineScript = (script: Script): object => ({ ...script, SHA1: wire.sha1(script.SCRIPT) });
   const errors = { ErrorReply, SimpleError, MultiErrorReply, WatchError, ClientClosedError };
   return {

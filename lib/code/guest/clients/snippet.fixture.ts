@@ -1,7 +1,10 @@
 // Runs a few lines of code in the sandbox, and answers their commands with a function of the test.
 import type { Code, CodeRequest, CodeTurn, RedisReply } from '#lib/lock/index.ts';
 import { nodeInterpreter } from '../../interpreter.fixture.ts';
+import { compile } from '../../sandbox/compile.ts';
+import { guestOf } from '../../sandbox/guest.ts';
 import { openSandbox, type Sandbox } from '../../sandbox/interpreter.ts';
+import type { ClientKind } from '../host.ts';
 
 const interpreter = await nodeInterpreter();
 
@@ -12,14 +15,13 @@ export const shown = `(promise) => promise.catch((thrown) => ({ thrown })).then(
 type Answer = (request: CodeRequest) => RedisReply | Promise<RedisReply>;
 
 /** `body` is the body of an async function, which has `ctx` and `require`. */
-export const openSnippet = (body: string): Sandbox =>
-  openSandbox(
-    interpreter,
-    `export async function withLock(ctx) { ctx.redis.echo(await (${shown})((async () => { ${body} })())); }`,
-  );
+export function openSnippet(body: string, kind?: ClientKind): Sandbox {
+  const text = `export async function withLock(ctx) { ctx.redis.echo(await (${shown})((async () => { ${body} })())); }`;
+  return openSandbox(interpreter, { text, script: compile(text), guest: guestOf(kind) });
+}
 
-export function runSnippet(body: string, answer: Answer): ReturnType<typeof playSnippet> {
-  const sandbox = openSnippet(body);
+export function runSnippet(body: string, answer: Answer, kind?: ClientKind): ReturnType<typeof playSnippet> {
+  const sandbox = openSnippet(body, kind);
   return playSnippet(sandbox.codeWith(30), answer).finally(sandbox.close);
 }
 

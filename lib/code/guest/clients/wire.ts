@@ -23,8 +23,8 @@ export type ClientWire = {
 };
 
 export function guestWire(host: Host, node: GuestNode): ClientWire {
-  type Known = { readonly scripts: Set<string>; address: string | null; watcher: ClientLink | null };
-  const known = host.perProcess((): Known => ({ scripts: new Set(), address: null, watcher: null }));
+  type Known = { readonly scripts: Set<string>; address: string | null; readonly watchers: Map<string, ClientLink> };
+  const known = host.perProcess((): Known => ({ scripts: new Set(), address: null, watchers: new Map() }));
 
   const sha1 = (text: string): string => node.createHash('sha1').update(text).digest('hex');
   const scriptOf = (hash: string): string | undefined =>
@@ -49,10 +49,12 @@ export function guestWire(host: Host, node: GuestNode): ClientWire {
       host.fail('The code uses several Redis servers or databases. The check has only one.');
     }
     if (name !== 'WATCH' && name !== 'UNWATCH' && name !== 'EXEC') return;
-    if (now.watcher && now.watcher !== link) {
+    // The engine keeps the watched keys of each client apart.
+    if ((now.watchers.get(host.who()) ?? link) !== link) {
       host.fail(`The code sends ${name} while another of its connections watches a key. The check has only one.`);
     }
-    now.watcher = name === 'WATCH' ? link : null;
+    if (name === 'WATCH') now.watchers.set(host.who(), link);
+    else now.watchers.delete(host.who());
   }
 
   function request(link: ClientLink, given: readonly CommandWords[], isTransaction: boolean): Promise<unknown> {
