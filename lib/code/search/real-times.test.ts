@@ -86,6 +86,18 @@ describe('no false alarm', () => {
       lock({ before: `while (!(await redis.set(key, id, 'PX', ttl, 'NX')));` }),
       'nobody-stuck+crash',
     ],
+    [
+      'a client that loses a race of GETSETs',
+      lock({
+        before: `const end = Date.now() + ttl;
+        if (!(await redis.setnx(key, end))) {
+          const seen = await redis.get(key);
+          if (!seen || seen >= Date.now() || (await redis.getset(key, end)) !== seen) return false;
+        }`,
+        after: 'if (Date.now() < end) await redis.del(key);',
+      }),
+      'only-owner-releases+loss only-owner-releases-pause',
+    ],
     ['a lock that is left to expire', lock({ after: '' }), 'nobody-stuck+none'],
     ['a release by a shorter expiry', lock({ after: 'await redis.pexpire(key, 9000);' }), 'nobody-stuck+none'],
     ['a lease of a day', lock({ before: take.replace("'PX', ttl", "'EX', 86400") }), 'nobody-stuck+crash'],

@@ -2,7 +2,7 @@
 import { type CodeHistory, type Ms, USUAL } from '#lib/lock/index.ts';
 import type { Runner } from './runner.ts';
 import { scaleFor } from './scale.ts';
-import { type CodeTrial, requestsOf, trial } from './trial.ts';
+import { type CodeTrial, trial } from './trial.ts';
 
 export type Sharing = {
   /** They send other commands than two processes would. Only then are they searched with faults too. */
@@ -11,18 +11,18 @@ export type Sharing = {
   readonly queuesInProcess: boolean;
 };
 
+/** So late that only each client's first call is compared. */
+const retry = 1000;
+
 export function sharingOf(runner: Runner, lockKey: string | null, lease: Ms): Sharing {
   const { msPerTick } = scaleFor(lease);
   const ticks = Math.ceil(lease / msPerTick);
-  const usual = { lockKey, lease, msPerTick, hold: USUAL.hold, maxSteps: 100 };
-  const commandsOf = (run: CodeTrial): string =>
-    ['A', 'B']
-      .map((client) =>
-        requestsOf(run)
-          .flatMap(({ by, calls }) => (by === client ? calls : []))
-          .slice(0, 6),
-      )
-      .join('\n');
+  const usual = { lockKey, lease, msPerTick, hold: USUAL.hold, retry, maxSteps: 100 };
+  const commandsOf = ({ events }: CodeTrial): string =>
+    events.messages
+      .flatMap(({ to, name, sentAt }) => (to === 'redis' && sentAt < retry ? `${sentAt} ${name}` : []))
+      .sort()
+      .join();
   // B comes with A, during its work, after its work, and after its lease.
   const differing = [
     { second: 0 },

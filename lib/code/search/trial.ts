@@ -36,6 +36,7 @@ type Plan = {
   readonly msPerTick?: number;
   readonly workFails?: boolean;
   readonly isOneProcess?: boolean;
+  readonly retry?: Ms;
   readonly maxSteps?: number;
 };
 
@@ -58,7 +59,7 @@ function tryOnce(runner: Runner, plan: Plan): CodeTrial {
     starts: { A: [0, 0], ...(second !== undefined && { B: [second, second] }) },
     hold,
     workFails,
-    retry: [scale.minBackOff, scale.minBackOff],
+    retry: [plan.retry ?? scale.minBackOff, plan.retry ?? scale.minBackOff],
     fence: 'none',
     network: msPerTick ? [0, 0] : networkOf(scale, [1, 1]),
     isOneProcess,

@@ -5,7 +5,6 @@ import { noLostUpdate } from '../properties/no-lost-update.ts';
 import { noStaleWrite } from '../properties/no-stale-write.ts';
 import { nobodyStuck } from '../properties/nobody-stuck.ts';
 import { oneBeliever } from '../properties/one-believer.ts';
-import { onlyOwnerReleases } from '../properties/only-owner-releases.ts';
 import { rawRedisServer } from '../servers/redis/raw-server.ts';
 import type { RunScript } from '../servers/redis/replies.ts';
 import type {
@@ -27,6 +26,7 @@ import type { Histories } from './history.ts';
 import { onlyOwnerRenews } from './only-owner-renews.ts';
 import { releasedInTime } from './released.ts';
 import { openingEnvelopes, REDIS } from './requests.ts';
+import { onlyOwnersRelease } from './takeovers.ts';
 import { tokenOrder } from './token-order.ts';
 
 export type CodeSettings = Omit<ClientSettings, 'isStruckWhenIdle' | 'isLossy'> & {
@@ -100,7 +100,7 @@ function propertiesOf({ properties, within, mustRelease, excused }: CodeSettings
     oneBeliever,
     noLostUpdate,
     noStaleWrite,
-    onlyOwnerReleases,
+    onlyOwnersRelease,
     onlyOwnerRenews,
     tokenOrder,
     mustRelease ? allOf(waiting.id, [waiting, releasedInTime as Property]) : waiting,
