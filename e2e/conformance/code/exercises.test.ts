@@ -7,7 +7,6 @@ import type { Guarantee } from '#lib/code/question.ts';
 import { isWhole } from '#lib/testing/sweep.fixture.ts';
 import { needs } from '../../support/programs.ts';
 import { connectRedis, type RedisServer, startRedis } from '../servers/redis.ts';
-import { loadLock } from './gated-client.ts';
 import { type Connections, everyOrder, type Run } from './orders.ts';
 
 const programs = exercises
@@ -34,7 +33,7 @@ describe('the programs of the exercises on a real Redis', needs('redis'), () => 
   });
 
   const runsOf = (source: string, clients: number): AsyncGenerator<Run> =>
-    everyOrder(loadLock(source), { ...connections, clients: connections.clients.slice(0, clients) });
+    everyOrder(source, { ...connections, clients: connections.clients.slice(0, clients) });
 
   async function breaks(source: string, guarantee: Guarantee): Promise<boolean> {
     for (const clients of [2, 3]) {

@@ -18,6 +18,8 @@ export type OpenedLock = {
   readonly reading: LockReading;
   /** The file exports `withLock(ctx, work)` itself. */
   readonly takesContext: boolean;
+  /** An expression for the function that the search calls. It can use the variables of the file. */
+  readonly wrapper: string;
 };
 
 const maxRuns = 120;
@@ -73,7 +75,7 @@ function openedOwn(workshop: Workshop, file: WrapperRun, { source, entry }: Lock
   if (!own || (entry && entry !== own.name)) return null;
   if (own.takesIoredis && isPlainProgram(project, file, own)) {
     const reading = { entry: own.name, otherEntries: [], client: clientNames.ioredis, standIns: [], files: [] };
-    return { sandbox: openSandbox(interpreter, source), reading, takesContext: true };
+    return { sandbox: openSandbox(interpreter, source), reading, takesContext: true, wrapper: own.callee };
   }
   if (own.takesIoredis && workshop.kind !== 'ioredis') {
     closeSandbox(workshop);
@@ -99,5 +101,6 @@ function opened(workshop: Workshop, choice: LockChoice | CannotRun): OpenedLock 
     sandbox: { ...sandbox, hasRelease: fit.hasRelease, codeWith: (ttl) => ({ ...sandbox.codeWith(ttl), keepsState }) },
     reading: { entry: fit.words, otherEntries, client: clientNames[kind], standIns, files: project.files },
     takesContext: false,
+    wrapper: fit.wrapper,
   };
 }
