@@ -89,7 +89,7 @@ test('code without an entry point gets a wrapper, which a button adds to the dra
   await expect(heading(page)).toHaveText(/^No verdict: /);
   expect(await objectionsInBothThemes(page, { targets: true })).toEqual([]);
   await button(page, 'Add the wrapper').click();
-  await expect(editor(page)).toContainText(/answer = 42;.*withLock/);
+  await expect(editor(page)).toContainText(/answer = 42;.*function fencepost/);
 });
 
 for (const file of ['worker.js', 'quickjs.wasm']) {

@@ -60,6 +60,7 @@ test.each([
     'no-lost-update none',
     lock({ before: 'if (await redis.exists(key)) return false;\nawait redis.setex(key, 30, 1);', after: del }),
   ],
+  ['look-then-set', 3, 'one-believer none', lock({ before: 'await redis.set(key, Date.now() + id);', after: del })],
   ['clocks', 7, 'one-believer clockJump', deadline('if ((await redis.getset(key, mine)) !== old) return false;')],
   ['takeover', 4, 'one-believer none', lock({ before: `if (await redis.exists(key))\n${del}\n${take}` })],
   ['wrong-unit', 3, 'nobody-stuck crash', lock({ before: take.replace('PX', 'EX') })],

@@ -73,7 +73,7 @@ function wrongCommand(evidence: Evidence, deed: Deed): Misstep | null {
   if (!effect && !deed.changesValue && !(setsAnyway && deed.reply === 'OK')) return null;
   if (isScript(deed) && deed.hasValue) return blame(owner, grantLine);
   const takeover = events.clocks.some((one) => one.who !== 'redis') ? 'clocks' : 'takeover';
-  if (effect === 'takes over') return blame(takeover);
+  if (effect === 'takes over' && !setsAnyway) return blame(takeover);
   const look = evidence.deeds.findLast((one) => one.who === who && one.step < step && isRead(one));
   const isFormerHolder = hasHeld(events, who, step);
   if (effect !== 'deletes') {

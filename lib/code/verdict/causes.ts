@@ -125,7 +125,7 @@ export const causeWords: Record<BugCause, CauseWords> = {
   'look-then-set': {
     happens: 'WHO overwrites WHOSE’s lock',
     repair:
-      'A read cannot keep the key free until you write it. Send `SET key value NX PX 30000`, and let its reply decide.',
+      'Redis gets this command without `NX`, and a read before it cannot keep the key free. Send `SET key value NX PX 30000`, and let its reply decide.',
     lesson: acquire,
   },
   'not-awaited': {
