@@ -2,6 +2,7 @@
 import { TIMED_OUT } from '#lib/lock/index.ts';
 import { type GuestSettings, guestCalls } from '../guest/calls.ts';
 import { clientsText } from '../guest/clients/index.ts';
+import { expectsBooleans } from '../guest/clients/versions.ts';
 import type { ClientKind } from '../guest/host.ts';
 import { guestLoader } from '../guest/load.ts';
 import { nodeText } from '../guest/node/index.ts';
@@ -18,14 +19,18 @@ const plainLoading = `(host, file) => ({ host, loaderOf: ({ modules }) => (${gue
  * A function from the learner's code, also as functions, to `GuestCalls`. `loading` is a function from the host and
  * that code to the host for the stand-ins, the maker of a `GuestLoader`, and what answers `Sandbox.exchange`.
  */
-export const guestOf = (kind: ClientKind = 'ioredis', loading = plainLoading): string => `((loading) => (file) => {
+export const guestOf = (
+  text: string,
+  kind: ClientKind = 'ioredis',
+  loading = plainLoading,
+): string => `((loading) => (file) => {
   'use strict';
   let exchange;
   const calls = (${guestCalls})(${JSON.stringify(settings)}, (given) => {
     const { host, loaderOf, ...rest } = loading(given, file);
     exchange = rest.exchange;
     const node = (${nodeText})(host);
-    const clients = (${clientsText})(host, node, String(file));
+    const clients = (${clientsText})(host, node, ${expectsBooleans(text)});
     const redis = host.perProcess(() => clients.connected('${kind}'));
     const modules = { ...node.modules, ...clients.modulesFor('${kind}') };
     return {

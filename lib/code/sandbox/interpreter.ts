@@ -39,7 +39,7 @@ export type Sandbox = {
 /** Code that is ready to run. `script` has the same lines as `text`, and `guest` comes from `guestOf`. */
 export type Assembly = { readonly text: string; readonly script: string; readonly guest: string };
 
-const assemblyOf = (text: string): Assembly => ({ text, script: compile(text), guest: guestOf() });
+const assemblyOf = (text: string): Assembly => ({ text, script: compile(text), guest: guestOf(text) });
 
 const pagesPerMegabyte = 16;
 /** A search goes back and forth between runs, and playing one again from its start takes most of its time. */

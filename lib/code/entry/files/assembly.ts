@@ -18,7 +18,7 @@ export function assemblyFor(project: LockProject, kind: ClientKind): Assembly {
     modules.flatMap(({ code }) => [...code.matchAll(pattern)].map(([, name = '']) => name));
   const settings = { clientNames: namesAt(commandCall), definedCommands: namesAt(definition) };
   const plans = modules.map((module) => planOf(modules, module));
-  const guest = guestOf(kind, loadingText(plans, settings));
+  const guest = guestOf(text, kind, loadingText(plans, settings));
   return { text, script, guest };
 }
 

@@ -1,6 +1,8 @@
 // What e2e/conformance/clients cannot compare with a real package: timeouts, refusals, and versions that are not there.
 import { describe, expect, test } from 'vitest';
 import { TIMED_OUT } from '#lib/lock/index.ts';
+import { openLock } from '../../entry/open-lock.ts';
+import { nodeInterpreter } from '../../interpreter.fixture.ts';
 import { lock, release } from '../../locks.fixture.ts';
 import { simulatedRedis } from '../../lua/redis.fixture.ts';
 import { programOf, verdictsOf } from '../../search/search.fixture.ts';
@@ -74,6 +76,15 @@ describe('node-redis gives the booleans of version 4 only to code that is writte
     ['return client.setNX(key, id)', 1],
   ])('%s', async (body, result) => {
     expect((await run(`${nodeRedis} ${body};`)).result).toBe(result);
+  });
+
+  test('also in a file as people have it, whose comparisons the sandbox rewrites', async () => {
+    const source = `const client = require('redis').createClient();
+      exports.acquire = async (name) => (await client.setNX(name, 'taken')) === true;
+      exports.release = (name) => client.del(name);`;
+    const { sandbox, reading } = openLock(await nodeInterpreter(), { source });
+    sandbox.close();
+    expect(reading).toMatchObject({ client: 'node-redis', entry: expect.stringContaining('acquire') });
   });
 
   test('and runs its scripts and isolated connections', async () => {

@@ -7,17 +7,16 @@ import { guestNodeRedis3 } from './node-redis-3.ts';
 import { guestNodeRedisCommands } from './node-redis-commands.ts';
 import { guestClients } from './packages.ts';
 import { guestUpstash } from './upstash.ts';
-import { expectsBooleans } from './versions.ts';
 import { guestWire } from './wire.ts';
 
-/** A function from `Host`, `GuestNode` and the text of the learner's code to `GuestClients`. */
-export const clientsText = `(host, node, text = '') => {
+/** A function from `Host`, `GuestNode` and the result of `expectsBooleans` to `GuestClients`. */
+export const clientsText = `(host, node, hasBooleans) => {
   const parts = { host, wire: (${guestWire})(host, node), conventions: (${guestConventions})(host, node) };
   const names = (client) => (${JSON.stringify(commandNames)})[client].split(/\\s+/);
   return (${guestClients})(node, {
     ioredis: () => (${guestIoredis})(parts, names('ioredis')),
     'node-redis': () => {
-      const commands = (${guestNodeRedisCommands})(parts, (${expectsBooleans})(text));
+      const commands = (${guestNodeRedisCommands})(parts, hasBooleans);
       return (${guestNodeRedis})(parts, names('nodeRedis'), commands);
     },
     'node-redis-3': () => (${guestNodeRedis3})(parts, names('ioredis')),

@@ -17,7 +17,7 @@ type Answer = (request: CodeRequest) => RedisReply | Promise<RedisReply>;
 /** `body` is the body of an async function, which has `ctx` and `require`. */
 export function openSnippet(body: string, kind?: ClientKind): Sandbox {
   const text = `export async function withLock(ctx) { ctx.redis.echo(await (${shown})((async () => { ${body} })())); }`;
-  return openSandbox(interpreter, { text, script: compile(text), guest: guestOf(kind) });
+  return openSandbox(interpreter, { text, script: compile(text), guest: guestOf(text, kind) });
 }
 
 export function runSnippet(body: string, answer: Answer, kind?: ClientKind): ReturnType<typeof playSnippet> {
