@@ -9,14 +9,20 @@ import type { CodeModule } from './module.ts';
 import { type LockProject, resolved } from './project.ts';
 import { nodesIn, textOf } from './syntax.ts';
 
-const commandCall = /([\w$]+)(?:\(\))?[)!?]*\.(?:setnx|eval|evalsha|defineCommand|set(?=\([^;]*\bnx\b))\(/gi;
+const commandCall = /\b([\w$]+)(?:\(\))?[)!?]*\.(?:setnx|eval|evalsha|defineCommand|set(?=\([^;]*\bnx\b))\(/gi;
+const objectUse = /\b(\w+)(?:\?\.|[.([])/g;
 const definition = /\bdefineCommand\(\s*['"`](\w+)/g;
 
 export function assemblyFor(project: LockProject, kind: ClientKind): Assembly {
   const { modules, text, script } = project;
-  const namesAt = (pattern: RegExp): readonly string[] =>
-    modules.flatMap(({ code }) => [...code.matchAll(pattern)].map(([, name = '']) => name));
-  const settings = { clientNames: namesAt(commandCall), definedCommands: namesAt(definition) };
+  const namesAt = (pattern: RegExp): readonly string[] => [
+    ...new Set(modules.flatMap(({ code }) => [...code.matchAll(pattern)].map(([, name = '']) => name))),
+  ];
+  const settings = {
+    clientNames: namesAt(commandCall),
+    definedCommands: namesAt(definition),
+    objectNames: namesAt(objectUse),
+  };
   const plans = modules.map((module) => planOf(modules, module));
   const guest = guestOf(text, kind, loadingText(plans, settings));
   return { text, script, guest };

@@ -3,8 +3,10 @@
 import { childrenOf, functionNodes, nodesIn, type ParsedText, type Syntax, textOf, wordsOf } from './syntax.ts';
 
 const usesLock = /\b(?!define)\w*(acquire|[lL]ock|Acquire|[eE]xclusive(ly)?)\s*\(/;
-const makesLock = /\b(new\s+[\w.]+|(create|make|get|build|init|use)\w*|require\([^)]*\))\s*\(/g;
+const makesLock =
+  /\b(new\s+[\w.]+|(create|make|get|build|init|use|setup|configure|register)\w*|require\([^)]*\))\s*\(/g;
 const starts = /^\s*(await\s+|void\s+)?(setInterval|[\w.]+\.(listen|quit|disconnect|end|close)|process\.exit)\s*\(/;
+const renews = /renew|extend|refresh|heartbeat|\.(p?expire|eval)\(/i;
 const defines = /\bexports\b|\.prototype\b|\bdefineCommand\b|\bdefine\.amd\b/;
 
 export function demosOf(file: ParsedText): readonly Syntax[] {
@@ -12,9 +14,9 @@ export function demosOf(file: ParsedText): readonly Syntax[] {
   const declared = nodesIn(file.top, /^(Function|Variable)Declaration$/, /^(Block|ClassBody)$/);
   const bodies = new Map(declared.map((node) => [textOf(file, node.getChild('VariableDefinition')), node]));
   const isUse = (text: string): boolean => usesLock.test(text.replace(makesLock, ''));
-  const isDemoCall = (call: Syntax): boolean => {
-    const name = textOf(file, call.firstChild);
-    const body = bodies.get(name);
+  const isDemoName = (node: Syntax): boolean => {
+    const name = textOf(file, node);
+    const body = /^[a-z_]/.test(name) ? bodies.get(name) : undefined;
     return body !== undefined && (/\b(main|demo|example|test)\b/.test(wordsOf(name)) || isUse(textOf(file, body)));
   };
   const dropped: string[] = [];
@@ -26,8 +28,11 @@ export function demosOf(file: ParsedText): readonly Syntax[] {
     const needsDropped = outside.some((node) => dropped.includes(textOf(file, node)));
     if (!isVariable) {
       const isAssignment = statement.firstChild?.name === 'AssignmentExpression';
-      const calls = outside.filter(({ name }) => name === 'CallExpression');
-      return needsDropped || (!isAssignment && (starts.test(text) || isUse(text) || calls.some(isDemoCall)));
+      const names = nodesIn(statement, /^VariableName$/);
+      return (
+        needsDropped ||
+        (!isAssignment && ((starts.test(text) && !renews.test(text)) || isUse(text) || names.some(isDemoName)))
+      );
     }
     const isDemo = needsDropped || outside.some((node) => node.name === 'AwaitExpression' && isUse(textOf(file, node)));
     if (isDemo)

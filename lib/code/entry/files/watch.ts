@@ -5,7 +5,7 @@ import { childrenOf, edited, nodesIn, parsedScript, type Syntax, type TextEdit, 
 const values = /^(VariableName|MemberExpression|CallExpression|AwaitExpression)$/;
 const places = /^((If|While|Do)Statement|ForSpec|(Conditional|Unary|Binary|Call)Expression|CatchClause)$/;
 
-const inserted = (at: number, text: string): TextEdit => ({ from: at, to: at, text: ` ${text}` });
+const inserted = (at: number, text: string): TextEdit => ({ from: at, to: at, text });
 
 export function watched(script: string): string {
   const file = parsedScript(script);
@@ -56,7 +56,7 @@ export function watched(script: string): string {
   const outerFirst = calls.toSorted((a, b) => b.node.to - a.node.to);
   return edited(script, [
     ...calls.map(({ node }) => inserted(node.to, ')')),
-    ...outerFirst.map(({ node, name }) => inserted(node.from, `$watch.${name}(`)),
+    ...outerFirst.map(({ node, name }) => inserted(node.from, ` $watch.${name}(`)),
     ...edits,
   ]);
 }

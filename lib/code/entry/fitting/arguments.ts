@@ -61,13 +61,15 @@ export function argumentFor(
   parameter: LockParameter,
   choices: ArgumentChoices,
   given?: GivenArguments,
+  isInOptional = false,
 ): string | undefined {
   const special = given?.(parameter);
   if (special !== undefined) return special;
-  const { name, type, role, isOptional, hasDefault } = parameter;
+  const { name, type, role, hasDefault } = parameter;
+  const isOptional = parameter.isOptional || isInOptional;
   if (role === 'options') {
     const members = parameter.members.flatMap((one) => {
-      const text = argumentFor({ ...one, isOptional: one.isOptional || isOptional }, choices, given);
+      const text = argumentFor(one, choices, given, isOptional);
       return text === undefined ? [] : `${one.name}: ${text}`;
     });
     return members.length > 0 ? `{ ${members.join(', ')} }` : isOptional ? undefined : '{}';
@@ -81,7 +83,7 @@ export function argumentFor(
     case 'client':
       return listed(choices.wrapsClient ? "ctx.standIn('redisService')" : 'ctx.redis');
     case 'service':
-      return `ctx.standIn('${/^\w+$/.test(type) && !/^(any|unknown)$/.test(type) && !/redis|log|config/i.test(name) ? type : name}')`;
+      return `ctx.standIn('${/^\w+$/.test(type) && !/^(any|unknown)$/.test(type) && !/redis|log|config|cache|store/i.test(name) ? type : name}')`;
     case 'text':
       return purposeOf(parameter, choices) === 'lease'
         ? leaseFor(parameter, choices)

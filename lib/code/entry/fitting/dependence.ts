@@ -21,9 +21,10 @@ export function dependenciesOf(
     const isOff = other?.works === false && other.taking.length === 0;
     return isOff || other?.summary === run.summary ? [] : dependsOn(label, 'it decides this branch', line);
   });
-  if (duration && run.leases.length === 0) faults.push(dependsOn(duration, 'it may be the lease'));
-  if (run.releases) return faults;
   const [call] = Object.entries(called);
+  const lease = duration ?? call?.[0];
+  if (lease && run.leases.length === 0) faults.push(dependsOn(lease, 'it may set the lease'));
+  if (run.releases) return faults;
   if (call) faults.push(dependsOn(call[0], 'it may be what releases the lock', call[1]));
   if (service) faults.push(dependsOn(service, 'its commands may differ from a client’s, and the release fails'));
   const gaps = errors.filter(({ words }) => /^ReferenceError|not a function/.test(words));

@@ -27,7 +27,7 @@ const wrapNames =
 const otherNames =
   /^(is|has|check|on|wait for (release|unlock))\b|\b(extend|renew|refresh|heartbeat|info|status|ttl|key|name|owner|holder|stats|options|cleanup|force|error|script|cache|cached|middleware|decorator)\b/;
 /** Several clients may hold these at once. */
-export const sharedNames = /\b(read|reader|shared|semaphore|permit|slots?|rate|limiter)\b/;
+export const sharedNames = /\b(read|reader|shared|semaphore|permit|rate|limiter)\b/;
 const sets = /\bnx\b|setnx|\.(eval|evalsha|getset)\(/i;
 const deletes = /\b(del|unlink|eval\w*|delex|getdel|p?expire)\w*\b/i;
 

@@ -29,10 +29,9 @@ export function fitOf(workshop: Workshop, entry: LockEntry): LockFit {
   if (callback) forms.push(() => aroundWork(workshop, entry, false));
   if (callback && wrapsWork && /=>|function/.test(entry.take.body.slice(20)))
     forms.push(() => aroundWork(workshop, entry, true));
-  if (!wrapsWork || /^(cb|callback|fn)$/.test(callback?.name ?? '')) {
-    const results = callback ? resultForms.slice(callback.isOptional ? 0 : 1) : resultForms.slice(0, 1);
-    forms.push(...results.map((form) => () => pair(workshop, entry, form)));
-  }
+  const results = callback ? resultForms.slice(callback.isOptional && !wrapsWork ? 0 : 1) : resultForms.slice(0, 1);
+  // The release of a function that wraps the work is its own business, unless it hands one to its callback.
+  forms.push(...results.map((form) => () => pair(workshop, wrapsWork ? { ...entry, releases: [] } : entry, form)));
   const fits: LockFit[] = [];
   for (const form of forms) {
     const fit = checked(entry, form());
@@ -114,7 +113,7 @@ function pair(workshop: Workshop, entry: LockEntry, form: (typeof resultForms)[n
   const noted = [`ctx.note('got', ${variable});`, `ctx.note('holder', ${holder.path || 'null'});`, 'await work();'];
   const { choices, run } = settled(workshop, entry, (one) => [takeOf(one), ...noted], least);
   const answers = answersOf(run, 'got');
-  const failure = failureTest(variable, answers) ?? flagTest(holder.path, answers.free, answersOf(run, 'holder'));
+  const failure = flagTest(holder.path, answers, answersOf(run, 'holder')) ?? failureTest(variable, answers);
   const work = `await work(${fenceIn(variable, answers.free, take.body)});`;
   const start = [
     ...preparedLines(entry, choices),
@@ -153,11 +152,11 @@ function pair(workshop: Workshop, entry: LockEntry, form: (typeof resultForms)[n
 }
 
 /** An acquire that returns nothing may set a property, such as `acquired`. */
-function flagTest(path: string, result: ValueShape, { free, taken }: AcquireAnswers): string | null {
+function flagTest(path: string, result: AcquireAnswers, { free, taken }: AcquireAnswers): string | null {
   const isFlag = ([name, { value }]: [string, ValueShape]): boolean =>
     /acquired|locked|held|has_?lock|leader/i.test(name) && value === true && taken?.members?.[name]?.value !== true;
   const [name] = Object.entries(free.members ?? {}).find(isFlag) ?? [];
-  return name && result.kind === 'undefined' ? `!${path}.${name}` : null;
+  return name && result.free.kind === 'undefined' && result.taken?.kind === 'undefined' ? `!${path}.${name}` : null;
 }
 
 const doubted = ({ name, take }: LockEntry, fit: LockFit, why: string): LockFit =>

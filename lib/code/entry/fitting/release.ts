@@ -38,16 +38,22 @@ export function releaseCallsOf(
       role === 'text' ? !(isReturned && isOptional) : role === 'options' && !isOptional,
     );
     let sets: readonly ReadonlyMap<LockParameter, string | undefined>[] = [new Map()];
+    let isComplete = true;
     for (const parameter of open) {
       const texts = textsFor(parameter, entry, choices, result, open.length === 1);
-      sets = sets.flatMap((set) => texts.map((text) => new Map(set).set(parameter, text)));
+      isComplete &&= texts.length > 0 || parameter.isOptional;
+      sets = sets.flatMap((set) =>
+        (texts.length > 0 ? texts : [undefined]).map((text) => new Map(set).set(parameter, text)),
+      );
     }
     const texts = sets.map(
       (set) =>
         `${release.callee}(${argumentsFor(release.parameters, { ...choices, level: 0 }, (one) => set.get(one) ?? sameAs(one, entry, choices))})`,
     );
     const isSure = own.includes(release) || (releaseNames.test(wordsOf(release.name)) && release.line !== null);
-    return [...new Set(texts)].slice(0, 4).map((text, at) => ({ name, text, isSure: isSure && at === 0 }));
+    return [...new Set(texts)]
+      .slice(0, 4)
+      .map((text, at) => ({ name, text, isSure: isSure && isComplete && at === 0 }));
   });
 }
 
@@ -113,5 +119,5 @@ function textsFor(
   const texts = isKey
     ? [...named, 'ctx.key', ...keys, ...tokens]
     : [...named, ...tokens, ...owner, ...(isOwnerName(name) ? [] : ['ctx.key'])];
-  return parameter.hasDefault && isKey ? [undefined, ...texts] : texts.length > 0 ? texts : [undefined];
+  return parameter.hasDefault && isKey ? [undefined, ...texts] : texts;
 }

@@ -91,7 +91,9 @@ function roleOf(project: LockProject, { name, type, about, pattern }: Parameter,
       /\b(redis|redises|ioredis|valkey|clients?|kv|connection|conn|db|cache|store|cluster)( instances?)?$/.test(words);
     const isTyped =
       /\b(redis|ioredis|cluster|client)\b/.test(typeWords) && !/\b(options|config|params|lock)\b/.test(typeWords);
-    if (callsCommands || isNamed || isTyped || /redis/i.test(about.match(/@Inject.*/)?.[0] ?? '')) return 'client';
+    if (isTyped || /redis/i.test(about.match(/@Inject.*/)?.[0] ?? '')) return 'client';
+    // A stand-in passes a client's commands on, and notices those that only look like them.
+    if (callsCommands || isNamed) return has('cache|store') ? 'service' : 'client';
   }
   if (!isPlain) {
     const called = [...body.matchAll(new RegExp(`(?<![\\w$])${escaped(name)}\\??\\.(\\w+)(\\(?)`, 'g'))].filter(

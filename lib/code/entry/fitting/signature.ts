@@ -102,7 +102,7 @@ function parametersIn(file: ParsedText, list: Syntax): readonly Parameter[] {
 function describedIn(file: ParsedText, nodes: readonly Syntax[], isOptional: boolean): Omit<Parameter, 'name'> {
   const type = nodes.find(({ name }) => name === 'TypeAnnotation');
   const end = nodes.findLast(({ name }) => name !== ')')?.to ?? 0;
-  const after = /^[,;]?[ \t]*(\/[/*].*)/.exec(file.text.slice(end, end + 200))?.[1] ?? '';
+  const after = /^[,;]?[ \t]*(\/\/.*|\/\*.*?\*\/)/.exec(file.text.slice(end, end + 200))?.[1] ?? '';
   const decorators = nodes.filter(({ name }) => name === 'Decorator').map((one) => textOf(file, one));
   return {
     type: textOf(file, type).slice(1).trim(),

@@ -64,6 +64,7 @@ const noting = (wrapper: string): string => `((inner) => async (ctx, work) => {
   } catch (error) {
     ctx.note('thrown', error);
   }
+  ctx.note('end');
   if (!hasWorked) await new Promise(() => {});
 })(${wrapper})`;
 

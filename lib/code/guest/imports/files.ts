@@ -43,7 +43,11 @@ export function guestFiles(parts: LoadingParts, plans: readonly ModulePlan[]): G
     const share = (locals: object): void => {
       loaded.locals = locals;
     };
+    const state = standIns.current();
+    const { dropsTimers } = state;
+    state.dropsTimers = at > 0 && !plan?.waitsFor;
     loaded.end = files[at]?.call(loaded.exports, loaded.exports, require, loaded, { ...watch, share }, free);
+    state.dropsTimers = dropsTimers;
     return loaded;
   }
   async function runInOrder(at: number, above: readonly number[]): Promise<void> {
@@ -67,6 +71,7 @@ export function guestFiles(parts: LoadingParts, plans: readonly ModulePlan[]): G
     return made.get(key) as Promise<unknown>;
   }
   function note(name: string, value: unknown): void {
+    if (name === 'end') standIns.current().dropsTimers = true;
     if (name === 'thrown') notes.thrownAt ??= host.lineOf(value);
     const values = notes.values[host.who()] ?? {};
     notes.values[host.who()] = { [name]: shapeOf(value), ...values };
@@ -87,6 +92,7 @@ export function guestFiles(parts: LoadingParts, plans: readonly ModulePlan[]): G
     const start = loaded ? () => loaded : load;
     return async (context, work) => {
       const withLock = (await once(start)) as ReturnType<GuestLoader>;
+      standIns.current().isCalled = true;
       return withLock({ ...context, once, note, standIn: (name: string) => standInFor(name, name) }, work);
     };
   };

@@ -36,6 +36,8 @@ export type StandInSettings = BranchSettings & {
   /** Names on which the code calls commands, and those of the commands that it defines. */
   readonly clientNames: readonly string[];
   readonly definedCommands: readonly string[];
+  /** Names that the code calls, or whose members it reads. */
+  readonly objectNames: readonly string[];
 };
 
 export type BranchSettings = {
@@ -55,11 +57,14 @@ export type ImportParts = {
 
 export type StandInState = {
   readonly labels: WeakMap<object, string>;
-  /** The stand-in that was last used as a number, and so has made a NaN. */
-  readonly counted: () => { label?: string };
+  /**
+   * Of this process: the stand-in that was last used as a number and so has made a NaN; whether timers are left
+   * out, as those of an imported file's background work and of a trial that is over are; whether loading is over.
+   */
+  readonly current: () => { counted?: string; dropsTimers?: boolean; isCalled?: boolean };
   /** Ends the check without a verdict. */
   dependsOn(label: string, how: string): never;
-  is(sort: 'quiet' | 'client' | 'readiness' | 'wrapper' | 'duration', label: string): boolean;
+  is(sort: 'quiet' | 'client' | 'readiness' | 'wrapper' | 'key' | 'duration', label: string): boolean;
 };
 
 export type GuestStandIns = StandInState & { make(label: string): unknown };

@@ -6,7 +6,7 @@ type Callable = (...args: unknown[]) => unknown;
 
 export function guestStandIns(parts: ImportParts, state: StandInState, settings: StandInSettings): GuestStandIns {
   const { host, notes, sleep, client } = parts;
-  const { labels, counted, dependsOn, is } = state;
+  const { labels, current, dependsOn, is } = state;
   const lastOf = (label: string): string => /[\w$]*(?=(\([^)]*\))*$)/.exec(label.slice(-80))?.[0] ?? '';
   const randomId = (): string => `${host.who()}-${host.random().toString(16).slice(2, 6)}`;
   const isKey = (arg: unknown): boolean => typeof arg === 'string' && /^\S*lock\S*$/i.test(arg);
@@ -31,12 +31,14 @@ export function guestStandIns(parts: ImportParts, state: StandInState, settings:
     };
   }
   function memberOf(label: string, name: string): unknown {
-    const path = `${label}.${name}`;
+    const path = label === name ? name : `${label}.${name}`;
     if (is('client', label) && !is('client', path)) {
       const member = client()[name];
       if (typeof member === 'function') return commandOf(label, name, member as Callable);
       if (member !== undefined || settings.definedCommands.includes(name)) return member;
     }
+    // A client takes no function for a key.
+    if (is('key', path) && !settings.objectNames.includes(name)) return `‹${path}›`;
     return settingOf(name) ?? make(path);
   }
   function resultOf(label: string, args: readonly unknown[]): unknown {
@@ -51,9 +53,11 @@ export function guestStandIns(parts: ImportParts, state: StandInState, settings:
       const isDefault = args.length > 1 && (typeof args[1] !== 'object' || args[1] === null);
       return isDefault ? args[1] : (settingOf(args[0].replace('.', '_')) ?? make(`${label}(${args[0]})`));
     }
+    if (is('key', label) && !callback) return `‹${label}(${args.filter((arg) => !labels.has(arg as object)).join()})›`;
     const isError = /(Error|Exception)$/.test(name);
     if (isError) return Object.assign(new Error(typeof args[0] === 'string' ? args[0] : name), { name: 'Error' });
-    if (!is('client', label) && !is('readiness', label)) notes.called[label] ??= host.lineOf(new Error());
+    const isPartOfCall = current().isCalled && !is('client', label) && !is('readiness', label);
+    if (isPartOfCall) notes.called[label] ??= host.lineOf(new Error());
     const isListener = /^(on|once|(add|remove)\w*Listener|register\w*)$/.test(name);
     const takesOver = (callback && !isListener) || args.some((arg) => arg instanceof Promise);
     const keys = args.flat().filter(isKey);
@@ -61,7 +65,8 @@ export function guestStandIns(parts: ImportParts, state: StandInState, settings:
       `${label}(${keys.join()})`,
       takesOver ? 'it is given code to run' : keys.length > 0 ? 'it is given the lock’s key' : '',
     );
-    if (callback && /interval|timeout|schedul|cron/i.test(name)) dependsOn(label, 'it is given code to run');
+    const goesOn = /interval|timeout|schedul|cron|renew|extend|watchdog|heartbeat|expire/i.test(label);
+    if (goesOn && (callback || keys.length > 0)) dependsOn(label, 'it may keep the lock alive');
     return result;
   }
   function prototypeOf(label: string): object {
@@ -76,7 +81,7 @@ export function guestStandIns(parts: ImportParts, state: StandInState, settings:
     const label = whole.slice(0, 200);
     const own = new Map<string | symbol, unknown>();
     const primitive = (hint: string): string | number => {
-      if (!is('quiet', label)) counted().label = label;
+      if (!is('quiet', label)) current().counted = label;
       return hint === 'number' ? Number.NaN : `‹${label}›`;
     };
     function get(name: string | symbol): unknown {
@@ -85,6 +90,12 @@ export function guestStandIns(parts: ImportParts, state: StandInState, settings:
       if (typeof name === 'symbol') return undefined;
       if (name === 'prototype') return prototypeOf(label);
       if (name === 'default') return standIn;
+      if (name === 'bind') return () => standIn;
+      if (name === 'apply') return (_: unknown, args: unknown[] = []) => resultOf(label, [...args]);
+      // Sucrase writes each call of an imported function so. A client's own `call` begins with a command.
+      if (name === 'call')
+        return (...args: unknown[]) =>
+          typeof args[0] === 'string' ? (memberOf(label, name) as Callable)(...args) : resultOf(label, args.slice(1));
       return name === '__esModule' || memberOf(label, name);
     }
     // A bound function has no `prototype` of its own, so the proxy may give any.

@@ -10,7 +10,7 @@ export function guestWatch(
   settings: StandInSettings,
   isLoosely: (a: unknown, b: unknown) => boolean,
 ): GuestWatcher {
-  const { labels, counted, dependsOn, is } = state;
+  const { labels, current, dependsOn, is } = state;
   const { ask } = host;
   const labelOf = (value: unknown): string | undefined => (typeof value === 'function' ? labels.get(value) : undefined);
   const isPresent = (label: string): boolean => is('quiet', label) || is('client', label) || is('readiness', label);
@@ -24,13 +24,13 @@ export function guestWatch(
   /** The stand-in that the value is, or was made from. */
   function sourceOf(value: unknown): string | undefined {
     if (typeof value === 'string')
-      return /‹([^›]*)›/.exec(value)?.[1] ?? (/\bNaN\b/.test(value) ? counted().label : undefined);
-    return Number.isNaN(value) ? counted().label : labelOf(value);
+      return /‹([^›]*)›/.exec(value)?.[1] ?? (/\bNaN\b/.test(value) ? current().counted : undefined);
+    return Number.isNaN(value) ? current().counted : labelOf(value);
   }
   function compare(a: number, sign: string, b: number): boolean {
     if (sign[0] === '<' || sign[0] === '>') {
       const label =
-        counted().label || typeof a === 'function' || typeof b === 'function' ? (sourceOf(a) ?? sourceOf(b)) : '';
+        current().counted || typeof a === 'function' || typeof b === 'function' ? (sourceOf(a) ?? sourceOf(b)) : '';
       if (label && !is('quiet', label)) dependsOn(label, 'its value is compared here');
       return sign === '<' ? a < b : sign === '<=' ? a <= b : sign === '>' ? a > b : a >= b;
     }
@@ -47,7 +47,7 @@ export function guestWatch(
   }
   function check(action: HostAction): void {
     // Node takes a length that is no number for a millisecond.
-    const length = action.do === 'timer' && action.ms <= 1 && counted().label;
+    const length = action.do === 'timer' && action.ms <= 1 && current().counted;
     if (length && is('duration', length)) dependsOn(length, 'it is the length of this timer');
     for (const [name = '', ...args] of action.do === 'redis' ? action.calls : []) {
       if (/^(PUBLISH|SUBSCRIBE|DEL|UNLINK|EXISTS|WATCH|MGET|AUTH|SELECT)$/.test(name)) continue;
@@ -75,6 +75,7 @@ export function guestWatch(
       },
     },
     ask(action, onAnswer) {
+      if (action.do === 'timer' && current().dropsTimers) return 0;
       check(action);
       if (settings.harmless) return ask(action, onAnswer);
       return ask(action, (reply) => {
