@@ -222,12 +222,12 @@ describe('with any text', () => {
     const compare = (a: unknown, sign: string, b: unknown): unknown =>
       new Function('a', 'b', `return a ${sign} b`)(a, b);
     const watch = { compare, test: (value: unknown) => value, given: (value: unknown) => value };
-    const valueOf = (text: string): unknown =>
+    const resultOf = (text: string): unknown =>
       new Function('$watch', 'a', 'b', 'o', 'f', `let r; ${text}; return r;`)(watch, 0, '1', { c: 2 }, () => '');
     fc.assert(
       fc.property(
         expression,
-        (text) => void expect(valueOf(watched(`r = (${text})`))).toEqual(valueOf(`r = (${text})`)),
+        (text) => void expect(resultOf(watched(`r = (${text})`))).toEqual(resultOf(`r = (${text})`)),
       ),
       { numRuns: 300, seed: 51 },
     );

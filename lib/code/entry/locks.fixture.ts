@@ -1,7 +1,8 @@
 import { nodeInterpreter } from '../interpreter.fixture.ts';
 import type { LockFiles } from '../question.ts';
-import { programOf, realTtl } from '../search/program.ts';
-import { trial } from '../search/trial.ts';
+import { realTtl } from '../search/program.ts';
+import { runnerOf } from '../search/runner.ts';
+import { leasesOf, requestsOf, trial } from '../search/trial.ts';
 import { CannotRun } from './obstacles.ts';
 import { openLock } from './open-lock.ts';
 
@@ -18,17 +19,22 @@ export const around = `${fresh} if (!(${take})) throw new Error('busy'); try { r
 
 /** What two clients do if the second starts while the first works. */
 export function behaviourOf(files: string | LockFiles) {
-  const { sandbox, reading, takesContext } = openLock(interpreter, filesOf(files));
+  const { sandbox, reading, takesContext, wrapper } = openLock(interpreter, filesOf(files));
   try {
-    const { runner, lockKey, leases, hasTokens, alone } = programOf(sandbox, realTtl);
-    const second = (alone.events.beliefs[0]?.from ?? 0) + 1;
-    const { events } = trial(runner, { lockKey, second, lease: leases[0] ?? realTtl });
+    const runner = runnerOf(sandbox, realTtl);
+    const timing = { msPerTick: 10, lease: 3000, hold: 5, maxSteps: 80 };
+    const alone = trial(runner, { ...timing, lockKey: null });
+    const requests = requestsOf(alone);
+    const lockKey = requests.find(({ calls }) => calls[0]?.[0]?.startsWith('SET'))?.calls[0]?.[1] ?? null;
+    const both = trial(runner, { ...timing, lockKey, second: (alone.events.beliefs[0]?.from ?? 0) + 1 });
+    const { events } = both;
     const [a, b] = events.beliefs;
     const workers = events.beliefs.map(({ who }) => who).join('');
     const ends = events.leases.map(({ ended }) => ended);
     const isRight = workers === 'AB' && (b?.from ?? 0) >= (a?.until ?? 0) && ends.every((end) => end === 'released');
-    const commands = alone.actions.flatMap((one) => (one.do === 'redis' ? `${one.calls[0]?.[0]} ${one.line}` : []));
-    return { ...reading, isRight, workers, ends, lease: leases[0], hasTokens, commands, takesContext };
+    const commands = requests.map(({ calls, line }) => `${calls[0]?.[0]} ${line}`);
+    const hasTokens = a?.fence !== 0;
+    return { ...reading, isRight, workers, ends, lease: leasesOf(both)[0], hasTokens, commands, takesContext, wrapper };
   } finally {
     sandbox.close();
   }

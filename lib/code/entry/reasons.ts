@@ -8,31 +8,26 @@ import type { WrapperRun } from './fitting/workshop.ts';
 import { CannotRun } from './obstacles.ts';
 
 /** `name` is the function that was called, and `line` its line. */
-export function reasonsOf(
-  { fault, notes, works, taking }: WrapperRun,
-  name: string,
-  line: number | null,
-): readonly CodeFault[] {
+export function reasonsOf(run: WrapperRun, name: string, line: number | null): readonly CodeFault[] {
+  const { fault, notes } = run;
   if (fault) return [fault];
-  const { thrown } = notes.values.A ?? {};
   const errors = notes.errors.map((error) => ({
     line: error.line,
     words: error.isReply ? error.words : `The code catches this error: ${error.words}`,
   }));
-  const isSaid = notes.errors.some(({ words }) => String(thrown?.value).endsWith(words.replace(/^[^:]*: /, '')));
-  const unknown = Object.entries({ ...notes.branches, ...notes.called })
+  const used = { ...(notes.duration && { [notes.duration]: null }), ...notes.branches, ...notes.called };
+  const unknown = Object.entries(used)
     .slice(0, 3)
     .map(([label, at]) => ({ line: at, words: `It uses “${label}”, which is not in the file.` }));
-  const why =
-    thrown?.value && !isSaid
-      ? `throws “${thrown.value}”`
-      : works
-        ? taking.length > 0
-          ? 'creates no key in Redis'
-          : 'sends no command to Redis'
-        : 'does not get the lock';
-  const own = { line: notes.thrownAt ?? line, words: `${name} ${why}${works ? '' : ', although the lock is free'}.` };
-  return [...errors, own, ...unknown];
+  return [...errors, { line: notes.thrownAt ?? line, words: `${name} ${failureOf(run)}.` }, ...unknown];
+}
+
+function failureOf({ notes, works, taking, leaving }: WrapperRun): string {
+  const thrown = notes.values.A?.thrown?.value;
+  const isListed = notes.errors.some(({ words }) => String(thrown).endsWith(words.replace(/^[^:]*: /, '')));
+  if (thrown && !isListed) return `throws “${thrown}”`;
+  if (works) return taking.length > 0 ? 'creates no key in Redis' : 'sends no command to Redis';
+  return leaving.length > 0 ? 'never ends after the work' : 'does not get the lock, although the lock is free';
 }
 
 const handled = /^(watch|unwatch|discard|script|evalsha|subscribe|unsubscribe|select|auth|client|info)$/;

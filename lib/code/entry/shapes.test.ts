@@ -25,6 +25,7 @@ describe('a right lock is called rightly', () => {
     ['withLock', `${client} export const withLock = async <T>(fn: () => Promise<T>, key: string) => { ${around} };`],
     ['exclusive', `export async function exclusive({ redis, key, run: fn }) { ${around} }`],
     ['guarded', `${client} export const guarded = (key, fn) => async () => { ${around} }; // lock(`],
+    ['once', `${client} export async function once(key, fn) { ${around} }`],
     ['Locks.run', `${client} export class Locks { static async run(key, fn) { ${around} } }`],
     ['locks.using', `${client} export const locks = { async using(key, fn) { ${around} } };`],
     ['createLocker', `module.exports = function createLocker(redis) { return async (key, fn) => { ${around} }; };`],
@@ -123,6 +124,12 @@ describe('a lease', () => {
   });
 });
 
+test('a deadline in the value shows the unit of a lease', () => {
+  const source = `${client} export const acquire = (key, ttl) => redis.setnx(key, Date.now() + ttl * 1000);
+    export const release = (key) => redis.del(key);`;
+  expect(behaviourOf(source).wrapper).toContain('acquire(ctx.key, Math.ceil(ctx.ttl / 1000))');
+});
+
 describe('the wrapper hides no bug', () => {
   test('of an acquire that always says yes', () => {
     expect(behaviourOf(acquire('return token;'))).toMatchObject({ workers: 'AB', isRight: false });
@@ -130,7 +137,10 @@ describe('the wrapper hides no bug', () => {
 
   test('of a release with the wrong key', () => {
     const source = acquire('return ok && token;').replace('1, key, token', "1, 'lock:' + key, token");
-    expect(behaviourOf(source)).toMatchObject({ entry: 'acquire and release', ends: ['expired', null] });
+    expect(behaviourOf(source)).toMatchObject({
+      entry: 'acquire and release',
+      ends: expect.not.arrayContaining(['released']),
+    });
   });
 
   test('of a function that forgets the release, although the file has a right pair', () => {

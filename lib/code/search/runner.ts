@@ -25,7 +25,7 @@ export type Runner = {
 };
 
 /** Any date will do. This one is easy to read past. */
-const epoch = 1_800_000_000_000;
+export const epoch = 1_800_000_000_000;
 /** In states of a search, which take about as long. */
 const reactionEffort = 15;
 const sandboxEffort = 8;

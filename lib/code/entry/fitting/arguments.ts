@@ -77,7 +77,7 @@ export function argumentFor(
   const level = role === 'lease' ? 2 : role === 'client' || role === 'text' ? 1 : 3;
   if (isOptional && ((hasDefault && role !== 'client') || choices.level < level)) return undefined;
   const isList =
-    /\[\]$|^(Readonly)?Array</.test(type) || (!type && /(key|resource|id|name|client|server)s$/i.test(name));
+    /\[\]$|^(Readonly)?(Array|Iterable)</.test(type) || (!type && /(key|resource|id|name|client|server)s$/i.test(name));
   const listed = (text: string): string => (isList && !type.includes('|') ? `[${text}]` : text);
   switch (role) {
     case 'client':

@@ -25,10 +25,13 @@ const takeNames = /\b(acquire|aquire|accquire|lock|obtain|take|claim|enter|grab|
 const wrapNames =
   /\b(with|using|run|execute|exec|exclusive|exclusively|synchroni[sz]ed?|guard|guarded|protect|critical|under|wrap|do|locked)\b/;
 const otherNames =
-  /^(is|has|check|on|wait for (release|unlock))\b|\b(extend|renew|refresh|heartbeat|info|status|ttl|key|name|owner|holder|stats|options|cleanup|force|error|script|cache|cached|middleware|decorator)\b/;
+  /^(is|has|check|on)\b|\b(extend|renew|refresh|heartbeat|info|status|stats|cleanup|force|error|middleware|decorator)\b/;
+/** Such as `lockKey`, which mostly makes a key. */
+const partNames = /\b(ttl|key|name|owner|holder|options|script|cache|cached)\b/;
 /** Several clients may hold these at once. */
 export const sharedNames = /\b(read|reader|shared|semaphore|permit|rate|limiter)\b/;
 const sets = /\bnx\b|setnx|\.(eval|evalsha|getset)\(/i;
+const writes = /\.(p?set\w*|hset\w*|incr)\(/i;
 const deletes = /\b(del|unlink|eval\w*|delex|getdel|p?expire)\w*\b/i;
 
 export function entriesOf(holders: readonly LockHolder[]): readonly LockEntry[] {
@@ -47,24 +50,23 @@ function entryOf(holder: LockHolder, take: LockHolder['functions'][number], hold
   const words = wordsOf(take.name);
   const callbacks = flattened(take.parameters).filter(({ role }) => role === 'callback');
   const callback = callbacks.find(({ isOptional }) => !isOptional) ?? callbacks[0];
-  const isAboutLocks =
-    lockWords.test(`${holder.label} ${take.name}`) || sets.test(take.body) || /acquire|lock\w*\(/i.test(take.body);
   const isWork = callback !== undefined && !callback.isOptional && !/^(cb|callback|done|next)$/.test(callback.name);
+  const setsAndDeletes = writes.test(take.body) && /\.(del|unlink|eval)\w*\(/.test(take.body);
+  const isAboutLocks =
+    lockWords.test(`${holder.label} ${take.name}`) ||
+    sets.test(take.body) ||
+    setsAndDeletes ||
+    /acquire|lock\w*\(/i.test(take.body);
   const wrapsWork =
-    callback !== undefined && isAboutLocks && (wrapNames.test(words) || (isWork && /finally/.test(take.body)));
+    callback !== undefined &&
+    isAboutLocks &&
+    (wrapNames.test(words) || (isWork && (setsAndDeletes || /finally/.test(take.body))));
+  const isTaking = /^(with|run|(try )?acquire)\b|\b(and|or) (lock|acquire|set)\b/.test(words);
   const isOther =
-    (otherNames.test(words) || releaseNames.test(words)) && !/^(with|run)\b|\band (lock|acquire)\b/.test(words);
-  const isNamed = takeNames.test(words);
-  const base =
-    isOther || take.isPrivate
-      ? -100
-      : wrapsWork
-        ? 100
-        : isNamed
-          ? 60
-          : sets.test(take.body) || (isAboutLocks && words === 'default')
-            ? 30
-            : -100;
+    !isTaking &&
+    (otherNames.test(words) || releaseNames.test(words) || (partNames.test(words) && !sets.test(take.body)));
+  const mayTake = sets.test(take.body) || (isAboutLocks && (words === 'default' || writes.test(take.body)));
+  const base = isOther || take.isPrivate ? -1 : wrapsWork ? 100 : takeNames.test(words) ? 60 : mayTake ? 30 : -1;
   const isPrivate = /^_/.test(take.name) || /\b(internal|once|raw)\b/.test(words);
   const penalties = [
     take.isExported ? 0 : 45,

@@ -41,7 +41,11 @@ export function fitOf(workshop: Workshop, entry: LockEntry): LockFit {
   }
   // A callback that gets an answer must not be taken for the work.
   const ordered = wrapsWork || !callback ? fits : [...fits.slice(1), ...fits.slice(0, 1)];
-  return ordered.find(isUsable) ?? fits.find(({ doubt }) => doubt) ?? (fits[0] as LockFit);
+  return (
+    ordered.find(isUsable) ??
+    fits.find(({ doubt, run }, at) => doubt || (at === 0 && run.fault)) ??
+    (fits[0] as LockFit)
+  );
 }
 
 const callOf = ({ take, callback }: LockEntry, choices: ArgumentChoices, given: string | undefined): string =>

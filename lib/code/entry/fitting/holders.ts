@@ -54,7 +54,8 @@ export function namesIn(file: WrapperRun): readonly Named[] {
   const own = Object.entries(locals?.members ?? {}).filter(([, { id }]) => id !== undefined);
   const members =
     exports?.kind === 'object' || !isConstructor('', exports) ? Object.entries(exports?.members ?? {}) : [];
-  const isWhole = exports?.kind === 'function' || own.some(([, { id }]) => id === exports?.id);
+  const isWhole =
+    exports?.kind === 'function' || exports?.className !== 'Object' || own.some(([, { id }]) => id === exports?.id);
   const exported = [
     ...(exports && isWhole ? [{ name: 'default', callee: 'module.exports', shape: exports }] : []),
     ...(exports?.kind === 'object' && isWhole ? [] : members).map(([name, shape]) => ({
@@ -64,9 +65,10 @@ export function namesIn(file: WrapperRun): readonly Named[] {
     })),
   ].map(({ name, callee, shape }) => {
     const [local] = own.find(([, { id }]) => id === shape.id) ?? [];
+    const className = shape.className?.replace(/^Object$/, name);
     const written = /^(?:class|(?:async )?function)\s+(?!extends)([\w$]+)/.exec(shape.texts?.[0] ?? '')?.[1];
     return {
-      name: name === 'default' ? (local ?? written ?? name) : name,
+      name: name === 'default' ? (local ?? written ?? className ?? name) : name,
       callee: local ?? callee,
       shape,
       isExported: true,

@@ -1,5 +1,6 @@
 // Finds arguments with which an entry takes its lock: which text is the key, which the owner, and the lease's unit.
 import { realTtl } from '../../search/program.ts';
+import { epoch } from '../../search/runner.ts';
 import {
   type ArgumentChoices,
   firstChoices,
@@ -73,10 +74,17 @@ export function settled(workshop: Workshop, entry: LockEntry, linesOf: TrialLine
     if (withLease.run.leases.length > 0) found = withLease;
   }
   const inMs = call({ ...found.choices, marks: false, uses: usesIn(found, texts) });
-  const errorOf = ({ run }: SettledCall): number => Math.abs(Math.log((run.leases[0] ?? realTtl) / realTtl));
+  const errorOf = ({ run }: SettledCall): number =>
+    Math.abs(Math.log((run.leases[0] ?? deadlineIn(run) ?? realTtl) / realTtl));
   if (errorOf(inMs) < 3) return inMs;
   const inSeconds = call({ ...inMs.choices, unit: 's' });
   return takesLock(inSeconds.run) && errorOf(inSeconds) < errorOf(inMs) ? inSeconds : inMs;
+}
+
+/** A lock without an expiry may store the date at which it ends, in milliseconds or in seconds. */
+function deadlineIn({ taking }: WrapperRun): number | undefined {
+  const dates = taking.join().match(/\b\d{10}(\d{3})?\b/g) ?? [];
+  return dates.map((date) => Number(date.padEnd(13, '0')) - epoch).find((ms) => ms > 0);
 }
 
 /** A text that is part of the lock's key must be the same for all clients. One that is only stored names the owner. */

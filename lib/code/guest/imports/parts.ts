@@ -10,6 +10,7 @@ export type ValueShape = {
   /** Of a function: its text, then those of the classes that it extends. */
   readonly texts?: readonly string[];
   readonly members?: { readonly [name: string]: ValueShape };
+  readonly className?: string;
   /** Of a class: the names of its methods. */
   readonly methods?: readonly string[];
 };

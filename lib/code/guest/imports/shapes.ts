@@ -55,7 +55,7 @@ export function guestShapes({ labels }: StandInState): (value: unknown) => Value
     if (Symbol.asyncDispose && Symbol.asyncDispose in value)
       members.push(['[Symbol.asyncDispose]', { kind: 'function' }]);
     const shape = { id: ids.get(value) ?? 0, members: Object.fromEntries(members) };
-    if (typeof value !== 'function') return { kind: 'object', ...shape };
+    if (typeof value !== 'function') return { kind: 'object', className: String(value.constructor?.name), ...shape };
     const texts = left < 0 ? [] : chainOf(value).map((one) => Function.prototype.toString.call(one));
     return { kind: 'function', ...shape, texts, methods: prototype instanceof Error ? [] : namesOf(prototype) };
   }

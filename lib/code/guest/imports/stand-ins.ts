@@ -35,7 +35,8 @@ export function guestStandIns(parts: ImportParts, state: StandInState, settings:
     if (is('client', label) && !is('client', path)) {
       const member = client()[name];
       if (typeof member === 'function') return commandOf(label, name, member as Callable);
-      if (member !== undefined || settings.definedCommands.includes(name)) return member;
+      const isOwnMethod = typeof member === 'boolean' && settings.objectNames.includes(name);
+      if ((member !== undefined && !isOwnMethod) || settings.definedCommands.includes(name)) return member;
     }
     // A client takes no function for a key.
     if (is('key', path) && !settings.objectNames.includes(name)) return `‹${path}›`;
@@ -72,7 +73,8 @@ export function guestStandIns(parts: ImportParts, state: StandInState, settings:
   function prototypeOf(label: string): object {
     if (/(Error|Exception)$/.test(label)) return Object.create(Error.prototype);
     // A base class often has the client and a logger.
-    const has = (name: unknown): boolean => typeof name === 'string' && (is('client', name) || is('quiet', name));
+    const has = (name: unknown): boolean =>
+      typeof name === 'string' && (is('client', name) || is('quiet', name) || /^(app|ctx|config)$/.test(name));
     return new Proxy({}, { get: (own, name) => (has(name) ? make(String(name)) : Reflect.get(own, name)) });
   }
 

@@ -147,7 +147,7 @@ test.each([
   [lock(), '--within 5 --property one-believer', /--within would change nothing/],
   [lock({ work: 'await work(;' }), '', /lock-\d+\.js:5: SyntaxError/],
   [lock({ before: `${take} await redis.lpush(key, id);` }), '', /lock-\d+\.js:3: .*LPUSH/],
-  [' '.repeat(90_000), '', /longer than 20,000 characters/],
+  [' '.repeat(90_000), '', /longer than 64,000 characters/],
 ])('a mistake is explained: %#', async (source, flags, words) => {
   const error = await check(source, flags).catch((thrown) => thrown);
   expect(error).toBeInstanceOf(Mistake);
