@@ -1,20 +1,20 @@
 // The rows of a table: what is committed, what a session has written and not committed, and who locks each.
 import type { ReactNode } from 'react';
 import { ink } from '#components/story/shapes.tsx';
-import type { SqlRow, SqlTable, SqlValue } from '#lib/code/sql/record.ts';
+import type { RecordedRow, RecordedValue, SqlTable } from '#lib/code/sql/record.ts';
 import { hueOf } from './session-sign.tsx';
 
-const textOf = (value: SqlValue | undefined): string => String(value ?? 'NULL');
-const keyOf = ({ committed, pending }: SqlRow): string => textOf((committed ?? pending?.values ?? [])[0]);
+const textOf = (value: RecordedValue | undefined): string => String(value ?? 'NULL');
+const keyOf = ({ committed, pending }: RecordedRow): string => textOf((committed ?? pending?.values ?? [])[0]);
 
-function noteOf({ pending, lockedBy }: SqlRow): string {
+function noteOf({ pending, lockedBy }: RecordedRow): string {
   if (pending) return `${pending.by}, not committed`;
   return lockedBy.length > 0 ? `locked by ${lockedBy.join(', ')}` : '';
 }
 
 /** `before` is the same table one step earlier. What that step has committed is marked. */
 export function RowTable({ table, before }: { table: SqlTable; before: SqlTable | undefined }): ReactNode {
-  function cell(row: SqlRow, column: number): ReactNode {
+  function cell(row: RecordedRow, column: number): ReactNode {
     const { committed, pending } = row;
     const was = before?.rows.find((one) => keyOf(one) === keyOf(row))?.committed?.[column];
     return (
