@@ -31,7 +31,8 @@ export function transpiled(text: string, movesFields = false): string {
   }
 }
 
-/** Is there a variable, an object or a list outside all functions? Then one call may leave something for the next. */
+/** Is there a global, or a variable, object or list outside all functions? Then a call may leave something behind. */
 export function keepsState(source: string): boolean {
+  if (/\bglobal(This)?\b(?!\.(crypto|set[TI]|clear[TI]|performance))(\.\w|\[|\s+as\b)/.test(source)) return true;
   return /^(export\s+)?((let|var)\s|const\s[^=]+=\s*(new\s+(?!Redis)|[{[]))|\bstatic\s+#?\w+\s*[=:]/m.test(source);
 }

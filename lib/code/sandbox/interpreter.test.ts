@@ -2,6 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { CodeError, lineOf } from '#lib/lock/index.ts';
 import { nodeInterpreter } from '../interpreter.fixture.ts';
+import { keepsState } from './compile.ts';
 import { openSandbox } from './interpreter.ts';
 
 const interpreter = await nodeInterpreter();
@@ -17,9 +18,8 @@ function play(source, answers = [], who = 'A') {
       who,
       turns.map((answer) => ({ answer, clock: { wall: 5000, monotonic: 7 } })),
     );
-  } catch (error) {
+  } finally {
     sandbox.close();
-    throw error;
   }
 }
 const sent = (source, answers, who) =>
@@ -85,7 +85,7 @@ test.each([
   ['require("node:fs");', /^3: “node:fs” cannot be imported/],
   ['Object.prototype.toJSON = () => 1;', /^3: TypeError/],
   ['await redis.setNX(key, id);', /^3: The client has no “setNX”/],
-  [`/* ${'x'.repeat(20_000)} */`, /^null: The code is longer than 20,000 characters/],
+  [`/* ${'x'.repeat(64_000)} */`, /^null: The code is longer than 64,000 characters/],
 ])('bad code gets one line with its place: %#', (body, line) => {
   expect(faultOf(lock(body))).toMatch(line);
 });
@@ -95,7 +95,7 @@ test('an error of Redis names the line of its command, and an error of the code�
   expect(faultOf(lock('await redis.set(key, id, { NX: true });'), [{ error: 'ERR syntax error' }])).toMatch(
     /^3: ioredis takes options as arguments/,
   );
-  expect(play(lock('throw new Error("busy");')).actions).toEqual([{ do: 'return', value: null, line: 3 }]);
+  expect(play(lock('throw new Error("busy");')).actions).toEqual([{ do: 'return', by: 'A', value: null, line: 3 }]);
 });
 
 test('code with any piece cut out runs or gets one line', () => {
@@ -109,4 +109,9 @@ test('code with any piece cut out runs or gets one line', () => {
     fc.property(cut, (text) => void expect(faultOf(text, ['OK']) ?? 'runs').toMatch(/^.{4,240}$/)),
     { seed: 1, numRuns: 100 },
   );
+});
+
+test('code that uses a global may keep something from one call to the next', () => {
+  const bodies = ['globalThis.tries ??= 0;', 'const all = global as Shared;', 'globalThis.crypto.randomUUID();'];
+  expect(bodies.map((body) => keepsState(lock(body)))).toEqual([true, true, false]);
 });

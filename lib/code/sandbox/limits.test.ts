@@ -1,4 +1,5 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
+import { attack } from '../attack/attack.ts';
 import { inSandbox } from '../guest/node/run.fixture.ts';
 import { nodeInterpreter, outcomeOf } from '../interpreter.fixture.ts';
 import { getThenDelete } from '../locks.fixture.ts';
@@ -57,6 +58,18 @@ describe('time', () => {
     onTestFinished(() => clock.mockRestore());
     expect(rejection('for (let i = 0; i < 50_000; i += 1);').words).toMatch(ENDLESS);
   });
+});
+
+test.each([
+  ['for (;;);', ENDLESS],
+  ['const all = []; await null; for (;;) all.push(new Uint8Array(1e6));', TOO_LARGE],
+])('an imported file has the same limits: %s', (body, words) => {
+  const source = `import { prepare } from './prepare.js';\n${lock('await prepare();')}`;
+  const imported = { 'prepare.js': `export async function prepare() { ${body} }` };
+  const steps = attack(interpreter, { source, imported });
+  let step = steps.next();
+  while (!step.done) step = steps.next();
+  expect(step.value).toMatchObject({ kind: 'rejected', words: expect.stringMatching(words) });
 });
 
 describe('memory', () => {

@@ -1,5 +1,6 @@
 // How a command of the code travels. One process may serve several clients, which share its variables and its
 // connection. Then each message says `by` whom it is meant, and the servers act as if that client had sent it.
+import { withShortIds } from '../servers/redis/short-ids.ts';
 import type { Actor, Command, Json, NodeId } from '../types/index.ts';
 import type { CodeRequest } from './history.ts';
 
@@ -37,7 +38,7 @@ const MAX_NAME = 80;
 export function nameOf({ calls, isTransaction }: CodeRequest): string {
   const names = calls.map(([name = '', ...rest]) => {
     if (name === 'SCRIPT') return `${name} ${rest[0]} …`;
-    return [name, ...(name.startsWith('EVAL') ? ['…', ...rest.slice(2)] : rest)].join(' ');
+    return withShortIds([name, ...(name.startsWith('EVAL') ? ['…', ...rest.slice(2)] : rest)].join(' '));
   });
   const name = (isTransaction ? ['MULTI', ...names, 'EXEC'] : names).join(', ').replace(/\p{Cc}/gu, ' ');
   return name.length > MAX_NAME ? `${name.slice(0, MAX_NAME)}…` : name;

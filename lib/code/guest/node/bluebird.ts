@@ -21,8 +21,8 @@ export function guestBluebird({ members: timers, nextTick }: GuestTimers, { prom
     static readonly TimeoutError = TimeoutError;
     static readonly Promise = Bluebird;
     // Unlike those of a native promise, these two are often passed on without their class.
-    static override resolve = of as () => Promise<never>;
-    static override reject = (error?: unknown) => of(Promise.reject(error)) as Promise<never>;
+    static override resolve = (value?: unknown) => of(value) as Promise<unknown> as Promise<never>;
+    static override reject = (error?: unknown) => of(Promise.reject(error)) as Promise<unknown> as Promise<never>;
     static config(): void {}
     static try(run: Callable): Bluebird {
       return new Bluebird((resolve) => resolve(run()));

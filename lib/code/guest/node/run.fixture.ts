@@ -20,7 +20,7 @@ export async function inNode(body: string): Promise<unknown[]> {
 
 function finish(code: Code, who: string): unknown[] {
   const clockAt = (ms: number): CodeTurn['clock'] => ({ wall: 1e12 + ms, monotonic: ms });
-  const turns: CodeTurn[] = [{ answer: { call: 'A' }, clock: clockAt(0) }];
+  const turns: CodeTurn[] = [{ answer: { call: who }, clock: clockAt(0) }];
   const due = new Map<number, number>();
   for (let now = 0; turns.length < 100; ) {
     for (const action of code.play(who, turns).actions) {

@@ -158,3 +158,12 @@ test('a missing file and a folder are named', async () => {
   await expect(printed(['check', '--program', 'missing.js'])).rejects.toThrow('there is no file missing.js');
   await expect(printed(['check', '--program', folder])).rejects.toThrow('is not a file');
 });
+
+test('memory that grows after an await gets its message, and the next check works', async () => {
+  const growing = `export async function withLock({ redis, key }) {
+    await redis.get(key);
+    const all = []; for (;;) all.push(new Uint8Array(1e6));
+  }`;
+  await expect(check(growing, release)).rejects.toThrow(/The code needs more than 32 MB/);
+  expect(await json(getThenDelete, `${release} --clients 2`)).toMatchObject({ kind: 'violated' });
+});
