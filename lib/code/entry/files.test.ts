@@ -15,10 +15,12 @@ const wordsOf = (source: string): string =>
 describe('a file runs as it is', () => {
   test.each([
     ['a snippet without imports and exports', withLock.replace('try {', "logger.info('in'); try {")],
-    ['a byte-order mark and CRLF', `\uFEFF${client}\r\nexport ${withLock}\r\n`],
+    [
+      'a byte-order mark, CRLF and import.meta',
+      `\uFEFF${client}\r\nenum U { A }\r\nconst u = import.meta.url; export ${withLock}\r\n`,
+    ],
     ['a demo at its end', `${client} ${withLock} async function main() { await withLock('lock', go); } main();`],
     ['a demo outside all functions', `${client} ${withLock} const done = await withLock('lock', go); print(done);`],
-    ['import.meta', `${client} enum Unit { Ms } const here = import.meta.url; export ${withLock}`],
     [
       'await outside all functions',
       `const { Redis } = await import('ioredis'); const redis = new Redis(); await redis.ping(); export ${withLock}`,
@@ -31,6 +33,7 @@ describe('a file runs as it is', () => {
         @Trace() async withLock(@Named('k') key: string, fn: () => void) { const redis = this.store; ${around} }
       }`,
     ],
+    ['a client on global', `export ${withLock.replace(fresh, `${fresh} const redis = global.redis;`)}`],
     [
       'a field that reads a parameter of the constructor',
       `export class LockService {
@@ -99,8 +102,7 @@ describe('imported files', () => {
   });
 
   test('give an injected service its own code', () => {
-    const store = `${client} export class Store {
-      timer = setInterval(() => {}, 10);
+    const store = `${client} const timer = setInterval(() => {}, 10); export class Store {
       setNx(key, value, seconds) { return redis.set(key, value, 'EX', seconds, 'NX'); }
       del(key) { return redis.del(key); } }`;
     const service = `import { Store } from './store'; export class Locks { constructor(private cache: Store) {}
@@ -124,20 +126,22 @@ describe('a stand-in', () => {
     `import { redis, log, config, PREFIX, TTL, flags, ids, BusyError, cache, sleep, Base } from '@/app';
     export ${withLock.replace(from, to)}`;
 
-  test.each([
-    ['in the key', fresh, `${fresh} key = \`\${PREFIX}:\${key}\`;`],
-    ['as the key', fresh, `${fresh} key = config.keys.job;`],
-    ['that makes the key', fresh, `${fresh} key = ids.lockKey(key); await redis.get(key);`],
-    ['in a log', fresh, `${fresh} if (log) log.child({ key }).info(\`took \${config.name}\`);`],
-    ['with a default', '9000', "config.get('lock.ttl', 9000)"],
-    ['left of a default', '9000', 'Number(config.ttl) || (config.lease ?? 9000)'],
-    ['for an id', 'crypto.randomUUID()', 'ids.generateId()'],
-    ['for a sleep', fresh, `${fresh} await sleep(5);`],
-    ['for an error', "new Error('busy')", 'new (class extends BusyError {})()'],
-    ['in a branch that changes nothing', fresh, `${fresh} if (flags.verbose) console.log(key);`],
-    ['for a getter of the client', fresh, `${fresh} const redis = await cache.getClient(); if (!redis) return fn();`],
-  ])('is harmless %s', (_, from, to) => {
-    expect(behaviourOf(using(from, to))).toMatchObject({ isRight: true, lease: 9000, standIns: ['@/app'] });
+  test('is harmless in a key, a log and an error, and for defaults, ids, sleeps and the client', () => {
+    const source = using(
+      fresh,
+      `
+      const token = ids.generateId();
+      const redis = await cache.getClient();
+      if (!redis) return fn();
+      await redis.mget(config.keys.job, ids.lockKey(key));
+      key = PREFIX + key;
+      if (log) log.child({ key }).info('took ' + config.name);
+      if (flags.verbose) console.log(key);
+      await sleep(5);`,
+    )
+      .replace('9000', "config.get('lock.ttl', 3000) + (Number(config.ttl) || 3000) + (config.lease ?? 3000)")
+      .replace("new Error('busy')", 'new (class extends BusyError {})()');
+    expect(behaviourOf(source)).toMatchObject({ isRight: true, lease: 9000, standIns: ['@/app'] });
   });
 
   test.each([

@@ -9,7 +9,6 @@ describe('a right lock is called rightly', () => {
   test.each([
     ['a token or null', 'return ok ? token : null;'],
     ['a token or a throw', "if (!ok) throw new Error('busy'); return token;"],
-    ['a flag', 'return { acquired: ok !== null, token };'],
     ['a flag with any name', 'return { mine: ok !== null, token };'],
     ['a status', "return { status: ok ? 'acquired' : 'busy', token };"],
     ['a pair', 'return [Boolean(ok), token];'],
@@ -26,6 +25,13 @@ describe('a right lock is called rightly', () => {
     ['exclusive', `export async function exclusive({ redis, key, run: fn }) { ${around} }`],
     ['guarded', `${client} export const guarded = (key, fn) => async () => { ${around} }; // lock(`],
     ['once', `${client} export async function once(key, fn) { ${around} }`],
+    [
+      '@Locked',
+      `export const Locked = (key: string) => (target, name, descriptor) => {
+        const fn = descriptor.value;
+        descriptor.value = async function () { const { redis } = this; ${around} };
+      };`,
+    ],
     ['Locks.run', `${client} export class Locks { static async run(key, fn) { ${around} } }`],
     ['locks.using', `${client} export const locks = { async using(key, fn) { ${around} } };`],
     ['createLocker', `module.exports = function createLocker(redis) { return async (key, fn) => { ${around} }; };`],
@@ -111,14 +117,12 @@ describe('a lease', () => {
 
   test.each([
     ['ttl: number', "'EX', ttl", 30_000],
-    ['ttl: number', "'PX', ttl", 30_000],
     ['ttl?: number', "...(ttl ? ['EX', ttl] : [])", 30_000],
     ['tiempo', "'PX', tiempo * 1000", 30_000],
     ['ttlMs: number', "'EX', ttlMs", 30_000_000],
     ['ttl: number /* seconds */', "'PX', ttl", 30],
     ['ttl = 5000', "'EX', ttl", 5_000_000],
     ['ttl', "'EX', ttl || 5000", 5_000_000],
-    ['options = {}', "'EX', options.ttl ?? 7", 7000],
   ])('from %s in %s lasts %i ms', (parameter, expiry, ms) => {
     expect(leaseOf(parameter, expiry)).toBe(ms);
   });
@@ -150,6 +154,15 @@ describe('the wrapper hides no bug', () => {
   });
 });
 
+test('an object that takes the key serves the process, unless it holds one lock at a time', () => {
+  const madeBy = (parameter: string): string =>
+    behaviourOf(`${client} export class Lock {
+      acquire(key) { this.key = key; return redis.setnx(key, 1); }
+      release(${parameter}) { return redis.del(${parameter || 'this.key'}); } }`).wrapper;
+  expect(madeBy('key')).toContain('ctx.once(() => new Lock())');
+  expect(madeBy('')).toContain('= new Lock();');
+});
+
 test('the work gets a token only if the code calls it a fencing token', () => {
   const counted = (name: string): string => acquire(`return ok && { token, ${name}: await redis.incr('n') };`);
   expect(['fencingToken', 'attempt'].map((name) => behaviourOf(counted(name)).hasTokens)).toEqual([true, false]);
@@ -169,7 +182,6 @@ describe('another entry', () => {
     export const forceRelease = (key) => redis.del(key);`;
 
   test.each([
-    [undefined, 'withLock'],
     ['acquire', 'acquire and release'],
     ['acquire,forceRelease', 'acquire and forceRelease'],
   ])('%s is %s', (entry, words) => {

@@ -9,7 +9,8 @@ import type { CodeModule } from './module.ts';
 import { type LockProject, resolved } from './project.ts';
 import { nodesIn, textOf } from './syntax.ts';
 
-const commandCall = /\b([\w$]+)(?:\(\))?[)!?]*\.(?:setnx|eval|evalsha|defineCommand|set(?=\([^;]*\bnx\b))\(/gi;
+const commandCall =
+  /\b(?!multi|pipeline|batch)([\w$]+)(?:\(\))?[)!?]*\.(?:setnx|eval|evalsha|defineCommand|set(?=\([^;]*\bnx\b))\(/gi;
 const objectUse = /\b(\w+)(?:\?\.|[.([])/g;
 const definition = /\bdefineCommand\(\s*['"`](\w+)/g;
 

@@ -43,7 +43,11 @@ export function moduleOf(path: string, source: string): CodeModule {
   const file = parsed(text);
   const code = withoutComments(file);
   const demos = demosOf(file);
-  const edits = [...nodesIn(file.top, /^Decorator$/).map((node) => blanked(file, node)), ...metaEdits(file)];
+  const edits = [
+    ...nodesIn(file.top, /^Decorator$/).map((node) => blanked(file, node)),
+    ...metaEdits(file),
+    ...globalEdits(code),
+  ];
   const dropped = demos.map((node) => ({ ...blanked(file, node), text: blanked(file, node).text.replace(' ', ';') }));
   const readsThis = nodesIn(file.top, /^PropertyDeclaration$/).some(
     (field) => nodesIn(field, /^this$/, functionNodes).length > 0,
@@ -96,6 +100,12 @@ const importedNames = (code: string): readonly string[] =>
 
 const metaEdits = (file: ParsedText): readonly TextEdit[] =>
   nodesIn(file.top, /^ImportMeta$/).map(({ from, to }) => ({ from, to, text: "({ url: 'file:///app', env: {} })" }));
+
+/** A client that the application has put on `global` is an import like any other. */
+const globalEdits = (code: string): readonly TextEdit[] =>
+  [...code.matchAll(/\bglobal(?:This)?\.(\w*redis\w*)/gi)]
+    .filter(([, name]) => !new RegExp(`\\.${name}\\s*(\\?\\?|\\|\\|)?=[^=]`).test(code))
+    .map(({ 0: name, index }) => ({ from: index, to: index + name.length, text: `require('${name}')` }));
 
 function dataModuleOf(path: string, text: string): CodeModule {
   const value = path.endsWith('.json') ? `JSON.parse(${JSON.stringify(text)})` : JSON.stringify(text);

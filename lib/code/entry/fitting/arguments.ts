@@ -109,7 +109,7 @@ export function argumentFor(
             ? '0'
             : "'localhost'";
     default:
-      return '() => {}';
+      return /^(cb|callback|done|fn)$/.test(name) ? '() => {}' : `ctx.standIn('${name}')`;
   }
 }
 

@@ -3,7 +3,7 @@ import { wordsOf } from '../files/syntax.ts';
 import { flattened } from './arguments.ts';
 import { type LockHolder, lockWords } from './holders.ts';
 import type { LockFunction } from './preparations.ts';
-import type { LockParameter } from './roles.ts';
+import { type LockParameter, taskNames, workNames } from './roles.ts';
 
 export type LockEntry = {
   /** Such as `JobMutex.acquire`. */
@@ -25,7 +25,7 @@ const takeNames = /\b(acquire|aquire|accquire|lock|obtain|take|claim|enter|grab|
 const wrapNames =
   /\b(with|using|run|execute|exec|exclusive|exclusively|synchroni[sz]ed?|guard|guarded|protect|critical|under|wrap|do|locked)\b/;
 const otherNames =
-  /^(is|has|check|on)\b|\b(extend|renew|refresh|heartbeat|info|status|stats|cleanup|force|error|middleware|decorator)\b/;
+  /^(is|has|check|on)\b|\b(extend|renew|refresh|heartbeat|info|status|stats|cleanup|force|error|middleware)\b/;
 /** Such as `lockKey`, which mostly makes a key. */
 const partNames = /\b(ttl|key|name|owner|holder|options|script|cache|cached)\b/;
 /** Several clients may hold these at once. */
@@ -33,6 +33,9 @@ export const sharedNames = /\b(read|reader|shared|semaphore|permit|rate|limiter)
 const sets = /\bnx\b|setnx|\.(eval|evalsha|getset)\(/i;
 const writes = /\.(p?set\w*|hset\w*|incr)\(/i;
 const deletes = /\b(del|unlink|eval\w*|delex|getdel|p?expire)\w*\b/i;
+
+/** It returns a decorator, which puts a method under the lock. */
+export const isDecorator = ({ body }: LockFunction): boolean => /\b(desc|prop)\w*\.value\s*=[^=]/i.test(body);
 
 export function entriesOf(holders: readonly LockHolder[]): readonly LockEntry[] {
   const all = holders.flatMap((holder) => holder.functions.map((take) => entryOf(holder, take, holders)));
@@ -49,7 +52,14 @@ export function entriesOf(holders: readonly LockHolder[]): readonly LockEntry[] 
 function entryOf(holder: LockHolder, take: LockHolder['functions'][number], holders: readonly LockHolder[]): LockEntry {
   const words = wordsOf(take.name);
   const callbacks = flattened(take.parameters).filter(({ role }) => role === 'callback');
-  const callback = callbacks.find(({ isOptional }) => !isOptional) ?? callbacks[0];
+  const doubtOf = ({ name, isOptional }: LockParameter): number =>
+    Number(isOptional) +
+    (workNames.test(wordsOf(name)) || taskNames.test(name) ? 0 : 0.5) +
+    (/key|name/i.test(name) ? 2 : 0);
+  const [callback] = callbacks.toSorted((a, b) => doubtOf(a) - doubtOf(b));
+  const isFactory = holders.some(({ preparations }) =>
+    preparations.some((one) => one.variable && one.callee === take.callee),
+  );
   const isWork = callback !== undefined && !callback.isOptional && !/^(cb|callback|done|next)$/.test(callback.name);
   const setsAndDeletes = writes.test(take.body) && /\.(del|unlink|eval)\w*\(/.test(take.body);
   const isAboutLocks =
@@ -66,7 +76,16 @@ function entryOf(holder: LockHolder, take: LockHolder['functions'][number], hold
     !isTaking &&
     (otherNames.test(words) || releaseNames.test(words) || (partNames.test(words) && !sets.test(take.body)));
   const mayTake = sets.test(take.body) || (isAboutLocks && (words === 'default' || writes.test(take.body)));
-  const base = isOther || take.isPrivate ? -1 : wrapsWork ? 100 : takeNames.test(words) ? 60 : mayTake ? 30 : -1;
+  const base =
+    isOther || isFactory || take.isPrivate
+      ? -1
+      : wrapsWork
+        ? 100
+        : takeNames.test(words) || (isAboutLocks && isDecorator(take))
+          ? 60
+          : mayTake
+            ? 30
+            : -1;
   const isPrivate = /^_/.test(take.name) || /\b(internal|once|raw)\b/.test(words);
   const penalties = [
     take.isExported ? 0 : 45,

@@ -4,7 +4,7 @@ import type { CodeFault } from '../../question.ts';
 import { wordsOf } from '../files/syntax.ts';
 import { type AcquireAnswers, failureTest, fenceIn } from './answer.ts';
 import { type ArgumentChoices, argumentsFor } from './arguments.ts';
-import { type LockEntry, sharedNames } from './entries.ts';
+import { isDecorator, type LockEntry, sharedNames } from './entries.ts';
 import { releaseCallsOf } from './release.ts';
 import { preparedLines, settled, takesLock } from './settle.ts';
 import { functionOf, runOf, type Workshop, type WrapperRun } from './workshop.ts';
@@ -25,6 +25,7 @@ const deletes = /\b(del|unlink|delex|getdel|delete|release|unlock)\w*['"`]?\s*[(
 /** The first that is usable and releases; or else the first that is usable; or else the first. */
 export function fitOf(workshop: Workshop, entry: LockEntry): LockFit {
   const { callback, wrapsWork } = entry;
+  if (isDecorator(entry.take)) return checked(entry, decorating(workshop, entry));
   const forms: (() => LockFit)[] = [];
   if (callback) forms.push(() => aroundWork(workshop, entry, false));
   if (callback && wrapsWork && /=>|function/.test(entry.take.body.slice(20)))
@@ -86,6 +87,17 @@ function aroundWork(workshop: Workshop, entry: LockEntry, isLater: boolean): Loc
   const isAnswer =
     !run.releases && !entry.wrapsWork && (entry.releases.length > 0 || answers.free.kind !== 'undefined');
   return (differs && !failure) || isAnswer ? doubted(entry, fit, 'it is not clear what its callback is for') : fit;
+}
+
+function decorating(workshop: Workshop, entry: LockEntry): LockFit {
+  const linesOf = (choices: ArgumentChoices): readonly string[] => [
+    'const method = { value: () => work() };',
+    `const decorated = ${callOf(entry, choices, undefined)}({}, 'run', method) ?? method;`,
+    "await decorated.value.call(ctx.standIn('this'));",
+  ];
+  const { choices, run } = settled(workshop, entry, linesOf);
+  const wrapper = functionOf([...preparedLines(entry, choices), ...linesOf(choices)]);
+  return { wrapper, words: `@${entry.name}`, run, hasRelease: deletes.test(entry.take.body) };
 }
 
 /** How the result of an acquire arrives: returned, after an error in a callback, or as all that a callback gets. */

@@ -19,6 +19,7 @@ export type LockHolder = {
   readonly label: string;
   /** The text that names it, if it is an object. */
   readonly path: string;
+  readonly isService?: boolean;
   readonly preparations: readonly Preparation[];
   readonly functions: readonly (LockFunction & { readonly isExported: boolean })[];
 };
@@ -121,7 +122,7 @@ function add(search: Search, holder: Omit<LockHolder, 'functions'>, named: reado
         : [];
     add(
       search,
-      { label, path: variable, preparations },
+      { label, path: variable, preparations, isService: /Service$/.test(label) },
       [...itself, ...membersOf(variable, shape, maker.isExported)],
       depth + 1 + Number(depth === 0),
     );

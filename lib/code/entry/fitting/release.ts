@@ -40,7 +40,13 @@ export function releaseCallsOf(
     let sets: readonly ReadonlyMap<LockParameter, string | undefined>[] = [new Map()];
     let isComplete = true;
     for (const parameter of open) {
-      const texts = textsFor(parameter, entry, choices, result, open.length === 1);
+      const texts = textsFor(
+        parameter,
+        entry,
+        choices,
+        result,
+        release.parameters.filter((one) => open.includes(one)).length === 1,
+      );
       isComplete &&= texts.length > 0 || parameter.isOptional;
       sets = sets.flatMap((set) =>
         (texts.length > 0 ? texts : [undefined]).map((text) => new Map(set).set(parameter, text)),

@@ -23,8 +23,9 @@ export type ParameterRole =
 
 export type LockParameter = Parameter & { readonly role: ParameterRole; readonly members: readonly LockParameter[] };
 
-const workNames = /\b(fn|cb|callback|func|fun|function|handler|routine|done|next|f|closure|executor|section|body)$/;
-const taskNames = /^(task|job|work|action|operation|op|run|block|process|execute|exec)$/;
+export const workNames =
+  /\b(fn|cb|callback|func|fun|function|handler|routine|done|next|f|closure|executor|section|body)$/;
+export const taskNames = /^(task|job|work|action|operation|op|run|block|process|execute|exec)$/;
 const textMethods =
   /^(length|toString|trim|replace\w*|startsWith|endsWith|includes|to\w+Case|split|slice|concat|sub\w+|map|sort|join|forEach)$/;
 const escaped = (name: string): string => name.replace(/\$/g, '\\$');

@@ -24,14 +24,19 @@ export const takesLock = ({ works, lockKey }: WrapperRun): boolean => works && l
 const textsIn = (parameters: readonly LockParameter[]): readonly LockParameter[] =>
   flattened(parameters).filter(({ role }) => role === 'text');
 
-export function preparedLines({ holder, take }: LockEntry, choices: ArgumentChoices): readonly string[] {
+export function preparedLines(
+  { holder, take, callback, releases }: LockEntry,
+  choices: ArgumentChoices,
+): readonly string[] {
   const takesKey = textsIn(take.parameters).some(
     (one) =>
       purposeOf(one, choices) === 'key' &&
       (!one.isOptional ||
         !holder.preparations.some(({ parameters }) => textsIn(parameters).some((text) => !text.isOptional))),
   );
-  return linesFor(holder.preparations, choices, takesKey);
+  // If its release takes nothing, an object holds one lock at a time. But a framework makes only one of a service.
+  const holdsOne = !callback && !holder.isService && releases[0]?.parameters.every(({ role }) => role === 'callback');
+  return linesFor(holder.preparations, choices, takesKey && !holdsOne);
 }
 
 /** If no arguments work, it is the first run, which tells why. */

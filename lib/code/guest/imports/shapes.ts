@@ -40,7 +40,8 @@ export function guestShapes({ labels }: StandInState): (value: unknown) => Value
       return { kind: 'plain', value: String(value).slice(0, 200) };
     if (labels.has(value)) return { kind: 'stand-in' };
     const { hincrby, hIncrBy, isOpen, prototype } = value as Members;
-    if (typeof (hincrby ?? hIncrBy) === 'function') return { kind: 'client', value: isOpen !== false };
+    const command = hincrby ?? hIncrBy;
+    if (typeof command === 'function' && !labels.has(command)) return { kind: 'client', value: isOpen !== false };
     if (value instanceof Error) return { kind: 'error', value: `${value.name}: ${value.message}`.slice(0, 200) };
     if (!ids.has(value)) ids.set(value, ids.size);
     const isCollection = value instanceof Map || value instanceof Set || value instanceof Promise;
