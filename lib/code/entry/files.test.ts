@@ -44,7 +44,7 @@ describe('a file runs as it is', () => {
     ],
     [
       '60 kB',
-      `${client} export ${withLock}\n${'export const f = (a: number) => a || 1;\n'.repeat(1500).replace(/ f /g, (_, at) => ` f${at} `)}`
+      `${client} export ${withLock}\n${`export const f = (a: number) => a || '${'x'.repeat(200)}';\n`.repeat(300).replace(/ f /g, (_, at) => ` f${at} `)}`
         .slice(0, 60_000)
         .replace(/\n.*$/, ''),
     ],

@@ -38,7 +38,7 @@ export function lockFilesOf(file: string): LockFiles {
   return { source, imported };
 }
 
-/** The nearest folder with `.git` or `package.json`, or else the one above. But none that holds all of a user's files. */
+/** The nearest folder with `.git` or `package.json`, or else the one above. Never a user's whole home. */
 function rootOf(folder: string): string {
   const isTooWide = (one: string): boolean => one === tmpdir() || isInside(one, homedir());
   const above: string[] = [];
