@@ -13,10 +13,10 @@ import { CodeError, codeError } from '#lib/lock/index.ts';
 import { Mistake } from '../mistake.ts';
 import type { Flags, Print } from './flags.ts';
 import { nodeInterpreter } from './interpreter.ts';
-import { lockFilesOf } from './program-files.ts';
 import { isSurvey, planOf, questionsOf, refuseForProgram } from './program-flags.ts';
 import { answerLines, programReportOf } from './program-report.ts';
 import type { Teller } from './progress.ts';
+import { lockFilesOf } from './reading/program-files.ts';
 
 const strictCodes: Record<LockVerdict['kind'], number> = { 'no-bug': 0, bug: 1, undecided: 3 };
 

@@ -7,8 +7,8 @@ import { pathsFor, relativeImportsOf } from '#lib/code/entry/files/imports.ts';
 import { type LockFiles, maxSourceLength, maxTotalLength } from '#lib/code/question.ts';
 import { count } from '#lib/lock/index.ts';
 import { decoded, encodingOf } from '#lib/node/reading/encoding.ts';
-import { Mistake } from '../mistake.ts';
-import { typedPath } from '../typed-path.ts';
+import { Mistake } from '../../mistake.ts';
+import { typedPath } from '../../typed-path.ts';
 
 export const maxImportedFiles = 30;
 export const maxImportDepth = 4;
