@@ -39,7 +39,7 @@ export function FindingsScreen({ outcome, isSearching, onRun, onEntry }: Props):
             {limitWords.note} <LessonLink lesson={limitWords.lesson} about="fencing tokens" />
           </p>
           {byGuarantee(limits).map(([guarantee, own]) => (
-            <p key={guarantee} className="flex items-center justify-between gap-x-4 text-sm">
+            <p key={guarantee} className="mt-1.5 flex items-center justify-between gap-x-4 text-sm">
               {goalLines(own, 'broken')}
               <Button variant="plain" size="small" className="shrink-0 px-0!" onClick={() => own[0] && onRun(own[0])}>
                 See a run<span className="sr-only">: {guaranteeWords[guarantee].broken}</span>

@@ -64,13 +64,11 @@ test('a file is checked as it is: the bug comes first, with its run, its repair 
   await expect(button(page, 'See the findings')).toBeHidden();
 });
 
-test('verdicts show during the search, a stopped one has no verdict, and another entry can be chosen', async ({
-  page,
-}) => {
+test('verdicts show during the search, and a stopped one has no verdict', async ({ page }) => {
   await page.goto(own);
   // A lock that renews itself takes a while to search.
   const slow = exercises.find(({ id }) => id === 'from-scratch')!.repairs.find(({ isRight }) => isRight)!.source;
-  await write(page, `${mutex}\n${slow}`);
+  await write(page, slow);
   await button(page, 'Attack').click();
   await expect(page.getByRole('region', { name: 'What held' })).toContainText('One client works at a time');
   await expect(heading(page)).toHaveText('Searching…');
@@ -78,8 +76,15 @@ test('verdicts show during the search, a stopped one has no verdict, and another
   await button(page, 'Stop').click();
   await ended;
   await expect(heading(page)).toHaveText('No verdict: the search has not ended');
+});
+
+test('another entry point can be chosen', async ({ page }) => {
+  await page.goto(own);
+  await write(page, `${mutex}\n${mutex.replace(/^import.*/, '').replace('Mutex', 'OtherMutex')}`);
+  await button(page, 'Attack').click();
+  await expect(heading(page)).toHaveText(/^1 bug, line 9: /, { timeout: 20_000 });
   await page.getByLabel('Entry point').selectOption({ index: 1 });
-  await expect(heading(page)).toHaveText(/^1 bug, line 9: /, { timeout: 40_000 });
+  await expect(heading(page)).toHaveText(/^1 bug, line 20: /, { timeout: 20_000 });
 });
 
 test('code without an entry point gets a wrapper, which a button adds to the draft', async ({ page }) => {

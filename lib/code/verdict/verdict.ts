@@ -100,7 +100,7 @@ export const obstaclesOf = (rejected: Rejected): readonly CodeFault[] => rejecte
 
 export function readingLines({ entry, client, standIns }: LockReading): readonly string[] {
   return [
-    `Called \`${entry}\`, with ${client} as the client.`,
+    `Called ${entry}, with ${client} as the client.`,
     ...(standIns.length > 0 ? [`These imports got a stand-in that does nothing: ${standIns.join(', ')}.`] : []),
   ];
 }

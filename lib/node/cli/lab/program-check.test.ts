@@ -70,7 +70,7 @@ test('without --property, the answer comes first: the bug, its run and its repai
   expect(all).toContain('stderr: Holds so far, with a pause: a waiting client gets the lock\n');
   expect([code, lines[0]]).toEqual([0, '1 bug, line 8: A deletes B’s lock']);
   expect(lines.join('\n')).toMatch(
-    /line 8 +A runs DEL.+Repair: .+Lua.+\/lessons\/redis#release-and-extend.+What no lease can prevent.+Called `withLock`.+Not searched/s,
+    /line 8 +A runs DEL.+Repair: .+Lua.+\/lessons\/redis#release-and-extend.+What no lease can prevent.+Called withLock.+Not searched/s,
   );
 });
 
