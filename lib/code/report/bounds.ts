@@ -1,5 +1,5 @@
 // What a "holds" rests on, in sentences.
-import { count, type FaultRule, listed, type Ms } from '#lib/lock/index.ts';
+import { count, type FaultRule, listed, type Ms, USUAL } from '#lib/lock/index.ts';
 import { shortDuration } from '#lib/units.ts';
 import type { SearchAnswer } from '../search/examine.ts';
 import type { CodeProgram } from '../search/program.ts';
@@ -42,12 +42,12 @@ export function boundsOf(program: CodeProgram, all: readonly SearchAnswer[]): re
       ({ faults, hold }) =>
         listed(faults.map(({ kind }) => `a ${faultNames[kind] ?? kind}`)) || (hold ? 'long work' : 'no fault'),
     );
-    return troubles.length > 0 ? `all runs of ${name} with ${listed([...new Set(troubles)], 'or')}` : [];
+    return troubles.length > 0 ? `${name} with ${listed([...new Set(troubles)], 'or')}` : [];
   });
-  const ttl = shortDuration(program.runner.ttl / 1000);
+  const lease = program.hasLease ? `The lease is ${shortDuration(Math.min(...program.leases) / 1000)}. ` : '';
   return [
     ...searched,
-    `${keyWords(program)}ctx.ttl is ${ttl}. A client may start whenever another is active. Its work is a read, ${durationOf(plain, plain.hold)} and a write.`,
+    `${keyWords(program)}${lease}A client may start whenever another is active. Its work is a read, ${durationOf(plain, plain.hold)} and a write.`,
     ...(waiting
       ? [
           `A client that calls again every ${range(waiting, retry)} counts as stuck after ${durationOf(waiting, waiting.within)}.`,
@@ -58,7 +58,8 @@ export function boundsOf(program: CodeProgram, all: readonly SearchAnswer[]): re
     setups.some(({ faults }) => faults.some(({ kind, targets }) => kind === 'clockJump' && !targets.includes('redis')))
       ? ['The code reads no clock, so a client’s clock changes nothing.']
       : []),
-    `Not searched: ${[...unfinished, 'more clients or faults'].join('; ')}; a Redis that fails.`,
+    ...(unfinished.length > 0 ? [`Not searched to the end: ${unfinished.join('; ')}.`] : []),
+    `Not searched: more clients or faults, ${program.renews && setups.every(({ faults, hold }) => faults.length === 0 || hold <= USUAL.hold) ? 'a fault during long work, ' : ''}and a Redis that fails.`,
   ];
 }
 
@@ -89,17 +90,17 @@ function sizeWords(all: readonly Size[]): string {
     );
   const nameOf = ({ clients, network, isCoarse }: Size): string => {
     const times = [...new Set(network)].map((ms) => shortDuration(ms / 1000)).join(' to ');
-    return `${count(clients, 'client')} with messages of ${times}${isCoarse ? ' and each move as early or as late as it can be' : ''}`;
+    return `${count(clients, 'client')} with messages of ${times}${isCoarse ? ' (earliest and latest times only)' : ''}`;
   };
   const shared = all
     .filter(({ isOneProcess }) => isOneProcess)
     .map(({ clients }) => `${clients} requests in one process`);
   return [
-    ...shared,
     ...sizes
       .filter((size) => !isIncluded(size))
       .map(nameOf)
       .sort(),
+    ...shared,
   ].join(', and ');
 }
 

@@ -27,7 +27,8 @@ function deadlineOf(runner: Runner, lockKey: string | null, expiry: Ms): Ms | nu
     const [first, next] = beliefs.map(({ from }) => from);
     return first !== undefined && next !== undefined && next <= second + first;
   };
-  let [taken, free] = [2, Math.floor(0.9 * expiry)];
+  let taken = 2;
+  let free = Math.floor(0.9 * expiry);
   if (!isFreeAt(free) || isFreeAt(taken)) return null;
   while (free - taken > Math.max(1, free / 500)) {
     const middle = Math.max(taken + 1, Math.floor(Math.sqrt(taken * free)));
@@ -43,7 +44,7 @@ const unitNames = {
   seconds: /(^|_)(s|S|secs?|SECS?)$|Secs?$|(?<!milli_?)seconds/i,
 };
 
-/** The numbers that the code gives to names such as `LOCK_TTL_MS`, or to a lease with a comment that says the unit. */
+/** The numbers that the code gives to names such as `LOCK_TTL_MS`. */
 function namedAmounts(text: string, unit: keyof typeof unitNames): readonly number[] {
   const assignments = text.matchAll(
     /\b(\w{1,60})(?:: number)? ?[=:] ?(?:[^\n;,]{1,80}?(?:\?\?|\|\|) ?)?(\d[\d_]*(?: ?\* ?\d[\d_]*){0,4})/g,
@@ -64,7 +65,8 @@ const maxMistakenMs = 90;
  * seconds is no round time. `isReal`: the code is no model whose times are all a few milliseconds.
  */
 export function meantLease(text: string, lease: Ms, isReal: boolean): Ms | null {
-  const [ms, seconds] = [namedAmounts(text, 'ms'), namedAmounts(text, 'seconds')];
+  const ms = namedAmounts(text, 'ms');
+  const seconds = namedAmounts(text, 'seconds');
   if (ms.includes(lease) || seconds.includes(lease / 1000)) return null;
   const isRound = lease % hour === 0 && (lease <= 48 * hour || lease % (24 * hour) === 0);
   const isTooLong = lease >= 1e6 && (ms.includes(lease / 1000) || (lease >= 5e6 && lease % 1e6 === 0 && !isRound));

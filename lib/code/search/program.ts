@@ -3,6 +3,7 @@
 import { CodeError, type CodeRequest, codeError, type Ms, USUAL } from '#lib/lock/index.ts';
 import type { CodeFault } from '../question.ts';
 import type { Sandbox } from '../sandbox/interpreter.ts';
+import { timesOnlyItself } from './clocks.ts';
 import { meantLease, measuredLeases, wrongUnitOf } from './lease.ts';
 import { type ReleaseHabit, releaseOf } from './release.ts';
 import { type Runner, runnerOf } from './runner.ts';
@@ -22,6 +23,8 @@ export type CodeProgram = ReleaseHabit &
     readonly hasTokens: boolean;
     /** It tries to extend its lease while it works. */
     readonly renews: boolean;
+    /** It reads a clock, but only to measure time within a call. */
+    readonly isStopwatch: boolean;
     readonly wrongUnit: CodeFault | null;
     /** One client's run, without a fault. */
     readonly alone: CodeTrial;
@@ -45,6 +48,7 @@ export function programOf(sandbox: Sandbox, ttl: Ms): CodeProgram {
   const trials = [alone, trial(runner, { lockKey, second: 1, crashes: true })];
   const timers = trials.flatMap(({ actions }) => actions.flatMap((action) => (action.do === 'timer' ? action.ms : [])));
   const measured = measuredLeases(runner, lockKey);
+  const hasTokens = alone.events.beliefs.some(({ fence }) => fence !== 0);
   const leases = measured.length > 0 ? measured : [ttl];
   return {
     runner,
@@ -52,7 +56,8 @@ export function programOf(sandbox: Sandbox, ttl: Ms): CodeProgram {
     leases,
     hasLease: measured.length > 0 || lockKey === null,
     timers: [...new Set(timers)],
-    hasTokens: alone.events.beliefs.some(({ fence }) => fence !== 0),
+    hasTokens,
+    isStopwatch: runner.readsClock() && !hasTokens && timesOnlyItself(runner, lockKey),
     renews: timers.length > 0 && renews(runner, lockKey, Math.max(...leases)),
     ...sharingOf(runner, lockKey, Math.max(...leases)),
     wrongUnit: wrongUnitOf(alone, leases, ttl),

@@ -28,6 +28,14 @@ describe('no false “holds”', () => {
       'one-believer+none nobody-stuck-none',
     ],
     [
+      'WATCH on a connection that requests share',
+      lock({
+        before: `await redis.watch(key);
+        if ((await redis.get(key)) || !(await redis.multi().set(key, id, 'PX', ttl).exec())) return false;`,
+      }),
+      'one-believer-none',
+    ],
+    [
       'an error that counts as a grant',
       lock({ before: `try { ${take} } catch {}` }),
       'one-believer+none one-believer-loss',
@@ -99,7 +107,11 @@ describe('no false alarm', () => {
       'only-owner-releases+loss only-owner-releases-pause',
     ],
     ['a lock that is left to expire', lock({ after: '' }), 'nobody-stuck+none'],
-    ['a release by a shorter expiry', lock({ after: 'await redis.pexpire(key, 9000);' }), 'nobody-stuck+none'],
+    [
+      'a release by a shorter expiry',
+      lock({ after: 'await redis.pexpire(key, 900);' }),
+      'nobody-stuck+none one-believer~longWork',
+    ],
     ['a lease of a day', lock({ before: take.replace("'PX', ttl", "'EX', 86400") }), 'nobody-stuck+crash'],
     [
       'one owner for a process whose requests take turns',
@@ -114,6 +126,30 @@ describe('no false alarm', () => {
     expect(program.leases).toEqual([60_000]);
     expect(answerOf(program, { guarantees: ['one-believer'], faults: [], hold: 130_000 }).kind).toBe('holds');
   });
+});
+
+test.each([
+  [
+    'waits until a deadline',
+    { before: `const end = Date.now() + 900; if (Date.now() > end) return false; ${take}` },
+    true,
+  ],
+  [
+    'has the time in a random owner',
+    { ...owned('me'), before: `const me = Date.now() + crypto.randomUUID(); ${owned('me').before}` },
+    true,
+  ],
+  ['has only the time as its owner', { ...owned('me'), before: `const me = Date.now(); ${owned('me').before}` }, false],
+  [
+    'compares its time with the holder’s',
+    {
+      before: `const at = await redis.get(key); if (at && Date.now() - at > ttl) await redis.del(key); ${owned('Date.now() + Math.random()').before}`,
+      after: 'await redis.del(key);',
+    },
+    false,
+  ],
+])('code that %s gets the clock that it needs', (_, parts, isStopwatch) => {
+  expect(programOf(lock(parts), realTtl).isStopwatch).toBe(isStopwatch);
 });
 
 test.each([

@@ -28,7 +28,7 @@ export type Runner = {
 export const epoch = 1_800_000_000_000;
 /** In states of a search, which take about as long. */
 const reactionEffort = 15;
-const sandboxEffort = 8;
+const sandboxEffort = 25;
 
 export function runnerOf(sandbox: Sandbox, ttl: Ms): Runner {
   const code = sandbox.codeWith(ttl);

@@ -4,6 +4,7 @@ import {
   byClient,
   explore,
   type FaultRule,
+  NeedsClock,
   replay,
   type SearchProgress,
   type System,
@@ -33,11 +34,11 @@ const maxMoves = 500;
 export function* search({ runner }: CodeProgram, setup: Setup, limits: Limits): Generator<SearchProgress, Searched> {
   const before = runner.effort();
   const effortWith = (states: number): number => states + runner.effort() - before;
-  for (;;) {
+  for (let { isStopwatch } = setup; ; ) {
     // Code that reads no clock cannot notice that its own has jumped.
     const matters = ({ kind, targets }: FaultRule): boolean =>
       kind !== 'clockJump' || runner.readsClock() || targets.includes('redis');
-    const system = runner.system({ ...setup, faults: setup.faults.filter(matters) });
+    const system = runner.system({ ...setup, isStopwatch, faults: setup.faults.filter(matters) });
     try {
       const steps = explore(system, ALL_PROPERTIES, { states: limits.states, depth: maxMoves, timing: limits.timing });
       let step = steps.next();
@@ -49,7 +50,9 @@ export function* search({ runner }: CodeProgram, setup: Setup, limits: Limits): 
       const verdict = trace ? { ...found, script: scriptOf(trace) } : found;
       return { setup, system, verdict, trace, effort: effortWith(verdict.states) };
     } catch (error) {
-      if (!runner.recovers(error)) throw error;
+      // Redis needs the date after all.
+      if (isStopwatch && error instanceof NeedsClock) isStopwatch = false;
+      else if (!runner.recovers(error)) throw error;
     }
   }
 }

@@ -59,6 +59,7 @@ export function setupOf(program: CodeProgram, question: CodeQuestion, size: Size
     retry: [inMs(setup.retry[0]), inMs(setup.retry[1])],
     hold: typeof question.hold === 'number' ? question.hold : inMs(setup.hold),
     within: inMs(setup.within),
+    lastCall: inMs(setup.lastCall ?? FOREVER),
     faults: setup.faults.map(({ lasts, by, ...rule }) => ({
       ...rule,
       ...(lasts && { lasts: lasts.map(inMs) }),
@@ -85,6 +86,8 @@ function scaledSetupOf(program: CodeProgram, question: CodeQuestion, size: Size)
   const targets = faults.reduce((sum, { atMost }) => sum + atMost, 0) === 1 || isOneProcess ? names.slice(0, 1) : names;
   const all = lengthsOf(timesOf(program, scale, lease), slackOf(program, scale, work));
   const lengths = isOneProcess ? all.slice(0, 1) : all;
+  const rules = faults.map((fault) => ruleOf(fault, targets, lengths, ticks, scale));
+  const heldUp = rules.reduce((sum, { atMost, lasts = [] }) => sum + atMost * Math.max(0, ...lasts), 0);
   const backOff = Math.max(
     ...program.timers.map((ms) => Math.max(scale.minBackOff, Math.min(ticksOf(scale, ms), 2 * ticks))),
     0,
@@ -94,13 +97,16 @@ function scaledSetupOf(program: CodeProgram, question: CodeQuestion, size: Size)
     lockKey: program.lockKey,
     starts: Object.fromEntries(names.map((name, at) => [name, [0, isOneProcess && at === 0 ? 0 : FOREVER]])),
     isOneProcess,
+    isStopwatch: program.isStopwatch,
+    isForgetful: clients > 2 && !isOneProcess,
+    ...(!isAboutWaiting && { lastCall: clients * (work + ticks) + 2 * ticks + heldUp }),
     mustRelease: program.mustRelease && !(isOneProcess && program.queuesInProcess),
     retry: isOneProcess && !isAboutWaiting ? [ticks, FOREVER] : retryOf(isAboutWaiting, clients),
     hold: work,
     isLongWork: hold === 'long',
     fence,
     network,
-    faults: faults.map((fault) => ruleOf(fault, targets, lengths, ticks, scale)),
+    faults: rules,
     within: within
       ? ticksOf(scale, within)
       : 2 * ticks + 2 * retry[1] + 2 * backOff + work + 8 * Math.max(network[1], USUAL.network[1]),

@@ -36,6 +36,7 @@ type Plan = {
   readonly msPerTick?: number;
   readonly workFails?: boolean;
   readonly isOneProcess?: boolean;
+  readonly clientAhead?: string;
   readonly retry?: Ms;
   readonly maxSteps?: number;
 };
@@ -63,6 +64,7 @@ function tryOnce(runner: Runner, plan: Plan): CodeTrial {
     fence: 'none',
     network: msPerTick ? [0, 0] : networkOf(scale, [1, 1]),
     isOneProcess,
+    clientAhead: plan.clientAhead,
     faults: crashes ? [{ kind: 'crash', targets: ['A'], atMost: 1 }] : [],
     within: FOREVER,
     properties: [],
@@ -86,6 +88,11 @@ export const requestsOf = ({ actions }: Pick<CodeTrial, 'actions'>): readonly Co
 
 /** The lengths of the leases that the code has asked for, in its milliseconds. */
 export function leasesOf({ events, msPerTick }: CodeTrial): readonly Ms[] {
-  const lengths = events.leases.flatMap(({ terms }) => terms.map(({ lasts }) => lasts));
+  // An expiry that is set after the work is a way to release.
+  const isAfterWork = (client: string, step: number): boolean =>
+    events.beliefs.some(({ who, untilStep }) => who === client && untilStep !== null && untilStep < step);
+  const lengths = events.leases.flatMap(({ who, terms }) =>
+    terms.flatMap(({ lasts, step }) => (isAfterWork(who, step) ? [] : lasts)),
+  );
   return lengths.filter((ticks) => ticks < FOREVER / 2).map((ticks) => ticks * msPerTick);
 }

@@ -25,7 +25,7 @@ export function isUnavoidable(program: CodeProgram, { setup, trace }: Searched, 
   return heldUp > 0 || (setup.hold > USUAL.hold && !program.renews && slackOf(program, setup, USUAL.hold) >= 0);
 }
 
-/** A search for a bug behind such a run leaves out longer pauses and delays than this. Null if no run could be a bug. */
+/** A search for a bug behind such a run leaves out longer pauses and delays. Null if no run could be a bug. */
 export function withoutLimits(program: CodeProgram, setup: Setup): { readonly after: Ms } | null {
   const slack = slackOf(program, setup, setup.hold);
   const holdUps = setup.faults.reduce(

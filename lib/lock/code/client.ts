@@ -3,6 +3,7 @@
 // The process has one connection and sends a command when the one before has been answered. So its commands keep their
 // order, and a fault can strike between any two.
 import { RESOURCE, type StoreReply, storeRequest } from '../model/resource.ts';
+import { FOREVER } from '../model/time.ts';
 import type { RedisReply } from '../servers/redis/replies.ts';
 import type { Actor, Command, Input, Instant, LocalClock, Ms, NodeId, TimeWindow, World } from '../types/index.ts';
 import {
@@ -24,6 +25,12 @@ import { isSpinning, ticksOfTimer, type WaitSettings } from './waits.ts';
 export type ClientSettings = WaitSettings & {
   /** The date at which the run starts. Null keeps the time out of the state, for code that reads no clock. */
   readonly epoch: number | null;
+  /** The clock starts at `epoch` with a call, and only a call that has left something behind keeps it running. */
+  readonly isStopwatch?: boolean;
+  /** A client calls no more after this time, if it has a clock. Its states would differ without end. */
+  readonly lastCall?: Ms;
+  /** Its variables start anew after each call without success, as if it were restarted. That makes fewer states. */
+  readonly isForgetful?: boolean;
   readonly hold: Ms;
   /** The work ends with an error. */
   readonly workFails?: boolean;
@@ -75,13 +82,17 @@ export function codeProcess(self: NodeId, histories: Histories, settings: Client
       if (known === null) {
         const starts = Object.entries(settings.starts);
         const callers = Object.fromEntries(starts.map(([by]) => [by, { wants: false, works: 0 }]));
-        const started = settings.epoch === null ? null : clock.monotonic;
+        const started = settings.epoch === null || settings.isStopwatch ? null : clock.monotonic;
         return {
           state: { over: !settings.isStruckWhenIdle, history: 0, callers, jobs: [], started },
           commands: starts.map(([by, after]) => ({ do: 'setTimer', key: callKey(process, by), after })),
         };
       }
-      const draft: Draft = { state: known, commands: [], clock: clockOf(process, known, clock) };
+      const state =
+        settings.isStopwatch && known.started === null && input.kind === 'timer'
+          ? { ...known, started: clock.monotonic }
+          : known;
+      const draft: Draft = { state, commands: [], clock: clockOf(process, state, clock) };
       react(process, draft, input);
       return { state: draft.state, commands: draft.commands };
     },
@@ -201,7 +212,8 @@ function beginWork(process: Process, draft: Draft, job: Job): void {
 
 function onReturn(process: Process, draft: Draft, by: NodeId, hasSucceeded: boolean): void {
   if (!hasSucceeded && draft.state.callers[by]?.works !== MAX_WORKS) {
-    draft.commands.push({ do: 'setTimer', key: callKey(process, by), after: process.retry });
+    const isOver = (draft.clock?.monotonic ?? 0) > (process.lastCall ?? FOREVER) * process.msPerTick;
+    if (!isOver) draft.commands.push({ do: 'setTimer', key: callKey(process, by), after: process.retry });
     return;
   }
   change(draft, by, { works: MAX_WORKS });
@@ -209,21 +221,26 @@ function onReturn(process: Process, draft: Draft, by: NodeId, hasSucceeded: bool
 }
 
 /** After a call that has left nothing behind, the process is as it was before, however the call went. */
-function forgetIfIdle({ histories, isStruckWhenIdle }: Process, draft: Draft, history: CodeHistory): void {
+function forgetIfIdle(
+  { histories, isStruckWhenIdle, isStopwatch, isForgetful }: Process,
+  draft: Draft,
+  history: CodeHistory,
+): void {
   const { jobs, callers, started } = draft.state;
   const isDone = Object.values(callers).every(({ works }) => works === MAX_WORKS);
   // Such as the timer that has lost a `Promise.race`.
   const isIdle = ({ number }: CodeTimer): boolean =>
     histories.after(history, { number, value: null }, draft.clock).actions.length === 0;
   if (jobs.length > 0 || history.requests.length > 0 || !history.timers.every(isIdle)) return;
-  const kept = isDone || !histories.keepsState ? histories.at(0) : (beforeSecondFailure(history) ?? history);
+  const kept =
+    isDone || isForgetful || !histories.keepsState ? histories.at(0) : (beforeSecondFailure(history) ?? history);
   for (const timer of kept === history ? [] : history.timers)
     draft.commands.push({ do: 'cancelTimer', key: timerKey(timer) });
   draft.state = {
     ...draft.state,
     over: isDone || !isStruckWhenIdle,
     history: kept.id,
-    started: isDone ? null : started,
+    started: isDone || (isStopwatch && kept.id === 0) ? null : started,
   };
 }
 

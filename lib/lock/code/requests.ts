@@ -19,7 +19,8 @@ export function openingEnvelopes(server: Actor): Actor {
       if (input.kind !== 'message') return server.on(state, input, clock);
       const { by, number } = input.body as Envelope;
       if (by === undefined && number === undefined) return server.on(state, input, clock);
-      const { state: next, commands } = server.on(state, { ...input, from: by ?? input.from }, clock);
+      const body = { ...(input.body as Envelope), connection: input.from };
+      const { state: next, commands } = server.on(state, { ...input, from: by ?? input.from, body }, clock);
       const envelope = { ...(by !== undefined && { by }), ...(number !== undefined && { number }) };
       const reply = (one: Command): Command => (one.do === 'send' ? { ...one, to: input.from } : one);
       return { state: next, commands: commands.map((one) => withEnvelope(reply(one), envelope)) };

@@ -32,6 +32,8 @@ import { tokenOrder } from './token-order.ts';
 export type CodeSettings = Omit<ClientSettings, 'isStruckWhenIdle' | 'isLossy'> & {
   /** The clients are requests in one process, which has the name of the first. */
   readonly isOneProcess?: boolean;
+  /** This client's date is a year ahead. */
+  readonly clientAhead?: NodeId;
   /** A lock that stays after its holder has finished breaks `nobody-stuck`. */
   readonly mustRelease?: boolean;
   /** These properties are not judged after a pause or a delay of more than so many ticks. */
@@ -42,6 +44,8 @@ export type CodeSettings = Omit<ClientSettings, 'isStruckWhenIdle' | 'isLossy'> 
   readonly faults: readonly FaultRule[];
   readonly properties: readonly PropertyId[];
 };
+
+const YEAR = 365 * 86_400_000;
 
 /** A search for this finds the first run that breaks any of the system's properties. */
 export const ALL_PROPERTIES: PropertyId = 'all';
@@ -58,9 +62,17 @@ export function codeSystem(
   const actors: { [id: NodeId]: Actor } = {};
   for (const id of clients) {
     const own = Object.fromEntries(Object.entries(starts).filter(([one]) => settings.isOneProcess || one === id));
-    actors[id] = codeProcess(id, historiesOf(id), { ...settings, starts: own, isStruckWhenIdle, isLossy });
+    actors[id] = codeProcess(id, historiesOf(id), {
+      ...settings,
+      epoch: epoch && epoch + (id === settings.clientAhead ? YEAR : 0),
+      starts: own,
+      isStruckWhenIdle,
+      isLossy,
+    });
   }
-  actors[REDIS] = openingEnvelopes(rawRedisServer({ server: REDIS, lockKey, msPerTick, epoch, runScript }));
+  actors[REDIS] = openingEnvelopes(
+    rawRedisServer({ server: REDIS, lockKey, msPerTick, epoch: settings.isStopwatch ? null : epoch, runScript }),
+  );
   actors[RESOURCE] = openingEnvelopes(storeOf(settings.fence));
   const properties = propertiesOf(settings);
   const scenario: Scenario = {

@@ -23,7 +23,7 @@ export function guestNodeRedis3({ host, wire, conventions }: ClientParts, names:
     const isInvalid = (arg: unknown): boolean =>
       arg === undefined || (typeof arg === 'object' && !(arg instanceof Date) && !(arg instanceof Uint8Array));
     const call = flat.some(isInvalid)
-      ? new Error(`node_redis: The ${name} command contains a invalid argument type.`)
+      ? new TypeError(`node_redis: The ${name} command contains a invalid argument type.`)
       : conventions.prefixed(options.prefix, [name, ...flat.map(String)]);
     return { call, callback };
   }

@@ -17,8 +17,12 @@ export type RawRedisSettings = {
   readonly runScript: RunScript;
 };
 
-/** One call, or the calls between MULTI and EXEC. */
-export type RawRedisRequest = { readonly calls: readonly (readonly string[])[]; readonly isTransaction: boolean };
+/** One call, or the calls between MULTI and EXEC. Clients that name the same `connection` share its watches. */
+export type RawRedisRequest = {
+  readonly calls: readonly (readonly string[])[];
+  readonly isTransaction: boolean;
+  readonly connection?: NodeId;
+};
 
 /** The keys that a client watches. Once one of them has changed, it no longer matters which they were. */
 type Watch = readonly string[] | 'changed';
@@ -38,6 +42,7 @@ export function rawRedisServer({ server, lockKey, msPerTick, epoch, runScript }:
   const atomically = (
     memory: Memory,
     client: NodeId,
+    watcher: NodeId,
     { wall: now }: LocalClock,
     act: (step: KeyspaceStep, connection: RedisConnection, watch: Watch) => RedisReply,
   ): Reaction<Memory> => {
@@ -55,30 +60,31 @@ export function rawRedisServer({ server, lockKey, msPerTick, epoch, runScript }:
     const connection: RedisConnection = {
       runScript,
       watch(keys) {
-        const watch = watches.get(client) ?? [];
-        if (watch !== 'changed') watches.set(client, [...new Set([...watch, ...keys])].sort());
+        const watch = watches.get(watcher) ?? [];
+        if (watch !== 'changed') watches.set(watcher, [...new Set([...watch, ...keys])].sort());
       },
-      unwatch: () => watches.delete(client),
+      unwatch: () => watches.delete(watcher),
     };
 
     for (const [key] of entriesOf(step.keys)) read(step, key);
     noticeChanges();
-    const reply = act(step, connection, watches.get(client) ?? []);
+    const reply = act(step, connection, watches.get(watcher) ?? []);
     noticeChanges();
     const answer: Command = { do: 'send', to: client, name: shortened(withShortIds(wordsOf(reply))), body: { reply } };
     const state = { keys: sorted(Object.entries(step.keys)), watches: sorted([...watches]), started };
     return { state, commands: [...step.notes, answer] };
   };
 
-  const serve = (memory: Memory, client: NodeId, { calls, isTransaction }: RawRedisRequest, clock: LocalClock) => {
+  const serve = (memory: Memory, client: NodeId, request: RawRedisRequest, clock: LocalClock) => {
+    const { calls, isTransaction, connection: watcher = client } = request;
     try {
-      return atomically(memory, client, clock, (step, connection, watch) =>
+      return atomically(memory, client, watcher, clock, (step, connection, watch) =>
         replyOf(isTransaction ? exec(step, calls, connection, watch) : runCommand(step, calls[0] ?? [], connection)),
       );
     } catch (thrown) {
       if (!(thrown instanceof Unsupported)) throw thrown;
       // The writes of the first attempt are dropped.
-      return atomically(memory, client, clock, () => ({ unsupported: thrown.message }));
+      return atomically(memory, client, watcher, clock, () => ({ unsupported: thrown.message }));
     }
   };
 

@@ -94,7 +94,7 @@ export function questionsOf({ given, choices, properties }: Flags, program: Code
 
 /** The usual sizes, with the number of clients and the network that the flags name. */
 export function planOf({ given, choices }: Flags): SearchPlan {
-  const stages = usualStages(500_000, 1_000_000).map(
+  const stages = usualStages(400_000, 800_000).map(
     (stage): SearchStage => ({
       ...stage,
       size: {
