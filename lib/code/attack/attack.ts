@@ -55,6 +55,9 @@ function* attackGoals(program: CodeProgram, goals: readonly Goal[]): Attacking {
     answersTo(program, searched, exerciseBudget, (one, violated) => rank(one) < rank(violated)),
   );
   const [fault] = answers.some(({ kind }) => kind === 'violated') ? [] : misconductOf(program, goals);
-  const inOrder = answers.toSorted((a, b) => rank(a) - rank(b));
+  // An exercise that has long work among its goals demands a renewal.
+  const inOrder = answers
+    .map((one) => (one.question.trouble === 'longWork' ? { ...one, isUnavoidable: false } : one))
+    .sort((a, b) => rank(a) - rank(b));
   return fault ? { kind: 'rejected', ...fault } : outcomeOf(program, inOrder);
 }

@@ -29,7 +29,7 @@ export type ClientSettings = WaitSettings & {
   readonly isStopwatch?: boolean;
   /** A client calls no more after this time, if it has a clock. Its states would differ without end. */
   readonly lastCall?: Ms;
-  /** Its variables start anew after each call without success, as if it were restarted. That makes fewer states. */
+  /** Its variables start again after each call without success, as if it were restarted. That makes fewer states. */
   readonly isForgetful?: boolean;
   readonly hold: Ms;
   /** The work ends with an error. */
