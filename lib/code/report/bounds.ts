@@ -5,6 +5,7 @@ import type { SearchAnswer } from '../search/examine.ts';
 import type { CodeProgram } from '../search/program.ts';
 import { durationOf } from '../search/scale.ts';
 import { retry, type Setup, type Size } from '../search/setup.ts';
+import { canJudge } from '../search/stages.ts';
 
 const faultNames: { readonly [kind: string]: string } = {
   clockJump: 'clock jump',
@@ -23,7 +24,9 @@ export function boundsOf(program: CodeProgram, all: readonly SearchAnswer[]): re
   const searches = [...new Set(setups.map(faultsAndWorkWords))].map((trouble) => {
     // Of the guarantees under one trouble, the one that was searched least.
     const same = answers.filter(({ searched }) => searched && faultsAndWorkWords(searched.setup) === trouble);
-    const sizes = same[0]?.sizes.filter((size) => same.every((answer) => answer.sizes.includes(size))) ?? [];
+    const sizes = [...new Set(same.flatMap((answer) => answer.sizes))].filter((size) =>
+      same.every((answer) => answer.sizes.includes(size) || !canJudge(program, size, answer.guarantee)),
+    );
     return { trouble, sizes: sizeWords(sizes) };
   });
   const searched = [...new Set(searches.map(({ sizes }) => sizes))].map((sizes) => {
@@ -32,18 +35,7 @@ export function boundsOf(program: CodeProgram, all: readonly SearchAnswer[]): re
   });
   const waiting = setups.find(({ properties }) => properties.includes('nobody-stuck'));
   const plain = setups.reduce((a, b) => (b.hold * b.msPerTick < a.hold * a.msPerTick ? b : a), first);
-  const unfinished = (['one process', 'three clients'] as const).flatMap((name) => {
-    const isDone = ({ clients, isOneProcess }: Size): boolean =>
-      name === 'one process' ? isOneProcess === true : clients > 2;
-    const open = [...new Set(answers.map(({ question }) => question))].filter(
-      (question) => !answers.some((one) => one.question === question && one.sizes.some(isDone)),
-    );
-    const troubles = open.map(
-      ({ faults, hold }) =>
-        listed(faults.map(({ kind }) => `a ${faultNames[kind] ?? kind}`)) || (hold ? 'long work' : 'no fault'),
-    );
-    return troubles.length > 0 ? `${name} with ${listed([...new Set(troubles)], 'or')}` : [];
-  });
+  const unfinished = unfinishedWords(program, answers);
   const lease = program.hasLease ? `The lease is ${shortDuration(Math.min(...program.leases) / 1000)}. ` : '';
   return [
     ...searched,
@@ -61,6 +53,21 @@ export function boundsOf(program: CodeProgram, all: readonly SearchAnswer[]): re
     ...(unfinished.length > 0 ? [`Not searched to the end: ${unfinished.join('; ')}.`] : []),
     `Not searched: more clients or faults, ${program.renews && setups.every(({ faults, hold }) => faults.length === 0 || hold <= USUAL.hold) ? 'a fault during long work, ' : ''}and a Redis that fails.`,
   ];
+}
+
+function unfinishedWords(program: CodeProgram, answers: readonly SearchAnswer[]): readonly string[] {
+  const troubleOf = ({ question: { faults, hold } }: SearchAnswer): string =>
+    listed(faults.map(({ kind }) => `a ${faultNames[kind] ?? kind}`)) || (hold ? 'long work' : 'no fault');
+  const wanted: Record<string, Size> = {
+    'one process': { clients: 2, network: [1, 1], isOneProcess: true },
+    'three clients': { clients: 3, network: [1, 1] },
+  };
+  return Object.entries(wanted).flatMap(([name, size]) => {
+    const covers = ({ clients, isOneProcess }: Size): boolean =>
+      clients >= size.clients && isOneProcess === size.isOneProcess;
+    const open = answers.filter(({ sizes, guarantee }) => canJudge(program, size, guarantee) && !sizes.some(covers));
+    return open.length > 0 ? `${name} with ${listed([...new Set(open.map(troubleOf))], 'or')}` : [];
+  });
 }
 
 function keyWords({ lockKey }: CodeProgram): string {
