@@ -40,7 +40,10 @@ export type BugCause =
   | `${'blind' | 'late' | 'endless'}-renewal`
   | `${'late' | 'clock' | 'forgotten'}-token`
   | `ignored-${'reply' | 'error'}`
+  | `${'dropped' | 'refused'}-options`
   | 'no-lock'
+  | 'skipped-lock'
+  | 'endless-call'
   | 'look-then-set'
   | 'not-awaited'
   | 'takeover'
@@ -126,8 +129,18 @@ export type LockReading = {
   /** Other values for `LockFiles.entry`. */
   readonly otherEntries: readonly string[];
   readonly client: string;
-  /** The imports that got a harmless stand-in. */
+  /** The imports, services and other names that got a harmless stand-in. */
   readonly standIns: readonly string[];
+  /** Whether one object serves all calls of a process, or each call has its own. */
+  readonly objects?: 'shared' | 'own';
+  /** The entry is not exported, and the exported functions could not be checked. */
+  readonly isInternal?: boolean;
+  /** Functions that change the lock, and that no run calls. */
+  readonly uncalled?: readonly string[];
+  /** A sentence for each setting that can turn the lock off. */
+  readonly assumptions?: readonly string[];
+  /** The branches at which the code goes on without its lock if Redis is down. */
+  readonly fallbacks?: readonly CodeFault[];
   /** Lines count on through the imported files. Each begins at its `firstLine`. */
   readonly files: readonly { readonly path: string; readonly firstLine: number }[];
 };

@@ -51,7 +51,7 @@ test.each([
   ],
   ['clock-token', 5, 'rising-tokens clockJump', lock({ work: 'await work(Date.now());' })],
   ['ignored-reply', 3, 'one-believer none', lock({ before: "await redis.set(key, id, 'PX', ttl, 'NX');" })],
-  ['ignored-error', 4, 'one-believer loss', lock({ before: `try {\n${take}\n} catch {}` })],
+  ['ignored-error', 5, 'one-believer loss', lock({ before: `try {\n${take}\n} catch {}` })],
   ['not-awaited', 3, 'one-believer none', lock({ before: take.replace('await', '') })],
   ['no-lock', 5, 'one-believer none', lock({ before: '', after: '' })],
   [

@@ -1,11 +1,20 @@
 // Finds the mistake behind a run that breaks a guarantee, and the line to mend. The first wrong move is to blame, since
 // the later ones mostly follow from it.
-import { type Belief, type Chronicle, chronicle, FOREVER, type NodeId, type Trace } from '#lib/lock/index.ts';
+import {
+  type Belief,
+  type Chronicle,
+  chronicle,
+  codeMemory,
+  FOREVER,
+  type NodeId,
+  type Trace,
+} from '#lib/lock/index.ts';
 import type { Blame, BugCause, Guarantee } from '../question.ts';
-import { linesOf, stopsOf } from '../report/places.ts';
+import { type CodeStop, linesOf, requestIn, stopsOf } from '../report/places.ts';
 import type { CodeProgram } from '../search/program.ts';
 import type { Searched } from '../search/search.ts';
 import { type Deed, deedsOf, holderAt } from './deeds.ts';
+import { dropsOptions, handlerLine } from './written.ts';
 
 type Evidence = {
   readonly program: CodeProgram;
@@ -39,14 +48,15 @@ export function blameOf(program: CodeProgram, { system, setup }: Searched, trace
     ...deeds.flatMap((deed) => wrongCommand(evidence, deed) ?? []),
     ...events.beliefs.flatMap((belief) => wrongStart(evidence, belief) ?? []),
   ].sort((a, b) => a.step - b.step);
+  const dropping = usual.find((deed) => deed.effect === 'takes' && dropsOptions(program.text, deed));
   // A release that checks nothing is wrong by itself, whatever has led to it in this run.
-  const blind = program.hasLease && missteps.find(({ cause }) => cause === 'blind-release');
+  const blind = (program.hasLease || dropping) && missteps.find(({ cause }) => cause === 'blind-release');
   // A holder that is held up or dead may rightly lose its lock to a waiter.
   const isStruck = (who?: NodeId): boolean => [...events.crashes, ...events.pauses].some((one) => one.who === who);
   const first = missteps.find(({ cause, whose }) => cause !== 'takeover' || !isStruck(whose));
   const found =
     (guarantee === 'only-owner-releases' && blind) ||
-    (guarantee === 'nobody-stuck' ? (stuckLock(evidence, first) ?? first) : first) ||
+    (guarantee === 'nobody-stuck' ? (endlessCall(evidence) ?? stuckLock(evidence, first) ?? first) : first) ||
     (program.hasTokens && guarantee !== 'one-believer' && wrongToken(evidence)) ||
     missteps[0] ||
     lostLease(evidence);
@@ -54,7 +64,29 @@ export function blameOf(program: CodeProgram, { system, setup }: Searched, trace
     cause: 'other',
     line: linesOf(trace).findLast(Boolean) ?? null,
   };
-  return { cause, line, who, whose };
+  const isDropped = dropping && line === dropping.line && (cause === 'look-then-set' || cause === 'no-expiry');
+  return { cause: isDropped ? 'dropped-options' : cause, line, who, whose };
+}
+
+/** After a failed command, a call has not ended, and waits for nothing that could end it. */
+function endlessCall({ program, trace, events }: Evidence): Blame | null {
+  const step = trace.steps.findIndex(({ move }) => move.kind === 'fault' && move.fault.kind === 'loss');
+  if (step < 0 || events.leases.some(({ ended, until }) => ended === null && until >= FOREVER)) return null;
+  const lost = lostStop(trace, step);
+  const memory = lost && codeMemory((trace.steps.at(-1) ?? { world: trace.start }).world, lost.who);
+  if (!lost || !memory || stopsOf(trace).some((stop) => stop.who === lost.who && stop.step > step)) return null;
+  const { hasReturned, requests, timers, works } = program.runner.histories(lost.who).at(memory.history);
+  const isIdle = memory.history !== 0 && !hasReturned && requests.length + timers.length + works.length === 0;
+  return isIdle ? { cause: 'endless-call', line: lost.line, who: lost.who } : null;
+}
+
+/** The command whose request or reply is lost at this step. */
+function lostStop(trace: Trace, step: number): CodeStop | undefined {
+  const { move } = trace.steps[step] ?? {};
+  const { pending } = trace.steps[step - 1]?.world ?? trace.start;
+  const message = pending.find(({ id }) => move?.kind === 'fault' && 'id' in move.fault && move.fault.id === id);
+  const who = message && (requestIn(message)?.who ?? message.to);
+  return stopsOf(trace).findLast((stop) => stop.who === who && stop.step < step && stop.name !== 'the work');
 }
 
 function wrongCommand(evidence: Evidence, deed: Deed): Misstep | null {
@@ -105,7 +137,7 @@ function wrongStart(evidence: Evidence, { who, fromStep: step }: Belief): Misste
   const lost = lossStep <= step && sent.findLast((stop) => stop.step < lossStep);
   const own = deeds.filter((deed) => deed.who === who && deed.step < step);
   const failed = lost || own.findLast(hasFailed);
-  if (failed) return blame('ignored-error', failed.line);
+  if (failed) return blame('ignored-error', handlerLine(evidence.program.text, failed.line));
   if (sent.length > own.length) return blame('not-awaited', sent.at(-1)?.line ?? null);
   const last = own.at(-1);
   if (!last) return owner === 'shared-owner' ? blame(owner, grantLine) : blame('no-lock', workLine(evidence.program));

@@ -104,6 +104,17 @@ const lacksToken: Check = (program, goals) =>
 
 const hasWrongUnit: Check = ({ wrongUnit }) => wrongUnit !== null && { ...wrongUnit, cause: 'wrong-unit' };
 
+/** ioredis makes a text of an object with options. Code that catches the error hides this. */
+const sendsObject: Check = ({ runner }) => {
+  const isGarbled = ([name, , , ...options]: readonly string[]): boolean =>
+    name === 'SET' && options.includes('[object Object]');
+  const request = ['A', 'B']
+    .flatMap((client) => runner.histories(client).all.flatMap(requestsOf))
+    .find(({ calls }) => calls.some(isGarbled));
+  const words = 'The client sends these options as “[object Object]”, so Redis answers “ERR syntax error”.';
+  return request !== undefined && fault('refused-options', words, request.line);
+};
+
 const checks = [
   hasWrongUnit,
   takesNoLock,
@@ -112,6 +123,7 @@ const checks = [
   shutsOthersOut,
   keepsLock,
   claimsWork,
+  sendsObject,
   renewsTooLong,
   forgetsTokens,
   lacksToken,

@@ -48,13 +48,15 @@ export function* withOutcomes<Step extends SearchStep>(
   reading: LockReading,
   steps: Generator<Step, readonly SearchAnswer[]>,
 ): Generator<Step & { readonly found?: Checked }, Concluded> {
+  const fallbacks = (reading.fallbacks ?? []).map((one) => ({ ...one, cause: 'skipped-lock' as const }));
+  const flaws = (): Checked['warnings'] => [...misconductOf(program), ...fallbacks];
   let before = '';
   let warnings: Checked['warnings'] | undefined;
   let step = steps.next();
   for (; !step.done; step = steps.next()) {
     const known = step.value.answers.filter(({ kind }) => kind !== 'unknown');
     const now = `${step.value.round} ${known.map(({ kind, isUnavoidable }) => [kind, isUnavoidable])}`;
-    if (step.value.round > 0) warnings ??= misconductOf(program);
+    if (step.value.round > 0) warnings ??= flaws();
     const found = now !== before && {
       ...outcomeOf(program, known),
       warnings: warnings ?? [],
@@ -65,7 +67,7 @@ export function* withOutcomes<Step extends SearchStep>(
     before = now;
   }
   const answers = step.value;
-  return { answers, outcome: { ...outcomeOf(program, answers), warnings: misconductOf(program), reading } };
+  return { answers, outcome: { ...outcomeOf(program, answers), warnings: flaws(), reading } };
 }
 
 export function rejectionOf(error: CodeError, reading?: LockReading): Rejected {

@@ -1,5 +1,6 @@
 // Chooses the entry of a lock: the likeliest one that passes its trial, or the one that was asked for.
 import type { CodeFault } from '../question.ts';
+import { entryCaveats, type LockCaveats } from './caveats.ts';
 import { dependenciesOf } from './fitting/dependence.ts';
 import { entriesOf, type LockEntry } from './fitting/entries.ts';
 import { fitOf, isUsable, type LockFit } from './fitting/fit.ts';
@@ -8,7 +9,11 @@ import { functionOf, type Workshop, type WrapperRun } from './fitting/workshop.t
 import { CannotRun } from './obstacles.ts';
 import { reasonsOf, refusalOf } from './reasons.ts';
 
-export type LockChoice = { readonly fit: LockFit; readonly otherEntries: readonly string[] };
+export type LockChoice = {
+  readonly fit: LockFit;
+  readonly otherEntries: readonly string[];
+  readonly caveats?: LockCaveats;
+};
 
 const maxEntries = 5;
 /** Entries below this are private helpers. */
@@ -25,13 +30,16 @@ export function chosenFit(workshop: Workshop, file: WrapperRun, wanted: string |
     return new CannotRun([{ line: null, words }], null);
   }
   const faults: CodeFault[] = [];
+  const passed: (readonly [LockEntry, LockFit])[] = [];
   let first: LockFit | undefined;
   for (const entry of chosen.slice(0, maxEntries)) {
     if (first && workshop.budget.runs <= 0) break;
     const fit = fitOf(workshop, entry);
     const against = faultsOf(workshop, entry, fit);
     const others = likely.filter(({ name, rank }) => name !== entry.name && rank >= minShownRank);
-    if (against.length === 0) return { fit, otherEntries: others.map(({ name }) => name) };
+    if (against.length === 0)
+      return { fit, otherEntries: others.map(({ name }) => name), caveats: entryCaveats(entry, fit, passed) };
+    passed.push([entry, fit]);
     if (!first || entry.rank >= minShownRank) faults.push(...against);
     first ??= fit;
   }

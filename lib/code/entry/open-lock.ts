@@ -1,6 +1,7 @@
 // Opens a lock as people have it at work, and says how it is called.
 import type { LockFiles, LockReading } from '../question.ts';
 import { type Interpreter, openSandbox, type Sandbox } from '../sandbox/interpreter.ts';
+import { caveatsOf } from './caveats.ts';
 import { chosenFit, type LockChoice } from './choice.ts';
 import { changesState } from './files/assembly.ts';
 import { clientKindsOf, clientNames } from './files/client-kind.ts';
@@ -93,13 +94,14 @@ function opened(workshop: Workshop, choice: LockChoice | CannotRun): OpenedLock 
   const { project, kind } = workshop;
   const { fit, otherEntries } = choice;
   const { branches, standIns } = fit.run.notes;
+  const caveats = caveatsOf(workshop, fit, choice.caveats);
   const sandbox = sandboxWith(workshop, fit.wrapper, { flipped: null, harmless: Object.keys(branches) });
   // From here on, the caller closes it.
   workshop.sandbox = null;
   const keepsState = project.modules.some(changesState);
   return {
     sandbox: { ...sandbox, hasRelease: fit.hasRelease, codeWith: (ttl) => ({ ...sandbox.codeWith(ttl), keepsState }) },
-    reading: { entry: fit.words, otherEntries, client: clientNames[kind], standIns, files: project.files },
+    reading: { entry: fit.words, otherEntries, client: clientNames[kind], standIns, files: project.files, ...caveats },
     takesContext: false,
     wrapper: fit.wrapper,
   };

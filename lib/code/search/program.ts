@@ -13,6 +13,8 @@ import { type CodeTrial, leasesOf, requestsOf, trial } from './trial.ts';
 export type CodeProgram = ReleaseHabit &
   Sharing & {
     readonly runner: Runner;
+    /** All of the code. Line numbers count in it. */
+    readonly text: string;
     /** Null if no command names a key that the code creates. */
     readonly lockKey: string | null;
     /** In the code's milliseconds. A lock that never ends counts as having a lease of `ctx.ttl`. */
@@ -52,6 +54,7 @@ export function programOf(sandbox: Sandbox, ttl: Ms): CodeProgram {
   const leases = measured.length > 0 ? measured : [ttl];
   return {
     runner,
+    text: sandbox.text,
     lockKey,
     leases,
     hasLease: measured.length > 0 || lockKey === null,

@@ -1,7 +1,7 @@
 // Turns findings and flaws into bugs. One mistake is one bug, however many guarantees it breaks under however many
 // faults.
-import type { Blame, BugCause, Checked, ViolatedFinding } from '../question.ts';
-import { causeWords } from './causes.ts';
+import type { Blame, BugCause, Checked, LockReading, ViolatedFinding } from '../question.ts';
+import { wordsFor } from './causes.ts';
 import { guaranteeWords } from './guarantee-words.ts';
 
 export type LockBug = {
@@ -30,20 +30,20 @@ const sameAs: Partial<Record<BugCause, BugCause>> = {
 const asClause = (sentence: string): string =>
   sentence.replace(/\.( .*)?$/, '').replace(/^[A-Z](?=[a-z]| [a-z])/, (first) => first.toLowerCase());
 
-function bugOf({ cause, line, who = 'A', whose = 'B' }: Blame, otherwise: string): LockBug {
-  const { happens, repair, lesson } = causeWords[cause];
+function bugOf({ cause, line, who = 'A', whose = 'B' }: Blame, otherwise: string, reading?: LockReading): LockBug {
+  const { happens, repair, lesson } = wordsFor(cause, reading);
   const words = happens.replace('WHOSE', whose).replace('WHO', who) || asClause(otherwise);
   return { id: sameAs[cause] ?? cause, cause, line, happens: words, repair, lesson, findings: [], details: [] };
 }
 
 /** In the order of their lines. */
-export function bugsOf({ findings, warnings }: Pick<Checked, 'findings' | 'warnings'>): readonly LockBug[] {
+export function bugsOf({ findings, warnings, reading }: Checked): readonly LockBug[] {
   const ofRuns = findings
     .filter((one) => one.kind === 'violated')
     .filter(({ isUnavoidable }) => !isUnavoidable)
-    .map((one) => ({ ...bugOf(one.blame, guaranteeWords[one.guarantee].broken), findings: [one] }));
+    .map((one) => ({ ...bugOf(one.blame, guaranteeWords[one.guarantee].broken, reading), findings: [one] }));
   const ofFlaws = warnings.flatMap(({ cause, line, words }) => {
-    const bug = cause && { ...bugOf({ cause, line }, words), details: [words] };
+    const bug = cause && { ...bugOf({ cause, line }, words, reading), details: [words] };
     return cause === 'other' && bug ? { ...bug, id: words } : (bug ?? []);
   });
   const explained = [...ofRuns.filter(({ cause }) => cause !== 'other'), ...ofFlaws];

@@ -1,5 +1,5 @@
 // Each cause of a bug in words: what happens, the usual repair, and the passage that teaches it.
-import type { BugCause } from '../question.ts';
+import type { BugCause, LockReading } from '../question.ts';
 
 /** In `happens`, WHO is the client that makes the mistake, and WHOSE the holder. `lesson` is `slug#anchor`. */
 type CauseWords = { readonly happens: string; readonly repair: string; readonly lesson: string };
@@ -10,6 +10,9 @@ const renewal = 'redis#when-the-work-takes-longer-than-the-lease';
 const wholeClient = 'redis-client#a-whole-lock-client';
 const token = 'redis-client#a-fencing-token-from-redis';
 const deadlines = 'redis-client#deadlines-and-getset';
+const afterError =
+  'After an error you do not know who has the lock, so try again or give up. Go on without it only if doing the work twice is harmless.';
+const whenDown = 'scale#what-if-the-lock-service-is-down';
 
 export const causeWords: Record<BugCause, CauseWords> = {
   'blind-release': {
@@ -113,9 +116,28 @@ export const causeWords: Record<BugCause, CauseWords> = {
   },
   'ignored-error': {
     happens: 'WHO treats an error as a grant',
-    repair:
-      'After an error you do not know who has the lock, so try again or give up. Go on without it only if doing the work twice is harmless.',
-    lesson: 'scale#what-if-the-lock-service-is-down',
+    repair: afterError,
+    lesson: whenDown,
+  },
+  'skipped-lock': {
+    happens: 'the code goes ahead without the lock when Redis is down',
+    repair: afterError,
+    lesson: whenDown,
+  },
+  'endless-call': {
+    happens: 'WHO’s call never ends after an error',
+    repair: 'Pass this command’s error on to the caller: await its promise, or give `then` a handler that rejects.',
+    lesson: wholeClient,
+  },
+  'dropped-options': {
+    happens: 'CLIENT ignores these arguments',
+    repair: 'The options are in another client’s form, so they never reach Redis. Write `SET key value NX PX 30000`.',
+    lesson: acquire,
+  },
+  'refused-options': {
+    happens: 'CLIENT does not take options as an object',
+    repair: 'The options are in another client’s form. Write `SET key value NX PX 30000`.',
+    lesson: acquire,
   },
   'no-lock': {
     happens: 'the code works without taking a lock',
@@ -155,6 +177,25 @@ export const causeWords: Record<BugCause, CauseWords> = {
     lesson: wholeClient,
   },
 };
+
+const positional = "set(key, value, 'PX', 30000, 'NX')";
+const setCalls: { readonly [client: string]: string } = {
+  ioredis: positional,
+  'node-redis 3': positional,
+  'node-redis': 'set(key, value, { NX: true, PX: 30000 })',
+  Upstash: 'set(key, value, { nx: true, px: 30000 })',
+};
+
+/** With the name of the program's own client, and SET in its form. */
+export function wordsFor(cause: BugCause, reading?: LockReading): CauseWords {
+  const { happens, repair, lesson } = causeWords[cause];
+  const client = reading?.client ?? 'the client';
+  return {
+    happens: happens.replace('CLIENT', client),
+    repair: repair.replace('SET key value NX PX 30000', (command) => setCalls[client] ?? command),
+    lesson,
+  };
+}
 
 export const limitWords = {
   note: 'This is no bug: a holder that is slow or held up can outlast any lease. Only a fencing token protects the data.',

@@ -1,7 +1,7 @@
 // The verdict on a lock in words. The page and the terminal only arrange them.
 import type { BrokenRun, Checked, CodeFault, LockReading, Rejected, ViolatedFinding } from '../question.ts';
 import { bugsOf, type LockBug } from './bugs.ts';
-import { goalLines } from './guarantee-words.ts';
+import { goalLines, guaranteeWords, troublesText } from './guarantee-words.ts';
 
 export type WordedBug = LockBug & {
   /** Such as “line 37: A deletes B’s lock”. */
@@ -74,7 +74,11 @@ export function verdictOf(outcome: Checked): LockVerdict {
     ...bug,
     title: placed({ line: bug.line, words: bug.happens }, reading),
     steps: bug.findings[0] ? stepsOf(bug.findings[0].run, reading) : [],
-    effects: goalLines(bug.findings, 'broken'),
+    // The lock itself is free then.
+    effects:
+      bug.cause === 'endless-call'
+        ? [`A client waits forever, with ${troublesText(bug.findings)}.`]
+        : goalLines(bug.findings, 'broken'),
   }));
   const ofKind = (kind: string): readonly string[] =>
     goalLines(
@@ -83,14 +87,20 @@ export function verdictOf(outcome: Checked): LockVerdict {
     );
   const undecided = ofKind('unknown');
   const reason = isPartial ? 'the search has not ended' : undecided.length > 0 && 'the search reached its limit';
+  const noBug = reading?.assumptions?.length ? 'No bug found, but a setting can turn the lock off' : 'No bug found';
+  const uncalled = reading?.uncalled ?? [];
+  const withGap = (line: string): string =>
+    uncalled.length > 0 && line.startsWith(guaranteeWords['only-owner-renews'].held)
+      ? `${line} This does not cover ${uncalled.join(' or ')}.`
+      : line;
   return {
     kind: bugs.length > 0 ? 'bug' : reason ? 'undecided' : 'no-bug',
-    headline: bugs.length > 0 ? bugsHeadline(bugs) : reason ? `No verdict: ${reason}` : 'No bug found',
+    headline: bugs.length > 0 ? bugsHeadline(bugs) : reason ? `No verdict: ${reason}` : noBug,
     bugs,
     remarks: warnings.filter(({ cause }) => !cause).map((flaw) => asSentence(placed(flaw, reading))),
     undecided,
     limits: findings.filter((one) => one.kind === 'violated').filter(({ isUnavoidable }) => isUnavoidable),
-    held: ofKind('holds'),
+    held: ofKind('holds').map(withGap),
   };
 }
 
@@ -98,9 +108,19 @@ export const rejectedHeadline = 'No verdict: the code cannot be checked as it is
 
 export const obstaclesOf = (rejected: Rejected): readonly CodeFault[] => rejected.obstacles ?? [rejected];
 
-export function readingLines({ entry, client, standIns }: LockReading): readonly string[] {
+const objectWords = {
+  shared: 'One object served all calls of a process.',
+  own: 'Each call had its own object. One object that several requests share was not checked.',
+};
+
+export function readingLines(reading: LockReading): readonly string[] {
+  const { entry, client, standIns, objects, isInternal, uncalled = [], assumptions = [] } = reading;
   return [
     `Called ${entry}, with ${client} as the client.`,
-    ...(standIns.length > 0 ? [`These imports got a stand-in that does nothing: ${standIns.join(', ')}.`] : []),
-  ];
+    isInternal && 'It is not exported. The exported functions may choose another lock, and were not checked.',
+    objects && objectWords[objects],
+    ...assumptions,
+    uncalled.length > 0 && `Never called, so not checked: ${uncalled.map((name) => `\`${name}\``).join(', ')}.`,
+    standIns.length > 0 && `These were not run, and got a stand-in that does nothing: ${standIns.join(', ')}.`,
+  ].filter((line) => typeof line === 'string');
 }

@@ -10,6 +10,7 @@ export const noNotes: GuestNotes = {
   values: {},
   standIns: [],
   branches: {},
+  guards: {},
   called: {},
   errors: [],
   wrapper: null,

@@ -22,6 +22,8 @@ export type GuestNotes = {
   readonly standIns: string[];
   /** The stand-ins that have decided a branch, with its line, and those that were called and are no logger. */
   readonly branches: { [label: string]: number | null };
+  /** Those that were tested and count as true: the client, and what says that it is set up or connected. */
+  readonly guards: { [label: string]: number | null };
   readonly called: { [label: string]: number | null };
   /** What the code has caught, and what Redis has answered as an error. */
   readonly errors: { readonly words: string; readonly line: number | null; readonly isReply: boolean }[];

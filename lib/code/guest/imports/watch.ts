@@ -16,7 +16,11 @@ export function guestWatch(
   const isPresent = (label: string): boolean => is('quiet', label) || is('client', label) || is('readiness', label);
 
   function isFlipped(label: string): boolean {
-    if (isPresent(label)) return false;
+    if (is('quiet', label)) return false;
+    if (isPresent(label)) {
+      if (!settings.harmless) notes.guards[label] ??= host.lineOf(new Error());
+      return settings.flipped === label;
+    }
     if (settings.harmless && !settings.harmless.includes(label)) dependsOn(label, 'it decides this branch');
     notes.branches[label] ??= host.lineOf(new Error());
     return settings.flipped === label;

@@ -6,7 +6,7 @@ import { linesOf } from '#lib/code/report/places.ts';
 import type { SearchAnswer } from '#lib/code/search/examine.ts';
 import type { CodeProgram } from '#lib/code/search/program.ts';
 import type { Searched } from '#lib/code/search/search.ts';
-import { causeWords } from '#lib/code/verdict/causes.ts';
+import { wordsFor } from '#lib/code/verdict/causes.ts';
 import { sourceOf, verdictOf } from '#lib/code/verdict/verdict.ts';
 import { settingTexts, type Verdict, verdictWords } from '#lib/lock/index.ts';
 import { reportOf } from './check.ts';
@@ -90,8 +90,8 @@ function verdictFields({ program, outcome }: Asked, answer: SearchAnswer) {
       isBug: cause !== null,
       cause,
       ...placeOf(line),
-      repair: cause && causeWords[cause].repair,
-      lesson: cause && causeWords[cause].lesson,
+      repair: cause && wordsFor(cause, reading).repair,
+      lesson: cause && wordsFor(cause, reading).lesson,
     })),
     ...reading,
   };

@@ -1,0 +1,66 @@
+// What a verdict on one entry leaves out: ways around the lock that a stand-in has closed, and code that never runs.
+import type { LockReading } from '../question.ts';
+import { wordsOf } from './files/syntax.ts';
+import type { LockEntry } from './fitting/entries.ts';
+import type { LockFit } from './fitting/fit.ts';
+import { runOf, type Workshop, type WrapperRun } from './fitting/workshop.ts';
+import { uncalledIn } from './uncalled.ts';
+
+export type LockCaveats = Pick<LockReading, 'objects' | 'uncalled' | 'assumptions' | 'fallbacks' | 'isInternal'>;
+
+const maxGuards = 6;
+const skipsRedis = ({ works, lockKey, taking }: WrapperRun): boolean =>
+  works && lockKey === null && taking.every(([name]) => name === 'PING');
+const lastWordsOf = (label: string): string =>
+  wordsOf(
+    label
+      .replace(/\([^)]*\)/g, '')
+      .split('.')
+      .at(-1) ?? '',
+  );
+const shown = (label: string): string => label.split('.').slice(-2).join('.');
+
+/** A getter may return no client. Anything else that is no state of the connection is a setting. */
+const isAboutConnection = (label: string): boolean =>
+  /\b(connected|ready|available|healthy|open|alive)\b/.test(lastWordsOf(label)) ||
+  (label.endsWith(')') && !/\b(enabled|configured|url|uri|host|token|config|env)\b/.test(wordsOf(label)));
+
+export function caveatsOf(workshop: Workshop, { wrapper, run }: LockFit, known: LockCaveats = {}): LockCaveats {
+  const ways = Object.entries(run.notes.guards)
+    .slice(0, maxGuards)
+    .filter(([label]) => !skipsRedis(run) && skipsRedis(runOf(workshop, wrapper, label)));
+  const fallbacks = ways
+    .filter(([label]) => isAboutConnection(label))
+    .map(([label, line]) => ({
+      line,
+      words: `If “${shown(label)}” says that Redis is not there, the work starts without a lock in Redis. Another process can work at the same time.`,
+    }));
+  const settings = ways
+    .filter(([label]) => !isAboutConnection(label))
+    .map(([label]) => `Assumed that “${shown(label)}” is set. Otherwise the code works without a lock in Redis.`);
+  const uncalled = uncalledIn(workshop.project.main, wrapper);
+  return { ...known, uncalled, fallbacks, assumptions: [...(known.assumptions ?? []), ...settings] };
+}
+
+/** `passed` are the entries that were tried before, and could not be used. */
+export function entryCaveats(
+  { holder, take }: LockEntry,
+  { wrapper }: LockFit,
+  passed: readonly (readonly [LockEntry, LockFit])[],
+): LockCaveats {
+  const made = wrapper.split('\n').find((line) => line.includes(`const ${holder.path} = `));
+  const isExported = ({ functions }: LockEntry['holder'], own: LockEntry['take']): boolean =>
+    functions.some((one) => one.callee === own.callee && one.isExported);
+  const exported = passed.filter(([entry]) => isExported(entry.holder, entry.take));
+  const assumptions = exported.flatMap(([{ name }, { run }]) => {
+    const [label] = skipsRedis(run) ? Object.keys(run.notes.branches) : [];
+    return label
+      ? `Assumed that “${shown(label)}” chooses this lock. Otherwise \`${name}\` works without a lock in Redis.`
+      : [];
+  });
+  return {
+    ...(made && { objects: made.includes('ctx.once(') ? 'shared' : 'own' }),
+    isInternal: exported.length > 0 && !isExported(holder, take),
+    assumptions: assumptions.slice(0, 1),
+  };
+}
