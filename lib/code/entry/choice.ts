@@ -1,6 +1,7 @@
 // Chooses the entry of a lock: the likeliest one that passes its trial, or the one that was asked for.
 import type { CodeFault } from '../question.ts';
 import { entryCaveats, type LockCaveats } from './caveats.ts';
+import { importedBy } from './files/client-kind.ts';
 import { dependenciesOf } from './fitting/dependence.ts';
 import { entriesOf, type LockEntry } from './fitting/entries.ts';
 import { fitOf, isUsable, type LockFit } from './fitting/fit.ts';
@@ -38,7 +39,11 @@ export function chosenFit(workshop: Workshop, file: WrapperRun, wanted: string |
     const against = faultsOf(workshop, entry, fit);
     const others = likely.filter(({ name, rank }) => name !== entry.name && rank >= minShownRank);
     if (against.length === 0)
-      return { fit, otherEntries: others.map(({ name }) => name), caveats: entryCaveats(entry, fit, passed) };
+      return {
+        fit: pastErrors(workshop, fit),
+        otherEntries: others.map(({ name }) => name),
+        caveats: entryCaveats(entry, fit, passed),
+      };
     passed.push([entry, fit]);
     if (!first || entry.rank >= minShownRank) faults.push(...against);
     first ??= fit;
@@ -46,6 +51,21 @@ export function chosenFit(workshop: Workshop, file: WrapperRun, wanted: string |
   faults.push(...failures.slice(0, 1).flatMap((run) => reasonsOf(run, 'The constructor', null)));
   const none = { line: null, words: 'No function was found that takes a lock.' };
   return refusalOf(workshop.project, faults.length > 0 ? faults : [none], first?.wrapper ?? blankWrapper(entries));
+}
+
+/** If Redis rejects the release, the lock has a bug to report. Uncaught, that error would end the check. */
+function pastErrors({ project }: Workshop, fit: LockFit): LockFit {
+  const { releases, notes } = fit.run;
+  if (releases || !notes.values.A?.thrown || !notes.errors.some(({ isReply }) => isReply)) return fit;
+  // A client that is not in the files may be the application's own, with other arguments.
+  if (importedBy(project.modules).length === 0) return fit;
+  const wrapper = functionOf([
+    'let hasWorked = false;',
+    `return (${fit.wrapper})(ctx, (token) => ((hasWorked = true), work(token))).catch((error) => {`,
+    "  throw hasWorked && error?.isReply ? new Error('The release has failed.') : error;",
+    '});',
+  ]);
+  return { ...fit, wrapper };
 }
 
 function faultsOf(workshop: Workshop, { name, take }: LockEntry, fit: LockFit): readonly CodeFault[] {

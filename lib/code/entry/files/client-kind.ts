@@ -27,7 +27,7 @@ const styles: readonly (readonly [RegExp, ClientKind, number])[] = [
   [/\.(SET|SETNX|DEL|EVAL|send_command|(set|setnx|del|eval)Async)\(/, 'node-redis-3', 6],
 ];
 
-const importedBy = (modules: readonly CodeModule[]): readonly ClientKind[] =>
+export const importedBy = (modules: readonly CodeModule[]): readonly ClientKind[] =>
   packages.flatMap(([name, kind]) =>
     modules.some((one) => one.imports.some(({ path }) => name.test(path))) ? kind : [],
   );

@@ -12,6 +12,8 @@ export type ArgumentChoices = {
   readonly unit: 'ms' | 's';
   /** By the parameter's name. */
   readonly uses: ReadonlyMap<string, TextUse>;
+  /** The optional parameters whose default is a setting that is not in the files. They get a value. */
+  readonly unset: readonly LockParameter[];
   /** Each text gets a value of its own, which shows in the commands. */
   readonly marks: boolean;
   /** The client is handed over as a service that has it. */
@@ -24,6 +26,7 @@ export const firstChoices: ArgumentChoices = {
   level: 0,
   unit: 'ms',
   uses: new Map(),
+  unset: [],
   marks: false,
   wrapsClient: false,
   setsUp: true,
@@ -32,7 +35,15 @@ export const firstChoices: ArgumentChoices = {
 /** Gives the text for a parameter that needs a special one. */
 export type GivenArguments = (parameter: LockParameter) => string | undefined;
 
-export const markOf = (name: string): string => `lock${name.replace(/[^a-z\d]/gi, '').toLowerCase()}mark`;
+const isNumber = ({ type }: LockParameter): boolean => /^number( \| (undefined|null))*$/.test(type);
+export const ownerFor = (parameter: LockParameter): string => (isNumber(parameter) ? 'ctx.id.charCodeAt(0)' : 'ctx.id');
+
+export function markOf(parameter: LockParameter): string {
+  const name = parameter.name.replace(/[^a-z\d]/gi, '').toLowerCase();
+  const hash = [...name].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 899_981, 0);
+  return isNumber(parameter) ? `7${100_000 + hash}` : `lock${name}mark`;
+}
+
 export const isOwnerName = (name: string): boolean =>
   /\b(owner|token|value|val|holder|identifier|uuid|secret|nonce|signature|(request|client|instance|worker|node|process) id)\b/.test(
     wordsOf(name),
@@ -75,7 +86,8 @@ export function argumentFor(
     return members.length > 0 ? `{ ${members.join(', ')} }` : isOptional ? undefined : '{}';
   }
   const level = role === 'lease' ? 2 : role === 'client' || role === 'text' ? 1 : 3;
-  if (isOptional && ((hasDefault && role !== 'client') || choices.level < level)) return undefined;
+  const isLeftOut = isOptional && ((hasDefault && role !== 'client') || choices.level < level);
+  if (isLeftOut && !choices.unset.includes(parameter)) return undefined;
   const isList =
     /\[\]$|^(Readonly)?(Array|Iterable)</.test(type) || (!type && /(key|resource|id|name|client|server)s$/i.test(name));
   const listed = (text: string): string => (isList && !type.includes('|') ? `[${text}]` : text);
@@ -115,8 +127,9 @@ export function argumentFor(
 
 function textFor(parameter: LockParameter, choices: ArgumentChoices): string {
   const isKey = purposeOf(parameter, choices) === 'key';
-  if (/^number$/.test(parameter.type) && isKey) return '1';
-  return choices.marks ? `'${markOf(parameter.name)}'` : isKey ? 'ctx.key' : 'ctx.id';
+  if (choices.marks) return isNumber(parameter) ? markOf(parameter) : `'${markOf(parameter)}'`;
+  if (!isKey) return ownerFor(parameter);
+  return isNumber(parameter) ? '1' : 'ctx.key';
 }
 
 function unitOf({ name, type, about }: LockParameter): 'ms' | 's' | 'min' | null {

@@ -3,7 +3,15 @@ import type { ValueShape } from '../../guest/imports/parts.ts';
 import type { LockProject } from '../files/project.ts';
 import { wordsOf } from '../files/syntax.ts';
 import { memberText } from './answer.ts';
-import { type ArgumentChoices, argumentFor, argumentsFor, flattened, isOwnerName, purposeOf } from './arguments.ts';
+import {
+  type ArgumentChoices,
+  argumentFor,
+  argumentsFor,
+  flattened,
+  isOwnerName,
+  ownerFor,
+  purposeOf,
+} from './arguments.ts';
 import { type LockEntry, releaseNames, releasesFor } from './entries.ts';
 import { lockFunctionOf } from './preparations.ts';
 import type { LockParameter } from './roles.ts';
@@ -116,7 +124,7 @@ function textsFor(
     .map(({ text }) => text);
   const same = sameAs(parameter, entry, choices);
   const taken = flattened(entry.take.parameters).filter((one) => one.role === 'text' && argumentFor(one, choices));
-  const owner = taken.some((one) => purposeOf(one, choices) === 'owner') ? ['ctx.id'] : [];
+  const owner = taken.some((one) => purposeOf(one, choices) === 'owner') ? [ownerFor(parameter)] : [];
   const keys = values.filter(isKeyText).map(({ text }) => text);
   if (isHandle) return [...named, variable, ...tokens];
   if (same) return [same, ...named, ...keys];

@@ -43,8 +43,13 @@ function withRole(project: LockProject, given: Parameter, body: string, depth: n
   const name = escaped(parameter.name);
   const hasFallback = name !== '' && new RegExp(`(?<![!\\w$]|! ?\\()${name}\\)?\\s*(\\|\\||\\?\\?)`).test(body);
   const hasDefault = parameter.hasDefault || (hasFallback && ['lease', 'count', 'delay'].includes(role));
+  // Without types, an id is a number if the code reads it as one.
+  const asNumber = String.raw`\b(parseInt|Number)\(`;
+  const readsNumber = `${asNumber}${name}\\b|${asNumber}.*\\) *[!=]== *${name}\\b|\\b${name} *[!=]== *${asNumber}`;
+  const isNumber = role === 'text' && !parameter.type && new RegExp(readsNumber).test(project.main.code);
   return {
     ...parameter,
+    type: isNumber && /id$/i.test(name) ? 'number' : parameter.type,
     role,
     hasDefault,
     isOptional: parameter.isOptional || hasDefault || (hasFallback && (depth > 0 || role === 'text')),
@@ -114,7 +119,7 @@ function roleOf(project: LockProject, { name, type, about, pattern }: Parameter,
   if (/^boolean/.test(type) || /^(is|should|use|auto|enable|throw|force)\b/.test(words)) return 'flag';
   if (/^[\s|]*['"]/.test(type)) return 'word';
   if (has('prefix|namespace|ns')) return 'prefix';
-  if (/^string/.test(type) || /\b(key|name|id|token)s?$/.test(words)) return 'text';
+  if (/^string/.test(type) || /\b(key|name|p?id|token|owner|holder)s?$/.test(words)) return 'text';
   if (has('delay|interval|backoff|sleep|poll|jitter') || /\bretry (ms|after|time|wait)/.test(words)) return 'delay';
   if (has('retry|retries|attempts?|tries|times|count|limit|permits|concurrency')) return 'count';
   const isTime = has(

@@ -48,12 +48,11 @@ export function settled(workshop: Workshop, entry: LockEntry, linesOf: TrialLine
     runs.set(wrapper, run);
     return { choices, run };
   };
-  const texts = textsIn([
-    ...entry.holder.preparations.flatMap(({ parameters }) => parameters),
-    ...entry.take.parameters,
-  ]);
+  const all = [...entry.holder.preparations.flatMap(({ parameters }) => parameters), ...entry.take.parameters];
+  const texts = textsIn(all);
   const marks = texts.some(({ name }) => !/(key|name|resource)s?$/i.test(name)) || texts.length > 1;
-  const start = { ...firstChoices, level: least, marks };
+  const plain = { ...firstChoices, level: least, marks };
+  const start = withSettings(workshop, call(plain), all, call);
   // A parameter without a type or a known name may be the lease.
   const unknown = texts
     .slice(1)
@@ -69,7 +68,7 @@ export function settled(workshop: Workshop, entry: LockEntry, linesOf: TrialLine
   ];
   let found: SettledCall | undefined;
   for (const change of changes) {
-    if (found || (runs.size > 0 && workshop.budget.runs <= 0) || runs.size >= maxTries) break;
+    if (found || (runs.size > 0 && workshop.budget.runs <= 0) || runs.size >= maxTries + start.unset.length) break;
     const tried = call({ ...start, ...change });
     if (takesLock(tried.run)) found = tried;
   }
@@ -86,6 +85,28 @@ export function settled(workshop: Workshop, entry: LockEntry, linesOf: TrialLine
   return takesLock(inSeconds.run) && errorOf(inSeconds) < errorOf(inMs) ? inSeconds : inMs;
 }
 
+/** A default that comes from a stand-in is unknown, so the caller gives a value. Known defaults are left alone. */
+function withSettings(
+  { budget }: Workshop,
+  first: SettledCall,
+  parameters: readonly LockParameter[],
+  call: (choices: ArgumentChoices) => SettledCall,
+): ArgumentChoices {
+  const missingIn = ({ run: { fault, notes, works, leases } }: SettledCall): string | undefined =>
+    /^The verdict depends on “([^”]*)”/.exec(fault?.words ?? '')?.[1] ??
+    ((works && leases.length === 0 && notes.duration) || undefined);
+  const numbers = flattened(parameters).filter(({ role }) => /^(lease|delay|count)$/.test(role));
+  let best = first;
+  // The code may need them in another order than it lists them.
+  for (const parameter of [...numbers, ...numbers]) {
+    if (missingIn(best) === undefined || budget.runs <= 0) break;
+    const tried = call({ ...best.choices, unset: [...best.choices.unset, parameter] });
+    const hasHelped = missingIn(tried) ? missingIn(tried) !== missingIn(best) : takesLock(tried.run);
+    if (hasHelped) best = tried;
+  }
+  return missingIn(best) === undefined ? best.choices : first.choices;
+}
+
 /** A lock without an expiry may store the date at which it ends, in milliseconds or in seconds. */
 function deadlineIn({ taking }: WrapperRun): number | undefined {
   const dates = taking.join().match(/\b\d{10}(\d{3})?\b/g) ?? [];
@@ -94,11 +115,12 @@ function deadlineIn({ taking }: WrapperRun): number | undefined {
 
 /** A text that is part of the lock's key must be the same for all clients. One that is only stored names the owner. */
 function usesIn({ choices, run }: SettledCall, texts: readonly LockParameter[]): ReadonlyMap<string, TextUse> {
-  const has = (text: string | null, name: string): boolean => text?.toLowerCase().includes(markOf(name)) === true;
-  const isKnown = texts.some(({ name }) => has(run.lockKey, name));
-  const uses = texts.flatMap(({ name }): (readonly [string, TextUse])[] => {
-    if (has(run.lockKey, name)) return [[name, 'key']];
-    const isStored = run.taking.some(([, , ...values]) => has(values.join(), name));
+  const has = (text: string | null, one: LockParameter): boolean => text?.toLowerCase().includes(markOf(one)) === true;
+  const isKnown = texts.some((one) => has(run.lockKey, one));
+  const uses = texts.flatMap((one): (readonly [string, TextUse])[] => {
+    const { name } = one;
+    if (has(run.lockKey, one)) return [[name, 'key']];
+    const isStored = run.taking.some(([, , ...values]) => has(values.join(), one));
     // A key may be a hash of its name.
     return isStored && (isKnown || !/(key|name|resource)$/i.test(name)) ? [[name, 'owner']] : [];
   });
