@@ -77,7 +77,7 @@ test('“holds” states its bounds', () => {
       "Searched 2 clients with messages of 1 ms to 2 ms, and 3 clients with messages of 1 ms (earliest and latest times only), and 2 requests in one process: 1 crash.",
       "The lease is 30 s. A client may start whenever another is active. Its work is a read, 5 s and a write.",
       "A client that calls again every 10 s to 20 s counts as stuck after 121 s.",
-      "Not searched: more clients or faults, and a Redis that fails.",
+      "Not searched: more clients or faults, a client library that sends a failed command again, and a Redis that fails.",
     ]
   `);
 });

@@ -51,7 +51,7 @@ export function boundsOf(program: CodeProgram, all: readonly SearchAnswer[]): re
       ? ['The code reads no clock, so a client’s clock changes nothing.']
       : []),
     ...(unfinished.length > 0 ? [`Not searched to the end: ${unfinished.join('; ')}.`] : []),
-    `Not searched: more clients or faults, ${program.renews && setups.every(({ faults, hold }) => faults.length === 0 || hold <= USUAL.hold) ? 'a fault during long work, ' : ''}and a Redis that fails.`,
+    `Not searched: more clients or faults, ${program.renews && setups.every(({ faults, hold }) => faults.length === 0 || hold <= USUAL.hold) ? 'a fault during long work, ' : ''}a client library that sends a failed command again, and a Redis that fails.`,
   ];
 }
 
