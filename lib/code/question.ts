@@ -139,6 +139,8 @@ export type LockReading = {
   readonly uncalled?: readonly string[];
   /** A sentence for each setting that can turn the lock off. */
   readonly assumptions?: readonly string[];
+  /** A sentence for each value that was assumed, and for each file that was replaced. */
+  readonly notes?: readonly string[];
   /** The branches at which the code goes on without its lock if Redis is down. */
   readonly fallbacks?: readonly CodeFault[];
   /** Lines count on through the imported files. Each begins at its `firstLine`. */

@@ -6,9 +6,12 @@ import type { LockFit } from './fitting/fit.ts';
 import { runOf, type Workshop, type WrapperRun } from './fitting/workshop.ts';
 import { uncalledIn } from './uncalled.ts';
 
-export type LockCaveats = Pick<LockReading, 'objects' | 'uncalled' | 'assumptions' | 'fallbacks' | 'isInternal'>;
+export type LockCaveats = Pick<
+  LockReading,
+  'objects' | 'uncalled' | 'assumptions' | 'fallbacks' | 'isInternal' | 'notes'
+>;
 
-const maxGuards = 6;
+const maxGuards = 8;
 const skipsRedis = ({ works, lockKey, taking }: WrapperRun): boolean =>
   works && lockKey === null && taking.every(([name]) => name === 'PING');
 const lastWordsOf = (label: string): string =>
@@ -22,10 +25,14 @@ const shown = (label: string): string => label.split('.').slice(-2).join('.');
 
 /** A getter may return no client. Anything else that is no state of the connection is a setting. */
 const isAboutConnection = (label: string): boolean =>
-  /\b(connected|ready|available|healthy|open|alive)\b/.test(lastWordsOf(label)) ||
+  /\b(connected|ready|available|healthy|open|alive|status)\b/.test(lastWordsOf(label)) ||
   (label.endsWith(')') && !/\b(enabled|configured|url|uri|host|token|config|env)\b/.test(wordsOf(label)));
 
-export function caveatsOf(workshop: Workshop, { wrapper, run }: LockFit, known: LockCaveats = {}): LockCaveats {
+export function caveatsOf(
+  workshop: Workshop,
+  { wrapper, run, assumed = [] }: LockFit,
+  known: LockCaveats = {},
+): LockCaveats {
   const ways = Object.entries(run.notes.guards)
     .slice(0, maxGuards)
     .filter(([label]) => !skipsRedis(run) && skipsRedis(runOf(workshop, wrapper, label)));
@@ -39,7 +46,8 @@ export function caveatsOf(workshop: Workshop, { wrapper, run }: LockFit, known: 
     .filter(([label]) => !isAboutConnection(label))
     .map(([label]) => `Assumed that “${shown(label)}” is set. Otherwise the code works without a lock in Redis.`);
   const uncalled = uncalledIn(workshop.project.main, wrapper);
-  return { ...known, uncalled, fallbacks, assumptions: [...(known.assumptions ?? []), ...settings] };
+  const notes = [...assumed, ...workshop.project.replaced];
+  return { ...known, uncalled, fallbacks, notes, assumptions: [...(known.assumptions ?? []), ...settings] };
 }
 
 /** `passed` are the entries that were tried before, and could not be used. */

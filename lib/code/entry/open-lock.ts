@@ -1,10 +1,10 @@
 // Opens a lock as people have it at work, and says how it is called.
-import type { LockFiles, LockReading } from '../question.ts';
+import type { CodeFault, LockFiles, LockReading } from '../question.ts';
 import { type Interpreter, openSandbox, type Sandbox } from '../sandbox/interpreter.ts';
 import { caveatsOf } from './caveats.ts';
 import { chosenFit, type LockChoice } from './choice.ts';
 import { changesState } from './files/assembly.ts';
-import { clientKindsOf, clientNames } from './files/client-kind.ts';
+import { clientKindsOf, clientNames, makesClient } from './files/client-kind.ts';
 import { type LockProject, moduleAt, projectFrom, projectWithout } from './files/project.ts';
 import { isPlainProgram, ownWrapperIn } from './fitting/context.ts';
 import { dependenciesOf } from './fitting/dependence.ts';
@@ -24,18 +24,21 @@ export type OpenedLock = {
 };
 
 const maxRuns = 120;
-const makesClient = /\b(createClient|new \w*Redis\w*|Redis\.fromEnv)\(/;
+/** The client is there, but is used wrongly. That fails in Node too, and a stand-in would hide it. */
+const isMisuse = ({ obstacles }: CannotRun): boolean =>
+  obstacles.some(({ words }) => /TypeError.*not a (function|constructor)/.test(words));
 
 /** Throws a `CodeError` if the code cannot run. */
 export function openLock(interpreter: Interpreter, files: LockFiles): OpenedLock {
   const whole = projectFrom(files);
   const kinds = clientKindsOf(whole);
   // An application connects its client at its start, which does not run here. A stand-in leads to a connected one.
-  const bare = projectWithout(whole, ({ code }) => makesClient.test(code));
+  const bare = projectWithout(whole, makesClient, 'the lock did not run with the client that it makes');
   const projects = bare.modules.length < whole.modules.length ? [whole, bare] : [whole];
   const budget = { runs: maxRuns };
   let refusal: CannotRun | undefined;
   for (const [project, kind] of projects.flatMap((one) => kinds.map((of) => [one, of] as const))) {
+    if (project !== whole && refusal && isMisuse(refusal)) break;
     budget.runs = Math.max(budget.runs, kind === kinds[0] ? maxRuns / 4 : 0);
     if (budget.runs <= 0) continue;
     const result = attempt({ interpreter, project, kind, budget, sandbox: null }, files);
@@ -57,16 +60,17 @@ function attempt(workshop: Workshop, files: LockFiles): OpenedLock | CannotRun {
     };
     if (project.modules.length === 1) return refusalOf(project, [fault], null);
     closeSandbox(workshop);
-    return attempt({ ...workshop, project: withoutCulprit(project, fault.line, workshop.budget.runs) }, files);
+    return attempt({ ...workshop, project: withoutCulprit(project, fault, workshop.budget.runs) }, files);
   } finally {
     closeSandbox(workshop);
   }
 }
 
 /** An imported file that cannot load becomes a stand-in. If it is not known which one fails, all do. */
-function withoutCulprit(project: LockProject, line: number | null, runs: number): LockProject {
+function withoutCulprit(project: LockProject, { line, words }: CodeFault, runs: number): LockProject {
   const culprit = line && runs > 0 ? moduleAt(project, line) : project.main;
-  return projectWithout(project, (one) => culprit === project.main || one === culprit);
+  const why = `loading failed (${words.replace(/\.$/, '')})`;
+  return projectWithout(project, (one) => culprit === project.main || one === culprit, why);
 }
 
 /** Null if the file has no wrapper of its own. */

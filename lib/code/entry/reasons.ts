@@ -4,6 +4,7 @@ import { commandNames } from '../guest/clients/names.ts';
 import type { CodeFault } from '../question.ts';
 import type { LockProject } from './files/project.ts';
 import { lineAt } from './files/syntax.ts';
+import { leaseSettingIn } from './fitting/settle.ts';
 import type { WrapperRun } from './fitting/workshop.ts';
 import { CannotRun } from './obstacles.ts';
 
@@ -26,6 +27,11 @@ function failureOf({ notes, works, taking, leaving }: WrapperRun): string {
   const thrown = notes.values.A?.thrown?.value;
   const isListed = notes.errors.some(({ words }) => String(thrown).endsWith(words.replace(/^[^:]*: /, '')));
   if (thrown && !isListed) return `throws “${thrown}”`;
+  if (taking.length === 0 && notes.errors.length === 0) {
+    return 'does not reach Redis here. It may need a connection, a setting or a package that the checker lacks';
+  }
+  if (!works && Object.keys(notes.called).length > 0)
+    return 'could not get the lock here, where parts that it calls are missing';
   if (works) return taking.length > 0 ? 'creates no key in Redis' : 'sends no command to Redis';
   return leaving.length > 0 ? 'never ends after the work' : 'does not get the lock, although the lock is free';
 }
@@ -53,7 +59,10 @@ const maxObstacles = 8;
 
 /** The wrapper needs no export, so it can be appended to any kind of module. */
 export function refusalOf(project: LockProject, faults: readonly CodeFault[], wrapper: string | null): CannotRun {
-  const all = [...faults, ...unsupportedIn(project)];
+  const setting =
+    faults.some(({ words }) => /not an integer|invalid expire/.test(words)) && leaseSettingIn(project.text);
+  const unset = setting ? [{ line: null, words: `The setting ${setting} is not set here. Give it a default.` }] : [];
+  const all = [...faults, ...unset, ...unsupportedIn(project)];
   const distinct = all.filter(({ words }, at) => all.findIndex((one) => one.words === words) === at);
   const hint = '// Fill in how your code takes its lock. ctx has redis, key, id and ttl (in ms).';
   return new CannotRun(distinct.slice(0, maxObstacles), wrapper && `${hint}\n${wrapper}\n`, project.files);

@@ -114,7 +114,7 @@ const objectWords = {
 };
 
 export function readingLines(reading: LockReading): readonly string[] {
-  const { entry, client, standIns, objects, isInternal, uncalled = [], assumptions = [] } = reading;
+  const { entry, client, standIns, objects, isInternal, uncalled = [], assumptions = [], notes = [] } = reading;
   return [
     `Called ${entry}, with ${client} as the client.`,
     isInternal && 'It is not exported. The exported functions may choose another lock, and were not checked.',
@@ -122,5 +122,6 @@ export function readingLines(reading: LockReading): readonly string[] {
     ...assumptions,
     uncalled.length > 0 && `Never called, so not checked: ${uncalled.map((name) => `\`${name}\``).join(', ')}.`,
     standIns.length > 0 && `These were not run, and got a stand-in that does nothing: ${standIns.join(', ')}.`,
+    ...notes,
   ].filter((line) => typeof line === 'string');
 }

@@ -27,6 +27,9 @@ const styles: readonly (readonly [RegExp, ClientKind, number])[] = [
   [/\.(SET|SETNX|DEL|EVAL|send_command|(set|setnx|del|eval)Async)\(/, 'node-redis-3', 6],
 ];
 
+export const makesClient = ({ code }: CodeModule): boolean =>
+  /\b(createClient|new \w*Redis\w*|Redis\.fromEnv)\(/.test(code);
+
 export const importedBy = (modules: readonly CodeModule[]): readonly ClientKind[] =>
   packages.flatMap(([name, kind]) =>
     modules.some((one) => one.imports.some(({ path }) => name.test(path))) ? kind : [],

@@ -63,8 +63,10 @@ export function moduleOf(path: string, source: string): CodeModule {
   ];
   const declared = new Set([...namesOf(definitions), ...importedNames(code)]);
   const undeclared = namesOf(/^VariableName$/, /^(Decorator|ImportDeclaration)$/).filter((name) => !declared.has(name));
+  const isStrict = /^\s*(import|export)\b|['"]use strict['"]/m.test(code);
+  const isSloppy = !isStrict && /\brequire\(|\bexports\b/.test(code);
   // Outside strict mode, an assignment declares a variable.
-  const assigned = /^\s*(import|export)\b|['"]use strict['"]/m.test(code)
+  const assigned = isStrict
     ? []
     : undeclared.filter(
         (name) => /^(?!exports$)\w+$/.test(name) && new RegExp(`^\\s*${name}\\s*=[^=]`, 'm').test(code),
@@ -73,7 +75,7 @@ export function moduleOf(path: string, source: string): CodeModule {
   const locals = namesOf(/^VariableDefinition$/, /^(Block|ClassBody|ParamList|ImportDeclaration|TypeAnnotation)$/);
   const getters = locals.map((name) => `get ${name}() { return ${name}; }`);
   const start = [
-    `(${awaits ? 'async ' : ''}function (exports, require, module, $watch, $free) {'use strict';`,
+    `(${awaits ? 'async ' : ''}function (exports, require, module, $watch, $free) {${isSloppy ? '' : "'use strict';"}`,
     `var { ${freeNames.join(', ')} } = $free;`,
     `var ${['__filename', '__dirname']
       .map((name) => `${name} = '/app'`)

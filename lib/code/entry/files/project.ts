@@ -14,10 +14,14 @@ export type LockProject = {
   /** A list of their functions, with the same lines as `text`. */
   readonly script: string;
   readonly files: LockReading['files'];
+  /** A sentence for each imported file that was given, but is left out. */
+  readonly replaced: readonly string[];
 };
 
 /** Settings that one of these has checked come from its stand-in, so the whole file gets one, under its own name. */
 const validators = /^(zod|joi|yup|envalid|convict|env-var|@t3-oss\/env.*)$/;
+
+const replacement = (path: string, why: string): string => `${path} got a stand-in, since ${why}.`;
 
 /** Throws a `CodeError` if the main file is no code. An imported file that is none is left out. */
 export function projectFrom({ source, imported = {} }: LockFiles): LockProject {
@@ -25,25 +29,35 @@ export function projectFrom({ source, imported = {} }: LockFiles): LockProject {
   if (Object.values(imported).reduce((sum, { length }) => sum + length, source.length) > maxTotalLength) {
     throw codeError(`The files are longer than ${maxTotalLength.toLocaleString('en-US')} characters in all.`, null);
   }
+  const replaced: string[] = [];
   const others = Object.entries(imported).flatMap(([path, text]) => {
     try {
       const module = moduleOf(path, text);
-      return module.requires.some((name) => validators.test(name)) && /\benv\b/.test(module.code) ? [] : module;
+      if (!module.requires.some((name) => validators.test(name)) || !/\benv\b/.test(module.code)) return module;
+      replaced.push(replacement(path, 'it checks its settings with a package'));
     } catch (error) {
-      if (error instanceof CodeError) return [];
-      throw error;
+      if (!(error instanceof CodeError)) throw error;
+      replaced.push(replacement(path, 'it could not be read as code'));
     }
+    return [];
   });
-  return projectOf(main, others);
+  return { ...projectOf(main, others), replaced };
 }
 
 /** Without the files that only the dropped ones import. */
-export function projectWithout({ main, modules }: LockProject, isDropped: (one: CodeModule) => boolean): LockProject {
+export function projectWithout(
+  { main, modules, replaced }: LockProject,
+  isDropped: (one: CodeModule) => boolean,
+  why: string,
+): LockProject {
   const others = modules.filter((one) => one !== main && !isDropped(one));
-  return projectOf(main, others);
+  const rest = projectOf(main, others);
+  const lacking = rest.modules.flatMap((one) => one.requires.flatMap((path) => resolved(modules, one, path) ?? []));
+  const dropped = modules.filter((one) => lacking.includes(one) && !rest.modules.includes(one));
+  return { ...rest, replaced: [...replaced, ...dropped.map(({ path }) => replacement(path, why))] };
 }
 
-function projectOf(main: CodeModule, others: readonly CodeModule[]): LockProject {
+function projectOf(main: CodeModule, others: readonly CodeModule[]): Omit<LockProject, 'replaced'> {
   const reached = new Set([main]);
   for (const one of reached) {
     for (const path of one.imports) reached.add(resolved(others, one, path.path) ?? main);

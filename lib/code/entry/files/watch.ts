@@ -5,13 +5,19 @@ import { childrenOf, edited, nodesIn, parsedScript, type Syntax, type TextEdit, 
 const values = /^(VariableName|MemberExpression|CallExpression|AwaitExpression)$/;
 const places = /^((If|While|Do)Statement|ForSpec|(Conditional|Unary|Binary|Call)Expression|CatchClause)$/;
 
+/** What says that Redis is connected, or where it is. */
+const states = /\.(is(Ready|Open|Connected)|connected|ready|status)$|^process\.env\.\w*(REDIS|VALKEY|KV)_\w+$/;
+/** The places in which a member is only read. */
+const readers =
+  /^((Parenthesized|Conditional|Binary)Expression|VariableDeclaration|ReturnStatement|ArrowFunction|ArgList|Property)$/;
+
 const inserted = (at: number, text: string): TextEdit => ({ from: at, to: at, text });
 
 export function watched(script: string): string {
   const file = parsedScript(script);
   // An edit by a wrong tree could change what the code does.
   if (nodesIn(file.top, /^⚠$/).length > 0) return script;
-  const calls: { readonly node: Syntax; readonly name: string }[] = [];
+  const calls: { readonly node: Syntax; readonly name: string; readonly first?: string }[] = [];
   const edits: TextEdit[] = [];
   const tested = new Set<number>();
   const wrap = (node: Syntax, name: string): void => void calls.push({ node, name });
@@ -53,10 +59,17 @@ export function watched(script: string): string {
       else if (values.test(first.name)) wrap(first, 'given');
     }
   }
+  for (const node of nodesIn(file.top, /^MemberExpression$/)) {
+    const text = textOf(file, node);
+    const isRead = readers.test(node.parent?.name ?? '') || /^[!=]$/.test(textOf(file, node.prevSibling));
+    if (!isRead || !states.test(text)) continue;
+    const label = text.replace(/[\s?]/g, '').replace(/\b_(\w+?)\d*\.default\b/, '$1');
+    calls.push({ node, name: 'state', first: `${JSON.stringify(label)}, ` });
+  }
   const outerFirst = calls.toSorted((a, b) => b.node.to - a.node.to);
   return edited(script, [
     ...calls.map(({ node }) => inserted(node.to, ')')),
-    ...outerFirst.map(({ node, name }) => inserted(node.from, ` $watch.${name}(`)),
+    ...outerFirst.map(({ node, name, first = '' }) => inserted(node.from, ` $watch.${name}(${first}`)),
     ...edits,
   ]);
 }

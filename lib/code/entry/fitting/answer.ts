@@ -1,7 +1,7 @@
 // Reads how an acquire says “you have the lock”, from what it returns when the lock is free and when it is taken.
 // What is in Redis plays no part: code that says so without having the lock has a bug, which the search must see.
 import type { ValueShape } from '../../guest/imports/parts.ts';
-import { wordsOf } from '../files/syntax.ts';
+import { nodesIn, parsed, textOf, wordsOf } from '../files/syntax.ts';
 
 export type AcquireAnswers = {
   readonly free: ValueShape;
@@ -78,6 +78,27 @@ function memberTest(name: string, { free, taken, hasWaited }: AcquireAnswers): s
       : /^(code|status|0)$/.test(member) && own.value !== other(member).value,
   );
   return isHidden && !hasWaited ? null : tests.join(' || ') || `!${name}`;
+}
+
+/** What an acquire that could not run returns, as far as its text tells. It serves only the wrapper to fill in. */
+export function writtenAnswer(body: string): ValueShape {
+  const file = parsed(
+    `class A { ${body} }`.replace(/^class A \{ ((async\s*)?(function\b|\([^)]*\)\s*=>)[\s\S]*) \}$/, '($1)'),
+  );
+  const returns = nodesIn(file.top, /^ReturnStatement$/);
+  const names = returns
+    .flatMap((node) => nodesIn(node, /^Property$/, /^(Property|ArgList)$/))
+    .map((node) => textOf(file, node.getChild('PropertyDefinition')));
+  const memberOf = (name: string): ValueShape =>
+    /release|unlock/i.test(name)
+      ? { kind: 'function' }
+      : { kind: 'plain', value: successNames.test(wordsOf(name)) || name };
+  if (names.length > 0)
+    return { kind: 'object', members: Object.fromEntries(names.map((name) => [name, memberOf(name)])) };
+  const hasToken = returns.some((node) =>
+    /(return|\?|&&)[\s(]*\w*(token|value|id|identifier|owner)\b/i.test(textOf(file, node)),
+  );
+  return { kind: 'plain', value: hasToken ? 'token' : true };
 }
 
 /** The way from `name` to a token, if the code calls it a fencing token. */

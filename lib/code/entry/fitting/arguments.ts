@@ -20,6 +20,8 @@ export type ArgumentChoices = {
   readonly wrapsClient: boolean;
   /** Functions such as `init` and `connect` are called first. */
   readonly setsUp: boolean;
+  /** It does what the application does at its start: connects an imported client, and sets the lease's setting. */
+  readonly starts: boolean;
 };
 
 export const firstChoices: ArgumentChoices = {
@@ -30,6 +32,7 @@ export const firstChoices: ArgumentChoices = {
   marks: false,
   wrapsClient: false,
   setsUp: true,
+  starts: false,
 };
 
 /** Gives the text for a parameter that needs a special one. */
@@ -132,7 +135,9 @@ function textFor(parameter: LockParameter, choices: ArgumentChoices): string {
   return isNumber(parameter) ? '1' : 'ctx.key';
 }
 
-function unitOf({ name, type, about }: LockParameter): 'ms' | 's' | 'min' | null {
+type Described = Pick<LockParameter, 'name' | 'type' | 'about'>;
+
+function unitOf({ name, type, about }: Described): 'ms' | 's' | 'min' | null {
   const units = [
     ['ms', /\b(ms|msecs?|milli\w*|px)\b|毫秒/],
     ['s', /\b(secs?|seconds?|segundos)\b|(?<=[a-z] )s$|^ex$|秒/],
@@ -142,7 +147,7 @@ function unitOf({ name, type, about }: LockParameter): 'ms' | 's' | 'min' | null
   return said.flatMap((text) => units.find(([, pattern]) => pattern.test(text))?.[0] ?? [])[0] ?? null;
 }
 
-function leaseFor(parameter: LockParameter, choices: ArgumentChoices): string {
+export function leaseFor(parameter: Described, choices: ArgumentChoices): string {
   const unit = unitOf(parameter) ?? choices.unit;
   return unit === 'ms' ? 'ctx.ttl' : unit === 's' ? 'Math.ceil(ctx.ttl / 1000)' : 'ctx.ttl / 60000';
 }

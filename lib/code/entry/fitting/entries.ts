@@ -25,7 +25,7 @@ const takeNames = /\b(acquire|aquire|accquire|lock|obtain|take|claim|enter|grab|
 const wrapNames =
   /\b(with|using|run|execute|exec|exclusive|exclusively|synchroni[sz]ed?|guard|guarded|protect|critical|under|wrap|do|locked)\b/;
 const otherNames =
-  /^(is|has|check|on)\b|\b(extend|renew|refresh|heartbeat|info|status|stats|cleanup|force|error|middleware)\b/;
+  /^(is|has|check|on)\b|\b(extend|renew|refresh|heartbeat|info|status|stats|cleanup|force|error|middleware)\b|^(try )?(update|prolong|touch) (lock|lease)$/;
 /** Such as `lockKey`, which mostly makes a key. */
 const partNames = /\b(ttl|key|name|owner|holder|options|script|cache|cached)\b/;
 /** Several clients may hold these at once. */

@@ -2,11 +2,11 @@
 import type { ValueShape } from '../../guest/imports/parts.ts';
 import type { CodeFault } from '../../question.ts';
 import { wordsOf } from '../files/syntax.ts';
-import { type AcquireAnswers, failureTest, fenceIn } from './answer.ts';
+import { type AcquireAnswers, failureTest, fenceIn, writtenAnswer } from './answer.ts';
 import { type ArgumentChoices, argumentsFor } from './arguments.ts';
 import { isDecorator, type LockEntry, sharedNames } from './entries.ts';
 import { releaseCallsOf } from './release.ts';
-import { preparedLines, settled, takesLock } from './settle.ts';
+import { assumedBy, preparedLines, settled, takesLock } from './settle.ts';
 import { functionOf, runOf, type Workshop, type WrapperRun } from './workshop.ts';
 
 export type LockFit = {
@@ -15,6 +15,8 @@ export type LockFit = {
   readonly words: string;
   readonly run: WrapperRun;
   readonly hasRelease: boolean;
+  /** A sentence for each value that the wrapper has chosen for the caller. */
+  readonly assumed?: readonly string[];
   /** Why this wrapper cannot be trusted although it runs. */
   readonly doubt?: CodeFault;
 };
@@ -33,17 +35,19 @@ export function fitOf(workshop: Workshop, entry: LockEntry): LockFit {
   const results = callback ? resultForms.slice(callback.isOptional && !wrapsWork ? 0 : 1) : resultForms.slice(0, 1);
   // The release of a function that wraps the work is its own business, unless it hands one to its callback.
   forms.push(...results.map((form) => () => pair(workshop, wrapsWork ? { ...entry, releases: [] } : entry, form)));
+  const isAnswered = !wrapsWork && entry.releases.length > 0 && /^(cb|callback|done)$/.test(callback?.name ?? '');
   const fits: LockFit[] = [];
   for (const form of forms) {
     const fit = checked(entry, form());
     if (isUsable(fit) && fit.run.releases) return fit;
     fits.push(fit);
-    if (workshop.budget.runs <= 0) break;
+    if (workshop.budget.runs <= 0 && !(isAnswered && fits.length === 1)) break;
   }
   // A callback that gets an answer must not be taken for the work.
   const ordered = wrapsWork || !callback ? fits : [...fits.slice(1), ...fits.slice(0, 1)];
   return (
     ordered.find(isUsable) ??
+    (isAnswered ? (ordered.slice(0, -1).find(({ doubt }) => doubt) ?? ordered[0]) : undefined) ??
     fits.find(({ doubt, run }, at) => doubt || (at === 0 && run.fault)) ??
     (fits[0] as LockFit)
   );
@@ -81,6 +85,7 @@ function aroundWork(workshop: Workshop, entry: LockEntry, isLater: boolean): Loc
   const fit = {
     wrapper,
     words: entry.name,
+    assumed: assumedBy(entry, choices),
     run: failure ? runOf(workshop, wrapper) : run,
     hasRelease: deletes.test(workshop.project.main.code),
   };
@@ -128,14 +133,12 @@ function pair(workshop: Workshop, entry: LockEntry, form: (typeof resultForms)[n
     `const ${variable} = await ${form((callback) => callOf(entry, choices, callback))};`;
   const noted = [`ctx.note('got', ${variable});`, `ctx.note('holder', ${holder.path || 'null'});`, 'await work();'];
   const { choices, run } = settled(workshop, entry, (one) => [takeOf(one), ...noted], least);
-  const answers = answersOf(run, 'got');
+  const answers = takesLock(run)
+    ? answersOf(run, 'got')
+    : { free: writtenAnswer(take.body), taken: undefined, hasWaited: false };
   const failure = flagTest(holder.path, answers, answersOf(run, 'holder')) ?? failureTest(variable, answers);
   const work = `await work(${fenceIn(variable, answers.free, take.body)});`;
-  const start = [
-    ...preparedLines(entry, choices),
-    takeOf(choices),
-    `if (${takesLock(run) && failure ? failure : `!${variable}`}) return false;`,
-  ];
+  const start = [...preparedLines(entry, choices), takeOf(choices), `if (${failure ?? `!${variable}`}) return false;`];
   const wrapperWith = (release?: string): string =>
     functionOf([...start, ...(release ? ['try {', `  ${work}`, '} finally {', `  await ${release};`, '}'] : [work])]);
   const calls = releaseCallsOf(project, entry, choices, { variable, shape: answers.free });
@@ -143,6 +146,7 @@ function pair(workshop: Workshop, entry: LockEntry, form: (typeof resultForms)[n
     wrapper: wrapperWith(call?.text),
     words: call ? `${entry.name} and ${call.name}` : entry.name,
     run: own,
+    assumed: assumedBy(entry, choices),
     hasRelease: call !== undefined,
   });
   if (!takesLock(run)) return fitWith(calls[0], run);

@@ -1,5 +1,6 @@
 // Finds what holds the functions of a lock: the file itself, its objects, and what its classes and factories make.
 import type { ValueShape } from '../../guest/imports/parts.ts';
+import { makesClient } from '../files/client-kind.ts';
 import { wordsOf } from '../files/syntax.ts';
 import { memberText } from './answer.ts';
 import { type ArgumentChoices, firstChoices } from './arguments.ts';
@@ -89,9 +90,26 @@ function isConstructor(name: string, shape: ValueShape | undefined): boolean {
 export function holdersOf(workshop: Workshop, file: WrapperRun): LockHolders {
   const locals = notes(file)?.members?.locals?.members ?? {};
   const search: Search = { workshop, locals: Object.keys(locals), holders: [], failures: [] };
-  const holder = { label: '', path: '', preparations: setUpsOf(workshop.project, '', locals) };
+  const holder = {
+    label: '',
+    path: '',
+    preparations: [...importedSetUps(workshop), ...setUpsOf(workshop.project, '', locals)],
+  };
   add(search, holder, namesIn(file), 0);
   return search;
+}
+
+/** Such as `connect()` of an imported file, or of the one object that it exports. */
+function importedSetUps(workshop: Workshop): readonly Preparation[] {
+  const { project } = workshop;
+  const module = project.modules.slice(1).find(makesClient);
+  if (!module) return [];
+  const path = `require('./${module.path}')`;
+  const { members = {} } = notes(runOf(workshop, noteOf([], path))) ?? {};
+  const inner = Object.entries(members).flatMap(([name, one]) =>
+    setUpsOf(project, path + memberText(name), one.members),
+  );
+  return [...setUpsOf(project, path, members), ...inner].slice(0, 1).map((one) => ({ ...one, isImported: true }));
 }
 
 function membersOf(path: string, { members = {} }: ValueShape, isExported: boolean): readonly Named[] {

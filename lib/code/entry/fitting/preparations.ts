@@ -19,6 +19,8 @@ export type Preparation = Pick<LockFunction, 'callee' | 'parameters'> & {
   readonly variable?: string;
   /** The code may do it by itself, and may refuse to do it twice. */
   readonly isOptional?: boolean;
+  /** It sets up an imported file, which is tried only if the lock does not run without it. */
+  readonly isImported?: boolean;
   /** The variables that some parameters get. */
   readonly given?: ReadonlyMap<string, string>;
 };
@@ -30,7 +32,9 @@ export function lockFunctionOf(project: LockProject, name: string, callee: strin
 
 /** An object whose methods take the key serves the whole process. One that is bound to a key is made in each call. */
 export function linesFor(all: readonly Preparation[], choices: ArgumentChoices, takesKey: boolean): readonly string[] {
-  const steps = all.filter(({ isOptional }) => choices.setsUp || !isOptional);
+  const steps = all.filter(({ isOptional, isImported }) =>
+    isImported ? choices.starts : choices.setsUp || !isOptional,
+  );
   const binds = (one: LockParameter): boolean =>
     one.role === 'text' &&
     (!one.isOptional || choices.level > 0) &&

@@ -3,9 +3,11 @@ import { realTtl } from '../../search/program.ts';
 import { epoch } from '../../search/runner.ts';
 import {
   type ArgumentChoices,
+  argumentFor,
   firstChoices,
   flattened,
   isOwnerName,
+  leaseFor,
   markOf,
   purposeOf,
   type TextUse,
@@ -19,7 +21,7 @@ export type SettledCall = { readonly choices: ArgumentChoices; readonly run: Wra
 /** The lines that take the lock and work, with these choices. */
 export type TrialLines = (choices: ArgumentChoices) => readonly string[];
 
-const maxTries = 6;
+const maxTries = 7;
 export const takesLock = ({ works, lockKey }: WrapperRun): boolean => works && lockKey !== null;
 const textsIn = (parameters: readonly LockParameter[]): readonly LockParameter[] =>
   flattened(parameters).filter(({ role }) => role === 'text');
@@ -36,7 +38,22 @@ export function preparedLines(
   );
   // If its release takes nothing, an object holds one lock at a time. But a framework makes only one of a service.
   const holdsOne = !callback && !holder.isService && releases[0]?.parameters.every(({ role }) => role === 'callback');
-  return linesFor(holder.preparations, choices, takesKey && !holdsOne);
+  const name = choices.starts && leaseSettingIn(take.body);
+  const setting = name ? [`process.env.${name} = ${leaseFor({ name, type: '', about: '' }, choices)};`] : [];
+  return [...setting, ...linesFor(holder.preparations, choices, takesKey && !holdsOne)];
+}
+
+/** One without a default. */
+export const leaseSettingIn = (code: string): string | undefined =>
+  /\bprocess\.env\.(\w*(?:TTL|EXPIR|LEASE|LOCK_TIMEOUT)\w*)\b(?![^;\n]*(\|\||\?\?))/.exec(code)?.[1];
+
+/** What the wrapper takes for granted about the caller. */
+export function assumedBy({ holder, take }: LockEntry, choices: ArgumentChoices): readonly string[] {
+  const owners = textsIn([...holder.preparations.flatMap(({ parameters }) => parameters), ...take.parameters])
+    .filter((one) => argumentFor(one, choices)?.includes('ctx.id'))
+    .map(({ name }) => `Assumed that \`${name}\` differs for each call.`);
+  const setting = choices.starts && leaseSettingIn(take.body);
+  return [...new Set(owners), ...(setting ? [`Assumed that \`${setting}\` is set to the lease.`] : [])];
 }
 
 /** If no arguments work, it is the first run, which tells why. */
@@ -59,6 +76,7 @@ export function settled(workshop: Workshop, entry: LockEntry, linesOf: TrialLine
     .findLast(({ name, type }) => !type && !isOwnerName(name) && !/(key|id|name)s?$/i.test(name));
   const changes: readonly Partial<ArgumentChoices>[] = [
     {},
+    { starts: true },
     { level: 1 },
     { level: 2 },
     { setsUp: false },
@@ -72,7 +90,13 @@ export function settled(workshop: Workshop, entry: LockEntry, linesOf: TrialLine
     const tried = call({ ...start, ...change });
     if (takesLock(tried.run)) found = tried;
   }
-  if (!found) return { ...call(start), choices: { ...start, marks: false } };
+  if (!found) {
+    // A run that reaches Redis tells more.
+    const { run } = call(start);
+    const told = run.taking.length === 0 && !run.fault ? call({ ...start, starts: true }) : call(start);
+    const { choices, run: shown } = told.run.taking.length > 0 ? told : call(start);
+    return { run: shown, choices: { ...choices, marks: false } };
+  }
   if (found.run.leases.length === 0) {
     const withLease = call({ ...found.choices, level: 2 });
     if (withLease.run.leases.length > 0) found = withLease;

@@ -75,7 +75,7 @@ function read(project: LockProject, text: string): Signature {
   const parameters = (typed ?? plain).map((one) => ({ ...one, about: `${one.about} ${aboutOf(one.name)}` }));
   return {
     parameters,
-    body: text.replace(/ \$watch\.\w+\(/g, '('),
+    body: text.replace(/ \$watch\.(state\("[^"]*", |\w+\()/g, '('),
     about,
     line,
     isPrivate: /^\s*(private|protected)\b/.test(lines[at] ?? ''),

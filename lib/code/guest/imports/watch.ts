@@ -68,6 +68,14 @@ export function guestWatch(
         const label = labelOf(value);
         return label && isFlipped(label) ? undefined : value;
       },
+      /** A real client's state, or a setting with its address. Flipped, it says that Redis is not there. */
+      state(label: string, value: unknown): unknown {
+        const isSetting = label.startsWith('process.env.');
+        if (settings.harmless || !(isSetting ? value : value === true || value === 'ready')) return value;
+        notes.guards[label] ??= host.lineOf(new Error());
+        if (settings.flipped !== label) return value;
+        return isSetting ? undefined : value === 'ready' && 'end';
+      },
       /** Left of `??` or `||`. A setting is not set, so the default counts. */
       given(value: unknown): unknown {
         const label = labelOf(value);
