@@ -24,8 +24,13 @@ export function boundsOf(program: CodeProgram, all: readonly SearchAnswer[]): re
   const searches = [...new Set(setups.map(faultsAndWorkWords))].map((trouble) => {
     // Of the guarantees under one trouble, the one that was searched least.
     const same = answers.filter(({ searched }) => searched && faultsAndWorkWords(searched.setup) === trouble);
-    const sizes = [...new Set(same.flatMap((answer) => answer.sizes))].filter((size) =>
-      same.every((answer) => answer.sizes.includes(size) || !canJudge(program, size, answer.guarantee)),
+    const known = new Map(same.flatMap((answer) => answer.sizes).map((size) => [JSON.stringify(size), size]));
+    const sizes = [...known].flatMap(([name, size]) =>
+      same.every(
+        (one) => one.sizes.some((own) => JSON.stringify(own) === name) || !canJudge(program, size, one.guarantee),
+      )
+        ? size
+        : [],
     );
     return { trouble, sizes: sizeWords(sizes) };
   });

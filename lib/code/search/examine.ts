@@ -56,6 +56,7 @@ export function* examine<Q extends CodeQuestion>(
     ),
   );
   let spent = 0;
+  const ended = new Map<string, Searched>();
   const firstEfforts = new Map<Q, number>();
   const effortOf = (question: Q): number => firstEfforts.get(question) ?? 0;
 
@@ -73,12 +74,18 @@ export function* examine<Q extends CodeQuestion>(
         if (open.length === 0) break;
         const isCoarse = size.isCoarse || size.isOneProcess || (size.isExact && setup.retry[0] > retry[1]);
         const timing = isCoarse ? 'corners' : plan.timing;
-        const steps = search(program, setup, { effort, states: plan.maxStates, timing });
-        let step = steps.next();
-        for (; !step.done; step = steps.next()) yield { ...step.value, question, done, round, answers };
-        const searched = step.value;
-        left -= searched.effort;
-        spent += searched.effort;
+        // Questions are the same where their faults cannot matter.
+        const name = JSON.stringify([timing, setup.faults.length > 0 ? setup : { ...setup, excused: null }]);
+        let searched = ended.get(name);
+        if (!searched) {
+          const steps = search(program, setup, { effort, states: plan.maxStates, timing });
+          let step = steps.next();
+          for (; !step.done; step = steps.next()) yield { ...step.value, question, done, round, answers };
+          searched = step.value;
+          left -= searched.effort;
+          spent += searched.effort;
+          if (!searched.trace) ended.set(name, searched);
+        }
         if (round === 0) firstEfforts.set(question, searched.effort);
         const broken = searched.trace ? recordRun(program, open, searched) : recordEnd(open, searched, size);
         answers = answers.filter((one) =>
@@ -108,7 +115,10 @@ function nextSearch<Q extends CodeQuestion>(
   );
   const limits = open.filter((one) => one.isUnavoidable).map(({ guarantee }) => guarantee);
   const excused = beyond && { properties: limits, after: beyond.after };
-  return { open, setup: { ...whole, properties: open.map(({ guarantee }) => guarantee), ...(excused && { excused }) } };
+  return {
+    open,
+    setup: { ...whole, properties: open.map(({ guarantee }) => guarantee), excused: excused ?? undefined },
+  };
 }
 
 /** Returns the answers that the run breaks. */

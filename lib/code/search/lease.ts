@@ -8,8 +8,11 @@ import { type CodeTrial, leasesOf, requestsOf, trial } from './trial.ts';
 /** The search cannot store longer times in milliseconds. */
 const maxExactLease = 2 ** 28;
 
-/** In the code's milliseconds: the expiries that Redis is given, and a deadline after which the code takes over. */
-export function measuredLeases(runner: Runner, lockKey: string | null): readonly Ms[] {
+/** In the code's milliseconds: the expiries that Redis is given, and the `deadline` after which the code takes over. */
+export function measuredLeases(
+  runner: Runner,
+  lockKey: string | null,
+): { readonly measured: readonly Ms[]; readonly deadline: Ms | null } {
   const expiriesIn = (msPerTick: number): readonly Ms[] =>
     [{}, { second: 1, crashes: true }].flatMap((plan) =>
       leasesOf(trial(runner, { ...plan, lockKey, msPerTick, maxSteps: 60 })),
@@ -17,7 +20,7 @@ export function measuredLeases(runner: Runner, lockKey: string | null): readonly
   const exact = expiriesIn(1);
   const expiries = exact.length > 0 ? exact : expiriesIn(1000);
   const deadline = runner.readsClock() ? deadlineOf(runner, lockKey, Math.min(maxExactLease, ...expiries)) : null;
-  return [...new Set(deadline === null ? expiries : [deadline, ...expiries])];
+  return { measured: [...new Set(deadline === null ? expiries : [deadline, ...expiries])], deadline };
 }
 
 /** Bisects how long after a holder's crash another client gets in at its first try. */
@@ -56,22 +59,41 @@ function namedAmounts(text: string, unit: keyof typeof unitNames): readonly numb
   });
 }
 
+/** In milliseconds: the times that comments state on the lines with this number, such as `3000 // 3 seconds`. */
+function statedLeases(text: string, amount: number): readonly Ms[] {
+  return text.split('\n').flatMap((line) => {
+    const [code = '', comment = ''] = line.slice(0, 300).split(/\/[/*]/);
+    const [, count, unit] = /\b(\d+) ?(s|secs?|seconds?|mins?|minutes?)\b/i.exec(comment) ?? [];
+    const isLease =
+      /ttl|lease|expir|\b[EP]X\b/i.test(code) && code.replaceAll('_', '').match(/\d+/g)?.includes(String(amount));
+    return unit && isLease ? Number(count) * (/^s/i.test(unit) ? 1000 : 60_000) : [];
+  });
+}
+
 const hour = 3_600_000;
 /** No lock at work has a lease of so few milliseconds, but many have one of so many seconds. */
 const maxMistakenMs = 90;
 
 /**
- * The lease that was meant, if a fixed one is in the wrong unit. The code's names tell, or else the number: 30000
+ * The lease that was meant, if a fixed one is in the wrong unit. The code's names or comments tell, or else the number: 30000
  * seconds is no round time. `isReal`: the code is no model whose times are all a few milliseconds.
  */
 export function meantLease(text: string, lease: Ms, isReal: boolean): Ms | null {
   const ms = namedAmounts(text, 'ms');
   const seconds = namedAmounts(text, 'seconds');
   if (ms.includes(lease) || seconds.includes(lease / 1000)) return null;
+  const stated = [lease / 1000, lease * 1000].find((meant) =>
+    statedLeases(text, Math.min(lease, meant)).includes(meant),
+  );
+  if (stated !== undefined) return stated;
   const isRound = lease % hour === 0 && (lease <= 48 * hour || lease % (24 * hour) === 0);
-  const isTooLong = lease >= 1e6 && (ms.includes(lease / 1000) || (lease >= 5e6 && lease % 1e6 === 0 && !isRound));
+  const isTooLong =
+    lease >= 1e6 &&
+    (ms.includes(lease / 1000) || seconds.includes(lease / 1e6) || (lease >= 5e6 && lease % 1e6 === 0 && !isRound));
   if (isTooLong) return lease / 1000;
-  return seconds.includes(lease) || (isReal && lease <= maxMistakenMs) ? lease * 1000 : null;
+  return seconds.includes(lease) || (lease < 1000 && ms.includes(lease * 1000)) || (isReal && lease <= maxMistakenMs)
+    ? lease * 1000
+    : null;
 }
 
 /** The fault, if the lease is about a thousand times longer or shorter than `ttl`. */

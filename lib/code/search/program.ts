@@ -5,6 +5,7 @@ import type { CodeFault } from '../question.ts';
 import type { Sandbox } from '../sandbox/interpreter.ts';
 import { timesOnlyItself } from './clocks.ts';
 import { meantLease, measuredLeases, wrongUnitOf } from './lease.ts';
+import { type LostPatience, lostPatienceOf } from './patience.ts';
 import { type ReleaseHabit, releaseOf } from './release.ts';
 import { type Runner, runnerOf } from './runner.ts';
 import { type Sharing, sharingOf } from './sharing.ts';
@@ -19,6 +20,8 @@ export type CodeProgram = ReleaseHabit &
     readonly lockKey: string | null;
     /** In the code's milliseconds. A lock that never ends counts as having a lease of `ctx.ttl`. */
     readonly leases: readonly Ms[];
+    /** The lease that is not an expiry in Redis but a time in the value. */
+    readonly deadline: Ms | null;
     /** False for a lock that never ends. */
     readonly hasLease: boolean;
     readonly timers: readonly Ms[];
@@ -27,6 +30,7 @@ export type CodeProgram = ReleaseHabit &
     readonly renews: boolean;
     /** It reads a clock, but only to measure time within a call. */
     readonly isStopwatch: boolean;
+    readonly lostPatience: LostPatience | null;
     readonly wrongUnit: CodeFault | null;
     /** One client's run, without a fault. */
     readonly alone: CodeTrial;
@@ -38,7 +42,12 @@ export const realTtl: Ms = 30_000;
 export const maxLeaseFactor = 4;
 
 /** Throws a `CodeError` if the code cannot run or never works. */
-export function programOf(sandbox: Sandbox, ttl: Ms): CodeProgram {
+export const programOf = (sandbox: Sandbox, ttl: Ms): CodeProgram => completed(sandbox, timesOf(sandbox, ttl));
+
+/** The part that is needed to choose a ttl. */
+type Timed = Pick<CodeProgram, 'runner' | 'lockKey' | 'alone' | 'timers' | 'leases' | 'deadline' | 'hasLease'>;
+
+function timesOf(sandbox: Sandbox, ttl: Ms): Timed {
   const runner = runnerOf(sandbox, ttl);
   const { lockKey, alone } = lockOf(runner);
   if (alone.events.beliefs.length === 0) {
@@ -49,23 +58,26 @@ export function programOf(sandbox: Sandbox, ttl: Ms): CodeProgram {
   }
   const trials = [alone, trial(runner, { lockKey, second: 1, crashes: true })];
   const timers = trials.flatMap(({ actions }) => actions.flatMap((action) => (action.do === 'timer' ? action.ms : [])));
-  const measured = measuredLeases(runner, lockKey);
-  const hasTokens = alone.events.beliefs.some(({ fence }) => fence !== 0);
+  const { measured, deadline } = measuredLeases(runner, lockKey);
   const leases = measured.length > 0 ? measured : [ttl];
+  const hasLease = measured.length > 0 || lockKey === null;
+  return { runner, lockKey, alone, timers: [...new Set(timers)], leases, deadline, hasLease };
+}
+
+function completed({ text, hasRelease }: Sandbox, timed: Timed): CodeProgram {
+  const { runner, lockKey, alone, timers, leases, hasLease } = timed;
+  const hasTokens = alone.events.beliefs.some(({ fence }) => fence !== 0);
+  const waits = timers.length > 0 && hasLease;
   return {
-    runner,
-    text: sandbox.text,
-    lockKey,
-    leases,
-    hasLease: measured.length > 0 || lockKey === null,
-    timers: [...new Set(timers)],
+    ...timed,
+    text,
     hasTokens,
     isStopwatch: runner.readsClock() && !hasTokens && timesOnlyItself(runner, lockKey),
     renews: timers.length > 0 && renews(runner, lockKey, Math.max(...leases)),
     ...sharingOf(runner, lockKey, Math.max(...leases)),
-    wrongUnit: wrongUnitOf(alone, leases, ttl),
-    ...releaseOf(alone, lockKey, sandbox.hasRelease),
-    alone,
+    lostPatience: waits ? lostPatienceOf(runner, lockKey, Math.min(...leases, 2 ** 26)) : null,
+    wrongUnit: wrongUnitOf(alone, leases, runner.ttl),
+    ...releaseOf(alone, lockKey, hasRelease),
   };
 }
 
@@ -103,10 +115,13 @@ function keysOf({ calls }: CodeRequest): readonly string[] {
  * For code of unknown origin. It gets the `usual` ttl, unless its own times need another: it has a fixed lease, or it
  * counts in whole seconds.
  */
-export function programWithOwnTtl(sandbox: Sandbox, usual: Ms): CodeProgram {
-  const attempt = (ttl: Ms): CodeProgram | CodeError => {
+export const programWithOwnTtl = (sandbox: Sandbox, usual: Ms): CodeProgram =>
+  completed(sandbox, ownTimesOf(sandbox, usual));
+
+function ownTimesOf(sandbox: Sandbox, usual: Ms): Timed {
+  const attempt = (ttl: Ms): Timed | CodeError => {
     try {
-      return programOf(sandbox, ttl);
+      return timesOf(sandbox, ttl);
     } catch (error) {
       if (error instanceof CodeError) return error;
       throw error;
@@ -125,7 +140,7 @@ export function programWithOwnTtl(sandbox: Sandbox, usual: Ms): CodeProgram {
   const otherLease = Math.max(...other.leases);
   if (otherLease === lease) {
     const own = meantLease(sandbox.text, lease, !isShort) ?? (lease > USUAL.ttl ? lease : usual);
-    return own === usual ? first : programOf(sandbox, own);
+    return own === usual ? first : timesOf(sandbox, own);
   }
   const countsSeconds = Math.max(lease, ...first.timers) >= 1000 && otherLease <= maxLeaseFactor * other.runner.ttl;
   return isShort && countsSeconds ? other : first;

@@ -5,6 +5,7 @@ import { lock, release, renew, take } from '../locks.fixture.ts';
 import { meantLease } from './lease.ts';
 import { realTtl } from './program.ts';
 import { answerOf, programOf, verdictsOf } from './search.fixture.ts';
+import { questionOf } from './setup.ts';
 
 const check = (_, source, claims) => expect(verdictsOf(programOf(source, realTtl), claims)).toBe(claims);
 const owned = (owner) => ({ before: take.replace('id', owner), after: release.replace('id)', `${owner})`) });
@@ -14,7 +15,30 @@ const renewedAfter = (ms, call = renew) =>
     after: `clearInterval(timer); ${release}`,
   });
 
+/** It clears a lock whose deadline has passed, and then asks again. */
+const clearing = (clear) =>
+  lock({
+    ...owned('mine'),
+    before: `const mine = Date.now() + 9000 + ':' + id;
+    if (!(await redis.setnx(key, mine))) {
+      const old = await redis.get(key);
+      if (!old || parseInt(old) > Date.now()) return false;
+      ${clear}
+      if (!(await redis.setnx(key, mine))) return false;
+    }`,
+  });
+
 describe('no false “holds”', () => {
+  test('two waiters that both clear a dead holder’s lock', () => {
+    const program = programOf(clearing('await redis.del(key);'), realTtl);
+    expect(answerOf(program, questionOf('crash', ['one-believer']), 400_000).kind).toBe('violated');
+  });
+
+  test('a loop that runs out after more tries than a search follows is a flaw', () => {
+    const before = `for (let i = 0; i < 400 && !(await redis.set(key, id, 'PX', ttl, 'NX')); i++) await ctx.sleep(20);`;
+    expect(programOf(lock({ before }), realTtl).lostPatience).toMatchObject({ after: 8001, line: 3 });
+  });
+
   test.each([
     ['a host name as the owner', lock(owned('require("os").hostname()')), 'only-owner-releases-pause'],
     [
@@ -49,6 +73,13 @@ describe('no false “holds”', () => {
       'an expiry in a second command',
       lock({ before: 'if (!(await redis.setnx(key, id))) return false; await redis.pexpire(key, ttl);' }),
       'nobody-stuck+none nobody-stuck-loss',
+    ],
+    [
+      'a loop that runs out and goes on without the lock',
+      lock({
+        before: `for (let i = 0; i < 20 && !(await redis.set(key, id, 'PX', ttl, 'NX')); i++) await ctx.sleep(500);`,
+      }),
+      'one-believer-none',
     ],
     ['a release of another key', lock({ after: 'await redis.del("lock:" + key);' }), 'nobody-stuck-none'],
     ['a release with another value', lock({ after: release.replace('id)', 'id + 1)') }), 'nobody-stuck-none'],
@@ -106,6 +137,11 @@ describe('no false alarm', () => {
       }),
       'only-owner-releases+loss only-owner-releases-pause',
     ],
+    [
+      'a waiter that clears just the lock that it has seen end',
+      clearing(release.replace('id)', 'old)')),
+      'only-owner-releases+crash only-owner-releases+pause',
+    ],
     ['a lock that is left to expire', lock({ after: '' }), 'nobody-stuck+none'],
     [
       'a release by a shorter expiry',
@@ -158,6 +194,11 @@ test.each([
   ['const TTL_MS = 30_000; const LOCK_RETRY_MS = 30;', 30_000, null],
   ['const TTL_SECONDS = 30000;', 30_000_000, null],
   ['{ leaseSeconds: 600 }', 600, 600_000],
+  ['seconds: 1, ttlSeconds = 2', 2_000_000, 2000],
+  ["set(key, id, 'EX', 3000); // 3 seconds", 3_000_000, 3000],
+  ['const TTL = 300; // 5 minutes', 300, 300_000],
+  ['const TTL = 300; // 5 minutes', 300_000, null],
+  ['const TTL = 30_000; // 30 s', 30_000, null],
   ['', 36_000_000, null],
   ['', 3_000_000, null],
   ['', 500, null],

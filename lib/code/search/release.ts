@@ -23,6 +23,8 @@ export function releaseOf(alone: CodeTrial, lockKey: string | null, hasRelease: 
     return { mustRelease: false, failedRelease: null };
   if (lease.ended === 'released')
     return { mustRelease: lease.until <= ending.at + MAX_RELEASE_TICKS, failedRelease: null };
+  // A lease that is shorter than the work leaves nothing to release.
+  if (lease.until <= (belief.until ?? 0)) return { mustRelease: true, failedRelease: null };
   const isChanged = writesAfter(alone, belief.untilStep ?? 0);
   if (isChanged) return { mustRelease: false, failedRelease: null };
   const words = 'The lock is not released, although the code tries. So the next client waits until the lease ends.';

@@ -51,13 +51,16 @@ export function setupOf(program: CodeProgram, question: CodeQuestion, size: Size
   const setup = scaledSetupOf(program, question, size);
   if (!size.isExact) return setup;
   const inMs = (ticks: Ms): Ms => (ticks >= FOREVER ? FOREVER : ticks * setup.msPerTick);
+  // A waiter's commands add to its waits.
+  const patience = Math.ceil(1.1 * (program.lostPatience?.after ?? 0));
   return {
     ...setup,
+    ...(program.deadline !== null && { deadline: program.deadline - 10 * size.network[1] }),
     msPerTick: 1,
     minBackOff: 1,
     network: size.network,
     retry: [inMs(setup.retry[0]), inMs(setup.retry[1])],
-    hold: typeof question.hold === 'number' ? question.hold : inMs(setup.hold),
+    hold: typeof question.hold === 'number' ? question.hold : Math.max(inMs(setup.hold), patience),
     within: inMs(setup.within),
     lastCall: inMs(setup.lastCall ?? FOREVER),
     faults: setup.faults.map(({ lasts, by, ...rule }) => ({
@@ -97,11 +100,16 @@ function scaledSetupOf(program: CodeProgram, question: CodeQuestion, size: Size)
     lockKey: program.lockKey,
     starts: Object.fromEntries(names.map((name, at) => [name, [0, isOneProcess && at === 0 ? 0 : FOREVER]])),
     isOneProcess,
+    // The deadline counts from a look at the clock, some messages before the grant.
+    ...(program.deadline !== null && { deadline: ticksOf(scale, program.deadline) - 1 - 8 * network[1] }),
     isStopwatch: program.isStopwatch,
     isForgetful: clients > 2 && !isOneProcess,
     ...(!isAboutWaiting && { lastCall: clients * (work + ticks) + 2 * ticks + heldUp }),
     mustRelease: program.mustRelease && !(isOneProcess && program.queuesInProcess),
-    retry: isOneProcess && !isAboutWaiting ? [ticks, FOREVER] : retryOf(isAboutWaiting, clients),
+    retry:
+      isOneProcess && !isAboutWaiting
+        ? [ticks, FOREVER]
+        : retryOf(isAboutWaiting, clients, network[0] === 0 ? Math.ceil(ticks / 2) + 1 : 0),
     hold: work,
     isLongWork: hold === 'long',
     fence,
@@ -129,12 +137,13 @@ export function slackOf({ leases, alone }: CodeProgram, scale: TimeScale, work: 
 
 /**
  * A client that comes back late would be stuck by its own fault, but it may well break the other guarantees. Among
- * three clients, a countdown in each costs too many states, so there is one length, or none.
+ * three clients, a countdown in each costs too many states, so there is one length, or the `least`
+ * that lets time pass, so that a lease can end.
  */
-function retryOf(isAboutWaiting: boolean, clients: number): TimeWindow {
+function retryOf(isAboutWaiting: boolean, clients: number, least: Ms): TimeWindow {
   const [soonest] = retry;
   if (isAboutWaiting) return clients > 2 ? [soonest, soonest] : retry;
-  return [clients > 2 ? 0 : soonest, FOREVER];
+  return [clients > 2 ? least : soonest, FOREVER];
 }
 
 /** In ticks, the longest first: the leases, and the timers that are long enough to be timeouts. */

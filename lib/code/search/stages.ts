@@ -12,7 +12,7 @@ export function usualStages(twoClients: number, threeClients: number): readonly 
   return [
     { size: { clients: 2, network: [1, 1], isCoarse: true }, effort: 6_000_000, growth: 1 },
     { size: { clients: 2, network: [1, 1], isOneProcess: true }, effort: twoClients, growth: 0 },
-    { size: { clients: 2, network: [1, 1], isExact: true }, effort: twoClients / 2, growth: 0 },
+    { size: { clients: 2, network: [1, 1], isExact: true }, effort: twoClients / 3, growth: 0 },
     { size: { clients: 3, network: [1, 1], isCoarse: true }, effort: threeClients, growth: 4 },
     { size: { clients: 2, network: [1, 2] }, effort: twoClients, growth: 2 },
     { size: { clients: 3, network: [1, 2] }, effort: threeClients / 5, growth: 50 },

@@ -34,6 +34,8 @@ type Plan = {
   readonly lease?: Ms;
   /** For measuring: ticks of this length, and messages and work that take next to no time. */
   readonly msPerTick?: number;
+  /** No timer fires late. */
+  readonly isOnTime?: boolean;
   readonly workFails?: boolean;
   readonly isOneProcess?: boolean;
   readonly clientAhead?: string;
@@ -56,6 +58,7 @@ function tryOnce(runner: Runner, plan: Plan): CodeTrial {
   const scale = msPerTick ? { msPerTick, lease, minBackOff: Math.ceil(lease / msPerTick / 3) } : scaleFor(lease);
   const system = runner.system({
     ...scale,
+    ...(plan.isOnTime && { minBackOff: 1 }),
     lockKey,
     starts: { A: [0, 0], ...(second !== undefined && { B: [second, second] }) },
     hold,

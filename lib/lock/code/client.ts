@@ -48,7 +48,7 @@ export type ClientSettings = WaitSettings & {
 };
 
 /** A run is followed no further than so many answers in one history, which ends loops that never do. */
-const MAX_TURNS = 400;
+const MAX_TURNS = 1200;
 const MAX_WORKS = 2;
 
 const CALL = 'call withLock';

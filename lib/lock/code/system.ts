@@ -32,6 +32,8 @@ import { tokenOrder } from './token-order.ts';
 export type CodeSettings = Omit<ClientSettings, 'isStruckWhenIdle' | 'isLossy'> & {
   /** The clients are requests in one process, which has the name of the first. */
   readonly isOneProcess?: boolean;
+  /** If the lease is a time in the value: so long after a grant, any client may clear the lock. */
+  readonly deadline?: Ms;
   /** This client's date is a year ahead. */
   readonly clientAhead?: NodeId;
   /** A lock that stays after its holder has finished breaks `nobody-stuck`. */
@@ -106,13 +108,13 @@ function storeOf(policy: FencePolicy): Actor {
   };
 }
 
-function propertiesOf({ properties, within, mustRelease, excused }: CodeSettings): readonly Property[] {
+function propertiesOf({ properties, within, mustRelease, excused, deadline }: CodeSettings): readonly Property[] {
   const waiting = nobodyStuck(within) as Property;
   const known = [
     oneBeliever,
     noLostUpdate,
     noStaleWrite,
-    onlyOwnersRelease,
+    onlyOwnersRelease(deadline),
     onlyOwnerRenews,
     tokenOrder,
     mustRelease ? allOf(waiting.id, [waiting, releasedInTime as Property]) : waiting,
