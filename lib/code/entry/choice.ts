@@ -1,5 +1,6 @@
 // Chooses the entry of a lock: the likeliest one that passes its trial, or the one that was asked for.
 import type { CodeFault } from '../question.ts';
+import { isLimit } from '../sandbox/errors.ts';
 import { entryCaveats, type LockCaveats } from './caveats.ts';
 import { importedBy } from './files/client-kind.ts';
 import { dependenciesOf } from './fitting/dependence.ts';
@@ -8,7 +9,7 @@ import { fitOf, isUsable, type LockFit } from './fitting/fit.ts';
 import { holdersOf } from './fitting/holders.ts';
 import { functionOf, type Workshop, type WrapperRun } from './fitting/workshop.ts';
 import { CannotRun } from './obstacles.ts';
-import { reasonsOf, refusalOf } from './reasons.ts';
+import { mayWrapperHelp, reasonsOf, refusalOf } from './reasons.ts';
 
 export type LockChoice = {
   readonly fit: LockFit;
@@ -36,6 +37,9 @@ export function chosenFit(workshop: Workshop, file: WrapperRun, wanted: string |
   for (const entry of chosen.slice(0, maxEntries)) {
     if (first && workshop.budget.runs <= 0) break;
     const fit = fitOf(workshop, entry);
+    const { fault } = fit.run;
+    // A verdict on a lesser entry would hide the limit.
+    if (!first && fault && isLimit(fault.words)) return refusalOf(workshop.project, [fault], null);
     const against = faultsOf(workshop, entry, fit);
     const others = likely.filter(({ name, rank }) => name !== entry.name && rank >= minShownRank);
     if (against.length === 0)
@@ -50,7 +54,8 @@ export function chosenFit(workshop: Workshop, file: WrapperRun, wanted: string |
   }
   faults.push(...failures.slice(0, 1).flatMap((run) => reasonsOf(run, 'The constructor', null)));
   const none = { line: null, words: 'No function was found that takes a lock.' };
-  return refusalOf(workshop.project, faults.length > 0 ? faults : [none], first?.wrapper ?? blankWrapper(entries));
+  const wrapper = first ? (mayWrapperHelp(first) ? first.wrapper : null) : blankWrapper(entries);
+  return refusalOf(workshop.project, faults.length > 0 ? faults : [none], wrapper);
 }
 
 /** If Redis rejects the release, the lock has a bug to report. Uncaught, that error would end the check. */

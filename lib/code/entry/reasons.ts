@@ -2,12 +2,13 @@
 import { isRedisCommand } from '#lib/lock/index.ts';
 import { commandNames } from '../guest/clients/names.ts';
 import type { CodeFault } from '../question.ts';
+import { isLimit } from '../sandbox/errors.ts';
 import type { LockProject } from './files/project.ts';
 import { lineAt } from './files/syntax.ts';
+import { isUsable, type LockFit } from './fitting/fit.ts';
 import { leaseSettingIn } from './fitting/settle.ts';
 import type { WrapperRun } from './fitting/workshop.ts';
 import { CannotRun } from './obstacles.ts';
-
 /** `name` is the function that was called, and `line` its line. */
 export function reasonsOf(run: WrapperRun, name: string, line: number | null): readonly CodeFault[] {
   const { fault, notes } = run;
@@ -55,6 +56,15 @@ function unsupportedIn({ main }: LockProject): readonly CodeFault[] {
   });
 }
 
+/** A wrapper only changes how the code is called. It cannot supply an import, or a command that Redis lacks here. */
+export function mayWrapperHelp(fit: LockFit): boolean {
+  const { fault, notes, works, taking } = fit.run;
+  if (fault?.words.startsWith('This Redis')) return false;
+  if (fit.doubt || fit.wrapper.includes('ctx.standIn(')) return true;
+  const isInStandIn = works && taking.length === 0 && Object.keys({ ...notes.branches, ...notes.called }).length > 0;
+  return !(isUsable(fit) || isInStandIn || fault?.words.startsWith('The verdict depends'));
+}
+
 const maxObstacles = 8;
 
 /** The wrapper needs no export, so it can be appended to any kind of module. */
@@ -65,5 +75,6 @@ export function refusalOf(project: LockProject, faults: readonly CodeFault[], wr
   const all = [...faults, ...unset, ...unsupportedIn(project)];
   const distinct = all.filter(({ words }, at) => all.findIndex((one) => one.words === words) === at);
   const hint = '// Fill in how your code takes its lock. ctx has redis, key, id and ttl (in ms).';
-  return new CannotRun(distinct.slice(0, maxObstacles), wrapper && `${hint}\n${wrapper}\n`, project.files);
+  const offer = wrapper && !faults.some(({ words }) => isLimit(words)) ? `${hint}\n${wrapper}\n` : null;
+  return new CannotRun(distinct.slice(0, maxObstacles), offer, project.files);
 }

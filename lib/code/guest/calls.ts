@@ -69,6 +69,9 @@ export function guestCalls({ fileName, timedOut }: GuestSettings, partsOf: (host
     isLost,
     fail,
     failOnBug,
+    failOnLimit(error) {
+      if ((error as Failure | null)?.name === 'InternalError') failOnBug(error);
+    },
     lineOf,
     onTurn(callback) {
       onTurn = callback;

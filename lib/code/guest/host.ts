@@ -16,6 +16,8 @@ export type Host = {
   fail(words: string): never;
   /** Ends the check if the error is a mistake in the code. Code may throw others, to say that the lock is taken. */
   failOnBug(error: unknown): void;
+  /** Ends the check if the error comes from a limit of the interpreter, which Node would not have reached. */
+  failOnLimit(error: unknown): void;
   /** The line of the code at which the error was made. */
   lineOf(error: unknown): number | null;
   read(clock: keyof CodeClock): number;

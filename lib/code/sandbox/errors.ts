@@ -11,6 +11,11 @@ const limits: { readonly [message: string]: string } = {
   'stack overflow': 'This function calls itself without end.',
 };
 
+/** Whether these words say that the code has reached a limit of the sandbox. */
+export const isLimit = (words: string): boolean =>
+  Object.values(limits).includes(words) ||
+  /^(?!\w*Error:|Redis answers).*(more than \d+ (kB|commands)|nested too deeply|are too long)/.test(words);
+
 /** Without memory, QuickJS throws null. */
 export function explained(source: string, { name, words = 'out of memory', line }: Thrown): CodeError {
   if (Object.hasOwn(limits, words))

@@ -45,17 +45,27 @@ const pagesPerMegabyte = 16;
 /** A search goes back and forth between runs, and playing one again from its start takes most of its time. */
 const maxProcesses = 16;
 
+/** QuickJS asks for more when it is full. That shows also if the code catches the error, or nothing awaits it. */
+class FixedMemory extends WebAssembly.Memory {
+  wasFull = false;
+  override grow(pages: number): number {
+    this.wasFull = true;
+    return super.grow(pages);
+  }
+}
+
 export function loadInterpreter(wasm: ArrayBuffer | Uint8Array): Promise<Interpreter> {
   // The memory must not grow. If it does during a promise's callback, the binding aborts when the sandbox is closed:
   // https://github.com/justjake/quickjs-emscripten/issues/240
   const pages = maxMegabytes * pagesPerMegabyte;
-  const wasmMemory = new WebAssembly.Memory({ initial: pages, maximum: pages });
+  const wasmMemory = new FixedMemory({ initial: pages, maximum: pages });
   return newQuickJSWASMModuleFromVariant(newVariant(variant, { wasmBinary: new Uint8Array(wasm).buffer, wasmMemory }));
 }
 
 /** Throws a `CodeError`, now or when the code runs. */
 export function openSandbox(interpreter: Interpreter, code: string | Assembly): Sandbox {
   const { text: source, script, guest } = typeof code === 'string' ? assemblyOf(code) : code;
+  const memory = interpreter.getWasmMemory() as FixedMemory;
   const scope = new Scope();
   const runtime = scope.manage(interpreter.newRuntime({ maxStackSizeBytes: maxStackBytes }));
   const context = scope.manage(runtime.newContext());
@@ -125,6 +135,7 @@ export function openSandbox(interpreter: Interpreter, code: string | Assembly): 
 
     const giveTurn = (message: object): void => {
       checks = 0;
+      memory.wasFull = false;
       work = work + 1;
       const text = context.newString(JSON.stringify(message));
       resultOf(text.consume((handle) => context.callFunction(give, context.undefined, handle))).dispose();
@@ -136,6 +147,7 @@ export function openSandbox(interpreter: Interpreter, code: string | Assembly): 
       const text = resultOf(context.callFunction(take, context.undefined)).consume(context.getString);
       if (text.length > maxReportLength) throw codeError('The code sends values that are too long.', null);
       const { fault, ...played } = JSON.parse(text) as Played & { readonly fault?: Thrown };
+      if (memory.wasFull) throw explained(source, { words: 'out of memory', line: fault?.line ?? null });
       if (fault || wasInterrupted)
         throw explained(source, fault ?? { name: 'InternalError', words: 'interrupted', line: null });
       return played;

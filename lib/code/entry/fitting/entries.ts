@@ -34,8 +34,19 @@ const sets = /\bnx\b|setnx|\.(eval|evalsha|getset)\(/i;
 const writes = /\.(p?set\w*|hset\w*|incr)\(/i;
 const deletes = /\b(del|unlink|eval\w*|delex|getdel|p?expire)\w*\b/i;
 
-/** It returns a decorator, which puts a method under the lock. */
-export const isDecorator = ({ body }: LockFunction): boolean => /\b(desc|prop)\w*\.value\s*=[^=]/i.test(body);
+const takesDescriptor =
+  /\(\s*\w+\s*,\s*\w+\s*,\s*(\w+)[\s,]*\)\s*(?:=>|\{)(?=[\s\S]*\b\1\.value\b)(?=[\s\S]*(?:\b\1\.value\s*=[^=]|\.\.\.\1\b))/;
+const takesMethod =
+  /\(\s*(\w+)\s*,\s*_?(?:context|ctx)?[\s,]*\)\s*(?:=>|\{)(?=[\s\S]*\bfunction\b[\s\S]*\b\1\.(?:call|apply)\(this\b)/;
+
+/** Null unless it is a decorator for methods, or returns one. The standard kind gets the method, not its descriptor. */
+export function decoratorIn({
+  body,
+}: LockFunction): { readonly isStandard: boolean; readonly isItself: boolean } | null {
+  const older = takesDescriptor.exec(body) ?? /\b(desc|prop)\w*\.value\s*=[^=]/i.exec(body);
+  const found = older ?? takesMethod.exec(body);
+  return found && { isStandard: !older, isItself: found.index === body.indexOf('(') };
+}
 
 export function entriesOf(holders: readonly LockHolder[]): readonly LockEntry[] {
   const all = holders.flatMap((holder) => holder.functions.map((take) => entryOf(holder, take, holders)));
@@ -81,7 +92,7 @@ function entryOf(holder: LockHolder, take: LockHolder['functions'][number], hold
       ? -1
       : wrapsWork
         ? 100
-        : takeNames.test(words) || (isAboutLocks && isDecorator(take))
+        : takeNames.test(words) || (isAboutLocks && decoratorIn(take))
           ? 60
           : mayTake
             ? 30

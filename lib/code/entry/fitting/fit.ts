@@ -4,7 +4,7 @@ import type { CodeFault } from '../../question.ts';
 import { wordsOf } from '../files/syntax.ts';
 import { type AcquireAnswers, failureTest, fenceIn, writtenAnswer } from './answer.ts';
 import { type ArgumentChoices, argumentsFor } from './arguments.ts';
-import { isDecorator, type LockEntry, sharedNames } from './entries.ts';
+import { decoratorIn, type LockEntry, sharedNames } from './entries.ts';
 import { releaseCallsOf } from './release.ts';
 import { assumedBy, preparedLines, settled, takesLock } from './settle.ts';
 import { functionOf, runOf, type Workshop, type WrapperRun } from './workshop.ts';
@@ -27,7 +27,7 @@ const deletes = /\b(del|unlink|delex|getdel|delete|release|unlock)\w*['"`]?\s*[(
 /** The first that is usable and releases; or else the first that is usable; or else the first. */
 export function fitOf(workshop: Workshop, entry: LockEntry): LockFit {
   const { callback, wrapsWork } = entry;
-  if (isDecorator(entry.take)) return checked(entry, decorating(workshop, entry));
+  if (decoratorIn(entry.take)) return checked(entry, decorating(workshop, entry));
   const forms: (() => LockFit)[] = [];
   if (callback) forms.push(() => aroundWork(workshop, entry, false));
   if (callback && wrapsWork && /=>|function/.test(entry.take.body.slice(20)))
@@ -95,9 +95,14 @@ function aroundWork(workshop: Workshop, entry: LockEntry, isLater: boolean): Loc
 }
 
 function decorating(workshop: Workshop, entry: LockEntry): LockFit {
+  const { isStandard, isItself } = decoratorIn(entry.take) ?? {};
+  const decoratorOf = (choices: ArgumentChoices): string =>
+    isItself ? entry.take.callee : callOf(entry, choices, undefined);
   const linesOf = (choices: ArgumentChoices): readonly string[] => [
     'const method = { value: () => work() };',
-    `const decorated = ${callOf(entry, choices, undefined)}({}, 'run', method) ?? method;`,
+    isStandard
+      ? `const decorated = { value: ${decoratorOf(choices)}(method.value, { kind: 'method', name: 'run' }) };`
+      : `const decorated = ${decoratorOf(choices)}({}, 'run', method) ?? method;`,
     "await decorated.value.call(ctx.standIn('this'));",
   ];
   const { choices, run } = settled(workshop, entry, linesOf);
@@ -153,7 +158,7 @@ function pair(workshop: Workshop, entry: LockEntry, form: (typeof resultForms)[n
   if (run.releases) return doubted(entry, fitWith(calls[0], run), 'it has released the lock when it returns');
   if (!failure) return doubted(entry, fitWith(calls[0], run), 'it is not clear how it says that the lock is taken');
   const fits: LockFit[] = [];
-  for (const call of calls.slice(0, 6)) {
+  for (const call of calls) {
     const fit = fitWith(call, runOf(workshop, wrapperWith(call.text)));
     if (fit.run.releases && takesLock(fit.run)) return fit;
     fits.push(fit);

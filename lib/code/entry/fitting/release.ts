@@ -21,6 +21,9 @@ export type ReleaseCall = { readonly name: string; readonly text: string; readon
 /** What acquire has returned, and the variable that holds it. */
 export type AcquireResult = { readonly variable: string; readonly shape: ValueShape };
 
+const maxCalls = 8;
+const isNumeric = ({ role }: LockParameter): boolean => role === 'lease' || role === 'count' || role === 'delay';
+
 export function releaseCallsOf(
   project: LockProject,
   entry: LockEntry,
@@ -45,16 +48,23 @@ export function releaseCallsOf(
     const open = flattened(release.parameters).filter(({ role, isOptional }) =>
       role === 'text' ? !(isReturned && isOptional) : role === 'options' && !isOptional,
     );
+    // Whatever its name, a number may be what acquire has returned, such as the deadline that it has stored.
+    const numbers = flattened(release.parameters).filter(
+      (one) => isNumeric(one) && !one.hasDefault && !(isReturned && one.isOptional),
+    );
+    const hasOwner = open.some((one) => isOwnerName(one.name));
     let sets: readonly ReadonlyMap<LockParameter, string | undefined>[] = [new Map()];
     let isComplete = true;
-    for (const parameter of open) {
-      const texts = textsFor(
+    for (const parameter of [...open, ...numbers]) {
+      const found = textsFor(
         parameter,
         entry,
         choices,
         result,
         release.parameters.filter((one) => open.includes(one)).length === 1,
+        hasOwner,
       );
+      const texts = [...new Set(found)];
       isComplete &&= texts.length > 0 || parameter.isOptional;
       sets = sets.flatMap((set) =>
         (texts.length > 0 ? texts : [undefined]).map((text) => new Map(set).set(parameter, text)),
@@ -65,9 +75,9 @@ export function releaseCallsOf(
         `${release.callee}(${argumentsFor(release.parameters, { ...choices, level: 0 }, (one) => set.get(one) ?? sameAs(one, entry, choices))})`,
     );
     const isSure = own.includes(release) || (releaseNames.test(wordsOf(release.name)) && release.line !== null);
-    return [...new Set(texts)]
-      .slice(0, 4)
-      .map((text, at) => ({ name, text, isSure: isSure && isComplete && at === 0 }));
+    const distinct = [...new Set(texts)];
+    isComplete &&= distinct.length <= maxCalls;
+    return distinct.slice(0, maxCalls).map((text, at) => ({ name, text, isSure: isSure && isComplete && at === 0 }));
   });
 }
 
@@ -83,6 +93,7 @@ function textsFor(
   choices: ArgumentChoices,
   { variable, shape }: AcquireResult,
   isOnly: boolean,
+  hasOwner: boolean,
 ): readonly (string | undefined)[] {
   const { name, role, type } = parameter;
   const isObject = shape.kind === 'object';
@@ -120,18 +131,29 @@ function textsFor(
         Number(isOwnerName(b.field)) - Number(isOwnerName(a.field)) ||
         Number(typeof b.one.value === 'string') - Number(typeof a.one.value === 'string'),
     )
-    .slice(0, 2)
     .map(({ text }) => text);
   const same = sameAs(parameter, entry, choices);
+  if (isNumeric(parameter)) {
+    const dates = values.filter(({ one }) => Number(one.value) > 1e9).map(({ text }) => text);
+    const returned = [...named, ...dates, ...(hasOwner ? [] : tokens)];
+    if (same || returned.length === 0) return [same, ...returned];
+    return role === 'lease' ? returned : [...returned, undefined];
+  }
   const taken = flattened(entry.take.parameters).filter((one) => one.role === 'text' && argumentFor(one, choices));
   const owner = taken.some((one) => purposeOf(one, choices) === 'owner') ? [ownerFor(parameter)] : [];
   const keys = values.filter(isKeyText).map(({ text }) => text);
   if (isHandle) return [...named, variable, ...tokens];
-  if (same) return [same, ...named, ...keys];
+  if (same) return [same, ...named, ...keys, ...(same === ownerFor(parameter) ? tokens : [])];
   const isKey =
     /(key|name|resource)$/i.test(name) || (!isOwnerName(name) && !/^(lock_?)?id$/i.test(name) && tokens.length === 0);
   const texts = isKey
     ? [...named, 'ctx.key', ...keys, ...tokens]
-    : [...named, ...tokens, ...owner, ...(isOwnerName(name) ? [] : ['ctx.key'])];
+    : [
+        ...named,
+        ...tokens,
+        ...owner,
+        ...(isOwnerName(name) ? [] : ['ctx.key']),
+        ...(isObject && !type ? [variable] : []),
+      ];
   return parameter.hasDefault && isKey ? [undefined, ...texts] : texts;
 }

@@ -123,7 +123,7 @@ function roleOf(project: LockProject, { name, type, about, pattern }: Parameter,
   if (has('delay|interval|backoff|sleep|poll|jitter') || /\bretry (ms|after|time|wait)/.test(words)) return 'delay';
   if (has('retry|retries|attempts?|tries|times|count|limit|permits|concurrency')) return 'count';
   const isTime = has(
-    'ttl\\w*|exp\\w*|lease|timeout|time|duration|lifetime|ms|millis\\w*|secs?|seconds?|minutes?|px|ex|wait|age',
+    'ttl\\w*|exp|expir\\w*|lease|timeout|time|duration|lifetime|ms|millis\\w*|secs?|seconds?|minutes?|px|ex|wait|age',
   );
   return isTime || /^number/.test(type) ? 'lease' : 'text';
 }

@@ -72,7 +72,10 @@ export function guestFiles(parts: LoadingParts, plans: readonly ModulePlan[]): G
   }
   function note(name: string, value: unknown): void {
     if (name === 'end') standIns.current().dropsTimers = true;
-    if (name === 'thrown') notes.thrownAt ??= host.lineOf(value);
+    if (name === 'thrown') {
+      notes.thrownAt ??= host.lineOf(value);
+      host.failOnLimit(value);
+    }
     const values = notes.values[host.who()] ?? {};
     notes.values[host.who()] = { [name]: shapeOf(value), ...values };
   }

@@ -83,6 +83,7 @@ export function guestWatch(
         return !label.endsWith(')') || /config|env|setting/i.test(label) || isFlipped(label) ? undefined : value;
       },
       caught(error: { readonly isReply?: boolean } | null): void {
+        host.failOnLimit(error);
         if (!error?.isReply) note(error, false);
       },
     },
