@@ -9,6 +9,7 @@ import { isUsable, type LockFit } from './fitting/fit.ts';
 import { leaseSettingIn } from './fitting/settle.ts';
 import type { WrapperRun } from './fitting/workshop.ts';
 import { CannotRun } from './obstacles.ts';
+
 /** `name` is the function that was called, and `line` its line. */
 export function reasonsOf(run: WrapperRun, name: string, line: number | null): readonly CodeFault[] {
   const { fault, notes } = run;
