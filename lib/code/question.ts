@@ -39,8 +39,10 @@ export type BugCause =
   | `${'no' | 'late' | 'refused' | 'short' | 'removed'}-expiry`
   | `${'blind' | 'late' | 'endless'}-renewal`
   | `${'late' | 'clock' | 'forgotten'}-token`
-  | `ignored-${'reply' | 'error'}`
+  | `ignored-${'reply' | 'error' | 'timeout'}`
   | `${'dropped' | 'refused'}-options`
+  | 'missing-script'
+  | 'shared-state'
   | 'no-lock'
   | 'skipped-lock'
   | 'endless-call'

@@ -52,6 +52,30 @@ test.each([
   ['clock-token', 5, 'rising-tokens clockJump', lock({ work: 'await work(Date.now());' })],
   ['ignored-reply', 3, 'one-believer none', lock({ before: "await redis.set(key, id, 'PX', ttl, 'NX');" })],
   ['ignored-error', 5, 'one-believer loss', lock({ before: `try {\n${take}\n} catch {}` })],
+  [
+    'ignored-timeout',
+    3,
+    'one-believer delay',
+    lock({
+      before: take.replace(
+        /await (.+)\)\) return/,
+        'await Promise.race([$1, new Promise((done) => setTimeout(done, 3000, true))]))) return',
+      ),
+    }),
+  ],
+  [
+    'shared-state',
+    3,
+    'one-believer none',
+    `let isMine = false; ${lock({ before: `if (isMine) { await work(); return true; }\n${take} isMine = true;`, after: `isMine = false; ${release}` })}`,
+  ],
+  ['takeover', 7, 'one-believer loss', deadline('await redis.set(key, mine);').replace(' + id', '')],
+  [
+    'blind-release',
+    7,
+    'only-owner-releases pause',
+    lock({ after: release.replace('key, id', 'key, await redis.get(key)') }),
+  ],
   ['not-awaited', 3, 'one-believer none', lock({ before: take.replace('await', '') })],
   ['no-lock', 5, 'one-believer none', lock({ before: '', after: '' })],
   [

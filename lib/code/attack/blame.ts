@@ -1,40 +1,24 @@
 // Finds the mistake behind a run that breaks a guarantee, and the line to mend. The first wrong move is to blame, since
 // the later ones mostly follow from it.
-import {
-  type Belief,
-  type Chronicle,
-  chronicle,
-  codeMemory,
-  FOREVER,
-  type NodeId,
-  type Trace,
-} from '#lib/lock/index.ts';
+import { type Belief, chronicle, codeMemory, FOREVER, type NodeId, type Trace } from '#lib/lock/index.ts';
 import type { Blame, BugCause, Guarantee } from '../question.ts';
 import { type CodeStop, linesOf, requestIn, stopsOf } from '../report/places.ts';
 import type { CodeProgram } from '../search/program.ts';
 import type { Searched } from '../search/search.ts';
-import { type Deed, deedsOf, holderAt } from './deeds.ts';
-import { dropsOptions, handlerLine } from './written.ts';
-
-type Evidence = {
-  readonly program: CodeProgram;
-  readonly trace: Trace;
-  readonly events: Chronicle;
-  readonly deeds: readonly Deed[];
-  /** The commands of one client without a fault. */
-  readonly usual: readonly Deed[];
-  readonly grantLine: number | null;
-  readonly owner: BugCause;
-};
-type Misstep = Blame & { readonly step: number };
-
-const isScript = ({ name }: Deed): boolean => /^(EVAL|DELEX|DELIFEQ)/.test(name);
-const isRead = ({ name }: Deed): boolean => /^[HM]?GET(ALL)?$/.test(name);
-const hasFailed = ({ reply }: Deed): boolean => typeof reply === 'object' && reply !== null && 'error' in reply;
-const hasHeld = ({ leases }: Chronicle, who: NodeId, step: number): boolean =>
-  leases.some((lease) => lease.who === who && lease.fromStep < step);
-const workLine = ({ alone }: CodeProgram): number | null =>
-  alone.actions.find((action) => action.do === 'work')?.line ?? null;
+import { type Deed, deedsOf } from './deeds.ts';
+import {
+  hasFailed,
+  hasHeld,
+  hasWritten,
+  isRead,
+  isScript,
+  type Misstep,
+  type RunEvidence,
+  releaseCause,
+  workLine,
+} from './evidence.ts';
+import { dropsOptions } from './written.ts';
+import { wrongStart } from './wrong-start.ts';
 
 export function blameOf(program: CodeProgram, { system, setup }: Searched, trace: Trace, guarantee: Guarantee): Blame {
   const { alone, lockKey } = program;
@@ -43,7 +27,7 @@ export function blameOf(program: CodeProgram, { system, setup }: Searched, trace
   const deeds = deedsOf(trace, events, lockKey);
   const grantLine = usual.find(({ effect }) => effect === 'takes')?.line ?? null;
   const owner = setup.isOneProcess ? 'shared-owner' : 'same-owner';
-  const evidence: Evidence = { program, trace, events, deeds, usual, grantLine, owner };
+  const evidence: RunEvidence = { program, trace, events, deeds, usual, grantLine, owner };
   const missteps = [
     ...deeds.flatMap((deed) => wrongCommand(evidence, deed) ?? []),
     ...events.beliefs.flatMap((belief) => wrongStart(evidence, belief) ?? []),
@@ -69,7 +53,7 @@ export function blameOf(program: CodeProgram, { system, setup }: Searched, trace
 }
 
 /** After a failed command, a call has not ended, and waits for nothing that could end it. */
-function endlessCall({ program, trace, events }: Evidence): Blame | null {
+function endlessCall({ program, trace, events }: RunEvidence): Blame | null {
   const step = trace.steps.findIndex(({ move }) => move.kind === 'fault' && move.fault.kind === 'loss');
   if (step < 0 || events.leases.some(({ ended, until }) => ended === null && until >= FOREVER)) return null;
   const lost = lostStop(trace, step);
@@ -89,7 +73,7 @@ function lostStop(trace: Trace, step: number): CodeStop | undefined {
   return stopsOf(trace).findLast((stop) => stop.who === who && stop.step < step && stop.name !== 'the work');
 }
 
-function wrongCommand(evidence: Evidence, deed: Deed): Misstep | null {
+function wrongCommand(evidence: RunEvidence, deed: Deed): Misstep | null {
   const { program, events, grantLine, owner } = evidence;
   const { step, who, victim, effect, line, calls } = deed;
   const blame = (cause: BugCause, at = line): Misstep => ({ cause, line: at, who, whose: victim, step });
@@ -103,14 +87,20 @@ function wrongCommand(evidence: Evidence, deed: Deed): Misstep | null {
       /^P?SET(EX)?$/.test(name) && key === program.lockKey && !rest.some((word) => /^(NX|IFEQ)$/i.test(word)),
   );
   if (!effect && !deed.changesValue && !(setsAnyway && deed.reply === 'OK')) return null;
-  if (isScript(deed) && deed.hasValue) return blame(owner, grantLine);
+  const look = evidence.deeds.findLast((one) => one.who === who && one.step < step && isRead(one));
+  const sendsRead = look?.victim !== undefined && calls.flat().includes(String(look.reply));
+  // A value that the client has only read from the lock is not its own.
+  const isCopied = sendsRead && owner === 'same-owner' && !hasWritten(evidence, look, step);
+  if (isScript(deed) && deed.hasValue && !isCopied) return blame(owner, grantLine);
   const takeover = events.clocks.some((one) => one.who !== 'redis') ? 'clocks' : 'takeover';
   if (effect === 'takes over' && !setsAnyway) return blame(takeover);
-  const look = evidence.deeds.findLast((one) => one.who === who && one.step < step && isRead(one));
   const isFormerHolder = hasHeld(events, who, step);
   if (effect !== 'deletes') {
     if (isFormerHolder) return blame('blind-renewal');
-    if (look?.victim && look.reply !== null) return deed.changesValue ? blame(takeover) : blame(owner, grantLine);
+    if (look?.victim && look.reply !== null) {
+      // Two waiters that take over at one moment may write the same deadline, which is not the one that they read.
+      return deed.changesValue || (setsAnyway && !sendsRead) ? blame(takeover) : blame(owner, grantLine);
+    }
     return blame(setsAnyway || deed.changesValue ? 'look-then-set' : 'refused-expiry');
   }
   if (!evidence.usual.some((one) => one.effect === 'releases' && one.line === line)) {
@@ -121,39 +111,15 @@ function wrongCommand(evidence: Evidence, deed: Deed): Misstep | null {
   return hasWritten(evidence, look) ? blame(owner, grantLine) : blame('blind-release');
 }
 
-/** The client has sent the value that it reads here. */
-const hasWritten = ({ deeds }: Evidence, { who, reply }: Deed): boolean =>
-  deeds.some((one) => one.who === who && one.calls.flat().includes(String(reply)));
-
-/** A client starts its work, and Redis has never given it the lock. */
-function wrongStart(evidence: Evidence, { who, fromStep: step }: Belief): Misstep | null {
-  const { trace, events, deeds, grantLine, owner } = evidence;
-  if (hasHeld(events, who, step)) return null;
-  const whose = holderAt(events, trace, step);
-  const blame = (cause: BugCause, line: number | null): Misstep => ({ cause, line, who, whose, step });
-  if (evidence.program.lockKey === null) return blame('no-lock', workLine(evidence.program));
-  const sent = stopsOf(trace).filter((stop) => stop.who === who && stop.step <= step && stop.name !== 'the work');
-  const lossStep = trace.steps.findIndex(({ move }) => move.kind === 'fault' && move.fault.kind === 'loss');
-  const lost = lossStep <= step && sent.findLast((stop) => stop.step < lossStep);
-  const own = deeds.filter((deed) => deed.who === who && deed.step < step);
-  const failed = lost || own.findLast(hasFailed);
-  if (failed) return blame('ignored-error', handlerLine(evidence.program.text, failed.line));
-  if (sent.length > own.length) return blame('not-awaited', sent.at(-1)?.line ?? null);
-  const last = own.at(-1);
-  if (!last) return owner === 'shared-owner' ? blame(owner, grantLine) : blame('no-lock', workLine(evidence.program));
-  const isMistaken = isRead(last) ? hasWritten(evidence, last) : isScript(last) && last.hasValue && !!last.reply;
-  return blame(isMistaken ? owner : 'ignored-reply', grantLine);
-}
-
 /** The timer that the code sets once it has the lock. */
 function renewalLine({ alone: { actions } }: CodeProgram): number | null {
   const first = actions.findIndex((action) => action.do === 'redis');
   return actions.slice(first).find((action) => action.do === 'timer')?.line ?? null;
 }
 
-function stuckLock({ program, events, deeds, usual, grantLine }: Evidence, first?: Misstep): Blame | null {
+function stuckLock({ program, events, deeds, usual, grantLine }: RunEvidence, first?: Misstep): Blame | null {
   const { wrongUnit, failedRelease, alone } = program;
-  if (failedRelease && events.crashes.length === 0) return { cause: 'failed-release', line: failedRelease.line };
+  if (failedRelease && events.crashes.length === 0) return { cause: releaseCause(program), line: failedRelease.line };
   const held = events.leases.findLast(({ ended }) => ended === null);
   const [granted, ...later] = held?.terms ?? [];
   const isEndless = held !== undefined && held.until >= FOREVER;
@@ -169,10 +135,10 @@ function stuckLock({ program, events, deeds, usual, grantLine }: Evidence, first
   const left = events.beliefs.find((belief) => belief.who === who)?.untilStep ?? FOREVER;
   if (later.some(({ step }) => step > left))
     return { cause: 'endless-renewal', line: renewalLine(program) ?? line, who };
-  return usual.some(({ effect }) => effect === 'releases') ? null : { cause: 'failed-release', line: null };
+  return usual.some(({ effect }) => effect === 'releases') ? null : { cause: releaseCause(program), line: null };
 }
 
-function wrongToken({ program, events, usual }: Evidence): Blame | null {
+function wrongToken({ program, events, usual }: RunEvidence): Blame | null {
   const fences = events.leases.flatMap(({ who }) => events.beliefs.find((one) => one.who === who)?.fence ?? []);
   if (fences.every((fence, at) => at === 0 || fence > (fences[at - 1] ?? 0))) return null;
   const [{ fence, fromStep }] = program.alone.events.beliefs as [Belief];
@@ -184,7 +150,7 @@ function wrongToken({ program, events, usual }: Evidence): Blame | null {
 }
 
 /** No client has made a wrong move, but a lease has ended while its holder worked. */
-function lostLease({ program, events, deeds, grantLine }: Evidence): Blame | null {
+function lostLease({ program, events, deeds, grantLine }: RunEvidence): Blame | null {
   const who = events.leases.find(({ ended }) => ended === 'expired')?.who;
   if (events.clocks.length > 0) return { cause: 'clocks', line: grantLine, whose: who ?? events.leases[0]?.who };
   if (!who) return null;

@@ -7,6 +7,7 @@ import { brokenRunOf } from '../report/broken-run.ts';
 import type { SearchAnswer } from '../search/examine.ts';
 import type { CodeProgram } from '../search/program.ts';
 import { blameOf } from './blame.ts';
+import { releaseCause } from './evidence.ts';
 import { misconductOf } from './misconduct.ts';
 
 /** A run takes a while to tell, and is asked for with each new verdict. */
@@ -49,7 +50,10 @@ export function* withOutcomes<Step extends SearchStep>(
   steps: Generator<Step, readonly SearchAnswer[]>,
 ): Generator<Step & { readonly found?: Checked }, Concluded> {
   const fallbacks = (reading.fallbacks ?? []).map((one) => ({ ...one, cause: 'skipped-lock' as const }));
-  const flaws = (): Checked['warnings'] => [...misconductOf(program), ...fallbacks];
+  const flaws = (): Checked['warnings'] =>
+    [...misconductOf(program), ...fallbacks].map((flaw) =>
+      flaw.cause === 'failed-release' ? { ...flaw, cause: releaseCause(program) } : flaw,
+    );
   let before = '';
   let warnings: Checked['warnings'] | undefined;
   let step = steps.next();

@@ -22,6 +22,7 @@ export type LockBug = {
 /** One repair mends both. */
 const sameAs: Partial<Record<BugCause, BugCause>> = {
   'checked-release': 'blind-release',
+  'missing-script': 'failed-release',
   'shared-owner': 'same-owner',
   'late-expiry': 'no-expiry',
   'clock-token': 'late-token',

@@ -37,6 +37,12 @@ export const causeWords: Record<BugCause, CauseWords> = {
       'Check the release’s key, value and arguments: each client library passes them to a script in its own way. Log a release that fails or deletes nothing.',
     lesson: release,
   },
+  'missing-script': {
+    happens: 'the lock is not released, since Redis does not have the script',
+    repair:
+      '`EVALSHA` answers `NOSCRIPT` if Redis has not seen the script or has restarted. Send its text with `EVAL` then.',
+    lesson: release,
+  },
   'skipped-release': {
     happens: 'the lock is not released if the work throws',
     repair: 'Put the work inside `try`, and the release inside `finally`.',
@@ -53,6 +59,12 @@ export const causeWords: Record<BugCause, CauseWords> = {
     repair:
       'Two requests in one process share the owner value. Call `randomUUID()` for each acquire, and keep the value with that call, not in the module or a shared object.',
     lesson: acquire,
+  },
+  'shared-state': {
+    happens: 'WHO works without asking Redis while WHOSE has the lock',
+    repair:
+      'All requests in a process share its variables, so a variable cannot tell which request has the lock. Ask Redis in each call. To allow nested calls, pass the lock to them.',
+    lesson: wholeClient,
   },
   'no-expiry': {
     happens: 'the lock never expires',
@@ -117,6 +129,12 @@ export const causeWords: Record<BugCause, CauseWords> = {
   'ignored-error': {
     happens: 'WHO treats an error as a grant',
     repair: afterError,
+    lesson: whenDown,
+  },
+  'ignored-timeout': {
+    happens: 'WHO treats a timeout as a grant',
+    repair:
+      'If the timer ends before Redis answers, you do not know who has the lock. Make the timeout throw or count as a refusal.',
     lesson: whenDown,
   },
   'skipped-lock': {
