@@ -41,7 +41,29 @@ test('the text has the verdict first, and a time and a line for each command', a
   const lines = await check(getThenDelete, release);
   expect(lines[0]).toBe('only-owner-releases: violated');
   expect(lines).toContainEqual(expect.stringMatching(/^ +\d+ ms {2}deliver A→redis: DEL lock {2}\(line 8\)$/));
-  expect(lines).toContain('1 bug, line 8: A deletes B’s lock');
+  expect(lines.slice(3, 5)).toEqual(['', '1 bug, line 8: A deletes B’s lock']);
+});
+
+test('“No bug found” says what was asked, if that is less than usual', async () => {
+  expect((await check(getThenDelete, '--clients 1'))[0]).toBe(
+    'No bug found without a fault. Add --fault, or leave out --clients.',
+  );
+  expect(await json(getThenDelete, '--clients 1 --property one-believer')).toMatchObject({
+    headline: 'No bug found for one-believer without a fault. Add --fault, or leave out --property and --clients.',
+    bugs: 0,
+  });
+});
+
+test('code that cannot run is told in JSON too, and is still a mistake', async () => {
+  const lines = [];
+  const words = ['check', '--program', saved(lock({ work: 'await work(;' })), '--json'];
+  await expect(lab(words, (line) => lines.push(line))).rejects.toBeInstanceOf(Mistake);
+  expect(JSON.parse(lines.join(''))).toMatchObject({
+    kind: 'rejected',
+    headline: expect.stringMatching(/^No verdict/),
+    obstacles: [{ file: null, line: 5, words: expect.stringContaining('SyntaxError') }],
+    wrapper: null,
+  });
 });
 
 test('flags change the search, and the bounds say so', async () => {
@@ -86,7 +108,7 @@ test('a bug that is found later is “1 more bug”', async () => {
 test.each([
   [1, getThenDelete, release, 'only-owner-releases: violated'],
   [1, getThenDelete, `${release} --json`, /^{/],
-  [0, lock(), '--fault pause:1', /^No bug found$/],
+  [0, lock(), '--fault pause:1', /^No bug found with a pause\. Leave out --fault, --clients and --network to/],
   [0, lock(), '--fault pause:1 --property one-believer', 'one-believer: violated'],
   [3, lock(), '--fault pause:1 --max-states 10', 'No verdict: the search reached its limit'],
 ])('--strict exits with %i: %#', async (expected, source, flags, opening) => {
@@ -103,6 +125,7 @@ test('a flaw is a bug also under --property and in JSON', async () => {
   expect(lines).toContain('1 bug, line 3: the lease is in the wrong unit');
   expect(await json(source, flags)).toMatchObject({
     isBug: false,
+    bugs: 1,
     flaws: [{ isBug: true, line: 3, lesson: 'redis#acquire' }],
   });
 });

@@ -13,8 +13,8 @@ import { CodeError, codeError } from '#lib/lock/index.ts';
 import { Mistake } from '../mistake.ts';
 import type { Flags, Print } from './flags.ts';
 import { nodeInterpreter } from './interpreter.ts';
-import { isSurvey, planOf, questionsOf, refuseForProgram } from './program-flags.ts';
-import { answerLines, programReportOf } from './program-report.ts';
+import { headlineFor, isSurvey, planOf, questionsOf, refuseForProgram } from './program-flags.ts';
+import { answerLines, moveLines, programReportOf, rejectionReportOf } from './program-report.ts';
 import type { Teller } from './progress.ts';
 import { lockFilesOf } from './reading/program-files.ts';
 
@@ -37,7 +37,9 @@ export async function checkProgram(file: string, flags: Flags, print: Print, tel
   } catch (error) {
     if (!(error instanceof CodeError)) throw error;
     const pathOf = (imported: string | null): string => (imported ? path.join(path.dirname(file), imported) : file);
-    throw new Mistake(rejectionLines(rejectionOf(error, lock?.reading), pathOf).join('\n'));
+    const rejected = rejectionOf(error, lock?.reading);
+    if (flags.json) print(JSON.stringify(rejectionReportOf(file, rejected), null, 2));
+    throw new Mistake(rejectionLines(rejected, pathOf).join('\n'));
   } finally {
     teller.done();
   }
@@ -91,7 +93,9 @@ function answer({ file, program, reading, flags, print, teller }: Asking): Check
     const ms = Math.round(performance.now() - began);
     results.push(...answers.map((one) => ({ answer: one, ms })));
     if (isByProperty) say(answers.flatMap((one) => answerLines(program, one, ms)));
-    else sayNewBugs(withEarlier(outcome));
+    sayNewBugs(withEarlier(outcome));
+    // There can be hundreds of moves, so they follow the bug.
+    if (isByProperty) say(answers.flatMap(moveLines));
     ended.push(outcome);
   }
 
@@ -99,7 +103,7 @@ function answer({ file, program, reading, flags, print, teller }: Asking): Check
   const outcome = { ...outcomeOf(program, answers), warnings: ended.at(-1)?.warnings ?? [], reading };
   sayNewBugs(outcome);
   if (isByProperty) say(asideLines(outcome));
-  else say([...(toldBugs.size > 0 ? [] : [verdictOf(outcome).headline]), ...closingLines(outcome)]);
+  else say([...(toldBugs.size > 0 ? [] : [headlineFor(flags, verdictOf(outcome))]), ...closingLines(outcome)]);
   if (flags.json) {
     const reports = results.map((one) => programReportOf({ file, program, flags, outcome }, one.answer, one.ms));
     print(JSON.stringify(reports.length === 1 && !isSurvey(flags) ? reports[0] : reports, null, 2));

@@ -1,11 +1,12 @@
 // What the flags ask about a program. A flag that the code decides by itself, such as --renew, is refused.
 
-import { type Guarantee, guarantees } from '#lib/code/question.ts';
+import { type Guarantee, guarantees, troubles, troubleWords } from '#lib/code/question.ts';
 import type { SearchPlan } from '#lib/code/search/examine.ts';
 import { appliesTo } from '#lib/code/search/goals.ts';
 import type { CodeProgram } from '#lib/code/search/program.ts';
 import { type CodeQuestion, clientNames } from '#lib/code/search/setup.ts';
 import { type SearchStage, usualStages } from '#lib/code/search/stages.ts';
+import type { LockVerdict } from '#lib/code/verdict/verdict.ts';
 import { type FaultChoice, type FaultKind, FOREVER, idleDetail, listed, settingTexts } from '#lib/lock/index.ts';
 import { Mistake } from '../mistake.ts';
 import type { Flags } from './flags.ts';
@@ -14,6 +15,7 @@ import { noSuch } from './suggest.ts';
 const searchFlags = (['faults', 'clients', 'hold', 'fence', 'network', 'within', 'timing', 'maxStates'] as const).map(
   (name) => settingTexts[name].flag,
 );
+const questionFlags = ['property', ...searchFlags];
 const ownFlags: readonly string[] = ['strict', 'entry', 'property', 'ttl', ...searchFlags, 'json'];
 const programFaults: readonly FaultKind[] = ['pause', 'crash', 'delay', 'clockJump', 'loss'];
 
@@ -33,7 +35,9 @@ export const programUsage = (command: string): string =>
 export const programHelp = (command: string): string => `${programUsage(command)}
 
 Attacks a Redis lock in JavaScript or TypeScript, as it is, and shows each bug with its line, a run and the usual repair.
-Without --property and --fault, the usual ones are tried. Times are in simulated milliseconds.
+It tries the usual faults and guarantees, unless you ask your own question with any of these flags:
+${questionFlags.map((flag) => `--${flag}`).join(' ')}
+Then nothing fails unless --fault says so. Times are in simulated milliseconds.
 
 ${ownFlags.map((flag) => `  ${`--${flag}`.padEnd(14)} ${aboutFlag[flag]}`).join('\n')}
 
@@ -41,7 +45,30 @@ Without --strict, every verdict exits with 0. A wrong flag, or code that cannot 
 Manual: /manual/code on the site`;
 
 /** Without a question, all usual faults and guarantees are tried. */
-export const isSurvey = ({ given }: Flags): boolean => !['property', ...searchFlags].some((flag) => given.has(flag));
+export const isSurvey = ({ given }: Flags): boolean => !questionFlags.some((flag) => given.has(flag));
+
+/** A bare “No bug found” is kept for the usual faults and guarantees. After a question, it says what was asked. */
+export function headlineFor(flags: Flags, { kind, headline }: LockVerdict): string {
+  if (kind !== 'no-bug' || isSurvey(flags)) return headline;
+  const { given, properties, choices } = flags;
+  const faults = troubles.filter((one) => choices.faults.some((fault) => fault.kind === one && fault.atMost > 0));
+  const where = properties.length > 0 ? ` for ${listed(properties, 'and')}` : '';
+  const when =
+    faults.length > 0
+      ? `with ${listed(
+          faults.map((one) => troubleWords[one]),
+          'and',
+        )}`
+      : 'without a fault';
+  const asked = listed(
+    questionFlags.filter((flag) => given.has(flag)).map((flag) => `--${flag}`),
+    'and',
+  );
+  const next = given.has('fault')
+    ? `Leave out ${asked} to try the usual faults.`
+    : `Add --fault, or leave out ${asked}.`;
+  return `${headline.replace(/(?=,|$)/, `${where} ${when}`)}. ${next}`;
+}
 
 export function refuseForProgram({ given, named, choices, properties }: Flags): void {
   if (named.length > 0) throw new Mistake(`check one program at a time; remove '${named[0]}'`);

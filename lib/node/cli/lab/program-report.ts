@@ -1,18 +1,18 @@
 // The answer on one guarantee of a program, as text and as JSON.
 import { findingOf } from '#lib/code/attack/outcome.ts';
-import type { BrokenRun, Checked } from '#lib/code/question.ts';
+import type { BrokenRun, Checked, LockReading, Rejected } from '#lib/code/question.ts';
 import { boundsOf } from '#lib/code/report/bounds.ts';
 import { linesOf } from '#lib/code/report/places.ts';
 import type { SearchAnswer } from '#lib/code/search/examine.ts';
 import type { CodeProgram } from '#lib/code/search/program.ts';
 import type { Searched } from '#lib/code/search/search.ts';
 import { wordsFor } from '#lib/code/verdict/causes.ts';
-import { sourceOf, verdictOf } from '#lib/code/verdict/verdict.ts';
+import { obstaclesOf, rejectedHeadline, sourceOf, verdictOf } from '#lib/code/verdict/verdict.ts';
 import { settingTexts, type Verdict, verdictWords } from '#lib/lock/index.ts';
 import { reportOf } from './check.ts';
 import { counterexampleLines, timesOf } from './counterexample.ts';
 import type { Flags } from './flags.ts';
-import { isSurvey } from './program-flags.ts';
+import { headlineFor, isSurvey } from './program-flags.ts';
 import { flagsFor } from './settings/command.ts';
 
 function runOf(program: CodeProgram, answer: SearchAnswer): BrokenRun | null {
@@ -49,22 +49,31 @@ function inCodeTime({ searched }: SearchAnswer, text: string): string {
 
 export function answerLines(program: CodeProgram, answer: SearchAnswer, ms: number): readonly string[] {
   const run = runOf(program, answer);
-  const trace = run && answer.searched?.trace;
-  const lines = trace ? linesOf(trace) : [];
   const told = [
     `${inCodeTime(answer, verdictWords(searchVerdictOf(answer, run), 'always'))} ${ms} ms.`,
     ...(run ? [run.words] : []),
     ...basisOf(program, answer),
   ];
-  return [
-    `${answer.guarantee}: ${answer.kind}`,
-    ...told.map((line) => `  ${line}`),
-    ...(trace
-      ? counterexampleLines(trace)
-          .map((move) => inCodeTime(answer, move))
-          .map((move, at) => (lines[at] ? `${move}  (line ${lines[at]})` : move))
-      : []),
-  ];
+  return [`${answer.guarantee}: ${answer.kind}`, ...told.map((line) => `  ${line}`)];
+}
+
+export function moveLines(answer: SearchAnswer): readonly string[] {
+  const trace = answer.kind === 'violated' && answer.searched?.trace;
+  if (!trace) return [];
+  const lines = linesOf(trace);
+  const moves = counterexampleLines(trace)
+    .map((move) => inCodeTime(answer, move))
+    .map((move, at) => (lines[at] ? `${move}  (line ${lines[at]})` : move));
+  return ['', `The moves that break ${answer.guarantee}`, ...moves];
+}
+
+const placeOf = (line: number | null = null, reading?: Pick<LockReading, 'files'>) =>
+  line === null ? { file: null, line } : sourceOf(line, reading);
+
+export function rejectionReportOf(file: string, rejected: Rejected) {
+  const { kind, wrapper = null, reading, files = reading?.files ?? [] } = rejected;
+  const obstacles = obstaclesOf(rejected).map(({ line, words }) => ({ words, ...placeOf(line, { files }) }));
+  return { kind, program: file, headline: rejectedHeadline, obstacles, wrapper, ...reading };
 }
 
 type Asked = { readonly file: string; readonly program: CodeProgram; readonly flags: Flags; readonly outcome: Checked };
@@ -72,24 +81,24 @@ type Asked = { readonly file: string; readonly program: CodeProgram; readonly fl
 const quoted = (word: string): string => (/^[\w.,/-]+$/.test(word) ? word : `'${word.replaceAll("'", `'\\''`)}'`);
 
 /** What the whole verdict says about this answer, and about the program. */
-function verdictFields({ program, outcome }: Asked, answer: SearchAnswer) {
+function verdictFields({ program, flags, outcome }: Asked, answer: SearchAnswer) {
   const { reading, warnings } = outcome;
-  const { headline, bugs } = verdictOf(outcome);
+  const verdict = verdictOf(outcome);
   const finding = findingOf(program, answer);
-  const bug = bugs.find(({ findings }) => findings.some((one) => one === finding));
-  const placeOf = (line: number | null = null) => (line === null ? { file: null, line } : sourceOf(line, reading));
+  const bug = verdict.bugs.find(({ findings }) => findings.some((one) => one === finding));
   return {
     isBug: bug !== undefined,
     cause: bug?.cause ?? null,
-    ...placeOf(bug?.line),
+    ...placeOf(bug?.line, reading),
     repair: bug?.repair ?? null,
     lesson: bug?.lesson ?? null,
-    headline,
+    headline: headlineFor(flags, verdict),
+    bugs: verdict.bugs.length,
     flaws: warnings.map(({ line, words, cause = null }) => ({
       words,
       isBug: cause !== null,
       cause,
-      ...placeOf(line),
+      ...placeOf(line, reading),
       repair: cause && wordsFor(cause, reading).repair,
       lesson: cause && wordsFor(cause, reading).lesson,
     })),
