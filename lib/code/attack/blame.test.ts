@@ -69,6 +69,7 @@ test.each([
     'one-believer none',
     `let isMine = false; ${lock({ before: `if (isMine) { await work(); return true; }\n${take} isMine = true;`, after: `isMine = false; ${release}` })}`,
   ],
+  ['clocks', 7, 'one-believer clockJump', deadline('await redis.set(key, mine);').replace(' + id', '')],
   ['takeover', 7, 'one-believer loss', deadline('await redis.set(key, mine);').replace(' + id', '')],
   [
     'blind-release',

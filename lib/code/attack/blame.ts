@@ -99,7 +99,8 @@ function wrongCommand(evidence: RunEvidence, deed: Deed): Misstep | null {
     if (isFormerHolder) return blame('blind-renewal');
     if (look?.victim && look.reply !== null) {
       // Two waiters that take over at one moment may write the same deadline, which is not the one that they read.
-      return deed.changesValue || (setsAnyway && !sendsRead) ? blame(takeover) : blame(owner, grantLine);
+      const isTakeover = deed.changesValue || (setsAnyway && (!sendsRead || takeover === 'clocks'));
+      return isTakeover ? blame(takeover) : blame(owner, grantLine);
     }
     return blame(setsAnyway || deed.changesValue ? 'look-then-set' : 'refused-expiry');
   }
