@@ -28,6 +28,7 @@ test('an uncalled renewal is found by what it does, and a cache’s function is 
 
 testEach([
   ["if (redis.status !== 'ready') return fn();", 1],
+  ['const isConnected = true; if (!isConnected) return fn();', 1],
   ["if (redis?.status!=='ready') throw new Error('down');", 0],
 ])('%s has %i fallbacks', (start, count) => {
   expect(behaviourOf(`${client} ${withLock(start)}`).fallbacks).toHaveLength(count);

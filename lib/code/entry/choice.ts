@@ -9,7 +9,7 @@ import { fitOf, isUsable, type LockFit } from './fitting/fit.ts';
 import { holdersOf } from './fitting/holders.ts';
 import { functionOf, type Workshop, type WrapperRun } from './fitting/workshop.ts';
 import { CannotRun } from './obstacles.ts';
-import { mayWrapperHelp, reasonsOf, refusalOf } from './reasons.ts';
+import { mayWrapperHelp, missingIn, reasonsOf, refusalOf } from './reasons.ts';
 
 export type LockChoice = {
   readonly fit: LockFit;
@@ -75,7 +75,7 @@ function pastErrors({ project }: Workshop, fit: LockFit): LockFit {
 
 function faultsOf(workshop: Workshop, { name, take }: LockEntry, fit: LockFit): readonly CodeFault[] {
   if (isUsable(fit)) return dependenciesOf(workshop, fit);
-  return fit.doubt ? [fit.doubt] : reasonsOf(fit.run, name, take.line);
+  return fit.doubt ? [fit.doubt, ...missingIn(fit.run)] : reasonsOf(fit.run, name, take.line);
 }
 
 /** `name`, `Class.method`, `Class` or `acquire,release`. */

@@ -18,11 +18,14 @@ export function reasonsOf(run: WrapperRun, name: string, line: number | null): r
     line: error.line,
     words: error.isReply ? error.words : `The code catches this error: ${error.words}`,
   }));
+  return [...errors, { line: notes.thrownAt ?? line, words: `${name} ${failureOf(run)}.` }, ...missingIn(run)];
+}
+
+export function missingIn({ notes }: WrapperRun): readonly CodeFault[] {
   const used = { ...(notes.duration && { [notes.duration]: null }), ...notes.branches, ...notes.called };
-  const unknown = Object.entries(used)
+  return Object.entries(used)
     .slice(0, 3)
     .map(([label, at]) => ({ line: at, words: `It uses “${label}”, which is not in the file.` }));
-  return [...errors, { line: notes.thrownAt ?? line, words: `${name} ${failureOf(run)}.` }, ...unknown];
 }
 
 function failureOf({ notes, works, taking, leaving }: WrapperRun): string {

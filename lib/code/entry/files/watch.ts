@@ -7,6 +7,7 @@ const places = /^((If|While|Do)Statement|ForSpec|(Conditional|Unary|Binary|Call)
 
 /** What says that Redis is connected, or where it is. */
 const states = /\.(is(Ready|Open|Connected)|connected|ready|status)$|^process\.env\.\w*(REDIS|VALKEY|KV)_\w+$/;
+const flags = /^((is_?)?(redis_?)?connected|(is_?(redis_?)?|redis_?)(ready|available))$/i;
 /** The places in which a member is only read. */
 const readers =
   /^((Parenthesized|Conditional|Binary)Expression|VariableDeclaration|ReturnStatement|ArrowFunction|ArgList|Property)$/;
@@ -59,10 +60,10 @@ export function watched(script: string): string {
       else if (values.test(first.name)) wrap(first, 'given');
     }
   }
-  for (const node of nodesIn(file.top, /^MemberExpression$/)) {
+  for (const node of nodesIn(file.top, /^(MemberExpression|VariableName)$/)) {
     const text = textOf(file, node);
     const isRead = readers.test(node.parent?.name ?? '') || /^[!=]$/.test(textOf(file, node.prevSibling));
-    if (!isRead || !states.test(text)) continue;
+    if (!isRead || !(states.test(text) || flags.test(text))) continue;
     const label = text.replace(/[\s?]/g, '').replace(/\b_(\w+?)\d*\.default\b/, '$1');
     calls.push({ node, name: 'state', first: `${JSON.stringify(label)}, ` });
   }

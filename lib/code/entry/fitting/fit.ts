@@ -35,7 +35,10 @@ export function fitOf(workshop: Workshop, entry: LockEntry): LockFit {
   const results = callback ? resultForms.slice(callback.isOptional && !wrapsWork ? 0 : 1) : resultForms.slice(0, 1);
   // The release of a function that wraps the work is its own business, unless it hands one to its callback.
   forms.push(...results.map((form) => () => pair(workshop, wrapsWork ? { ...entry, releases: [] } : entry, form)));
-  const isAnswered = !wrapsWork && entry.releases.length > 0 && /^(cb|callback|done)$/.test(callback?.name ?? '');
+  const isAnswered =
+    !wrapsWork &&
+    /release|unlock/i.test(entry.releases[0]?.name ?? '') &&
+    /^(cb|callback|done)$/.test(callback?.name ?? '');
   const fits: LockFit[] = [];
   for (const form of forms) {
     const fit = checked(entry, form());

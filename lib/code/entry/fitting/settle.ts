@@ -21,6 +21,8 @@ export type SettledCall = { readonly choices: ArgumentChoices; readonly run: Wra
 /** The lines that take the lock and work, with these choices. */
 export type TrialLines = (choices: ArgumentChoices) => readonly string[];
 
+/** Text for the wrapper, which runs in the sandbox. */
+const sandboxSettings = 'process.env';
 const maxTries = 7;
 export const takesLock = ({ works, lockKey }: WrapperRun): boolean => works && lockKey !== null;
 const textsIn = (parameters: readonly LockParameter[]): readonly LockParameter[] =>
@@ -39,7 +41,7 @@ export function preparedLines(
   // If its release takes nothing, an object holds one lock at a time. But a framework makes only one of a service.
   const holdsOne = !callback && !holder.isService && releases[0]?.parameters.every(({ role }) => role === 'callback');
   const name = choices.starts && leaseSettingIn(take.body);
-  const setting = name ? [`process.env.${name} = ${leaseFor({ name, type: '', about: '' }, choices)};`] : [];
+  const setting = name ? [`${sandboxSettings}.${name} = ${leaseFor({ name, type: '', about: '' }, choices)};`] : [];
   return [...setting, ...linesFor(holder.preparations, choices, takesKey && !holdsOne)];
 }
 
