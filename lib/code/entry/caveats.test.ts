@@ -58,10 +58,11 @@ test('an owner that the caller gives is named', () => {
 
 testEach([
   ['{ key, token }', '{ key, token }', 'release(lock)'],
+  ['new Locker().acquire(key)', '{ key, token }', 'release(lock)'],
   ['{ token }', 'key, token', 'release(ctx.key, lock.token)'],
   ['token', 'key, token', 'release(ctx.key, lock)'],
 ])('the wrapper to fill in releases with the %s that was returned', (result, parameters, call) => {
-  const source = `import { run } from '@/db';
+  const source = `let link; const run = (command) => link && command(link);
     export async function acquire(key) { ${fresh} const ok = await run(async (redis) => ${take}); return ok ? ${result} : null; }
     export const release = (${parameters}) => run(async (redis) => ${drop});`;
   expect(refusalOf(source).wrapper).toContain(call);

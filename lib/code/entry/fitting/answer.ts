@@ -1,7 +1,7 @@
 // Reads how an acquire says “you have the lock”, from what it returns when the lock is free and when it is taken.
 // What is in Redis plays no part: code that says so without having the lock has a bug, which the search must see.
 import type { ValueShape } from '../../guest/imports/parts.ts';
-import { nodesIn, parsed, textOf, wordsOf } from '../files/syntax.ts';
+import { nodesIn, parsed, type Syntax, textOf, wordsOf } from '../files/syntax.ts';
 
 export type AcquireAnswers = {
   readonly free: ValueShape;
@@ -95,6 +95,9 @@ export function writtenAnswer(body: string): ValueShape {
       : { kind: 'plain', value: successNames.test(wordsOf(name)) || name };
   if (names.length > 0)
     return { kind: 'object', members: Object.fromEntries(names.map((name) => [name, memberOf(name)])) };
+  const isHandle = (node: Syntax): boolean =>
+    /^return\s+(lock|handle|lease)\b(?![.(])|\.acquire\(/.test(textOf(file, node));
+  if (returns.some(isHandle)) return { kind: 'object' };
   const hasToken = returns.some((node) =>
     /(return|\?|&&)[\s(]*\w*(token|value|id|identifier|owner)\b/i.test(textOf(file, node)),
   );

@@ -112,7 +112,7 @@ function textsFor(
   const named = fields.filter(({ field }) => field.toLowerCase() === name.toLowerCase()).map(({ text }) => text);
   if (role === 'options') {
     const inner = fields.filter(({ one }) => one.kind === 'object').map(({ text }) => text);
-    const fits = parameter.members.every((one) => one.isOptional || shape.members?.[one.name]);
+    const fits = !shape.members || parameter.members.every((one) => one.isOptional || shape.members?.[one.name]);
     return isHandle && fits
       ? [variable, undefined]
       : [...named, undefined, ...inner.slice(0, 1), ...(isObject ? [variable] : [])];
