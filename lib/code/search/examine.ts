@@ -63,8 +63,10 @@ export function* examine<Q extends CodeQuestion>(
   const stages = stagesFor(program, plan.stages);
   for (const [round, { size, growth, effort: whole }] of stages.entries()) {
     let left = round === 0 ? whole : Math.min(whole, (plan.maxEffort ?? Number.POSITIVE_INFINITY) - spent);
-    // The cheap ones come first, so that the others get what they leave.
-    const order = round === 0 ? questions : questions.toSorted((a, b) => effortOf(a) - effortOf(b));
+    // The cheap ones come first, so that the others get what they leave. But a race for the lock of a dead holder
+    // shows only among three clients.
+    const costOf = (one: Q): number => (size.clients > 2 && isAboutCrashRace(one) ? 0 : effortOf(one));
+    const order = round === 0 ? questions : questions.toSorted((a, b) => costOf(a) - costOf(b));
     for (const [index, question] of order.entries()) {
       const done = (round + index / order.length) / stages.length;
       for (;;) {
@@ -98,6 +100,9 @@ export function* examine<Q extends CodeQuestion>(
   }
   return answers;
 }
+
+const isAboutCrashRace = ({ faults, guarantees }: CodeQuestion): boolean =>
+  faults.some(({ kind }) => kind === 'crash') && !guarantees.includes('nobody-stuck');
 
 function nextSearch<Q extends CodeQuestion>(
   program: CodeProgram,

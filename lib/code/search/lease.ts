@@ -8,7 +8,7 @@ import { type CodeTrial, leasesOf, requestsOf, trial } from './trial.ts';
 /** The search cannot store longer times in milliseconds. */
 const maxExactLease = 2 ** 28;
 
-/** In the code's milliseconds: the expiries that Redis is given, and the `deadline` after which the code takes over. */
+/** In the code's milliseconds: the expiries that Redis gets, and the `deadline` after which the code takes over. */
 export function measuredLeases(
   runner: Runner,
   lockKey: string | null,
@@ -75,8 +75,8 @@ const hour = 3_600_000;
 const maxMistakenMs = 90;
 
 /**
- * The lease that was meant, if a fixed one is in the wrong unit. The code's names or comments tell, or else the number: 30000
- * seconds is no round time. `isReal`: the code is no model whose times are all a few milliseconds.
+ * The lease that was meant, if a fixed one is in the wrong unit. The code's names or comments tell, or else the
+ * number: 30000 seconds is no round time. `isReal`: the code is no model whose times are all a few milliseconds.
  */
 export function meantLease(text: string, lease: Ms, isReal: boolean): Ms | null {
   const ms = namedAmounts(text, 'ms');
