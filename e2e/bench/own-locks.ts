@@ -1,5 +1,5 @@
 // How long a user waits at a terminal for the verdicts on an ordinary lock, from the start of the process.
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -38,18 +38,12 @@ export class Mutex {
   }),
 };
 
+const command = 'lib/node/install/fencepost.mjs';
+
 async function checked(file: string): Promise<Omit<LockRow, 'lock'>> {
   const began = performance.now();
   const since = (): number => Math.round(performance.now() - began);
-  const words = [
-    '--import',
-    './lib/node/install/typescript.mjs',
-    'lib/node/cli/lab/main.ts',
-    'check',
-    '--program',
-    file,
-  ];
-  const child = spawn(process.execPath, ['--no-warnings', ...words]);
+  const child = spawn(process.execPath, [command, 'check', file]);
   const first = once(child.stderr, 'data').then(since);
   const headline = once(child.stdout, 'data').then(([text]) => ({ ms: since(), text: String(text) }));
   const [code] = await once(child, 'close');
@@ -62,6 +56,8 @@ async function checked(file: string): Promise<Omit<LockRow, 'lock'>> {
 
 /** Of several runs, the one with the median time. */
 export async function benchOfOwnLocks(runs: number): Promise<readonly LockRow[]> {
+  // The first call in a checkout bundles the command.
+  execFileSync(process.execPath, [command, '--help'], { stdio: 'ignore' });
   const folder = mkdtempSync(path.join(tmpdir(), 'fencepost-bench-'));
   const rows: LockRow[] = [];
   try {

@@ -1,6 +1,7 @@
 // Locks as people write them, put together from a way to take the lock and a way to release it.
 
-const ifOwner = (command: string): string => `"if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call(${command}) end"`;
+const ifOwner = (command: string): string =>
+  `"if redis.call('get', KEYS[1]) == ARGV[1] then return redis.call(${command}) end"`;
 
 export const take = `if (!(await redis.set(key, id, 'PX', ttl, 'NX'))) return false;`;
 export const release = `await redis.eval(${ifOwner("'del', KEYS[1]")}, 1, key, id);`;

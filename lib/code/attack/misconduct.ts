@@ -115,8 +115,10 @@ const sendsObject: Check = ({ runner }) => {
   return request !== undefined && fault('refused-options', words, request.line);
 };
 
-const losesPatience: Check = ({ lostPatience: lost }) =>
-  lost !== null && fault(lost.cause ?? null, lost.words, lost.line);
+const losesPatience: Check = (program) => {
+  const lost = program.lostPatience();
+  return lost !== null && fault(lost.cause ?? null, lost.words, lost.line);
+};
 
 const checks = [
   hasWrongUnit,

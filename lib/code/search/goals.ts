@@ -11,7 +11,7 @@ export type GoalProgress = AttackProgress & Pick<SearchReport<GoalQuestion>, 'ro
 export type Answering = Generator<GoalProgress, readonly SearchAnswer<GoalQuestion>[]>;
 
 const maxStates = 2_000_000;
-const surveyBudget = { stages: usualStages(200_000, 400_000), maxEffort: 750_000 };
+const surveyBudget = { stages: usualStages(150_000, 300_000), maxEffort: 750_000 };
 
 export function appliesTo({ hasTokens }: CodeProgram, guarantee: Guarantee): boolean {
   return hasTokens || !(guarantee === 'rising-tokens' || guarantee === 'no-stale-write');

@@ -1,6 +1,7 @@
 // A program that is ready to be searched. Trial runs show what the search needs to know: the key of its lock, its
 // times, and whether it works at all.
 import { CodeError, type CodeRequest, codeError, type Ms, USUAL } from '#lib/lock/index.ts';
+import { makeMemo } from '#lib/memo.ts';
 import type { CodeFault } from '../question.ts';
 import type { Sandbox } from '../sandbox/interpreter.ts';
 import { timesOnlyItself } from './clocks.ts';
@@ -30,7 +31,8 @@ export type CodeProgram = ReleaseHabit &
     readonly renews: boolean;
     /** It reads a clock, but only to measure time within a call. */
     readonly isStopwatch: boolean;
-    readonly lostPatience: LostPatience | null;
+    /** Its run is long, so it is made when it is first needed. */
+    lostPatience(): LostPatience | null;
     readonly wrongUnit: CodeFault | null;
     /** One client's run, without a fault. */
     readonly alone: CodeTrial;
@@ -67,6 +69,7 @@ function timesOf(sandbox: Sandbox, ttl: Ms): Timed {
 function completed({ text, hasRelease }: Sandbox, timed: Timed): CodeProgram {
   const { runner, lockKey, alone, timers, leases, hasLease } = timed;
   const hasTokens = alone.events.beliefs.some(({ fence }) => fence !== 0);
+  const once = makeMemo<LostPatience | null>(1);
   const waits = timers.length > 0 && hasLease;
   return {
     ...timed,
@@ -75,7 +78,7 @@ function completed({ text, hasRelease }: Sandbox, timed: Timed): CodeProgram {
     isStopwatch: runner.readsClock() && !hasTokens && timesOnlyItself(runner, lockKey),
     renews: timers.length > 0 && renews(runner, lockKey, Math.max(...leases)),
     ...sharingOf(runner, lockKey, Math.max(...leases)),
-    lostPatience: waits ? lostPatienceOf(runner, lockKey, Math.min(...leases, 2 ** 26)) : null,
+    lostPatience: () => once('', () => (waits ? lostPatienceOf(runner, lockKey, Math.min(...leases, 2 ** 26)) : null)),
     wrongUnit: wrongUnitOf(alone, leases, runner.ttl),
     ...releaseOf(alone, lockKey, hasRelease),
   };

@@ -36,7 +36,7 @@ describe('no false “holds”', () => {
 
   test('a loop that runs out after more tries than a search follows is a flaw', () => {
     const before = `for (let i = 0; i < 400 && !(await redis.set(key, id, 'PX', ttl, 'NX')); i++) await ctx.sleep(20);`;
-    expect(programOf(lock({ before }), realTtl).lostPatience).toMatchObject({ after: 8001, line: 3 });
+    expect(programOf(lock({ before }), realTtl).lostPatience()).toMatchObject({ after: 8001, line: 3 });
   });
 
   test.each([

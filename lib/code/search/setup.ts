@@ -52,7 +52,7 @@ export function setupOf(program: CodeProgram, question: CodeQuestion, size: Size
   if (!size.isExact) return setup;
   const inMs = (ticks: Ms): Ms => (ticks >= FOREVER ? FOREVER : ticks * setup.msPerTick);
   // A waiter's commands add to its waits.
-  const patience = Math.ceil(1.1 * (program.lostPatience?.after ?? 0));
+  const patience = Math.ceil(1.1 * (program.lostPatience()?.after ?? 0));
   return {
     ...setup,
     ...(program.deadline !== null && { deadline: program.deadline - 10 * size.network[1] }),
