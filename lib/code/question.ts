@@ -36,7 +36,7 @@ export type CodeFault = { readonly line: number | null; readonly words: string }
 export type BugCause =
   | `${'blind' | 'checked' | 'early' | 'failed' | 'skipped'}-release`
   | `${'same' | 'shared'}-owner`
-  | `${'no' | 'late' | 'refused' | 'short' | 'removed'}-expiry`
+  | `${'no' | 'late' | 'refused' | 'short' | 'stray' | 'removed'}-expiry`
   | `${'blind' | 'late' | 'endless'}-renewal`
   | `${'late' | 'clock' | 'forgotten'}-token`
   | `ignored-${'reply' | 'error' | 'timeout'}`

@@ -39,6 +39,14 @@ test.each([
     'only-owner-renews none',
     lock({ before: `const won = await redis.setnx(key, id);\n${expire} if (!won) return false;` }),
   ],
+  [
+    'stray-expiry',
+    4,
+    'only-owner-renews pause',
+    lock({
+      before: `if (!(await redis.setnx(key, id))) return redis.pexpire(key, ttl, 'NX').then(() => false);\n${expire}`,
+    }),
+  ],
   ['removed-expiry', 4, 'nobody-stuck crash', renewing("redis.set(key, id, 'XX')", 2000)],
   ['blind-renewal', 4, 'only-owner-renews pause', renewing('redis.pexpire(key, ttl)')],
   ['late-renewal', 4, 'one-believer longWork', renewing(renew, 'ttl * 1.5')],

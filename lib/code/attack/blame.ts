@@ -96,7 +96,12 @@ function wrongCommand(evidence: RunEvidence, deed: Deed): Misstep | null {
   if (effect === 'takes over' && !setsAnyway) return blame(takeover);
   const isFormerHolder = hasHeld(events, who, step);
   if (effect !== 'deletes') {
-    if (isFormerHolder) return blame('blind-renewal');
+    const isExpiryOnly = !deed.changesValue && !setsAnyway;
+    const hasWorked = events.beliefs.some((one) => one.who === who && one.fromStep < step);
+    if (isFormerHolder) return blame(isExpiryOnly && !hasWorked ? 'stray-expiry' : 'blind-renewal');
+    // To give an expiry to a lock that has none is a repair.
+    const term = events.leases.flatMap(({ terms }) => terms).findLast((one) => one.step < step);
+    if (isExpiryOnly && (term?.until ?? 0) >= FOREVER) return null;
     if (look?.victim && look.reply !== null) {
       // Two waiters that take over at one moment may write the same deadline, which is not the one that they read.
       const isTakeover = deed.changesValue || (setsAnyway && (!sendsRead || takeover === 'clocks'));

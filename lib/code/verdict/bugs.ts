@@ -1,6 +1,6 @@
 // Turns findings and flaws into bugs. One mistake is one bug, however many guarantees it breaks under however many
 // faults.
-import type { Blame, BugCause, Checked, LockReading, ViolatedFinding } from '../question.ts';
+import type { Blame, BugCause, Checked, CodeFault, LockReading, ViolatedFinding } from '../question.ts';
 import { wordsFor } from './causes.ts';
 import { guaranteeWords } from './guarantee-words.ts';
 
@@ -37,11 +37,21 @@ function bugOf({ cause, line, who = 'A', whose = 'B' }: Blame, otherwise: string
   return { id: sameAs[cause] ?? cause, cause, line, happens: words, repair, lesson, findings: [], details: [] };
 }
 
+const isHarmless = ({ guarantee, blame }: ViolatedFinding): boolean =>
+  guarantee === 'only-owner-renews' && blame.cause === 'stray-expiry';
+
+/** What breaks a guarantee, but does no harm. */
+export function harmlessOf({ findings, reading }: Checked): readonly CodeFault[] {
+  const found = findings.filter((one) => one.kind === 'violated').find(isHarmless);
+  const bug = found && bugOf(found.blame, '', reading);
+  return bug ? [{ line: bug.line, words: `${bug.happens}. ${bug.repair}` }] : [];
+}
+
 /** In the order of their lines. */
 export function bugsOf({ findings, warnings, reading }: Checked): readonly LockBug[] {
   const ofRuns = findings
     .filter((one) => one.kind === 'violated')
-    .filter(({ isUnavoidable }) => !isUnavoidable)
+    .filter((one) => !one.isUnavoidable && !isHarmless(one))
     .map((one) => ({ ...bugOf(one.blame, guaranteeWords[one.guarantee].broken, reading), findings: [one] }));
   const ofFlaws = warnings.flatMap(({ cause, line, words }) => {
     const bug = cause && { ...bugOf({ cause, line }, words, reading), details: [words] };

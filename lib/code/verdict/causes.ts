@@ -81,6 +81,11 @@ export const causeWords: Record<BugCause, CauseWords> = {
     repair: 'Set the expiry only if you get the lock. One command does both: `SET key value NX PX 30000`.',
     lesson: 'redis-client#what-a-refused-client-must-not-do',
   },
+  'stray-expiry': {
+    happens: 'after a long pause, WHO’s expiry can reach WHOSE’s lock',
+    repair: 'That only makes the lease longer. One command avoids it: `SET key value NX PX 30000`.',
+    lesson: acquire,
+  },
   'short-expiry': {
     happens: 'WHO’s lease ends while it works',
     repair: 'Make the lease longer than the work, or renew it every third of its length.',

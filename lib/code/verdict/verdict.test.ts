@@ -36,6 +36,13 @@ test('a flaw with a cause is a bug, or part of the bug that has its cause', () =
   });
 });
 
+test('an expiry that only makes another’s lease longer is a remark', () => {
+  expect(verdict([broken('only-owner-renews pause', 'stray-expiry', 12)])).toMatchObject({
+    headline: 'No bug found',
+    remarks: [expect.stringMatching(/^Line 12: after a long pause, A’s expiry can reach B’s lock/)],
+  });
+});
+
 test('a run without a known cause is a bug too', () => {
   expect(verdict([broken('nobody-stuck crash', 'other', null)]).headline).toBe('1 bug: the lock stays taken');
 });

@@ -1,6 +1,6 @@
 // The verdict on a lock in words. The page and the terminal only arrange them.
 import type { BrokenRun, Checked, CodeFault, LockReading, Rejected, ViolatedFinding } from '../question.ts';
-import { bugsOf, type LockBug } from './bugs.ts';
+import { bugsOf, harmlessOf, type LockBug } from './bugs.ts';
 import { goalLines, guaranteeWords, troublesText } from './guarantee-words.ts';
 
 export type WordedBug = LockBug & {
@@ -97,7 +97,9 @@ export function verdictOf(outcome: Checked): LockVerdict {
     kind: bugs.length > 0 ? 'bug' : reason ? 'undecided' : 'no-bug',
     headline: bugs.length > 0 ? bugsHeadline(bugs) : reason ? `No verdict: ${reason}` : noBug,
     bugs,
-    remarks: warnings.filter(({ cause }) => !cause).map((flaw) => asSentence(placed(flaw, reading))),
+    remarks: [...warnings.filter(({ cause }) => !cause), ...harmlessOf(outcome)].map((flaw) =>
+      asSentence(placed(flaw, reading)),
+    ),
     undecided,
     limits: findings.filter((one) => one.kind === 'violated').filter(({ isUnavoidable }) => isUnavoidable),
     held: ofKind('holds').map(withGap),
