@@ -68,6 +68,7 @@ test.each([
   ['code-review', { exercise: buggy.id, line: 0, option: 0 }, 'bad-input'],
   ['code-pass', { exercise: 'own' }, 'no-such-exercise'],
   ['code-draft', { exercise: 'other', source: '' }, 'no-such-exercise'],
+  ['code-draft', { exercise: 'on-call', source: '' }, 'no-such-exercise'],
   ['code-draft', { exercise: 'own', source: 'x'.repeat(maxSourceLength + 1) }, 'bad-input'],
   ['code-draft', { exercise: 'own', source: ['x'] }, 'bad-input'],
 ])('refuses bad input %# and makes no guest', async (kind, input, refusal) => {

@@ -2,6 +2,7 @@
 // code, so it takes the page's word for a pass.
 import 'server-only';
 import { z } from 'zod';
+import { exercises } from '#content/exercises/index.ts';
 import { exerciseById } from '#content/puzzles/exercises.ts';
 import { maxSourceLength } from '#lib/code/question.ts';
 import { transact } from '#lib/node/store/database.ts';
@@ -51,5 +52,5 @@ export const draftSaver = (at: number, waited: boolean) =>
     z.strictObject({ exercise, source: source.nullable() }),
     ({ id }, { exercise, source }) =>
       transact(id, (tx) => saveCodeDraft(tx, exercise, { source, at }, waited)).then(() => saved),
-    ({ exercise }) => (exercise === ownLockId || exerciseById(exercise) ? null : unknown),
+    ({ exercise }) => (exercise === ownLockId || exercises.some(({ id }) => id === exercise) ? null : unknown),
   );
