@@ -231,3 +231,8 @@ describe('another entry', () => {
     );
   });
 });
+
+test('a banner of slashes above the code does not stop the check', () => {
+  const source = `${'/'.repeat(90)}\n${acquire('return ok ? token : null;')}`;
+  expect(behaviourOf(source).isRight).toBe(true);
+});

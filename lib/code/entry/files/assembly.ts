@@ -10,7 +10,7 @@ import { type LockProject, resolved } from './project.ts';
 import { nodesIn, textOf } from './syntax.ts';
 
 const commandCall =
-  /\b(?!multi|pipeline|batch)([\w$]+)(?:\(\))?[)!?]*\.(?:setnx|eval|evalsha|defineCommand|set(?=\([^;]*\bnx\b))\(/gi;
+  /\b(?!multi|pipeline|batch)([\w$]+)(?:\(\))?[)!?]*\.(?:setnx|eval|evalsha|defineCommand|set(?=\([^;]{0,300}\bnx\b))\(/gi;
 const objectUse = /\b(\w+)(?:\?\.|[.([])/g;
 const definition = /\bdefineCommand\(\s*['"`](\w+)/g;
 

@@ -53,7 +53,7 @@ export function clientKindsOf({ main, modules }: LockProject): readonly ClientKi
 
 function isVersion3(code: string): boolean {
   const hasCallbacks =
-    /promisify|Async\(|\bRedisClient\b(?!\s*[=(])|\.(set|setnx|get|del|eval)\([^;]*?,\s*(async\s*)?(function\b|\(?(e|err|error)\b[^;{]*=>|cb\b|callback\b)/i;
+    /promisify|Async\(|\bRedisClient\b(?!\s*[=(])|\.(set|setnx|get|del|eval)\([^;]{0,300}?,\s*(async\s*)?(function\b|\(?(e|err|error)\b[^;{]{0,100}=>|cb\b|callback\b)/i;
   const isNewer = /\.connect\(\)|\bRedisClientType\b|\bNX\s*:|\.setNX\(/.test(code);
   return (
     !isNewer &&

@@ -63,13 +63,13 @@ export function moduleOf(path: string, source: string): CodeModule {
   ];
   const declared = new Set([...namesOf(definitions), ...importedNames(code)]);
   const undeclared = namesOf(/^VariableName$/, /^(Decorator|ImportDeclaration)$/).filter((name) => !declared.has(name));
-  const isStrict = /^\s*(import|export)\b|['"]use strict['"]/m.test(code);
+  const isStrict = /^[ \t]*(import|export)\b|['"]use strict['"]/m.test(code);
   const isSloppy = !isStrict && /\brequire\(|\bexports\b/.test(code);
   // Outside strict mode, an assignment declares a variable.
   const assigned = isStrict
     ? []
     : undeclared.filter(
-        (name) => /^(?!exports$)\w+$/.test(name) && new RegExp(`^\\s*${name}\\s*=[^=]`, 'm').test(code),
+        (name) => /^(?!exports$)\w+$/.test(name) && new RegExp(`^[ \\t]*${name}\\s*=[^=]`, 'm').test(code),
       );
   const freeNames = undeclared.filter((name) => usualNames.test(name) && !assigned.includes(name));
   const locals = namesOf(/^VariableDefinition$/, /^(Block|ClassBody|ParamList|ImportDeclaration|TypeAnnotation)$/);
@@ -98,7 +98,7 @@ export function moduleOf(path: string, source: string): CodeModule {
 
 /** Also where the parser fails, as on `import redis = require(…)`. */
 const importedNames = (code: string): readonly string[] =>
-  [...code.matchAll(/^\s*import\s+([^'"=;]*)/gm)].flatMap(([, names = '']) => names.match(/[\w$]+/g) ?? []);
+  [...code.matchAll(/^[ \t]*import\s+([^'"=;]*)/gm)].flatMap(([, names = '']) => names.match(/[\w$]+/g) ?? []);
 
 const metaEdits = (file: ParsedText): readonly TextEdit[] =>
   nodesIn(file.top, /^ImportMeta$/).map(({ from, to }) => ({ from, to, text: "({ url: 'file:///app', env: {} })" }));

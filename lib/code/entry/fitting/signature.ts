@@ -61,7 +61,9 @@ function read(project: LockProject, text: string): Signature {
     .map((one) => parametersIn(module, one))
     .find((one) => namesOf(one) === namesOf(plain));
   const about =
-    /(\/\*(?:(?!\/\*)[\s\S])*\*\/|(\/\/.*\s*)+)\s*$/.exec(module.text.slice(Math.max(0, from - 1500), from))?.[0] ?? '';
+    /(\/\*(?:(?!\/\*)[\s\S])*\*\/|(?:\/\/.*(?:\n\s*|$))+)\s*$/.exec(
+      module.text.slice(Math.max(0, from - 1500), from),
+    )?.[0] ?? '';
   const aboutOf = (name: string): string =>
     about.split('\n').find(
       (one) =>
