@@ -32,7 +32,8 @@ export const testEach =
 
 /** What two clients do if the second starts while the first works. */
 export function behaviourOf(files: string | LockFiles) {
-  const { sandbox, reading, takesContext, wrapper } = openLock(interpreter, filesOf(files));
+  const { sandbox, reading, wrapper } = openLock(interpreter, filesOf(files));
+  const { takesContext } = sandbox;
   try {
     const runner = runnerOf(sandbox, realTtl);
     const timing = { msPerTick: 10, lease: 3000, hold: 5, maxSteps: 80 };

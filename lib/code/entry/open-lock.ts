@@ -17,8 +17,6 @@ import { reasonsOf, refusalOf } from './reasons.ts';
 export type OpenedLock = {
   readonly sandbox: Sandbox;
   readonly reading: LockReading;
-  /** The file exports `withLock(ctx, work)` itself. */
-  readonly takesContext: boolean;
   /** An expression for the function that the search calls. It can use the variables of the file. */
   readonly wrapper: string;
 };
@@ -80,7 +78,7 @@ function openedOwn(workshop: Workshop, file: WrapperRun, { source, entry }: Lock
   if (!own || (entry && entry !== own.name)) return null;
   if (own.takesIoredis && isPlainProgram(project, file, own)) {
     const reading = { entry: own.name, otherEntries: [], client: clientNames.ioredis, standIns: [], files: [] };
-    return { sandbox: openSandbox(interpreter, source), reading, takesContext: true, wrapper: own.callee };
+    return { sandbox: openSandbox(interpreter, source), reading, wrapper: own.callee };
   }
   if (own.takesIoredis && workshop.kind !== 'ioredis') {
     closeSandbox(workshop);
@@ -90,7 +88,8 @@ function openedOwn(workshop: Workshop, file: WrapperRun, { source, entry }: Lock
   const isInStandIn = file.notes.standIns.length > 0 || fit.run.notes.standIns.length > 0;
   const faults = isUsable(fit) ? dependenciesOf(workshop, fit) : isInStandIn ? reasonsOf(fit.run, own.name, null) : [];
   const result = opened(workshop, faults.length > 0 ? refusalOf(project, faults, null) : { fit, otherEntries: [] });
-  return result instanceof CannotRun ? result : { ...result, takesContext: own.name !== 'fencepost' };
+  if (result instanceof CannotRun) return result;
+  return { ...result, sandbox: { ...result.sandbox, takesContext: own.name !== 'fencepost' } };
 }
 
 function opened(workshop: Workshop, choice: LockChoice | CannotRun): OpenedLock | CannotRun {
@@ -104,9 +103,13 @@ function opened(workshop: Workshop, choice: LockChoice | CannotRun): OpenedLock 
   workshop.sandbox = null;
   const keepsState = project.modules.some(changesState);
   return {
-    sandbox: { ...sandbox, hasRelease: fit.hasRelease, codeWith: (ttl) => ({ ...sandbox.codeWith(ttl), keepsState }) },
+    sandbox: {
+      ...sandbox,
+      hasRelease: fit.hasRelease,
+      takesContext: false,
+      codeWith: (ttl) => ({ ...sandbox.codeWith(ttl), keepsState }),
+    },
     reading: { entry: fit.words, otherEntries, client: clientNames[kind], standIns, files: project.files, ...caveats },
-    takesContext: false,
     wrapper: fit.wrapper,
   };
 }

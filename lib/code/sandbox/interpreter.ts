@@ -28,6 +28,8 @@ export type Sandbox = {
   readonly text: string;
   /** The code has a function to release the lock, and it is called after the work. */
   readonly hasRelease: boolean;
+  /** The file is `withLock(ctx, work)` itself, and may count on `ctx.redis` being its own connection. */
+  readonly takesContext: boolean;
   codeWith(ttl: number): Code;
   /** Grows with the time that the code has taken, but is the same on every machine. */
   work(): number;
@@ -175,7 +177,7 @@ export function openSandbox(interpreter: Interpreter, code: string | Assembly): 
       const answer = given.consume((value) => context.callFunction(exchanging, context.undefined, value));
       return JSON.parse(resultOf(answer).consume(context.getString));
     };
-    return { text: source, hasRelease: false, codeWith, work: () => work, exchange, close };
+    return { text: source, hasRelease: false, takesContext: true, codeWith, work: () => work, exchange, close };
   } catch (error) {
     close();
     throw error;

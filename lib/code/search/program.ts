@@ -27,6 +27,8 @@ export type CodeProgram = ReleaseHabit &
     readonly hasLease: boolean;
     readonly timers: readonly Ms[];
     readonly hasTokens: boolean;
+    /** It uses WATCH on a connection that is promised to be its own. */
+    readonly watchesAlone: boolean;
     /** It tries to extend its lease while it works. */
     readonly renews: boolean;
     /** It reads a clock, but only to measure time within a call. */
@@ -66,7 +68,7 @@ function timesOf(sandbox: Sandbox, ttl: Ms): Timed {
   return { runner, lockKey, alone, timers: [...new Set(timers)], leases, deadline, hasLease };
 }
 
-function completed({ text, hasRelease }: Sandbox, timed: Timed): CodeProgram {
+function completed({ text, hasRelease, takesContext }: Sandbox, timed: Timed): CodeProgram {
   const { runner, lockKey, alone, timers, leases, hasLease } = timed;
   const hasTokens = alone.events.beliefs.some(({ fence }) => fence !== 0);
   const once = makeMemo<LostPatience | null>(1);
@@ -74,6 +76,7 @@ function completed({ text, hasRelease }: Sandbox, timed: Timed): CodeProgram {
   return {
     ...timed,
     text,
+    watchesAlone: takesContext && requestsOf(alone).some(({ calls }) => calls[0]?.[0] === 'WATCH'),
     hasTokens,
     isStopwatch: runner.readsClock() && !hasTokens && timesOnlyItself(runner, lockKey),
     renews: timers.length > 0 && renews(runner, lockKey, Math.max(...leases)),

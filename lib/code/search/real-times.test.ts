@@ -1,6 +1,7 @@
 // Locks with the times and the processes that they have at work: no false “holds”, and no false alarm.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { answersFor } from '../answers.fixture.ts';
 import { lock, release, renew, take } from '../locks.fixture.ts';
 import { meantLease } from './lease.ts';
 import { realTtl } from './program.ts';
@@ -29,6 +30,18 @@ const clearing = (clear) =>
   });
 
 describe('no false “holds”', () => {
+  test('WATCH on a connection that requests share, which ctx.redis is not', () => {
+    const before = `await redis.watch(key);
+      if ((await redis.get(key)) || !(await redis.multi().set(key, id, 'PX', 9000).exec())) return false;`;
+    const shared = `import Redis from 'ioredis'; const redis = new Redis();
+      export async function withLock(key, fn) {
+        const id = crypto.randomUUID(); ${before}
+        try { return await fn(); } finally { ${release} }
+      }`;
+    const kindOf = (source) => answersFor(source, [{ guarantee: 'one-believer', trouble: 'none' }]).answers[0].kind;
+    expect([shared, lock({ before })].map(kindOf)).toEqual(['violated', 'holds']);
+  });
+
   test('two waiters that both clear a dead holder’s lock', () => {
     const program = programOf(clearing('await redis.del(key);'), realTtl);
     expect(answerOf(program, questionOf('crash', ['one-believer']), 400_000).kind).toBe('violated');
@@ -50,14 +63,6 @@ describe('no false “holds”', () => {
       'an owner that the next request overwrites',
       lock({ head: 'let me;\n', ...owned('me'), before: `me = crypto.randomUUID(); ${owned('me').before}` }),
       'one-believer+none nobody-stuck-none',
-    ],
-    [
-      'WATCH on a connection that requests share',
-      lock({
-        before: `await redis.watch(key);
-        if ((await redis.get(key)) || !(await redis.multi().set(key, id, 'PX', ttl).exec())) return false;`,
-      }),
-      'one-believer-none',
     ],
     [
       'an error that counts as a grant',

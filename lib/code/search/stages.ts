@@ -39,9 +39,10 @@ export function stagesFor(
     );
 }
 
-export function canJudge({ queuesInProcess }: CodeProgram, size: Size, guarantee: Guarantee): boolean {
+export function canJudge({ queuesInProcess, watchesAlone }: CodeProgram, size: Size, guarantee: Guarantee): boolean {
   // The first search knows better how long clients wait.
   if (size.isExact) return guarantee !== 'nobody-stuck';
+  if (size.isOneProcess && watchesAlone) return false;
   // One timer of a process may renew the locks of all its requests.
   const needsOwner = guarantee === 'only-owner-releases' || guarantee === 'rising-tokens';
   return !size.isOneProcess || !(guarantee === 'only-owner-renews' || (queuesInProcess && needsOwner));

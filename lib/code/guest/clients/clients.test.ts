@@ -119,7 +119,7 @@ test('node-redis 3 answers through callbacks, also when they are turned into pro
     null,
     true,
     [null, 'A'],
-    ['Error: node_redis: The SET command contains a invalid argument type.'],
+    ['TypeError: node_redis: The SET command contains a invalid argument type.'],
     [null, 'p:lock'],
     [null, null],
     [null, ['OK', { a: '1' }, 'ReplyError: ERR value is not an integer or out of range']],

@@ -28,9 +28,9 @@ export async function checkProgram(file: string, flags: Flags, print: Print, tel
   let lock: OpenedLock | undefined;
   try {
     lock = inTime(() => openLock(interpreter, files));
-    const { sandbox, reading, takesContext } = lock;
+    const { sandbox, reading } = lock;
     const hasTtl = flags.given.has('ttl');
-    const ttl = hasTtl || (takesContext && !isSurvey(flags)) ? flags.choices.ttl : realTtl;
+    const ttl = hasTtl || (sandbox.takesContext && !isSurvey(flags)) ? flags.choices.ttl : realTtl;
     const program = inTime(() => (hasTtl ? programOf : programWithOwnTtl)(sandbox, ttl));
     const { kind } = verdictOf(answer({ file, program, reading, flags, print, teller }));
     return flags.given.has('strict') ? strictCodes[kind] : 0;
