@@ -1,5 +1,5 @@
 // The screen on which the learner picks an order, or steps through one that breaks the code.
-import { type ReactNode, useEffect } from 'react';
+import { type ReactNode, useLayoutEffect } from 'react';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
 import { Actions, Heading } from '#components/ui/screen.tsx';
@@ -38,7 +38,7 @@ function cursorsOf(run: SqlRun): readonly Cursor[] {
 }
 
 function useOrderKeys({ send, undo, guided }: LiveOrder): void {
-  useEffect(() => {
+  useLayoutEffect(() => {
     function press(event: KeyboardEvent): void {
       const key = keyOf(event);
       const session = key === 'ArrowRight' ? guided : sqlSessions.find((one) => one.toLowerCase() === key);

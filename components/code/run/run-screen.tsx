@@ -1,5 +1,5 @@
 // Steps through a run that breaks the code: the picture, the line that each client is on, and one sentence.
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { StoryPicture } from '#components/story/story-picture.tsx';
 import { Button } from '#components/ui/button.tsx';
 import { InlineCode } from '#components/ui/inline-code.tsx';
@@ -20,7 +20,8 @@ type Props = {
 function useStep(last: number): readonly [number, (by: number) => void] {
   const [at, setAt] = useState(0);
   const move = (by: number): void => setAt((now) => Math.max(0, Math.min(last, now + by)));
-  useEffect(() => {
+  // A key that is pressed as soon as the run shows must count.
+  useLayoutEffect(() => {
     function press(event: KeyboardEvent): void {
       const by = { ArrowLeft: -1, ArrowRight: 1 }[keyOf(event)];
       if (!by || event.shiftKey || !isShortcut(event)) return;
