@@ -1,6 +1,6 @@
 // `only-owner-releases` for code. A client that loses a race of GETSETs has overwritten the value, but knows that it
-// has no lock. So a lock that is taken over stays its former holder's too, until the new one begins its work. And a
-// lock whose deadline is in its value has ended when that has passed, so whoever deletes it only clears it away.
+// has no lock. So a lock that is taken over stays its former holder's too, until the new one begins its work. If the
+// value holds a deadline, any client may delete the key after that deadline.
 import { deadline, isOver, later } from '../model/time.ts';
 import { onlyOwnerReleases } from '../properties/only-owner-releases.ts';
 import type { Deadline, Ms, NodeId, Property } from '../types/index.ts';
