@@ -14,7 +14,7 @@ const sampled = [
   ...['code/', 'demo/story-layout', 'lock/', 'practice/attack/', 'quiz/trace-question', 'testing/recipes'].map(
     (name) => `lib/${name}`,
   ),
-  ...['cli/', 'install/', 'server/moving/', 'settings/read', 'store/sqlite/'].map((name) => `lib/node/${name}`),
+  ...['cli/', 'install/', 'server/merge/', 'settings/read', 'store/sqlite/'].map((name) => `lib/node/${name}`),
   ...['matrix/', 'practice/', 'whole-plan'].map((name) => `lib/node/course/${name}`),
 ];
 /** The other files that use the store also run on SQLite. */

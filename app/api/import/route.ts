@@ -11,7 +11,7 @@ import {
   noFileThatLarge,
   refused,
 } from '#lib/cards/import.ts';
-import { importUpload, type Upload } from '#lib/node/server/moving/upload.ts';
+import { importUpload, type Upload } from '#lib/node/server/merge/upload.ts';
 import { isFromThisSite } from '#lib/node/server/request/posted-json.ts';
 import { viewer, viewerOrGuest } from '#lib/node/server/session/viewer.ts';
 

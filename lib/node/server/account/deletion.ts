@@ -6,7 +6,7 @@ import { deleteMedia, findMediaSizes } from '#lib/node/store/media.ts';
 import { deleteEmptyGuest, deleteUser, listEmptyGuests } from '#lib/node/store/users.ts';
 import { beginDeparture, listDepartures } from '#lib/node/store/whole-user/departures.ts';
 import { deleteSomeRows, type UserTable } from '#lib/node/store/whole-user/rows.ts';
-import { inShortTransactions, mediaSlice } from '../moving/slices.ts';
+import { inShortTransactions, mediaSlice } from '../merge/slices.ts';
 import { finishMove } from './merge-guest.ts';
 
 /** The tables that can be large, with the rows that one transaction deletes. The others go with the user's row. */

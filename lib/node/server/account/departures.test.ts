@@ -2,7 +2,7 @@
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { database } from '#lib/node/store/database.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
-import { progressIn, tablesOf, wholeLearner } from '../moving/moving.fixture.ts';
+import { progressIn, tablesOf, wholeLearner } from '../merge/merge.fixture.ts';
 import { findViewer } from '../session/viewer.ts';
 import { newAccount, password } from './account.fixture.ts';
 import { eraseUser, finishDepartures } from './deletion.ts';

@@ -13,10 +13,10 @@ import { deleteLogs, findLogs } from '#lib/node/store/review-log.ts';
 import { deleteUser, findProfile, lockOtherUser } from '#lib/node/store/users.ts';
 import { beginDeparture, isLeaving, isStaying, listDepartures } from '#lib/node/store/whole-user/departures.ts';
 import { countRows, deleteRows, findSomeRows, moveRows } from '#lib/node/store/whole-user/rows.ts';
-import { newMerge } from '../moving/merge.ts';
-import { mergeFit, mergeLogs, mergeTexts } from '../moving/merge-cards.ts';
-import { mergeRows } from '../moving/merge-rows.ts';
-import { firstUpTo, inShortTransactions, mediaSlice } from '../moving/slices.ts';
+import { newMerge } from '../merge/merge.ts';
+import { mergeFit, mergeLogs, mergeTexts } from '../merge/merge-cards.ts';
+import { mergeRows } from '../merge/merge-rows.ts';
+import { firstUpTo, inShortTransactions, mediaSlice } from '../merge/slices.ts';
 
 const rowsPerSlice = 50;
 const charactersPerSlice = 500_000;

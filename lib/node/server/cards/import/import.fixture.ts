@@ -1,5 +1,5 @@
 import type { ImportResult } from '#lib/cards/import.ts';
-import { importUpload, type Upload } from '../../moving/upload.ts';
+import { importUpload, type Upload } from '../../merge/upload.ts';
 
 export function importFile(userId: string, bytes: Uint8Array, options: Partial<Upload> = {}): Promise<ImportResult> {
   return importUpload({

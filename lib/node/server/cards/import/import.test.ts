@@ -17,7 +17,7 @@ import { findLog } from '#lib/node/store/review-log.ts';
 import { memoryOf } from '#lib/node/store/rows.fixture.ts';
 import { mergeGuest } from '../../account/merge-guest.ts';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
-import { maxUploads } from '../../moving/upload.ts';
+import { maxUploads } from '../../merge/upload.ts';
 import { ownCardId } from '../cards.ts';
 import { storeMedia } from '../media.ts';
 import { appendEvent } from '../reviews.ts';

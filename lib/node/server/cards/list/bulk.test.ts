@@ -7,7 +7,7 @@ import { findLogs } from '#lib/node/store/review-log.ts';
 import { findRules } from '#lib/node/store/rule-changes.ts';
 import { mergeGuest } from '../../account/merge-guest.ts';
 import { openSite, type Site } from '../../fresh-site.fixture.ts';
-import { fileOf, importHere } from '../../moving/moving.fixture.ts';
+import { fileOf, importHere } from '../../merge/merge.fixture.ts';
 import { loadDeck, loadToday } from '../../plan/due-cards.ts';
 import { storeSettings } from '../../plan/plan.ts';
 import { foldState } from '../card-log.ts';

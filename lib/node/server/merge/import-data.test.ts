@@ -28,7 +28,7 @@ import {
   type Tables,
   tablesOf,
   wholeLearner,
-} from './moving.fixture.ts';
+} from './merge.fixture.ts';
 
 let site: Site;
 let ada: string;

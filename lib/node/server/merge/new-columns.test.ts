@@ -9,8 +9,8 @@ import { slow } from '#lib/testing/sweep.fixture.ts';
 
 const schemas = 'lib/node/data-file/schemas.ts';
 const exported = 'lib/node/store/whole-user/export.ts';
-const mergeRows = 'lib/node/server/moving/merge-rows.ts';
-const mergeCards = 'lib/node/server/moving/merge-cards.ts';
+const mergeRows = 'lib/node/server/merge/merge-rows.ts';
+const mergeCards = 'lib/node/server/merge/merge-cards.ts';
 
 /** What the type checker says, an error in each string. */
 function typeErrorsWith(models: string): string[] {

@@ -17,7 +17,7 @@ import { now } from '../export/export.fixture.ts';
 import { openSite, type Site } from '../fresh-site.fixture.ts';
 import { loadTonight } from '../plan/tonight.ts';
 import { interviewOf } from '../practice/open-attempt.ts';
-import { type FileRow, fileOf, fileWith, importHere, type Tables, tablesOf, wholeLearner } from './moving.fixture.ts';
+import { type FileRow, fileOf, fileWith, importHere, type Tables, tablesOf, wholeLearner } from './merge.fixture.ts';
 
 let site: Site;
 let file: string;
