@@ -1,7 +1,7 @@
 // Says why a trial run has failed, and finds in the text what the sandbox cannot do.
 import { isRedisCommand } from '#lib/lock/index.ts';
-import { commandNames } from '../guest/clients/names.ts';
 import type { CodeFault } from '../question.ts';
+import { commandNames } from '../runtime/clients/names.ts';
 import { isLimit } from '../sandbox/errors.ts';
 import type { LockProject } from './files/project.ts';
 import { lineAt } from './files/syntax.ts';

@@ -2,7 +2,7 @@
 // reference".
 import type { State } from 'fengari';
 import type { RedisValue } from '#lib/lock/index.ts';
-import { guestDigests } from '../guest/node/digests.ts';
+import { sandboxDigests } from '../runtime/node/digests.ts';
 import { allocate, end, refuse, spend } from './limits.ts';
 import { numberText, truncated } from './numbers.ts';
 import { bytesOf, type Functions, lua, pushText, setField, textField } from './stack.ts';
@@ -11,7 +11,7 @@ type Call = (words: readonly string[]) => RedisValue;
 
 const stepsPerCommand = 200;
 const maxDepth = 50;
-const { sha1 } = guestDigests();
+const { sha1 } = sandboxDigests();
 
 export function redisFunctions(call: Call): Functions {
   const send = (L: State): RedisValue => {

@@ -1,7 +1,7 @@
 // What QuickJS throws, as one line with its place.
 import { type CodeError, codeError } from '#lib/lock/index.ts';
-import { clientHint } from '../guest/clients/hints.ts';
-import type { Thrown } from '../guest/host.ts';
+import { clientHint } from '../runtime/clients/hints.ts';
+import type { Thrown } from '../runtime/host.ts';
 import { maxMegabytes } from './limits.ts';
 
 const limits: { readonly [message: string]: string } = {

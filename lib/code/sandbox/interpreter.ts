@@ -8,10 +8,9 @@ import {
   Scope,
 } from 'quickjs-emscripten-core';
 import { type Code, type CodeError, type CodeTurn, codeError, type NodeId, type Played } from '#lib/lock/index.ts';
-import type { Thrown } from '../guest/host.ts';
+import type { Thrown } from '../runtime/host.ts';
 import { compile, keepsState } from './compile.ts';
 import { explained } from './errors.ts';
-import { fileName, guestOf } from './guest.ts';
 import {
   maxChecksPerTurn,
   maxJobsPerTurn,
@@ -20,6 +19,7 @@ import {
   maxReportLength,
   maxStackBytes,
 } from './limits.ts';
+import { fileName, preludeOf } from './prelude.ts';
 
 export type Interpreter = QuickJSWASMModule;
 
@@ -38,10 +38,10 @@ export type Sandbox = {
   close(): void;
 };
 
-/** Code that is ready to run. `script` has the same lines as `text`, and `guest` comes from `guestOf`. */
-export type Assembly = { readonly text: string; readonly script: string; readonly guest: string };
+/** Code that is ready to run. `script` has the same lines as `text`, and `prelude` comes from `preludeOf`. */
+export type Assembly = { readonly text: string; readonly script: string; readonly prelude: string };
 
-const assemblyOf = (text: string): Assembly => ({ text, script: compile(text), guest: guestOf(text) });
+const assemblyOf = (text: string): Assembly => ({ text, script: compile(text), prelude: preludeOf(text) });
 
 const pagesPerMegabyte = 16;
 /** A search goes back and forth between runs, and playing one again from its start takes most of its time. */
@@ -66,7 +66,7 @@ export function loadInterpreter(wasm: ArrayBuffer | Uint8Array): Promise<Interpr
 
 /** Throws a `CodeError`, now or when the code runs. */
 export function openSandbox(interpreter: Interpreter, code: string | Assembly): Sandbox {
-  const { text: source, script, guest } = typeof code === 'string' ? assemblyOf(code) : code;
+  const { text: source, script, prelude } = typeof code === 'string' ? assemblyOf(code) : code;
   const memory = interpreter.getWasmMemory() as FixedMemory;
   const scope = new Scope();
   const runtime = scope.manage(interpreter.newRuntime({ maxStackSizeBytes: maxStackBytes }));
@@ -128,7 +128,7 @@ export function openSandbox(interpreter: Interpreter, code: string | Assembly): 
 
   try {
     const file = scope.manage(resultOf(guarded(() => context.evalCode(script, fileName))));
-    const setUp = scope.manage(resultOf(context.evalCode(guest, 'fencepost')));
+    const setUp = scope.manage(resultOf(context.evalCode(prelude, 'fencepost')));
     const host = scope.manage(resultOf(context.callFunction(setUp, context.undefined, file)));
     const [give, take] = ['give', 'take'].map((name) => scope.manage(context.getProp(host, name))) as [
       QuickJSHandle,

@@ -1,8 +1,8 @@
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { attack } from '../attack/attack.ts';
-import { inSandbox } from '../guest/node/run.fixture.ts';
 import { nodeInterpreter, outcomeOf } from '../interpreter.fixture.ts';
 import { getThenDelete } from '../locks.fixture.ts';
+import { inSandbox } from '../runtime/node/run.fixture.ts';
 
 const interpreter = await nodeInterpreter();
 const goals = [{ guarantee: 'one-believer', trouble: 'none' }];

@@ -1,10 +1,10 @@
 // Joins the files of a lock and the stand-ins into the code that a sandbox runs.
-import type { ClientKind } from '../../guest/host.ts';
-import { loadingText } from '../../guest/imports/index.ts';
-import type { ModulePlan } from '../../guest/imports/parts.ts';
+import type { ClientKind } from '../../runtime/host.ts';
+import { loadingText } from '../../runtime/imports/index.ts';
+import type { ModulePlan } from '../../runtime/imports/parts.ts';
 import { keepsState } from '../../sandbox/compile.ts';
-import { guestOf } from '../../sandbox/guest.ts';
 import type { Assembly } from '../../sandbox/interpreter.ts';
+import { preludeOf } from '../../sandbox/prelude.ts';
 import type { CodeModule } from './module.ts';
 import { type LockProject, resolved } from './project.ts';
 import { nodesIn, textOf } from './syntax.ts';
@@ -25,8 +25,8 @@ export function assemblyFor(project: LockProject, kind: ClientKind): Assembly {
     objectNames: namesAt(objectUse),
   };
   const plans = modules.map((module) => planOf(modules, module));
-  const guest = guestOf(text, kind, loadingText(plans, settings));
-  return { text, script, guest };
+  const prelude = preludeOf(text, kind, loadingText(plans, settings));
+  return { text, script, prelude };
 }
 
 function planOf(modules: readonly CodeModule[], module: CodeModule): ModulePlan {

@@ -1,5 +1,5 @@
 // Which Redis client a lock is written for. One program has one: a call in another client's way is a bug.
-import type { ClientKind } from '../../guest/host.ts';
+import type { ClientKind } from '../../runtime/host.ts';
 import type { CodeModule } from './module.ts';
 import type { LockProject } from './project.ts';
 

@@ -20,7 +20,7 @@ export type CodeModule = ParsedText & {
   readonly path: string;
   /** The text without its comments. */
   readonly code: string;
-  /** A `GuestModuleFile`. */
+  /** A `SandboxModuleFile`. */
   readonly script: string;
   readonly imports: readonly FileImport[];
   /** What it imports when it runs, so no types. */

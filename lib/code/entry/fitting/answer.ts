@@ -1,6 +1,6 @@
 // Reads how an acquire says “you have the lock”, from what it returns when the lock is free and when it is taken.
 // What is in Redis plays no part: code that says so without having the lock has a bug, which the search must see.
-import type { ValueShape } from '../../guest/imports/parts.ts';
+import type { ValueShape } from '../../runtime/imports/parts.ts';
 import { nodesIn, parsed, type Syntax, textOf, wordsOf } from '../files/syntax.ts';
 
 export type AcquireAnswers = {

@@ -1,6 +1,7 @@
 // Writes the wrapper for one entry, and proves on trial that it calls the code as its author would.
-import type { ValueShape } from '../../guest/imports/parts.ts';
+
 import type { CodeFault } from '../../question.ts';
+import type { ValueShape } from '../../runtime/imports/parts.ts';
 import { wordsOf } from '../files/syntax.ts';
 import { type AcquireAnswers, failureTest, fenceIn, writtenAnswer } from './answer.ts';
 import { type ArgumentChoices, argumentsFor } from './arguments.ts';

@@ -1,5 +1,5 @@
 // Finds what holds the functions of a lock: the file itself, its objects, and what its classes and factories make.
-import type { ValueShape } from '../../guest/imports/parts.ts';
+import type { ValueShape } from '../../runtime/imports/parts.ts';
 import { makesClient } from '../files/client-kind.ts';
 import { wordsOf } from '../files/syntax.ts';
 import { memberText } from './answer.ts';

@@ -1,5 +1,5 @@
 // The calls that come before a lock is taken: making its objects, and setting them up.
-import type { ValueShape } from '../../guest/imports/parts.ts';
+import type { ValueShape } from '../../runtime/imports/parts.ts';
 import type { LockProject } from '../files/project.ts';
 import { nodesIn, textOf, wordsOf } from '../files/syntax.ts';
 import { memberText } from './answer.ts';

@@ -1,5 +1,5 @@
 // Writes the calls that may release a lock, the likeliest first. Release gets what acquire has returned.
-import type { ValueShape } from '../../guest/imports/parts.ts';
+import type { ValueShape } from '../../runtime/imports/parts.ts';
 import type { LockProject } from '../files/project.ts';
 import { wordsOf } from '../files/syntax.ts';
 import { memberText } from './answer.ts';

@@ -1,5 +1,5 @@
 // The parameters of a function that the sandbox has found, with all that the source says about them.
-import type { ValueShape } from '../../guest/imports/parts.ts';
+import type { ValueShape } from '../../runtime/imports/parts.ts';
 import type { CodeModule } from '../files/module.ts';
 import { type LockProject, moduleAt } from '../files/project.ts';
 import { childrenOf, lineAt, nodesIn, type ParsedText, parsed, type Syntax, textOf } from '../files/syntax.ts';

@@ -1,9 +1,9 @@
 // Runs a wrapper around a lock on trial, and reports what the code did and what it told its caller.
 import { type CodeAction, CodeError, type CodeRequest, lineOf, type Ms } from '#lib/lock/index.ts';
-import type { ClientKind } from '../../guest/host.ts';
-import { noNotes, wrapperText } from '../../guest/imports/index.ts';
-import type { BranchSettings, GuestNotes } from '../../guest/imports/parts.ts';
 import type { CodeFault } from '../../question.ts';
+import type { ClientKind } from '../../runtime/host.ts';
+import { noNotes, wrapperText } from '../../runtime/imports/index.ts';
+import type { BranchSettings, SandboxNotes } from '../../runtime/imports/parts.ts';
 import { type Interpreter, openSandbox, type Sandbox } from '../../sandbox/interpreter.ts';
 import { realTtl } from '../../search/program.ts';
 import { runnerOf } from '../../search/runner.ts';
@@ -39,7 +39,7 @@ type Observed = {
   /** All that the two clients have done, and one whose work fails. */
   readonly summary: string;
 };
-export type WrapperRun = Observed & { readonly notes: GuestNotes };
+export type WrapperRun = Observed & { readonly notes: SandboxNotes };
 
 const idle: Observed = {
   fault: null,
@@ -85,7 +85,7 @@ export function runOf(workshop: Workshop, wrapper: string, flipped: string | nul
   workshop.budget.runs -= 1;
   try {
     const sandbox = sandboxWith(workshop, noting(wrapper), { flipped, harmless: null });
-    return { ...observed(sandbox), notes: sandbox.exchange('({})') as GuestNotes };
+    return { ...observed(sandbox), notes: sandbox.exchange('({})') as SandboxNotes };
   } catch (error) {
     if (!(error instanceof CodeError)) throw error;
     // Code that has hit a limit leaves memory and callbacks behind, and another try would take as long.

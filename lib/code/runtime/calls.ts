@@ -1,0 +1,161 @@
+// Calls the learner's code inside QuickJS, one turn at a time. Nothing that the code does has an effect: each command
+// and timer is written down as an action (lib/lock/code/history.ts) and answered in a later turn.
+import type { CodeAction, CodeClock, CodeTurn, RedisReply } from '#lib/lock/index.ts';
+import type { Host, SandboxLoader, Thrown } from './host.ts';
+
+export type SandboxSettings = { readonly fileName: string; readonly timedOut: string };
+export type SandboxParts = { readonly load: SandboxLoader; readonly contextOf: (id: string, ttl: number) => object };
+export type SandboxCalls = { give(text: string): void; take(): string };
+
+type Process = {
+  /** The client whose call is running, and the random numbers of each. */
+  by: string;
+  readonly seeds: Map<string, number>;
+  count: number;
+  /** After a command has timed out, any error is taken to follow from that. */
+  hasLost: boolean;
+  readonly waiting: Map<number, readonly [by: string, onAnswer: (reply: RedisReply) => void]>;
+  readonly locals: Map<unknown, unknown>;
+  withLock?: ReturnType<SandboxLoader>;
+};
+type Message = CodeTurn & {
+  readonly id: string;
+  readonly slot: number;
+  readonly ttl: number;
+  readonly isFirst: boolean;
+};
+type Failure = { readonly name?: string; readonly message?: string; readonly stack?: string; readonly line?: number };
+
+export function sandboxCalls(
+  { fileName, timedOut }: SandboxSettings,
+  partsOf: (host: Host) => SandboxParts,
+): SandboxCalls {
+  const { parse, stringify } = JSON;
+  const place = new RegExp(`${fileName}:(\\d+)`);
+  const bugs = ['TypeError', 'ReferenceError', 'RangeError', 'SyntaxError', 'InternalError', 'ReplyError'];
+  const processes = new Map<number, Process>();
+  let now: Process;
+  let clocks: CodeClock | null = null;
+  let actions: CodeAction[] = [];
+  let readsClock = false;
+  let fault: Thrown | undefined;
+  let onTurn: (() => void) | undefined;
+
+  function lineOf(error: unknown): number | null {
+    const { line, stack } = (error ?? {}) as Failure;
+    const found = place.exec(String(stack));
+    return typeof line === 'number' ? line : found ? Number(found[1]) : null;
+  }
+  function fail(words: string): never {
+    const error = new Error(words);
+    fault ??= { words, line: lineOf(error) };
+    throw error;
+  }
+  function failOnBug(error: unknown): void {
+    const { name: own, message, isReply } = (error ?? {}) as Failure & { readonly isReply?: boolean };
+    // Each client has its own name for an error of Redis.
+    const name = isReply ? 'ReplyError' : own;
+    if (error === null || (bugs.includes(name ?? '') && (!now.hasLost || name === 'InternalError')))
+      fault ??= { name, words: message, line: lineOf(error) };
+  }
+  function ask(action: object, onAnswer: (reply: RedisReply) => void, by = now.by): number {
+    now.count += 1;
+    if (now.waiting.size >= 50) fail('The code starts more than 50 commands or timers at once.');
+    now.waiting.set(now.count, [by, onAnswer]);
+    actions.push({ ...action, by, number: now.count } as CodeAction);
+    return now.count;
+  }
+  const isLost = (reply: RedisReply): boolean =>
+    typeof reply === 'object' && reply !== null && 'error' in reply && reply.error === timedOut;
+  const { load, contextOf } = partsOf({
+    ask: (action, onAnswer) => ask(action, onAnswer),
+    isLost,
+    fail,
+    failOnBug,
+    failOnLimit(error) {
+      if ((error as Failure | null)?.name === 'InternalError') failOnBug(error);
+    },
+    lineOf,
+    onTurn(callback) {
+      onTurn = callback;
+    },
+    cancel(number) {
+      if (now.waiting.delete(number)) actions.push({ do: 'cancel', number });
+    },
+    read(clock) {
+      readsClock = true;
+      return clocks?.[clock] ?? 0;
+    },
+    random() {
+      const seed = ((now.seeds.get(now.by) ?? now.by.charCodeAt(0) * 7919) + 0x9e3779b9) | 0;
+      now.seeds.set(now.by, seed);
+      let mixed = Math.imul(seed ^ (seed >>> 16), 0x21f0aaad);
+      mixed = Math.imul(mixed ^ (mixed >>> 15), 0x735a2d97);
+      return ((mixed ^ (mixed >>> 15)) >>> 0) / 2 ** 32;
+    },
+    who: () => now.by,
+    perProcess:
+      <T>(make: () => T) =>
+      (): T => {
+        if (!now.locals.has(make)) now.locals.set(make, make());
+        return now.locals.get(make) as T;
+      },
+  });
+
+  function work(by: string, given: unknown): Promise<void> {
+    const isNumber = ['number', 'string', 'bigint'].includes(typeof given) && Number.isFinite(Number(given));
+    const action = { do: 'work', token: isNumber ? Number(given) : 0, line: lineOf(new Error()) };
+    return new Promise((resolve, reject) => {
+      ask(action, (failure) => (failure ? reject(new Error(String(failure))) : resolve()), by);
+    });
+  }
+  function call(by: string, ttl: number): void {
+    const end = (value: unknown, line: number | null = null): void => {
+      actions.push({ do: 'return', by, value: typeof value === 'boolean' ? value : null, line });
+    };
+    const { withLock } = now;
+    now.by = by;
+    new Promise((resolve) => resolve(withLock?.(contextOf(by, ttl), (token) => work(by, token)))).then(end, (error) => {
+      failOnBug(error);
+      end(null, lineOf(error));
+    });
+  }
+  function play({ id, slot, ttl, isFirst, answer }: Message): void {
+    if (isFirst)
+      processes.set(slot, {
+        by: id,
+        seeds: new Map(),
+        count: 0,
+        hasLost: false,
+        waiting: new Map(),
+        locals: new Map(),
+      });
+    now = processes.get(slot) as Process;
+    onTurn?.();
+    if (isFirst) now.withLock = load();
+    if ('call' in answer) call(answer.call, ttl);
+    else {
+      const [by = id, onAnswer] = now.waiting.get(answer.number) ?? [];
+      now.waiting.delete(answer.number);
+      now.by = by;
+      now.hasLost ||= isLost(answer.value);
+      onAnswer?.(answer.value);
+    }
+  }
+  return {
+    give(text) {
+      const message = parse(text) as Message;
+      clocks = message.clock;
+      actions = [];
+      readsClock = false;
+      fault = undefined;
+      try {
+        play(message);
+      } catch (error) {
+        const { name, message: words = String(error) } = (error ?? {}) as Failure;
+        fault ??= { name, words, line: lineOf(error) };
+      }
+    },
+    take: () => stringify({ actions, readsClock, fault }),
+  };
+}
