@@ -1,10 +1,10 @@
 // What a verdict on one entry leaves out: ways around the lock that a stand-in has closed, and code that never runs.
 import type { LockReading } from '../question.ts';
 import { wordsOf } from './files/syntax.ts';
-import type { LockEntry } from './fitting/entries.ts';
-import type { LockFit } from './fitting/fit.ts';
-import { runOf, type Workshop, type WrapperRun } from './fitting/workshop.ts';
 import { uncalledIn } from './uncalled.ts';
+import type { LockEntry } from './wrapper/entries.ts';
+import type { LockFit } from './wrapper/fit.ts';
+import { runOf, type Workshop, type WrapperRun } from './wrapper/workshop.ts';
 
 export type LockCaveats = Pick<
   LockReading,

@@ -3,13 +3,13 @@ import type { CodeFault } from '../question.ts';
 import { isLimit } from '../sandbox/errors.ts';
 import { entryCaveats, type LockCaveats } from './caveats.ts';
 import { importedBy } from './files/client-kind.ts';
-import { dependenciesOf } from './fitting/dependence.ts';
-import { entriesOf, type LockEntry } from './fitting/entries.ts';
-import { fitOf, isUsable, type LockFit } from './fitting/fit.ts';
-import { holdersOf } from './fitting/holders.ts';
-import { functionOf, type Workshop, type WrapperRun } from './fitting/workshop.ts';
 import { CannotRun } from './obstacles.ts';
 import { mayWrapperHelp, missingIn, reasonsOf, refusalOf } from './reasons.ts';
+import { dependenciesOf } from './wrapper/dependence.ts';
+import { entriesOf, type LockEntry } from './wrapper/entries.ts';
+import { fitOf, isUsable, type LockFit } from './wrapper/fit.ts';
+import { holdersOf } from './wrapper/holders.ts';
+import { functionOf, type Workshop, type WrapperRun } from './wrapper/workshop.ts';
 
 export type LockChoice = {
   readonly fit: LockFit;

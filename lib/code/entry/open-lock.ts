@@ -6,13 +6,13 @@ import { chosenFit, type LockChoice } from './choice.ts';
 import { changesState } from './files/assembly.ts';
 import { clientKindsOf, clientNames, makesClient } from './files/client-kind.ts';
 import { type LockProject, moduleAt, projectFrom, projectWithout } from './files/project.ts';
-import { isPlainProgram, ownWrapperIn } from './fitting/context.ts';
-import { dependenciesOf } from './fitting/dependence.ts';
-import { isUsable } from './fitting/fit.ts';
-import { lookAtFile } from './fitting/holders.ts';
-import { closeSandbox, runOf, sandboxWith, type Workshop, type WrapperRun } from './fitting/workshop.ts';
 import { CannotRun } from './obstacles.ts';
 import { reasonsOf, refusalOf } from './reasons.ts';
+import { isPlainProgram, ownWrapperIn } from './wrapper/context.ts';
+import { dependenciesOf } from './wrapper/dependence.ts';
+import { isUsable } from './wrapper/fit.ts';
+import { lookAtFile } from './wrapper/holders.ts';
+import { closeSandbox, runOf, sandboxWith, type Workshop, type WrapperRun } from './wrapper/workshop.ts';
 
 export type OpenedLock = {
   readonly sandbox: Sandbox;

@@ -5,10 +5,10 @@ import { commandNames } from '../runtime/clients/names.ts';
 import { isLimit } from '../sandbox/errors.ts';
 import type { LockProject } from './files/project.ts';
 import { lineAt } from './files/syntax.ts';
-import { isUsable, type LockFit } from './fitting/fit.ts';
-import { leaseSettingIn } from './fitting/settle.ts';
-import type { WrapperRun } from './fitting/workshop.ts';
 import { CannotRun } from './obstacles.ts';
+import { isUsable, type LockFit } from './wrapper/fit.ts';
+import { leaseSettingIn } from './wrapper/settle.ts';
+import type { WrapperRun } from './wrapper/workshop.ts';
 
 /** `name` is the function that was called, and `line` its line. */
 export function reasonsOf(run: WrapperRun, name: string, line: number | null): readonly CodeFault[] {
