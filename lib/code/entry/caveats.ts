@@ -4,7 +4,7 @@ import { wordsOf } from './files/syntax.ts';
 import { uncalledIn } from './uncalled.ts';
 import type { LockEntry } from './wrapper/entries.ts';
 import type { LockFit } from './wrapper/fit.ts';
-import { runOf, type Workshop, type WrapperRun } from './wrapper/workshop.ts';
+import { type Harness, runOf, type WrapperRun } from './wrapper/harness.ts';
 
 export type LockCaveats = Pick<
   LockReading,
@@ -29,13 +29,13 @@ const isAboutConnection = (label: string): boolean =>
   (label.endsWith(')') && !/\b(enabled|configured|url|uri|host|token|config|env)\b/.test(wordsOf(label)));
 
 export function caveatsOf(
-  workshop: Workshop,
+  harness: Harness,
   { wrapper, run, assumed = [] }: LockFit,
   known: LockCaveats = {},
 ): LockCaveats {
   const ways = Object.entries(run.notes.guards)
     .slice(0, maxGuards)
-    .filter(([label]) => !skipsRedis(run) && skipsRedis(runOf(workshop, wrapper, label)));
+    .filter(([label]) => !skipsRedis(run) && skipsRedis(runOf(harness, wrapper, label)));
   const fallbacks = ways
     .filter(([label]) => isAboutConnection(label))
     .map(([label, line]) => ({
@@ -45,8 +45,8 @@ export function caveatsOf(
   const settings = ways
     .filter(([label]) => !isAboutConnection(label))
     .map(([label]) => `Assumed that “${shown(label)}” is set. Otherwise the code works without a lock in Redis.`);
-  const uncalled = uncalledIn(workshop.project.main, wrapper);
-  const notes = [...assumed, ...workshop.project.replaced];
+  const uncalled = uncalledIn(harness.project.main, wrapper);
+  const notes = [...assumed, ...harness.project.replaced];
   return { ...known, uncalled, fallbacks, notes, assumptions: [...(known.assumptions ?? []), ...settings] };
 }
 

@@ -8,8 +8,8 @@ import { mayWrapperHelp, missingIn, reasonsOf, refusalOf } from './reasons.ts';
 import { dependenciesOf } from './wrapper/dependence.ts';
 import { entriesOf, type LockEntry } from './wrapper/entries.ts';
 import { fitOf, isUsable, type LockFit } from './wrapper/fit.ts';
+import { functionOf, type Harness, type WrapperRun } from './wrapper/harness.ts';
 import { holdersOf } from './wrapper/holders.ts';
-import { functionOf, type Workshop, type WrapperRun } from './wrapper/workshop.ts';
 
 export type LockChoice = {
   readonly fit: LockFit;
@@ -21,8 +21,8 @@ const maxEntries = 5;
 /** Entries below this are private helpers. */
 const minShownRank = 41;
 
-export function chosenFit(workshop: Workshop, file: WrapperRun, wanted: string | undefined): LockChoice | CannotRun {
-  const { holders, failures } = holdersOf(workshop, file);
+export function chosenFit(harness: Harness, file: WrapperRun, wanted: string | undefined): LockChoice | CannotRun {
+  const { holders, failures } = holdersOf(harness, file);
   const entries = entriesOf(holders);
   const likely = entries.filter(({ rank }) => rank >= 0);
   const chosen = wanted ? entriesNamed(entries, wanted) : likely;
@@ -35,16 +35,16 @@ export function chosenFit(workshop: Workshop, file: WrapperRun, wanted: string |
   const passed: (readonly [LockEntry, LockFit])[] = [];
   let first: LockFit | undefined;
   for (const entry of chosen.slice(0, maxEntries)) {
-    if (first && workshop.budget.runs <= 0) break;
-    const fit = fitOf(workshop, entry);
+    if (first && harness.budget.runs <= 0) break;
+    const fit = fitOf(harness, entry);
     const { fault } = fit.run;
     // A verdict on a lesser entry would hide the limit.
-    if (!first && fault && isLimit(fault.words)) return refusalOf(workshop.project, [fault], null);
-    const against = faultsOf(workshop, entry, fit);
+    if (!first && fault && isLimit(fault.words)) return refusalOf(harness.project, [fault], null);
+    const against = faultsOf(harness, entry, fit);
     const others = likely.filter(({ name, rank }) => name !== entry.name && rank >= minShownRank);
     if (against.length === 0)
       return {
-        fit: pastErrors(workshop, fit),
+        fit: pastErrors(harness, fit),
         otherEntries: others.map(({ name }) => name),
         caveats: entryCaveats(entry, fit, passed),
       };
@@ -55,11 +55,11 @@ export function chosenFit(workshop: Workshop, file: WrapperRun, wanted: string |
   faults.push(...failures.slice(0, 1).flatMap((run) => reasonsOf(run, 'The constructor', null)));
   const none = { line: null, words: 'No function was found that takes a lock.' };
   const wrapper = first ? (mayWrapperHelp(first) ? first.wrapper : null) : blankWrapper(entries);
-  return refusalOf(workshop.project, faults.length > 0 ? faults : [none], wrapper);
+  return refusalOf(harness.project, faults.length > 0 ? faults : [none], wrapper);
 }
 
 /** If Redis rejects the release, the lock has a bug to report. Uncaught, that error would end the check. */
-function pastErrors({ project }: Workshop, fit: LockFit): LockFit {
+function pastErrors({ project }: Harness, fit: LockFit): LockFit {
   const { releases, notes } = fit.run;
   if (releases || !notes.values.A?.thrown || !notes.errors.some(({ isReply }) => isReply)) return fit;
   // A client that is not in the files may be the application's own, with other arguments.
@@ -73,8 +73,8 @@ function pastErrors({ project }: Workshop, fit: LockFit): LockFit {
   return { ...fit, wrapper };
 }
 
-function faultsOf(workshop: Workshop, { name, take }: LockEntry, fit: LockFit): readonly CodeFault[] {
-  if (isUsable(fit)) return dependenciesOf(workshop, fit);
+function faultsOf(harness: Harness, { name, take }: LockEntry, fit: LockFit): readonly CodeFault[] {
+  if (isUsable(fit)) return dependenciesOf(harness, fit);
   return fit.doubt ? [fit.doubt, ...missingIn(fit.run)] : reasonsOf(fit.run, name, take.line);
 }
 

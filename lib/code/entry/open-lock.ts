@@ -11,8 +11,8 @@ import { reasonsOf, refusalOf } from './reasons.ts';
 import { isPlainProgram, ownWrapperIn } from './wrapper/context.ts';
 import { dependenciesOf } from './wrapper/dependence.ts';
 import { isUsable } from './wrapper/fit.ts';
+import { closeSandbox, type Harness, runOf, sandboxWith, type WrapperRun } from './wrapper/harness.ts';
 import { lookAtFile } from './wrapper/holders.ts';
-import { closeSandbox, runOf, sandboxWith, type Workshop, type WrapperRun } from './wrapper/workshop.ts';
 
 export type OpenedLock = {
   readonly sandbox: Sandbox;
@@ -46,21 +46,21 @@ export function openLock(interpreter: Interpreter, files: LockFiles): OpenedLock
   throw refusal;
 }
 
-function attempt(workshop: Workshop, files: LockFiles): OpenedLock | CannotRun {
-  const { project } = workshop;
+function attempt(harness: Harness, files: LockFiles): OpenedLock | CannotRun {
+  const { project } = harness;
   try {
-    const file = lookAtFile(workshop);
-    if (file.works) return openedOwn(workshop, file, files) ?? opened(workshop, chosenFit(workshop, file, files.entry));
+    const file = lookAtFile(harness);
+    if (file.works) return openedOwn(harness, file, files) ?? opened(harness, chosenFit(harness, file, files.entry));
     const { thrown } = file.notes.values.A ?? {};
     const fault = file.fault ?? {
       line: file.notes.thrownAt,
       words: String(thrown?.value ?? 'The file never finishes loading.'),
     };
     if (project.modules.length === 1) return refusalOf(project, [fault], null);
-    closeSandbox(workshop);
-    return attempt({ ...workshop, project: withoutCulprit(project, fault, workshop.budget.runs) }, files);
+    closeSandbox(harness);
+    return attempt({ ...harness, project: withoutCulprit(project, fault, harness.budget.runs) }, files);
   } finally {
-    closeSandbox(workshop);
+    closeSandbox(harness);
   }
 }
 
@@ -72,35 +72,35 @@ function withoutCulprit(project: LockProject, { line, words }: CodeFault, runs: 
 }
 
 /** Null if the file has no wrapper of its own. */
-function openedOwn(workshop: Workshop, file: WrapperRun, { source, entry }: LockFiles): OpenedLock | CannotRun | null {
-  const { interpreter, project } = workshop;
+function openedOwn(harness: Harness, file: WrapperRun, { source, entry }: LockFiles): OpenedLock | CannotRun | null {
+  const { interpreter, project } = harness;
   const own = ownWrapperIn(project, file);
   if (!own || (entry && entry !== own.name)) return null;
   if (own.takesIoredis && isPlainProgram(project, file, own)) {
     const reading = { entry: own.name, otherEntries: [], client: clientNames.ioredis, standIns: [], files: [] };
     return { sandbox: openSandbox(interpreter, source), reading, wrapper: own.callee };
   }
-  if (own.takesIoredis && workshop.kind !== 'ioredis') {
-    closeSandbox(workshop);
-    return attempt({ ...workshop, kind: 'ioredis' }, { source, entry });
+  if (own.takesIoredis && harness.kind !== 'ioredis') {
+    closeSandbox(harness);
+    return attempt({ ...harness, kind: 'ioredis' }, { source, entry });
   }
-  const fit = { wrapper: own.callee, words: own.name, hasRelease: false, run: runOf(workshop, own.callee) };
+  const fit = { wrapper: own.callee, words: own.name, hasRelease: false, run: runOf(harness, own.callee) };
   const isInStandIn = file.notes.standIns.length > 0 || fit.run.notes.standIns.length > 0;
-  const faults = isUsable(fit) ? dependenciesOf(workshop, fit) : isInStandIn ? reasonsOf(fit.run, own.name, null) : [];
-  const result = opened(workshop, faults.length > 0 ? refusalOf(project, faults, null) : { fit, otherEntries: [] });
+  const faults = isUsable(fit) ? dependenciesOf(harness, fit) : isInStandIn ? reasonsOf(fit.run, own.name, null) : [];
+  const result = opened(harness, faults.length > 0 ? refusalOf(project, faults, null) : { fit, otherEntries: [] });
   if (result instanceof CannotRun) return result;
   return { ...result, sandbox: { ...result.sandbox, takesContext: own.name !== 'fencepost' } };
 }
 
-function opened(workshop: Workshop, choice: LockChoice | CannotRun): OpenedLock | CannotRun {
+function opened(harness: Harness, choice: LockChoice | CannotRun): OpenedLock | CannotRun {
   if (choice instanceof CannotRun) return choice;
-  const { project, kind } = workshop;
+  const { project, kind } = harness;
   const { fit, otherEntries } = choice;
   const { branches, standIns } = fit.run.notes;
-  const caveats = caveatsOf(workshop, fit, choice.caveats);
-  const sandbox = sandboxWith(workshop, fit.wrapper, { flipped: null, harmless: Object.keys(branches) });
+  const caveats = caveatsOf(harness, fit, choice.caveats);
+  const sandbox = sandboxWith(harness, fit.wrapper, { flipped: null, harmless: Object.keys(branches) });
   // From here on, the caller closes it.
-  workshop.sandbox = null;
+  harness.sandbox = null;
   const keepsState = project.modules.some(changesState);
   return {
     sandbox: {

@@ -1,8 +1,8 @@
 // Recognizes a file that brings its own wrapper: `withLock(ctx, work)` as in the exercises, or one that was pasted.
 import type { LockProject } from '../files/project.ts';
+import type { WrapperRun } from './harness.ts';
 import { namesIn } from './holders.ts';
 import { signatureOf } from './signature.ts';
-import type { WrapperRun } from './workshop.ts';
 
 export type OwnWrapper = {
   readonly name: string;

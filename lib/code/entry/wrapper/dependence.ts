@@ -1,7 +1,7 @@
 // Finds out whether a verdict would depend on a stand-in, or on a gap in the sandbox. Then there must be none.
 import type { CodeFault } from '../../question.ts';
 import type { LockFit } from './fit.ts';
-import { runOf, type Workshop } from './workshop.ts';
+import { type Harness, runOf } from './harness.ts';
 
 const maxBranches = 12;
 
@@ -11,12 +11,12 @@ const dependsOn = (label: string, how: string, line: number | null = null): Code
 });
 
 export function dependenciesOf(
-  workshop: Workshop,
+  harness: Harness,
   { wrapper, run }: Pick<LockFit, 'wrapper' | 'run'>,
 ): readonly CodeFault[] {
   const { branches, called, errors, duration, wrapper: service } = run.notes;
   const faults = Object.entries(branches).flatMap(([label, line], at) => {
-    const other = at < maxBranches ? runOf(workshop, wrapper, label) : null;
+    const other = at < maxBranches ? runOf(harness, wrapper, label) : null;
     // A setting that turns the whole lock off does not make it another lock.
     const isOff = other?.works === false && other.taking.length === 0;
     return isOff || other?.summary === run.summary ? [] : dependsOn(label, 'it decides this branch', line);

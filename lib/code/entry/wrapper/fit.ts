@@ -6,9 +6,9 @@ import { wordsOf } from '../files/syntax.ts';
 import { type AcquireAnswers, failureTest, fenceIn, writtenAnswer } from './answer.ts';
 import { type ArgumentChoices, argumentsFor } from './arguments.ts';
 import { decoratorIn, type LockEntry, sharedNames } from './entries.ts';
+import { functionOf, type Harness, runOf, type WrapperRun } from './harness.ts';
 import { releaseCallsOf } from './release.ts';
 import { assumedBy, preparedLines, settled, takesLock } from './settle.ts';
-import { functionOf, runOf, type Workshop, type WrapperRun } from './workshop.ts';
 
 export type LockFit = {
   readonly wrapper: string;
@@ -26,16 +26,16 @@ export const isUsable = ({ run, doubt }: LockFit): boolean => takesLock(run) && 
 const deletes = /\b(del|unlink|delex|getdel|delete|release|unlock)\w*['"`]?\s*[(,]/i;
 
 /** The first that is usable and releases; or else the first that is usable; or else the first. */
-export function fitOf(workshop: Workshop, entry: LockEntry): LockFit {
+export function fitOf(harness: Harness, entry: LockEntry): LockFit {
   const { callback, wrapsWork } = entry;
-  if (decoratorIn(entry.take)) return checked(entry, decorating(workshop, entry));
+  if (decoratorIn(entry.take)) return checked(entry, decorating(harness, entry));
   const forms: (() => LockFit)[] = [];
-  if (callback) forms.push(() => aroundWork(workshop, entry, false));
+  if (callback) forms.push(() => aroundWork(harness, entry, false));
   if (callback && wrapsWork && /=>|function/.test(entry.take.body.slice(20)))
-    forms.push(() => aroundWork(workshop, entry, true));
+    forms.push(() => aroundWork(harness, entry, true));
   const results = callback ? resultForms.slice(callback.isOptional && !wrapsWork ? 0 : 1) : resultForms.slice(0, 1);
   // The release of a function that wraps the work is its own business, unless it hands one to its callback.
-  forms.push(...results.map((form) => () => pair(workshop, wrapsWork ? { ...entry, releases: [] } : entry, form)));
+  forms.push(...results.map((form) => () => pair(harness, wrapsWork ? { ...entry, releases: [] } : entry, form)));
   const isAnswered =
     !wrapsWork &&
     /release|unlock/i.test(entry.releases[0]?.name ?? '') &&
@@ -45,7 +45,7 @@ export function fitOf(workshop: Workshop, entry: LockEntry): LockFit {
     const fit = checked(entry, form());
     if (isUsable(fit) && fit.run.releases) return fit;
     fits.push(fit);
-    if (workshop.budget.runs <= 0 && !(isAnswered && fits.length === 1)) break;
+    if (harness.budget.runs <= 0 && !(isAnswered && fits.length === 1)) break;
   }
   // A callback that gets an answer must not be taken for the work.
   const ordered = wrapsWork || !callback ? fits : [...fits.slice(1), ...fits.slice(0, 1)];
@@ -66,11 +66,11 @@ function answersOf({ notes, rival }: WrapperRun, name: string): AcquireAnswers {
 }
 
 /** With `isLater`, the function returns another one, which does the locking. */
-function aroundWork(workshop: Workshop, entry: LockEntry, isLater: boolean): LockFit {
+function aroundWork(harness: Harness, entry: LockEntry, isLater: boolean): LockFit {
   const linesOf = (choices: ArgumentChoices, task: string): readonly string[] => [
     isLater ? `await (await ${callOf(entry, choices, task)})();` : `await ${callOf(entry, choices, task)};`,
   ];
-  const { choices, run } = settled(workshop, entry, (one) => linesOf(one, "(got) => (ctx.note('got', got), work())"));
+  const { choices, run } = settled(harness, entry, (one) => linesOf(one, "(got) => (ctx.note('got', got), work())"));
   const answers = answersOf(run, 'got');
   const differs =
     run.rival.gotIn &&
@@ -90,15 +90,15 @@ function aroundWork(workshop: Workshop, entry: LockEntry, isLater: boolean): Loc
     wrapper,
     words: entry.name,
     assumed: assumedBy(entry, choices),
-    run: failure ? runOf(workshop, wrapper) : run,
-    hasRelease: deletes.test(workshop.project.main.code),
+    run: failure ? runOf(harness, wrapper) : run,
+    hasRelease: deletes.test(harness.project.main.code),
   };
   const isAnswer =
     !run.releases && !entry.wrapsWork && (entry.releases.length > 0 || answers.free.kind !== 'undefined');
   return (differs && !failure) || isAnswer ? doubted(entry, fit, 'it is not clear what its callback is for') : fit;
 }
 
-function decorating(workshop: Workshop, entry: LockEntry): LockFit {
+function decorating(harness: Harness, entry: LockEntry): LockFit {
   const { isStandard, isItself } = decoratorIn(entry.take) ?? {};
   const decoratorOf = (choices: ArgumentChoices): string =>
     isItself ? entry.take.callee : callOf(entry, choices, undefined);
@@ -109,7 +109,7 @@ function decorating(workshop: Workshop, entry: LockEntry): LockFit {
       : `const decorated = ${decoratorOf(choices)}({}, 'run', method) ?? method;`,
     "await decorated.value.call(ctx.standIn('this'));",
   ];
-  const { choices, run } = settled(workshop, entry, linesOf);
+  const { choices, run } = settled(harness, entry, linesOf);
   const wrapper = functionOf([...preparedLines(entry, choices), ...linesOf(choices)]);
   return { wrapper, words: `@${entry.name}`, run, hasRelease: deletes.test(entry.take.body) };
 }
@@ -122,8 +122,8 @@ const resultForms: readonly ((callWith: (callback?: string) => string) => string
   (callWith) => `new Promise((resolve) => ${callWith('resolve')})`,
 ];
 
-function pair(workshop: Workshop, entry: LockEntry, form: (typeof resultForms)[number], least = 0): LockFit {
-  const { project } = workshop;
+function pair(harness: Harness, entry: LockEntry, form: (typeof resultForms)[number], least = 0): LockFit {
+  const { project } = harness;
   const { holder, take } = entry;
   const variable =
     ['lock', 'taken', 'result'].find(
@@ -141,7 +141,7 @@ function pair(workshop: Workshop, entry: LockEntry, form: (typeof resultForms)[n
   const takeOf = (choices: ArgumentChoices): string =>
     `const ${variable} = await ${form((callback) => callOf(entry, choices, callback))};`;
   const noted = [`ctx.note('got', ${variable});`, `ctx.note('holder', ${holder.path || 'null'});`, 'await work();'];
-  const { choices, run } = settled(workshop, entry, (one) => [takeOf(one), ...noted], least);
+  const { choices, run } = settled(harness, entry, (one) => [takeOf(one), ...noted], least);
   const answers = takesLock(run)
     ? answersOf(run, 'got')
     : { free: writtenAnswer(take.body), taken: undefined, hasWaited: false };
@@ -163,16 +163,15 @@ function pair(workshop: Workshop, entry: LockEntry, form: (typeof resultForms)[n
   if (!failure) return doubted(entry, fitWith(calls[0], run), 'it is not clear how it says that the lock is taken');
   const fits: LockFit[] = [];
   for (const call of calls) {
-    const fit = fitWith(call, runOf(workshop, wrapperWith(call.text)));
+    const fit = fitWith(call, runOf(harness, wrapperWith(call.text)));
     if (fit.run.releases && takesLock(fit.run)) return fit;
     fits.push(fit);
   }
   // The caller may have to choose the owner, to name it again in the release.
-  if (choices.level === 0 && takeOf({ ...choices, level: 1 }) !== takeOf(choices))
-    return pair(workshop, entry, form, 1);
+  if (choices.level === 0 && takeOf({ ...choices, level: 1 }) !== takeOf(choices)) return pair(harness, entry, form, 1);
   const [first] = fits;
   if (!first) {
-    const fit = fitWith(undefined, runOf(workshop, wrapperWith()));
+    const fit = fitWith(undefined, runOf(harness, wrapperWith()));
     return deletes.test(project.main.code) ? doubted(entry, fit, 'no function was found that releases its lock') : fit;
   }
   const isGarbled = first.run.leaving.flat().some((word) => /^$|undefined|\[object /.test(word));

@@ -4,6 +4,7 @@ import { makesClient } from '../files/client-kind.ts';
 import { wordsOf } from '../files/syntax.ts';
 import { memberText } from './answer.ts';
 import { type ArgumentChoices, firstChoices } from './arguments.ts';
+import { functionOf, type Harness, runOf, type WrapperRun } from './harness.ts';
 import {
   injectionsOf,
   type LockFunction,
@@ -13,7 +14,6 @@ import {
   setUpsOf,
 } from './preparations.ts';
 import { isClass } from './signature.ts';
-import { functionOf, runOf, type Workshop, type WrapperRun } from './workshop.ts';
 
 export type LockHolder = {
   /** Such as the name of a class. It is empty for the file. */
@@ -35,7 +35,7 @@ type Named = {
   readonly isExported: boolean;
 };
 type Search = {
-  readonly workshop: Workshop;
+  readonly harness: Harness;
   readonly locals: readonly string[];
   readonly holders: LockHolder[];
   readonly failures: WrapperRun[];
@@ -47,8 +47,8 @@ const noteOf = (lines: readonly string[], value: string): string =>
   functionOf([...lines, `ctx.note('made', ${value});`, 'await work();']);
 
 /** Loads the files, and describes the variables and the exports of the main one. */
-export const lookAtFile = (workshop: Workshop): WrapperRun =>
-  runOf(workshop, noteOf([], '{ exports: module.exports, locals: $file.locals }'));
+export const lookAtFile = (harness: Harness): WrapperRun =>
+  runOf(harness, noteOf([], '{ exports: module.exports, locals: $file.locals }'));
 
 /** The exports by the names that they have in the file, then its other variables. */
 export function namesIn(file: WrapperRun): readonly Named[] {
@@ -87,25 +87,25 @@ function isConstructor(name: string, shape: ValueShape | undefined): boolean {
   return isClass(text) || Boolean(shape?.methods?.length) || (/^[A-Z]/.test(name) && /\bthis\.\w+\s*=/.test(text));
 }
 
-export function holdersOf(workshop: Workshop, file: WrapperRun): LockHolders {
+export function holdersOf(harness: Harness, file: WrapperRun): LockHolders {
   const locals = notes(file)?.members?.locals?.members ?? {};
-  const search: Search = { workshop, locals: Object.keys(locals), holders: [], failures: [] };
+  const search: Search = { harness, locals: Object.keys(locals), holders: [], failures: [] };
   const holder = {
     label: '',
     path: '',
-    preparations: [...importedSetUps(workshop), ...setUpsOf(workshop.project, '', locals)],
+    preparations: [...importedSetUps(harness), ...setUpsOf(harness.project, '', locals)],
   };
   add(search, holder, namesIn(file), 0);
   return search;
 }
 
 /** Such as `connect()` of an imported file, or of the one object that it exports. */
-function importedSetUps(workshop: Workshop): readonly Preparation[] {
-  const { project } = workshop;
+function importedSetUps(harness: Harness): readonly Preparation[] {
+  const { project } = harness;
   const module = project.modules.slice(1).find(makesClient);
   if (!module) return [];
   const path = `require('./${module.path}')`;
-  const { members = {} } = notes(runOf(workshop, noteOf([], path))) ?? {};
+  const { members = {} } = notes(runOf(harness, noteOf([], path))) ?? {};
   const inner = Object.entries(members).flatMap(([name, one]) =>
     setUpsOf(project, path + memberText(name), one.members),
   );
@@ -117,7 +117,7 @@ function membersOf(path: string, { members = {} }: ValueShape, isExported: boole
 }
 
 function add(search: Search, holder: Omit<LockHolder, 'functions'>, named: readonly Named[], depth: number): void {
-  const { project } = search.workshop;
+  const { project } = search.harness;
   const functions = named
     .filter(({ shape }) => shape.kind === 'function')
     .map(({ name, callee, shape, isExported }) => ({ ...lockFunctionOf(project, name, callee, shape), isExported }));
@@ -170,7 +170,7 @@ function makesLock({ name, shape, body, parameters }: LockFunction): boolean {
 type Made = { readonly variable: string; readonly shape: ValueShape; readonly preparations: readonly Preparation[] };
 
 function madeBy(search: Search, before: readonly Preparation[], maker: LockFunction, depth = 0): Made | null {
-  const { workshop, locals } = search;
+  const { harness, locals } = search;
   const isNew = isConstructor(maker.name, maker.shape);
   const given = new Map<string, string>();
   let earlier = before;
@@ -189,33 +189,33 @@ function madeBy(search: Search, before: readonly Preparation[], maker: LockFunct
     [stem, ...[2, 3, 4, 5].map((count) => stem + count)].find((one) => !taken.includes(one) && one !== 'default') ??
     stem;
   const step = { variable, callee: isNew ? `new ${maker.callee}` : maker.callee, parameters: maker.parameters, given };
-  const steps = [...earlier, step, ...(isNew ? injectionsOf(workshop.project, maker.name, variable) : [])];
+  const steps = [...earlier, step, ...(isNew ? injectionsOf(harness.project, maker.name, variable) : [])];
   const variants: readonly ArgumentChoices[] = [
     firstChoices,
     { ...firstChoices, level: 2, setsUp: false },
     { ...firstChoices, wrapsClient: true },
   ];
   for (const wrapper of new Set(variants.map((choices) => noteOf(linesFor(steps, choices, true), variable)))) {
-    if (workshop.budget.runs <= 0) break;
-    const run = runOf(workshop, wrapper);
+    if (harness.budget.runs <= 0) break;
+    const run = runOf(harness, wrapper);
     const shape = notes(run);
     // A function that takes the lock is no factory.
     if (shape && !isNew && run.lockKey !== null) break;
     if (shape)
-      return { variable, shape, preparations: [...steps, ...setUpsOf(workshop.project, variable, shape.members)] };
+      return { variable, shape, preparations: [...steps, ...setUpsOf(harness.project, variable, shape.members)] };
     if (isNew) search.failures.push(run);
   }
   return null;
 }
 
 /** The class of an injected service, if one of the files has it. Its own code is better than a stand-in. */
-function ownClassOf({ workshop }: Search, type: string): LockFunction | null {
-  const { project } = workshop;
+function ownClassOf({ harness }: Search, type: string): LockFunction | null {
+  const { project } = harness;
   const declared = /^\w+$/.test(type) && new RegExp(`(export\\s+(default\\s+)?)?class\\s+${type}\\b`);
   const module = declared ? project.modules.find(({ code }) => declared.test(code)) : undefined;
   if (!declared || !module) return null;
   const name = declared.exec(module.code)?.[2] ? 'default' : type;
   const callee = module === project.main ? type : `(require('./${module.path}').${name})`;
-  const shape = notes(runOf(workshop, noteOf([], callee)));
+  const shape = notes(runOf(harness, noteOf([], callee)));
   return shape?.kind === 'function' ? lockFunctionOf(project, type, callee, shape) : null;
 }

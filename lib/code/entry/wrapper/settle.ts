@@ -13,9 +13,9 @@ import {
   type TextUse,
 } from './arguments.ts';
 import type { LockEntry } from './entries.ts';
+import { functionOf, type Harness, runOf, type WrapperRun } from './harness.ts';
 import { linesFor } from './preparations.ts';
 import type { LockParameter } from './roles.ts';
-import { functionOf, runOf, type Workshop, type WrapperRun } from './workshop.ts';
 
 export type SettledCall = { readonly choices: ArgumentChoices; readonly run: WrapperRun };
 /** The lines that take the lock and work, with these choices. */
@@ -59,11 +59,11 @@ export function assumedBy({ holder, take }: LockEntry, choices: ArgumentChoices)
 }
 
 /** If no arguments work, it is the first run, which tells why. */
-export function settled(workshop: Workshop, entry: LockEntry, linesOf: TrialLines, least = 0): SettledCall {
+export function settled(harness: Harness, entry: LockEntry, linesOf: TrialLines, least = 0): SettledCall {
   const runs = new Map<string, WrapperRun>();
   const call = (choices: ArgumentChoices): SettledCall => {
     const wrapper = functionOf([...preparedLines(entry, choices), ...linesOf(choices)]);
-    const run = runs.get(wrapper) ?? runOf(workshop, wrapper);
+    const run = runs.get(wrapper) ?? runOf(harness, wrapper);
     runs.set(wrapper, run);
     return { choices, run };
   };
@@ -71,7 +71,7 @@ export function settled(workshop: Workshop, entry: LockEntry, linesOf: TrialLine
   const texts = textsIn(all);
   const marks = texts.some(({ name }) => !/(key|name|resource)s?$/i.test(name)) || texts.length > 1;
   const plain = { ...firstChoices, level: least, marks };
-  const start = withSettings(workshop, call(plain), all, call);
+  const start = withSettings(harness, call(plain), all, call);
   // A parameter without a type or a known name may be the lease.
   const unknown = texts
     .slice(1)
@@ -88,7 +88,7 @@ export function settled(workshop: Workshop, entry: LockEntry, linesOf: TrialLine
   ];
   let found: SettledCall | undefined;
   for (const change of changes) {
-    if (found || (runs.size > 0 && workshop.budget.runs <= 0) || runs.size >= maxTries + start.unset.length) break;
+    if (found || (runs.size > 0 && harness.budget.runs <= 0) || runs.size >= maxTries + start.unset.length) break;
     const tried = call({ ...start, ...change });
     if (takesLock(tried.run)) found = tried;
   }
@@ -113,7 +113,7 @@ export function settled(workshop: Workshop, entry: LockEntry, linesOf: TrialLine
 
 /** A default that comes from a stand-in is unknown, so the caller gives a value. Known defaults are left alone. */
 function withSettings(
-  { budget }: Workshop,
+  { budget }: Harness,
   first: SettledCall,
   parameters: readonly LockParameter[],
   call: (choices: ArgumentChoices) => SettledCall,

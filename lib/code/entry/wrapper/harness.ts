@@ -11,7 +11,7 @@ import { leasesOf, requestsOf, trial } from '../../search/trial.ts';
 import { assemblyFor } from '../files/assembly.ts';
 import type { LockProject } from '../files/project.ts';
 
-export type Workshop = {
+export type Harness = {
   readonly interpreter: Interpreter;
   readonly project: LockProject;
   readonly kind: ClientKind;
@@ -68,30 +68,30 @@ const noting = (wrapper: string): string => `((inner) => async (ctx, work) => {
   if (!hasWorked) await new Promise(() => {});
 })(${wrapper})`;
 
-/** The workshop's sandbox, which now calls this wrapper. */
-export function sandboxWith(workshop: Workshop, wrapper: string, branches: BranchSettings): Sandbox {
-  workshop.sandbox ??= openSandbox(workshop.interpreter, assemblyFor(workshop.project, workshop.kind));
-  workshop.sandbox.exchange(wrapperText(wrapper, branches));
-  return workshop.sandbox;
+/** The harness's sandbox, which now calls this wrapper. */
+export function sandboxWith(harness: Harness, wrapper: string, branches: BranchSettings): Sandbox {
+  harness.sandbox ??= openSandbox(harness.interpreter, assemblyFor(harness.project, harness.kind));
+  harness.sandbox.exchange(wrapperText(wrapper, branches));
+  return harness.sandbox;
 }
 
-export function closeSandbox(workshop: Workshop): void {
-  workshop.sandbox?.close();
-  workshop.sandbox = null;
+export function closeSandbox(harness: Harness): void {
+  harness.sandbox?.close();
+  harness.sandbox = null;
 }
 
 /** The stand-in `flipped` decides its branches the other way. */
-export function runOf(workshop: Workshop, wrapper: string, flipped: string | null = null): WrapperRun {
-  workshop.budget.runs -= 1;
+export function runOf(harness: Harness, wrapper: string, flipped: string | null = null): WrapperRun {
+  harness.budget.runs -= 1;
   try {
-    const sandbox = sandboxWith(workshop, noting(wrapper), { flipped, harmless: null });
+    const sandbox = sandboxWith(harness, noting(wrapper), { flipped, harmless: null });
     return { ...observed(sandbox), notes: sandbox.exchange('({})') as SandboxNotes };
   } catch (error) {
     if (!(error instanceof CodeError)) throw error;
     // Code that has hit a limit leaves memory and callbacks behind, and another try would take as long.
     if (!/^(\w*Error:|The verdict|Redis answers|This Redis)/.test(error.message)) {
-      closeSandbox(workshop);
-      workshop.budget.runs -= 15;
+      closeSandbox(harness);
+      harness.budget.runs -= 15;
     }
     return { ...idle, notes: noNotes, fault: { line: lineOf(error), words: error.message } };
   }
