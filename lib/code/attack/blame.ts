@@ -5,7 +5,7 @@ import type { Blame, BugCause, Guarantee } from '../question.ts';
 import { type CodeStop, linesOf, requestIn, stopsOf } from '../report/places.ts';
 import type { CodeProgram } from '../search/program.ts';
 import type { Searched } from '../search/search.ts';
-import { type Deed, deedsOf } from './deeds.ts';
+import { commandsOf, type ExecutedCommand } from './commands.ts';
 import {
   hasFailed,
   hasHeld,
@@ -23,16 +23,16 @@ import { wrongStart } from './wrong-start.ts';
 export function blameOf(program: CodeProgram, { system, setup }: Searched, trace: Trace, guarantee: Guarantee): Blame {
   const { alone, lockKey } = program;
   const events = chronicle(trace, system);
-  const usual = deedsOf(alone.trace, alone.events, lockKey);
-  const deeds = deedsOf(trace, events, lockKey);
+  const usual = commandsOf(alone.trace, alone.events, lockKey);
+  const commands = commandsOf(trace, events, lockKey);
   const grantLine = usual.find(({ effect }) => effect === 'takes')?.line ?? null;
   const owner = setup.isOneProcess ? 'shared-owner' : 'same-owner';
-  const evidence: RunEvidence = { program, trace, events, deeds, usual, grantLine, owner };
+  const evidence: RunEvidence = { program, trace, events, commands, usual, grantLine, owner };
   const missteps = [
-    ...deeds.flatMap((deed) => wrongCommand(evidence, deed) ?? []),
+    ...commands.flatMap((command) => wrongCommand(evidence, command) ?? []),
     ...events.beliefs.flatMap((belief) => wrongStart(evidence, belief) ?? []),
   ].sort((a, b) => a.step - b.step);
-  const dropping = usual.find((deed) => deed.effect === 'takes' && dropsOptions(program.text, deed));
+  const dropping = usual.find((command) => command.effect === 'takes' && dropsOptions(program.text, command));
   // A release that checks nothing is wrong by itself, whatever has led to it in this run.
   const blind = (program.hasLease || dropping) && missteps.find(({ cause }) => cause === 'blind-release');
   // A holder that is held up or dead may rightly lose its lock to a waiter.
@@ -73,9 +73,9 @@ function lostStop(trace: Trace, step: number): CodeStop | undefined {
   return stopsOf(trace).findLast((stop) => stop.who === who && stop.step < step && stop.name !== 'the work');
 }
 
-function wrongCommand(evidence: RunEvidence, deed: Deed): Misstep | null {
+function wrongCommand(evidence: RunEvidence, command: ExecutedCommand): Misstep | null {
   const { program, events, grantLine, owner } = evidence;
-  const { step, who, victim, effect, line, calls } = deed;
+  const { step, who, victim, effect, line, calls } = command;
   const blame = (cause: BugCause, at = line): Misstep => ({ cause, line: at, who, whose: victim, step });
   const isWorking = events.beliefs.some(
     (one) => one.who === who && one.fromStep < step && (one.untilStep ?? FOREVER) > step,
@@ -86,17 +86,17 @@ function wrongCommand(evidence: RunEvidence, deed: Deed): Misstep | null {
     ([name = '', key, ...rest]) =>
       /^P?SET(EX)?$/.test(name) && key === program.lockKey && !rest.some((word) => /^(NX|IFEQ)$/i.test(word)),
   );
-  if (!effect && !deed.changesValue && !(setsAnyway && deed.reply === 'OK')) return null;
-  const look = evidence.deeds.findLast((one) => one.who === who && one.step < step && isRead(one));
+  if (!effect && !command.changesValue && !(setsAnyway && command.reply === 'OK')) return null;
+  const look = evidence.commands.findLast((one) => one.who === who && one.step < step && isRead(one));
   const sendsRead = look?.victim !== undefined && calls.flat().includes(String(look.reply));
   // A value that the client has only read from the lock is not its own.
   const isCopied = sendsRead && owner === 'same-owner' && !hasWritten(evidence, look, step);
-  if (isScript(deed) && deed.hasValue && !isCopied) return blame(owner, grantLine);
+  if (isScript(command) && command.hasValue && !isCopied) return blame(owner, grantLine);
   const takeover = events.clocks.some((one) => one.who !== 'redis') ? 'clocks' : 'takeover';
   if (effect === 'takes over' && !setsAnyway) return blame(takeover);
   const isFormerHolder = hasHeld(events, who, step);
   if (effect !== 'deletes') {
-    const isExpiryOnly = !deed.changesValue && !setsAnyway;
+    const isExpiryOnly = !command.changesValue && !setsAnyway;
     const hasWorked = events.beliefs.some((one) => one.who === who && one.fromStep < step);
     if (isFormerHolder) return blame(isExpiryOnly && !hasWorked ? 'stray-expiry' : 'blind-renewal');
     // To give an expiry to a lock that has none is a repair.
@@ -104,15 +104,15 @@ function wrongCommand(evidence: RunEvidence, deed: Deed): Misstep | null {
     if (isExpiryOnly && (term?.until ?? 0) >= FOREVER) return null;
     if (look?.victim && look.reply !== null) {
       // Two waiters that take over at one moment may write the same deadline, which is not the one that they read.
-      const isTakeover = deed.changesValue || (setsAnyway && (!sendsRead || takeover === 'clocks'));
+      const isTakeover = command.changesValue || (setsAnyway && (!sendsRead || takeover === 'clocks'));
       return isTakeover ? blame(takeover) : blame(owner, grantLine);
     }
-    return blame(setsAnyway || deed.changesValue ? 'look-then-set' : 'refused-expiry');
+    return blame(setsAnyway || command.changesValue ? 'look-then-set' : 'refused-expiry');
   }
   if (!evidence.usual.some((one) => one.effect === 'releases' && one.line === line)) {
     if (!isFormerHolder) return blame(takeover);
   }
-  if (isScript(deed) || !look) return blame('blind-release');
+  if (isScript(command) || !look) return blame('blind-release');
   if (!look.victim) return blame(look.reply === null ? 'blind-release' : 'checked-release');
   return hasWritten(evidence, look) ? blame(owner, grantLine) : blame('blind-release');
 }
@@ -123,7 +123,7 @@ function renewalLine({ alone: { actions } }: CodeProgram): number | null {
   return actions.slice(first).find((action) => action.do === 'timer')?.line ?? null;
 }
 
-function stuckLock({ program, events, deeds, usual, grantLine }: RunEvidence, first?: Misstep): Blame | null {
+function stuckLock({ program, events, commands, usual, grantLine }: RunEvidence, first?: Misstep): Blame | null {
   const { wrongUnit, failedRelease, alone } = program;
   if (failedRelease && events.crashes.length === 0) return { cause: releaseCause(program), line: failedRelease.line };
   const held = events.leases.findLast(({ ended }) => ended === null);
@@ -134,7 +134,7 @@ function stuckLock({ program, events, deeds, usual, grantLine }: RunEvidence, fi
   if (isEndless && expiresLater && later.length === 0) return { cause: 'late-expiry', line: grantLine, who };
   if (wrongUnit) return { cause: 'wrong-unit', line: wrongUnit.line };
   if (!held || !granted || first) return null;
-  const line = deeds.find(({ step }) => step === later.at(-1)?.step)?.line ?? grantLine;
+  const line = commands.find(({ step }) => step === later.at(-1)?.step)?.line ?? grantLine;
   if (isEndless) return { cause: granted.until < FOREVER ? 'removed-expiry' : 'no-expiry', line, who };
   if (events.clocks.length > 0) return null;
   if (events.crashes.some((crash) => crash.who === who)) return { cause: 'other', line };
@@ -156,11 +156,11 @@ function wrongToken({ program, events, usual }: RunEvidence): Blame | null {
 }
 
 /** No client has made a wrong move, but a lease has ended while its holder worked. */
-function lostLease({ program, events, deeds, grantLine }: RunEvidence): Blame | null {
+function lostLease({ program, events, commands, grantLine }: RunEvidence): Blame | null {
   const who = events.leases.find(({ ended }) => ended === 'expired')?.who;
   if (events.clocks.length > 0) return { cause: 'clocks', line: grantLine, whose: who ?? events.leases[0]?.who };
   if (!who) return null;
   if (program.wrongUnit) return { cause: 'wrong-unit', line: program.wrongUnit.line };
   if (!program.renews) return { cause: 'short-expiry', line: grantLine, who };
-  return { cause: 'late-renewal', line: deeds.find(hasFailed)?.line ?? renewalLine(program), who };
+  return { cause: 'late-renewal', line: commands.find(hasFailed)?.line ?? renewalLine(program), who };
 }

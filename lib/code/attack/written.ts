@@ -1,9 +1,9 @@
 // What only the text of the code shows about a command: the options that its author wrote, and what handles its error.
 import { functionNodes, lineAt, nodesIn, parsed, type Syntax, textOf, withoutComments } from '../entry/files/syntax.ts';
-import type { Deed } from './deeds.ts';
+import type { ExecutedCommand } from './commands.ts';
 
 /** The call of `set` has NX or an expiry, and the client has not sent it. */
-export function dropsOptions(text: string, { line, calls }: Deed): boolean {
+export function dropsOptions(text: string, { line, calls }: ExecutedCommand): boolean {
   const sent = calls.find(([name]) => name === 'SET')?.slice(3);
   if (!sent || line === null || (/\bNX\b/i.test(sent.join()) && /\b[EP]X/i.test(sent.join()))) return false;
   const file = parsed(text);

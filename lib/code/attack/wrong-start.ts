@@ -2,7 +2,7 @@
 import type { Belief, NodeId, Trace } from '#lib/lock/index.ts';
 import type { BugCause } from '../question.ts';
 import { stopsOf } from '../report/places.ts';
-import { holderAt } from './deeds.ts';
+import { holderAt } from './commands.ts';
 import {
   hasFailed,
   hasHeld,
@@ -16,7 +16,7 @@ import {
 import { handlerLine } from './written.ts';
 
 export function wrongStart(evidence: RunEvidence, { who, fromStep: step }: Belief): Misstep | null {
-  const { trace, events, deeds, grantLine, owner } = evidence;
+  const { trace, events, commands, grantLine, owner } = evidence;
   if (hasHeld(events, who, step)) return null;
   const whose = holderAt(events, trace, step);
   const blame = (cause: BugCause, line: number | null): Misstep => ({ cause, line, who, whose, step });
@@ -24,7 +24,7 @@ export function wrongStart(evidence: RunEvidence, { who, fromStep: step }: Belie
   const sent = stopsOf(trace).filter((stop) => stop.who === who && stop.step <= step && stop.name !== 'the work');
   const lossStep = trace.steps.findIndex(({ move }) => move.kind === 'fault' && move.fault.kind === 'loss');
   const lost = lossStep <= step && sent.findLast((stop) => stop.step < lossStep);
-  const own = deeds.filter((deed) => deed.who === who && deed.step < step);
+  const own = commands.filter((command) => command.who === who && command.step < step);
   const failed = lost || own.findLast(hasFailed);
   if (failed) return blame('ignored-error', handlerLine(evidence.program.text, failed.line));
   if (hasTimedOut(evidence, who, step)) return blame('ignored-timeout', sent.at(-1)?.line ?? null);

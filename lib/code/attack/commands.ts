@@ -3,7 +3,7 @@ import type { Chronicle, NodeId, RedisReply, Trace, World } from '#lib/lock/inde
 import { type Effect, effectOf } from '../report/effects.ts';
 import { commandName, requestAt } from '../report/places.ts';
 
-export type Deed = {
+export type ExecutedCommand = {
   readonly step: number;
   readonly who: NodeId;
   readonly line: number | null;
@@ -31,7 +31,7 @@ function valuesIn({ nodes }: World, key: string | null): readonly string[] {
   return [memory?.keys?.[key ?? '']?.value ?? []].flat();
 }
 
-export function deedsOf(trace: Trace, events: Chronicle, lockKey: string | null): readonly Deed[] {
+export function commandsOf(trace: Trace, events: Chronicle, lockKey: string | null): readonly ExecutedCommand[] {
   return trace.steps.flatMap(({ move, world }, step) => {
     const request = move.kind === 'take' && requestAt(trace, step);
     if (!request) return [];
