@@ -7,7 +7,7 @@ import type { SearchAnswer } from '../search/examine.ts';
 import { answersTo, appliesTo, type GoalQuestion, survey } from '../search/goals.ts';
 import { type CodeProgram, programOf, programWithOwnTtl, realTtl } from '../search/program.ts';
 import { usualStages } from '../search/stages.ts';
-import { endlessTimer, misconductOf } from './misconduct.ts';
+import { endlessTimer, findFlaws } from './flaws.ts';
 import { outcomeOf, rejectionOf, withOutcomes } from './outcome.ts';
 
 type Attacking = Generator<AttackProgress, CheckOutcome>;
@@ -54,7 +54,7 @@ function* attackGoals(program: CodeProgram, goals: readonly Goal[]): Attacking {
   const answers = yield* progressOf(
     answersTo(program, searched, exerciseBudget, (one, violated) => rank(one) < rank(violated)),
   );
-  const [fault] = answers.some(({ kind }) => kind === 'violated') ? [] : misconductOf(program, goals);
+  const [fault] = answers.some(({ kind }) => kind === 'violated') ? [] : findFlaws(program, goals);
   // An exercise that has long work among its goals demands a renewal.
   const inOrder = answers
     .map((one) => (one.question.trouble === 'longWork' ? { ...one, isUnavoidable: false } : one))

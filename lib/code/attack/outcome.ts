@@ -8,7 +8,7 @@ import type { SearchAnswer } from '../search/examine.ts';
 import type { CodeProgram } from '../search/program.ts';
 import { blameOf } from './blame.ts';
 import { releaseCause } from './evidence.ts';
-import { misconductOf } from './misconduct.ts';
+import { findFlaws } from './flaws.ts';
 
 /** A run takes a while to tell, and is asked for with each new verdict. */
 const told = new WeakMap<SearchAnswer, { readonly trace: Trace; readonly finding: CodeFinding }>();
@@ -51,7 +51,7 @@ export function* withOutcomes<Step extends SearchStep>(
 ): Generator<Step & { readonly found?: Checked }, Concluded> {
   const fallbacks = (reading.fallbacks ?? []).map((one) => ({ ...one, cause: 'skipped-lock' as const }));
   const flaws = (): Checked['warnings'] =>
-    [...misconductOf(program), ...fallbacks].map((flaw) =>
+    [...findFlaws(program), ...fallbacks].map((flaw) =>
       flaw.cause === 'failed-release' ? { ...flaw, cause: releaseCause(program) } : flaw,
     );
   let before = '';

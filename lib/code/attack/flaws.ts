@@ -135,6 +135,6 @@ const checks = [
   lacksToken,
 ];
 
-export function misconductOf(program: CodeProgram, goals: readonly Goal[] = []): readonly CodeFlaw[] {
+export function findFlaws(program: CodeProgram, goals: readonly Goal[] = []): readonly CodeFlaw[] {
   return [endlessTimer, ...checks].flatMap((check) => check(program, goals) || []);
 }
