@@ -4,10 +4,10 @@
 import { describe, expect, test } from 'vitest';
 import { type SqlSession, sourcesOf } from '#lib/code/sql/exercise.ts';
 import { countOrders, ordersOf, playOrder, type SqlRun, shortestBreakingOrder } from '#lib/code/sql/orders.ts';
+import { checksumOf } from './checksum.fixture.ts';
 import { sqlExerciseById, sqlExercises } from './index.ts';
 import { wrongLinesOf } from './listing.ts';
 import { loadSqlRecord } from './load-record.ts';
-import { sealOf } from './seal.fixture.ts';
 
 const play = async (id: string, order: string, program = 0): Promise<SqlRun> =>
   playOrder(await loadSqlRecord(id), program, [...order] as SqlSession[]);
@@ -42,7 +42,7 @@ describe.each(sqlExercises)('$id', async (exercise) => {
     new Set(ordersOf(record, program).flatMap(({ order }) => eventsOf(program, order)));
 
   test('has a record of exactly these programs', () => {
-    expect(record.seal, 'Run e2e/conformance/exercises with PUBLISH=1.').toBe(sealOf(exercise));
+    expect(record.checksum, 'Run e2e/conformance/exercises with PUBLISH=1.').toBe(checksumOf(exercise));
     expect(record.starts).toHaveLength(sources.length);
   });
 

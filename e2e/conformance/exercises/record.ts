@@ -1,6 +1,6 @@
 // Plays every order of an exercise's programs from the start, and stores equal results once.
 import assert from 'node:assert/strict';
-import { sealOf } from '#content/exercises/sql/seal.fixture.ts';
+import { checksumOf } from '#content/exercises/sql/checksum.fixture.ts';
 import { type SqlExercise, sourcesOf } from '#lib/code/sql/exercise.ts';
 import type { SqlStep } from '#lib/code/sql/orders.ts';
 import type { RecordedMove, RecordedState, SqlEvent, SqlRecord, SqlTable, SqlVerdict } from '#lib/code/sql/record.ts';
@@ -56,7 +56,7 @@ export async function recordExercise(database: ExerciseDatabase, exercise: SqlEx
     starts.push(await explore(source, [], await replay(source, [])));
   }
   return {
-    seal: sealOf(exercise),
+    checksum: checksumOf(exercise),
     starts,
     events: events.values,
     tables: tables.values,
@@ -66,9 +66,9 @@ export async function recordExercise(database: ExerciseDatabase, exercise: SqlEx
 }
 
 /** JSON with one entry on each line, so that a change is easy to read. */
-export function textOf({ seal, starts, ...lists }: SqlRecord): string {
+export function textOf({ checksum, starts, ...lists }: SqlRecord): string {
   const blocks = Object.entries(lists).map(
     ([name, list]) => `"${name}":[\n${list.map((entry) => JSON.stringify(entry)).join(',\n')}\n]`,
   );
-  return `{"seal":"${seal}","starts":[${starts}],\n${blocks.join(',\n')}}\n`;
+  return `{"checksum":"${checksum}","starts":[${starts}],\n${blocks.join(',\n')}}\n`;
 }

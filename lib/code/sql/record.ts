@@ -46,7 +46,7 @@ export type RecordedState = {
 /** Each value is stored once, and the numbers are indexes into these lists. */
 export type SqlRecord = {
   /** A hash of all that was run, so that a test without a database notices a record that is out of date. */
-  readonly seal: string;
+  readonly checksum: string;
   /** The first state of each program, in the order of `sourcesOf`. */
   readonly starts: readonly number[];
   readonly events: readonly SqlEvent[];

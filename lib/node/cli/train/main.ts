@@ -1,9 +1,9 @@
 // `npm run train`: learns the parts of the grader's model that are out of date, and writes their files.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
+import { checksumOf } from '#lib/node/course/practice/checksum.ts';
 import { furtherFile, modelFile, readModel } from '#lib/node/course/practice/grader.ts';
 import { foundingCourse, furtherCourse } from '#lib/node/course/practice/samples.ts';
-import { sealOf } from '#lib/node/course/practice/seal.ts';
 import { trainFurther } from '#lib/practice/learning/further.ts';
 import { train } from '#lib/practice/learning/train.ts';
 import { packModel } from '#lib/practice/reading/model.ts';
@@ -15,16 +15,16 @@ function write(file: string, bytes: Uint8Array): void {
 }
 
 const founding = foundingCourse();
-const seal = sealOf(founding);
-if (existsSync(modelFile) && readModel(modelFile).seal === seal)
+const checksum = checksumOf(founding);
+if (existsSync(modelFile) && readModel(modelFile).seal === checksum)
   console.error('The founding questions are up to date.');
 else {
   const count = founding.flatMap(({ samples }) => samples).length;
   console.error(`Learning the founding questions from ${count} samples. This takes a few minutes.`);
-  write(modelFile, packModel(train(founding, seal)));
+  write(modelFile, packModel(train(founding, checksum)));
 }
 
-// A further question is learnt in a moment, so it needs no seal.
+// A further question is learnt in a moment, so it needs no checksum.
 const base = readModel(modelFile);
 for (const question of furtherCourse()) {
   const file = furtherFile(question.context.id);

@@ -8,18 +8,18 @@ import { labelledQuestion } from '#lib/practice/learning/outline.ts';
 import { readSamples } from '#lib/practice/learning/samples.ts';
 import { train } from '#lib/practice/learning/train.ts';
 import { type Lexicon, packModel, unpackModel, withFurther } from '#lib/practice/reading/model.ts';
+import { checksumOf } from './checksum.ts';
 import { sure } from './grader.fixture.ts';
 import { contextOf, furtherFile, graderModel, modelFile } from './grader.ts';
 import { rubricOf } from './rubrics.ts';
 import { foundingCourse, furtherCourse, samplesOf } from './samples.ts';
-import { sealOf } from './seal.ts';
 
 const founding = foundingCourse();
 const hashOf = (model: Lexicon) => createHash('sha256').update(packModel(model)).digest('hex');
 const fileHash = (file: string) => existsSync(file) && createHash('sha256').update(readFileSync(file)).digest('hex');
 
 test('the model was learnt from today’s samples and code', () => {
-  expect(graderModel().seal, 'run: npm run train').toBe(sealOf(founding));
+  expect(graderModel().seal, 'run: npm run train').toBe(checksumOf(founding));
 });
 
 test('each further question was learnt from today’s samples', { timeout: 300_000 }, () => {
@@ -55,13 +55,13 @@ describe('a slice of the samples', { timeout: 60_000 }, () => {
     expect([labelledQuestion('transfer', edited, samples)]).toEqual(course);
   });
 
-  test('gets another seal when a sample or an idea changes', () => {
+  test('gets another checksum when a sample or an idea changes', () => {
     const points = rubric.points.map((point) => ({ ...point, idea: `${point.idea}-2` }));
-    const seals = [
+    const checksums = [
       labelledQuestion('transfer', rubric, samples.with(1, { ...samples[1]!, text: `${samples[1]!.text} Done.` })),
       labelledQuestion('transfer', { ...rubric, points }, samples),
-    ].map((question) => sealOf([question]));
-    expect(new Set([sealOf(course), ...seals]).size).toBe(3);
+    ].map((question) => checksumOf([question]));
+    expect(new Set([checksumOf(course), ...checksums]).size).toBe(3);
   });
 });
 

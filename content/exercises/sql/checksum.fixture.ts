@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { type SqlExercise, sourcesOf } from '#lib/code/sql/exercise.ts';
 
-export function sealOf(exercise: SqlExercise): string {
+export function checksumOf(exercise: SqlExercise): string {
   const { calls, schema, rows, check } = exercise;
   const text = JSON.stringify([sourcesOf(exercise), calls, schema, rows, check]);
   return createHash('sha256').update(text).digest('hex').slice(0, 16);

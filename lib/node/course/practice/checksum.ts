@@ -12,7 +12,7 @@ const trialOf = (course: LabelledCourse): LabelledCourse =>
   course.slice(0, 2).map(({ context, samples }) => ({ context, samples: samples.filter((_, at) => at % 60 === 0) }));
 
 /** A hash of the ids and ideas, of every sample as the code reads it, and of the model of a trial run. */
-export function sealOf(course: LabelledCourse): string {
+export function checksumOf(course: LabelledCourse): string {
   const hash = createHash('sha256').update(packModel(train(trialOf(course), '')));
   for (const { context, samples } of course) {
     hash.update(JSON.stringify([context.id, gapsOf(context).map((gap) => [gap.id, gap.idea, closersOf(gap)])]));
