@@ -2,7 +2,7 @@
 // around the rows, and writes each row's range instead of the row. `JSON.parse` then reads that outline, and later each
 // row, so it alone decides what is valid.
 import { maxReviews, megabyte } from '#lib/cards/import.ts';
-import { allow, uncounted } from '#lib/node/reading/allowance.ts';
+import { allow, uncounted } from '#lib/node/reading/cpu-budget.ts';
 import { type ByteSource, encodingOf } from '#lib/node/reading/encoding.ts';
 import { damaged, Refusal } from '#lib/node/reading/refusal.ts';
 

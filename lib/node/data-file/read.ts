@@ -4,7 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
 import { type Losses, leaveOut, maxMegabytes, maxReviews, megabyte } from '#lib/cards/import.ts';
 import type { CardEvent } from '#lib/cards/schedule/fold.ts';
-import { allow } from '#lib/node/reading/allowance.ts';
+import { allow } from '#lib/node/reading/cpu-budget.ts';
 import type { ByteSource } from '#lib/node/reading/encoding.ts';
 import { mediaName, type SaveMedia } from '#lib/node/reading/media.ts';
 import { damaged, Refusal, Skip } from '#lib/node/reading/refusal.ts';

@@ -9,7 +9,7 @@ import { fileTagOf } from '#lib/node/anki/read/tags.ts';
 import { readText } from '#lib/node/anki/read/text/text.ts';
 import { openZip, unpack, type Zip } from '#lib/node/anki/read/zip.ts';
 import { readDataFile } from '#lib/node/data-file/read.ts';
-import { uncounted } from '#lib/node/reading/allowance.ts';
+import { uncounted } from '#lib/node/reading/cpu-budget.ts';
 import type { ByteSource } from '#lib/node/reading/encoding.ts';
 import { mediaSaver } from '#lib/node/reading/media.ts';
 import { damaged, notCards, Refusal, spreadsheet } from '#lib/node/reading/refusal.ts';

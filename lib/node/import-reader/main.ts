@@ -3,7 +3,7 @@
 import { writeSync } from 'node:fs';
 import { Worker } from 'node:worker_threads';
 import { maxMegabytes, megabyte } from '#lib/cards/import.ts';
-import { allow, allowance } from '#lib/node/reading/allowance.ts';
+import { allow, cpuBudget } from '#lib/node/reading/cpu-budget.ts';
 import { readFile } from './file.ts';
 import type { ImportJob } from './job.ts';
 
@@ -29,11 +29,11 @@ const watchdog = `
     const { user, system } = process.cpuUsage(start);
     if (Atomics.load(paused, 0)) deadline += user + system - used;
     used = user + system;
-    deadline = Math.min(deadline + Atomics.exchange(earned, 0, 0), 1.25 * used + ${allowance.earned[0]}, ${maxMicroseconds});
+    deadline = Math.min(deadline + Atomics.exchange(earned, 0, 0), 1.25 * used + ${cpuBudget.earned[0]}, ${maxMicroseconds});
     if (used > deadline || process.memoryUsage.rss() > ${maxBytes}) process.kill(process.pid, 'SIGKILL');
   }, 4);`;
 
-new Worker(watchdog, { eval: true, execArgv: [], workerData: allowance }).once('online', () => {
+new Worker(watchdog, { eval: true, execArgv: [], workerData: cpuBudget }).once('online', () => {
   writeSync(1, JSON.stringify(readFile(job)));
   process.exit();
 });

@@ -4,7 +4,7 @@ import { createHash } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { maxMegabytes, megabyte } from '#lib/cards/import.ts';
-import { allow } from './allowance.ts';
+import { allow } from './cpu-budget.ts';
 import { extensionOf } from './media-formats.ts';
 import { Refusal, Skip } from './refusal.ts';
 

@@ -1,7 +1,7 @@
 // Reads the notes of an Anki collection, each with the schedules of its cards.
 import { leaveOut, maxReviews } from '#lib/cards/import.ts';
 import { cardGaps, maxOwnCards } from '#lib/cards/own-card.ts';
-import { allow } from '#lib/node/reading/allowance.ts';
+import { allow } from '#lib/node/reading/cpu-budget.ts';
 import { Refusal, tooManyCards } from '#lib/node/reading/refusal.ts';
 import { type AnkiDatabase, type AnkiRow, hasMoreRows, rowFinder, rowsOf } from './database.ts';
 import {

@@ -3,7 +3,7 @@ import { type Losses, leaveOut } from '#lib/cards/import.ts';
 import { maxJoinedNote } from '#lib/cards/note.ts';
 import { cardGaps, maxGapsOf, maxSide, type OwnText } from '#lib/cards/own-card.ts';
 import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
-import { allow } from '#lib/node/reading/allowance.ts';
+import { allow } from '#lib/node/reading/cpu-budget.ts';
 import { Skip, tooLong } from '#lib/node/reading/refusal.ts';
 import { maxHtml } from './template.ts';
 import { countUnshown } from './unshown.ts';

@@ -3,7 +3,7 @@ import { Parser } from 'htmlparser2';
 import { delimited, formulaMarkdown } from '#lib/cards/formulas.ts';
 import { mediaAddress } from '#lib/cards/import.ts';
 import { maxSide } from '#lib/cards/own-card.ts';
-import { allow, uncounted } from '#lib/node/reading/allowance.ts';
+import { allow, uncounted } from '#lib/node/reading/cpu-budget.ts';
 import { Skip, tooLong } from '#lib/node/reading/refusal.ts';
 import type { FindMedia } from './file-note.ts';
 import { type Macros, withFormulas } from './formulas.ts';

@@ -6,7 +6,7 @@ import { formulaAt } from '#lib/cards/formulas.ts';
 import { withGap } from '#lib/cards/gaps.ts';
 import { type LeftOut, leaveOut } from '#lib/cards/import.ts';
 import { type TypesetJob, typeset } from '#lib/cards/typeset.ts';
-import { allow } from '#lib/node/reading/allowance.ts';
+import { allow } from '#lib/node/reading/cpu-budget.ts';
 
 const asSource = 'Formulas that show as source';
 

@@ -3,7 +3,7 @@
 import { crc32, inflateRawSync } from 'node:zlib';
 import { Decompress } from 'fzstd';
 import { megabyte } from '#lib/cards/import.ts';
-import { allow, uncounted } from '#lib/node/reading/allowance.ts';
+import { allow, uncounted } from '#lib/node/reading/cpu-budget.ts';
 import type { ByteSource } from '#lib/node/reading/encoding.ts';
 import { damaged, Refusal } from '#lib/node/reading/refusal.ts';
 

@@ -3,7 +3,7 @@
 
 import type { Side } from '#lib/cards/gaps.ts';
 import { type Losses, leaveOut } from '#lib/cards/import.ts';
-import { allow } from '#lib/node/reading/allowance.ts';
+import { allow } from '#lib/node/reading/cpu-budget.ts';
 import { outsideCode } from './cell.ts';
 
 /** The ways to set a line off as a title, from the highest to the lowest. */

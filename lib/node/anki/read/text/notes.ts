@@ -2,7 +2,7 @@
 // `question::answer`, a paragraph that a line `?` divides, or one with `==gaps==`.
 import { gapText } from '#lib/cards/gaps.ts';
 import { type Losses, leaveOut } from '#lib/cards/import.ts';
-import { allow, uncounted } from '#lib/node/reading/allowance.ts';
+import { allow, uncounted } from '#lib/node/reading/cpu-budget.ts';
 import { hasGap } from './cell.ts';
 import { type NoteLine, noteLines } from './note-lines.ts';
 import { asks, isHeading, questionCards, termCards } from './questions.ts';

@@ -1,7 +1,7 @@
 // Splits lines into rows of cells at a given separator.
 import Papa from 'papaparse';
 import { maxOwnCards } from '#lib/cards/own-card.ts';
-import { allow } from '#lib/node/reading/allowance.ts';
+import { allow } from '#lib/node/reading/cpu-budget.ts';
 import { Refusal, tooManyCards } from '#lib/node/reading/refusal.ts';
 import { maxHtml } from '../template.ts';
 

@@ -9,7 +9,7 @@ import {
   type TextFormat,
 } from '#lib/cards/import.ts';
 import { maxOwnCards } from '#lib/cards/own-card.ts';
-import { uncounted } from '#lib/node/reading/allowance.ts';
+import { uncounted } from '#lib/node/reading/cpu-budget.ts';
 import { decoded, encodingOf } from '#lib/node/reading/encoding.ts';
 import { notCards, Refusal, tooManyCards } from '#lib/node/reading/refusal.ts';
 import {

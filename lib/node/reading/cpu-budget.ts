@@ -17,18 +17,18 @@ const microseconds = {
 const shared = (): Int32Array => new Int32Array(new SharedArrayBuffer(4));
 
 /** The thread that watches the process reads both. */
-export const allowance = { earned: shared(), paused: shared() };
+export const cpuBudget = { earned: shared(), paused: shared() };
 
 export function allow(work: keyof typeof microseconds, count = 1): void {
-  Atomics.add(allowance.earned, 0, count * microseconds[work]);
+  Atomics.add(cpuBudget.earned, 0, count * microseconds[work]);
 }
 
 /** For one long step that cannot report its progress, and whose time is linear in a size that has a limit. */
 export function uncounted<Result>(step: () => Result): Result {
-  Atomics.store(allowance.paused, 0, 1);
+  Atomics.store(cpuBudget.paused, 0, 1);
   try {
     return step();
   } finally {
-    Atomics.store(allowance.paused, 0, 0);
+    Atomics.store(cpuBudget.paused, 0, 0);
   }
 }
