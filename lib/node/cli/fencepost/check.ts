@@ -2,8 +2,8 @@
 import { readFlags } from '../lab/flags.ts';
 import { checkProgram } from '../lab/program-check.ts';
 import { programHelp, programUsage } from '../lab/program-flags.ts';
-import { teller } from '../lab/progress.ts';
-import { Mistake, runCommand } from '../mistake.ts';
+import { progressReporter } from '../lab/progress.ts';
+import { runCommand, UsageError } from '../usage-error.ts';
 
 const command = 'fencepost check';
 
@@ -12,11 +12,11 @@ await runCommand(async () => {
   if (words.includes('--help') || words.includes('-h')) return console.log(programHelp(command));
   const flags = readFlags(words);
   const [file, ...named] = flags.program === null ? flags.named : [flags.program, ...flags.named];
-  if (!file) throw new Mistake(programUsage(command));
+  if (!file) throw new UsageError(programUsage(command));
   process.exitCode = await checkProgram(
     file,
     { ...flags, named },
     console.log,
-    teller(process.stderr, () => performance.now()),
+    progressReporter(process.stderr, () => performance.now()),
   );
 });

@@ -2,7 +2,7 @@
 import { parseArgs } from 'node:util';
 import { allQuestions, type CourseQuestion, questionById } from '#lib/node/course/practice/questions.ts';
 import { type Gap, gapById, gapsOf, maxAnswer } from '#lib/practice/rubric.ts';
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../usage-error.ts';
 
 /** Longer names for three of the questions. */
 const aliases = new Map([
@@ -22,23 +22,23 @@ function gapOf(question: CourseQuestion, id: string | boolean): Gap {
   const gap = typeof id === 'string' ? gapById(question, id.toLowerCase()) : undefined;
   if (gap) return gap;
   const ids = gapsOf(question).map((one) => one.id);
-  throw new Mistake(`--reply-to needs a point or a mistake of ${question.id}: ${ids.join(', ')}`);
+  throw new UsageError(`--reply-to needs a point or a mistake of ${question.id}: ${ids.join(', ')}`);
 }
 
 export function readArguments(args: string[]): 'help' | Asked | { readonly ask: true; readonly json: boolean } {
   const { values, positionals } = parseArgs({ args, strict: false, options: { 'reply-to': { type: 'string' } } });
   if (values.help || values.h) return 'help';
   const unknown = Object.keys(values).find((flag) => !['json', 'reply-to', 'ask'].includes(flag));
-  if (unknown) throw new Mistake(`There is no option --${unknown}.\n${usage()}`);
+  if (unknown) throw new UsageError(`There is no option --${unknown}.\n${usage()}`);
   const [name, extra] = positionals.map((word) => word.toLowerCase());
   const json = values.json !== undefined;
   const id = values['reply-to'];
   if (values.ask !== undefined && (values.ask !== true || id !== undefined))
-    throw new Mistake(`--ask reads its question from the input, and takes no value and no --reply-to.\n${usage()}`);
+    throw new UsageError(`--ask reads its question from the input, and takes no value and no --reply-to.\n${usage()}`);
   if (values.ask && name === undefined) return { ask: true, json };
-  if (name === undefined || extra !== undefined) throw new Mistake(`Name one question.\n${usage()}`);
+  if (name === undefined || extra !== undefined) throw new UsageError(`Name one question.\n${usage()}`);
   const question = questionById(aliases.get(name) ?? name);
-  if (!question) throw new Mistake(`There is no question '${name}'.\n${usage()}`);
+  if (!question) throw new UsageError(`There is no question '${name}'.\n${usage()}`);
   // All questions have the same topics.
   if (values.ask) return { ask: true, json };
   return { question, json, replyTo: id === undefined ? undefined : gapOf(question, id) };
@@ -68,7 +68,7 @@ function decode(bytes: Buffer): string {
 }
 
 export async function readAnswer(input: AsyncIterable<Buffer>, max = maxAnswer): Promise<string> {
-  const tooLong = new Mistake(`The text can have at most ${max} characters.`);
+  const tooLong = new UsageError(`The text can have at most ${max} characters.`);
   let bytes = Buffer.alloc(0);
   for await (const chunk of input) {
     bytes = Buffer.concat([bytes, chunk]);
@@ -76,7 +76,7 @@ export async function readAnswer(input: AsyncIterable<Buffer>, max = maxAnswer):
   }
   const text = decode(bytes);
   if (text.includes('\0') || /^(%PDF|\{\\rtf)/.test(text))
-    throw new Mistake('The input is not plain text. Save it as a UTF-8 text file.');
+    throw new UsageError('The input is not plain text. Save it as a UTF-8 text file.');
   if (text.trimEnd().length > max) throw tooLong;
   return text;
 }

@@ -1,6 +1,6 @@
 // `npm run grade -- booking --json < answer.txt`: the grader at a terminal.
 import { maxQuestion } from '#lib/practice/mock/facts.ts';
-import { runCommand } from '../mistake.ts';
+import { runCommand } from '../usage-error.ts';
 import { topicsReport } from './ask.ts';
 import { readAnswer, readArguments, usage } from './input.ts';
 import { reportOf, reportText } from './report.ts';

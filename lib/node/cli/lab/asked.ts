@@ -12,7 +12,7 @@ import {
   propertyById,
   type Scenario,
 } from '#lib/lock/index.ts';
-import { Mistake } from '#lib/node/cli/mistake.ts';
+import { UsageError } from '#lib/node/cli/usage-error.ts';
 import type { Flags } from './flags.ts';
 import { dashes } from './npm-flags.ts';
 import { flagsFor } from './settings/command.ts';
@@ -21,9 +21,9 @@ import { noSuch } from './suggest.ts';
 
 export function scenarioOf(flags: Flags, property: PropertyId): Scenario {
   const [name, ...more] = flags.named;
-  if (more.length > 0) throw new Mistake(`name one scenario at a time; remove '${more[0]}'`);
+  if (more.length > 0) throw new UsageError(`name one scenario at a time; remove '${more[0]}'`);
   if (!propertyById(property))
-    throw new Mistake(
+    throw new UsageError(
       noSuch(
         'property',
         property,
@@ -31,17 +31,17 @@ export function scenarioOf(flags: Flags, property: PropertyId): Scenario {
       ),
     );
   if (name !== undefined && flags.adHoc)
-    throw new Mistake(`name a scenario or give experiment settings, not both; remove '${name}' or the settings`);
+    throw new UsageError(`name a scenario or give experiment settings, not both; remove '${name}' or the settings`);
   if (name === undefined) {
     if (!flags.given.has('lock'))
-      throw new Mistake(`name a scenario, or choose a lock with --lock; if you did, ${dashes}`);
+      throw new UsageError(`name a scenario, or choose a lock with --lock; if you did, ${dashes}`);
     return experimentOf(flags.choices, property);
   }
   const found = scenarioById(name);
   if (!found && lockIds.includes(name))
-    throw new Mistake(`'${name}' is a lock, not a scenario; did you mean --lock ${name}?`);
+    throw new UsageError(`'${name}' is a lock, not a scenario; did you mean --lock ${name}?`);
   if (!found)
-    throw new Mistake(
+    throw new UsageError(
       noSuch(
         'scenario',
         name,
@@ -51,7 +51,7 @@ export function scenarioOf(flags: Flags, property: PropertyId): Scenario {
     );
   const available = compile(found).observers.map(({ id }) => id);
   if (!available.includes(property)) {
-    throw new Mistake(
+    throw new UsageError(
       `'${name}' sets no limit on waiting, which '${property}' needs; choose one of ${available.join(', ')}`,
     );
   }
@@ -79,7 +79,7 @@ function experimentOf(choices: Choices, property: PropertyId): Scenario {
     experiment({ ...choices, options: { ...choices.options, ...options } }, property).kind === 'scenario';
   const cures = /token|to fence/.test(asked.why) ? forTokens : /to renew/.test(asked.why) ? forLease : [];
   const options = cures.find(helps);
-  throw new Mistake(options ? `${asked.why}; it works with ${flagsFor({ options })}` : asked.why);
+  throw new UsageError(options ? `${asked.why}; it works with ${flagsFor({ options })}` : asked.why);
 }
 
 /** The properties to check: those asked for, all that the scenario makes a claim about, or the lock's usual one. */

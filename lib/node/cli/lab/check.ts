@@ -11,12 +11,12 @@ import {
   type Verdict,
   verdictWords,
 } from '#lib/lock/index.ts';
-import { Mistake } from '#lib/node/cli/mistake.ts';
+import { UsageError } from '#lib/node/cli/usage-error.ts';
 import { flagNotesOf, propertiesOf, scenarioOf } from './asked.ts';
 import { basisOf, type LabQuestion } from './basis.ts';
 import { counterexampleLines, timesOf } from './counterexample.ts';
 import { type Flags, type Print, programOnly } from './flags.ts';
-import type { Teller } from './progress.ts';
+import type { ProgressReporter } from './progress.ts';
 import { nobodyFinishes, onEndsOfNetwork, searchOf } from './search.ts';
 import { commandOf, commandOn } from './settings/command.ts';
 
@@ -34,9 +34,9 @@ function hasUnaskedHeartbeats({ scenario, property, choices }: LabQuestion): boo
   return fastest < slowest && choices?.renew === 'auto' && questionOf(scenario, property).renews;
 }
 
-export function checkCommand(flags: Flags, print: Print, teller: Teller): void {
+export function checkCommand(flags: Flags, print: Print, reporter: ProgressReporter): void {
   const idle = programOnly.find((flag) => flags.given.has(flag));
-  if (idle) throw new Mistake(`--${idle} needs --program`);
+  if (idle) throw new UsageError(`--${idle} needs --program`);
   const [name] = flags.named;
   const choices = name === undefined ? flags.choices : null;
   // A mistake in any of the questions is reported before the first search.
@@ -47,7 +47,7 @@ export function checkCommand(flags: Flags, print: Print, teller: Teller): void {
     const { scenario, property } = asked;
     const kind = propertyById(property)?.kind ?? 'always';
     const say = (...lines: readonly string[]) => {
-      teller.done();
+      reporter.done();
       for (const line of flags.json ? [] : lines) print(line);
     };
     let isHeaded = false;
@@ -57,9 +57,9 @@ export function checkCommand(flags: Flags, print: Print, teller: Teller): void {
     };
     const mayShortCut = !flags.given.has('timing') && !flags.given.has('max-states');
     const began = performance.now();
-    const full = searchOf(scenario, property, teller, { mayShortCut, broken: () => head('violated') });
+    const full = searchOf(scenario, property, reporter, { mayShortCut, broken: () => head('violated') });
     const mayNarrow = full.kind === 'unknown' && kind === 'always' && mayShortCut && hasUnaskedHeartbeats(asked);
-    const verdict = (mayNarrow && onEndsOfNetwork(scenario, property, teller)) || full;
+    const verdict = (mayNarrow && onEndsOfNetwork(scenario, property, reporter)) || full;
     const isNarrowed = verdict !== full && verdict.kind === 'holds';
     const ms = Math.round(performance.now() - began);
     // The verdict comes first, since its basis takes more searches.
@@ -68,7 +68,7 @@ export function checkCommand(flags: Flags, print: Print, teller: Teller): void {
     if (name && scenario.id !== name) say(`  Searched on ${scenario.id}.`);
     if (verdict.kind === 'violated') say(`  ${verdict.words}`);
     const note =
-      verdict.kind === 'holds' && kind === 'always' && nobodyFinishes(scenario, teller)
+      verdict.kind === 'holds' && kind === 'always' && nobodyFinishes(scenario, reporter)
         ? nothingHappens(scenario)
         : null;
     const narrowed = isNarrowed ? [narrowedWords(scenario)] : [];
@@ -99,7 +99,7 @@ function bounded({ given, choices }: Flags, scenario: Scenario): Scenario {
   const bounds = boundsOf(scenario);
   const timing = given.has('timing') ? choices.timing : bounds.timing;
   const states = given.has('max-states') ? choices.maxStates : bounds.states;
-  if (states === 0) throw new Mistake('--max-states must be above 0');
+  if (states === 0) throw new UsageError('--max-states must be above 0');
   return { ...scenario, bounds: { ...bounds, timing, states } };
 }
 

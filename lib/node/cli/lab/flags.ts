@@ -1,4 +1,4 @@
-// Reads the arguments of `npm run lab --`. Unreadable ones throw a `Mistake` of one line. The engine decides whether
+// Reads the arguments of `npm run lab --`. Unreadable ones throw a `UsageError` of one line. The engine decides whether
 // the settings go together.
 import { parseArgs } from 'node:util';
 import {
@@ -10,7 +10,7 @@ import {
   readChoices,
   settingTexts,
 } from '#lib/lock/index.ts';
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../usage-error.ts';
 import { isFurtherValue, isList, valuesOf } from './list-flags.ts';
 import { withSqlKind } from './settings/sql-kind.ts';
 import { closest, noSuch } from './suggest.ts';
@@ -76,7 +76,8 @@ export function readFlags(words: readonly string[], command = 'check'): Flags {
   const given = new Set([...Object.keys(texts), ...switches]);
   refuseUnknown(command, given, named);
   const read = readChoices((flag) => texts[flag], 'terminal');
-  if (read.kind === 'bad') throw new Mistake(`--${read.name} must be ${read.expected}, not '${read.texts.join(' ')}'`);
+  if (read.kind === 'bad')
+    throw new UsageError(`--${read.name} must be ${read.expected}, not '${read.texts.join(' ')}'`);
   refuseUnknownNames(read.choices);
   const { choices, notes } = withSqlKind(read.choices, given.has('ttl'));
   refuseWithoutEffect(texts, choices);
@@ -110,13 +111,13 @@ function parsed(words: readonly string[], command: string): Parsed {
     } else if (token.kind === 'option') {
       const { name, value } = token;
       last = name;
-      if (!flagNames.includes(name)) throw new Mistake(unknownFlag(token.rawName, value, command));
+      if (!flagNames.includes(name)) throw new UsageError(unknownFlag(token.rawName, value, command));
       if (['json', 'strict', 'help'].includes(name)) {
-        if (value !== undefined) throw new Mistake(`--${name} takes no value`);
+        if (value !== undefined) throw new UsageError(`--${name} takes no value`);
         switches.push(name);
       } else if (value === undefined || value.startsWith('--'))
-        throw new Mistake(`--${name} needs a value; ${seeHelp(command)}`);
-      else if (given.has(name) && !isList(name)) throw new Mistake(`--${name} is given twice; use it once`);
+        throw new UsageError(`--${name} needs a value; ${seeHelp(command)}`);
+      else if (given.has(name) && !isList(name)) throw new UsageError(`--${name} is given twice; use it once`);
       else given.set(name, [...(given.get(name) ?? []), value]);
     }
   }
@@ -153,32 +154,32 @@ function refuseUnknown(command: string, given: ReadonlySet<string>, named: reado
   const known = commands[command];
   if (!known) return;
   const unknown = [...given].find((flag) => ![...known, 'json', 'help'].includes(flag));
-  if (unknown !== undefined) throw new Mistake(`lab ${command} does not know --${unknown}; ${seeHelp(command)}`);
+  if (unknown !== undefined) throw new UsageError(`lab ${command} does not know --${unknown}; ${seeHelp(command)}`);
   if (known.length === 0 && named.length > 0) {
-    throw new Mistake(`lab ${command} takes no name; remove '${named[0]}'`);
+    throw new UsageError(`lab ${command} takes no name; remove '${named[0]}'`);
   }
 }
 
 function refuseUnknownNames({ lock, options }: Choices): void {
-  if (!lockIds.includes(lock)) throw new Mistake(noSuch('lock', lock, lockIds));
+  if (!lockIds.includes(lock)) throw new UsageError(noSuch('lock', lock, lockIds));
   const option = Object.keys(options).find((name) => name !== 'network' && !optionNames.includes(name));
   if (option === undefined) return;
   const flag = closest(option, settings);
   const elsewhere = flag === null ? 'npm run lab -- list names them' : `did you mean the flag --${flag}?`;
-  throw new Mistake(noSuch('option', option, optionNames, elsewhere));
+  throw new UsageError(noSuch('option', option, optionNames, elsewhere));
 }
 
 /** Refuses flags without effect, since the answer would look like one to another question. */
 function refuseWithoutEffect(given: Given, choices: Choices): void {
   if (given.release !== undefined && choices.options.release !== undefined) {
-    throw new Mistake('use --release or --option release=…, not both');
+    throw new UsageError('use --release or --option release=…, not both');
   }
   const { lock } = choices;
   const backend = backends[lock];
   if (!backend) return;
   const refuse = (flags: readonly string[], why: string) => {
     const found = flags.find((flag) => given[flag] !== undefined);
-    if (found !== undefined) throw new Mistake(`${why}, so --${found} would change nothing`);
+    if (found !== undefined) throw new UsageError(`${why}, so --${found} would change nothing`);
   };
   if (backend.singleUse && choices.recheck) refuse(['recheck'], 'a worker does not check its visibility timeout');
   if (backend.locks === false) {
@@ -190,7 +191,7 @@ function refuseWithoutEffect(given: Given, choices: Choices): void {
 
 function seedOf(text: string | undefined): number | null {
   if (text === undefined) return null;
-  if (!/^\d{1,9}$/.test(text)) throw new Mistake(`--seed must be a whole number, not '${text}'`);
+  if (!/^\d{1,9}$/.test(text)) throw new UsageError(`--seed must be a whole number, not '${text}'`);
   return Number(text);
 }
 
@@ -203,5 +204,5 @@ function scriptOf(text: string): readonly string[] {
   } catch {
     // The error is thrown below.
   }
-  throw new Mistake('--script must be a JSON list of labels, or one label per line');
+  throw new UsageError('--script must be a JSON list of labels, or one label per line');
 }

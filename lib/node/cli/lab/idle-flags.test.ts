@@ -19,7 +19,7 @@ import {
   type World,
 } from '#lib/lock/index.ts';
 import { oneOfEach, slowUnless } from '#lib/testing/sweep.fixture.ts';
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../usage-error.ts';
 import { scenarioOf } from './asked.ts';
 import { readFlags } from './flags.ts';
 import { lab } from './index.ts';
@@ -67,7 +67,7 @@ function systemOf(flags: string): System | null {
   try {
     return compile(scenarioOf(readFlags(wordsOf(flags)), 'no-lost-update'));
   } catch (error) {
-    if (error instanceof Mistake) return null;
+    if (error instanceof UsageError) return null;
     throw error;
   }
 }

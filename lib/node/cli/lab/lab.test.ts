@@ -5,11 +5,11 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { answer, cells, choicesOf } from '#lib/lock/index.ts';
 import { isWhole } from '#lib/testing/sweep.fixture.ts';
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../usage-error.ts';
 import { flagNames, readFlags } from './flags.ts';
 import { commandExamples } from './help.ts';
 import { lab as obey } from './index.ts';
-import { teller } from './progress.ts';
+import { progressReporter } from './progress.ts';
 import { commandOf } from './settings/command.ts';
 
 async function lab(...words: readonly string[]): Promise<string> {
@@ -23,7 +23,7 @@ test.each(['check', 'run'])(
   'lab %s lists the available properties if a scenario lacks the given one',
   async (command) => {
     const result = lab(command, 'slow-packet', '--property', 'nobody-stuck');
-    await expect(result).rejects.toBeInstanceOf(Mistake);
+    await expect(result).rejects.toBeInstanceOf(UsageError);
     await expect(result).rejects.toThrow(
       /sets no limit on waiting.*; choose one of one-believer, .*only-owner-releases, somebody-finishes$/,
     );
@@ -221,7 +221,7 @@ describe('progress', () => {
   const heard = (isTTY: boolean, times: readonly number[]) => {
     const said: string[] = [];
     let at = 0;
-    const { tell, done } = teller({ isTTY, write: (text) => said.push(text) }, () => at);
+    const { tell, done } = progressReporter({ isTTY, write: (text) => said.push(text) }, () => at);
     for (const time of times) {
       at = time;
       tell(`at ${time}`);
@@ -350,8 +350,8 @@ describe('a flag with several values', () => {
         try {
           readFlags(words);
         } catch (error) {
-          expect(error).toBeInstanceOf(Mistake);
-          expect((error as Mistake).message).not.toContain('\n');
+          expect(error).toBeInstanceOf(UsageError);
+          expect((error as UsageError).message).not.toContain('\n');
         }
       }),
       { seed: 18, numRuns: 2000 },
@@ -425,9 +425,9 @@ test.each([
   [['run', 'pause-no-fence', '--seed', '1', '--script', 'A: acquire'], /use --seed or --script, not both/],
 ] as const)('lab %j is refused in one line', async (words, message) => {
   const refusal = await obey(words, () => {}).catch((error: unknown) => error);
-  expect(refusal).toBeInstanceOf(Mistake);
-  expect((refusal as Mistake).message).toMatch(message);
-  expect((refusal as Mistake).message).not.toContain('\n');
+  expect(refusal).toBeInstanceOf(UsageError);
+  expect((refusal as UsageError).message).toMatch(message);
+  expect((refusal as UsageError).message).not.toContain('\n');
 });
 
 describe('as a separate process', () => {

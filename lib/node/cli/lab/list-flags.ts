@@ -1,7 +1,7 @@
 // Flags that take several values: --fault, --option and --property. Each may be repeated, or have its values after it,
 // with commas or spaces between them.
 import { faultKinds, properties } from '#lib/lock/index.ts';
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../usage-error.ts';
 import { noSuch } from './suggest.ts';
 
 type ListFlag = {
@@ -39,8 +39,8 @@ export function valuesOf(flag: string, texts: readonly string[]): readonly strin
 /** Writes a clock's rate as a fraction, and names a mistake in the kind or the count. */
 function exactFault(text: string): string {
   const [, name = '', way = '', rest = ''] = /^([^:@=]*?)(-in|-out)?([:@=].*)?$/.exec(text) ?? [];
-  if (!faultKinds.some((kind) => kind === name)) throw new Mistake(noSuch('fault', name, faultKinds));
-  if (!rest.startsWith(':')) throw new Mistake(`a fault needs a count; did you mean '${name}${way}:1${rest}'?`);
+  if (!faultKinds.some((kind) => kind === name)) throw new UsageError(noSuch('fault', name, faultKinds));
+  if (!rest.startsWith(':')) throw new UsageError(`a fault needs a count; did you mean '${name}${way}:1${rest}'?`);
   if (name !== 'clockRate') return text;
   return text.replace(/=(\d{1,3})(?:\.(\d{1,4}))?$/, (_, whole: string, digits = '') => {
     const ticks = Number(whole + digits);

@@ -1,8 +1,8 @@
 // `npm run lab -- list | run | check | matrix`: the lock engine at a terminal.
-import { runCommand } from '../mistake.ts';
+import { runCommand } from '../usage-error.ts';
 import { lab } from './index.ts';
 import { refuseFlagsForNpm } from './npm-flags.ts';
-import { teller } from './progress.ts';
+import { progressReporter } from './progress.ts';
 
 await runCommand(async () => {
   const words = process.argv.slice(2);
@@ -10,6 +10,6 @@ await runCommand(async () => {
   process.exitCode = await lab(
     words,
     console.log,
-    teller(process.stderr, () => performance.now()),
+    progressReporter(process.stderr, () => performance.now()),
   );
 });

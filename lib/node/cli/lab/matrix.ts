@@ -5,14 +5,14 @@ import { Worker } from 'node:worker_threads';
 import { ASKED, type CellResult, cells, experiment, MATRIX_FAULTS, matrixRows } from '#lib/lock/index.ts';
 import { reportOf } from './check.ts';
 import type { Flags, Print } from './flags.ts';
-import type { Teller } from './progress.ts';
+import type { ProgressReporter } from './progress.ts';
 import { commandOf } from './settings/command.ts';
 
 export type Solved = { readonly index: number; readonly answer: CellResult; readonly ms: number };
 
-export async function matrix({ json }: Flags, print: Print, teller: Teller): Promise<void> {
+export async function matrix({ json }: Flags, print: Print, reporter: ProgressReporter): Promise<void> {
   const began = performance.now();
-  const solved = await solveAll(teller);
+  const solved = await solveAll(reporter);
   const ms = Math.round(performance.now() - began);
   if (json) {
     print(JSON.stringify({ ms, cells: solved.map(toReport) }, null, 2));
@@ -22,7 +22,7 @@ export async function matrix({ json }: Flags, print: Print, teller: Teller): Pro
   print(`${solved.length} cells in ${(ms / 1000).toFixed(1)} s.`);
 }
 
-async function solveAll(teller: Teller): Promise<readonly Solved[]> {
+async function solveAll(reporter: ProgressReporter): Promise<readonly Solved[]> {
   const all = cells();
   const solved: Solved[] = [];
   let next = 0;
@@ -36,7 +36,7 @@ async function solveAll(teller: Teller): Promise<readonly Solved[]> {
         };
         worker.on('message', (one: Solved) => {
           solved.push(one);
-          teller.tell(`${solved.length} of ${all.length} cells`);
+          reporter.tell(`${solved.length} of ${all.length} cells`);
           give();
         });
         worker.on('error', failed);

@@ -1,7 +1,7 @@
 // Notices flags that npm has taken for its own, because the `--` after `npm run lab` is missing. npm passes them on
 // only as settings in the environment, and their values as stray words. `--lock` leaves no trace, since npm reads it as
 // short for one of its own flags.
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../usage-error.ts';
 import { flagNames } from './flags.ts';
 
 export const dashes = 'put -- after "npm run lab", as in: npm run lab -- check --lock redis';
@@ -18,5 +18,5 @@ export function refuseFlagsForNpm(environment: Environment, words: readonly stri
   const taken = flagNames.filter(
     (flag) => isSet(flag) && (!npmOwn.includes(flag) || (flag === 'timing' && hasStrayWord)),
   );
-  if (taken.length > 0) throw new Mistake(`npm has taken the flags, such as --${taken[0]}, for itself; ${dashes}`);
+  if (taken.length > 0) throw new UsageError(`npm has taken the flags, such as --${taken[0]}, for itself; ${dashes}`);
 }

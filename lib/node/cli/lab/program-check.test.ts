@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import path from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { getThenDelete, lock, take } from '#lib/code/locks.fixture.ts';
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../usage-error.ts';
 import { lab } from './index.ts';
-import { teller } from './progress.ts';
+import { progressReporter } from './progress.ts';
 
 const folder = mkdtempSync(path.join(tmpdir(), 'fencepost-program-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -57,7 +57,7 @@ test('“No bug found” says what was asked, if that is less than usual', async
 test('code that cannot run is told in JSON too, and is still a mistake', async () => {
   const lines = [];
   const words = ['check', '--program', saved(lock({ work: 'await work(;' })), '--json'];
-  await expect(lab(words, (line) => lines.push(line))).rejects.toBeInstanceOf(Mistake);
+  await expect(lab(words, (line) => lines.push(line))).rejects.toBeInstanceOf(UsageError);
   expect(JSON.parse(lines.join(''))).toMatchObject({
     kind: 'rejected',
     headline: expect.stringMatching(/^No verdict/),
@@ -80,7 +80,7 @@ test('flags change the search, and the bounds say so', async () => {
 async function told(content, flags = '') {
   const all = [];
   const words = ['check', '--program', saved(content), ...flags.split(' ').filter(Boolean)];
-  const news = teller({ write: (text) => all.push(`stderr: ${text}`) }, () => 0);
+  const news = progressReporter({ write: (text) => all.push(`stderr: ${text}`) }, () => 0);
   const code = await lab(words, (line) => all.push(line), news);
   return { code, all, lines: all.filter((line) => !line.startsWith('stderr: ')) };
 }
@@ -173,7 +173,7 @@ test.each([
   [' '.repeat(90_000), '', /longer than 64,000 characters/],
 ])('a mistake is explained: %#', async (source, flags, words) => {
   const error = await check(source, flags).catch((thrown) => thrown);
-  expect(error).toBeInstanceOf(Mistake);
+  expect(error).toBeInstanceOf(UsageError);
   expect(error.message).toMatch(words);
 });
 

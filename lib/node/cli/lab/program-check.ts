@@ -10,18 +10,23 @@ import { type CodeProgram, programOf, programWithOwnTtl, realTtl } from '#lib/co
 import { asideLines, bugLines, closingLines, heldLines, rejectionLines } from '#lib/code/verdict/plain-text.ts';
 import { type LockVerdict, verdictOf } from '#lib/code/verdict/verdict.ts';
 import { CodeError, codeError } from '#lib/lock/index.ts';
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../usage-error.ts';
 import type { Flags, Print } from './flags.ts';
 import { nodeInterpreter } from './interpreter.ts';
 import { headlineFor, isSurvey, planOf, questionsOf, refuseForProgram } from './program-flags.ts';
 import { answerLines, moveLines, programReportOf, rejectionReportOf } from './program-report.ts';
-import type { Teller } from './progress.ts';
+import type { ProgressReporter } from './progress.ts';
 import { lockFilesOf } from './reading/program-files.ts';
 
 const strictCodes: Record<LockVerdict['kind'], number> = { 'no-bug': 0, bug: 1, undecided: 3 };
 
 /** Returns the exit code. */
-export async function checkProgram(file: string, flags: Flags, print: Print, teller: Teller): Promise<number> {
+export async function checkProgram(
+  file: string,
+  flags: Flags,
+  print: Print,
+  reporter: ProgressReporter,
+): Promise<number> {
   refuseForProgram(flags);
   const files = { ...lockFilesOf(file), entry: flags.entry };
   const interpreter = await nodeInterpreter();
@@ -32,16 +37,16 @@ export async function checkProgram(file: string, flags: Flags, print: Print, tel
     const hasTtl = flags.given.has('ttl');
     const ttl = hasTtl || (sandbox.takesContext && !isSurvey(flags)) ? flags.choices.ttl : realTtl;
     const program = inTime(() => (hasTtl ? programOf : programWithOwnTtl)(sandbox, ttl));
-    const { kind } = verdictOf(answer({ file, program, reading, flags, print, teller }));
+    const { kind } = verdictOf(answer({ file, program, reading, flags, print, reporter }));
     return flags.given.has('strict') ? strictCodes[kind] : 0;
   } catch (error) {
     if (!(error instanceof CodeError)) throw error;
     const pathOf = (imported: string | null): string => (imported ? path.join(path.dirname(file), imported) : file);
     const rejected = rejectionOf(error, lock?.reading);
     if (flags.json) print(JSON.stringify(rejectionReportOf(file, rejected), null, 2));
-    throw new Mistake(rejectionLines(rejected, pathOf).join('\n'));
+    throw new UsageError(rejectionLines(rejected, pathOf).join('\n'));
   } finally {
-    teller.done();
+    reporter.done();
   }
 }
 
@@ -51,15 +56,15 @@ type Asking = {
   readonly reading: LockReading;
   readonly flags: Flags;
   readonly print: Print;
-  readonly teller: Teller;
+  readonly reporter: ProgressReporter;
 };
 type Timed = { readonly answer: SearchAnswer; readonly ms: number };
 
 /** A survey is one search. Otherwise each guarantee has its own. */
-function answer({ file, program, reading, flags, print, teller }: Asking): Checked {
+function answer({ file, program, reading, flags, print, reporter }: Asking): Checked {
   const isByProperty = flags.properties.length > 0;
   const say = (lines: readonly string[]): void => {
-    teller.done();
+    reporter.done();
     for (const line of flags.json ? [] : lines) print(line);
   };
   const toldBugs = new Set<string>();
@@ -73,7 +78,7 @@ function answer({ file, program, reading, flags, print, teller }: Asking): Check
   function announceHeld({ findings }: Checked): void {
     const keyOf = ({ trouble, guarantee }: Checked['findings'][number]): string => `${trouble} ${guarantee}`;
     const held = findings.filter((one) => one.kind === 'holds' && !toldHeld.has(keyOf(one)));
-    for (const line of heldLines(held)) teller.announce(line);
+    for (const line of heldLines(held)) reporter.announce(line);
     for (const one of held) toldHeld.add(keyOf(one));
   }
 

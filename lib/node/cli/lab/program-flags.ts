@@ -8,7 +8,7 @@ import { type CodeQuestion, clientNames } from '#lib/code/search/setup.ts';
 import { type SearchStage, usualStages } from '#lib/code/search/stages.ts';
 import type { LockVerdict } from '#lib/code/verdict/verdict.ts';
 import { type FaultChoice, type FaultKind, FOREVER, idleDetail, listed, settingTexts } from '#lib/lock/index.ts';
-import { Mistake } from '../mistake.ts';
+import { UsageError } from '../usage-error.ts';
 import type { Flags } from './flags.ts';
 import { noSuch } from './suggest.ts';
 
@@ -71,45 +71,45 @@ export function headlineFor(flags: Flags, { kind, headline }: LockVerdict): stri
 }
 
 export function refuseForProgram({ given, named, choices, properties }: Flags): void {
-  if (named.length > 0) throw new Mistake(`check one program at a time; remove '${named[0]}'`);
+  if (named.length > 0) throw new UsageError(`check one program at a time; remove '${named[0]}'`);
   const isKnown = (flag: string): boolean =>
     [...ownFlags, 'program'].includes(flag) || (flag === 'lock' && choices.lock === 'redis');
   const idle = [...given].find((flag) => !isKnown(flag));
-  if (idle) throw new Mistake(`the program's own code decides that, so --${idle} would change nothing`);
+  if (idle) throw new UsageError(`the program's own code decides that, so --${idle} would change nothing`);
   const property = properties.find((id) => !(guarantees as readonly string[]).includes(id));
-  if (property) throw new Mistake(noSuch('property of a program', property, guarantees));
+  if (property) throw new UsageError(noSuch('property of a program', property, guarantees));
   if (!(choices.ttl > 0 && choices.ttl < FOREVER))
-    throw new Mistake('a program needs a --ttl in milliseconds, above 0');
+    throw new UsageError('a program needs a --ttl in milliseconds, above 0');
   if (!(choices.clients >= 1 && choices.clients <= clientNames.length))
-    throw new Mistake(`clients must be 1 to ${clientNames.length}`);
+    throw new UsageError(`clients must be 1 to ${clientNames.length}`);
   const clients = clientNames.slice(0, given.has('clients') ? choices.clients : 2);
   for (const fault of choices.faults) refuseFault(fault, clients);
   const twice = choices.faults.find(({ kind }, at) => choices.faults.findIndex((other) => other.kind === kind) < at);
-  if (twice) throw new Mistake(`--fault names ${twice.kind} twice; give it once, with a count`);
+  if (twice) throw new UsageError(`--fault names ${twice.kind} twice; give it once, with a count`);
 }
 
 function refuseFault(fault: FaultChoice, clients: readonly string[]): void {
   const { kind, target = [] } = fault;
   if (!programFaults.includes(kind))
-    throw new Mistake(`a program is checked with ${listed(programFaults, 'or')}, not with ${kind}`);
+    throw new UsageError(`a program is checked with ${listed(programFaults, 'or')}, not with ${kind}`);
   const idle = idleDetail(fault);
-  if (idle) throw new Mistake(idle);
+  if (idle) throw new UsageError(idle);
   const nodes = kind === 'crash' || kind === 'loss' ? clients : [...clients, 'redis'];
   const unknown = [target].flat().find((node) => !nodes.includes(node));
-  if (unknown) throw new Mistake(`${kind} can strike ${listed(nodes, 'or')}, not '${unknown}'`);
+  if (unknown) throw new UsageError(`${kind} can strike ${listed(nodes, 'or')}, not '${unknown}'`);
 }
 
 /** One question for each property. */
 export function questionsOf({ given, choices, properties }: Flags, program: CodeProgram): readonly CodeQuestion[] {
   const usable = guarantees.filter((guarantee) => appliesTo(program, guarantee));
   const idle = properties.find((id) => !usable.includes(id as Guarantee));
-  if (idle) throw new Mistake(`the program gives work() no token, so '${idle}' does not apply`);
+  if (idle) throw new UsageError(`the program gives work() no token, so '${idle}' does not apply`);
   if (given.has('fence') && !program.hasTokens && choices.fence !== 'none' && choices.fence !== 'compare') {
-    throw new Mistake('the program gives work() no token, so --fence would change nothing');
+    throw new UsageError('the program gives work() no token, so --fence would change nothing');
   }
   const asked = properties.length > 0 ? (properties as readonly Guarantee[]) : usable;
   if (given.has('within') && !asked.includes('nobody-stuck'))
-    throw new Mistake("only 'nobody-stuck' waits, so --within would change nothing");
+    throw new UsageError("only 'nobody-stuck' waits, so --within would change nothing");
   return asked.map((guarantee) => ({
     guarantees: [guarantee],
     faults: choices.faults,

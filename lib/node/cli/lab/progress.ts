@@ -3,7 +3,7 @@
 import { Writable } from 'node:stream';
 import type { SearchProgress } from '#lib/lock/index.ts';
 
-export type Teller = {
+export type ProgressReporter = {
   tell(line: string): void;
   /** For news: it is never held back. */
   announce(line: string): void;
@@ -16,7 +16,7 @@ type Screen = { readonly isTTY?: boolean | undefined; readonly columns?: number;
 const screenEvery = 200;
 const logEvery = 2000;
 
-export function teller(to: Screen, now: () => number): Teller {
+export function progressReporter(to: Screen, now: () => number): ProgressReporter {
   const every = to.isTTY ? screenEvery : logEvery;
   let last = now();
   let shown = false;
@@ -38,7 +38,10 @@ export function teller(to: Screen, now: () => number): Teller {
 }
 
 /** For programs that run the lab: it reports nothing. */
-export const silent: Teller = teller(new Writable({ write: (_chunk, _encoding, done) => done() }), () => 0);
+export const silent: ProgressReporter = progressReporter(
+  new Writable({ write: (_chunk, _encoding, done) => done() }),
+  () => 0,
+);
 
 export function progressWords({ states, depth, faults, queued }: SearchProgress): string {
   const n = (value: number) => value.toLocaleString('en-US');

@@ -12,7 +12,7 @@ import {
   type Trace,
   traceHash,
 } from '#lib/lock/index.ts';
-import { Mistake } from '#lib/node/cli/mistake.ts';
+import { UsageError } from '#lib/node/cli/usage-error.ts';
 import { flagNotesOf, propertiesOf, scenarioOf } from './asked.ts';
 import type { Flags, Print } from './flags.ts';
 
@@ -21,7 +21,7 @@ const maxSteps = 1000;
 const faultOdds = 0.1;
 
 export function runCommand(flags: Flags, print: Print): void {
-  if (flags.seed !== null && flags.script !== null) throw new Mistake('use --seed or --script, not both');
+  if (flags.seed !== null && flags.script !== null) throw new UsageError('use --seed or --script, not both');
   const properties = propertiesOf(flags);
   const [property = 'no-lost-update'] = properties;
   const asked = scenarioOf(flags, property);
@@ -31,7 +31,9 @@ export function runCommand(flags: Flags, print: Print): void {
   const trace = traceOf(flags, system);
   if (trace.stuck) {
     const { index, label, why, offered } = trace.stuck;
-    throw new Mistake(`move ${index + 1} of the script, '${label}', is ${why}; possible moves: ${offered.join(' | ')}`);
+    throw new UsageError(
+      `move ${index + 1} of the script, '${label}', is ${why}; possible moves: ${offered.join(' | ')}`,
+    );
   }
   const rows = rowsOf(trace, system);
   const isCalm = flags.given.has('fault') && flags.seed === null && flags.script === null;

@@ -9,7 +9,7 @@ import {
   type Scenario,
   type Verdict,
 } from '#lib/lock/index.ts';
-import { progressWords, type Teller } from './progress.ts';
+import { type ProgressReporter, progressWords } from './progress.ts';
 
 /** A search of this size takes seconds. */
 const large = 300_000;
@@ -23,7 +23,7 @@ const large = 300_000;
 export function searchOf(
   scenario: Scenario,
   property: PropertyId,
-  teller: Teller,
+  reporter: ProgressReporter,
   { mayShortCut = false, broken = () => {} } = {},
 ): Verdict {
   const search = explore(compile(scenario), property, { ...boundsOf(scenario), early: true });
@@ -33,19 +33,19 @@ export function searchOf(
     if (next.done) return (next.value.kind === 'unknown' && quick) || next.value;
     const { states, faults, early } = next.value;
     if (early) broken();
-    teller.tell(`${property}: ${progressWords(next.value)}`);
+    reporter.tell(`${property}: ${progressWords(next.value)}`);
     if (!mayShortCut || states < large) continue;
-    if (quick === undefined) quick = early ?? onFixedNetwork(scenario, property, teller);
+    if (quick === undefined) quick = early ?? onFixedNetwork(scenario, property, reporter);
     if (quick && (quick.kind === 'holds' || quick.faults <= faults)) return quick;
   }
 }
 
 /** A run that decides the question, and is a run of the scenario itself too; null if none is found. */
-function onFixedNetwork(scenario: Scenario, property: PropertyId, teller: Teller): Verdict | null {
+function onFixedNetwork(scenario: Scenario, property: PropertyId, reporter: ProgressReporter): Verdict | null {
   const [fastest, slowest] = scenario.network;
   if (fastest === slowest && propertyById(property)?.kind === 'always') return null;
   const bounds = { ...boundsOf(scenario), timing: 'corners', states: large } as const;
-  const verdict = searchOf({ ...scenario, network: [fastest, fastest], bounds }, property, teller);
+  const verdict = searchOf({ ...scenario, network: [fastest, fastest], bounds }, property, reporter);
   return asRunOf(scenario, property, verdict);
 }
 
@@ -60,9 +60,9 @@ function asRunOf(scenario: Scenario, property: PropertyId, verdict: Verdict): Ve
  * The verdict with every message at the fastest speed of the network, and then with every one at the slowest. A
  * "holds" leaves out the runs that mix them. Null if these searches decide nothing.
  */
-export function onEndsOfNetwork(scenario: Scenario, property: PropertyId, teller: Teller): Verdict | null {
+export function onEndsOfNetwork(scenario: Scenario, property: PropertyId, reporter: ProgressReporter): Verdict | null {
   const [fastest, slowest] = scenario.network;
-  const at = (takes: number) => searchOf({ ...scenario, network: [takes, takes] }, property, teller);
+  const at = (takes: number) => searchOf({ ...scenario, network: [takes, takes] }, property, reporter);
   const fast = at(fastest);
   if (fast.kind !== 'holds') return asRunOf(scenario, property, fast);
   const slow = at(slowest);
@@ -71,10 +71,10 @@ export function onEndsOfNetwork(scenario: Scenario, property: PropertyId, teller
 }
 
 /** The earliest times nearly always suffice to find a client that finishes. Only if not, it searches all of them. */
-export function nobodyFinishes(scenario: Scenario, teller: Teller): boolean {
+export function nobodyFinishes(scenario: Scenario, reporter: ProgressReporter): boolean {
   const soon: Scenario = { ...scenario, bounds: { ...boundsOf(scenario), timing: 'earliest' } };
-  if (searchOf(soon, finishes, teller).kind === 'holds') return false;
-  return searchOf(scenario, finishes, teller, { mayShortCut: true }).kind === 'violated';
+  if (searchOf(soon, finishes, reporter).kind === 'holds') return false;
+  return searchOf(scenario, finishes, reporter, { mayShortCut: true }).kind === 'violated';
 }
 
 const finishes = 'somebody-finishes';

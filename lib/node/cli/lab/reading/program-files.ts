@@ -7,8 +7,8 @@ import { pathsFor, relativeImportsOf } from '#lib/code/entry/files/imports.ts';
 import { type LockFiles, maxSourceLength, maxTotalLength } from '#lib/code/question.ts';
 import { count } from '#lib/lock/index.ts';
 import { decoded, encodingOf } from '#lib/node/reading/encoding.ts';
-import { Mistake } from '../../mistake.ts';
 import { typedPath } from '../../typed-path.ts';
+import { UsageError } from '../../usage-error.ts';
 
 export const maxImportedFiles = 30;
 export const maxImportDepth = 4;
@@ -82,12 +82,12 @@ function sourceOf(file: string): string {
   const whole = typedPath(file);
   try {
     const stats = statSync(whole);
-    if (!stats.isFile()) throw new Mistake(`${file} is not a file`);
-    if (stats.size > maxBytes) throw new Mistake(`${file} is longer than ${count(maxSourceLength, 'character')}`);
+    if (!stats.isFile()) throw new UsageError(`${file} is not a file`);
+    if (stats.size > maxBytes) throw new UsageError(`${file} is longer than ${count(maxSourceLength, 'character')}`);
     return textOf(whole);
   } catch (error) {
-    if (error instanceof Mistake) throw error;
-    throw new Mistake(
+    if (error instanceof UsageError) throw error;
+    throw new UsageError(
       (error as NodeJS.ErrnoException).code === 'ENOENT' ? `there is no file ${file}` : `${file} cannot be read`,
     );
   }
