@@ -1,7 +1,7 @@
 // The page of one demo. The server renders it, or the browser when there is no network.
 import Link from 'next/link';
 import type { ReactNode } from 'react';
-import { AimedLink } from '#components/ui/aimed-link.tsx';
+import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import type { DemoQuery } from '#lib/demo/demo-url.ts';
 import type { Scenario } from '#lib/lock/index.ts';
@@ -12,7 +12,7 @@ type Props = { scenario: Scenario; query: DemoQuery; lessonTitle: string | undef
 export function DemoArticle({ scenario, query, lessonTitle }: Props): ReactNode {
   return (
     <article className="page page-wide">
-      <PageHeader eyebrow={<AimedLink href="/demos">Demos</AimedLink>} title={scenario.title} />
+      <PageHeader eyebrow={<HoverPrefetchLink href="/demos">Demos</HoverPrefetchLink>} title={scenario.title} />
       <DemoAtFullWidth key={scenario.id} scenario={scenario} query={query} />
       {lessonTitle && (
         <p className="mt-8">

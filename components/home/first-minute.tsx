@@ -8,7 +8,7 @@ import { StoryPicture } from '#components/story/story-picture.tsx';
 import { Button } from '#components/ui/button.tsx';
 import type { DemoStory } from '#lib/demo/story.ts';
 import type { Story } from '#lib/story/story.ts';
-import { KeepThree } from './keep-three.tsx';
+import { StarterCards } from './starter-cards.tsx';
 import { useStoryPlayer } from './use-player.ts';
 
 type Step = { readonly title: string; readonly end: string; readonly next: string };
@@ -39,7 +39,7 @@ const steps: readonly Step[] = [
 export function FirstMinute({
   stories,
   ...keeping
-}: { stories: readonly DemoStory[] } & Omit<Parameters<typeof KeepThree>[0], 'again'>): ReactNode {
+}: { stories: readonly DemoStory[] } & Omit<Parameters<typeof StarterCards>[0], 'again'>): ReactNode {
   const [at, setAt] = useState(0);
   const heading = useRef<HTMLHeadingElement>(null);
   const moved = useRef(false);
@@ -64,7 +64,7 @@ export function FirstMinute({
       {step && story ? (
         <Run key={story.id} story={story} step={step} at={at} go={setAt} />
       ) : (
-        <KeepThree {...keeping} again={() => setAt(0)} />
+        <StarterCards {...keeping} again={() => setAt(0)} />
       )}
     </section>
   );

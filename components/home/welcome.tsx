@@ -1,7 +1,7 @@
 // The home page of a first visit: what this is, the way to a plan, and seat 14A.
 import type { ComponentProps, ReactNode } from 'react';
-import { AimedLink } from '#components/ui/aimed-link.tsx';
 import { buttonClass } from '#components/ui/button.tsx';
+import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
 import { defaultMinutes } from '#lib/plan/types.ts';
 import { FirstMinute } from './first-minute.tsx';
 
@@ -22,9 +22,12 @@ export function Welcome(props: ComponentProps<typeof FirstMinute>): ReactNode {
         <p className="mt-2 text-muted max-sm:text-[0.9375rem]/snug sm:mt-4 sm:text-lg">
           {defaultMinutes} minutes an evening: short lessons, cards, and a mock interview that attacks your design.
         </p>
-        <AimedLink href="/plan" className={`${buttonClass('primary')} mt-3 min-h-12 max-sm:w-full sm:mt-6 sm:px-6`}>
+        <HoverPrefetchLink
+          href="/plan"
+          className={`${buttonClass('primary')} mt-3 min-h-12 max-sm:w-full sm:mt-6 sm:px-6`}
+        >
           Plan my evenings
-        </AimedLink>
+        </HoverPrefetchLink>
       </header>
       <div className="min-w-0 lg:row-span-2 lg:pt-2">
         <FirstMinute {...props} />
@@ -32,10 +35,10 @@ export function Welcome(props: ComponentProps<typeof FirstMinute>): ReactNode {
       <ul aria-label="Or go your own way" className="self-start border-t border-ink">
         {journeys.map(({ href, name, about }) => (
           <li key={href} className="border-b border-line">
-            <AimedLink href={href} className="group block py-2.5 no-underline">
+            <HoverPrefetchLink href={href} className="group block py-2.5 no-underline">
               <span className="font-[560] group-hover:underline">{name}</span>
               <span className="block text-[0.9375rem] text-muted">{about}</span>
-            </AimedLink>
+            </HoverPrefetchLink>
           </li>
         ))}
       </ul>

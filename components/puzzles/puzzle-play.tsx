@@ -14,7 +14,7 @@ import { choicesAfter } from '#lib/puzzles/choices.ts';
 import type { PuzzlePlace } from '#lib/puzzles/listed.ts';
 import type { BreakPuzzle } from '#lib/puzzles/puzzle.ts';
 import { outcomeOf } from '#lib/puzzles/scene-words.ts';
-import { LinkTrouble } from './link-trouble.tsx';
+import { BadLinkNotice } from './bad-link-notice.tsx';
 import { NextPuzzleButton } from './puzzle-frame.tsx';
 import { PuzzleMore, type RelatedLesson } from './puzzle-more.tsx';
 import { useClaim } from './use-claim.ts';
@@ -175,7 +175,7 @@ export function PuzzlePlay({ puzzle, par, place, lesson, takeaway }: Props): Rea
       onKeyDown={playerKeys(state, play)}
       className={`flex min-w-0 grow flex-col ${isMoreOpen ? clearOfPicture : ''}`}
     >
-      <LinkTrouble why={trouble} path={`/demos/break/${puzzle.id}`} />
+      <BadLinkNotice why={trouble} path={`/demos/break/${puzzle.id}`} />
       <div className="max-lg:contents lg:grid lg:grid-cols-[minmax(0,1fr)_22rem] lg:gap-x-12">
         <div className={`min-w-0 bg-paper ${isMoreOpen ? stickyPicture : ''}`}>
           <RunPicture

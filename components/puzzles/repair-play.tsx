@@ -13,8 +13,8 @@ import type { PuzzlePlace } from '#lib/puzzles/listed.ts';
 import { choicesWith, type RepairPuzzle } from '#lib/puzzles/repair.ts';
 import { choicesOfRepair, showRepair } from '#lib/puzzles/repair-design.ts';
 import { type Cost, costOf, finishes } from '#lib/puzzles/repair-judgement.ts';
+import { BadLinkNotice } from './bad-link-notice.tsx';
 import { useBestResult } from './best-result.ts';
-import { LinkTrouble } from './link-trouble.tsx';
 import { NextPuzzleButton } from './puzzle-frame.tsx';
 import { reportOfRepair } from './repair-report.ts';
 import { useRepair } from './use-repair.ts';
@@ -46,7 +46,7 @@ export function RepairPlay({ puzzle, place, best, children }: Props): ReactNode 
   const runHref = experimentLink(choicesWith(puzzle, picks), puzzle.promises[0] ?? finishes, script ?? null);
   return (
     <>
-      <LinkTrouble why={trouble ?? null} path={`/demos/fix/${puzzle.id}`} />
+      <BadLinkNotice why={trouble ?? null} path={`/demos/fix/${puzzle.id}`} />
       <DesignScreen
         {...shown}
         choices={choicesOfRepair(puzzle, picks)}

@@ -2,7 +2,7 @@
 // The header of every page: the name, the five places and the menu. On a phone the places are tabs at the bottom.
 import { usePathname } from 'next/navigation';
 import type { ReactNode } from 'react';
-import { AimedLink } from '#components/ui/aimed-link.tsx';
+import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
 import { useMe } from '#lib/browser/me.ts';
 import { Palette } from './find/palette.tsx';
 import { useFind } from './find/use-find.ts';
@@ -28,25 +28,25 @@ export function SiteHeader(): ReactNode {
     <>
       <header className="site-header">
         <div>
-          <AimedLink href="/">
+          <HoverPrefetchLink href="/">
             <svg aria-hidden="true" viewBox="0 0 20 20" className="size-5">
               <path d="M5 3v15M15 3v15" stroke="currentColor" strokeWidth="2.4" />
               <path d="M1 8h18M1 13h18" stroke="var(--accent)" strokeWidth="1.6" />
             </svg>
             Fencepost
-          </AimedLink>
+          </HoverPrefetchLink>
           <nav aria-label="Main">
             <ul>
               {places.map(({ href, name }) => (
                 <li key={href}>
-                  <AimedLink
+                  <HoverPrefetchLink
                     href={href}
                     // 'true' marks the place of the current page.
                     aria-current={here === href ? 'page' : current === href ? 'true' : undefined}
                   >
                     {name}
                     {href === '/review' && <DueCount />}
-                  </AimedLink>
+                  </HoverPrefetchLink>
                 </li>
               ))}
             </ul>

@@ -3,7 +3,7 @@
 // the menu, so it works before the scripts arrive.
 import { type ReactNode, useRef } from 'react';
 import { AppStatus } from '#components/offline/app-status.tsx';
-import { AimedLink } from '#components/ui/aimed-link.tsx';
+import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
 import { Kbd } from '#components/ui/kbd.tsx';
 import { useMe } from '#lib/browser/me.ts';
 import { ThemeButton } from './theme.tsx';
@@ -25,12 +25,12 @@ export function SiteMenu({ find }: { find: () => void }): ReactNode {
         <button type="button" onClick={closeAndFind} aria-haspopup="dialog" aria-keyshortcuts="Control+K Meta+K">
           Find <Kbd>ctrl k</Kbd>
         </button>
-        <AimedLink href={me?.who && !me.who.guest ? '/account' : '/sign-in'} onClick={close}>
+        <HoverPrefetchLink href={me?.who && !me.who.guest ? '/account' : '/sign-in'} onClick={close}>
           Account
-        </AimedLink>
-        <AimedLink href="/manual" onClick={close}>
+        </HoverPrefetchLink>
+        <HoverPrefetchLink href="/manual" onClick={close}>
           Manual
-        </AimedLink>
+        </HoverPrefetchLink>
         <ThemeButton />
         <AppStatus />
       </div>

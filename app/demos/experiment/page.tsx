@@ -2,7 +2,7 @@
 // experiment from the matrix shows the result there and a link back to its row.
 import type { Metadata } from 'next';
 import { ExperimentAtFullWidth } from '#components/demo/demo-page.tsx';
-import { AimedLink } from '#components/ui/aimed-link.tsx';
+import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import type { DemoQuery } from '#lib/demo/demo-url.ts';
 import { cellOf } from '#lib/node/course/matrix/found.ts';
@@ -27,7 +27,7 @@ export default async function ExperimentPage({ searchParams }: Props) {
         <PageHeader
           eyebrow={
             <>
-              <AimedLink href="/demos">Demos</AimedLink>
+              <HoverPrefetchLink href="/demos">Demos</HoverPrefetchLink>
               <span aria-hidden="true"> / </span>
               {/* A page load makes the row the `:target`, which unfolds the matrix on a phone. */}
               <a href={cell.address}>Back to this row of the matrix</a>
@@ -46,7 +46,7 @@ export default async function ExperimentPage({ searchParams }: Props) {
           <p>{cell.asks}</p>
         </PageHeader>
       ) : (
-        <PageHeader eyebrow={<AimedLink href="/demos">Demos</AimedLink>} title="Your own experiment">
+        <PageHeader eyebrow={<HoverPrefetchLink href="/demos">Demos</HoverPrefetchLink>} title="Your own experiment">
           <p>Each client adds one to a shared number, under the lock that you choose.</p>
         </PageHeader>
       )}

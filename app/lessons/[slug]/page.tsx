@@ -14,7 +14,7 @@ import { ChangedNote } from '#components/lessons/revisions.tsx';
 import { TonightsPart } from '#components/lessons/screens/tonights-part.tsx';
 import { LessonPuzzles } from '#components/puzzles/lesson-puzzles.tsx';
 import { SourcesSection } from '#components/sources/sources-section.tsx';
-import { AimedLink } from '#components/ui/aimed-link.tsx';
+import { HoverPrefetchLink } from '#components/ui/hover-prefetch-link.tsx';
 import { PageHeader } from '#components/ui/page-header.tsx';
 import type { Card } from '#lib/cards/card.ts';
 import { aboutLesson } from '#lib/cards/note.ts';
@@ -57,9 +57,9 @@ export default async function LessonPage({ params }: Props) {
       <PageHeader
         eyebrow={
           // One string, so that the text after it does not move when the web fonts load.
-          <AimedLink href="/lessons" data-whole-lesson="" className="text-muted hover:text-ink">
+          <HoverPrefetchLink href="/lessons" data-whole-lesson="" className="text-muted hover:text-ink">
             <AtLevel text={(depth) => `${place}, ${minutesAt(lesson.passages, depth)} minutes`} />
-          </AimedLink>
+          </HoverPrefetchLink>
         }
         title={lesson.title}
       />
@@ -74,9 +74,9 @@ export default async function LessonPage({ params }: Props) {
         <p data-whole-lesson="" className="-mt-3 mb-6 flex flex-wrap gap-x-3 text-sm/6 text-muted">
           Builds on
           {buildsOn.map(({ slug, title }) => (
-            <AimedLink key={slug} href={`/lessons/${slug}`} className="text-muted">
+            <HoverPrefetchLink key={slug} href={`/lessons/${slug}`} className="text-muted">
               {title}
-            </AimedLink>
+            </HoverPrefetchLink>
           ))}
         </p>
       )}

@@ -12,8 +12,8 @@ import { type InterviewStage, progressOf } from '#lib/practice/interview/intervi
 import { currentProbe } from '#lib/practice/interview/probes.ts';
 import { refusals } from '#lib/practice/interview/wording.ts';
 import { gapById } from '#lib/practice/rubric.ts';
+import { ConfirmDesign } from '../interviewer/confirm-design.tsx';
 import { ReadAloud } from '../interviewer/read-aloud.tsx';
-import { SayBack } from '../interviewer/say-back.tsx';
 import { AttackScreen } from './attack-screen.tsx';
 import { CodeScreen } from './code-screen.tsx';
 import { EndScreen, type InterviewEnding } from './end-screen.tsx';
@@ -62,7 +62,7 @@ export function SpokenInterview({ saved, ending, exercise }: Props) {
     if (mock && stage === 'findings') return <MockFindingsScreen live={live} mock={mock} />;
     if (mock && stage === 'change') return <ChangeScreen live={live} mock={mock} />;
     if (stage === 'findings') return <FindingsScreen live={live} asks={ending.asks} isRehearsal={isRehearsal} />;
-    if (stage === 'design') return <SayBack {...live} />;
+    if (stage === 'design') return <ConfirmDesign {...live} />;
     if (stage === 'end') return <EndScreen live={live} isTonight={isTonight} onward={onward} {...ending} />;
     if (stage === 'attack')
       return (

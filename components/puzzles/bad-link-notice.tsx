@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { puzzleListHref } from '#lib/puzzles/listed.ts';
 
-export function LinkTrouble({ why, path }: { why: string | null; path: string }): ReactNode {
+export function BadLinkNotice({ why, path }: { why: string | null; path: string }): ReactNode {
   if (why === null) return null;
   return (
     <p role="alert" className="mb-4 border-l-2 border-ink pl-3">

@@ -32,7 +32,7 @@ function showPicked(name: string): void {
   document.querySelector(`input[name="${name}"]:checked`)?.scrollIntoView({ block: 'nearest' });
 }
 
-export function SayBack({ questionId, rubric, interview, press }: Props): ReactNode {
+export function ConfirmDesign({ questionId, rubric, interview, press }: Props): ReactNode {
   const [changing, setChanging] = useState<readonly string[]>([]);
   const target = targetOf(questionId);
   const design = designSoFar(subjectOf(rubric, target), interview);

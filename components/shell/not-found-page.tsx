@@ -3,7 +3,7 @@ import Link from 'next/link';
 import type { ReactNode } from 'react';
 import { PageHeader } from '#components/ui/page-header.tsx';
 
-export function DeadEnd({ title, children }: { title: string; children: ReactNode }): ReactNode {
+export function NotFoundPage({ title, children }: { title: string; children: ReactNode }): ReactNode {
   return (
     <article className="page">
       <PageHeader title={title}>

@@ -10,7 +10,7 @@ import { pressOnce } from '#components/ui/press-once.ts';
 import { keeping } from '#lib/browser/save.ts';
 import type { Card } from '#lib/cards/card.ts';
 
-export function KeepThree({ cards, again }: { cards: readonly Card[]; again: () => void }) {
+export function StarterCards({ cards, again }: { cards: readonly Card[]; again: () => void }) {
   const router = useRouter();
   const { state, save } = useSave();
   async function keep(): Promise<void> {
