@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, type Page } from '@playwright/test';
 import type axe from 'axe-core';
-import { forget, markNewLooks } from './looks.ts';
+import { forget, markNewStyles } from './distinct-styles.ts';
 
 const root = path.resolve(import.meta.dirname, '../..');
 const script = readFileSync(path.join(root, 'node_modules', 'axe-core', 'axe.min.js'), 'utf8');
@@ -51,7 +51,7 @@ async function run(page: Page, within: string, rules: axe.RunOptions): Promise<r
     },
     { within, options },
   );
-  for (const look of covered) forget(look);
+  for (const style of covered) forget(style);
   return broken;
 }
 
@@ -62,7 +62,7 @@ export async function objections(
 ): Promise<readonly string[]> {
   // After a navigation, the title arrives later than the page.
   if (within === ':root') await expect(page).toHaveTitle(/./);
-  await markNewLooks(page, within);
+  await markNewStyles(page, within);
   return run(page, within, { rules: { 'target-size': { enabled: targets } } });
 }
 
@@ -72,6 +72,6 @@ export async function objectionsInBothThemes(page: Page, options: Options = {}):
   await page.emulateMedia({ colorScheme: 'light', reducedMotion: 'reduce' });
   const light = await objections(page, options);
   await page.emulateMedia({ colorScheme: 'dark', reducedMotion: 'reduce' });
-  const dark = (await markNewLooks(page, within)) > 0 ? await run(page, within, { runOnly: colourRules }) : [];
+  const dark = (await markNewStyles(page, within)) > 0 ? await run(page, within, { runOnly: colourRules }) : [];
   return [...light.map((objection) => `light: ${objection}`), ...dark.map((objection) => `dark: ${objection}`)];
 }

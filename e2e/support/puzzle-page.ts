@@ -4,7 +4,7 @@ import { breakPuzzleById } from '#content/puzzles/index.ts';
 import { compile, replay } from '#lib/lock/index.ts';
 import { shortestWin } from '#lib/puzzles/choices.ts';
 import type { BreakPuzzle } from '#lib/puzzles/puzzle.ts';
-import type { Hand } from './hands.ts';
+import type { InputMethod } from './input-methods.ts';
 import { hydrated } from './scripts.ts';
 
 export const choices = (page: Page): Locator => page.getByRole('group', { name: 'Your choices' });
@@ -22,7 +22,7 @@ export function winningLabels({ scenario }: BreakPuzzle): readonly string[] | nu
 }
 
 /** Solves the break puzzle that is open. */
-export async function solvePuzzle(page: Page, press: Hand): Promise<void> {
+export async function solvePuzzle(page: Page, press: InputMethod): Promise<void> {
   const labels = winningLabels(breakPuzzleById(new URL(page.url()).pathname.split('/').at(-1)!)!);
   await listening(page);
   for (const label of labels ?? []) await press(page, choice(page, label));

@@ -3,7 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 import { exercises } from '#content/exercises/index.ts';
 import { allPuzzles, puzzlePlaceOf } from '#content/puzzles/list.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
-import { byKeyboard } from '../../support/hands.ts';
+import { byKeyboard } from '../../support/input-methods.ts';
 import { collectErrors, holdScripts, hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 import { button, editor, expectNoSidewaysScroll, heading, line, option, phone, write } from './code-page.fixture.ts';

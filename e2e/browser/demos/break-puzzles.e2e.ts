@@ -8,7 +8,7 @@ import { compile, replay } from '#lib/lock/index.ts';
 import { choicesAfter } from '#lib/puzzles/choices.ts';
 import { verdictOn } from '#lib/puzzles/judgement.ts';
 import { moment, movesGroup } from '../../support/demo-page.ts';
-import { byKeyboard } from '../../support/hands.ts';
+import { byKeyboard } from '../../support/input-methods.ts';
 import { choice, choices, listening, tableOf, winningLabels } from '../../support/puzzle-page.ts';
 import { collectErrors } from '../../support/scripts.ts';
 import { beginEveningWith } from '../../support/site/shown-evening.ts';

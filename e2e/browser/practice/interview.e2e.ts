@@ -2,7 +2,7 @@
 import { expect, type Page } from '@playwright/test';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
 import { objectionsInBothThemes } from '../../support/axe.ts';
-import { byKeyboard, byThumb, type Hand } from '../../support/hands.ts';
+import { byKeyboard, byTouch, type InputMethod } from '../../support/input-methods.ts';
 import { collectErrors, holdScripts, hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';
 import { expectUnderThumb } from './thumb.fixture.ts';
@@ -23,12 +23,12 @@ const fold = (page: Page) => page.locator('summary', { hasText: 'All findings' }
 const refusal = (page: Page) => page.getByRole('main').getByRole('alert');
 const saved = (page: Page) => expect(page.locator('[data-saved=true]')).toBeVisible();
 
-async function say(page: Page, press: Hand, text: string): Promise<void> {
-  await expect(press === byThumb ? heading(page) : field(page)).toBeFocused();
-  if (press === byThumb) await field(page).tap();
+async function say(page: Page, press: InputMethod, text: string): Promise<void> {
+  await expect(press === byTouch ? heading(page) : field(page)).toBeFocused();
+  if (press === byTouch) await field(page).tap();
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.insertText(text);
-  await (press === byThumb ? button(page, /^(Done|Attack again)/).tap() : page.keyboard.press('Control+Enter'));
+  await (press === byTouch ? button(page, /^(Done|Attack again)/).tap() : page.keyboard.press('Control+Enter'));
 }
 
 async function expectScreen(page: Page, title: RegExp | string): Promise<void> {
@@ -39,7 +39,7 @@ async function expectScreen(page: Page, title: RegExp | string): Promise<void> {
   );
 }
 
-async function answerAndCorrect(page: Page, press: Hand): Promise<void> {
+async function answerAndCorrect(page: Page, press: InputMethod): Promise<void> {
   const html = await (await page.goto('/practice/booking'))?.text();
   expect(html).not.toMatch(/conditional.update|unique constraint/i);
   await expectScreen(page, 'How do you sell each seat');
@@ -63,7 +63,7 @@ async function answerAndCorrect(page: Page, press: Hand): Promise<void> {
   await expect(verdict(page)).toContainText(/^1 of 5 points/);
 }
 
-async function replyToFollowUps(page: Page, press: Hand): Promise<void> {
+async function replyToFollowUps(page: Page, press: InputMethod): Promise<void> {
   await press(page, button(page, /^First follow-up/));
   await expectScreen(page, 'What stops its write?');
   await expectUnderThumb(button(page, /^Done/));
@@ -84,7 +84,7 @@ async function replyToFollowUps(page: Page, press: Hand): Promise<void> {
   await press(page, button(page, /^Skip$/));
 }
 
-async function mendDesign(page: Page, press: Hand): Promise<void> {
+async function mendDesign(page: Page, press: InputMethod): Promise<void> {
   await press(page, button(page, /^Attack my design/));
   await expectScreen(page, /freezes here for 40.seconds/);
   await say(page, press, 'Nothing.');
@@ -104,7 +104,7 @@ async function mendDesign(page: Page, press: Hand): Promise<void> {
   await expect(region(page, 'From your replies')).toContainText('A hold that expires');
 }
 
-async function compareAndRepeat(page: Page, press: Hand): Promise<void> {
+async function compareAndRepeat(page: Page, press: InputMethod): Promise<void> {
   const { card, label } = point('conditional-update');
   await expect(region(page, 'A strong answer')).toContainText('conditional update');
   await expect(region(page, 'Cards for your next review')).toContainText(card.q);
@@ -125,7 +125,7 @@ const phone = { viewport: { width: 390, height: 780 }, hasTouch: true, isMobile:
 
 for (const [name, press, device] of [
   ['by keyboard, in a narrow window', byKeyboard, { viewport: phone.viewport }],
-  ['on a phone', byThumb, phone],
+  ['on a phone', byTouch, phone],
 ] as const) {
   test.describe(name, () => {
     test.use(device);

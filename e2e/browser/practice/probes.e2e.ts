@@ -1,7 +1,7 @@
 // A complete answer is said back and probed, and reaches its verdict within five taps.
 import { expect, type Page } from '@playwright/test';
 import { objectionsInBothThemes } from '../../support/axe.ts';
-import { byKeyboard, byThumb, type Hand } from '../../support/hands.ts';
+import { byKeyboard, byTouch, type InputMethod } from '../../support/input-methods.ts';
 import { collectErrors, hydrated } from '../../support/scripts.ts';
 import { replyToProbes } from '../../support/site/probes.ts';
 import { test } from '../../support/test.ts';
@@ -11,7 +11,7 @@ const debiting = (debit: string) =>
 const heading = (page: Page) => page.getByRole('heading', { level: 1 });
 const design = (page: Page) => page.getByRole('region', { name: 'Your design in words' });
 
-async function answer(page: Page, press: Hand, text: string): Promise<void> {
+async function answer(page: Page, press: InputMethod, text: string): Promise<void> {
   await page.goto('/practice/transfer');
   const field = page.getByRole('main').getByRole('textbox');
   await hydrated(field);
@@ -22,18 +22,18 @@ async function answer(page: Page, press: Hand, text: string): Promise<void> {
 
 const phone = { viewport: { width: 390, height: 780 }, hasTouch: true, isMobile: true };
 
-for (const [name, hand, device] of [
+for (const [name, inputMethod, device] of [
   ['by keyboard', byKeyboard, { viewport: phone.viewport }],
-  ['on a phone', byThumb, phone],
+  ['on a phone', byTouch, phone],
 ] as const) {
   test.describe(name, () => {
     test.use(device);
     test('a good answer with one detail to complete meets the bar in five presses', async ({ page }) => {
       const errors = collectErrors(page);
       let presses = 0;
-      const press: Hand = (...given) => {
+      const press: InputMethod = (...given) => {
         presses++;
-        return hand(...given);
+        return inputMethod(...given);
       };
       await answer(page, press, debiting('The debit is a conditional update, and I check the row count.'));
       await expect(page.getByText('Interviewer’s question')).toHaveCount(0);

@@ -5,7 +5,7 @@ import { chapters } from '#content/path.ts';
 import { addDays, dateAt } from '#lib/day.ts';
 import { insecureHost } from '../../playwright.config.ts';
 import { stepsOfStory } from '../../support/first-minute.ts';
-import { byKeyboard, byThumb, type Hand } from '../../support/hands.ts';
+import { byKeyboard, byTouch, type InputMethod } from '../../support/input-methods.ts';
 import { collectErrors, hydrated } from '../../support/scripts.ts';
 import { type EveningSite, evening, learnerAt, openEveningSite } from '../../support/site/evening-site.ts';
 import { button, doTonight } from '../../support/site/evening-steps.ts';
@@ -23,7 +23,7 @@ test.afterAll(() => site.close());
 test.describe.configure({ mode: 'serial' });
 
 /** From the first run on the home page to the plan's form. */
-async function firstVisit(page: Page, press: Hand): Promise<void> {
+async function firstVisit(page: Page, press: InputMethod): Promise<void> {
   await page.goto('/');
   await expect(page.getByText('47 tickets sold')).toBeVisible();
   for (const next of stepsOfStory) {
@@ -83,10 +83,10 @@ test('a learner on a phone follows a plan of twelve evenings, misses some, and e
     viewport: { width: 390, height: 844 },
   });
   const errors = collectErrors(page);
-  await firstVisit(page, byThumb);
+  await firstVisit(page, byTouch);
   expect(await page.evaluate(() => isSecureContext)).toBe(false);
   await page.getByLabel('Date', { exact: true }).fill(addDays(dateAt(at(1, 21), timezoneId), 12));
-  await byThumb(page, button(page, /^Plan my evenings/));
+  await byTouch(page, button(page, /^Plan my evenings/));
 
   const paths = new Map<number, readonly string[]>();
   const days = [1, 2, 3, 4, 5, 7, 8, 10, 11, 12];
@@ -99,7 +99,7 @@ test('a learner on a phone follows a plan of twelve evenings, misses some, and e
     if (isBack || day < 10) await expect(page.getByText(isBack ? 'Welcome back.' : 'The plan fits.')).toBeVisible();
     if (day === 11) expect(steps).toMatch(/Answer again/);
     if (day > 10) expect(steps).not.toMatch(/Read|Continue|Learn/);
-    paths.set(day, await doTonight(page, byThumb));
+    paths.set(day, await doTonight(page, byTouch));
     await expect(title(page)).toHaveText('Done for tonight');
     await expect(page.getByText(`${paths.size} of 12 evenings done`)).toBeVisible();
     const metBar = paths.get(day)!.includes('/practice/booking');
@@ -113,23 +113,23 @@ test('a learner on a phone follows a plan of twelve evenings, misses some, and e
   );
   expect(chapters.slice(0, 7).map(({ question }) => daysWith(`/practice/${question}`)[0])).toEqual(days.slice(0, 7));
   expect(daysWith('/wizard')).toEqual([11]);
-  await byThumb(page, page.getByRole('link', { name: 'The whole plan' }));
+  await byTouch(page, page.getByRole('link', { name: 'The whole plan' }));
   await expect(page.getByText('✓ Done')).toHaveCount(days.length);
   await page.goBack();
-  await byThumb(page, page.getByRole('link', { name: 'How ready am I?' }));
+  await byTouch(page, page.getByRole('link', { name: 'How ready am I?' }));
   await expect(page.getByRole('heading', { name: 'You can answer 1 of 10 questions' })).toBeVisible();
   await expect(page.getByText(/Find the bug: 0 of 17/)).toBeVisible();
 
   await comeBack(page, at(13, 8));
   await expect(title(page)).toHaveText(/^This morning/);
   await expect(page.getByText('Recall 10 cards')).toBeVisible();
-  expect(await doTonight(page, byThumb)).toEqual(['/review', '/cheat-sheet']);
+  expect(await doTonight(page, byTouch)).toEqual(['/review', '/cheat-sheet']);
   await expect(title(page)).toHaveText('Good luck');
 
   await comeBack(page, at(14, 20));
   await expect(title(page)).toHaveText('How did it go?');
-  await byThumb(page, page.getByText('Well', { exact: true }));
-  await byThumb(page, button(page, 'Stop here'));
+  await byTouch(page, page.getByText('Well', { exact: true }));
+  await byTouch(page, button(page, 'Stop here'));
   await expect(page.getByText('Well done. No cards are due')).toBeVisible();
   expect(await page.evaluate(async () => (await (await fetch('/api/me')).json()).due)).toBe(0);
   expect(errors).toEqual([]);

@@ -1,7 +1,7 @@
 // On a slow line, readers can use the fields of a page before its scripts arrive. The hydrated page must keep that
 // input, and use it.
 import { expect, type Page } from '@playwright/test';
-import { endDoublePress } from '../../support/hands.ts';
+import { endDoublePress } from '../../support/input-methods.ts';
 import { openFolds } from '../../support/lesson-page.ts';
 import { holdScripts, hydrated } from '../../support/scripts.ts';
 import { test } from '../../support/test.ts';

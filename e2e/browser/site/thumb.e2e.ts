@@ -1,7 +1,7 @@
 // On a phone, the button at the bottom right is always the main action, and never a skip.
 import { expect, type Page } from '@playwright/test';
 import { stepsOfStory } from '../../support/first-minute.ts';
-import { byThumb } from '../../support/hands.ts';
+import { byTouch } from '../../support/input-methods.ts';
 import { lessonBar, partEnd, promptToAnswer } from '../../support/lesson-page.ts';
 import { hydrated } from '../../support/scripts.ts';
 import { button, doStep } from '../../support/site/evening-steps.ts';
@@ -33,7 +33,7 @@ async function answer(page: Page, words: RegExp): Promise<void> {
   await expect(promptToAnswer(page)).toBeInViewport();
   const control = text.locator('input:focus, button:focus');
   if (await control.getAttribute('inputmode')) await control.fill('1');
-  else await byThumb(page, control);
+  else await byTouch(page, control);
   await pressThumb(page, words);
   await expect.poll(() => atThumb(page)).toMatch(/^(Continue$|Next: |Finish the evening)/);
   await expect(lessonBar(page).getByRole('status').first()).toHaveText(position);
@@ -42,7 +42,7 @@ async function answer(page: Page, words: RegExp): Promise<void> {
 async function chooseWay(page: Page): Promise<void> {
   await pressThumb(page, /^Continue$/);
   await expect(promptToAnswer(page)).toBeInViewport();
-  await byThumb(page, page.locator('summary:focus'));
+  await byTouch(page, page.locator('summary:focus'));
   await expect(page.locator('[data-way]:visible')).toBeFocused();
 }
 
@@ -85,17 +85,17 @@ test('the thumb does a whole evening in one place, and skips nothing', async ({ 
   test.slow();
   // Only the cards that a newcomer keeps give the first evening a review.
   await page.goto('/');
-  for (const next of [...stepsOfStory, 'Keep them, and plan tonight']) await byThumb(page, button(page, next));
-  await byThumb(page, button(page, /^Plan my evenings/));
+  for (const next of [...stepsOfStory, 'Keep them, and plan tonight']) await byTouch(page, button(page, next));
+  await byTouch(page, button(page, /^Plan my evenings/));
   await hydrated(button(page, /^Start/));
-  await byThumb(page, button(page, /^Start/));
+  await byTouch(page, button(page, /^Start/));
   await page.waitForURL((url) => url.pathname !== '/');
   const met = new Set<string>();
   for (let path = new URL(page.url()).pathname; path !== '/'; path = new URL(page.url()).pathname) {
     const before = page.url();
     if (path.startsWith('/lessons/')) await readLesson(page, met);
     else if (path === '/review') await gradeCards(page, met);
-    else await doStep(page, byThumb, path);
+    else await doStep(page, byTouch, path);
     const last = page.url();
     await pressThumb(page, /^(Next: |Finish the evening)/);
     await page.waitForURL((url) => url.href !== before && url.href !== last);

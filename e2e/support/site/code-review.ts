@@ -2,15 +2,15 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { allExercises } from '#content/puzzles/exercises.ts';
 import type { AnyExercise } from '#lib/practice/code/kinds.ts';
-import { byThumb, type Hand } from '../hands.ts';
+import { byTouch, type InputMethod } from '../input-methods.ts';
 import { hydrated } from '../scripts.ts';
 
 /** The Tab key reaches only one radio button of a group, so without a thumb the test picks it directly. */
-const pick = (page: Page, press: Hand, radio: Locator): Promise<void> =>
-  press === byThumb ? byThumb(page, radio) : radio.press(' ');
+const pick = (page: Page, press: InputMethod, radio: Locator): Promise<void> =>
+  press === byTouch ? byTouch(page, radio) : radio.press(' ');
 
 /** Predicts what breaks, after the right line or after “Nothing is wrong”. Ends when the attack shows. */
-export async function reviewCode(page: Page, press: Hand, findsLine: boolean): Promise<AnyExercise> {
+export async function reviewCode(page: Page, press: InputMethod, findsLine: boolean): Promise<AnyExercise> {
   const button = (name: RegExp): Locator => page.getByRole('button', { name });
   await hydrated(button(/^Nothing is wrong/));
   const title = await page.getByRole('heading', { level: 1 }).innerText();

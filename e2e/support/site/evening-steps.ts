@@ -1,7 +1,7 @@
 // Does the steps of an evening as a learner would, with the session bar and the buttons to the next step.
 import { expect, type Locator, type Page } from '@playwright/test';
 import { rubricOf } from '#lib/node/course/practice/rubrics.ts';
-import { byThumb, endDoublePress, type Hand } from '../hands.ts';
+import { byTouch, endDoublePress, type InputMethod } from '../input-methods.ts';
 import { lessonBar, partEnd, skimToEnd } from '../lesson-page.ts';
 import { solvePuzzle } from '../puzzle-page.ts';
 import { hydrated } from '../scripts.ts';
@@ -11,14 +11,14 @@ import { replyToProbes } from './probes.ts';
 export const button = (page: Page, name: RegExp | string): Locator => page.getByRole('button', { name });
 const heading = (page: Page): Locator => page.getByRole('heading', { level: 1 });
 
-async function reviewCards(page: Page, press: Hand): Promise<void> {
+async function reviewCards(page: Page, press: InputMethod): Promise<void> {
   const grades = page.getByRole('group', { name: 'Did you know it?' });
   const done = page.getByRole('heading', { name: 'Done for now.' });
   const ask = button(page, /^(Show answer|Check|I do not know)/).first();
   for (let cards = 0; cards < 80; cards += 1) {
     await expect(ask.or(done).or(grades).first()).toBeVisible();
     if (await done.isVisible()) return;
-    if (press === byThumb) {
+    if (press === byTouch) {
       // Away from the grade: a test taps so fast that two taps at one place would be a double tap.
       await ask.tap({ position: { x: 4, y: 20 } });
       await grades.getByRole('button', { name: /^I knew it/ }).tap({ position: { x: 70, y: 20 } });
@@ -32,7 +32,7 @@ async function reviewCards(page: Page, press: Hand): Promise<void> {
   throw new Error('the cards of one evening do not end');
 }
 
-async function readLesson(page: Page, press: Hand): Promise<void> {
+async function readLesson(page: Page, press: InputMethod): Promise<void> {
   const main = lessonBar(page).getByRole('button').last();
   const skip = lessonBar(page).getByRole('button', { name: /^Skip the/ });
   await expect(main).toBeVisible();
@@ -44,16 +44,16 @@ async function readLesson(page: Page, press: Hand): Promise<void> {
   }
 }
 
-async function say(page: Page, press: Hand, label: string, text: string): Promise<void> {
+async function say(page: Page, press: InputMethod, label: string, text: string): Promise<void> {
   const field = page.getByRole('textbox', { name: label });
   await hydrated(field);
-  if (press === byThumb) await field.tap();
+  if (press === byTouch) await field.tap();
   await expect(field).toBeFocused();
   await page.keyboard.insertText(text);
 }
 
 /** The first question gets every point. The others get one, so that there are weak answers to rehearse. */
-async function answerAloud(page: Page, press: Hand): Promise<void> {
+async function answerAloud(page: Page, press: InputMethod): Promise<void> {
   const question = page.url();
   const id = question.split('/').at(-1)!;
   const points = rubricOf(id).points.slice(0, id === 'booking' ? 5 : 1);
@@ -73,7 +73,7 @@ async function answerAloud(page: Page, press: Hand): Promise<void> {
   await press(page, button(page, points.length > 1 ? /^Show the strong answer/ : /^(Skip to|Show) the strong answer/));
 }
 
-async function mockInterview(page: Page, press: Hand): Promise<void> {
+async function mockInterview(page: Page, press: InputMethod): Promise<void> {
   await say(page, press, 'Your question', 'What does a duplicate cost?');
   await press(page, button(page, /^Ask/).first());
   await expect(page.getByRole('list', { name: 'Your questions' }).getByRole('listitem')).toHaveCount(1);
@@ -90,7 +90,7 @@ async function mockInterview(page: Page, press: Hand): Promise<void> {
   await expect(page.getByRole('region', { name: 'Fix first' })).toContainText('Ask before you design');
 }
 
-async function walkWizard(page: Page, press: Hand): Promise<void> {
+async function walkWizard(page: Page, press: InputMethod): Promise<void> {
   for (const answer of [/A counter, a limit/, /Requests in a short time window/]) {
     await press(page, page.getByRole('link', { name: answer }));
   }
@@ -98,7 +98,7 @@ async function walkWizard(page: Page, press: Hand): Promise<void> {
 }
 
 /** Does a step that is no lesson, up to the button to the next step. */
-export async function doStep(page: Page, press: Hand, path: string): Promise<void> {
+export async function doStep(page: Page, press: InputMethod, path: string): Promise<void> {
   if (path === '/review') await reviewCards(page, press);
   else if (path === '/practice/mock') await mockInterview(page, press);
   else if (path === '/wizard') await walkWizard(page, press);
@@ -108,7 +108,7 @@ export async function doStep(page: Page, press: Hand, path: string): Promise<voi
 }
 
 /** Returns the paths of the steps. To save time, only the first chapter is read press by press. */
-export async function doTonight(page: Page, press: Hand): Promise<readonly string[]> {
+export async function doTonight(page: Page, press: InputMethod): Promise<readonly string[]> {
   const paths: string[] = [];
   await press(page, button(page, /^Start/));
   await page.waitForURL((url) => url.pathname !== '/');

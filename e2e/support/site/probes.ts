@@ -5,7 +5,7 @@ import { detailsOf } from '#lib/practice/interview/details.ts';
 import type { Interview } from '#lib/practice/interview/interview.ts';
 import { probesOf } from '#lib/practice/interview/probes.ts';
 import type { Rubric } from '#lib/practice/rubric.ts';
-import { endDoublePress, type Hand } from '../hands.ts';
+import { endDoublePress, type InputMethod } from '../input-methods.ts';
 
 async function storedAttempt(page: Page): Promise<readonly [Rubric, Interview]> {
   await expect(page.locator('[data-saved=true]')).toBeVisible();
@@ -15,7 +15,7 @@ async function storedAttempt(page: Page): Promise<readonly [Rubric, Interview]> 
   return [rubricOf(questionId), interview];
 }
 
-export async function replyToProbes(page: Page, press: Hand): Promise<void> {
+export async function replyToProbes(page: Page, press: InputMethod): Promise<void> {
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Your design, as I understood it');
   for (const { point, way } of detailsOf(...(await storedAttempt(page))))
     if (!way) await page.locator(`input[name="${point.id}"][value="${point.ways[0]!.id}"]`).check();

@@ -1,15 +1,15 @@
-// Axe needs most of its time for contrast and links. So the first element of each look gets a mark on the first page
+// Axe needs most of its time for contrast and links. So the first element of each style gets a mark on the first page
 // that has it, and axe measures only those.
 import type { Page } from '@playwright/test';
 
-/** By look: what decides the result. A failed test starts a new process, which measures all of them again. */
+/** By style: what decides the result. A failed test starts a new process, which measures all of them again. */
 const measured = new Set<string>();
 
-/** Marks the first element of each look that was not measured yet, and says how many there are. */
-export async function markNewLooks(page: Page, within: string): Promise<number> {
-  const looks = await page.evaluate(
+/** Marks the first element of each style that was not measured yet, and says how many there are. */
+export async function markNewStyles(page: Page, within: string): Promise<number> {
+  const styles = await page.evaluate(
     ({ within, known }) => {
-      const looks = new Set(known);
+      const styles = new Set(known);
       const backgrounds = new Map<Element | null, string>([[null, '']]);
       /** All layers behind an element, since some are translucent. */
       const backgroundOf = (element: Element | null): string => {
@@ -23,10 +23,10 @@ export async function markNewLooks(page: Page, within: string): Promise<number> 
         return layers;
       };
       const mark = (element: Element, attribute: string, properties: readonly unknown[]) => {
-        const look = [attribute, ...properties].join();
-        if (looks.has(look)) element.removeAttribute(attribute);
-        else element.setAttribute(attribute, look);
-        looks.add(look);
+        const style = [attribute, ...properties].join();
+        if (styles.has(style)) element.removeAttribute(attribute);
+        else element.setAttribute(attribute, style);
+        styles.add(style);
       };
       for (const element of document.querySelectorAll(`:is(${within}, ${within} *):not(svg *)`)) {
         // Axe cannot judge single letters and signs, nor text in a picture.
@@ -58,15 +58,15 @@ export async function markNewLooks(page: Page, within: string): Promise<number> 
           backgroundOf(link),
         ]);
       }
-      return [...looks].slice(known.length);
+      return [...styles].slice(known.length);
     },
     { within, known: [...measured] },
   );
-  for (const look of looks) measured.add(look);
-  return looks.length;
+  for (const style of styles) measured.add(style);
+  return styles.length;
 }
 
-/** For a look that could not be measured here. Another page may show it with nothing above it. */
-export function forget(look: string): void {
-  measured.delete(look);
+/** For a style that could not be measured here. Another page may show it with nothing above it. */
+export function forget(style: string): void {
+  measured.delete(style);
 }

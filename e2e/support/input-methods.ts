@@ -2,9 +2,9 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 
 /** How the learner presses things. They find the control as a person would, and touch nothing else. */
-export type Hand = (page: Page, target: Locator) => Promise<void>;
+export type InputMethod = (page: Page, target: Locator) => Promise<void>;
 
-export const byKeyboard: Hand = async (page, target) => {
+export const byKeyboard: InputMethod = async (page, target) => {
   await expect(target).toBeVisible();
   // Finding the control again after each press would take longer than the press.
   const found = await target.elementHandle();
@@ -14,7 +14,7 @@ export const byKeyboard: Hand = async (page, target) => {
   await page.keyboard.press('Enter');
 };
 
-export const byThumb: Hand = async (_, target) => {
+export const byTouch: InputMethod = async (_, target) => {
   await target.scrollIntoViewIfNeeded();
   await target.tap();
 };
