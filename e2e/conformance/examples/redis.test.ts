@@ -6,9 +6,9 @@ import { transformSync } from 'esbuild';
 import { Redis } from 'ioredis';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { needs } from '../../support/programs.ts';
-import { type Cable, layCable } from '../cable.ts';
 import { connectRedis, type RedisServer, startRedis } from '../servers/redis.ts';
 import { until } from '../servers/until.ts';
+import { startProxy, type TcpProxy } from '../tcp-proxy.ts';
 import { printed, untested } from './printed.ts';
 
 const lua = {
@@ -43,14 +43,14 @@ describe('the Redis code of the course', needs('redis'), () => {
   let server: RedisServer;
   let redis: Redis;
   let other: Redis;
-  const cabled: { client: Redis; cable: Cable }[] = [];
+  const proxied: { client: Redis; proxy: TcpProxy }[] = [];
   beforeAll(async () => {
     server = await startRedis();
     [redis, other] = await Promise.all([connectRedis(server.port), connectRedis(server.port)]);
   });
   afterAll(async () => {
-    for (const client of [redis, other, ...cabled.map(({ client }) => client)]) client?.disconnect();
-    await Promise.all(cabled.map(({ cable }) => cable.close()));
+    for (const client of [redis, other, ...proxied.map(({ client }) => client)]) client?.disconnect();
+    await Promise.all(proxied.map(({ proxy }) => proxy.close()));
     await server?.stop();
   });
 
@@ -114,13 +114,13 @@ describe('the Redis code of the course', needs('redis'), () => {
     const aborted = (signal: AbortSignal) => signal.aborted || once(signal, 'abort');
 
     /** A client with the library's own reconnecting, behind a connection that the test can cut. */
-    async function behindCable(commandTimeout: number): Promise<{ client: Redis; cable: Cable }> {
-      const cable = await layCable(server.port);
-      const client = new Redis({ host: '127.0.0.1', port: cable.port, commandTimeout });
+    async function behindProxy(commandTimeout: number): Promise<{ client: Redis; proxy: TcpProxy }> {
+      const proxy = await startProxy(server.port);
+      const client = new Redis({ host: '127.0.0.1', port: proxy.port, commandTimeout });
       client.on('error', () => {});
-      cabled.push({ client, cable });
+      proxied.push({ client, proxy });
       await until('the client connects', () => client.ping());
-      return { client, cable };
+      return { client, proxy };
     }
 
     test('lets two clients add to one counter without losing an update', async () => {
@@ -157,12 +157,12 @@ describe('the Redis code of the course', needs('redis'), () => {
       ['fail', 200],
       ['hang', 60_000],
     ])('aborts the work before the key expires when renewals %s', async (key, commandTimeout) => {
-      const { client, cable } = await behindCable(commandTimeout);
+      const { client, proxy } = await behindProxy(commandTimeout);
       const work = async (signal: AbortSignal) => {
-        cable.cut();
+        proxy.cut();
         await aborted(signal);
         const left = await redis.pttl(key);
-        cable.mend();
+        proxy.mend();
         return left;
       };
       const left = await withLock(client, key, work, { ttl: ttl * 2 });
@@ -186,8 +186,8 @@ describe('the Redis code of the course', needs('redis'), () => {
     });
 
     test('does not wait forever for a Redis that does not answer', async () => {
-      const { client, cable } = await behindCable(200);
-      cable.cut();
+      const { client, proxy } = await behindProxy(200);
+      proxy.cut();
       await expect(withLock(client, 'silent', async () => 'ran')).rejects.toThrow('timed out');
     });
   });

@@ -6,10 +6,10 @@
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { type BackendOptions, backends, type Input, type Json, type redis } from '#lib/lock/index.ts';
 import { needs } from '../../support/programs.ts';
-import { layCable } from '../cable.ts';
 import { connectRedis, startRedis } from '../servers/redis.ts';
 import { until } from '../servers/until.ts';
 import { SIDES } from '../simulated.ts';
+import { startProxy } from '../tcp-proxy.ts';
 import { askReal } from './redis-real.ts';
 import { LONG_MS, type Sayable } from './redis-script.ts';
 
@@ -82,9 +82,9 @@ async function realCluster(): Promise<Cluster> {
     return { ...server, connection };
   };
   const primary = await start();
-  const cable = await layCable(primary.port);
-  onTestFinished(() => cable.close());
-  const servers = { [PRIMARY]: primary, [LAGGING]: await start(cable.port), [IN_STEP]: await start(primary.port) };
+  const proxy = await startProxy(primary.port);
+  onTestFinished(() => proxy.close());
+  const servers = { [PRIMARY]: primary, [LAGGING]: await start(proxy.port), [IN_STEP]: await start(primary.port) };
   await until('both replicas are in step', async () => {
     await primary.connection.incr('ready');
     return (await primary.connection.wait(2, 100)) === 2;
@@ -92,7 +92,7 @@ async function realCluster(): Promise<Cluster> {
   return {
     ask: async (server, request) => (await askReal(servers[server].connection, request)).reply,
     wait: (server, copies, ms) => servers[server].connection.wait(copies, ms),
-    cut: cable.cut,
+    cut: proxy.cut,
     async failOver(to) {
       await primary.stop();
       await servers[to].connection.replicaof('NO', 'ONE');

@@ -1,9 +1,9 @@
 // The simulated and the real ZooKeeper behind the same calls, for a few numbered sessions and the nodes of one folder.
 import type { zookeeper } from '#lib/lock/index.ts';
-import { type Cable, layCable } from '../cable.ts';
 import { until } from '../servers/until.ts';
 import { CreateMode, connectZookeeper, type Zookeeper, zxid } from '../servers/zookeeper.ts';
 import { type DistributedOmit, simulatedServer } from '../simulated.ts';
+import { startProxy, type TcpProxy } from '../tcp-proxy.ts';
 import { SESSIONS } from './zookeeper-script.ts';
 
 /** So long that a session does not expire on a busy machine: the client pings at a third of it. */
@@ -85,7 +85,7 @@ export function simulatedPlayer(): Player {
 
 type Session = {
   readonly client: Zookeeper;
-  readonly cable: Cable;
+  readonly proxy: TcpProxy;
   readonly told: string[];
 };
 
@@ -107,7 +107,7 @@ export async function realPlayer(
   await observer.createAll(folder);
   await observer.createAll(`${folder}-alive`);
   const sessions: (Session | undefined)[] = Array.from({ length: SESSIONS });
-  const cables: Cable[] = [];
+  const proxies: TcpProxy[] = [];
   const at = (session: number) => sessions[session]!;
   const czxidOf = async (session: number, path: string, watcher?: () => void) => {
     const stat = await at(session).client.exists(`${folder}/${path}`, watcher);
@@ -115,12 +115,12 @@ export async function realPlayer(
   };
   return {
     async open(session) {
-      const cable = await layCable(port);
-      cables.push(cable);
-      const client = await connectZookeeper(cable.port, SESSION_MS);
+      const proxy = await startProxy(port);
+      proxies.push(proxy);
+      const client = await connectZookeeper(proxy.port, SESSION_MS);
       const told: string[] = [];
       onEveryEvent(client, (path) => told.push(path.slice(folder.length + 1)));
-      sessions[session] = { client, cable, told };
+      sessions[session] = { client, proxy, told };
     },
     close: (session) => at(session).client.close(),
     async create(session, name) {
@@ -138,12 +138,12 @@ export async function realPlayer(
           (error) => (error.name === 'NO_NODE' ? NO_NODE : String(error)),
         ),
     async removeInVain(session, path) {
-      const { client, cable } = at(session);
-      cable.cut();
+      const { client, proxy } = at(session);
+      proxy.cut();
       const outcome = client.remove(`${folder}/${path}`).catch((error: Error) => error.name);
-      await cable.swallowed(path);
+      await proxy.swallowed(path);
       const back = new Promise<void>((resolve) => client.client.once('connected', resolve));
-      cable.mend();
+      proxy.mend();
       if ((await outcome) !== 'CONNECTION_LOSS') throw new Error(`the delete ended with ${await outcome}`);
       await back;
     },
@@ -156,18 +156,18 @@ export async function realPlayer(
       return sessions.findIndex((one) => stat && one?.client.client.getSessionId().equals(stat.ephemeralOwner));
     },
     async lapse(session) {
-      const { client, cable } = at(session);
+      const { client, proxy } = at(session);
       const alive = await client.create(`${folder}-alive/session-`, CreateMode.EPHEMERAL_SEQUENTIAL);
-      cable.cut();
+      proxy.cut();
       await until('the session ends', async () => (await observer.exists(alive)) === null);
       const expired = new Promise<string>((resolve) => client.client.once('expired', () => resolve(GONE)));
-      cable.mend();
+      proxy.mend();
       return expired;
     },
     told: (session) => at(session).told,
     async end() {
       await Promise.all(sessions.map((session) => session?.client.close()));
-      await Promise.all(cables.map((cable) => cable.close()));
+      await Promise.all(proxies.map((proxy) => proxy.close()));
     },
   };
 }

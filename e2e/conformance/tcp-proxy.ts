@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import net from 'node:net';
 import { until } from './servers/until.ts';
 
-export type Cable = {
+export type TcpProxy = {
   readonly port: number;
   cut(): void;
   /** Resolves when the cut has lost a message that contains this text. */
@@ -14,7 +14,7 @@ export type Cable = {
   close(): Promise<void>;
 };
 
-export async function layCable(to: number): Promise<Cable> {
+export async function startProxy(to: number): Promise<TcpProxy> {
   const ends = new Set<net.Socket>();
   let whole = true;
   let lost = '';
@@ -33,7 +33,7 @@ export async function layCable(to: number): Promise<Cable> {
       end.on('error', () => {});
       end.on('close', () => {
         ends.delete(end);
-        // A cut cable does not pass on a closed connection either.
+        // A cut proxy does not pass on a closed connection either.
         if (whole) other.destroy();
       });
     }
@@ -49,7 +49,7 @@ export async function layCable(to: number): Promise<Cable> {
       whole = false;
     },
     async swallowed(text) {
-      await until(`the cable loses ${text}`, () => lost.includes(text));
+      await until(`the proxy loses ${text}`, () => lost.includes(text));
     },
     mend() {
       breakAll();
