@@ -1,7 +1,7 @@
 // Generates the short run that a question asks about, from a seed, so that a link can repeat it. A random run is seldom
 // interesting, so it first follows the script of its scenario for a while, at random times, and then continues at
 // random. The engine says whether the run is safe. Server and page compute the same run.
-import { chance } from '#lib/chance.ts';
+
 import {
   compile,
   type LockEvent,
@@ -19,6 +19,7 @@ import {
   traceOf,
   type Violation,
 } from '#lib/lock/index.ts';
+import { chance } from '#lib/seeded-random.ts';
 
 export type HistoryLine = {
   readonly at: number;

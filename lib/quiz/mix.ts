@@ -2,7 +2,7 @@
 // from different lessons where possible, and questions of one contrast set are next to each other. The same seed and
 // questions give the same round.
 import { type Depth, depths } from '#lib/cards/card.ts';
-import { chance, shuffled } from '#lib/chance.ts';
+import { chance, shuffled } from '#lib/seeded-random.ts';
 
 export type Askable = {
   readonly id: string;

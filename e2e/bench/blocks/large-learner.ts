@@ -2,8 +2,8 @@
 import { randomUUID } from 'node:crypto';
 import { ownPrefix } from '#lib/cards/card.ts';
 import type { CardEvent } from '#lib/cards/schedule/fold.ts';
-import { chance } from '#lib/chance.ts';
 import { allCards } from '#lib/node/course/cards.ts';
+import { chance } from '#lib/seeded-random.ts';
 import { cardTables, type Tables } from '../../support/site/stored-learner.ts';
 import { learnersAt } from '../review/learners.ts';
 

@@ -1,9 +1,10 @@
 // `npm run bench -- --recall`: how many of the cards that a plan shows on its first evening a learner recalls on the
 // morning of the interview, with the real plan and its real minutes.
-import { chance } from '#lib/chance.ts';
+
 import { type Life, live } from '#lib/node/course/learner.fixture.ts';
 import { minutesOf } from '#lib/plan/minutes.ts';
 import { cardsReadIn } from '#lib/plan/types.ts';
+import { chance } from '#lib/seeded-random.ts';
 
 type Task = Pick<Life, 'days' | 'minutes' | 'level'> & { readonly missed: number };
 

@@ -1,9 +1,9 @@
 // The learners whose review is measured. Each has read every lesson, and has 200 cards due.
 import { type CardEvent, fold, standardRules } from '#lib/cards/schedule/fold.ts';
-import { chance } from '#lib/chance.ts';
 import { addDays, dateAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
 import { allLessons } from '#lib/node/course/lessons.ts';
+import { chance } from '#lib/seeded-random.ts';
 import { cardTables, type Tables } from '../../support/site/stored-learner.ts';
 
 export const zone = 'Europe/Berlin';

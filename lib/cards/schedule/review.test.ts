@@ -1,8 +1,8 @@
 // Today's share of a deck: it fits, it ends, and so does a backlog.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { chance } from '#lib/chance.ts';
 import { type Day, dayAt } from '#lib/day.ts';
+import { chance } from '#lib/seeded-random.ts';
 import { isOwnId } from '../card.ts';
 import type { DeckEntry } from './priority.ts';
 import { isDue, isNew } from './queue.ts';

@@ -1,7 +1,7 @@
 // A seeded learner who studies every evening on the standard schedule, while their real memory follows weights of its
 // own.
 import { default_w } from 'ts-fsrs';
-import { chance } from '#lib/chance.ts';
+import { chance } from '#lib/seeded-random.ts';
 import {
   type GradeNumber,
   graded,

@@ -3,7 +3,6 @@
 
 import { secondsKnown, secondsNew } from '#lib/cards/schedule/effort.ts';
 import { graded, type Memory, newMemory, retrievability } from '#lib/cards/schedule/schedule.ts';
-import { chance as draws } from '#lib/chance.ts';
 import { addDays, dayAt } from '#lib/day.ts';
 import { planFor } from '#lib/plan/plan.ts';
 import {
@@ -15,6 +14,7 @@ import {
   type Progress,
   type Step,
 } from '#lib/plan/types.ts';
+import { chance as draws } from '#lib/seeded-random.ts';
 import { openPath } from './open-path.ts';
 
 export type Life = Omit<PlanSettings, 'interview'> & {

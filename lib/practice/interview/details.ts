@@ -1,5 +1,5 @@
 // Says the design back: for each requirement, the way that was understood, or the options to complete it from.
-import { hashOf } from '#lib/chance.ts';
+import { hashOf } from '#lib/seeded-random.ts';
 import { closersOf, gapById, type Hearing, isAbove, isMistake, type Point, type Rubric } from '../rubric.ts';
 import { openGaps } from './gaps.ts';
 import { doubtsIn, type Interview, repliesOf, saidIn, type Turn, turnsOf } from './interview.ts';

@@ -1,5 +1,5 @@
 // The test for a doubtful point, mistake or reply: its follow-up, with one right option among plausible wrong ones.
-import { hashOf } from '#lib/chance.ts';
+import { hashOf } from '#lib/seeded-random.ts';
 import { closersOf, type Gap, isMistake } from '../rubric.ts';
 import type { Turn } from './interview.ts';
 

@@ -1,5 +1,5 @@
 // Chooses the concrete cases that the interviewer tries on a design: first where a wrong detail is most likely.
-import { hashOf } from '#lib/chance.ts';
+import { hashOf } from '#lib/seeded-random.ts';
 import { secondsOf, timesIn } from '../claim.ts';
 import type { Rubric } from '../rubric.ts';
 import { drawProbe, type Probe } from '../ways/probe.ts';

@@ -1,5 +1,5 @@
 // Chooses the case of a learner's next mock. The same history gives the same case, so a reload changes nothing.
-import { drawnBy } from '#lib/chance.ts';
+import { drawnBy } from '#lib/seeded-random.ts';
 
 type Candidate = {
   readonly questionId: string;

@@ -1,5 +1,5 @@
 // Draws the numbers of a point's concrete case, and works out the reply that follows from a way.
-import { chance, shuffled } from '#lib/chance.ts';
+import { chance, shuffled } from '#lib/seeded-random.ts';
 import type { Point, RowValues, Way } from '../rubric.ts';
 import { evaluate, type FormulaFunctions } from './expression.ts';
 

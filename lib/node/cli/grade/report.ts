@@ -1,6 +1,5 @@
 // The result of `npm run grade`, as data and as text.
 import { targetOf } from '#content/attacks.ts';
-import { hashOf } from '#lib/chance.ts';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';
 import type { CourseQuestion } from '#lib/node/course/practice/questions.ts';
 import { attackNow } from '#lib/practice/attack/attack.ts';
@@ -22,6 +21,7 @@ import {
   type Point,
   type Rubric,
 } from '#lib/practice/rubric.ts';
+import { hashOf } from '#lib/seeded-random.ts';
 
 type Missing = { readonly level: Level; readonly points: readonly Point[] };
 

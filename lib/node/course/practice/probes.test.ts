@@ -1,7 +1,6 @@
 // From an answer to its verdict, with the real model: what is said back, what is probed, and what meets the bar.
 import { describe, expect, test } from 'vitest';
 import { targetOf } from '#content/attacks.ts';
-import { chance, shuffled } from '#lib/chance.ts';
 import { interviewSchema } from '#lib/node/data-file/interview.ts';
 import { detailsOf } from '#lib/practice/interview/details.ts';
 import { firstFix } from '#lib/practice/interview/first-fix.ts';
@@ -13,6 +12,7 @@ import { scoreOf } from '#lib/practice/interview/score.ts';
 import { verdictOf } from '#lib/practice/interview/verdict.ts';
 import { headingOf } from '#lib/practice/interview/wording.ts';
 import { maxAnswer } from '#lib/practice/rubric.ts';
+import { chance, shuffled } from '#lib/seeded-random.ts';
 import { oneOfEach, slowUnless } from '#lib/testing/sweep.fixture.ts';
 import { allLessons } from '../lessons.ts';
 import { hearAnswer } from './grader.ts';

@@ -2,7 +2,6 @@
 // rows.
 import 'server-only';
 import { randomUUID } from 'node:crypto';
-import { hashOf } from '#lib/chance.ts';
 import { hearAnswer } from '#lib/node/course/practice/grader.ts';
 import { pointCard } from '#lib/node/course/practice/point-cards.ts';
 import { questionById } from '#lib/node/course/practice/questions.ts';
@@ -22,6 +21,7 @@ import {
 } from '#lib/practice/interview/moves.ts';
 import { scoreOf } from '#lib/practice/interview/score.ts';
 import type { Hearing } from '#lib/practice/rubric.ts';
+import { hashOf } from '#lib/seeded-random.ts';
 import { maxBatch } from '#lib/sync/operation.ts';
 import { untaughtPoints } from '../plan/taught.ts';
 import { interviewOf } from './open-attempt.ts';

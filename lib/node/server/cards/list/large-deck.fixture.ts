@@ -1,11 +1,11 @@
 // A made-up deck that spans several slices, with cards in every standing.
 import { randomUUID } from 'node:crypto';
 import type { CardEvent } from '#lib/cards/schedule/fold.ts';
-import { chance } from '#lib/chance.ts';
 import { dayAt } from '#lib/day.ts';
 import { transact } from '#lib/node/store/database.ts';
 import { saveOwnRows } from '#lib/node/store/own-cards.ts';
 import { findRules } from '#lib/node/store/rule-changes.ts';
+import { chance } from '#lib/seeded-random.ts';
 import { storeEvents } from '../card-log.ts';
 import { ownCardId } from '../cards.ts';
 

@@ -1,7 +1,7 @@
 // Repeatable random numbers: the same seed gives the same numbers, and similar seeds give different ones.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { chance, shuffled } from './chance.ts';
+import { chance, shuffled } from './seeded-random.ts';
 
 const drawn = (seed: number, below: number, times = 20) => {
   const next = chance(seed);
