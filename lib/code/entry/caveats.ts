@@ -2,8 +2,8 @@
 import type { LockReading } from '../question.ts';
 import { wordsOf } from './files/syntax.ts';
 import { uncalledIn } from './uncalled.ts';
+import type { WrapperCandidate } from './wrapper/candidate.ts';
 import type { LockEntry } from './wrapper/entries.ts';
-import type { LockFit } from './wrapper/fit.ts';
 import { type Harness, runOf, type WrapperRun } from './wrapper/harness.ts';
 
 export type LockCaveats = Pick<
@@ -30,7 +30,7 @@ const isAboutConnection = (label: string): boolean =>
 
 export function caveatsOf(
   harness: Harness,
-  { wrapper, run, assumed = [] }: LockFit,
+  { wrapper, run, assumed = [] }: WrapperCandidate,
   known: LockCaveats = {},
 ): LockCaveats {
   const ways = Object.entries(run.notes.guards)
@@ -53,8 +53,8 @@ export function caveatsOf(
 /** `passed` are the entries that were tried before, and could not be used. */
 export function entryCaveats(
   { holder, take }: LockEntry,
-  { wrapper }: LockFit,
-  passed: readonly (readonly [LockEntry, LockFit])[],
+  { wrapper }: WrapperCandidate,
+  passed: readonly (readonly [LockEntry, WrapperCandidate])[],
 ): LockCaveats {
   const made = wrapper.split('\n').find((line) => line.includes(`const ${holder.path} = `));
   const isExported = ({ functions }: LockEntry['holder'], own: LockEntry['take']): boolean =>

@@ -5,14 +5,14 @@ import { entryCaveats, type LockCaveats } from './caveats.ts';
 import { importedBy } from './files/client-kind.ts';
 import { CannotRun } from './obstacles.ts';
 import { mayWrapperHelp, missingIn, reasonsOf, refusalOf } from './reasons.ts';
+import { bestCandidate, isUsable, type WrapperCandidate } from './wrapper/candidate.ts';
 import { dependenciesOf } from './wrapper/dependence.ts';
 import { entriesOf, type LockEntry } from './wrapper/entries.ts';
-import { fitOf, isUsable, type LockFit } from './wrapper/fit.ts';
 import { functionOf, type Harness, type WrapperRun } from './wrapper/harness.ts';
 import { holdersOf } from './wrapper/holders.ts';
 
 export type LockChoice = {
-  readonly fit: LockFit;
+  readonly candidate: WrapperCandidate;
   readonly otherEntries: readonly string[];
   readonly caveats?: LockCaveats;
 };
@@ -21,7 +21,7 @@ const maxEntries = 5;
 /** Entries below this are private helpers. */
 const minShownRank = 41;
 
-export function chosenFit(harness: Harness, file: WrapperRun, wanted: string | undefined): LockChoice | CannotRun {
+export function chooseEntry(harness: Harness, file: WrapperRun, wanted: string | undefined): LockChoice | CannotRun {
   const { holders, failures } = holdersOf(harness, file);
   const entries = entriesOf(holders);
   const likely = entries.filter(({ rank }) => rank >= 0);
@@ -32,25 +32,25 @@ export function chosenFit(harness: Harness, file: WrapperRun, wanted: string | u
     return new CannotRun([{ line: null, words }], null);
   }
   const faults: CodeFault[] = [];
-  const passed: (readonly [LockEntry, LockFit])[] = [];
-  let first: LockFit | undefined;
+  const passed: (readonly [LockEntry, WrapperCandidate])[] = [];
+  let first: WrapperCandidate | undefined;
   for (const entry of chosen.slice(0, maxEntries)) {
     if (first && harness.budget.runs <= 0) break;
-    const fit = fitOf(harness, entry);
-    const { fault } = fit.run;
+    const candidate = bestCandidate(harness, entry);
+    const { fault } = candidate.run;
     // A verdict on a lesser entry would hide the limit.
     if (!first && fault && isLimit(fault.words)) return refusalOf(harness.project, [fault], null);
-    const against = faultsOf(harness, entry, fit);
+    const against = faultsOf(harness, entry, candidate);
     const others = likely.filter(({ name, rank }) => name !== entry.name && rank >= minShownRank);
     if (against.length === 0)
       return {
-        fit: pastErrors(harness, fit),
+        candidate: pastErrors(harness, candidate),
         otherEntries: others.map(({ name }) => name),
-        caveats: entryCaveats(entry, fit, passed),
+        caveats: entryCaveats(entry, candidate, passed),
       };
-    passed.push([entry, fit]);
+    passed.push([entry, candidate]);
     if (!first || entry.rank >= minShownRank) faults.push(...against);
-    first ??= fit;
+    first ??= candidate;
   }
   faults.push(...failures.slice(0, 1).flatMap((run) => reasonsOf(run, 'The constructor', null)));
   const none = { line: null, words: 'No function was found that takes a lock.' };
@@ -59,23 +59,23 @@ export function chosenFit(harness: Harness, file: WrapperRun, wanted: string | u
 }
 
 /** If Redis rejects the release, the lock has a bug to report. Uncaught, that error would end the check. */
-function pastErrors({ project }: Harness, fit: LockFit): LockFit {
-  const { releases, notes } = fit.run;
-  if (releases || !notes.values.A?.thrown || !notes.errors.some(({ isReply }) => isReply)) return fit;
+function pastErrors({ project }: Harness, candidate: WrapperCandidate): WrapperCandidate {
+  const { releases, notes } = candidate.run;
+  if (releases || !notes.values.A?.thrown || !notes.errors.some(({ isReply }) => isReply)) return candidate;
   // A client that is not in the files may be the application's own, with other arguments.
-  if (importedBy(project.modules).length === 0) return fit;
+  if (importedBy(project.modules).length === 0) return candidate;
   const wrapper = functionOf([
     'let hasWorked = false;',
-    `return (${fit.wrapper})(ctx, (token) => ((hasWorked = true), work(token))).catch((error) => {`,
+    `return (${candidate.wrapper})(ctx, (token) => ((hasWorked = true), work(token))).catch((error) => {`,
     "  throw hasWorked && error?.isReply ? new Error('The release has failed.') : error;",
     '});',
   ]);
-  return { ...fit, wrapper };
+  return { ...candidate, wrapper };
 }
 
-function faultsOf(harness: Harness, { name, take }: LockEntry, fit: LockFit): readonly CodeFault[] {
-  if (isUsable(fit)) return dependenciesOf(harness, fit);
-  return fit.doubt ? [fit.doubt, ...missingIn(fit.run)] : reasonsOf(fit.run, name, take.line);
+function faultsOf(harness: Harness, { name, take }: LockEntry, candidate: WrapperCandidate): readonly CodeFault[] {
+  if (isUsable(candidate)) return dependenciesOf(harness, candidate);
+  return candidate.doubt ? [candidate.doubt, ...missingIn(candidate.run)] : reasonsOf(candidate.run, name, take.line);
 }
 
 /** `name`, `Class.method`, `Class` or `acquire,release`. */

@@ -2,15 +2,15 @@
 import type { CodeFault, LockFiles, LockReading } from '../question.ts';
 import { type Interpreter, openSandbox, type Sandbox } from '../sandbox/interpreter.ts';
 import { caveatsOf } from './caveats.ts';
-import { chosenFit, type LockChoice } from './choice.ts';
+import { chooseEntry, type LockChoice } from './choice.ts';
 import { changesState } from './files/assembly.ts';
 import { clientKindsOf, clientNames, makesClient } from './files/client-kind.ts';
 import { type LockProject, moduleAt, projectFrom, projectWithout } from './files/project.ts';
 import { CannotRun } from './obstacles.ts';
 import { reasonsOf, refusalOf } from './reasons.ts';
+import { isUsable } from './wrapper/candidate.ts';
 import { isPlainProgram, ownWrapperIn } from './wrapper/context.ts';
 import { dependenciesOf } from './wrapper/dependence.ts';
-import { isUsable } from './wrapper/fit.ts';
 import { closeSandbox, type Harness, runOf, sandboxWith, type WrapperRun } from './wrapper/harness.ts';
 import { lookAtFile } from './wrapper/holders.ts';
 
@@ -50,7 +50,7 @@ function attempt(harness: Harness, files: LockFiles): OpenedLock | CannotRun {
   const { project } = harness;
   try {
     const file = lookAtFile(harness);
-    if (file.works) return openedOwn(harness, file, files) ?? opened(harness, chosenFit(harness, file, files.entry));
+    if (file.works) return openedOwn(harness, file, files) ?? opened(harness, chooseEntry(harness, file, files.entry));
     const { thrown } = file.notes.values.A ?? {};
     const fault = file.fault ?? {
       line: file.notes.thrownAt,
@@ -84,10 +84,17 @@ function openedOwn(harness: Harness, file: WrapperRun, { source, entry }: LockFi
     closeSandbox(harness);
     return attempt({ ...harness, kind: 'ioredis' }, { source, entry });
   }
-  const fit = { wrapper: own.callee, words: own.name, hasRelease: false, run: runOf(harness, own.callee) };
-  const isInStandIn = file.notes.standIns.length > 0 || fit.run.notes.standIns.length > 0;
-  const faults = isUsable(fit) ? dependenciesOf(harness, fit) : isInStandIn ? reasonsOf(fit.run, own.name, null) : [];
-  const result = opened(harness, faults.length > 0 ? refusalOf(project, faults, null) : { fit, otherEntries: [] });
+  const candidate = { wrapper: own.callee, words: own.name, hasRelease: false, run: runOf(harness, own.callee) };
+  const isInStandIn = file.notes.standIns.length > 0 || candidate.run.notes.standIns.length > 0;
+  const faults = isUsable(candidate)
+    ? dependenciesOf(harness, candidate)
+    : isInStandIn
+      ? reasonsOf(candidate.run, own.name, null)
+      : [];
+  const result = opened(
+    harness,
+    faults.length > 0 ? refusalOf(project, faults, null) : { candidate, otherEntries: [] },
+  );
   if (result instanceof CannotRun) return result;
   return { ...result, sandbox: { ...result.sandbox, takesContext: own.name !== 'fencepost' } };
 }
@@ -95,21 +102,28 @@ function openedOwn(harness: Harness, file: WrapperRun, { source, entry }: LockFi
 function opened(harness: Harness, choice: LockChoice | CannotRun): OpenedLock | CannotRun {
   if (choice instanceof CannotRun) return choice;
   const { project, kind } = harness;
-  const { fit, otherEntries } = choice;
-  const { branches, standIns } = fit.run.notes;
-  const caveats = caveatsOf(harness, fit, choice.caveats);
-  const sandbox = sandboxWith(harness, fit.wrapper, { flipped: null, harmless: Object.keys(branches) });
+  const { candidate, otherEntries } = choice;
+  const { branches, standIns } = candidate.run.notes;
+  const caveats = caveatsOf(harness, candidate, choice.caveats);
+  const sandbox = sandboxWith(harness, candidate.wrapper, { flipped: null, harmless: Object.keys(branches) });
   // From here on, the caller closes it.
   harness.sandbox = null;
   const keepsState = project.modules.some(changesState);
   return {
     sandbox: {
       ...sandbox,
-      hasRelease: fit.hasRelease,
+      hasRelease: candidate.hasRelease,
       takesContext: false,
       codeWith: (ttl) => ({ ...sandbox.codeWith(ttl), keepsState }),
     },
-    reading: { entry: fit.words, otherEntries, client: clientNames[kind], standIns, files: project.files, ...caveats },
-    wrapper: fit.wrapper,
+    reading: {
+      entry: candidate.words,
+      otherEntries,
+      client: clientNames[kind],
+      standIns,
+      files: project.files,
+      ...caveats,
+    },
+    wrapper: candidate.wrapper,
   };
 }

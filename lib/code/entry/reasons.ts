@@ -6,7 +6,7 @@ import { isLimit } from '../sandbox/errors.ts';
 import type { LockProject } from './files/project.ts';
 import { lineAt } from './files/syntax.ts';
 import { CannotRun } from './obstacles.ts';
-import { isUsable, type LockFit } from './wrapper/fit.ts';
+import { isUsable, type WrapperCandidate } from './wrapper/candidate.ts';
 import type { WrapperRun } from './wrapper/harness.ts';
 import { leaseSettingIn } from './wrapper/settle.ts';
 
@@ -61,12 +61,12 @@ function unsupportedIn({ main }: LockProject): readonly CodeFault[] {
 }
 
 /** A wrapper only changes how the code is called. It cannot supply an import, or a command that Redis lacks here. */
-export function mayWrapperHelp(fit: LockFit): boolean {
-  const { fault, notes, works, taking } = fit.run;
+export function mayWrapperHelp(candidate: WrapperCandidate): boolean {
+  const { fault, notes, works, taking } = candidate.run;
   if (fault?.words.startsWith('This Redis')) return false;
-  if (fit.doubt || fit.wrapper.includes('ctx.standIn(')) return true;
+  if (candidate.doubt || candidate.wrapper.includes('ctx.standIn(')) return true;
   const isInStandIn = works && taking.length === 0 && Object.keys({ ...notes.branches, ...notes.called }).length > 0;
-  return !(isUsable(fit) || isInStandIn || fault?.words.startsWith('The verdict depends'));
+  return !(isUsable(candidate) || isInStandIn || fault?.words.startsWith('The verdict depends'));
 }
 
 const maxObstacles = 8;

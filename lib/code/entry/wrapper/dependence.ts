@@ -1,6 +1,6 @@
 // Finds out whether a verdict would depend on a stand-in, or on a gap in the sandbox. Then there must be none.
 import type { CodeFault } from '../../question.ts';
-import type { LockFit } from './fit.ts';
+import type { WrapperCandidate } from './candidate.ts';
 import { type Harness, runOf } from './harness.ts';
 
 const maxBranches = 12;
@@ -12,7 +12,7 @@ const dependsOn = (label: string, how: string, line: number | null = null): Code
 
 export function dependenciesOf(
   harness: Harness,
-  { wrapper, run }: Pick<LockFit, 'wrapper' | 'run'>,
+  { wrapper, run }: Pick<WrapperCandidate, 'wrapper' | 'run'>,
 ): readonly CodeFault[] {
   const { branches, called, errors, duration, wrapper: service } = run.notes;
   const faults = Object.entries(branches).flatMap(([label, line], at) => {

@@ -112,8 +112,8 @@ function textsFor(
   const named = fields.filter(({ field }) => field.toLowerCase() === name.toLowerCase()).map(({ text }) => text);
   if (role === 'options') {
     const inner = fields.filter(({ one }) => one.kind === 'object').map(({ text }) => text);
-    const fits = !shape.members || parameter.members.every((one) => one.isOptional || shape.members?.[one.name]);
-    return isHandle && fits
+    const candidates = !shape.members || parameter.members.every((one) => one.isOptional || shape.members?.[one.name]);
+    return isHandle && candidates
       ? [variable, undefined]
       : [...named, undefined, ...inner.slice(0, 1), ...(isObject ? [variable] : [])];
   }

@@ -10,7 +10,7 @@ import { functionOf, type Harness, runOf, type WrapperRun } from './harness.ts';
 import { releaseCallsOf } from './release.ts';
 import { assumedBy, preparedLines, settled, takesLock } from './settle.ts';
 
-export type LockFit = {
+export type WrapperCandidate = {
   readonly wrapper: string;
   /** Such as “JobMutex.acquire and release”. */
   readonly words: string;
@@ -22,14 +22,14 @@ export type LockFit = {
   readonly doubt?: CodeFault;
 };
 
-export const isUsable = ({ run, doubt }: LockFit): boolean => takesLock(run) && !doubt;
+export const isUsable = ({ run, doubt }: WrapperCandidate): boolean => takesLock(run) && !doubt;
 const deletes = /\b(del|unlink|delex|getdel|delete|release|unlock)\w*['"`]?\s*[(,]/i;
 
 /** The first that is usable and releases; or else the first that is usable; or else the first. */
-export function fitOf(harness: Harness, entry: LockEntry): LockFit {
+export function bestCandidate(harness: Harness, entry: LockEntry): WrapperCandidate {
   const { callback, wrapsWork } = entry;
   if (decoratorIn(entry.take)) return checked(entry, decorating(harness, entry));
-  const forms: (() => LockFit)[] = [];
+  const forms: (() => WrapperCandidate)[] = [];
   if (callback) forms.push(() => aroundWork(harness, entry, false));
   if (callback && wrapsWork && /=>|function/.test(entry.take.body.slice(20)))
     forms.push(() => aroundWork(harness, entry, true));
@@ -40,20 +40,20 @@ export function fitOf(harness: Harness, entry: LockEntry): LockFit {
     !wrapsWork &&
     /release|unlock/i.test(entry.releases[0]?.name ?? '') &&
     /^(cb|callback|done)$/.test(callback?.name ?? '');
-  const fits: LockFit[] = [];
+  const candidates: WrapperCandidate[] = [];
   for (const form of forms) {
-    const fit = checked(entry, form());
-    if (isUsable(fit) && fit.run.releases) return fit;
-    fits.push(fit);
-    if (harness.budget.runs <= 0 && !(isAnswered && fits.length === 1)) break;
+    const candidate = checked(entry, form());
+    if (isUsable(candidate) && candidate.run.releases) return candidate;
+    candidates.push(candidate);
+    if (harness.budget.runs <= 0 && !(isAnswered && candidates.length === 1)) break;
   }
   // A callback that gets an answer must not be taken for the work.
-  const ordered = wrapsWork || !callback ? fits : [...fits.slice(1), ...fits.slice(0, 1)];
+  const ordered = wrapsWork || !callback ? candidates : [...candidates.slice(1), ...candidates.slice(0, 1)];
   return (
     ordered.find(isUsable) ??
     (isAnswered ? (ordered.slice(0, -1).find(({ doubt }) => doubt) ?? ordered[0]) : undefined) ??
-    fits.find(({ doubt, run }, at) => doubt || (at === 0 && run.fault)) ??
-    (fits[0] as LockFit)
+    candidates.find(({ doubt, run }, at) => doubt || (at === 0 && run.fault)) ??
+    (candidates[0] as WrapperCandidate)
   );
 }
 
@@ -66,7 +66,7 @@ function answersOf({ notes, rival }: WrapperRun, name: string): AcquireAnswers {
 }
 
 /** With `isLater`, the function returns another one, which does the locking. */
-function aroundWork(harness: Harness, entry: LockEntry, isLater: boolean): LockFit {
+function aroundWork(harness: Harness, entry: LockEntry, isLater: boolean): WrapperCandidate {
   const linesOf = (choices: ArgumentChoices, task: string): readonly string[] => [
     isLater ? `await (await ${callOf(entry, choices, task)})();` : `await ${callOf(entry, choices, task)};`,
   ];
@@ -86,7 +86,7 @@ function aroundWork(harness: Harness, entry: LockEntry, isLater: boolean): LockF
       ? `(lock) => work(${fence})`
       : '() => work()';
   const wrapper = functionOf([...preparedLines(entry, choices), ...linesOf(choices, task)]);
-  const fit = {
+  const candidate = {
     wrapper,
     words: entry.name,
     assumed: assumedBy(entry, choices),
@@ -95,10 +95,12 @@ function aroundWork(harness: Harness, entry: LockEntry, isLater: boolean): LockF
   };
   const isAnswer =
     !run.releases && !entry.wrapsWork && (entry.releases.length > 0 || answers.free.kind !== 'undefined');
-  return (differs && !failure) || isAnswer ? doubted(entry, fit, 'it is not clear what its callback is for') : fit;
+  return (differs && !failure) || isAnswer
+    ? doubted(entry, candidate, 'it is not clear what its callback is for')
+    : candidate;
 }
 
-function decorating(harness: Harness, entry: LockEntry): LockFit {
+function decorating(harness: Harness, entry: LockEntry): WrapperCandidate {
   const { isStandard, isItself } = decoratorIn(entry.take) ?? {};
   const decoratorOf = (choices: ArgumentChoices): string =>
     isItself ? entry.take.callee : callOf(entry, choices, undefined);
@@ -122,7 +124,7 @@ const resultForms: readonly ((callWith: (callback?: string) => string) => string
   (callWith) => `new Promise((resolve) => ${callWith('resolve')})`,
 ];
 
-function pair(harness: Harness, entry: LockEntry, form: (typeof resultForms)[number], least = 0): LockFit {
+function pair(harness: Harness, entry: LockEntry, form: (typeof resultForms)[number], least = 0): WrapperCandidate {
   const { project } = harness;
   const { holder, take } = entry;
   const variable =
@@ -151,28 +153,31 @@ function pair(harness: Harness, entry: LockEntry, form: (typeof resultForms)[num
   const wrapperWith = (release?: string): string =>
     functionOf([...start, ...(release ? ['try {', `  ${work}`, '} finally {', `  await ${release};`, '}'] : [work])]);
   const calls = releaseCallsOf(project, entry, choices, { variable, shape: answers.free });
-  const fitWith = (call: (typeof calls)[number] | undefined, own: WrapperRun): LockFit => ({
+  const candidateWith = (call: (typeof calls)[number] | undefined, own: WrapperRun): WrapperCandidate => ({
     wrapper: wrapperWith(call?.text),
     words: call ? `${entry.name} and ${call.name}` : entry.name,
     run: own,
     assumed: assumedBy(entry, choices),
     hasRelease: call !== undefined,
   });
-  if (!takesLock(run)) return fitWith(calls[0], run);
-  if (run.releases) return doubted(entry, fitWith(calls[0], run), 'it has released the lock when it returns');
-  if (!failure) return doubted(entry, fitWith(calls[0], run), 'it is not clear how it says that the lock is taken');
-  const fits: LockFit[] = [];
+  if (!takesLock(run)) return candidateWith(calls[0], run);
+  if (run.releases) return doubted(entry, candidateWith(calls[0], run), 'it has released the lock when it returns');
+  if (!failure)
+    return doubted(entry, candidateWith(calls[0], run), 'it is not clear how it says that the lock is taken');
+  const candidates: WrapperCandidate[] = [];
   for (const call of calls) {
-    const fit = fitWith(call, runOf(harness, wrapperWith(call.text)));
-    if (fit.run.releases && takesLock(fit.run)) return fit;
-    fits.push(fit);
+    const candidate = candidateWith(call, runOf(harness, wrapperWith(call.text)));
+    if (candidate.run.releases && takesLock(candidate.run)) return candidate;
+    candidates.push(candidate);
   }
   // The caller may have to choose the owner, to name it again in the release.
   if (choices.level === 0 && takeOf({ ...choices, level: 1 }) !== takeOf(choices)) return pair(harness, entry, form, 1);
-  const [first] = fits;
+  const [first] = candidates;
   if (!first) {
-    const fit = fitWith(undefined, runOf(harness, wrapperWith()));
-    return deletes.test(project.main.code) ? doubted(entry, fit, 'no function was found that releases its lock') : fit;
+    const candidate = candidateWith(undefined, runOf(harness, wrapperWith()));
+    return deletes.test(project.main.code)
+      ? doubted(entry, candidate, 'no function was found that releases its lock')
+      : candidate;
   }
   const isGarbled = first.run.leaving.flat().some((word) => /^$|undefined|\[object /.test(word));
   const isSure = calls[0]?.isSure && !isGarbled && (first.run.leaving.length > 0 || first.run.fault);
@@ -187,14 +192,16 @@ function flagTest(path: string, result: AcquireAnswers, { free, taken }: Acquire
   return name && result.free.kind === 'undefined' && result.taken?.kind === 'undefined' ? `!${path}.${name}` : null;
 }
 
-const doubted = ({ name, take }: LockEntry, fit: LockFit, why: string): LockFit =>
-  takesLock(fit.run) ? { ...fit, doubt: { line: take.line, words: `${name} takes a lock, but ${why}.` } } : fit;
+const doubted = ({ name, take }: LockEntry, candidate: WrapperCandidate, why: string): WrapperCandidate =>
+  takesLock(candidate.run)
+    ? { ...candidate, doubt: { line: take.line, words: `${name} takes a lock, but ${why}.` } }
+    : candidate;
 
 /** Two holders at once are a bug only if both have asked for the same, exclusive lock. */
-function checked(entry: LockEntry, fit: LockFit): LockFit {
-  const { rival, lockKey } = fit.run;
-  if (!rival.gotIn || fit.doubt) return fit;
-  if (sharedNames.test(wordsOf(entry.name))) return doubted(entry, fit, 'several clients may hold it at once');
-  const isOwnKey = /\bctx\.id\b/.test(fit.wrapper) && !rival.calls.flat().includes(lockKey ?? '');
-  return isOwnKey ? doubted(entry, fit, 'it is not clear which argument names the lock') : fit;
+function checked(entry: LockEntry, candidate: WrapperCandidate): WrapperCandidate {
+  const { rival, lockKey } = candidate.run;
+  if (!rival.gotIn || candidate.doubt) return candidate;
+  if (sharedNames.test(wordsOf(entry.name))) return doubted(entry, candidate, 'several clients may hold it at once');
+  const isOwnKey = /\bctx\.id\b/.test(candidate.wrapper) && !rival.calls.flat().includes(lockKey ?? '');
+  return isOwnKey ? doubted(entry, candidate, 'it is not clear which argument names the lock') : candidate;
 }
