@@ -30,7 +30,7 @@ const asked = (spec: TraceSpec, seed: number): TraceQuestion => {
 };
 
 /** The run that the link opens, checked again by the observers. */
-function opened(question: TraceQuestion): { readonly trace: Trace; readonly cursor: number } {
+function openLinkedRun(question: TraceQuestion): { readonly trace: Trace; readonly cursor: number } {
   const query = Object.fromEntries(new URL(question.href, 'http://x').searchParams);
   const read = fromQuery(compile(scenarioOf(question)), query);
   if (read.kind !== 'place') throw new Error(`the link opens nothing: ${read.kind === 'bad' ? read.why : 'empty'}`);
@@ -45,7 +45,7 @@ describe('a history made by the engine', () => {
     fc.assert(
       fc.property(anySpec, seeds, (spec, seed) => {
         const question = asked(spec, seed);
-        const { trace, cursor } = opened(question);
+        const { trace, cursor } = openLinkedRun(question);
         const found = trace.violations.find(({ property }) => property === spec.property);
         expect(question.brokenAt !== null).toBe(found !== undefined);
         expect(cursor).toBe(found ? found.step + 1 : trace.steps.length);

@@ -2,8 +2,8 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { CodeError } from '#lib/lock/index.ts';
 import { maxSourceLength, maxTotalLength } from '../question.ts';
+import { instrument } from './files/instrument.ts';
 import { projectFrom } from './files/project.ts';
-import { watched } from './files/watch.ts';
 import { around, behaviourOf, client, drop, fresh, refusalOf, script, take, testEach } from './locks.fixture.ts';
 
 const withLock = `async function withLock(key, fn) { ${around} }`;
@@ -231,7 +231,7 @@ describe('with any text', () => {
     fc.assert(
       fc.property(
         expression,
-        (text) => void expect(resultOf(watched(`r = (${text})`))).toEqual(resultOf(`r = (${text})`)),
+        (text) => void expect(resultOf(instrument(`r = (${text})`))).toEqual(resultOf(`r = (${text})`)),
       ),
       { numRuns: 300, seed: 51 },
     );

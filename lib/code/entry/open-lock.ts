@@ -50,7 +50,8 @@ function attempt(harness: Harness, files: LockFiles): OpenedLock | CannotRun {
   const { project } = harness;
   try {
     const file = lookAtFile(harness);
-    if (file.works) return openedOwn(harness, file, files) ?? opened(harness, chooseEntry(harness, file, files.entry));
+    if (file.works)
+      return openOwnWrapper(harness, file, files) ?? openChosenEntry(harness, chooseEntry(harness, file, files.entry));
     const { thrown } = file.notes.values.A ?? {};
     const fault = file.fault ?? {
       line: file.notes.thrownAt,
@@ -72,7 +73,11 @@ function withoutCulprit(project: LockProject, { line, words }: CodeFault, runs: 
 }
 
 /** Null if the file has no wrapper of its own. */
-function openedOwn(harness: Harness, file: WrapperRun, { source, entry }: LockFiles): OpenedLock | CannotRun | null {
+function openOwnWrapper(
+  harness: Harness,
+  file: WrapperRun,
+  { source, entry }: LockFiles,
+): OpenedLock | CannotRun | null {
   const { interpreter, project } = harness;
   const own = ownWrapperIn(project, file);
   if (!own || (entry && entry !== own.name)) return null;
@@ -91,7 +96,7 @@ function openedOwn(harness: Harness, file: WrapperRun, { source, entry }: LockFi
     : isInStandIn
       ? reasonsOf(candidate.run, own.name, null)
       : [];
-  const result = opened(
+  const result = openChosenEntry(
     harness,
     faults.length > 0 ? refusalOf(project, faults, null) : { candidate, otherEntries: [] },
   );
@@ -99,7 +104,7 @@ function openedOwn(harness: Harness, file: WrapperRun, { source, entry }: LockFi
   return { ...result, sandbox: { ...result.sandbox, takesContext: own.name !== 'fencepost' } };
 }
 
-function opened(harness: Harness, choice: LockChoice | CannotRun): OpenedLock | CannotRun {
+function openChosenEntry(harness: Harness, choice: LockChoice | CannotRun): OpenedLock | CannotRun {
   if (choice instanceof CannotRun) return choice;
   const { project, kind } = harness;
   const { candidate, otherEntries } = choice;

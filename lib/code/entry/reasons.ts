@@ -7,8 +7,8 @@ import type { LockProject } from './files/project.ts';
 import { lineAt } from './files/syntax.ts';
 import { CannotRun } from './obstacles.ts';
 import { isUsable, type WrapperCandidate } from './wrapper/candidate.ts';
+import { leaseSettingIn } from './wrapper/find-arguments.ts';
 import type { WrapperRun } from './wrapper/harness.ts';
-import { leaseSettingIn } from './wrapper/settle.ts';
 
 /** `name` is the function that was called, and `line` its line. */
 export function reasonsOf(run: WrapperRun, name: string, line: number | null): readonly CodeFault[] {

@@ -2,6 +2,7 @@
 import { plainText, transpiled } from '../../sandbox/compile.ts';
 import { demosOf } from './demos.ts';
 import { type FileImport, importsOf } from './imports.ts';
+import { instrument } from './instrument.ts';
 import {
   blanked,
   edited,
@@ -13,7 +14,6 @@ import {
   textOf,
   withoutComments,
 } from './syntax.ts';
-import { watched } from './watch.ts';
 
 export type CodeModule = ParsedText & {
   /** From the main file's folder. It is empty for the main file. */
@@ -87,7 +87,7 @@ export function moduleOf(path: string, source: string): CodeModule {
     ...file,
     path,
     code,
-    script: `${start.join(' ')}${watched(compiled)}\n}})`,
+    script: `${start.join(' ')}${instrument(compiled)}\n}})`,
     imports: importsOf(file),
     requires: [...new Set([...compiled.matchAll(/\brequire\s*\(\s*['"]([^'"\n]+)['"]/g)].map(([, name = '']) => name))],
     freeNames,

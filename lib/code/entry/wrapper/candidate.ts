@@ -6,9 +6,9 @@ import { wordsOf } from '../files/syntax.ts';
 import { type AcquireAnswers, failureTest, fenceIn, writtenAnswer } from './answer.ts';
 import { type ArgumentChoices, argumentsFor } from './arguments.ts';
 import { decoratorIn, type LockEntry, sharedNames } from './entries.ts';
+import { assumedBy, findArguments, preparedLines, takesLock } from './find-arguments.ts';
 import { functionOf, type Harness, runOf, type WrapperRun } from './harness.ts';
 import { releaseCallsOf } from './release.ts';
-import { assumedBy, preparedLines, settled, takesLock } from './settle.ts';
 
 export type WrapperCandidate = {
   readonly wrapper: string;
@@ -70,7 +70,9 @@ function aroundWork(harness: Harness, entry: LockEntry, isLater: boolean): Wrapp
   const linesOf = (choices: ArgumentChoices, task: string): readonly string[] => [
     isLater ? `await (await ${callOf(entry, choices, task)})();` : `await ${callOf(entry, choices, task)};`,
   ];
-  const { choices, run } = settled(harness, entry, (one) => linesOf(one, "(got) => (ctx.note('got', got), work())"));
+  const { choices, run } = findArguments(harness, entry, (one) =>
+    linesOf(one, "(got) => (ctx.note('got', got), work())"),
+  );
   const answers = answersOf(run, 'got');
   const differs =
     run.rival.gotIn &&
@@ -111,7 +113,7 @@ function decorating(harness: Harness, entry: LockEntry): WrapperCandidate {
       : `const decorated = ${decoratorOf(choices)}({}, 'run', method) ?? method;`,
     "await decorated.value.call(ctx.standIn('this'));",
   ];
-  const { choices, run } = settled(harness, entry, linesOf);
+  const { choices, run } = findArguments(harness, entry, linesOf);
   const wrapper = functionOf([...preparedLines(entry, choices), ...linesOf(choices)]);
   return { wrapper, words: `@${entry.name}`, run, hasRelease: deletes.test(entry.take.body) };
 }
@@ -143,7 +145,7 @@ function pair(harness: Harness, entry: LockEntry, form: (typeof resultForms)[num
   const takeOf = (choices: ArgumentChoices): string =>
     `const ${variable} = await ${form((callback) => callOf(entry, choices, callback))};`;
   const noted = [`ctx.note('got', ${variable});`, `ctx.note('holder', ${holder.path || 'null'});`, 'await work();'];
-  const { choices, run } = settled(harness, entry, (one) => [takeOf(one), ...noted], least);
+  const { choices, run } = findArguments(harness, entry, (one) => [takeOf(one), ...noted], least);
   const answers = takesLock(run)
     ? answersOf(run, 'got')
     : { free: writtenAnswer(take.body), taken: undefined, hasWaited: false };

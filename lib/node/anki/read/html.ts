@@ -69,7 +69,7 @@ function inlineOf({ name, text, attributes: { href = '', src, alt = '' } }: Elem
 function blockOf({ name, text, attributes }: Element): string | null {
   if (name === 'p' || name === 'hr') return markup.paragraphEdge + text + markup.paragraphEdge;
   if (/^h[1-6]$/.test(name)) return markup.paragraphEdge + markup.emphasized(text, 2) + markup.paragraphEdge;
-  if (name === 'blockquote') return markup.block(markup.settled(text).replace(/^(?=.|\n)/gm, '> '));
+  if (name === 'blockquote') return markup.block(markup.normalizeWhitespace(text).replace(/^(?=.|\n)/gm, '> '));
   if (name === 'li' || name === 'tr') return markup.itemStart + text;
   if (name === 'td' || name === 'th')
     return text + markup.cellEnd.repeat(Number(attributes.colspan?.match(/^[1-9]\d?$/)?.[0] ?? 1));
@@ -96,7 +96,7 @@ function closed(element: Element, parent: Element, find: FindMedia): string {
 }
 
 /** Editors put code on the clipboard as a `div` that keeps its spaces. Word processors do that to prose too. */
-function opened(name: string, attributes: Element['attributes'], parent: Element, { styles }: Look): Element {
+function openElement(name: string, attributes: Element['attributes'], parent: Element, { styles }: Look): Element {
   const style = styleOf(name, attributes, styles);
   const spaces = [...style.matchAll(/white-space(?:-collapse)?: *([\w-]+)/gi)].at(-1)?.[1];
   const keepsLines = spaces ? /^(pre|break)/i.test(spaces) : parent.keepsLines;
@@ -124,7 +124,7 @@ export function markdownOf(html: string, side: 'question' | 'answer', find: Find
   const parents: Element[] = [];
   const formulas: string[] = [];
   const root: Element = { name: '', attributes: {}, isCode: false, keepsLines: false, text: '' };
-  let current = opened('body', { class: 'card' }, root, look);
+  let current = openElement('body', { class: 'card' }, root, look);
   let pending = '';
   const takeText = (): void => {
     if (pending) current.text += current.isCode ? pending : prose(pending, current.keepsLines, find);
@@ -137,7 +137,7 @@ export function markdownOf(html: string, side: 'question' | 'answer', find: Find
     onopentag(name, attributes): void {
       takeText();
       if (parents.push(current) > deepest) throw new Skip('HTML nested too deeply');
-      current = opened(name, attributes, current, look);
+      current = openElement(name, attributes, current, look);
       allow('htmlElement');
     },
     onclosetag(name): void {
@@ -153,7 +153,8 @@ export function markdownOf(html: string, side: 'question' | 'answer', find: Find
     },
     onend: takeText,
   }).end(withFormulas(html, find, look.macros));
-  if (current.text.length > maxSide && markup.settled(current.text).length > maxSide) throw new Skip(tooLong);
+  if (current.text.length > maxSide && markup.normalizeWhitespace(current.text).length > maxSide)
+    throw new Skip(tooLong);
   return markup.withFormulasAtMarks(
     uncounted(() => markup.finished(current.text)),
     formulas,

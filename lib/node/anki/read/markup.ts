@@ -21,7 +21,7 @@ export const literal = (text: string): string =>
   text.replace(/[\\`*[\]|~]|<(?! )|&(?=#?\w*(?:;|$))|(?<![a-z\d])_|_(?![a-z\d])/gi, '\\$&');
 
 /** No-break spaces that indent a line are kept. */
-function settledLine(line: string): string {
+function normalizeLine(line: string): string {
   if (line.startsWith(ready)) return line.slice(1);
   return line
     .replace(/(?<=\S)\u00a0/g, ' ')
@@ -37,11 +37,11 @@ function breakFor(edges: string): string {
   return edges.includes(paragraphEdge) || /[^ ] *\n/.test(edges.replace(/ +/g, '')) ? '\n\n' : '\n';
 }
 
-export function settled(text: string): string {
+export function normalizeWhitespace(text: string): string {
   return text
     .replace(/[ \n\ufdd0\ufdd1\ufdd4\ufdd5]+/g, breakFor)
     .split('\n')
-    .map(settledLine)
+    .map(normalizeLine)
     .join('\n')
     .trim();
 }
@@ -88,7 +88,7 @@ export function code(text: string, language: string | null): string {
 
 /** `first` is the number of the first item, or null for bullets. */
 export function list(text: string, first: number | null): string {
-  const items = text.split(itemStart).map(settled).filter(Boolean);
+  const items = text.split(itemStart).map(normalizeWhitespace).filter(Boolean);
   const lines = items.map((item, at) => {
     const marker = first === null ? '- ' : `${first + at}. `;
     return marker + item.replace(/\n(?!\n)/g, `\n${' '.repeat(marker.length)}`);
@@ -97,7 +97,8 @@ export function list(text: string, first: number | null): string {
 }
 
 /** A cell of Markdown has one line. Lists and code blocks need theirs. */
-const cellOf = (text: string): string => (text.includes(ready) ? settled(text) : settled(text).replace(/\n+/g, ' '));
+const cellOf = (text: string): string =>
+  text.includes(ready) ? normalizeWhitespace(text) : normalizeWhitespace(text).replace(/\n+/g, ' ');
 
 /** A table that only lays out the card becomes lines, with a paragraph for each row of several cells. */
 export function table(text: string): string {
@@ -111,8 +112,8 @@ export function table(text: string): string {
   );
   const [head = [], ...body] = rows;
   const isGrid = rows.every((row) => row.length === head.length && !/\n|(?<!\\)\|/.test(row.join()));
-  if (head.length < 2 || body.length === 0) return block(settled(text));
-  if (!isGrid) return block(settled(text.replaceAll(itemStart, paragraphEdge)));
+  if (head.length < 2 || body.length === 0) return block(normalizeWhitespace(text));
+  if (!isGrid) return block(normalizeWhitespace(text.replaceAll(itemStart, paragraphEdge)));
   return caption + block([head, head.map(() => '---'), ...body].map((row) => `| ${row.join(' | ')} |`).join('\n'));
 }
 
@@ -132,10 +133,10 @@ const signsIn = (text: string): number => text.split(/[*~]/).length;
 
 /** Markdown cannot say some emphasis, such as `<b>a:</b>b`. The text then goes without, so that no stray signs show. */
 export function finished(text: string): string {
-  const marked = settled(text);
+  const marked = normalizeWhitespace(text);
   if (!marked.includes(star) && !marked.includes(tilde)) return marked;
   const markdown = marked.replaceAll(star, '*').replaceAll(tilde, '~');
   return signsIn(htmlOf(markdown)) === signsIn(marked)
     ? markdown
-    : settled(text.replaceAll(star, '').replaceAll(tilde, ''));
+    : normalizeWhitespace(text.replaceAll(star, '').replaceAll(tilde, ''));
 }

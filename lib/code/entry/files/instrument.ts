@@ -14,7 +14,7 @@ const readers =
 
 const inserted = (at: number, text: string): TextEdit => ({ from: at, to: at, text });
 
-export function watched(script: string): string {
+export function instrument(script: string): string {
   const file = parsedScript(script);
   // An edit by a wrong tree could change what the code does.
   if (nodesIn(file.top, /^⚠$/).length > 0) return script;

@@ -17,7 +17,7 @@ import { functionOf, type Harness, runOf, type WrapperRun } from './harness.ts';
 import { linesFor } from './preparations.ts';
 import type { LockParameter } from './roles.ts';
 
-export type SettledCall = { readonly choices: ArgumentChoices; readonly run: WrapperRun };
+export type TrialCall = { readonly choices: ArgumentChoices; readonly run: WrapperRun };
 /** The lines that take the lock and work, with these choices. */
 export type TrialLines = (choices: ArgumentChoices) => readonly string[];
 
@@ -59,9 +59,9 @@ export function assumedBy({ holder, take }: LockEntry, choices: ArgumentChoices)
 }
 
 /** If no arguments work, it is the first run, which tells why. */
-export function settled(harness: Harness, entry: LockEntry, linesOf: TrialLines, least = 0): SettledCall {
+export function findArguments(harness: Harness, entry: LockEntry, linesOf: TrialLines, least = 0): TrialCall {
   const runs = new Map<string, WrapperRun>();
-  const call = (choices: ArgumentChoices): SettledCall => {
+  const call = (choices: ArgumentChoices): TrialCall => {
     const wrapper = functionOf([...preparedLines(entry, choices), ...linesOf(choices)]);
     const run = runs.get(wrapper) ?? runOf(harness, wrapper);
     runs.set(wrapper, run);
@@ -86,7 +86,7 @@ export function settled(harness: Harness, entry: LockEntry, linesOf: TrialLines,
     { unit: 's' },
     { uses: new Map(unknown ? [[unknown.name, 'lease']] : []) },
   ];
-  let found: SettledCall | undefined;
+  let found: TrialCall | undefined;
   for (const change of changes) {
     if (found || (runs.size > 0 && harness.budget.runs <= 0) || runs.size >= maxTries + start.unset.length) break;
     const tried = call({ ...start, ...change });
@@ -104,7 +104,7 @@ export function settled(harness: Harness, entry: LockEntry, linesOf: TrialLines,
     if (withLease.run.leases.length > 0) found = withLease;
   }
   const inMs = call({ ...found.choices, marks: false, uses: usesIn(found, texts) });
-  const errorOf = ({ run }: SettledCall): number =>
+  const errorOf = ({ run }: TrialCall): number =>
     Math.abs(Math.log((run.leases[0] ?? deadlineIn(run) ?? realTtl) / realTtl));
   if (errorOf(inMs) < 3) return inMs;
   const inSeconds = call({ ...inMs.choices, unit: 's' });
@@ -114,11 +114,11 @@ export function settled(harness: Harness, entry: LockEntry, linesOf: TrialLines,
 /** A default that comes from a stand-in is unknown, so the caller gives a value. Known defaults are left alone. */
 function withSettings(
   { budget }: Harness,
-  first: SettledCall,
+  first: TrialCall,
   parameters: readonly LockParameter[],
-  call: (choices: ArgumentChoices) => SettledCall,
+  call: (choices: ArgumentChoices) => TrialCall,
 ): ArgumentChoices {
-  const missingIn = ({ run: { fault, notes, works, leases } }: SettledCall): string | undefined =>
+  const missingIn = ({ run: { fault, notes, works, leases } }: TrialCall): string | undefined =>
     /^The verdict depends on “([^”]*)”/.exec(fault?.words ?? '')?.[1] ??
     ((works && leases.length === 0 && notes.duration) || undefined);
   const numbers = flattened(parameters).filter(({ role }) => /^(lease|delay|count)$/.test(role));
@@ -140,7 +140,7 @@ function deadlineIn({ taking }: WrapperRun): number | undefined {
 }
 
 /** A text that is part of the lock's key must be the same for all clients. One that is only stored names the owner. */
-function usesIn({ choices, run }: SettledCall, texts: readonly LockParameter[]): ReadonlyMap<string, TextUse> {
+function usesIn({ choices, run }: TrialCall, texts: readonly LockParameter[]): ReadonlyMap<string, TextUse> {
   const has = (text: string | null, one: LockParameter): boolean => text?.toLowerCase().includes(markOf(one)) === true;
   const isKnown = texts.some((one) => has(run.lockKey, one));
   const uses = texts.flatMap((one): (readonly [string, TextUse])[] => {
