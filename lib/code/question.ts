@@ -131,7 +131,7 @@ export type LockReading = {
   /** Other values for `LockFiles.entry`. */
   readonly otherEntries: readonly string[];
   readonly client: string;
-  /** The imports, services and other names that got a harmless stand-in. */
+  /** The imports, services and other names that got a harmless stub. */
   readonly standIns: readonly string[];
   /** Whether one object serves all calls of a process, or each call has its own. */
   readonly objects?: 'shared' | 'own';

@@ -16,7 +16,7 @@ const aboutFiles = [
   'Methods or functions that acquire and release',
   'A function that takes the work as a callback, or returns its release',
   'The client can be ioredis, node-redis or Upstash.',
-  'Other imports, such as a logger, get a stand-in.',
+  'Other imports, such as a logger, get a stub.',
   'For a lock in several files, run `fencepost check FILE` at a terminal.',
 ];
 

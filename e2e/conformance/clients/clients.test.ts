@@ -1,4 +1,4 @@
-// Runs the same calls through the sandbox's stand-in for a client and through the real package, both against a real
+// Runs the same calls through the sandbox's stub for a client and through the real package, both against a real
 // Redis. The server must see the same commands, and the code must get the same results and errors.
 import { createHash } from 'node:crypto';
 import { createRequire } from 'node:module';
@@ -14,7 +14,7 @@ import { startUpstashBridge } from './upstash-bridge.ts';
 
 const require = createRequire(import.meta.url);
 
-describe('the stand-in and the real client', needs('redis'), () => {
+describe('the stub and the real client', needs('redis'), () => {
   let server: RedisServer;
   let connection: Redis;
   let monitor: Redis;
@@ -61,11 +61,11 @@ describe('the stand-in and the real client', needs('redis'), () => {
 
     test.each(snippets.map((snippet, at) => [snippet, at] as const))('%s', async (_, ttl) => {
       const real = await observed(async () => JSON.parse(await inNode(require, { ttl })).result);
-      const standIn = await observed(async () => {
+      const stub = await observed(async () => {
         const code = sandbox.codeWith(ttl);
         return (await playSnippet(code, ({ calls, isTransaction }) => askRaw(connection, calls, isTransaction))).result;
       });
-      expect(standIn).toEqual(real);
+      expect(stub).toEqual(real);
       expect(JSON.stringify(real)).not.toContain('ReferenceError');
     });
   });
@@ -82,7 +82,7 @@ describe('the stand-in and the real client', needs('redis'), () => {
   });
 });
 
-/** Leaves out what the stand-ins answer by themselves, and whether a script goes as its text or as its hash. */
+/** Leaves out what the stubs answer by themselves, and whether a script goes as its text or as its hash. */
 function comparable(calls: readonly string[][]): string[] {
   const lines = calls.map(([name = '', ...rest]) => {
     if (/^eval$/i.test(name))

@@ -1,4 +1,4 @@
-// What a verdict on one entry leaves out: ways around the lock that a stand-in has closed, and code that never runs.
+// What a verdict on one entry leaves out: ways around the lock that a stub has closed, and code that never runs.
 import type { LockReading } from '../question.ts';
 import { wordsOf } from './files/syntax.ts';
 import { uncalledIn } from './uncalled.ts';

@@ -97,7 +97,7 @@ describe('imported files', () => {
       'connects only when the application starts',
       "import Redis from 'ioredis'; export let redis; export const boot = () => { redis = new Redis(); };",
     ],
-  ])('get a stand-in if one %s', (_, redis) => {
+  ])('get a stub if one %s', (_, redis) => {
     expect(openWith(redis)).toMatchObject({ isRight: true, standIns: expect.arrayContaining(['../db/redis.js']) });
   });
 
@@ -121,7 +121,7 @@ describe('imported files', () => {
   });
 });
 
-describe('a stand-in', () => {
+describe('a stub', () => {
   const using = (from: string, to: string): string =>
     `import { redis, log, config, PREFIX, TTL, flags, ids, BusyError, cache, sleep, Base } from '@/app';
     export ${withLock.replace(from, to)}`;
@@ -209,7 +209,7 @@ describe('with any text', () => {
     );
   });
 
-  test('watching for stand-ins leaves the value of an expression as it is', () => {
+  test('watching for stubs leaves the value of an expression as it is', () => {
     const { expression } = fc.letrec<{ expression: string }>((tie) => {
       const part = tie('expression');
       const sign = fc.constantFrom('&&', '||', '===', '!=', '<', '>=', '+', ',');

@@ -22,7 +22,7 @@ export type OpenedLock = {
 };
 
 const maxRuns = 120;
-/** The client is there, but is used wrongly. That fails in Node too, and a stand-in would hide it. */
+/** The client is there, but is used wrongly. That fails in Node too, and a stub would hide it. */
 const isMisuse = ({ obstacles }: CannotRun): boolean =>
   obstacles.some(({ words }) => /TypeError.*not a (function|constructor)/.test(words));
 
@@ -30,7 +30,7 @@ const isMisuse = ({ obstacles }: CannotRun): boolean =>
 export function openLock(interpreter: Interpreter, files: LockFiles): OpenedLock {
   const whole = projectFrom(files);
   const kinds = clientKindsOf(whole);
-  // An application connects its client at its start, which does not run here. A stand-in leads to a connected one.
+  // An application connects its client at its start, which does not run here. A stub leads to a connected one.
   const bare = projectWithout(whole, makesClient, 'the lock did not run with the client that it makes');
   const projects = bare.modules.length < whole.modules.length ? [whole, bare] : [whole];
   const budget = { runs: maxRuns };
@@ -65,7 +65,7 @@ function attempt(harness: Harness, files: LockFiles): OpenedLock | CannotRun {
   }
 }
 
-/** An imported file that cannot load becomes a stand-in. If it is not known which one fails, all do. */
+/** An imported file that cannot load becomes a stub. If it is not known which one fails, all do. */
 function withoutCulprit(project: LockProject, { line, words }: CodeFault, runs: number): LockProject {
   const culprit = line && runs > 0 ? moduleAt(project, line) : project.main;
   const why = `loading failed (${words.replace(/\.$/, '')})`;
@@ -90,10 +90,10 @@ function openOwnWrapper(
     return attempt({ ...harness, kind: 'ioredis' }, { source, entry });
   }
   const candidate = { wrapper: own.callee, words: own.name, hasRelease: false, run: runOf(harness, own.callee) };
-  const isInStandIn = file.notes.standIns.length > 0 || candidate.run.notes.standIns.length > 0;
+  const isInStub = file.notes.stubs.length > 0 || candidate.run.notes.stubs.length > 0;
   const faults = isUsable(candidate)
     ? dependenciesOf(harness, candidate)
-    : isInStandIn
+    : isInStub
       ? reasonsOf(candidate.run, own.name, null)
       : [];
   const result = openChosenEntry(
@@ -108,7 +108,7 @@ function openChosenEntry(harness: Harness, choice: LockChoice | CannotRun): Open
   if (choice instanceof CannotRun) return choice;
   const { project, kind } = harness;
   const { candidate, otherEntries } = choice;
-  const { branches, standIns } = candidate.run.notes;
+  const { branches, stubs } = candidate.run.notes;
   const caveats = caveatsOf(harness, candidate, choice.caveats);
   const sandbox = sandboxWith(harness, candidate.wrapper, { flipped: null, harmless: Object.keys(branches) });
   // From here on, the caller closes it.
@@ -125,7 +125,7 @@ function openChosenEntry(harness: Harness, choice: LockChoice | CannotRun): Open
       entry: candidate.words,
       otherEntries,
       client: clientNames[kind],
-      standIns,
+      standIns: stubs,
       files: project.files,
       ...caveats,
     },

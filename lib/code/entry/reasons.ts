@@ -65,8 +65,8 @@ export function mayWrapperHelp(candidate: WrapperCandidate): boolean {
   const { fault, notes, works, taking } = candidate.run;
   if (fault?.words.startsWith('This Redis')) return false;
   if (candidate.doubt || candidate.wrapper.includes('ctx.standIn(')) return true;
-  const isInStandIn = works && taking.length === 0 && Object.keys({ ...notes.branches, ...notes.called }).length > 0;
-  return !(isUsable(candidate) || isInStandIn || fault?.words.startsWith('The verdict depends'));
+  const isInStub = works && taking.length === 0 && Object.keys({ ...notes.branches, ...notes.called }).length > 0;
+  return !(isUsable(candidate) || isInStub || fault?.words.startsWith('The verdict depends'));
 }
 
 const maxObstacles = 8;

@@ -1,4 +1,4 @@
-// What the stand-ins inside QuickJS can ask of the engine. Each function in this folder gets there as its own text, so
+// What the stubs inside QuickJS can ask of the engine. Each function in this folder gets there as its own text, so
 // it may use only its parameters and the language's built-ins: no import but of types, and no name outside itself.
 import type { CodeClock, CodeRequest, CodeTimer, RedisReply } from '#lib/lock/index.ts';
 
@@ -25,7 +25,7 @@ export type Host = {
   random(): number;
   /** The name of the client whose call is running. */
   who(): string;
-  /** All runs share the stand-ins. This returns a getter for state that each process has for itself. */
+  /** All runs share the stubs. This returns a getter for state that each process has for itself. */
   perProcess<T>(make: () => T): () => T;
   /** Sets the one function that is called at the start of each turn. */
   onTurn(callback: () => void): void;

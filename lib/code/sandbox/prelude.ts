@@ -17,7 +17,7 @@ const plainLoading = `(host, file) => ({ host, loaderOf: ({ modules }) => (${san
 
 /**
  * A function from the learner's code, also as functions, to `SandboxCalls`. `loading` is a function from the host and
- * that code to the host for the stand-ins, the maker of a `SandboxLoader`, and what answers `Sandbox.exchange`.
+ * that code to the host for the stubs, the maker of a `SandboxLoader`, and what answers `Sandbox.exchange`.
  */
 export const preludeOf = (
   text: string,

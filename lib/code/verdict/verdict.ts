@@ -123,7 +123,7 @@ export function readingLines(reading: LockReading): readonly string[] {
     objects && objectWords[objects],
     ...assumptions,
     uncalled.length > 0 && `Never called, so not checked: ${uncalled.map((name) => `\`${name}\``).join(', ')}.`,
-    standIns.length > 0 && `These were not run, and got a stand-in that does nothing: ${standIns.join(', ')}.`,
+    standIns.length > 0 && `These were not run, and got a stub that does nothing: ${standIns.join(', ')}.`,
     ...notes,
   ].filter((line) => typeof line === 'string');
 }

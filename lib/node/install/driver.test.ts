@@ -1,4 +1,4 @@
-// Which SQLite driver is loaded, with stand-ins for its two packages and for Node's version.
+// Which SQLite driver is loaded, with stubs for its two packages and for Node's version.
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';

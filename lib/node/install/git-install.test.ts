@@ -1,4 +1,4 @@
-// The state that npm leaves during a global install from git, with a stand-in for npm.
+// The state that npm leaves during a global install from git, with a stub for npm.
 import { lstatSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import path from 'node:path';
 import { expect, test } from 'vitest';

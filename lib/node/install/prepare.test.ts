@@ -1,4 +1,4 @@
-// The steps that prepare a bare clone, with a stand-in for each program that they run.
+// The steps that prepare a bare clone, with a stub for each program that they run.
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
@@ -13,7 +13,7 @@ function write(file: string, text = ''): void {
 }
 
 /** Notes its name and its first argument, and talks as much as the real program. */
-const standIn = (name: string) =>
+const stub = (name: string) =>
   `require('node:fs').appendFileSync('steps', '${name} ' + process.argv[2] + '\\n'); console.log('chatter');`;
 
 beforeAll(() => {
@@ -22,9 +22,9 @@ beforeAll(() => {
   // The driver ends only when the build has begun, so the two must run beside each other.
   const awaitBuild =
     "const wait = setInterval(() => /next/.test(require('node:fs').readFileSync('steps')) && clearInterval(wait), 5)";
-  write('npm.js', `${standIn('npm')} if (process.argv[2] !== 'ci') { ${awaitBuild} }`);
-  write('node_modules/prisma/build/index.js', standIn('prisma'));
-  write('node_modules/next/dist/bin/next', standIn('next'));
+  write('npm.js', `${stub('npm')} if (process.argv[2] !== 'ci') { ${awaitBuild} }`);
+  write('node_modules/prisma/build/index.js', stub('prisma'));
+  write('node_modules/next/dist/bin/next', stub('next'));
   write(
     'node_modules/esbuild/index.js',
     `const fs = require('node:fs');
@@ -86,7 +86,7 @@ test('a failed step shows its program’s output and one line, and runs again th
   write('app/new.ts', 'changed');
   write('node_modules/next/dist/bin/next', "console.log('the cause'); process.exit(7)");
   expect(build()).toMatchObject({ status: 1, stderr: 'the cause\nfencepost: The build failed; see above.\n' });
-  write('node_modules/next/dist/bin/next', standIn('next'));
+  write('node_modules/next/dist/bin/next', stub('next'));
   expect(build().steps).toEqual(['next build']);
 });
 

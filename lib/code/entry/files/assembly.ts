@@ -1,4 +1,4 @@
-// Joins the files of a lock and the stand-ins into the code that a sandbox runs.
+// Joins the files of a lock and the stubs into the code that a sandbox runs.
 import type { ClientKind } from '../../runtime/host.ts';
 import { loadingText } from '../../runtime/imports/index.ts';
 import type { ModulePlan } from '../../runtime/imports/parts.ts';

@@ -1,4 +1,4 @@
-// Adds calls to compiled code, so that the sandbox sees a stand-in that decides a branch, and errors that the code
+// Adds calls to compiled code, so that the sandbox sees a stub that decides a branch, and errors that the code
 // catches. `$watch` is in runtime/imports/watch.ts.
 import { childrenOf, edited, nodesIn, parsedScript, type Syntax, type TextEdit, textOf } from './syntax.ts';
 

@@ -18,10 +18,10 @@ export type LockProject = {
   readonly replaced: readonly string[];
 };
 
-/** Settings that one of these has checked come from its stand-in, so the whole file gets one, under its own name. */
+/** Settings that one of these has checked come from its stub, so the whole file gets one, under its own name. */
 const validators = /^(zod|joi|yup|envalid|convict|env-var|@t3-oss\/env.*)$/;
 
-const replacement = (path: string, why: string): string => `${path} got a stand-in, since ${why}.`;
+const replacement = (path: string, why: string): string => `${path} got a stub, since ${why}.`;
 
 /** Throws a `CodeError` if the main file is no code. An imported file that is none is left out. */
 export function projectFrom({ source, imported = {} }: LockFiles): LockProject {

@@ -32,7 +32,7 @@ export function failureTest(name: string, answers: AcquireAnswers): string | nul
     if (isSame && !hasWaited) return null;
     return `${name} !== ${free.kind === 'undefined' ? 'undefined' : 'null'}`;
   }
-  if (!isTruthy(free) || free.kind === 'error' || free.kind === 'stand-in') return null;
+  if (!isTruthy(free) || free.kind === 'error' || free.kind === 'stub') return null;
   if (free.kind === 'object' && (!taken || !isTruthy(taken) || taken.kind === 'object'))
     return memberTest(name, answers);
   if (!taken || !isTruthy(taken) || isSame) return `!${name}`;

@@ -49,9 +49,9 @@ export function ownWrapperIn(project: LockProject, file: WrapperRun): OwnWrapper
   return own && { ...own, takesIoredis: !hasOtherClient };
 }
 
-/** It runs as an exercise's program does: in one file, and without stand-ins. A name that it lacks is a mistake. */
+/** It runs as an exercise's program does: in one file, and without stubs. A name that it lacks is a mistake. */
 export function isPlainProgram({ main, modules }: LockProject, file: WrapperRun, own: OwnWrapper): boolean {
   const importsLater = /^\s.*\b(import|require)\s*\(/m.test(main.code);
-  const hasStandIns = file.notes.standIns.some((name) => !main.freeNames.includes(name));
-  return own.isExported && modules.length === 1 && !main.isEdited && !hasStandIns && !importsLater;
+  const hasStubs = file.notes.stubs.some((name) => !main.freeNames.includes(name));
+  return own.isExported && modules.length === 1 && !main.isEdited && !hasStubs && !importsLater;
 }

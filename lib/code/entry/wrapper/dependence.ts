@@ -1,4 +1,4 @@
-// Finds out whether a verdict would depend on a stand-in, or on a gap in the sandbox. Then there must be none.
+// Finds out whether a verdict would depend on a stub, or on a gap in the sandbox. Then there must be none.
 import type { CodeFault } from '../../question.ts';
 import type { WrapperCandidate } from './candidate.ts';
 import { type Harness, runOf } from './harness.ts';

@@ -111,7 +111,7 @@ export function findArguments(harness: Harness, entry: LockEntry, linesOf: Trial
   return takesLock(inSeconds.run) && errorOf(inSeconds) < errorOf(inMs) ? inSeconds : inMs;
 }
 
-/** A default that comes from a stand-in is unknown, so the caller gives a value. Known defaults are left alone. */
+/** A default that comes from a stub is unknown, so the caller gives a value. Known defaults are left alone. */
 function withSettings(
   { budget }: Harness,
   first: TrialCall,

@@ -80,7 +80,7 @@ export function closeSandbox(harness: Harness): void {
   harness.sandbox = null;
 }
 
-/** The stand-in `flipped` decides its branches the other way. */
+/** The stub `flipped` decides its branches the other way. */
 export function runOf(harness: Harness, wrapper: string, flipped: string | null = null): WrapperRun {
   harness.budget.runs -= 1;
   try {

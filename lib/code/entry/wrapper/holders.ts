@@ -208,7 +208,7 @@ function madeBy(search: Search, before: readonly Preparation[], maker: LockFunct
   return null;
 }
 
-/** The class of an injected service, if one of the files has it. Its own code is better than a stand-in. */
+/** The class of an injected service, if one of the files has it. Its own code is better than a stub. */
 function ownClassOf({ harness }: Search, type: string): LockFunction | null {
   const { project } = harness;
   const declared = /^\w+$/.test(type) && new RegExp(`(export\\s+(default\\s+)?)?class\\s+${type}\\b`);

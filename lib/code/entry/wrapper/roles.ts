@@ -98,7 +98,7 @@ function roleOf(project: LockProject, { name, type, about, pattern }: Parameter,
     const isTyped =
       /\b(redis|ioredis|cluster|client)\b/.test(typeWords) && !/\b(options|config|params|lock)\b/.test(typeWords);
     if (isTyped || /redis/i.test(about.match(/@Inject.*/)?.[0] ?? '')) return 'client';
-    // A stand-in passes a client's commands on, and notices those that only look like them.
+    // A stub passes a client's commands on, and notices those that only look like them.
     if (callsCommands || isNamed) return has('cache|store') ? 'service' : 'client';
   }
   if (!isPlain) {

@@ -1,4 +1,4 @@
-// Puts together the text of the stand-ins for the Redis clients.
+// Puts together the text of the stubs for the Redis clients.
 import { sandboxConventions } from './conventions.ts';
 import { sandboxIoredis } from './ioredis.ts';
 import { commandNames } from './names.ts';

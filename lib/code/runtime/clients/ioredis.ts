@@ -1,4 +1,4 @@
-// Stands in for ioredis inside QuickJS. e2e/conformance/clients compares it with the real package.
+// A stub for ioredis inside QuickJS. e2e/conformance/clients compares it with the real package.
 import type { ClientCallback, ClientOptions } from './conventions.ts';
 import type { ClientPackage, ClientParts } from './parts.ts';
 import type { CommandWords } from './wire.ts';

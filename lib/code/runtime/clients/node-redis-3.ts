@@ -1,4 +1,4 @@
-// Stands in for node-redis before version 4 inside QuickJS: a command takes a callback, and returns no promise.
+// A stub for node-redis before version 4 inside QuickJS: a command takes a callback, and returns no promise.
 // Source: the README of redis 3.1. That version is not installed, so no test compares the two.
 import type { ClientCallback, ClientOptions } from './conventions.ts';
 import type { ClientPackage, ClientParts } from './parts.ts';

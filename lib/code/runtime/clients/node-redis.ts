@@ -1,4 +1,4 @@
-// Stands in for node-redis 4 to 6 (the package `redis`) inside QuickJS. e2e/conformance/clients compares it with the
+// A stub for node-redis 4 to 6 (the package `redis`) inside QuickJS. e2e/conformance/clients compares it with the
 // installed version.
 import type { ClientOptions } from './conventions.ts';
 import type { NodeRedisCommands } from './node-redis-commands.ts';

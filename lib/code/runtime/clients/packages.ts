@@ -1,4 +1,4 @@
-// The packages of the Redis clients inside QuickJS, by name. Each stand-in is built once, when code first needs it.
+// The packages of the Redis clients inside QuickJS, by name. Each stub is built once, when code first needs it.
 import type { ClientKind, SandboxClients, SandboxNode } from '../host.ts';
 import type { ClientPackage } from './parts.ts';
 

@@ -1,4 +1,4 @@
-// What the stand-in for a client's package gets, and what it gives.
+// What the stub for a client's package gets, and what it gives.
 import type { Host } from '../host.ts';
 import type { ClientConventions } from './conventions.ts';
 import type { ClientWire } from './wire.ts';

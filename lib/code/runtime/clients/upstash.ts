@@ -1,4 +1,4 @@
-// Stands in for @upstash/redis and @vercel/kv inside QuickJS. They write values as JSON and parse every reply.
+// A stub for @upstash/redis and @vercel/kv inside QuickJS. They write values as JSON and parse every reply.
 // e2e/conformance/clients compares it with the real package.
 import type { ClientOptions } from './conventions.ts';
 import type { ClientPackage, ClientParts } from './parts.ts';

@@ -6,16 +6,16 @@ type Loaded = { exports: object; locals?: object; end?: unknown; require?: (path
 type Members = Record<string, unknown>;
 
 export function sandboxFiles(parts: LoadingParts, plans: readonly ModulePlan[]): SandboxLoader {
-  const { host, notes, files, modules, standIns, watch, shapeOf, wrap } = parts;
+  const { host, notes, files, modules, stubs, watch, shapeOf, wrap } = parts;
   const current = host.perProcess(() => ({
     loaded: new Map<number, Loaded>(),
     packages: new Map<string, unknown>(),
     made: new Map<string, Promise<unknown>>(),
   }));
 
-  function standInFor(name: string, label: string): unknown {
-    if (!notes.standIns.includes(name)) notes.standIns.push(name);
-    return standIns.make(label);
+  function stubFor(name: string, label: string): unknown {
+    if (!notes.stubs.includes(name)) notes.stubs.push(name);
+    return stubs.make(label);
   }
   function importOf(plan: ModulePlan | undefined, path: string): unknown {
     const target = plan && Object.hasOwn(plan.imports, path) ? plan.imports[path] : null;
@@ -25,12 +25,12 @@ export function sandboxFiles(parts: LoadingParts, plans: readonly ModulePlan[]):
     const isKnown = Object.hasOwn(modules, name);
     const key = isKnown ? name : `${path} ${target}`;
     const label = target ?? name.replace(/^.*\/(?!index)|\/index.*|\.[cm]?[jt]s$/g, '');
-    if (!packages.has(key)) packages.set(key, isKnown ? modules[name]?.() : standInFor(path, label));
+    if (!packages.has(key)) packages.set(key, isKnown ? modules[name]?.() : stubFor(path, label));
     return packages.get(key);
   }
   function freeValueOf(name: string): unknown {
     if (/^(IO)?Redis$/.test(name)) return (importOf(undefined, 'ioredis') as Members).Redis;
-    return name === 'createClient' ? (importOf(undefined, 'redis') as Members)[name] : standInFor(name, name);
+    return name === 'createClient' ? (importOf(undefined, 'redis') as Members)[name] : stubFor(name, name);
   }
   function run(at: number): Loaded {
     const known = current().loaded.get(at);
@@ -43,7 +43,7 @@ export function sandboxFiles(parts: LoadingParts, plans: readonly ModulePlan[]):
     const share = (locals: object): void => {
       loaded.locals = locals;
     };
-    const state = standIns.current();
+    const state = stubs.current();
     const { dropsTimers } = state;
     state.dropsTimers = at > 0 && !plan?.waitsFor;
     loaded.end = files[at]?.call(loaded.exports, loaded.exports, require, loaded, { ...watch, share }, free);
@@ -71,7 +71,7 @@ export function sandboxFiles(parts: LoadingParts, plans: readonly ModulePlan[]):
     return made.get(key) as Promise<unknown>;
   }
   function note(name: string, value: unknown): void {
-    if (name === 'end') standIns.current().dropsTimers = true;
+    if (name === 'end') stubs.current().dropsTimers = true;
     if (name === 'thrown') {
       notes.thrownAt ??= host.lineOf(value);
       host.failOnLimit(value);
@@ -95,8 +95,8 @@ export function sandboxFiles(parts: LoadingParts, plans: readonly ModulePlan[]):
     const start = loaded ? () => loaded : load;
     return async (context, work) => {
       const withLock = (await once(start)) as ReturnType<SandboxLoader>;
-      standIns.current().isCalled = true;
-      return withLock({ ...context, once, note, standIn: (name: string) => standInFor(name, name) }, work);
+      stubs.current().isCalled = true;
+      return withLock({ ...context, once, note, standIn: (name: string) => stubFor(name, name) }, work);
     };
   };
 }

@@ -1,14 +1,14 @@
 // Puts together the text of all that loads a real file.
 import { sandboxFiles } from './files.ts';
 import { sandboxLabels } from './labels.ts';
-import type { BranchSettings, ModulePlan, SandboxNotes, StandInSettings } from './parts.ts';
+import type { BranchSettings, ModulePlan, SandboxNotes, StubSettings } from './parts.ts';
 import { sandboxShapes } from './shapes.ts';
-import { sandboxStandIns } from './stand-ins.ts';
+import { sandboxStubs } from './stubs.ts';
 import { sandboxWatch } from './watch.ts';
 
 export const noNotes: SandboxNotes = {
   values: {},
-  standIns: [],
+  stubs: [],
   branches: {},
   guards: {},
   called: {},
@@ -19,7 +19,7 @@ export const noNotes: SandboxNotes = {
 };
 
 /** The `loading` of `preludeOf`. Each exchange returns the notes so far, and begins new ones. */
-export function loadingText(plans: readonly ModulePlan[], names: Omit<StandInSettings, keyof BranchSettings>): string {
+export function loadingText(plans: readonly ModulePlan[], names: Omit<StubSettings, keyof BranchSettings>): string {
   return `(host, files) => {
     'use strict';
     const settings = ${JSON.stringify(names)};
@@ -30,9 +30,9 @@ export function loadingText(plans: readonly ModulePlan[], names: Omit<StandInSet
     const wrap = (scope) => settings.wrap(scope);
     function loaderOf(given) {
       const parts = { ...given, host, notes };
-      const standIns = (${sandboxStandIns})(parts, state, settings);
+      const stubs = (${sandboxStubs})(parts, state, settings);
       const shapeOf = (${sandboxShapes})(state);
-      return (${sandboxFiles})({ ...parts, files, standIns, watch, shapeOf, wrap }, ${JSON.stringify(plans)});
+      return (${sandboxFiles})({ ...parts, files, stubs, watch, shapeOf, wrap }, ${JSON.stringify(plans)});
     }
     function exchange(changes) {
       const old = { ...notes };

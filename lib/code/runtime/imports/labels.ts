@@ -1,7 +1,7 @@
-// Tells from its label what a stand-in is for. A label is the way to it in the code, such as `config.lock.ttl`.
-import type { ImportParts, StandInSettings, StandInState } from './parts.ts';
+// Tells from its label what a stub is for. A label is the way to it in the code, such as `config.lock.ttl`.
+import type { ImportParts, StubSettings, StubState } from './parts.ts';
 
-export function sandboxLabels({ host }: ImportParts, { clientNames }: StandInSettings): StandInState {
+export function sandboxLabels({ host }: ImportParts, { clientNames }: StubSettings): StubState {
   const wordsOf = (name: string): string => (name.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+/g) ?? []).join(' ').toLowerCase();
   const quiet =
     /\b(log|logs|logger|logging|debug|metrics?|tracer?|tracing|span|sentry|statsd|telemetry|pino|winston|bunyan|console|chalk|monitor|monitoring|counter|histogram|gauge|otel|apm|observability|analytics)\b/;

@@ -3,7 +3,7 @@ import type { Host, SandboxLoader, SandboxModules } from '../host.ts';
 
 /** A value inside the sandbox, as JSON. */
 export type ValueShape = {
-  readonly kind: 'plain' | 'undefined' | 'function' | 'object' | 'error' | 'client' | 'stand-in';
+  readonly kind: 'plain' | 'undefined' | 'function' | 'object' | 'error' | 'client' | 'stub';
   readonly value?: string | number | boolean | null;
   /** The same for one object under two names. */
   readonly id?: number;
@@ -18,24 +18,24 @@ export type ValueShape = {
 export type SandboxNotes = {
   /** What `ctx.note` was first given, by the client's name and then the note's. */
   readonly values: { [who: string]: { [name: string]: ValueShape } };
-  /** The imports that got a stand-in. */
-  readonly standIns: string[];
-  /** The stand-ins that have decided a branch, with its line, and those that were called and are no logger. */
+  /** The imports that got a stub. */
+  readonly stubs: string[];
+  /** The stubs that have decided a branch, with its line, and those that were called and are no logger. */
   readonly branches: { [label: string]: number | null };
   /** Those that were tested and count as true: the client, and what says that it is set up or connected. */
   readonly guards: { [label: string]: number | null };
   readonly called: { [label: string]: number | null };
   /** What the code has caught, and what Redis has answered as an error. */
   readonly errors: { readonly words: string; readonly line: number | null; readonly isReply: boolean }[];
-  /** A stand-in for one of the application's services has passed a command on to the client. */
+  /** A stub for one of the application's services has passed a command on to the client. */
   wrapper: string | null;
   /** The line of the first error that was noted. */
   thrownAt: number | null;
-  /** A stand-in whose name says that it is a length of time. Some clients drop an expiry that is no number. */
+  /** A stub whose name says that it is a length of time. Some clients drop an expiry that is no number. */
   duration: string | null;
 };
 
-export type StandInSettings = BranchSettings & {
+export type StubSettings = BranchSettings & {
   /** Names on which the code calls commands, and those of the commands that it defines. */
   readonly clientNames: readonly string[];
   readonly definedCommands: readonly string[];
@@ -44,9 +44,9 @@ export type StandInSettings = BranchSettings & {
 };
 
 export type BranchSettings = {
-  /** The stand-in that decides its branches the other way. */
+  /** The stub that decides its branches the other way. */
   readonly flipped: string | null;
-  /** The stand-ins whose branches are known to change nothing. Null allows all, to find them. */
+  /** The stubs whose branches are known to change nothing. Null allows all, to find them. */
   readonly harmless: readonly string[] | null;
 };
 
@@ -58,10 +58,10 @@ export type ImportParts = {
   readonly client: () => Record<string | symbol, unknown>;
 };
 
-export type StandInState = {
+export type StubState = {
   readonly labels: WeakMap<object, string>;
   /**
-   * Of this process: the stand-in that was last used as a number and so has made a NaN; whether timers are left
+   * Of this process: the stub that was last used as a number and so has made a NaN; whether timers are left
    * out, as those of an imported file's background work and of a trial that is over are; whether loading is over.
    */
   readonly current: () => { counted?: string; dropsTimers?: boolean; isCalled?: boolean };
@@ -70,7 +70,7 @@ export type StandInState = {
   is(sort: 'quiet' | 'client' | 'readiness' | 'wrapper' | 'key' | 'duration', label: string): boolean;
 };
 
-export type SandboxStandIns = StandInState & { make(label: string): unknown };
+export type SandboxStubs = StubState & { make(label: string): unknown };
 
 export type SandboxWatch = { share(locals: object): void };
 export type SandboxModuleFile = (
@@ -93,7 +93,7 @@ export type ModulePlan = {
 export type LoadingParts = ImportParts & {
   readonly files: readonly SandboxModuleFile[];
   readonly modules: SandboxModules;
-  readonly standIns: SandboxStandIns;
+  readonly stubs: SandboxStubs;
   readonly watch: object;
   readonly shapeOf: (value: unknown) => ValueShape;
   /** Evaluates the wrapper among the variables of the main file. */

@@ -1,9 +1,9 @@
 // Describes a value of the learner's code as JSON, so that the code outside the sandbox can choose what to call.
-import type { StandInState, ValueShape } from './parts.ts';
+import type { StubState, ValueShape } from './parts.ts';
 
 type Members = Record<string, unknown>;
 
-export function sandboxShapes({ labels }: StandInState): (value: unknown) => ValueShape {
+export function sandboxShapes({ labels }: StubState): (value: unknown) => ValueShape {
   const builtIn: readonly unknown[] = [null, Object.prototype, Function.prototype, Array.prototype, Error.prototype];
   const ids = new Map<unknown, number>();
   let left = 0;
@@ -38,7 +38,7 @@ export function sandboxShapes({ labels }: StandInState): (value: unknown) => Val
     if (typeof value === 'number' || typeof value === 'boolean' || value === null) return { kind: 'plain', value };
     if (typeof value !== 'object' && typeof value !== 'function')
       return { kind: 'plain', value: String(value).slice(0, 200) };
-    if (labels.has(value)) return { kind: 'stand-in' };
+    if (labels.has(value)) return { kind: 'stub' };
     const { hincrby, hIncrBy, isOpen, prototype } = value as Members;
     const command = hincrby ?? hIncrBy;
     if (typeof command === 'function' && !labels.has(command)) return { kind: 'client', value: isOpen !== false };

@@ -1,13 +1,13 @@
-// Sees where a stand-in matters: in a branch, a command or a timer. Then the check has no verdict.
+// Sees where a stub matters: in a branch, a command or a timer. Then the check has no verdict.
 import type { Host, HostAction } from '../host.ts';
-import type { ImportParts, StandInSettings, StandInState } from './parts.ts';
+import type { ImportParts, StubSettings, StubState } from './parts.ts';
 
 export type SandboxWatcher = { readonly watch: object; readonly ask: Host['ask'] };
 
 export function sandboxWatch(
   { host, notes }: ImportParts,
-  state: StandInState,
-  settings: StandInSettings,
+  state: StubState,
+  settings: StubSettings,
   isLoosely: (a: unknown, b: unknown) => boolean,
 ): SandboxWatcher {
   const { labels, current, dependsOn, is } = state;
@@ -25,7 +25,7 @@ export function sandboxWatch(
     notes.branches[label] ??= host.lineOf(new Error());
     return settings.flipped === label;
   }
-  /** The stand-in that the value is, or was made from. */
+  /** The stub that the value is, or was made from. */
   function sourceOf(value: unknown): string | undefined {
     if (typeof value === 'string')
       return /‹([^›]*)›/.exec(value)?.[1] ?? (/\bNaN\b/.test(value) ? current().counted : undefined);
@@ -55,7 +55,7 @@ export function sandboxWatch(
     if (length && is('duration', length)) dependsOn(length, 'it is the length of this timer');
     for (const [name = '', ...args] of action.do === 'redis' ? action.calls : []) {
       if (/^(PUBLISH|SUBSCRIBE|DEL|UNLINK|EXISTS|WATCH|MGET|AUTH|SELECT)$/.test(name)) continue;
-      // A stand-in in a key is the same for all clients, like the value that it stands for.
+      // A stub in a key is the same for all clients, like the value that it stands for.
       const values = name.startsWith('EVAL') ? args.toSpliced(1, 1 + Number(args[1])) : args.slice(1);
       const label = values.map(sourceOf).find(Boolean);
       if (label) dependsOn(label, `its value is sent with ${name}`);

@@ -1,4 +1,4 @@
-// Stands in for Node's `assert`.
+// A stub for Node's `assert`.
 import type { SandboxUtil } from './node-util.ts';
 
 type Compare = (a: unknown, b: unknown) => boolean;

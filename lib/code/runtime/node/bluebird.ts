@@ -1,4 +1,4 @@
-// Stands in for the functions of the package `bluebird` that locks use.
+// A stub for the functions of the package `bluebird` that locks use.
 import type { SandboxUtil } from './node-util.ts';
 import type { SandboxTimers } from './timers.ts';
 
@@ -45,7 +45,7 @@ export function sandboxBluebird({ members: timers, nextTick }: SandboxTimers, { 
     }
     /** Also the methods that the target inherits, and those of the classes in it. */
     static promisifyAll(target: Record<string, Callable>): object {
-      // The stand-in for Redis has them already, and going through its commands would slow each run down.
+      // The stub for Redis has them already, and going through its commands would slow each run down.
       if (!Object.isExtensible(target) || ('getAsync' in target && 'evalAsync' in target)) return target;
       for (
         let one = target;

@@ -1,4 +1,4 @@
-// Stands in for a small part of Node's `Buffer`, and for `TextEncoder` and `TextDecoder`.
+// A stub for a small part of Node's `Buffer`, and for `TextEncoder` and `TextDecoder`.
 import type { Host } from '../host.ts';
 
 export type SandboxBuffer = Uint8Array & { toString(encoding?: string): string };

@@ -1,4 +1,4 @@
-// Stands in for Node's `events`.
+// A stub for Node's `events`.
 import type { SandboxEmitter, SandboxEmitterClass, SandboxListener } from '../host.ts';
 
 type Name = string | symbol;

@@ -1,4 +1,4 @@
-// Stands in for `createHash`.
+// A stub for `createHash`.
 import type { Host, SandboxNode } from '../host.ts';
 import type { SandboxBuffers } from './buffer.ts';
 import type { SandboxDigests } from './digests.ts';

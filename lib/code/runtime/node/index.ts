@@ -1,4 +1,4 @@
-// Stands in for Node: its globals, some of its modules, and small packages that locks use. A part is made when it is
+// A stub for Node: its globals, some of its modules, and small packages that locks use. A part is made when it is
 // first needed, once for all runs.
 import type { AfterJobs, Host, SandboxModules, SandboxNode } from '../host.ts';
 import { sandboxAssert } from './assert.ts';

@@ -1,4 +1,4 @@
-// Stands in for Node's `util`.
+// A stub for Node's `util`.
 import type { SandboxTimers } from './timers.ts';
 
 type Callable = (this: unknown, ...args: unknown[]) => unknown;

@@ -1,4 +1,4 @@
-// Stands in for `structuredClone` and for small packages: `ms`, `debug`, and the functions of lodash that locks use.
+// A stub for `structuredClone` and for small packages: `ms`, `debug`, and the functions of lodash that locks use.
 import type { Host } from '../host.ts';
 
 type Values = Record<string, unknown>;

@@ -1,4 +1,4 @@
-// Stands in for Node's `path` on Linux, and for as much of `URL` as code needs to read the address of Redis.
+// A stub for Node's `path` on Linux, and for as much of `URL` as code needs to read the address of Redis.
 
 export type SandboxPaths = { readonly path: object; readonly URL: unknown };
 

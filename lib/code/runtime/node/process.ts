@@ -1,4 +1,4 @@
-// Stands in for `process`, `os` and `performance`. Each client runs in a container of the same image, so all have the
+// A stub for `process`, `os` and `performance`. Each client runs in a container of the same image, so all have the
 // same process id, host name and environment.
 import type { Host, SandboxEmitterClass } from '../host.ts';
 import type { SandboxTimers } from './timers.ts';

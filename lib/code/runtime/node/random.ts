@@ -1,4 +1,4 @@
-// Stands in for random values: those of `crypto`, and the packages that make ids. They have their real shape, and are
+// A stub for random values: those of `crypto`, and the packages that make ids. They have their real shape, and are
 // the same in each run.
 import type { Host } from '../host.ts';
 import type { SandboxBuffer, SandboxBuffers } from './buffer.ts';

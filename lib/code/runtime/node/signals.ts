@@ -1,4 +1,4 @@
-// Stands in for `AbortController`, `AbortSignal` and the classes that they build on.
+// A stub for `AbortController`, `AbortSignal` and the classes that they build on.
 import type { SandboxTimers } from './timers.ts';
 
 export type SandboxSignals = {

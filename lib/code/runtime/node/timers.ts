@@ -1,4 +1,4 @@
-// Stands in for Node's timers and `process.nextTick`.
+// A stub for Node's timers and `process.nextTick`.
 import type { AfterJobs, Host } from '../host.ts';
 
 type Callback = (...args: unknown[]) => unknown;

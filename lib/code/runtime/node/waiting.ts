@@ -1,4 +1,4 @@
-// Stands in for the waits that a signal can end: `timers/promises`, `events.once` and the package `delay`.
+// A stub for the waits that a signal can end: `timers/promises`, `events.once` and the package `delay`.
 import type { SandboxEmitter } from '../host.ts';
 import type { SandboxTimers } from './timers.ts';
 

@@ -1,4 +1,4 @@
-// A whole sign-in through next-auth, against a stand-in for GitHub and Google that tells no e-mail address.
+// A whole sign-in through next-auth, against a stub for GitHub and Google that tells no e-mail address.
 import { createHmac } from 'node:crypto';
 import { once } from 'node:events';
 import http from 'node:http';

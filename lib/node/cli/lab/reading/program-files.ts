@@ -15,7 +15,7 @@ export const maxImportDepth = 4;
 /** A character takes at most four bytes. */
 const maxBytes = 4 * maxSourceLength;
 
-/** An import that is not read gets a stand-in. The nearest files come first. */
+/** An import that is not read gets a stub. The nearest files come first. */
 export function lockFilesOf(file: string): LockFiles {
   const source = sourceOf(file);
   const folder = path.dirname(realpathSync(typedPath(file)));

@@ -1,10 +1,10 @@
-// Stands in for an import that the sandbox does not have. It can be called, constructed and extended, and does nothing.
+// A stub for an import that the sandbox does not have. It can be called, constructed and extended, and does nothing.
 // If it is used as the Redis client, it leads to the client.
-import type { ImportParts, SandboxStandIns, StandInSettings, StandInState } from './parts.ts';
+import type { ImportParts, SandboxStubs, StubSettings, StubState } from './parts.ts';
 
 type Callable = (...args: unknown[]) => unknown;
 
-export function sandboxStandIns(parts: ImportParts, state: StandInState, settings: StandInSettings): SandboxStandIns {
+export function sandboxStubs(parts: ImportParts, state: StubState, settings: StubSettings): SandboxStubs {
   const { host, notes, sleep, client } = parts;
   const { labels, current, dependsOn, is } = state;
   const lastOf = (label: string): string => /[\w$]*(?=(\([^)]*\))*$)/.exec(label.slice(-80))?.[0] ?? '';
@@ -91,8 +91,8 @@ export function sandboxStandIns(parts: ImportParts, state: StandInState, setting
       if (name === Symbol.iterator) return () => [make(label)].values();
       if (typeof name === 'symbol') return undefined;
       if (name === 'prototype') return prototypeOf(label);
-      if (name === 'default') return standIn;
-      if (name === 'bind') return () => standIn;
+      if (name === 'default') return stub;
+      if (name === 'bind') return () => stub;
       if (name === 'apply') return (_: unknown, args: unknown[] = []) => resultOf(label, [...args]);
       // Sucrase writes each call of an imported function so. A client's own `call` begins with a command.
       if (name === 'call')
@@ -101,12 +101,12 @@ export function sandboxStandIns(parts: ImportParts, state: StandInState, setting
       return name === '__esModule' || memberOf(label, name);
     }
     // A bound function has no `prototype` of its own, so the proxy may give any.
-    const standIn: object = new Proxy(Object.bind(null), {
+    const stub: object = new Proxy(Object.bind(null), {
       get(_, name) {
         if (name === 'then' || name === 'catch') {
           if (ifAwaited) dependsOn(label.replace(/\([^)]*\)$/, ''), ifAwaited);
           if (name === 'then') return undefined;
-          return () => standIn;
+          return () => stub;
         }
         if (own.has(name)) return own.get(name);
         const value = get(name);
@@ -117,12 +117,12 @@ export function sandboxStandIns(parts: ImportParts, state: StandInState, setting
       apply: (_, __, args) => resultOf(label, args),
       construct(_, args, target): object {
         if (/(Error|Exception)$/.test(label)) return Reflect.construct(Error, [String(args[0])], target);
-        return target === standIn ? (make(label) as object) : Object.create(target.prototype);
+        return target === stub ? (make(label) as object) : Object.create(target.prototype);
       },
     });
-    labels.set(standIn, label);
+    labels.set(stub, label);
     if (is('duration', label) && !is('quiet', label)) notes.duration = label;
-    return standIn;
+    return stub;
   }
   return { ...state, make };
 }
