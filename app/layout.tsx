@@ -57,7 +57,7 @@ const jetBrainsMono = localFont({
   weight: '100 900',
   display: 'swap',
   preload: false,
-  // Its letters are as wide as those of other monospaced fonts; a stretched Arial would be the worse stand-in.
+  // Its letters are as wide as those of other monospaced fonts; a stretched Arial would be the worse fallback.
   adjustFontFallback: false,
   variable: '--face-mono',
 });

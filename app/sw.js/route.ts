@@ -32,13 +32,13 @@ function assets(): Pick<Build, 'assets' | 'formulaAssets'> {
 }
 
 function thisBuild(): Build {
-  const standIns = {
+  const fallbacks = {
     '/': '/offline',
     ...Object.fromEntries(scenarios.map(({ id }) => [`/demos/${id}`, '/offline/demo'])),
     '/review': '/offline/review',
   };
   const pages = [
-    ...new Set(Object.values(standIns)),
+    ...new Set(Object.values(fallbacks)),
     ...mainLessons.map((slug) => `/lessons/${slug}`),
     '/lessons',
     '/cheat-sheet',
@@ -50,7 +50,7 @@ function thisBuild(): Build {
   const redirects = Object.fromEntries(
     removedLessons().map((slug) => [`/lessons/${slug}`, `/lessons/${slugNow(slug)}`]),
   );
-  return { id: readFileSync(inBuild('BUILD_ID'), 'utf8'), ...assets(), pages, standIns, redirects };
+  return { id: readFileSync(inBuild('BUILD_ID'), 'utf8'), ...assets(), pages, fallbacks, redirects };
 }
 
 export async function GET(): Promise<Response> {

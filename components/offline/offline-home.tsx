@@ -27,9 +27,9 @@ type Offer = { readonly href: string; readonly words: string };
 
 const retryMs = 5_000;
 
-function useReloadWhenOnline(isStandIn: boolean): void {
+function useReloadWhenOnline(isFallback: boolean): void {
   useEffect(() => {
-    if (!isStandIn) return;
+    if (!isFallback) return;
     let isWaiting = true;
     async function retry(): Promise<void> {
       if (document.hidden || !(await canReachServer(retryMs)) || !isWaiting) return;
@@ -43,7 +43,7 @@ function useReloadWhenOnline(isStandIn: boolean): void {
       clearInterval(timer);
       window.removeEventListener('online', retry);
     };
-  }, [isStandIn]);
+  }, [isFallback]);
 }
 
 /** Due cards come before the next lesson. */

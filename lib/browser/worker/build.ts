@@ -8,7 +8,7 @@ export type Build = {
   /** Pages and files that keep their address from build to build. */
   readonly pages: readonly string[];
   /** For a page that the server renders on request: the static page that does its job offline. */
-  readonly standIns: Readonly<Record<string, string>>;
+  readonly fallbacks: Readonly<Record<string, string>>;
   /** For a removed lesson: the page that the server redirects to. */
   readonly redirects: Readonly<Record<string, string>>;
 };

@@ -25,7 +25,7 @@ async function offlinePage(request: Request, path: string): Promise<Response> {
   // When the router gets no data for a link, it loads the whole page instead.
   if (request.headers.has('RSC')) return new Response(null, { status: 204 });
   if (build.redirects[path]) return Response.redirect(build.redirects[path]);
-  return (await storedPage(build.standIns[path] ?? path)) ?? (await storedPage('/offline')) ?? Response.error();
+  return (await storedPage(build.fallbacks[path] ?? path)) ?? (await storedPage('/offline')) ?? Response.error();
 }
 
 async function page(request: Request, path: string): Promise<Response> {

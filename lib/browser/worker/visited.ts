@@ -17,7 +17,7 @@ export async function storedPage(path: string): Promise<Response | undefined> {
 }
 
 export async function storePage(path: string): Promise<void> {
-  if (privatePages.has(path) || path in build.standIns || (await storedPage(path))) return;
+  if (privatePages.has(path) || path in build.fallbacks || (await storedPage(path))) return;
   try {
     const response = await fetch(path, { signal: AbortSignal.timeout(30_000) });
     if (await mayStore(response)) await (await caches.open(cacheName)).put(path, response);

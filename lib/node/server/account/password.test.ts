@@ -42,7 +42,7 @@ test('without a stored password the answer is no, after the same amount of work'
   expect(scrypts.count).toBe(before + 1);
 });
 
-test('no password matches the stand-in hash', async () => {
+test('no password matches the dummy hash', async () => {
   expect(await verifyPassword('', null)).toBe(false);
 });
 

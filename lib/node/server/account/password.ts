@@ -32,7 +32,7 @@ export async function hashPassword(password: string): Promise<string> {
   return ['scrypt', cost.N, cost.r, cost.p, salt.toString('base64url'), key.toString('base64url')].join('$');
 }
 
-const standInHash = [
+const dummyHash = [
   'scrypt',
   cost.N,
   cost.r,
@@ -43,7 +43,7 @@ const standInHash = [
 
 /** Without a stored hash it takes the same time and fails, so that timing does not show which e-mails exist. */
 export async function verifyPassword(password: string, stored: string | null): Promise<boolean> {
-  const [scheme, N, r, p, salt, key] = (stored ?? standInHash).split('$');
+  const [scheme, N, r, p, salt, key] = (stored ?? dummyHash).split('$');
   if (scheme !== 'scrypt' || !salt || !key) return false;
   const expected = Buffer.from(key, 'base64url');
   const actual = await derive(password, Buffer.from(salt, 'base64url'), { N: Number(N), r: Number(r), p: Number(p) });
