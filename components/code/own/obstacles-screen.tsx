@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { Heading } from '#components/ui/screen.tsx';
 import type { Rejected } from '#lib/code/question.ts';
-import { asSentence, obstaclesOf, placed, rejectedHeadline, verdictTitles } from '#lib/code/verdict/verdict.ts';
+import { asSentence, obstaclesOf, rejectedHeadline, verdictTitles, withLocation } from '#lib/code/verdict/verdict.ts';
 import { type OnEntry, Part, Reading, SentenceList } from './parts.tsx';
 
 /** One obstacle alone is shown in the editor, at its line. */
@@ -15,7 +15,7 @@ export function ObstaclesScreen({ rejected, onEntry }: { rejected: Rejected; onE
     <>
       <Heading isLong>{rejectedHeadline}</Heading>
       <div className="mt-3">
-        <SentenceList lines={obstaclesOf(rejected).map((obstacle) => asSentence(placed(obstacle, reading)))} />
+        <SentenceList lines={obstaclesOf(rejected).map((obstacle) => asSentence(withLocation(obstacle, reading)))} />
       </div>
       {reading && <Reading reading={reading} onEntry={onEntry} />}
       {wrapper && (

@@ -44,7 +44,7 @@ export function chooseEntry(harness: Harness, file: WrapperRun, wanted: string |
     const others = likely.filter(({ name, rank }) => name !== entry.name && rank >= minShownRank);
     if (against.length === 0)
       return {
-        candidate: pastErrors(harness, candidate),
+        candidate: catchReleaseErrors(harness, candidate),
         otherEntries: others.map(({ name }) => name),
         caveats: entryCaveats(entry, candidate, passed),
       };
@@ -59,7 +59,7 @@ export function chooseEntry(harness: Harness, file: WrapperRun, wanted: string |
 }
 
 /** If Redis rejects the release, the lock has a bug to report. Uncaught, that error would end the check. */
-function pastErrors({ project }: Harness, candidate: WrapperCandidate): WrapperCandidate {
+function catchReleaseErrors({ project }: Harness, candidate: WrapperCandidate): WrapperCandidate {
   const { releases, notes } = candidate.run;
   if (releases || !notes.values.A?.thrown || !notes.errors.some(({ isReply }) => isReply)) return candidate;
   // A client that is not in the files may be the application's own, with other arguments.

@@ -1,12 +1,12 @@
 // Turns a module in JavaScript or TypeScript into one function, and keeps every line in its place.
 import { transform } from 'sucrase';
 import { codeError } from '#lib/lock/index.ts';
-import { explained } from './errors.ts';
+import { toCodeError } from './errors.ts';
 import { maxSourceLength } from './limits.ts';
 
 export function compile(source: string): string {
   // The block lets the code declare names such as `module` itself.
-  return `(function (exports, require, module) {'use strict'; {${transpiled(plainText(source))}\n}})`;
+  return `(function (exports, require, module) {'use strict'; {${transpile(plainText(source))}\n}})`;
 }
 
 /** Without a byte-order mark, a `#!` line and carriage returns. */
@@ -18,7 +18,7 @@ export function plainText(source: string): string {
 }
 
 /** To CommonJS. With `movesFields`, the fields of a class are set after its constructor's parameters. */
-export function transpiled(text: string, movesFields = false): string {
+export function transpile(text: string, movesFields = false): string {
   try {
     return transform(text, { transforms: ['typescript', 'imports'], disableESTransforms: !movesFields }).code;
   } catch (error) {
@@ -27,7 +27,7 @@ export function transpiled(text: string, movesFields = false): string {
     const words = message
       .replace(/ \(\d+:\d+\)$/, '')
       .replace(/^Unexpected token/, (start) => (token ? `Unexpected “${token}”` : start));
-    throw explained(text, { name: 'SyntaxError', words, line: loc?.line ?? null });
+    throw toCodeError(text, { name: 'SyntaxError', words, line: loc?.line ?? null });
   }
 }
 

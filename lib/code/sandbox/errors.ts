@@ -17,7 +17,7 @@ export const isLimit = (words: string): boolean =>
   /^(?!\w*Error:|Redis answers).*(more than \d+ (kB|commands)|nested too deeply|are too long)/.test(words);
 
 /** Without memory, QuickJS throws null. */
-export function explained(source: string, { name, words = 'out of memory', line }: Thrown): CodeError {
+export function toCodeError(source: string, { name, words = 'out of memory', line }: Thrown): CodeError {
   if (Object.hasOwn(limits, words))
     return codeError(limits[words] as string, words === 'interrupted' ? loopNear(source, line) : line);
   if (name === 'SyntaxError' && /[‘’“”]/.test(source.split(/\r\n?|\n/)[(line ?? 0) - 1] ?? '')) {

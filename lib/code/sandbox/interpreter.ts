@@ -10,7 +10,7 @@ import {
 import { type Code, type CodeError, type CodeTurn, codeError, type NodeId, type Played } from '#lib/lock/index.ts';
 import type { Thrown } from '../runtime/host.ts';
 import { compile, keepsState } from './compile.ts';
-import { explained } from './errors.ts';
+import { toCodeError } from './errors.ts';
 import {
   maxChecksPerTurn,
   maxJobsPerTurn,
@@ -86,7 +86,7 @@ export function openSandbox(interpreter: Interpreter, code: string | Assembly): 
     checks = 0;
     const { name, message, stack = '' } = handle.consume(context.dump) ?? {};
     const place = new RegExp(`${fileName}:(\\d+)`).exec(stack);
-    return explained(source, { name, words: message, line: place ? Number(place[1]) : null });
+    return toCodeError(source, { name, words: message, line: place ? Number(place[1]) : null });
   };
   const resultOf = (result: ReturnType<typeof context.evalCode>): QuickJSHandle => {
     if (result.error) throw errorOf(result.error);
@@ -123,7 +123,7 @@ export function openSandbox(interpreter: Interpreter, code: string | Assembly): 
       hasTicks = false;
       resultOf(context.callFunction(runTicks, context.undefined)).dispose();
     }
-    throw explained(source, { words: 'interrupted', line: null });
+    throw toCodeError(source, { words: 'interrupted', line: null });
   };
 
   try {
@@ -149,9 +149,9 @@ export function openSandbox(interpreter: Interpreter, code: string | Assembly): 
       const text = resultOf(context.callFunction(take, context.undefined)).consume(context.getString);
       if (text.length > maxReportLength) throw codeError('The code sends values that are too long.', null);
       const { fault, ...played } = JSON.parse(text) as Played & { readonly fault?: Thrown };
-      if (memory.wasFull) throw explained(source, { words: 'out of memory', line: fault?.line ?? null });
+      if (memory.wasFull) throw toCodeError(source, { words: 'out of memory', line: fault?.line ?? null });
       if (fault || wasInterrupted)
-        throw explained(source, fault ?? { name: 'InternalError', words: 'interrupted', line: null });
+        throw toCodeError(source, fault ?? { name: 'InternalError', words: 'interrupted', line: null });
       return played;
     };
     /** The latest turn of each process that is kept, the oldest first. The code goes on from there if it can. */

@@ -14,7 +14,8 @@ import {
   traceOf,
 } from '#lib/lock/index.ts';
 
-export const readable = (system: System, trace: Trace): Trace => withEarlyRival(system, withLateFault(system, trace));
+export const simplifyTrace = (system: System, trace: Trace): Trace =>
+  withEarlyRival(system, withLateFault(system, trace));
 
 function isAsBad(old: Trace, { stuck, steps, broken, violations }: Trace): boolean {
   return !stuck && violations[0]?.step === steps.length - 1 && broken.join() === old.broken.join();

@@ -14,7 +14,7 @@ import {
   type Verdict,
 } from '#lib/lock/index.ts';
 import type { CodeProgram } from './program.ts';
-import { readable } from './readable.ts';
+import { simplifyTrace } from './readable.ts';
 import type { Setup } from './setup.ts';
 
 export type Limits = { readonly effort: number; readonly states: number; readonly timing: Timing };
@@ -45,7 +45,7 @@ export function* search({ runner }: CodeProgram, setup: Setup, limits: Limits): 
       for (; !step.done; step = steps.next(effortWith(step.value.states) > limits.effort ? 'stop' : undefined))
         yield step.value;
       const found = step.value;
-      const run = found.kind === 'violated' ? readable(system, replay(system, found.script)) : null;
+      const run = found.kind === 'violated' ? simplifyTrace(system, replay(system, found.script)) : null;
       const trace = run && setup.isOneProcess ? byClient(run, Object.keys(setup.starts)) : run;
       const verdict = trace ? { ...found, script: scriptOf(trace) } : found;
       return { setup, system, verdict, trace, effort: effortWith(verdict.states) };

@@ -65,7 +65,7 @@ export function bugsOf({ findings, warnings, reading }: Checked): readonly LockB
   const bugs = new Map<string, LockBug>();
   for (const bug of [...explained, ...unexplained]) {
     const known = bugs.get(bug.id);
-    bugs.set(bug.id, known ? joined(known, bug) : bug);
+    bugs.set(bug.id, known ? mergeBugs(known, bug) : bug);
   }
   return [...bugs.values()].sort((a, b) => (a.line ?? Number.MAX_VALUE) - (b.line ?? Number.MAX_VALUE));
 }
@@ -73,7 +73,7 @@ export function bugsOf({ findings, warnings, reading }: Checked): readonly LockB
 const overlap = (one: LockBug, other: LockBug): boolean =>
   one.findings.some((a) => other.findings.some((b) => a.guarantee === b.guarantee || a.trouble === b.trouble));
 
-const joined = (first: LockBug, later: LockBug): LockBug => ({
+const mergeBugs = (first: LockBug, later: LockBug): LockBug => ({
   ...first,
   line: first.line ?? later.line,
   findings: [...first.findings, ...later.findings],

@@ -49,7 +49,7 @@ function placeOf(counted: number | null | undefined, reading?: LockReading): str
   return file === null ? `line ${line}` : `${file}:${line}`;
 }
 
-export const placed = ({ line, words }: CodeFault, reading?: LockReading): string =>
+export const withLocation = ({ line, words }: CodeFault, reading?: LockReading): string =>
   line === null ? words : `${placeOf(line, reading)}: ${words}`;
 
 /** A path keeps its case. */
@@ -72,7 +72,7 @@ export function verdictOf(outcome: Checked): LockVerdict {
   const { findings, warnings, reading, isPartial } = outcome;
   const bugs = bugsOf(outcome).map((bug) => ({
     ...bug,
-    title: placed({ line: bug.line, words: bug.happens }, reading),
+    title: withLocation({ line: bug.line, words: bug.happens }, reading),
     steps: bug.findings[0] ? stepsOf(bug.findings[0].run, reading) : [],
     // The lock itself is free then.
     effects:
@@ -98,7 +98,7 @@ export function verdictOf(outcome: Checked): LockVerdict {
     headline: bugs.length > 0 ? bugsHeadline(bugs) : reason ? `No verdict: ${reason}` : noBug,
     bugs,
     remarks: [...warnings.filter(({ cause }) => !cause), ...harmlessOf(outcome)].map((flaw) =>
-      asSentence(placed(flaw, reading)),
+      asSentence(withLocation(flaw, reading)),
     ),
     undecided,
     limits: findings.filter((one) => one.kind === 'violated').filter(({ isUnavoidable }) => isUnavoidable),

@@ -6,7 +6,7 @@ import { keepsState } from '../../sandbox/compile.ts';
 import type { Assembly } from '../../sandbox/interpreter.ts';
 import { preludeOf } from '../../sandbox/prelude.ts';
 import type { CodeModule } from './module.ts';
-import { type LockProject, resolved } from './project.ts';
+import { type LockProject, resolveImport } from './project.ts';
 import { nodesIn, textOf } from './syntax.ts';
 
 const commandCall =
@@ -31,14 +31,14 @@ export function assemblyFor(project: LockProject, kind: ClientKind): Assembly {
 
 function planOf(modules: readonly CodeModule[], module: CodeModule): ModulePlan {
   const importsOf = (one: CodeModule): readonly CodeModule[] =>
-    one.requires.flatMap((path) => resolved(modules, one, path) ?? []);
+    one.requires.flatMap((path) => resolveImport(modules, one, path) ?? []);
   const awaits = (start: CodeModule): boolean => {
     const reached = new Set([start]);
     for (const one of reached) for (const other of importsOf(one)) reached.add(other);
     return [...reached].some((one) => one.awaits);
   };
   const imports = module.imports.map(({ path, name }) => {
-    const file = resolved(modules, module, path);
+    const file = resolveImport(modules, module, path);
     return [path, file ? modules.indexOf(file) : name];
   });
   const waitsFor = awaits(module)

@@ -1,5 +1,5 @@
 // What a file imports, and which file a relative import means.
-import { childrenOf, nodesIn, type ParsedText, parsed, textOf } from './syntax.ts';
+import { childrenOf, nodesIn, type ParsedText, parseSource, textOf } from './syntax.ts';
 
 /** `name` is the variable that holds the whole module or its default export. */
 export type FileImport = { readonly path: string; readonly name: string | null };
@@ -17,7 +17,7 @@ export function importsOf(file: ParsedText): readonly FileImport[] {
 }
 
 export const relativeImportsOf = (source: string): readonly string[] =>
-  [...new Set(importsOf(parsed(source)).map(({ path }) => path))].filter(isRelative);
+  [...new Set(importsOf(parseSource(source)).map(({ path }) => path))].filter(isRelative);
 
 const endings = ['.ts', '.js', '.mts', '.mjs', '.cts', '.cjs'];
 

@@ -1,6 +1,6 @@
 // Adds calls to compiled code, so that the sandbox sees a stub that decides a branch, and errors that the code
 // catches. `$watch` is in runtime/imports/watch.ts.
-import { childrenOf, edited, nodesIn, parsedScript, type Syntax, type TextEdit, textOf } from './syntax.ts';
+import { applyEdits, childrenOf, nodesIn, parseScript, type Syntax, type TextEdit, textOf } from './syntax.ts';
 
 const values = /^(VariableName|MemberExpression|CallExpression|AwaitExpression)$/;
 const places = /^((If|While|Do)Statement|ForSpec|(Conditional|Unary|Binary|Call)Expression|CatchClause)$/;
@@ -15,7 +15,7 @@ const readers =
 const inserted = (at: number, text: string): TextEdit => ({ from: at, to: at, text });
 
 export function instrument(script: string): string {
-  const file = parsedScript(script);
+  const file = parseScript(script);
   // An edit by a wrong tree could change what the code does.
   if (nodesIn(file.top, /^⚠$/).length > 0) return script;
   const calls: { readonly node: Syntax; readonly name: string; readonly first?: string }[] = [];
@@ -68,7 +68,7 @@ export function instrument(script: string): string {
     calls.push({ node, name: 'state', first: `${JSON.stringify(label)}, ` });
   }
   const outerFirst = calls.toSorted((a, b) => b.node.to - a.node.to);
-  return edited(script, [
+  return applyEdits(script, [
     ...calls.map(({ node }) => inserted(node.to, ')')),
     ...outerFirst.map(({ node, name, first = '' }) => inserted(node.from, ` $watch.${name}(${first}`)),
     ...edits,

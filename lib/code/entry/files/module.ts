@@ -1,15 +1,15 @@
 // Turns one file, as people have it at work, into a function. Every line stays in its place.
-import { plainText, transpiled } from '../../sandbox/compile.ts';
+import { plainText, transpile } from '../../sandbox/compile.ts';
 import { demosOf } from './demos.ts';
 import { type FileImport, importsOf } from './imports.ts';
 import { instrument } from './instrument.ts';
 import {
-  blanked,
-  edited,
+  applyEdits,
+  blankOut,
   functionNodes,
   nodesIn,
   type ParsedText,
-  parsed,
+  parseSource,
   type TextEdit,
   textOf,
   withoutComments,
@@ -40,20 +40,20 @@ const definitions = /^(Variable|Type)Definition$/;
 export function moduleOf(path: string, source: string): CodeModule {
   const text = plainText(source);
   if (/\.(json|lua)$/.test(path)) return dataModuleOf(path, text);
-  const file = parsed(text);
+  const file = parseSource(text);
   const code = withoutComments(file);
   const demos = demosOf(file);
   const edits = [
-    ...nodesIn(file.top, /^Decorator$/).map((node) => blanked(file, node)),
+    ...nodesIn(file.top, /^Decorator$/).map((node) => blankOut(file, node)),
     ...metaEdits(file),
     ...globalEdits(code),
   ];
-  const dropped = demos.map((node) => ({ ...blanked(file, node), text: blanked(file, node).text.replace(' ', ';') }));
+  const dropped = demos.map((node) => ({ ...blankOut(file, node), text: blankOut(file, node).text.replace(' ', ';') }));
   const readsThis = nodesIn(file.top, /^PropertyDeclaration$/).some(
     (field) => nodesIn(field, /^this$/, functionNodes).length > 0,
   );
   const movesFields = readsThis && /\bconstructor\s*\([\s\S]*?\b(private|public|protected|readonly)\s/.test(code);
-  const compiled = transpiled(edited(text, [...dropped, ...edits]), movesFields);
+  const compiled = transpile(applyEdits(text, [...dropped, ...edits]), movesFields);
   const awaits = nodesIn(file.top, /^await$/, new RegExp(`${functionNodes.source}|^Property$`)).some(
     ({ from }) => !demos.some((demo) => demo.from <= from && from < demo.to),
   );
@@ -113,5 +113,5 @@ function dataModuleOf(path: string, text: string): CodeModule {
   const value = path.endsWith('.json') ? `JSON.parse(${JSON.stringify(text)})` : JSON.stringify(text);
   const script = `(function (exports, require, module) { module.exports = ${value};${text.replace(/[^\n]/g, '')}\n})`;
   const rest = { imports: [], requires: [], freeNames: [], awaits: false, isEdited: true };
-  return { text, top: parsed('').top, path, code: '', script, ...rest };
+  return { text, top: parseSource('').top, path, code: '', script, ...rest };
 }

@@ -52,7 +52,9 @@ export function projectWithout(
 ): LockProject {
   const others = modules.filter((one) => one !== main && !isDropped(one));
   const rest = projectOf(main, others);
-  const lacking = rest.modules.flatMap((one) => one.requires.flatMap((path) => resolved(modules, one, path) ?? []));
+  const lacking = rest.modules.flatMap((one) =>
+    one.requires.flatMap((path) => resolveImport(modules, one, path) ?? []),
+  );
   const dropped = modules.filter((one) => lacking.includes(one) && !rest.modules.includes(one));
   return { ...rest, replaced: [...replaced, ...dropped.map(({ path }) => replacement(path, why))] };
 }
@@ -60,7 +62,7 @@ export function projectWithout(
 function projectOf(main: CodeModule, others: readonly CodeModule[]): Omit<LockProject, 'replaced'> {
   const reached = new Set([main]);
   for (const one of reached) {
-    for (const path of one.imports) reached.add(resolved(others, one, path.path) ?? main);
+    for (const path of one.imports) reached.add(resolveImport(others, one, path.path) ?? main);
   }
   const modules = [...reached];
   const textOf = (some: readonly CodeModule[]): string => some.map(({ text }) => `${text}\n`).join('');
@@ -72,7 +74,7 @@ function projectOf(main: CodeModule, others: readonly CodeModule[]): Omit<LockPr
   return { main, modules, text: textOf(modules).slice(0, -1), script, files };
 }
 
-export function resolved(modules: readonly CodeModule[], from: CodeModule, path: string): CodeModule | undefined {
+export function resolveImport(modules: readonly CodeModule[], from: CodeModule, path: string): CodeModule | undefined {
   return pathsFor(from.path, path).flatMap((one) => modules.find((module) => module.path === one) ?? [])[0];
 }
 

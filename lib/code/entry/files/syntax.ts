@@ -8,14 +8,14 @@ export type TextEdit = { readonly from: number; readonly to: number; readonly te
 const typed = parser.configure({ dialect: 'ts' });
 const blank = (text: string): string => text.replace(/[^\n]/g, ' ');
 
-export function parsed(text: string): ParsedText {
+export function parseSource(text: string): ParsedText {
   // The parser takes `async <T>(…) =>` for a call.
   const plain = text.replace(/(?<=\basync\s{0,3})<[^()]{1,200}?>(?=\s*\()/g, blank);
   return { text, top: typed.parse(plain).topNode };
 }
 
 /** For compiled code, in which `a < b > (c)` is no call. */
-export const parsedScript = (text: string): ParsedText => ({ text, top: parser.parse(text).topNode });
+export const parseScript = (text: string): ParsedText => ({ text, top: parser.parse(text).topNode });
 
 export const textOf = ({ text }: ParsedText, node: Syntax | null | undefined): string =>
   node ? text.slice(node.from, node.to) : '';
@@ -40,14 +40,14 @@ export function nodesIn(root: Syntax, names: RegExp, skips?: RegExp): readonly S
 
 export const functionNodes = /^(Function(Declaration|Expression)|ArrowFunction|MethodDeclaration|ClassBody)$/;
 
-export const blanked = (file: ParsedText, node: Syntax): TextEdit => ({
+export const blankOut = (file: ParsedText, node: Syntax): TextEdit => ({
   from: node.from,
   to: node.to,
   text: blank(textOf(file, node)),
 });
 
 /** Edits at the same place keep their order. One that begins inside an earlier one is left out. */
-export function edited(text: string, edits: readonly TextEdit[]): string {
+export function applyEdits(text: string, edits: readonly TextEdit[]): string {
   let result = '';
   let done = 0;
   for (const edit of edits.toSorted((a, b) => a.from - b.from)) {
@@ -66,7 +66,7 @@ export const wordsOf = (name: string): string =>
   (name.match(/[A-Z]+(?![a-z])|[A-Z]?[a-z]+|\d+/g) ?? []).join(' ').toLowerCase();
 
 export const withoutComments = (file: ParsedText): string =>
-  edited(
+  applyEdits(
     file.text,
-    nodesIn(file.top, /Comment$/).map((node) => blanked(file, node)),
+    nodesIn(file.top, /Comment$/).map((node) => blankOut(file, node)),
   );

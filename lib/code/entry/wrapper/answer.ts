@@ -1,7 +1,7 @@
 // Reads how an acquire says “you have the lock”, from what it returns when the lock is free and when it is taken.
 // What is in Redis plays no part: code that says so without having the lock has a bug, which the search must see.
 import type { ValueShape } from '../../runtime/imports/parts.ts';
-import { nodesIn, parsed, type Syntax, textOf, wordsOf } from '../files/syntax.ts';
+import { nodesIn, parseSource, type Syntax, textOf, wordsOf } from '../files/syntax.ts';
 
 export type AcquireAnswers = {
   readonly free: ValueShape;
@@ -82,7 +82,7 @@ function memberTest(name: string, { free, taken, hasWaited }: AcquireAnswers): s
 
 /** What an acquire that could not run returns, as far as its text tells. It serves only the wrapper to fill in. */
 export function writtenAnswer(body: string): ValueShape {
-  const file = parsed(
+  const file = parseSource(
     `class A { ${body} }`.replace(/^class A \{ ((async\s*)?(function\b|\([^)]*\)\s*=>)[\s\S]*) \}$/, '($1)'),
   );
   const returns = nodesIn(file.top, /^ReturnStatement$/);

@@ -56,8 +56,8 @@ export function purposeOf({ name }: LockParameter, { uses }: ArgumentChoices): T
   return uses.get(name) ?? (isOwnerName(name) ? 'owner' : 'key');
 }
 
-export const flattened = (parameters: readonly LockParameter[]): readonly LockParameter[] =>
-  parameters.flatMap((one) => [one, ...flattened(one.members)]);
+export const flattenParameters = (parameters: readonly LockParameter[]): readonly LockParameter[] =>
+  parameters.flatMap((one) => [one, ...flattenParameters(one.members)]);
 
 export function argumentsFor(
   parameters: readonly LockParameter[],

@@ -28,7 +28,7 @@ const deletes = /\b(del|unlink|delex|getdel|delete|release|unlock)\w*['"`]?\s*[(
 /** The first that is usable and releases; or else the first that is usable; or else the first. */
 export function bestCandidate(harness: Harness, entry: LockEntry): WrapperCandidate {
   const { callback, wrapsWork } = entry;
-  if (decoratorIn(entry.take)) return checked(entry, decorating(harness, entry));
+  if (decoratorIn(entry.take)) return checkExclusive(entry, decorating(harness, entry));
   const forms: (() => WrapperCandidate)[] = [];
   if (callback) forms.push(() => aroundWork(harness, entry, false));
   if (callback && wrapsWork && /=>|function/.test(entry.take.body.slice(20)))
@@ -42,7 +42,7 @@ export function bestCandidate(harness: Harness, entry: LockEntry): WrapperCandid
     /^(cb|callback|done)$/.test(callback?.name ?? '');
   const candidates: WrapperCandidate[] = [];
   for (const form of forms) {
-    const candidate = checked(entry, form());
+    const candidate = checkExclusive(entry, form());
     if (isUsable(candidate) && candidate.run.releases) return candidate;
     candidates.push(candidate);
     if (harness.budget.runs <= 0 && !(isAnswered && candidates.length === 1)) break;
@@ -98,7 +98,7 @@ function aroundWork(harness: Harness, entry: LockEntry, isLater: boolean): Wrapp
   const isAnswer =
     !run.releases && !entry.wrapsWork && (entry.releases.length > 0 || answers.free.kind !== 'undefined');
   return (differs && !failure) || isAnswer
-    ? doubted(entry, candidate, 'it is not clear what its callback is for')
+    ? withDoubt(entry, candidate, 'it is not clear what its callback is for')
     : candidate;
 }
 
@@ -163,9 +163,9 @@ function pair(harness: Harness, entry: LockEntry, form: (typeof resultForms)[num
     hasRelease: call !== undefined,
   });
   if (!takesLock(run)) return candidateWith(calls[0], run);
-  if (run.releases) return doubted(entry, candidateWith(calls[0], run), 'it has released the lock when it returns');
+  if (run.releases) return withDoubt(entry, candidateWith(calls[0], run), 'it has released the lock when it returns');
   if (!failure)
-    return doubted(entry, candidateWith(calls[0], run), 'it is not clear how it says that the lock is taken');
+    return withDoubt(entry, candidateWith(calls[0], run), 'it is not clear how it says that the lock is taken');
   const candidates: WrapperCandidate[] = [];
   for (const call of calls) {
     const candidate = candidateWith(call, runOf(harness, wrapperWith(call.text)));
@@ -178,12 +178,12 @@ function pair(harness: Harness, entry: LockEntry, form: (typeof resultForms)[num
   if (!first) {
     const candidate = candidateWith(undefined, runOf(harness, wrapperWith()));
     return deletes.test(project.main.code)
-      ? doubted(entry, candidate, 'no function was found that releases its lock')
+      ? withDoubt(entry, candidate, 'no function was found that releases its lock')
       : candidate;
   }
   const isGarbled = first.run.leaving.flat().some((word) => /^$|undefined|\[object /.test(word));
   const isSure = calls[0]?.isSure && !isGarbled && (first.run.leaving.length > 0 || first.run.fault);
-  return isSure ? first : doubted(entry, first, `it is not clear what ${calls[0]?.name} needs to release the lock`);
+  return isSure ? first : withDoubt(entry, first, `it is not clear what ${calls[0]?.name} needs to release the lock`);
 }
 
 /** An acquire that returns nothing may set a property, such as `acquired`. */
@@ -194,16 +194,16 @@ function flagTest(path: string, result: AcquireAnswers, { free, taken }: Acquire
   return name && result.free.kind === 'undefined' && result.taken?.kind === 'undefined' ? `!${path}.${name}` : null;
 }
 
-const doubted = ({ name, take }: LockEntry, candidate: WrapperCandidate, why: string): WrapperCandidate =>
+const withDoubt = ({ name, take }: LockEntry, candidate: WrapperCandidate, why: string): WrapperCandidate =>
   takesLock(candidate.run)
     ? { ...candidate, doubt: { line: take.line, words: `${name} takes a lock, but ${why}.` } }
     : candidate;
 
 /** Two holders at once are a bug only if both have asked for the same, exclusive lock. */
-function checked(entry: LockEntry, candidate: WrapperCandidate): WrapperCandidate {
+function checkExclusive(entry: LockEntry, candidate: WrapperCandidate): WrapperCandidate {
   const { rival, lockKey } = candidate.run;
   if (!rival.gotIn || candidate.doubt) return candidate;
-  if (sharedNames.test(wordsOf(entry.name))) return doubted(entry, candidate, 'several clients may hold it at once');
+  if (sharedNames.test(wordsOf(entry.name))) return withDoubt(entry, candidate, 'several clients may hold it at once');
   const isOwnKey = /\bctx\.id\b/.test(candidate.wrapper) && !rival.calls.flat().includes(lockKey ?? '');
-  return isOwnKey ? doubted(entry, candidate, 'it is not clear which argument names the lock') : candidate;
+  return isOwnKey ? withDoubt(entry, candidate, 'it is not clear which argument names the lock') : candidate;
 }

@@ -1,6 +1,6 @@
 // Lists the functions that may take the lock, the likeliest first, and those that may release it.
 import { wordsOf } from '../files/syntax.ts';
-import { flattened } from './arguments.ts';
+import { flattenParameters } from './arguments.ts';
 import { type LockHolder, lockWords } from './holders.ts';
 import type { LockFunction } from './preparations.ts';
 import { type LockParameter, taskNames, workNames } from './roles.ts';
@@ -62,7 +62,7 @@ export function entriesOf(holders: readonly LockHolder[]): readonly LockEntry[] 
 
 function entryOf(holder: LockHolder, take: LockHolder['functions'][number], holders: readonly LockHolder[]): LockEntry {
   const words = wordsOf(take.name);
-  const callbacks = flattened(take.parameters).filter(({ role }) => role === 'callback');
+  const callbacks = flattenParameters(take.parameters).filter(({ role }) => role === 'callback');
   const doubtOf = ({ name, isOptional }: LockParameter): number =>
     Number(isOptional) +
     (workNames.test(wordsOf(name)) || taskNames.test(name) ? 0 : 0.5) +

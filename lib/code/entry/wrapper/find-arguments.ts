@@ -5,7 +5,7 @@ import {
   type ArgumentChoices,
   argumentFor,
   firstChoices,
-  flattened,
+  flattenParameters,
   isOwnerName,
   leaseFor,
   markOf,
@@ -26,7 +26,7 @@ const sandboxSettings = 'process.env';
 const maxTries = 7;
 export const takesLock = ({ works, lockKey }: WrapperRun): boolean => works && lockKey !== null;
 const textsIn = (parameters: readonly LockParameter[]): readonly LockParameter[] =>
-  flattened(parameters).filter(({ role }) => role === 'text');
+  flattenParameters(parameters).filter(({ role }) => role === 'text');
 
 export function preparedLines(
   { holder, take, callback, releases }: LockEntry,
@@ -121,7 +121,7 @@ function withSettings(
   const missingIn = ({ run: { fault, notes, works, leases } }: TrialCall): string | undefined =>
     /^The verdict depends on “([^”]*)”/.exec(fault?.words ?? '')?.[1] ??
     ((works && leases.length === 0 && notes.duration) || undefined);
-  const numbers = flattened(parameters).filter(({ role }) => /^(lease|delay|count)$/.test(role));
+  const numbers = flattenParameters(parameters).filter(({ role }) => /^(lease|delay|count)$/.test(role));
   let best = first;
   // The code may need them in another order than it lists them.
   for (const parameter of [...numbers, ...numbers]) {

@@ -57,7 +57,7 @@ export const functionOf = (lines: readonly string[]): string =>
   `async function fencepost(ctx, work) {\n${lines.map((line) => `  ${line}\n`).join('')}}`;
 
 /** Keeps the error that ends a call. A call that has not worked never returns, so that it is not made again. */
-const noting = (wrapper: string): string => `((inner) => async (ctx, work) => {
+const recordErrors = (wrapper: string): string => `((inner) => async (ctx, work) => {
   let hasWorked = false;
   try {
     await inner(ctx, (token) => ((hasWorked = true), work(token)));
@@ -84,7 +84,7 @@ export function closeSandbox(harness: Harness): void {
 export function runOf(harness: Harness, wrapper: string, flipped: string | null = null): WrapperRun {
   harness.budget.runs -= 1;
   try {
-    const sandbox = sandboxWith(harness, noting(wrapper), { flipped, harmless: null });
+    const sandbox = sandboxWith(harness, recordErrors(wrapper), { flipped, harmless: null });
     return { ...observed(sandbox), notes: sandbox.exchange('({})') as SandboxNotes };
   } catch (error) {
     if (!(error instanceof CodeError)) throw error;

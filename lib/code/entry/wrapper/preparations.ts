@@ -3,7 +3,7 @@ import type { ValueShape } from '../../runtime/imports/parts.ts';
 import type { LockProject } from '../files/project.ts';
 import { nodesIn, textOf, wordsOf } from '../files/syntax.ts';
 import { memberText } from './answer.ts';
-import { type ArgumentChoices, argumentsFor, flattened, purposeOf } from './arguments.ts';
+import { type ArgumentChoices, argumentsFor, flattenParameters, purposeOf } from './arguments.ts';
 import { type LockParameter, parametersOf } from './roles.ts';
 import { type Signature, signatureOf } from './signature.ts';
 
@@ -40,7 +40,7 @@ export function linesFor(all: readonly Preparation[], choices: ArgumentChoices, 
     (!one.isOptional || choices.level > 0) &&
     !one.hasDefault &&
     (!takesKey || purposeOf(one, choices) === 'owner');
-  const bound = steps.findIndex(({ parameters }) => flattened(parameters).some(binds));
+  const bound = steps.findIndex(({ parameters }) => flattenParameters(parameters).some(binds));
   const from = bound < 0 && !takesKey ? steps.findLastIndex(({ variable }) => variable) : bound;
   return steps.map(({ variable, callee, parameters, given }, at) => {
     const call = `${callee}(${argumentsFor(parameters, choices, ({ name }) => given?.get(name))})`;

@@ -7,7 +7,7 @@ import {
   type ArgumentChoices,
   argumentFor,
   argumentsFor,
-  flattened,
+  flattenParameters,
   isOwnerName,
   ownerFor,
   purposeOf,
@@ -45,11 +45,11 @@ export function releaseCallsOf(
       : isReturned
         ? `${release.name} of its result`
         : release.name;
-    const open = flattened(release.parameters).filter(({ role, isOptional }) =>
+    const open = flattenParameters(release.parameters).filter(({ role, isOptional }) =>
       role === 'text' ? !(isReturned && isOptional) : role === 'options' && !isOptional,
     );
     // Whatever its name, a number may be what acquire has returned, such as the deadline that it has stored.
-    const numbers = flattened(release.parameters).filter(
+    const numbers = flattenParameters(release.parameters).filter(
       (one) => isNumeric(one) && !one.hasDefault && !(isReturned && one.isOptional),
     );
     const hasOwner = open.some((one) => isOwnerName(one.name));
@@ -82,7 +82,7 @@ export function releaseCallsOf(
 }
 
 function sameAs({ name, role }: LockParameter, { take }: LockEntry, choices: ArgumentChoices): string | undefined {
-  const same = flattened(take.parameters).find((one) => one.name === name && one.role === role);
+  const same = flattenParameters(take.parameters).find((one) => one.name === name && one.role === role);
   return same && role !== 'options' && role !== 'callback' ? argumentFor(same, choices) : undefined;
 }
 
@@ -139,7 +139,9 @@ function textsFor(
     if (same || returned.length === 0) return [same, ...returned];
     return role === 'lease' ? returned : [...returned, undefined];
   }
-  const taken = flattened(entry.take.parameters).filter((one) => one.role === 'text' && argumentFor(one, choices));
+  const taken = flattenParameters(entry.take.parameters).filter(
+    (one) => one.role === 'text' && argumentFor(one, choices),
+  );
   const owner = taken.some((one) => purposeOf(one, choices) === 'owner') ? [ownerFor(parameter)] : [];
   const keys = values.filter(isKeyText).map(({ text }) => text);
   if (isHandle) return [...named, variable, ...tokens];

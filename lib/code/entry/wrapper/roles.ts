@@ -1,6 +1,6 @@
 // Tells what a parameter is for, from its name, its type and how the function uses it.
 import type { LockProject } from '../files/project.ts';
-import { nodesIn, parsed, wordsOf } from '../files/syntax.ts';
+import { nodesIn, parseSource, wordsOf } from '../files/syntax.ts';
 import { declarationOf, membersOfType, type Parameter, patternIn, type Signature } from './signature.ts';
 
 export type ParameterRole =
@@ -139,7 +139,7 @@ function membersOf(project: LockProject, parameter: Parameter, body: string): re
       ]
     : [];
   const patterns = taken.flatMap(([text]) => {
-    const file = parsed(text.slice(text.search(/\b(const|let|var)\s*\{(?![\s\S]*\b(const|let|var)\s)/)));
+    const file = parseSource(text.slice(text.search(/\b(const|let|var)\s*\{(?![\s\S]*\b(const|let|var)\s)/)));
     return nodesIn(file.top, /^ObjectPattern$/, /^ObjectPattern$/).flatMap((node) => patternIn(file, node));
   });
   const read = (

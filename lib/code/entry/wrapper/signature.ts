@@ -2,7 +2,7 @@
 import type { ValueShape } from '../../runtime/imports/parts.ts';
 import type { CodeModule } from '../files/module.ts';
 import { type LockProject, moduleAt } from '../files/project.ts';
-import { childrenOf, lineAt, nodesIn, type ParsedText, parsed, type Syntax, textOf } from '../files/syntax.ts';
+import { childrenOf, lineAt, nodesIn, type ParsedText, parseSource, type Syntax, textOf } from '../files/syntax.ts';
 
 export type Parameter = {
   /** Empty for a pattern such as `{ key, ttl }`. */
@@ -43,7 +43,7 @@ function read(project: LockProject, text: string): Signature {
   const offset = text ? project.script.indexOf(text) : -1;
   if (offset < 0) return unknown;
   const isMethod = /^(async\s+)?(?!function\b|async\b)[\w$]+\s*\(/.test(text);
-  const compiled = parsed(isMethod ? `({${text}})` : `(${text})`);
+  const compiled = parseSource(isMethod ? `({${text}})` : `(${text})`);
   const list = nodesIn(compiled.top, /^ParamList$/, /^Block$/).find(
     ({ parent }) => !isClass(text) || /^constructor\b/.test(textOf(compiled, parent)),
   );
@@ -124,7 +124,7 @@ export function patternIn(file: ParsedText, pattern: Syntax): readonly Parameter
 
 /** The members of an object type, as far as the files declare it. Null for any other type. */
 export function membersOfType(project: LockProject, type: string, depth = 0): readonly Parameter[] | null {
-  const file = parsed(`type T = ${type}`);
+  const file = parseSource(`type T = ${type}`);
   const skips = /^(ObjectType|FunctionSignature)$/;
   const members = nodesIn(file.top, /^(ObjectType|TypeName)$/, skips).flatMap((node) => {
     if (node.name === 'ObjectType') return [membersIn(file, node)];
