@@ -27,7 +27,7 @@ import {
 } from './choices-url.ts';
 import { type DemoQuery, fromQuery } from './demo-url.ts';
 import { sameFaults, scheduleOf } from './same-faults-elsewhere.ts';
-import { firstTrace, isFirstRun, type RunPosition, tellingCursor } from './trace-of.ts';
+import { firstTrace, isFirstRun, keyMomentCursor, type RunPosition } from './trace-of.ts';
 
 export type DemoSetting =
   /**
@@ -181,7 +181,7 @@ export function carriedOver(from: System, { trace, cursor }: RunPosition, to: Sy
   const broken = next.violations[0];
   // A reader at the start stays there, unless the old run broke nothing and the new one does.
   const stays = cursor === 0 && !(asOpened && trace.violations.length === 0 && broken);
-  return { trace: next, cursor: stays ? 0 : tellingCursor(next) };
+  return { trace: next, cursor: stays ? 0 : keyMomentCursor(next) };
 }
 
 /** The smaller setting on which claims are searched: a crowd has too many schedules. */

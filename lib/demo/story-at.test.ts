@@ -8,7 +8,7 @@ import { layoutFaults } from '#lib/story/story.fixture.ts';
 import type { Story } from '#lib/story/story.ts';
 import { scenarioOf } from './runs.fixture.ts';
 import { isCrowd, storyAt, storyOf } from './story.ts';
-import { firstTrace, tellingCursor } from './trace-of.ts';
+import { firstTrace, keyMomentCursor } from './trace-of.ts';
 
 function storiesOf(system: System): Story[] {
   const trace = firstTrace(system);
@@ -71,7 +71,7 @@ test.each([
   ['seat-14a-paused', 'sold twice'],
   ['pause-fence-writes', 'refused: 34 < 35'],
 ])('%s opens at the step that brings “%s”', (id, verdict) => {
-  const cursor = tellingCursor(firstTrace(compile(scenarioById(id))));
+  const cursor = keyMomentCursor(firstTrace(compile(scenarioById(id))));
   const verdicts = ofDemo(id).map(verdictOf);
   expect(verdicts.indexOf(verdict)).toBe(cursor);
 });
@@ -80,7 +80,7 @@ test('every demo opens with the verdict of its lesson’s story', () => {
   for (const scenario of scenarios.filter((one) => !isCrowd(one))) {
     const system = compile(scenario);
     const trace = firstTrace(system);
-    const cursor = tellingCursor(trace);
+    const cursor = keyMomentCursor(trace);
     const story = storyAt(system, { trace, cursor }, { isOver: cursor === trace.steps.length });
     expect([story.ending.isBroken, typeof verdictOf(story)], scenario.id).toEqual([
       storyOf(scenario).isBroken,

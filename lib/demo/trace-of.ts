@@ -40,7 +40,7 @@ export function isFirstRun(system: System, { steps }: Trace): boolean {
 }
 
 /** The cursor after the step that shows what a run is about: its last harm or refusal, or else its end. */
-export function tellingCursor({ steps, violations }: Trace): number {
+export function keyMomentCursor({ steps, violations }: Trace): number {
   const accesses = steps.flatMap(({ events }, step) =>
     events.flatMap((event) => (event.kind === 'accessed' ? { ...event, step } : [])),
   );

@@ -6,11 +6,11 @@ import type { DemoSetting } from '#lib/demo/knobs-setting.ts';
 import {
   continueNaturally,
   firstTrace,
+  keyMomentCursor,
   maxSteps,
   onlyRepeats,
   type RunPosition,
   replayScript,
-  tellingCursor,
   worldAt,
 } from '#lib/demo/trace-of.ts';
 import {
@@ -50,7 +50,7 @@ export type DemoAction =
 /** `break` is the run's last harm or refusal, or the end of a run without any. */
 export function firstState(system: System, place: 'start' | 'break' | 'end'): DemoState {
   const trace = firstTrace(system);
-  const cursor = { start: 0, break: tellingCursor(trace), end: trace.steps.length }[place];
+  const cursor = { start: 0, break: keyMomentCursor(trace), end: trace.steps.length }[place];
   return { trace, cursor, running: false, undo: [], redo: [] };
 }
 

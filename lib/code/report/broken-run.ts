@@ -7,7 +7,7 @@ import type { CodeProgram } from '../search/program.ts';
 import { durationOf, ticksOf } from '../search/scale.ts';
 import type { Searched } from '../search/search.ts';
 import { effectOf } from './effects.ts';
-import { tell } from './frames.ts';
+import { narrate } from './frames.ts';
 
 export function brokenRunOf(
   program: CodeProgram,
@@ -40,7 +40,7 @@ export function brokenRunOf(
   });
   const words = harmWords(guarantee, trace, events, duration(setup.within));
   const isAboutData = guarantee === 'no-lost-update' || guarantee === 'no-stale-write';
-  const told = tell({ trace, events, clients, alone: program.alone, isAboutData, duration });
+  const told = narrate({ trace, events, clients, alone: program.alone, isAboutData, duration });
   const places = told.map(({ at }) => Math.min(placeOf(at), story.ending.x - 0.001));
   // What begins in a frame needs some width to be seen, so the picture shows nearly all up to the next frame.
   const frames = told.map(({ at: _at, ...frame }, index) => {

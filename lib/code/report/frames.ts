@@ -7,7 +7,7 @@ import type { CodeTrial } from '../search/trial.ts';
 import { type Effect, effectOf } from './effects.ts';
 import { type CodeStop, commandName, cursorOf, placeWords, requestAt, requestIn, stopsOf } from './places.ts';
 
-export type Telling = {
+export type NarrationContext = {
   readonly trace: Trace;
   readonly events: Chronicle;
   readonly clients: readonly NodeId[];
@@ -17,19 +17,19 @@ export type Telling = {
   duration(ticks: Ms): string;
 };
 
-export type Told = { readonly at: Moment; readonly words: string; readonly cursors: readonly Cursor[] };
+export type NarratedStep = { readonly at: Moment; readonly words: string; readonly cursors: readonly Cursor[] };
 
 /** `on` puts the acting client on another line than its usual one, for what it does in the background. */
 type Sentence = { readonly words: string; readonly on?: Pick<Cursor, 'who' | 'line'> };
 
-export function tell(telling: Telling): readonly Told[] {
-  const { trace, events, clients } = telling;
+export function narrate(context: NarrationContext): readonly NarratedStep[] {
+  const { trace, events, clients } = context;
   const stops = stopsOf(trace);
   const cursorsAt = (step: number, on?: Sentence['on']): Cursor[] =>
     clients.map((who, hue) => ({ ...cursorOf(trace, stops, step, who, hue), ...(on?.who === who && on) }));
   const stepBefore = (at: Ms): number => trace.steps.findLastIndex((step) => step.at.$at < at);
   const moves = trace.steps.flatMap((step, index) =>
-    sentencesOf(telling, stops, step, index).map(({ words, on }) => ({
+    sentencesOf(context, stops, step, index).map(({ words, on }) => ({
       at: moment(step.at.$at, index),
       words,
       cursors: cursorsAt(index, on),
@@ -54,7 +54,7 @@ export function tell(telling: Telling): readonly Told[] {
   return withoutRepeats([...moves, ...expiries, ...wakings].sort((a, b) => a.at - b.at));
 }
 
-function withoutRepeats(all: readonly Told[]): readonly Told[] {
+function withoutRepeats(all: readonly NarratedStep[]): readonly NarratedStep[] {
   return all.flatMap((one, index) => {
     const before = all.slice(0, index).filter(({ words }) => words === one.words).length;
     return before === 0 ? one : before === 1 ? { ...one, words: `Again: ${one.words}` } : [];
@@ -62,12 +62,12 @@ function withoutRepeats(all: readonly Told[]): readonly Told[] {
 }
 
 function sentencesOf(
-  telling: Telling,
+  context: NarrationContext,
   stops: readonly CodeStop[],
   step: TraceStep,
   index: number,
 ): readonly Sentence[] {
-  const { trace, alone, duration } = telling;
+  const { trace, alone, duration } = context;
   const before = trace.steps[index - 1]?.world ?? trace.start;
   const { move, events, world } = step;
   const request = requestAt(trace, index);
@@ -89,7 +89,7 @@ function sentencesOf(
         const token = event.result.ok && event.result.fence ? ` with token ${event.result.fence}` : '';
         const open = world.pending.map(requestIn).find((one) => one?.who === event.who);
         const isEarly =
-          open && !telling.events.leases.some(({ who, fromStep }) => who === event.who && fromStep < index);
+          open && !context.events.leases.some(({ who, fromStep }) => who === event.who && fromStep < index);
         const early = isEarly ? `, before Redis has answered its ${commandName(open)}` : '';
         return {
           words: `${event.who} starts its work${token}${early}.`,
@@ -97,7 +97,7 @@ function sentencesOf(
         };
       }
       case 'accessed':
-        if (!telling.isAboutData) return [];
+        if (!context.isAboutData) return [];
         return {
           words: event.accepted
             ? `${event.who} ${event.what}s ${event.value} ${event.what === 'read' ? 'from' : 'to'} the store.`
@@ -116,7 +116,7 @@ function sentencesOf(
       case 'delayed': {
         const what = request
           ? `${event.from}’s ${commandName(request)}`
-          : telling.clients.includes(event.from)
+          : context.clients.includes(event.from)
             ? `${event.from}’s ${event.name.split(' ')[0]}`
             : `The answer to ${event.to}`;
         const lasts = move.kind === 'fault' && 'lasts' in move.fault ? move.fault.lasts : 0;
