@@ -1,5 +1,5 @@
 // Chooses how much of each chapter fits until the interview: first every core, then the answers, then the rest.
-import { type Dealt, deal, type Portion, type Rooms } from './chapters.ts';
+import { type ChapterSchedule, type EveningCapacity, type Portion, scheduleChapters } from './chapters.ts';
 import { answeredBefore, firstAnswerOf, rehearsalOf, shortAnswerOf } from './question-choice.ts';
 import { lacksCore, type OpenChapter, type Progress, passageKey } from './types.ts';
 
@@ -42,13 +42,18 @@ function isAtBreak({ passages, question }: OpenChapter, { questions }: Progress)
   return isOpen && passages.length > 0 && passages.every(({ isBeforeBreak }) => !isBeforeBreak);
 }
 
-const answersTonight = ({ evenings }: Dealt): boolean => evenings[0]?.some(({ kind }) => kind === 'answer') ?? false;
+const answersTonight = ({ evenings }: ChapterSchedule): boolean =>
+  evenings[0]?.some(({ kind }) => kind === 'answer') ?? false;
 
 /**
  * The chapters of each evening. What is left of a chapter whose core was read earlier is not among them: it waits for
  * spare time, so that it never holds up the next chapter.
  */
-export function chooseChapters(progress: Progress, rooms: Rooms, isLastMinute: boolean): Dealt['evenings'] {
+export function chooseChapters(
+  progress: Progress,
+  rooms: EveningCapacity,
+  isLastMinute: boolean,
+): ChapterSchedule['evenings'] {
   const { chapters } = progress;
   const inCourseOrder = isLastMinute ? undefined : chooseInOrder(chapters, progress, rooms, false);
   if (inCourseOrder?.hasAllCores) return inCourseOrder.evenings;
@@ -61,14 +66,15 @@ export function chooseChapters(progress: Progress, rooms: Rooms, isLastMinute: b
 function chooseInOrder(
   inOrder: readonly OpenChapter[],
   progress: Progress,
-  rooms: Rooms,
+  rooms: EveningCapacity,
   isLastMinute: boolean,
-): Pick<Dealt, 'evenings'> & { readonly hasAllCores: boolean } {
+): Pick<ChapterSchedule, 'evenings'> & { readonly hasAllCores: boolean } {
   const { chapters, questions, kept } = progress;
   const byRank = chapters.toSorted((one, two) => one.rank - two.rank);
   const unread = byRank.filter(lacksCore);
   const atBreak = isLastMinute ? [] : byRank.filter((chapter) => isAtBreak(chapter, progress));
-  const attempt = (chosen: Sizes): Dealt => deal(portionsOf(chosen, { ...progress, chapters: inOrder }), rooms);
+  const attempt = (chosen: Sizes): ChapterSchedule =>
+    scheduleChapters(portionsOf(chosen, { ...progress, chapters: inOrder }), rooms);
   if (!isLastMinute) {
     const everything = attempt(new Map([...unread, ...atBreak].map((chapter) => [chapter, sizes.whole])));
     if (everything.left.length === 0 || !rooms.hasEnd) return { evenings: everything.evenings, hasAllCores: true };

@@ -11,7 +11,7 @@ export type Portion = UnreadText & {
 };
 
 /** The evenings that can hold a chapter, tonight first. */
-export type Rooms = {
+export type EveningCapacity = {
   readonly evenings: readonly { readonly minutes: number; readonly forCards: number }[];
   /** The minutes that an ordinary evening has for a chapter and its answer. */
   readonly usual: number;
@@ -19,7 +19,7 @@ export type Rooms = {
   readonly hasEnd: boolean;
 };
 
-export type Dealt = { readonly evenings: readonly (readonly Step[])[]; readonly left: readonly Portion[] };
+export type ChapterSchedule = { readonly evenings: readonly (readonly Step[])[]; readonly left: readonly Portion[] };
 
 export function readingSteps({ lesson, passages }: UnreadText): readonly Step[] {
   const anchors = passages.map(({ anchor }) => anchor);
@@ -69,7 +69,10 @@ function withChecks(steps: readonly Step[], spare: number): readonly Step[] {
   return steps.map((step) => (step === short ? { ...step, minutes: step.minutes + more } : step));
 }
 
-export function deal(portions: readonly Portion[], { evenings, usual, hasEnd }: Rooms): Dealt {
+export function scheduleChapters(
+  portions: readonly Portion[],
+  { evenings, usual, hasEnd }: EveningCapacity,
+): ChapterSchedule {
   const queue = [...portions];
   const dealt = evenings.map(({ minutes, forCards }, at): readonly Step[] => {
     const steps: Step[] = [];
