@@ -2,7 +2,7 @@
 // Replays input made before hydration. The browser shows what was typed, but React has not seen the events, so the page
 // would show one value and use another.
 import { useEffect, useLayoutEffect } from 'react';
-import { type Field, setByHand, valueFromServer } from '#components/ui/fields.ts';
+import { type Field, setNativeValue, valueFromServer } from '#components/ui/fields.ts';
 import { replayEarlyPress } from '#lib/browser/early-press.ts';
 
 const isToggle = (field: Field): field is HTMLInputElement =>
@@ -36,7 +36,7 @@ function replayOf(field: Field): () => void {
   const caret = caretIn(field);
   return () => {
     field.value = valueFromServer(field);
-    setByHand(field, value);
+    setNativeValue(field, value);
     if (caret && !(field instanceof HTMLSelectElement)) field.setSelectionRange(...caret);
   };
 }

@@ -10,7 +10,7 @@ export function valueFromServer(field: Field): string {
 }
 
 /** React ignores `field.value = …`, so this calls the native setter and dispatches the event. */
-export function setByHand(field: Field, value: string): void {
+export function setNativeValue(field: Field, value: string): void {
   Object.getOwnPropertyDescriptor(Object.getPrototypeOf(field), 'value')?.set?.call(field, value);
   field.dispatchEvent(new Event(field instanceof HTMLSelectElement ? 'change' : 'input', { bubbles: true }));
 }

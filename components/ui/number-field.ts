@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react';
-import { setByHand } from './fields.ts';
+import { setNativeValue } from './fields.ts';
 import { keyOf } from './shortcut.ts';
 
 /** Lets French and Czech keyboards type digits without Shift. */
@@ -11,7 +11,7 @@ function typeDigit(event: KeyboardEvent<HTMLInputElement>): void {
   event.preventDefault();
   const start = field.selectionStart ?? 0;
   const end = field.selectionEnd ?? 0;
-  setByHand(field, field.value.slice(0, start) + digit + field.value.slice(end));
+  setNativeValue(field, field.value.slice(0, start) + digit + field.value.slice(end));
   field.setSelectionRange(start + 1, start + 1);
 }
 

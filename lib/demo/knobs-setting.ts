@@ -44,7 +44,7 @@ export type DemoSetting =
 
 type MadeSystem =
   { readonly kind: 'system'; readonly system: System } | { readonly kind: 'refused'; readonly why: string };
-type Turned =
+type ChangedSetting =
   | {
       readonly kind: 'setting';
       readonly setting: DemoSetting;
@@ -91,7 +91,7 @@ export function baseOf(setting: DemoSetting): Choices {
 }
 
 /** These settings, or the nearest that go together, with a sentence for each other setting that had to change. */
-export function turn(setting: DemoSetting, asked: Choices): Turned {
+export function changeSetting(setting: DemoSetting, asked: Choices): ChangedSetting {
   if (setting.kind === 'scenario') {
     const known = withKnownFaults(baseOf(setting), asked);
     const { choices: knobs, notes } = nearestPossible(known, (tried) => withChoices(setting.base, tried));
@@ -111,7 +111,7 @@ export function turn(setting: DemoSetting, asked: Choices): Turned {
   return made({ ...setting, choices, property: firstProperty }, [...notes, note]);
 }
 
-function made(setting: DemoSetting, notes: readonly string[]): Turned {
+function made(setting: DemoSetting, notes: readonly string[]): ChangedSetting {
   const result = systemOf(setting);
   return result.kind === 'refused' ? result : { kind: 'setting', setting, system: result.system, notes };
 }

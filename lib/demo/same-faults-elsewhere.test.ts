@@ -14,7 +14,7 @@ import {
   traceHash,
   USUAL,
 } from '#lib/lock/index.ts';
-import { baseOf, type DemoSetting, turn } from './knobs-setting.ts';
+import { baseOf, changeSetting, type DemoSetting } from './knobs-setting.ts';
 import { sameFaults, scheduleOf } from './same-faults-elsewhere.ts';
 import { continueNaturally, firstTrace, replayScript } from './trace-of.ts';
 
@@ -22,7 +22,7 @@ const paused = scenarioById('pause-no-fence') as Scenario;
 
 function on(base: Scenario, lock: string): System {
   const setting: DemoSetting = { kind: 'scenario', base, model: null, knobs: null };
-  const turned = turn(setting, { ...baseOf(setting), lock });
+  const turned = changeSetting(setting, { ...baseOf(setting), lock });
   if (turned.kind === 'refused') throw new Error(turned.why);
   return turned.system;
 }

@@ -12,7 +12,7 @@ import {
   storeLane,
   tokenName,
 } from './run.ts';
-import { overtaken, type WriteAttempt } from './store-lane.ts';
+import { unseenWrite, type WriteAttempt } from './store-lane.ts';
 
 /**
  * `about` decides what else the story shows. `move` is a last arrow that no other part draws. At `blockedAt`, a
@@ -42,7 +42,7 @@ const atStore =
     const write = run.events.accesses.findLast((one) => one.what === 'write' && one.step <= step);
     if (!write) return undefined;
     const at = moment(write.at, write.step);
-    const victim = losesWrite ? overtaken(run, write)?.who : undefined;
+    const victim = losesWrite ? unseenWrite(run, write)?.who : undefined;
     const lost = victim && (run.words.balance ? euros(changeBy(run, victim)) : `${victim}’s write`);
     return { about: 'data', lane: storeLane, at, label: lost ? `${lost} is lost` : otherwise };
   };

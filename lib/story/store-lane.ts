@@ -21,7 +21,7 @@ const verbOf = ({ words }: StoryRun): string => words.writes ?? 'writes';
 const isWrite = ({ what }: Access): boolean => what === 'write';
 
 /** The accepted write of another client that this write has not seen. */
-export function overtaken({ events: { accesses } }: StoryRun, write: Access): Access | undefined {
+export function unseenWrite({ events: { accesses } }: StoryRun, write: Access): Access | undefined {
   const read = accesses.findLast(({ who, what, step }) => who === write.who && what === 'read' && step < write.step);
   return accesses.findLast(
     (other) =>
@@ -39,7 +39,7 @@ export function overtaken({ events: { accesses } }: StoryRun, write: Access): Ac
 function showsReads(run: StoryRun): boolean {
   const writes = run.events.accesses.filter(isWrite);
   const isStale = (write: Access): boolean =>
-    write.accepted || !showsTokens(run) ? overtaken(run, write) !== undefined : write === writes[0];
+    write.accepted || !showsTokens(run) ? unseenWrite(run, write) !== undefined : write === writes[0];
   const { withReads, balance } = run.words;
   return withReads ?? (Boolean(balance ?? run.stepping) || writes.some(isStale) || aborts(run).length > 0);
 }
@@ -47,7 +47,7 @@ function showsReads(run: StoryRun): boolean {
 /** Does each client write once, and one of them over a write that it has not seen? */
 export function losesUpdate(run: StoryRun): boolean {
   const writes = run.events.accesses.filter(isWrite);
-  return writes.length <= run.clients.length && writes.some((write) => write.accepted && overtaken(run, write));
+  return writes.length <= run.clients.length && writes.some((write) => write.accepted && unseenWrite(run, write));
 }
 
 /** Values beside tokens would be read as tokens. */

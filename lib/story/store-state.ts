@@ -12,7 +12,7 @@ import {
   tokenName,
   tokenValue,
 } from './run.ts';
-import { overtaken } from './store-lane.ts';
+import { unseenWrite } from './store-lane.ts';
 
 /** For writes whose effects add up: the state before the first one, and the words before the names of the writers. */
 const effects: { readonly [verb: string]: readonly [before: string, after: string] } = {
@@ -58,7 +58,7 @@ function stateWords(run: StoryRun, accepted: readonly Access[]): string[] {
 /** The state before the run, and after each access from `from` to `to`. */
 export function statesOf(run: StoryRun, ending: StoryEnding, from: Moment, to: Moment): PlotState[] {
   const accepted = run.events.accesses.filter((one) => one.accepted && moment(one.at, one.step) <= to);
-  const lost = accepted.find((one) => one.what === 'write' && overtaken(run, one));
+  const lost = accepted.find((one) => one.what === 'write' && unseenWrite(run, one));
   const harm = ending.lane === storeLane ? ending.at : lost && moment(lost.at, lost.step);
   const earlier = accepted.filter(({ at, step }) => moment(at, step) < from).length;
   return [...Array(accepted.length + 1).keys()].slice(earlier).map((count) => {

@@ -43,7 +43,7 @@ function follow(from: Simpler | string, [reply, ...rest]: readonly string[]): Si
 }
 
 /** The path with one more answer, which may correct earlier ones. */
-export function extended(path: readonly WizardAnswer[], next: WizardAnswer): readonly WizardAnswer[] {
+export function appendAnswer(path: readonly WizardAnswer[], next: WizardAnswer): readonly WizardAnswer[] {
   const earlier = path.map((given): WizardAnswer => {
     const choice = given.question.choices.find(({ id }) => id === next.choice.corrects?.[given.question.id]);
     return choice ? { ...given, choice, source: 'corrected' } : given;

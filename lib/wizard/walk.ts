@@ -1,7 +1,7 @@
 // From the answers to the next question or the outcome. Pure: the order of the answers does not matter. The candidates'
 // verdicts explain an outcome: which answers are reasons for the recommendation, and which answer rules out each other
 // candidate. Answers to questions that are not asked are ignored, but stay in the address.
-import { choicesOn, extended, meets, type PendingChange, readAnswer, type WizardAnswer } from './given.ts';
+import { appendAnswer, choicesOn, meets, type PendingChange, readAnswer, type WizardAnswer } from './given.ts';
 import {
   type Answers,
   type Candidate,
@@ -95,7 +95,7 @@ function advance(
     const question = { ...whole, choices: whole.choices.filter(({ when }) => !when || meets(read, when)) };
     const given = readAnswer(question, answers[question.id]);
     if (given === null || 'simpler' in given) return { kind: 'question', path, question, pending: given };
-    path = extended(path, given);
+    path = appendAnswer(path, given);
     read = choicesOn(path);
   }
   return { kind: 'end', path };

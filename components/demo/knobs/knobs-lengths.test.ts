@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { choicesFromQuery, choicesToQuery } from '#lib/demo/choices-url.ts';
-import { type DemoSetting, knobsOfSetting, turn } from '#lib/demo/knobs-setting.ts';
+import { changeSetting, type DemoSetting, knobsOfSetting } from '#lib/demo/knobs-setting.ts';
 import { stops } from '#lib/demo/knobs-words.ts';
 import { type Choices, experiment, type FaultKind, faultKinds, LIMITS, USUAL } from '#lib/lock/index.ts';
 import { lengths, lengthsOf, withLength } from './knobs-lengths.tsx';
@@ -47,7 +47,7 @@ test('a chosen length stays when another knob is turned', () => {
     choices: withLength(withFault('pause'), 'pause', 45),
     property: 'no-lost-update',
   };
-  const turned = turn(setting, {
+  const turned = changeSetting(setting, {
     ...knobsOfSetting(setting),
     ttl: 40,
     faults: [{ kind: 'pause', atMost: 2, lasts: 45 }],

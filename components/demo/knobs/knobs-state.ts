@@ -1,7 +1,7 @@
 'use client';
 // The knobs of one demo: their setting, what the last turn moved along, and why a turn was not possible.
 import { useCallback, useRef, useState } from 'react';
-import { type DemoSetting, knobsOfSetting, turn } from '#lib/demo/knobs-setting.ts';
+import { changeSetting, type DemoSetting, knobsOfSetting } from '#lib/demo/knobs-setting.ts';
 import type { Choices, System } from '#lib/lock/index.ts';
 
 export type KnobsHook = {
@@ -31,7 +31,7 @@ export function useKnobs(
 
   const turned = useCallback(
     (from: DemoSetting, choices: Choices, by?: string) => {
-      const result = turn(from, choices);
+      const result = changeSetting(from, choices);
       if (result.kind === 'refused') return setNotes([`Not possible: ${result.why}.`]);
       latest.current.setting = result.setting;
       latest.current.system = result.system;

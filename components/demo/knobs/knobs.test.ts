@@ -6,6 +6,7 @@ import { type DemoQuery, fromQuery, sumOf, toQuery } from '#lib/demo/demo-url.ts
 import {
   baseOf,
   carriedOver,
+  changeSetting,
   type DemoSetting,
   knobsOfSetting,
   modelOf,
@@ -13,7 +14,6 @@ import {
   scenarioOf,
   settingFromQuery,
   systemOf,
-  turn,
 } from '#lib/demo/knobs-setting.ts';
 import { faultTexts, networks, networkText, stops } from '#lib/demo/knobs-words.ts';
 import { firstTrace, replayScript } from '#lib/demo/trace-of.ts';
@@ -86,7 +86,7 @@ describe('every state of every demo is an address', () => {
   test('turned knobs can be read back, with the run and the moment', () => {
     fc.assert(
       fc.property(fc.constantFrom(...small), fc.array(change, { minLength: 1, maxLength: 3 }), (base, changes) => {
-        const turned = turn(plain(base), { ...settingsOf(base), ...Object.assign({}, ...changes) });
+        const turned = changeSetting(plain(base), { ...settingsOf(base), ...Object.assign({}, ...changes) });
         if (turned.kind === 'refused') return;
         const back = settingFromQuery(plain(base), queryOf(pairsOf(turned.setting)));
         expect(back).toEqual({ kind: 'setting', setting: turned.setting });
@@ -105,7 +105,7 @@ describe('every state of every demo is an address', () => {
 
   test('a wait without an end has none by a fast clock either, so its run has an address too', () => {
     const base = scenarioById('fast-server-clock') as Scenario;
-    const turned = turn(plain(base), { ...settingsOf(base), lock: 'hazelcast' });
+    const turned = changeSetting(plain(base), { ...settingsOf(base), lock: 'hazelcast' });
     if (turned.kind === 'refused') throw new Error(turned.why);
     const trace = firstTrace(turned.system);
     const back = fromQuery(turned.system, queryOf([toQuery(turned.system, trace, trace.steps.length).slice(1)]));
@@ -117,7 +117,7 @@ describe('every state of every demo is an address', () => {
     fc.assert(
       fc.property(fc.array(change, { minLength: 1, maxLength: 3 }), (changes) => {
         const asked = { ...knobsOfSetting(first), ...Object.assign({}, ...changes) };
-        const turned = turn(first, asked);
+        const turned = changeSetting(first, asked);
         if (turned.kind === 'refused') throw new Error(turned.why);
         expect(settingFromQuery(null, queryOf(pairsOf(turned.setting)))).toEqual({
           kind: 'setting',
@@ -264,7 +264,7 @@ describe('turning a knob', () => {
       [{ fence: 'reads-and-writes' as const }, false],
       [{ lock: 'etcd' }, true],
     ] as const) {
-      const turned = turn(plain(paused), { ...settingsOf(paused), ...turning });
+      const turned = changeSetting(plain(paused), { ...settingsOf(paused), ...turning });
       if (turned.kind === 'refused') throw new Error(turned.why);
       expect(pause(turned.system), JSON.stringify(turning)).toHaveLength(1);
       expect(firstTrace(turned.system).broken.includes('no-lost-update'), JSON.stringify(turning)).toBe(broken);
@@ -276,7 +276,7 @@ describe('turning a knob', () => {
     const cut = scriptOf(firstTrace(system)).slice(0, 9);
     const own = replayScript(system, [...cut, 'pause A for 60 ms']);
     if (!own) throw new Error('the pause is on offer');
-    const turned = turn(plain(paused), { ...settingsOf(paused), hold: 3 });
+    const turned = changeSetting(plain(paused), { ...settingsOf(paused), hold: 3 });
     if (turned.kind === 'refused') throw new Error(turned.why);
     const place = carriedOver(system, { trace: own, cursor: own.steps.length }, turned.system);
     const labels = place.trace.steps.map(({ move }) => move.label);
@@ -287,8 +287,8 @@ describe('turning a knob', () => {
   test('moves to the break of an experiment that was at the start of its quiet run, and stays at the start if there is none', () => {
     const first: DemoSetting = { kind: 'experiment', choices: USUAL, property: 'no-lost-update' };
     const atStart = { trace: firstTrace(made(first)), cursor: 0 };
-    const unlocked = turn(first, { ...knobsOfSetting(first), lock: 'none' });
-    const longer = turn(first, { ...knobsOfSetting(first), ttl: 100 });
+    const unlocked = changeSetting(first, { ...knobsOfSetting(first), lock: 'none' });
+    const longer = changeSetting(first, { ...knobsOfSetting(first), ttl: 100 });
     if (unlocked.kind === 'refused' || longer.kind === 'refused') throw new Error('both can be turned');
     const { trace, cursor } = carriedOver(made(first), atStart, unlocked.system);
     expect(cursor).toBe((trace.violations[0]?.step ?? Number.NaN) + 1);
@@ -297,22 +297,22 @@ describe('turning a knob', () => {
 
   test('reports the other settings that had to change', () => {
     const fenced = scenarioById('pause-fence-writes') as Scenario;
-    const turned = turn(plain(fenced), { ...settingsOf(fenced), lock: 'redlock' });
+    const turned = changeSetting(plain(fenced), { ...settingsOf(fenced), lock: 'redlock' });
     if (turned.kind === 'refused') throw new Error(turned.why);
     expect(turned.notes).toEqual(['There are no tokens here that a store could compare, so nothing is checked.']);
     expect(knobsOfSetting(turned.setting).fence).toBe('none');
   });
 
   test('back to the first value gives the original demo', () => {
-    const turned = turn(plain(paused), { ...settingsOf(paused), ttl: 45 });
+    const turned = changeSetting(plain(paused), { ...settingsOf(paused), ttl: 45 });
     if (turned.kind === 'refused') throw new Error(turned.why);
-    const back = turn(turned.setting, baseOf(turned.setting));
+    const back = changeSetting(turned.setting, baseOf(turned.setting));
     expect(back).toMatchObject({ kind: 'setting', setting: plain(paused) });
   });
 
   test('a changed crowd is searched on a model with two clients', () => {
     const crowd = scenarios.find(({ clients }) => Object.keys(clients).length > 10) as Scenario;
-    const turned = turn(plain(crowd), { ...settingsOf(crowd), network: [1, 1] });
+    const turned = changeSetting(plain(crowd), { ...settingsOf(crowd), network: [1, 1] });
     if (turned.kind === 'refused') throw new Error(turned.why);
     const model = modelOf(turned.setting);
     expect(model && Object.keys(made(model).scenario.clients)).toHaveLength(2);
@@ -322,7 +322,7 @@ describe('turning a knob', () => {
   test('every lock can be chosen for every demo', () => {
     for (const base of oneOfEach(small, ({ backend }) => backend)) {
       for (const lock of lockIds) {
-        const turned = turn(plain(base), { ...settingsOf(base), lock });
+        const turned = changeSetting(plain(base), { ...settingsOf(base), lock });
         if (turned.kind === 'refused') throw new Error(`${base.id} on ${lock}: ${turned.why}`);
         expect(knobsOfSetting(turned.setting).lock).toBe(lock);
       }
@@ -343,7 +343,7 @@ describe('words', () => {
 });
 
 test('a search of a changed demo uses the settings on the screen', () => {
-  const turned = turn(plain(paused), { ...settingsOf(paused), fence: 'reads-and-writes', network: [1, 1] });
+  const turned = changeSetting(plain(paused), { ...settingsOf(paused), fence: 'reads-and-writes', network: [1, 1] });
   if (turned.kind === 'refused') throw new Error(turned.why);
   const search = explore(turned.system, 'no-lost-update', boundsOf(turned.system.scenario));
   for (;;) {

@@ -134,7 +134,7 @@ function pushed(undo: readonly PastRun[], place: PastRun): readonly PastRun[] {
 }
 
 /** Slow enough to read. The run of a crowd has hundreds of steps, so it plays in about six seconds in all. */
-export function beatOf(steps: number): { readonly everyMs: Ms; readonly by: number } {
+export function playbackPace(steps: number): { readonly everyMs: Ms; readonly by: number } {
   if (steps <= 80) return { everyMs: 380, by: 1 };
   return { everyMs: 40, by: Math.ceil(steps / 150) };
 }
@@ -189,7 +189,7 @@ export function tunedRunReducer(
 /** Plays a run while it is `running`, and returns how to send actions. With reduced motion, a run jumps to its end. */
 export function usePlayer({ trace, running }: DemoState, dispatch: (action: DemoAction) => void): DemoHook['send'] {
   const [speed] = useSpeed();
-  const { everyMs, by } = beatOf(trace.steps.length);
+  const { everyMs, by } = playbackPace(trace.steps.length);
   const beatMs = everyMs * slower[speed];
   useEffect(() => {
     if (!running) return;

@@ -49,7 +49,7 @@ const byTime = (one: CardEvent, two: CardEvent): number =>
   one.at - two.at || one.seen - two.seen || (one.id < two.id ? -1 : 1);
 
 /** The events that still count, each once and in order of time: without undos and what they took back. */
-export function standing(events: readonly CardEvent[]): readonly CardEvent[] {
+export function effectiveEvents(events: readonly CardEvent[]): readonly CardEvent[] {
   const undone = new Set(events.flatMap((event) => (event.kind === 'undo' ? [event.undoes] : [])));
   const byId = new Map(events.map((event) => [event.id, event]));
   return [...byId.values()].filter((event) => event.kind !== 'undo' && !undone.has(event.id)).sort(byTime);
@@ -77,7 +77,7 @@ function memoryBefore(events: readonly CardEvent[]): Memory {
 /** The memory after these events, given in any order; null when there are none. */
 export function fold(cardId: string, events: readonly CardEvent[], rules: Rules): Memory | null {
   if (events.length === 0) return null;
-  return standing(events).reduce((memory, event) => applied(cardId, memory, event, rules), memoryBefore(events));
+  return effectiveEvents(events).reduce((memory, event) => applied(cardId, memory, event, rules), memoryBefore(events));
 }
 
 export type HistoryStep = { readonly event: CardEvent; readonly before: Memory; readonly after: Memory };
@@ -85,7 +85,7 @@ export type HistoryStep = { readonly event: CardEvent; readonly before: Memory; 
 /** Each step of the fold. */
 export function historyOf(cardId: string, events: readonly CardEvent[], rules: Rules): readonly HistoryStep[] {
   const steps: HistoryStep[] = [];
-  for (const event of standing(events)) {
+  for (const event of effectiveEvents(events)) {
     const before = steps.at(-1)?.after ?? memoryBefore(events);
     steps.push({ event, before, after: applied(cardId, before, event, rules) });
   }
@@ -98,7 +98,7 @@ const takesBack = ({ kind }: CardEvent) => kind === 'back' || kind === 'bring';
 export type QueuePlace = { readonly aside: boolean; readonly paused?: true };
 
 export function queuePlaceOf(events: readonly CardEvent[]): QueuePlace {
-  const counts = standing(events);
+  const counts = effectiveEvents(events);
   const pause = counts.findLast(({ kind }) => kind === 'pause' || kind === 'resume' || kind === 'bring');
   if (pause?.kind === 'pause') return { aside: true, paused: true };
   return { aside: counts.findLast((event) => event.kind === 'aside' || takesBack(event))?.kind === 'aside' };
@@ -110,7 +110,7 @@ export const isAside = (events: readonly CardEvent[]): boolean => queuePlaceOf(e
  * What an undo would take back: the newest grade that still counts, or the setting aside of a card that is still aside.
  */
 export function eventToUndo(events: readonly CardEvent[]): string | null {
-  const counts = standing(events);
+  const counts = effectiveEvents(events);
   const back = counts.findLastIndex(takesBack);
   return counts.findLast(({ kind }, at) => kind === 'grade' || (kind === 'aside' && at > back))?.id ?? null;
 }

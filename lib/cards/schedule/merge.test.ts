@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { distinctTimes, interleavings, onOneDevice } from './devices.fixture.ts';
-import { type CardEvent, fold, isAside, standardRules, standing } from './fold.ts';
+import { type CardEvent, effectiveEvents, fold, isAside, standardRules } from './fold.ts';
 
 const stateOf = (events: readonly CardEvent[]) => ({
   memory: fold('card', events, standardRules),
@@ -22,7 +22,7 @@ test('events of the same millisecond give one state however they arrive, and eac
   fc.assert(
     fc.property(interleavings(fc.constantFrom(0, 0, 86_400_000)), ({ happened, arrived }) => {
       expect(stateOf(arrived)).toEqual(stateOf(happened));
-      const ofFirst = standing(arrived).filter(({ id }) => id.startsWith('0-'));
+      const ofFirst = effectiveEvents(arrived).filter(({ id }) => id.startsWith('0-'));
       expect(ofFirst).toEqual(happened.filter((event) => ofFirst.includes(event)));
     }),
     { numRuns: 2_000 },

@@ -1,5 +1,5 @@
 // The grades of a card in order of time, which is all that the statistics and the fit need of its log.
-import { type CardEvent, standing } from '../schedule/fold.ts';
+import { type CardEvent, effectiveEvents } from '../schedule/fold.ts';
 import type { GradeNumber } from '../schedule/schedule.ts';
 
 export type DatedGrade = { readonly at: number; readonly grade: GradeNumber };
@@ -13,7 +13,7 @@ export type Series = {
 /** One series, and another one each time that an import made the card new again. */
 export function seriesOf(log: readonly CardEvent[]): readonly Series[] {
   const all: { reviews: DatedGrade[]; reviewedBefore: number | null }[] = [{ reviews: [], reviewedBefore: null }];
-  for (const event of standing(log)) {
+  for (const event of effectiveEvents(log)) {
     const { reviews } = all.at(-1)!;
     if (event.kind === 'grade') reviews.push({ at: event.at, grade: event.grade });
     if (event.kind !== 'set') continue;

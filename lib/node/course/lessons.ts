@@ -66,7 +66,7 @@ const folder = path.join(process.cwd(), 'content', 'lessons');
 const fileName = /^(\d{3})-([a-z0-9-]+)\.mdx$/;
 
 /** The parsed value, or an error that says where and why the schema refuses it. */
-export function checked<S extends z.ZodType>(schema: S, value: unknown, where: string): z.output<S> {
+export function parseOrThrow<S extends z.ZodType>(schema: S, value: unknown, where: string): z.output<S> {
   const result = schema.safeParse(value);
   if (result.success) return result.data;
   const reasons = result.error.issues.map((issue) => `${issue.path.join('.') || 'value'}: ${issue.message}`);
@@ -76,9 +76,9 @@ export function checked<S extends z.ZodType>(schema: S, value: unknown, where: s
 type Where = (node: MdxNode) => string;
 
 function readQuiz(node: MdxNode, where: Where): Quiz {
-  const head = checked(quizSchema, attributes(node), where(node));
+  const head = parseOrThrow(quizSchema, attributes(node), where(node));
   const options = elements(node, 'Option').map((option) => {
-    const { why, correct = false, value } = checked(optionSchema, attributes(option), where(option));
+    const { why, correct = false, value } = parseOrThrow(optionSchema, attributes(option), where(option));
     const text = plainText(option).trim();
     return { text, why, correct, ...(value === undefined ? {} : { value: Number(value) }) };
   });
@@ -94,7 +94,7 @@ function checkChapterElements(tree: MdxNode, where: Where): void {
     throw new Error(`${where(node)}: ${fault}`);
   };
   for (const node of elements(tree, 'Try', 'CoreEnd', 'Break')) {
-    checked(noAttributes, attributes(node), where(node));
+    parseOrThrow(noAttributes, attributes(node), where(node));
     if (!tree.children?.includes(node)) fail(node, 'it stands at the top level, on a line of its own');
   }
   const tries = elements(tree, 'Try');
@@ -104,7 +104,7 @@ function checkChapterElements(tree: MdxNode, where: Where): void {
       fail(node, 'it holds two or more <Way>, and nothing else');
   }
   for (const way of elements(tree, 'Way')) {
-    checked(waySchema, attributes(way), where(way));
+    parseOrThrow(waySchema, attributes(way), where(way));
     if (!tries.some(({ children }) => children?.includes(way))) fail(way, 'it stands directly in a <Try>');
     if (elements(way, 'Demo', 'Diagram').length === 0) fail(way, 'it needs a <Demo> or a <Diagram>');
     const asks = elements(way, 'Card', 'Quiz', 'Demo').some((one) => one.name !== 'Demo' || attributes(one).predict);
@@ -140,18 +140,18 @@ function read(name: string, text: string): Lesson {
   if (!parts) throw new Error(`${name}: a lesson's file is called NNN-slug.mdx`);
   const [, order, slug] = parts as unknown as [string, string, string];
   const { data, body } = splitFrontMatter(text);
-  const front = checked(frontMatterSchema, data, `${name}, front matter`);
+  const front = parseOrThrow(frontMatterSchema, data, `${name}, front matter`);
   const tree = parse(body);
   const where: Where = (node) => `${name}:${node.position?.start.line} <${node.name}>`;
   const headings = headingsOf(tree);
   const under = (node: MdxNode) => anchorAbove(node, tree, headings);
   const cards = elements(tree, 'Card').map((node) => ({
-    ...checked(cardSchema, attributes(node), where(node)),
+    ...parseOrThrow(cardSchema, attributes(node), where(node)),
     lesson: slug,
     heading: under(node),
   }));
   const every = <S extends z.ZodType>(element: string, schema: S) =>
-    elements(tree, element).map((node) => checked(schema, attributes(node), where(node)));
+    elements(tree, element).map((node) => parseOrThrow(schema, attributes(node), where(node)));
   const demos = every('Demo', demoSchema);
   every('Depth', depthSchema);
   every('Orders', ordersSchema);

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
-import { allLessons, checked, lessonBySlug, perCourse } from './lessons.ts';
+import { allLessons, lessonBySlug, parseOrThrow, perCourse } from './lessons.ts';
 import { parseYamlOnce } from './mdx/parse-once.ts';
 
 /** A place in a lesson. The anchor of its top is `intro`. */
@@ -13,7 +13,7 @@ const file = 'content/moved.yaml';
 const tableSchema = z.record(z.string(), z.record(z.string(), z.string().regex(/^[a-z0-9-]+#[a-z0-9-]+$/)));
 
 const table = perCourse((): ReadonlyMap<string, string> => {
-  const lessons = checked(
+  const lessons = parseOrThrow(
     tableSchema,
     parseYamlOnce(readFileSync(path.join(process.cwd(), 'content', 'moved.yaml'), 'utf8')),
     file,

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import path from 'node:path';
 import { z } from 'zod';
 import { type UseCaseId, useCaseIds } from '#lib/practice/template/template.ts';
-import { checked } from './lessons.ts';
+import { parseOrThrow } from './lessons.ts';
 import { attributes, elements, type MdxNode, parse, plainText, splitFrontMatter } from './mdx/mdx.ts';
 import { slug } from './mdx/slug.ts';
 import { citeSchema, claimSchema, type LessonClaim } from './schema.ts';
@@ -52,11 +52,11 @@ export function readUseCase(name: string, text: string): UseCase {
   const id = useCaseIds.find((one) => name === `${one}.mdx`);
   if (!id) throw new Error(`${name}: a use case's file is called after it: ${useCaseIds.join(', ')}`);
   const { data, body } = splitFrontMatter(text);
-  const front = checked(frontMatter, data, `${name}, front matter`);
+  const front = parseOrThrow(frontMatter, data, `${name}, front matter`);
   const tree = parse(body);
   const every = <S extends z.ZodType>(element: string, schema: S): z.output<S>[] =>
     elements(tree, element).map((node) =>
-      checked(schema, attributes(node), `${name}:${node.position?.start.line} <${element}>`),
+      parseOrThrow(schema, attributes(node), `${name}:${node.position?.start.line} <${element}>`),
     );
   const demos = every('Demo', demoSchema).map((demo) => demo.id);
   const headings = (tree.children ?? []).filter(isHeading).map(plainText);

@@ -1,7 +1,7 @@
 // The events that a file adds to a card's log. Each is dated when it happened in the other program, so the fold puts
 // anything that was done here later on top of it.
 import { createHash } from 'node:crypto';
-import { type CardEvent, fold, isAside, type Rules, standing } from '#lib/cards/schedule/fold.ts';
+import { type CardEvent, effectiveEvents, fold, isAside, type Rules } from '#lib/cards/schedule/fold.ts';
 import type { Memory } from '#lib/cards/schedule/schedule.ts';
 import { type FileSchedule, longAgo } from './file-note.ts';
 
@@ -54,7 +54,7 @@ function missesGrades({ log, file: { grades, since } }: LogMerge): boolean {
   const isInFile = (time: number): boolean => grades.some(([at]) => Math.abs(at - time) <= toleranceMs);
   const isMissed = ({ id, kind, at }: CardEvent): boolean =>
     kind === 'grade' && !isImported(id) && at < since && !isInFile(at);
-  return isInFile(since) && standing(log).some(isMissed);
+  return isInFile(since) && effectiveEvents(log).some(isMissed);
 }
 
 /** The file's memory counts only if the file knows something new, misses nothing, and our fold would end elsewhere. */

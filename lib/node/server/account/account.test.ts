@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import fc from 'fast-check';
 import { default_w } from 'ts-fsrs';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { fold, isAside, standardRules, standing } from '#lib/cards/schedule/fold.ts';
+import { effectiveEvents, fold, isAside, standardRules } from '#lib/cards/schedule/fold.ts';
 import { type GradeNumber, newMemory } from '#lib/cards/schedule/schedule.ts';
 import { dayAt } from '#lib/day.ts';
 import { allCards } from '#lib/node/course/cards.ts';
@@ -267,7 +267,7 @@ describe('moving a guest into an account', () => {
     await grade(account, first, 4, now + 2 * day);
     await mergeGuest(guest, account);
     const after = await kept(account);
-    expect(standing(after.logs.map(eventOf))).toMatchObject([{ grade: 3 }, { grade: 1 }, { grade: 4 }]);
+    expect(effectiveEvents(after.logs.map(eventOf))).toMatchObject([{ grade: 3 }, { grade: 1 }, { grade: 4 }]);
     expectFolded(after);
     expect(await grade(account, first, 3, now + 3 * day)).toMatchObject({ kind: 'saved', version: 4 });
   });

@@ -2,7 +2,7 @@
 // changes nothing (idempotency key), and the version that the client saw must be the newest (fencing token). An event
 // that waited for the network skips the second guard: the learner did that work, so it is merged at its own time.
 import 'server-only';
-import { type CardEvent, eventToUndo, standing } from '#lib/cards/schedule/fold.ts';
+import { type CardEvent, effectiveEvents, eventToUndo } from '#lib/cards/schedule/fold.ts';
 import type { GradeNumber, Memory } from '#lib/cards/schedule/schedule.ts';
 import { type CardStatus, findStates, unstarted } from '#lib/node/store/card-states.ts';
 import { type Transaction, transact } from '#lib/node/store/database.ts';
@@ -50,7 +50,7 @@ function timeOf({ at, waited }: NewEvent, newestAt: number, now: number): number
 function eventFor(wanted: NewEvent, log: readonly CardEvent[], now: number): CardEvent | null {
   const base = {
     id: wanted.id,
-    at: timeOf(wanted, standing(log).at(-1)?.at ?? 0, now),
+    at: timeOf(wanted, effectiveEvents(log).at(-1)?.at ?? 0, now),
     seen: wanted.seenVersion === 'any' ? log.length : wanted.seenVersion,
   };
   if (wanted.kind === 'grade') return { ...base, kind: 'grade', grade: wanted.grade };
@@ -100,6 +100,7 @@ export async function bringMissedCards(
   at: number,
 ): Promise<void> {
   for (const cardId of cardIds) {
-    if (standing(await findLog(tx, cardId)).at(-1)?.kind !== 'bring') await bringCards(tx, [cardId], causeId, at);
+    if (effectiveEvents(await findLog(tx, cardId)).at(-1)?.kind !== 'bring')
+      await bringCards(tx, [cardId], causeId, at);
   }
 }

@@ -3,7 +3,7 @@
 import { State } from 'ts-fsrs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Card } from '#lib/cards/card.ts';
-import { standing } from '#lib/cards/schedule/fold.ts';
+import { effectiveEvents } from '#lib/cards/schedule/fold.ts';
 import type { Memory } from '#lib/cards/schedule/schedule.ts';
 import { dateAt } from '#lib/day.ts';
 import { courseGuidPrefix } from '#lib/node/anki/round-trip.ts';
@@ -51,7 +51,7 @@ async function deckOf(userId: string): Promise<readonly Studied[]> {
     card,
     aside,
     memory: memory?.state ? memory : null,
-    grades: standing(logs.get(card.id) ?? []).flatMap((event) =>
+    grades: effectiveEvents(logs.get(card.id) ?? []).flatMap((event) =>
       event.kind === 'grade' ? [[seconds(event.at), event.grade] as const] : [],
     ),
   }));
