@@ -31,11 +31,11 @@ export const formulaDrills: readonly Drill[] = [
       const n = pick(9, 11, 13, 8, 10, 15);
       const majority = majorityOf(n);
       const down = pick(1, 2, 3);
-      const most = n - majority;
+      const maxDown = n - majority;
       return {
         question: `Redlock runs on ${n} independent masters, with ${down} already down. How many more can fail and still leave a majority?`,
-        asked: [{ label: 'More', answer: most - down }],
-        working: [`A majority needs ${majority} nodes: ${n} − ${down} − ${majority} = ${most - down}.`],
+        asked: [{ label: 'More', answer: maxDown - down }],
+        working: [`A majority needs ${majority} nodes: ${n} − ${down} − ${majority} = ${maxDown - down}.`],
       };
     },
   },

@@ -67,12 +67,12 @@ const mainDrills: readonly Drill[] = [
     cites: ['zk-sessions'],
     make: (pick) => {
       const tick = pick(2_000, 3_000, 1_000);
-      const most = (20 * tick) / 1_000;
-      const wanted = most + pick(20, 30, 60);
+      const max = (20 * tick) / 1_000;
+      const wanted = max + pick(20, 30, 60);
       return {
         question: `ZooKeeper’s tickTime is ${ms(tick)}, and a client asks for a session timeout of ${s(wanted)}. Which timeout does it get?`,
-        asked: [{ label: 'Timeout', answer: most, unit: 's' }],
-        working: ['ZooKeeper allows 2 to 20 ticks.', `The maximum is 20 × ${ms(tick)} = ${s(most)}.`],
+        asked: [{ label: 'Timeout', answer: max, unit: 's' }],
+        working: ['ZooKeeper allows 2 to 20 ticks.', `The maximum is 20 × ${ms(tick)} = ${s(max)}.`],
       };
     },
   },
@@ -84,11 +84,11 @@ const mainDrills: readonly Drill[] = [
     make: (pick) => {
       const tick = pick(2_000, 3_000, 4_000, 2_500, 5_000, 3_500);
       const wanted = pick(1, 2, 3);
-      const least = (2 * tick) / 1_000;
+      const min = (2 * tick) / 1_000;
       return {
         question: `ZooKeeper’s tickTime is ${ms(tick)}, and a client asks for a session timeout of ${s(wanted)}. Which timeout does it get?`,
-        asked: [{ label: 'Timeout', answer: least, unit: 's' }],
-        working: ['ZooKeeper allows 2 to 20 ticks.', `The minimum is 2 × ${ms(tick)} = ${s(least)}.`],
+        asked: [{ label: 'Timeout', answer: min, unit: 's' }],
+        working: ['ZooKeeper allows 2 to 20 ticks.', `The minimum is 2 × ${ms(tick)} = ${s(min)}.`],
       };
     },
   },
@@ -168,14 +168,14 @@ const mainDrills: readonly Drill[] = [
     cites: ['clientgo-le'],
     make: (pick) => {
       const retry = pick(constants.clientGoRetry.value, 5, 3, 4);
-      const most = Number((retry * 2.2).toFixed(1));
+      const max = Number((retry * 2.2).toFixed(1));
       return {
         question: `The retry period is ${s(retry)} with a jitter factor of 1.2: up to 1.2 times the period is added to it. What are a follower’s shortest and longest waits between checks of the Lease?`,
         asked: [
           { label: 'Shortest wait', answer: retry, unit: 's' },
-          { label: 'Longest wait', answer: most, tolerance: 0.05, unit: 's' },
+          { label: 'Longest wait', answer: max, tolerance: 0.05, unit: 's' },
         ],
-        working: [`With no jitter: ${s(retry)}.`, `With full jitter: ${retry} × (1 + 1.2) = ${s(most)}.`],
+        working: [`With no jitter: ${s(retry)}.`, `With full jitter: ${retry} × (1 + 1.2) = ${s(max)}.`],
       };
     },
   },
@@ -252,10 +252,10 @@ const mainDrills: readonly Drill[] = [
       const highest = pick(35, 12, 60);
       const steps = pick([-1, 0, 1, 0], [0, 2, 1, 2], [1, 0, -1, 1], [-2, 1, 1, 2]);
       const tokens = steps.map((step) => highest + step);
-      let most = highest;
+      let max = highest;
       const verdicts = tokens.map((token) => {
-        const passes = token >= most;
-        if (passes) most = token;
+        const passes = token >= max;
+        if (passes) max = token;
         return passes;
       });
       return {

@@ -21,8 +21,8 @@ function queryOf(text: string): DemoQuery {
 }
 
 const length = fc.integer({ min: 1, max: LIMITS.lengthMs });
-const windowed = (most: number) =>
-  fc.tuple(fc.nat({ max: most }), fc.nat({ max: most })).map(([a, b]) => [Math.min(a, b), Math.max(a, b)] as const);
+const windowed = (maxMs: number) =>
+  fc.tuple(fc.nat({ max: maxMs }), fc.nat({ max: maxMs })).map(([a, b]) => [Math.min(a, b), Math.max(a, b)] as const);
 const fault = fc.record(
   {
     kind: fc.constantFrom(...faultKinds),

@@ -2,7 +2,7 @@
 // predictions say little.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { advice, calibrationOf, enough, firstOfEach, type Predicted, rowWords } from './calibration.ts';
+import { advice, calibrationOf, firstOfEach, minPredictions, type Predicted, rowWords } from './calibration.ts';
 import type { Sureness } from './sureness.ts';
 
 const predictions = fc.array(
@@ -66,7 +66,7 @@ describe('in words', () => {
 
   test('there is no judgement before there are enough predictions with one certainty', () => {
     for (const sureness of [1, 2, 3] as const) {
-      expect(advice(calibrationOf(several(sureness, 0, enough - 1, 'x')))).toMatch(/^Not enough/);
+      expect(advice(calibrationOf(several(sureness, 0, minPredictions - 1, 'x')))).toMatch(/^Not enough/);
     }
     expect(advice(calibrationOf([]))).toMatch(/^Not enough/);
   });

@@ -25,7 +25,7 @@ export const surenessThen: Readonly<Record<StatedSureness, string>> = {
 };
 
 /** With fewer predictions a share means nothing. */
-export const enough = 3;
+export const minPredictions = 3;
 
 /** The first prediction for each question, oldest first. */
 export function firstOfEach<P extends Predicted>(predictions: readonly P[]): readonly P[] {
@@ -59,16 +59,16 @@ export function rowWords({ came }: Calibrated): string {
 /** One or two sentences about the rows, which claim no more than so few predictions allow. */
 export function advice(rows: readonly Calibrated[]): string {
   const [guess, fairly, certain] = statedSurenesses.map((sureness) => rows.find((row) => row.sureness === sureness));
-  if (certain && certain.came.length >= enough) {
+  if (certain && certain.came.length >= minPredictions) {
     const words = `When you were certain, you were right ${rightOf(certain)} of ${certain.came.length} times.`;
     if (shareOf(certain) < 0.75)
       return `${words} Before you commit to an answer, ask yourself what would prove it wrong.`;
-    if (fairly && fairly.came.length >= enough && shareOf(fairly) >= shareOf(certain)) {
+    if (fairly && fairly.came.length >= minPredictions && shareOf(fairly) >= shareOf(certain)) {
       return `${words} You did just as well when you were fairly sure, so give those answers with more confidence.`;
     }
     return `${words} You can trust your confidence.`;
   }
-  if (guess && guess.came.length >= enough && shareOf(guess) >= 0.75) {
+  if (guess && guess.came.length >= minPredictions && shareOf(guess) >= 0.75) {
     return `Your guesses were right ${rightOf(guess)} of ${guess.came.length} times. You know more than you think.`;
   }
   return 'Not enough answers yet.';

@@ -42,7 +42,7 @@ const maxSteps = 160;
 /** A run takes well under a millisecond. */
 const attempts = 80;
 /** Stops looking after this many suitable runs. */
-const enough = 5;
+const maxCandidates = 5;
 
 export const maxSeed = 999_999;
 
@@ -68,12 +68,12 @@ export function historyOf(
   const wantsBroken = next(2) === 0;
   const wanted: History[] = [];
   const other: History[] = [];
-  for (let attempt = 0; attempt < attempts && wanted.length < enough; attempt += 1) {
+  for (let attempt = 0; attempt < attempts && wanted.length < maxCandidates; attempt += 1) {
     const history = shortRun(system, property, next);
     if (!history || !fits(history)) continue;
     ((history.violation !== null) === wantsBroken ? wanted : other).push(history);
   }
-  const among = wanted.length > 0 ? wanted : other.slice(0, enough);
+  const among = wanted.length > 0 ? wanted : other.slice(0, maxCandidates);
   return among.reduce<History | null>((best, one) => (best && interest(best) >= interest(one) ? best : one), null);
 }
 

@@ -8,7 +8,7 @@ import type { ExerciseDatabase } from './database.ts';
 import { type RealSessions, startSessions } from './sessions.ts';
 
 /** Stops a retry that never ends. */
-const longestOrder = 30;
+const maxOrderLength = 30;
 
 function distinct<T>(): { readonly values: T[]; indexOf(value: T): number } {
   const values: T[] = [];
@@ -35,7 +35,7 @@ export async function recordExercise(database: ExerciseDatabase, exercise: SqlEx
 
   /** States are merged only after all their orders have run, so merging cannot hide an order. */
   async function explore(source: string, steps: readonly SqlStep[], current: RealSessions): Promise<number> {
-    assert.ok(steps.length <= longestOrder, 'An order does not end.');
+    assert.ok(steps.length <= maxOrderLength, 'An order does not end.');
     const seen = tables.indexOf(await database.readTables());
     const moves: RecordedMove[] = [];
     for (const session of current.movable()) {

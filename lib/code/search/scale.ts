@@ -9,9 +9,9 @@ export type TimeScale = Pick<CodeSettings, 'msPerTick' | 'minBackOff' | 'lease'>
 const maxPlainLease = 4 * USUAL.ttl;
 
 export function scaleFor(lease: Ms): TimeScale {
-  const least = lease <= maxPlainLease ? 1 : lease / USUAL.ttl;
-  const power = 10 ** Math.floor(Math.log10(least));
-  const msPerTick = power * ([1, 2, 3, 5].find((round) => round * power >= least) ?? 10);
+  const minMsPerTick = lease <= maxPlainLease ? 1 : lease / USUAL.ttl;
+  const power = 10 ** Math.floor(Math.log10(minMsPerTick));
+  const msPerTick = power * ([1, 2, 3, 5].find((round) => round * power >= minMsPerTick) ?? 10);
   return { msPerTick, minBackOff: Math.max(1, Math.round(lease / msPerTick / 3)), lease };
 }
 

@@ -137,13 +137,13 @@ export function slackOf({ leases, alone }: CodeProgram, scale: TimeScale, work: 
 
 /**
  * A client that comes back late would be stuck by its own fault, but it may well break the other guarantees. Among
- * three clients, a countdown in each costs too many states, so there is one length, or the `least`
+ * three clients, a countdown in each costs too many states, so there is one length, or the `minWait`
  * that lets time pass, so that a lease can end.
  */
-function retryOf(isAboutWaiting: boolean, clients: number, least: Ms): TimeWindow {
+function retryOf(isAboutWaiting: boolean, clients: number, minWait: Ms): TimeWindow {
   const [soonest] = retry;
   if (isAboutWaiting) return clients > 2 ? [soonest, soonest] : retry;
-  return [clients > 2 ? least : soonest, FOREVER];
+  return [clients > 2 ? minWait : soonest, FOREVER];
 }
 
 /** In ticks, the longest first: the leases, and the timers that are long enough to be timeouts. */

@@ -103,8 +103,8 @@ describe('time', () => {
     row.map((cell, slot) => (slot < NODES ? partAfter(locals.parts, cell, ms) : localAfter(locals, cell, ms)));
   /** Some lengths of time that can pass before something must happen. */
   const waits = (world: World) => {
-    const most = Math.min(...world.pending.map(({ latest }) => latest.$at - world.now.$at), 30);
-    return [1, 5, most].filter((ms) => ms > 0 && ms <= most);
+    const maxMs = Math.min(...world.pending.map(({ latest }) => latest.$at - world.now.$at), 30);
+    return [1, 5, maxMs].filter((ms) => ms > 0 && ms <= maxMs);
   };
 
   test('passes in a row as it does in the world', () => {

@@ -43,15 +43,15 @@ function fastSearch(scenario: Scenario, property: Property | null, timing: Timin
 }
 
 /** Compares the results of both searches. Returns false if the plain one has given up. */
-function agree(scenario: Scenario, timing: Timing, most = MAX_STATES): boolean {
+function agree(scenario: Scenario, timing: Timing, maxStates = MAX_STATES): boolean {
   const system = compile(scenario);
-  const all = plainSearch(system, null, timing, most);
+  const all = plainSearch(system, null, timing, maxStates);
   if (!all) return false;
   const { states, depth } = all;
   expect(fastSearch(scenario, null, timing, false)).toMatchObject({ kind: 'holds', states, depth });
   expect(fastSearch(scenario, null, timing, true)).toMatchObject({ kind: 'holds', depth });
   for (const property of system.observers) {
-    const plain = plainSearch(system, property, timing, 4 * most);
+    const plain = plainSearch(system, property, timing, 4 * maxStates);
     if (!plain) continue;
     for (const folds of [false, true]) {
       const verdict = fastSearch(scenario, property, timing, folds);
@@ -230,11 +230,11 @@ for (const backend of Object.keys(backends)) {
 }
 
 /** Two worlds that count as the same but lead to different ones; null if there are none among this many. */
-function unlikeTwins(system: System, timing: Timing, most: number): readonly [World, World] | null {
+function unlikeTwins(system: System, timing: Timing, maxStates: number): readonly [World, World] | null {
   const first = start(system);
   const known = new Map<string, readonly [World, string]>();
   const worlds = [first];
-  for (let index = 0; index < worlds.length && index < most; index += 1) {
+  for (let index = 0; index < worlds.length && index < maxStates; index += 1) {
     const world = worlds[index] as World;
     const futures = moves(system, world).flatMap((move) =>
       instants(move, timing).map((when) => apply(system, world, move, when).world),

@@ -126,7 +126,7 @@ const resultForms: readonly ((callWith: (callback?: string) => string) => string
   (callWith) => `new Promise((resolve) => ${callWith('resolve')})`,
 ];
 
-function pair(harness: Harness, entry: LockEntry, form: (typeof resultForms)[number], least = 0): WrapperCandidate {
+function pair(harness: Harness, entry: LockEntry, form: (typeof resultForms)[number], minLevel = 0): WrapperCandidate {
   const { project } = harness;
   const { holder, take } = entry;
   const variable =
@@ -145,7 +145,7 @@ function pair(harness: Harness, entry: LockEntry, form: (typeof resultForms)[num
   const takeOf = (choices: ArgumentChoices): string =>
     `const ${variable} = await ${form((callback) => callOf(entry, choices, callback))};`;
   const noted = [`ctx.note('got', ${variable});`, `ctx.note('holder', ${holder.path || 'null'});`, 'await work();'];
-  const { choices, run } = findArguments(harness, entry, (one) => [takeOf(one), ...noted], least);
+  const { choices, run } = findArguments(harness, entry, (one) => [takeOf(one), ...noted], minLevel);
   const answers = takesLock(run)
     ? answersOf(run, 'got')
     : { free: writtenAnswer(take.body), taken: undefined, hasWaited: false };

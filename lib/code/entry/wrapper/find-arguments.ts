@@ -59,7 +59,7 @@ export function assumedBy({ holder, take }: LockEntry, choices: ArgumentChoices)
 }
 
 /** If no arguments work, it is the first run, which tells why. */
-export function findArguments(harness: Harness, entry: LockEntry, linesOf: TrialLines, least = 0): TrialCall {
+export function findArguments(harness: Harness, entry: LockEntry, linesOf: TrialLines, minLevel = 0): TrialCall {
   const runs = new Map<string, WrapperRun>();
   const call = (choices: ArgumentChoices): TrialCall => {
     const wrapper = functionOf([...preparedLines(entry, choices), ...linesOf(choices)]);
@@ -70,7 +70,7 @@ export function findArguments(harness: Harness, entry: LockEntry, linesOf: Trial
   const all = [...entry.holder.preparations.flatMap(({ parameters }) => parameters), ...entry.take.parameters];
   const texts = textsIn(all);
   const marks = texts.some(({ name }) => !/(key|name|resource)s?$/i.test(name)) || texts.length > 1;
-  const plain = { ...firstChoices, level: least, marks };
+  const plain = { ...firstChoices, level: minLevel, marks };
   const start = withSettings(harness, call(plain), all, call);
   // A parameter without a type or a known name may be the lease.
   const unknown = texts
