@@ -14,10 +14,13 @@ function withSiteLinks(text: string): string {
   );
 }
 
+/** A recipe's code block names its file after the language, which Markdown does not show. */
+const withFileNames = (text: string): string => text.replace(/^(```\w+) (.+)$/gm, 'In `$2`:\n\n$1');
+
 function readPage(name: string): ManualPage {
   const [, title, body = ''] = /^# (.+)\r?\n([\s\S]*)/.exec(readFileSync(path.join(folder, name), 'utf8')) ?? [];
   if (!title) throw new Error(`${name}: a page of the manual starts with its title`);
-  return { slug: path.basename(name, '.md'), title, body: withSiteLinks(body) };
+  return { slug: path.basename(name, '.md'), title, body: withFileNames(withSiteLinks(body)) };
 }
 
 /** It also leads to the pages for operators and authors. */
