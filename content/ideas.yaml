@@ -1,5 +1,5 @@
 # The ideas of the whole product. Rubrics refer to them, and a text is read as claims about them.
-# content/manual/authoring.md explains the fields. Attempts store the ids, so they are permanent.
+# `Idea` in lib/practice/claim.ts explains the fields. Attempts store the ids, so they are permanent.
 # Groups of words, which `signs` use as <name>.
 words:
   read: 'read|reads|reading|reread|select|selects|get|gets|fetch\w*|load|loads|reload\w*|quer(y|ies)|check\w*|recheck\w*|look\w*|peek\w*|ask|asks|asking|see if|sees?|verif\w+|confirms?|compar\w+|search\w*|counts?|find\w*|lists?|exists|head|test|tests|validat\w+|assert\w*|describe|refreshes'

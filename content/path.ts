@@ -1,4 +1,4 @@
-// What a plan teaches: ten chapters, and extras for the time that they leave. See content/manual/authoring.md.
+// What a plan teaches: ten chapters, and extras for the time that they leave.
 
 /** The learner answers `question` after the chapter, with this `help`. Only the mock at the end has none. */
 export type Chapter = { readonly lesson: string; readonly question: string; readonly help: 'template' | 'words' };
@@ -43,7 +43,7 @@ export type PathExtra =
   | { readonly exercise: string }
   | { readonly play: 'puzzle' | 'wizard' };
 
-/** The most useful first. Each waits until what it builds on is read. */
+/** The most useful first. Each waits until what it builds on is read, so list such a reference lesson here too. */
 export const extras: readonly PathExtra[] = [
   { exercise: 'ticket-sale' },
   { answer: 'double-charge' },

@@ -1,5 +1,6 @@
 // The wizard's questions, and its candidates in order of preference: solutions without a lock come first. Each
-// candidate judges the answers by itself (content/wizard/), and lib/wizard combines the results.
+// candidate judges the answers by itself (content/wizard/), and lib/wizard combines the results. A reader may take a
+// plausible wrong turn, so each outcome also names the simpler design next to it.
 import type { Tree } from '#lib/wizard/tree.ts';
 import { cutOff, proxy, queue, stateMachine } from './wizard/across-systems.ts';
 import { sharedRefresh, singleFlight, versionedEntry } from './wizard/caches.ts';

@@ -1,5 +1,6 @@
 // The runs in which a reader drags a length, by the id that `<Demo drag="…">` names. The engine plays every stop, and
-// the sentence under the picture is read from that run.
+// the sentence under the picture is read from that run. The page carries every picture, so keep to about ten stops.
+// The stop that a slider opens at must agree with the demo's prediction.
 
 import { statement } from '#content/scenarios/catalogue/scenes.ts';
 import { plain, standard } from '#content/scenarios/programs/standard.ts';

@@ -22,6 +22,7 @@ export type Exercise = {
   readonly title: string;
   /** One sentence: what the lock must achieve. */
   readonly task: string;
+  /** Lines of up to 44 characters fit a phone. */
   readonly source: string;
   /** What the code must hold to pass. A program with a bug violates the first goal. */
   readonly goals: readonly Goal[];
@@ -29,6 +30,6 @@ export type Exercise = {
   readonly review: CodeReview | null;
   /** The passage that teaches it: `slug#anchor`. */
   readonly lesson: string;
-  /** For a program that is right, these are changes that keep it right or break it. */
+  /** At least three wrong and two right. For a right program, they are changes that break it or keep it right. */
   readonly repairs: readonly Repair[];
 };

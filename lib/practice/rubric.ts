@@ -35,13 +35,19 @@ export type Way = { readonly [part in keyof CaseText]?: string | undefined } & {
   readonly says: string;
   /** The case that breaks it. */
   readonly flaw?: string | undefined;
+  /** The way as a formula over its point's rows. */
   readonly condition?: string | undefined;
   /** What it makes of the design to attack. */
   readonly design?: { readonly lock?: string | undefined; readonly check?: string | undefined } | undefined;
-  /** It is read from one of `words`, if the text has all of `also` and none of `unless`, and `when` is true. */
+  /**
+   * It is read from one of `words`, if the text has all of `also` and none of `unless`, and `when` is true. Patterns
+   * see words in lower case without punctuation; `~ ` stands for up to 6 words, and `~~ ` for up to 16. A match earns
+   * the point or is called wrong, so it must show the deciding detail and not only its noun.
+   */
   readonly words: readonly string[];
   readonly also: readonly string[];
   readonly unless: readonly string[];
+  /** A formula over the stated `lease`, `renewal` and `work` in seconds, `quorum` and `servers`. */
   readonly when?: string | undefined;
   /** The text must also match this as it was typed, where its words lose a difference: `If-None-Match`, `If-Match`. */
   readonly typed?: string | undefined;
@@ -51,10 +57,12 @@ export type RowValues = Readonly<Record<string, number | boolean | null>>;
 
 /** The rows that a condition is evaluated on. `names` has the patterns of what people call each column and value. */
 export type RowTest = {
+  /** These patterns see a parameter with a leading `$`, however it was written. */
   readonly names: Readonly<Record<string, string>>;
   readonly constants: RowValues;
   /** The statement has these words. */
   readonly near?: string | undefined;
+  /** Every right design must agree on these. */
   readonly rows: readonly { readonly case: string; readonly values: RowValues; readonly passes: boolean }[];
 };
 
@@ -67,10 +75,14 @@ export type Point = Entry & {
   readonly detail: string;
   /** The right words are not enough: the way must be read by a rule, or completed by the learner. */
   readonly decides: boolean;
-  /** The first one is the strong answer's. */
+  /** The first one is the strong answer's. At least two are wrong, and as long and concrete as the right ones. */
   readonly ways: readonly Way[];
   readonly condition?: RowTest | undefined;
-  /** Each number is drawn from a list, or is a formula of those before it. */
+  /**
+   * Each number is drawn from a list, or is a formula of those before it. Formulas have arithmetic, comparisons, `? :`,
+   * `min`, `max`, `floor` and `ceil`; ways/probe.ts adds functions on rows. The reply is an easy whole number that
+   * takes five or more values, and differs for a flawed way.
+   */
   readonly probe: CaseText & { readonly numbers: Readonly<Record<string, readonly number[] | string>> };
   /** What to add to an answer that lacks the point. */
   readonly advice: string;

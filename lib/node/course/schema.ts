@@ -33,6 +33,7 @@ const inOrder = (revisions: readonly Revision[]) =>
 export const frontMatterSchema = z.strictObject({
   title: z.string().min(1).max(80),
   question: z.string().min(1).max(200),
+  /** Shown in search results. */
   promise: z.string().min(1).max(240),
   /** Slugs of earlier lessons that this one builds on. A lesson off the path links to them. */
   needs: z.array(permanentId).default([]),
@@ -50,6 +51,7 @@ const number = z.string().transform((text, context) => {
   return z.NEVER;
 });
 
+/** The attributes of <Card>. The type `Card` explains them. */
 export const cardSchema = z
   .strictObject({
     id: permanentId,
@@ -59,6 +61,7 @@ export const cardSchema = z
     sum: permanentId.optional(),
     cite: keys.default([]),
     core: z.literal(true).optional(),
+    /** Lower levels do not get the card. Product defaults are for staff, unless interviewers ask for them. */
     depth: z.enum(depths).default('mid'),
     tags: keys.default([]),
     contrast: permanentId.optional(),
@@ -105,6 +108,7 @@ export const optionSchema = z.strictObject({
 
 export const quizSchema = z.strictObject({
   id: permanentId,
+  /** `quizFault` says what each kind needs. Write the options of `order` in their right order. */
   kind: z.enum(['single', 'several', 'order', 'number', 'predict', 'trace']),
   question: z.string().min(1),
   card: permanentId,
@@ -155,14 +159,16 @@ export const demoSchema = z.strictObject({
 
 export const diagramSchema = z.strictObject({ id: diagramId });
 
+/** The reader orders the statements of an SQL exercise. `ask` says what to find. */
 export const ordersSchema = z.strictObject({
   id: z.string().refine((id) => sqlExerciseById(id) !== undefined, 'no SQL exercise has this id'),
   ask: z.string().min(1).max(200),
 });
 
+/** One of the three choices in a chapter's <Try>, around the picture of its attack. `holds` marks one that works. */
 export const waySchema = z.strictObject({ says: z.string().min(1).max(90), holds: z.literal(true).optional() });
 
-/** For <Try>, <CoreEnd /> and <Break />. */
+/** For <Try>, <CoreEnd />, where a short plan stops, and <Break />, where an evening of 15 minutes stops. */
 export const noAttributes = z.strictObject({});
 
 export const depthSchema = z.strictObject({ level: z.enum(['senior', 'staff']) });

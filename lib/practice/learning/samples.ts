@@ -1,4 +1,14 @@
-// Reads the labelled answers that the grader learns from. content/manual/authoring.md has the format.
+// Reads the labelled answers that the grader learns from. A line is one sample, with `\n` for a line break:
+//
+//   plain 84: …     a whole answer, with its kind and a mark: strong from 75, weak under 30
+//   phrase: …       one or two sentences
+//   reply ID: …     a reply to the `ask` of that point or mistake; training reads no wording from the rubric
+//   option ID: …    a wrong reply to it, without labels
+//
+// `[id|words]` states a point or makes a mistake, `[id?|words]` is vague or half of it, and `[-id|words]` rejects it.
+// `[a,-b|words]` has two labels, and labels do not nest. Unlabelled text is learnt as saying nothing, so label every
+// place. Whole answers teach the most. Vary their kind, such as `jargon`, `notes`, `code` or `spoken`, and include
+// short strong ones and long wrong ones. The samples in content/answers are model-labelled.
 import type { Range } from '../language/tokens.ts';
 
 /** Marks a sound statement that is no point of the rubric. */

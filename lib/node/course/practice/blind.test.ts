@@ -1,4 +1,4 @@
-// The floors of the manual's rates.
+// The floors of the rates in content/manual/figures.md.
 import { expect, test } from 'vitest';
 import { blindMeasures } from './blind.fixture.ts';
 

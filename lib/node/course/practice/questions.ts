@@ -37,12 +37,18 @@ const misfit = choice.extend({
   lesson: slug.default('alternatives'),
 });
 
+/**
+ * `CourseQuestion` and `CaseFacts` explain most fields. The body has no <Cite>, and two sections: “Say it like this”,
+ * which takes one to two minutes to say, and “The weak answer, and why it fails”, which quotes that answer with `>`.
+ */
 const questionSchema = z.strictObject({
   title: sentence.max(60),
   rank: z.int().positive(),
   useCase: sentence.max(80),
   asks: sentence.max(90).regex(/\?$/, 'what is asked ends with a question mark'),
+  /** The interviewer's words. */
   prompt: sentence.max(600),
+  /** Like `useCase`, words for the template: “the accounts table”. */
   resource: sentence.regex(/^(the|our|a|an) /, 'a resource starts with its article, so that it fits into a sentence'),
   refusal: sentence.nullable(),
   correctness: z.boolean(),
@@ -50,6 +56,7 @@ const questionSchema = z.strictObject({
   transactional: z.boolean(),
   seconds: z.int().min(30).max(900),
   notesLabel: sentence.max(60).default('Anything you would add (optional)'),
+  /** The template's blanks for a strong answer. The rules must find no fault in them. */
   model: z.strictObject({
     cost: z.enum(costIds),
     check: sentence.max(600).optional(),

@@ -8,7 +8,10 @@ import { gapsOf } from '#lib/practice/rubric.ts';
 import { allQuestions } from './questions.ts';
 import { rubricOf } from './rubrics.ts';
 
-/** The shared weights and the networks are learnt from these. A new question does not belong here. */
+/**
+ * The shared weights and the networks are learnt from these, so a change to their samples moves close verdicts in every
+ * question. A new question does not belong here: it gets a small file of its own, and moves no other verdict.
+ */
 export const foundingQuestions: readonly string[] = [
   'booking',
   'cache-stampede',
